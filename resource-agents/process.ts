@@ -33,7 +33,10 @@ export const process = defineAgent<Name>({
     },
     user: { description: 'The user to run as. Default: root.' },
     directory: { description: 'The working directory.', defaultValue: '/' },
-    log: { description: "The file that the program's output is appended to. Without it, the output is discarded." },
+    log: {
+      description:
+        "The file that the program's output is appended to, with the rights of the user. Without it, the output is discarded.",
+    },
     restarts: {
       description:
         'How many times a minute the program is restarted at once after it exits, before the resource counts as failed.',

@@ -6,7 +6,8 @@
 
 // The program is supervised and signalled, not awaited, so execa is not used.
 import { type ChildProcess, spawn } from 'node:child_process';
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { rmSync } from 'node:fs';
+import { readPidFile, writePidFile } from '../../admin/pid-file.ts';
 import { describeLine } from '../../messages/catalogue.ts';
 import { type OptionTable, optionWarnings, parseOptions, wholeNumberBetween } from '../common/options.ts';
 import type { Terminal } from '../common/terminal.ts';
@@ -110,15 +111,11 @@ function readOptions(argv: readonly string[], terminal: Terminal): RespawnOption
  */
 function takePidFile(path: string | undefined): string | undefined {
   if (path === undefined) return undefined;
+  const other = readPidFile(path);
+  if (other > 1 && other !== process.pid && isRunning(other))
+    return `${path} belongs to process ${other}, which is still running`;
   try {
-    const other = Number.parseInt(readFileSync(path, 'latin1'), 10);
-    if (other > 1 && other !== process.pid && isRunning(other))
-      return `${path} belongs to process ${other}, which is still running`;
-  } catch {
-    // The file does not exist yet.
-  }
-  try {
-    writeFileSync(path, `${String(process.pid).padStart(10)}\n`, { mode: 0o644 });
+    writePidFile(path, `${String(process.pid).padStart(10)}\n`);
     return undefined;
   } catch (error) {
     const reason = (error as NodeJS.ErrnoException).code ?? String(error);

@@ -6,8 +6,8 @@
  * Lines whose write fails are lost without being counted. The file also has `isJournalStream`, which tells whether a
  * descriptor leads to journald.
  */
-import { fdatasync, fstatSync, openSync, write, writeSync } from 'node:fs';
-import { createLogFile, openFlags, openMode } from './log-file.ts';
+import { fdatasync, fstatSync, lstatSync, openSync, write, writeSync } from 'node:fs';
+import { createLogFile, openFlagsFor, openMode } from './log-file.ts';
 
 export interface Sink {
   write(line: string): void;
@@ -77,7 +77,10 @@ export function createDescriptorSink(target: string | number, nowMs: () => numbe
       inFlight = '';
       try {
         if (bytes.length === 0) return;
-        const fd = typeof target === 'number' ? target : openSync(target, openFlags, openMode);
+        const fd =
+          typeof target === 'number'
+            ? target
+            : openSync(target, openFlagsFor(lstatSync(target, { throwIfNoEntry: false })), openMode);
         for (let done = 0; done < bytes.length; ) done += writeSync(fd, bytes, done);
       } catch {
         // There is nowhere left to report this error.

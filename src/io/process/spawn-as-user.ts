@@ -39,17 +39,39 @@ export function spawnAs(user: User, file: string, args: readonly string[], optio
   if (numbers === undefined || call === undefined) {
     return { child: spawn(file, args, { ...options, uid: user.uid, gid: user.gid }), withGroups: false };
   }
-  return { child: spawnWithIdentity(user, numbers, call, () => spawn(file, args, options)), withGroups: true };
+  return { child: withIdentity(user, numbers, call, () => spawn(file, args, options)), withGroups: true };
+}
+
+/** Runs a synchronous `action`, such as opening a file, with the rights of `user`. Throws as `spawnAs` does. */
+export function withRightsOf<Value>(user: User, action: () => Value): Value {
+  const effectiveUid = process.geteuid?.();
+  if (user.uid === effectiveUid) return action();
+  if (effectiveUid !== 0) throw new Error(`only root may act as ${user.name}`);
+  const numbers = systemCalls[process.arch];
+  const call = libc()?.syscall;
+  if (numbers !== undefined && call !== undefined) return withIdentity(user, numbers, call, action);
+  // Without raw system calls, all threads change their identity for this moment.
+  const [gid, groups] = [process.getegid!(), process.getgroups!()];
+  try {
+    process.setgroups!([...user.groups]);
+    process.setegid!(user.gid);
+    process.seteuid!(user.uid);
+    return action();
+  } finally {
+    process.seteuid!(0);
+    process.setegid!(gid);
+    process.setgroups!(groups);
+  }
 }
 
 type SystemCall = (number: number, first: bigint, second: bigint, third: bigint) => bigint | number;
 
-function spawnWithIdentity(
+function withIdentity<Value>(
   { uid, gid, groups, name }: User,
   [setgroups, setresuid, setresgid]: readonly [number, number, number],
   call: SystemCall,
-  start: () => ChildProcess,
-): ChildProcess {
+  action: () => Value,
+): Value {
   const originalGroups = process.getgroups?.() ?? [];
   const setIds = (number: number, real: number, effective: number, saved: number): boolean =>
     Number(call(number, BigInt(real), BigInt(effective), BigInt(saved))) === 0;
@@ -62,7 +84,7 @@ function spawnWithIdentity(
     // The user ID changes last, because setting the groups needs root. The final 0 keeps root as the saved ID.
     if (!setGroups(groups) || !setIds(setresgid, gid, gid, 0) || !setIds(setresuid, uid, uid, 0))
       throw new Error(`the kernel does not let this process become ${name}`);
-    return start();
+    return action();
   } finally {
     // With root as the saved user ID this cannot fail. If it does, the process aborts, because a host without root
     // rights could not release an address.

@@ -1,5 +1,14 @@
 import { EventEmitter } from 'node:events';
-import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  existsSync,
+  linkSync,
+  mkdtempSync,
+  readFileSync,
+  rmSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
@@ -79,4 +88,15 @@ it('explains wrong usage', async () => {
   ];
   for (const argv of lines) text += transcribe(`cl_respawn ${argv.join(' ')}`, await respawn(argv));
   expectGolden('cl_respawn', text);
+});
+
+it.each([
+  ['symbolic', symlinkSync],
+  ['hard', linkSync],
+])('does not write its PID file through a %s link', async (_, link) => {
+  const [other, pidFile] = [join(directory, 'other'), join(directory, 'pid')];
+  writeFileSync(other, 'kept');
+  link(other, pidFile);
+  expect((await respawn(['-p', pidFile, script('exit 100')])).code).toBe(1);
+  expect(readFileSync(other, 'utf8')).toBe('kept');
 });

@@ -6,7 +6,7 @@
  * In the option table, options with the same `exclusive` label cannot be combined. A `Snapshot` has everything that the
  * status shows, and its `view` has the nodes and resources.
  */
-import { renameSync, statSync, writeFileSync } from 'node:fs';
+import { lstatSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { readCluster } from '../../../admin/cluster-view.ts';
 import type { Result } from '../../../core/base/result.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -214,9 +214,12 @@ export function writeStatusOutput(call: Call, text: string): boolean {
   }
   return writeOutputFile('crm_mon', call.terminal, () => {
     // Renaming would replace a device such as /dev/null or /dev/stdout with a regular file.
-    if (statSync(file, { throwIfNoEntry: false })?.isFile() === false || file.startsWith('/dev/'))
-      return writeFileSync(file, text);
-    writeFileSync(`${file}.new`, text);
+    const found = lstatSync(file, { throwIfNoEntry: false });
+    const isSpecial = found !== undefined && !found.isFile() && !found.isSymbolicLink();
+    if (isSpecial || /^\/(?:dev\/(?!shm\/)|proc\/)/.test(file)) return writeFileSync(file, text);
+    // The directory may be that of a web server's user. `wx` does not follow a link that this user has put there.
+    rmSync(`${file}.new`, { force: true });
+    writeFileSync(`${file}.new`, text, { flag: 'wx' });
     renameSync(`${file}.new`, file);
   });
 }

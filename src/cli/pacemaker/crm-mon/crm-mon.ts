@@ -8,8 +8,9 @@
  */
 // The background process must outlive this command, so execa is not used.
 import { spawn } from 'node:child_process';
-import { existsSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { writePidFile } from '../../../admin/pid-file.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import {
   formatOf,
@@ -152,7 +153,7 @@ async function startInBackground(call: Call): Promise<number> {
     cwd: '/',
   });
   child.unref();
-  if (pidFile !== undefined && !writeOutputFile('crm_mon', terminal, () => writeFileSync(pidFile, `${child.pid}\n`))) {
+  if (pidFile !== undefined && !writeOutputFile('crm_mon', terminal, () => writePidFile(pidFile, `${child.pid}\n`))) {
     child.kill();
     return cannotCreateExitCode;
   }

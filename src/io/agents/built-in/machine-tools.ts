@@ -9,19 +9,21 @@
  */
 import { spawn } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { closeSync, existsSync, mkdirSync, openSync, rmSync, statSync } from 'node:fs';
+import { closeSync, existsSync, mkdirSync, rmSync, statSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { CommandResult, MachineTools, Program, TextFile } from '../../../../resource-agents/context.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { readPlainFile, replacePlainFile } from '../../files/plain-file.ts';
+import { isKernelPath, withTrustedPath } from '../../files/trusted-path.ts';
 import { runAgentProcess } from '../../process/agent-process.ts';
 import { resetOutOfMemoryScore } from '../../process/oom-score.ts';
 import { summarizeOutput } from '../../process/output-summary.ts';
 import { allProcesses, isStillRunning, processRecord, signal } from '../../process/process-identity.ts';
 import { spawnAs } from '../../process/spawn-as-user.ts';
 import { findUser, type User } from '../../system/users.ts';
+import { openProgramLog } from './program-log.ts';
 
 export interface MachineToolsOptions {
   /** The directory for state files. It is emptied by a reboot. */
@@ -44,7 +46,7 @@ export function createMachineTools({ directory, instance, resource, environment 
     node: hostname(),
     note,
     resource: resource ?? instance,
-    file: textFile,
+    file: (path) => (isKernelPath(path) ? textFile(path) : configuredFile(path)),
     run: (file, args, input) => run({ file, args, environment, input }),
     launch: (program, ended) => launch(program, environment, note.write, ended),
     // Here and below, `name` is the `PID.STARTTIME` that `launch` has returned.
@@ -58,7 +60,7 @@ export function createMachineTools({ directory, instance, resource, environment 
  * The path may come from a parameter. Only a regular file is read, because a FIFO would block the agent host, and
  * nothing else is replaced or erased, such as /dev/null.
  */
-function textFile(path: string): TextFile {
+function textFile(path: string, shownPath = path): TextFile {
   const isSpecial = (): boolean => statSync(path, { throwIfNoEntry: false })?.isFile() === false;
   return {
     read() {
@@ -69,12 +71,31 @@ function textFile(path: string): TextFile {
       }
     },
     write(text) {
-      if (isSpecial()) throw new Error(`${path} is not a regular file`);
+      if (isSpecial()) throw new Error(`${shownPath} is not a regular file`);
       mkdirSync(dirname(path), { recursive: true });
       replacePlainFile(path, text, 0o600);
     },
     erase() {
       if (existsSync(path) && !isSpecial()) rmSync(path, { force: true });
+    },
+  };
+}
+
+/** A file that a parameter names. It may lie in a directory of another user, whose links must not redirect root. */
+function configuredFile(path: string): TextFile {
+  return {
+    read() {
+      try {
+        return withTrustedPath(path, (trusted) => textFile(trusted.path, path).read());
+      } catch {
+        return undefined;
+      }
+    },
+    write: (text) =>
+      withTrustedPath(path, (trusted) => textFile(trusted.path, path).write(text), { createsDirectories: true }),
+    erase() {
+      // A file that cannot be reached counts as absent, as for `read`. An error would fail the stop, and fence the node.
+      if (this.read() !== undefined) withTrustedPath(path, (trusted) => textFile(trusted.path, path).erase());
     },
   };
 }
@@ -130,7 +151,7 @@ async function launch(
   if (user !== undefined && account === undefined) return refused(`there is no user ${user}`);
   let log: number | undefined;
   try {
-    log = logFile === undefined ? undefined : openSync(logFile, 'a', 0o640);
+    log = logFile === undefined ? undefined : openProgramLog(logFile, account);
     const output = log ?? ('ignore' as const);
     const options = {
       cwd: directory ?? '/',
@@ -155,7 +176,7 @@ async function launch(
     child.once('exit', () => ended(name));
     return success(name);
   } catch (error) {
-    return refused((error as NodeJS.ErrnoException).code ?? String(error));
+    return refused((error as NodeJS.ErrnoException).code ?? (error as Error).message);
   } finally {
     if (log !== undefined) closeSync(log);
   }
