@@ -3,9 +3,10 @@
  * Pacemaker nor whole hosts. `RECORDINGS` names another folder of recordings, and `KEEP` a folder for our results and logs.
  * `PACE` is a seed for other timings.
  */
+import './virtual/mocks.ts';
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { expect, it, vi } from 'vitest';
+import { expect, it } from 'vitest';
 import { compare } from './compare.ts';
 import { describeDifference, isExcused } from './excuses.ts';
 import { generateStory } from './generate.ts';
@@ -13,17 +14,6 @@ import type { Observation } from './observation.ts';
 import { stories } from './stories.ts';
 import type { Story } from './story.ts';
 import { playVirtually } from './virtual/player.ts';
-
-vi.mock('../../src/io/process/agent-process.ts', () => import('./virtual/boundaries.ts'));
-vi.mock('../../src/planner/cib-server.ts', () => import('./virtual/boundaries.ts'));
-vi.mock('../../src/client/connection.ts', async (original) => ({
-  ...(await original<object>()),
-  ask: (await import('./virtual/boundaries.ts')).ask,
-}));
-// Fake timers do not reach this module.
-vi.mock('node:timers/promises', () => ({
-  setTimeout: (ms: number) => new Promise((resolve) => setTimeout(resolve, ms)),
-}));
 
 const { RECORDINGS: recordings = join(import.meta.dirname, 'recorded'), KEEP: keep, PACE: pace = '0' } = process.env;
 const page = readFileSync(join(import.meta.dirname, '../../docs/reference/pacemaker-differences.md'), 'utf8');

@@ -101,7 +101,7 @@ export function createMachineSupervision(parts: MachineSupervisionParts): Machin
   };
 }
 
-function statusLine({ node }: Engine): string {
+export function statusLine({ node }: Engine): string {
   const { self, peer } = node.options;
 
   const line = `${self} is ${ownStatus(node)}, ${peer} is ${peerStatus(node)}; ${activityText(node)}; ${protectionOf(node).state}`;

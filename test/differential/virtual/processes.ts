@@ -24,6 +24,7 @@ export type After = (ms: number, task: () => void) => void;
 const plannerPipeMs = 5;
 const hostPipeMs = 1;
 const fenceMs = 500;
+const noAnswer = 'no answer';
 
 export function valueIn<Value>(result: { ok: true; value: Value } | { ok: false; problem: unknown }): Value {
   if (!result.ok) throw new Error(JSON.stringify(result.problem));
@@ -80,6 +81,8 @@ export function virtualPlanner(
 export interface Strip {
   fence(action: FenceCall['action']): void;
   isOn(): boolean;
+  /** A device that does not answer fails its checks, and fences nothing. */
+  answers(): boolean;
 }
 
 /** No story uses a built-in agent. */
@@ -124,11 +127,14 @@ export function virtualAgentHost(first: HostSettings, clock: Clock, strip: Strip
     reorder: (group, resources) => send({ type: 'order', group, resources: resources.map(({ written }) => written) }),
     fence: ({ attempt, action }) =>
       after(fenceMs, () => {
+        if (!strip.answers())
+          return handlers.fenced?.({ attempt, outcome: 'failed', verified: false, detail: noAnswer });
         strip.fence(action);
         handlers.fenced?.({ attempt, outcome: 'confirmed', verified: true, detail: '' });
       }),
     probeFenceDevice: ({ device, power }) =>
       after(fenceMs, () => {
+        if (!strip.answers()) return handlers.fenceDeviceProbed?.({ device, ok: false, detail: noAnswer });
         const state = power ? ({ power: strip.isOn() ? 'on' : 'off' } as const) : {};
         handlers.fenceDeviceProbed?.({ device, ok: true, detail: '', ...state });
       }),

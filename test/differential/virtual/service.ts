@@ -1,7 +1,8 @@
 /**
  * One run of the cluster service on a virtual machine. It wires the daemon's real parts together as `start-daemon.ts` and
- * `running-node.ts` do, but without sockets, signals, hooks and a journal.
+ * `running-node.ts` do, in either mode, but without sockets, signals, hooks and a journal.
  */
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Result, success } from '../../../src/core/base/result.ts';
 import type { DatagramLink } from '../../../src/core/config/configuration.ts';
@@ -16,7 +17,10 @@ import { createScriptMessages } from '../../../src/daemon/control/script-message
 import { CrmMode } from '../../../src/daemon/crm/crm-mode.ts';
 import { createAgentHostEvents } from '../../../src/daemon/driver/agent-host-events.ts';
 import { createDriver } from '../../../src/daemon/driver/driver.ts';
+import { defaultWeightAndSite } from '../../../src/daemon/state/host-cache.ts';
 import { openRecords } from '../../../src/daemon/state/records.ts';
+import { buildStatus, configurationReport } from '../../../src/daemon/status/status-report.ts';
+import { statusLine } from '../../../src/daemon/supervision/machine-supervision.ts';
 import { initialHostSettings } from '../../../src/io/agents/host-settings.ts';
 import { PendingAttributes } from '../../../src/io/files/pending-attributes.ts';
 import { describeLine } from '../../../src/messages/catalogue.ts';
@@ -24,9 +28,11 @@ import type { Disk } from '../../../src/ports/disk.ts';
 import type { Log } from '../../../src/ports/log.ts';
 import type { Network } from '../../../src/ports/network.ts';
 import type { PlainFiles } from '../../../src/ports/plain-files.ts';
-import { configurationOf, createFollowingClock, engineOf } from '../../daemon/fake-daemon.ts';
+import { cibSocket } from '../../../src/protocol/cib-messages.ts';
+import { controlSockets } from '../../../src/protocol/sockets.ts';
+import type { StatusReport } from '../../../src/protocol/status.ts';
+import { configurationOf, createFollowingClock, engineOf, type Texts } from '../../daemon/fake-daemon.ts';
 import type { Cable } from '../../fakes/fake-network.ts';
-import { pairbeatConf, pairbeatDirectives } from '../cluster.ts';
 import type { NodeName } from '../story.ts';
 import { type Endpoints, endpoints } from './boundaries.ts';
 import type { Vary } from './pace.ts';
@@ -40,7 +46,11 @@ export interface Machine {
   readonly name: NodeName;
   readonly runDir: string;
   readonly ocfRoot: string;
+  /** The files of /etc/ha.d, which also select the mode. */
+  readonly texts: Texts;
   readonly cable: Cable;
+  /** The network devices whose packets are lost. */
+  readonly cutDevices: ReadonlySet<string>;
   readonly shared: Shared;
   readonly vary: Vary;
   readonly strip: Strip;
@@ -59,6 +69,8 @@ export class Service {
   #close = (): void => undefined;
   requestStop = (): void => undefined;
   coordinator = (): string | undefined => undefined;
+  /** The line that `systemctl status` would show. */
+  statusLine = (): string => '';
 
   constructor(machine: Machine) {
     this.#machine = machine;
@@ -92,6 +104,15 @@ export class Service {
     };
   }
 
+  async #openCrmMode(peer: NodeName, log: Log, nowUs: () => number): Promise<CrmMode> {
+    const { name, runDir, vary, fault } = this.#machine;
+    const planner = virtualPlanner(this.#disk('crm'), name, peer, runDir, this.#after, vary);
+    const pendingAttributes = new PendingAttributes(join(runDir, 'owed'), fault);
+    const crm = new CrmMode({ planner, log, nowUs, pendingAttributes });
+    await crm.open();
+    return crm;
+  }
+
   async start(): Promise<void> {
     const machine = this.#machine;
     const { name, runDir, ocfRoot, fault } = machine;
@@ -102,12 +123,12 @@ export class Service {
     const clock = createFollowingClock();
     const { nowUs } = clock;
     const log: Log = { write: (_level, message) => machine.writeLog(describeLine(message)) };
-    const planner = virtualPlanner(this.#disk('crm'), name, peer, runDir, after, machine.vary);
-    const pendingAttributes = new PendingAttributes(join(runDir, 'owed'), fault);
-    const crm = new CrmMode({ planner, log, nowUs, pendingAttributes });
-    await crm.open();
-    const texts = { timing: pairbeatDirectives.join('\n'), haresources: '', pairbeatConf, autoFailback: 'legacy' };
-    const live = createLiveConfiguration(crm.apply(configurationOf(name, texts)));
+    const parsed = configurationOf(name, machine.texts);
+    const crm = parsed.resourceManager === 'crm' ? await this.#openCrmMode(peer, log, nowUs) : undefined;
+    // The crm shell tells the mode by which sockets exist.
+    for (const socket of [controlSockets.read, ...(crm === undefined ? [] : [cibSocket])])
+      writeFileSync(join(runDir, socket.name), '');
+    const live = createLiveConfiguration(crm?.apply(parsed) ?? parsed);
     const { configuration } = live;
     const firstStart = machine.generation === 0;
     const nextGeneration = (atLeast = 0): number => {
@@ -121,46 +142,62 @@ export class Service {
     const delayMs = machine.vary(networkMs);
     const network: Network = {
       ...station,
-      transmit: (link, bytes) => void setTimeout(station.transmit, delayMs, link, Uint8Array.from(bytes)),
+      transmit(link, bytes) {
+        const isCut = links.some(({ id, device }) => id === link && machine.cutDevices.has(device));
+        if (!isCut) setTimeout(station.transmit, delayMs, link, Uint8Array.from(bytes));
+      },
     };
     const settings = {
       ...initialHostSettings,
       ...tuningFor('agentHost', configuration.tuning),
       ocfRoot,
       environment: { PAIRBEAT_RUN_DIR: runDir },
-      calls: crm.calls,
+      ...(crm === undefined ? {} : { calls: crm.calls }),
     };
     const host = virtualAgentHost(settings, clock, machine.strip, after);
     const ignored = (): void => undefined;
     const driver = createDriver(engine, {
       ...{ clock, log, network, host, records, fault },
       ping: { send: ignored },
-      journal: { event: ignored, effect: ignored, milestone: ignored, settled: () => crm.afterStep() },
+      journal: { event: ignored, effect: ignored, milestone: ignored, settled: () => crm?.afterStep() },
       loadAverage: () => '0.1',
       ownDeadtime: ignored,
       guardianIdentity: ignored,
       clusterEvent: ignored,
-      ask: (question) => crm.ask(question),
-      storeMessage: (message) => crm.fromPeer(message),
+      ask: (question) => crm?.ask(question),
+      storeMessage: (message) => crm?.fromPeer(message),
       exit: () => after(1, () => this.end()),
     });
     this.requestStop = driver.requestStop;
     this.coordinator = () => engine.node.crm?.coordinator;
+    this.statusLine = () => statusLine(engine);
     this.#close = () => {
-      for (const part of [driver, network, crm]) part.close();
+      for (const part of [driver, network, crm]) part?.close();
     };
 
-    // The stories only send requests that go to the driver, so the other parts of these two are left out.
+    // Reloads, keys, link tests and the node list are left out of these two.
     const nowMs = (): number => Math.round(nowUs() / 1000);
     const administration = {} as Administration;
-    const handle = createControlHandler({ driver, nowMs, self: name, peer } as ControlHandlerOptions);
+    const prober = createFenceProber(configuration, peer, host, clock);
+    const status = (): StatusReport =>
+      buildStatus({
+        ...{ engine, configuration, nowUs: nowUs(), version: '0', pid: 1, hostPid: 2, counters: {} },
+        failedLinks: new Set(),
+        lastFailover: undefined,
+        weightAndSiteOf: () => defaultWeightAndSite,
+      });
+    const handle = createControlHandler({
+      ...{ driver, nowMs, self: name, peer, status },
+      probeFence: () => prober.run(),
+      configuration: () => configurationReport(engine.node),
+    } as ControlHandlerOptions);
     const caller = { rights: 'admin', isOperator: true, who: 'root', gone: new AbortController().signal };
     own.control = (verb, args) =>
       handle(...([verb, args, caller] as Parameters<typeof handle>)) as Promise<Result<unknown>>;
     const receipts: (() => void)[] = [];
     const fifo = createScriptMessages({
       ...{ file: 'fifo', driver, administration, log, nowMs },
-      keepPermanent: (request) => crm.keepPermanent(request),
+      keepPermanent: crm === undefined ? undefined : (request) => crm.keepPermanent(request),
       received: (receipt) => receipts[Number(receipt)]!(),
     });
     const setAttribute = (attribute: string, value: number): Promise<void> =>
@@ -178,10 +215,10 @@ export class Service {
     });
     const feed = (event: NodeEvent): void => driver.feed({ to: 'node', event });
     const events = createAgentHostEvents(feed, clock);
-    const fencing = createFenceProber(configuration, peer, host, clock).handlers(feed, clock);
+    const fencing = prober.handlers(feed, clock);
     const hello = await host.connect(guardianSettingsOf(configuration), { ...events.handlers, ...fencing });
     driver.boot(hello, { ...records, firstStart });
     events.begin();
-    crm.connect({ driver, host, live, engine });
+    crm?.connect({ driver, host, live, engine });
   }
 }
