@@ -15,6 +15,7 @@ import type { Engine, EngineEvent } from '../core/engine.ts';
 import { hasClient } from '../core/node/clients/client-queries.ts';
 import { peerStatus } from '../core/node/cluster-events.ts';
 import { isHostRunning } from '../io/agent-host/host-launch.ts';
+import { createDurableFiles } from '../io/files/durable-file.ts';
 import type { Journal } from '../io/journal/journal.ts';
 import type { Logger } from '../io/log/logger.ts';
 import { endProcess } from '../io/system/end-process.ts';
@@ -29,7 +30,7 @@ import type { Ping } from '../ports/ping.ts';
 import type { Directories } from '../protocol/directories.ts';
 import type { KeysReport } from '../protocol/schemas.ts';
 import type { StatusReport } from '../protocol/status.ts';
-import { createAlerts, deferredAlerts } from './alerts/alerts.ts';
+import { type Alerts, createAlerts, deferredAlerts } from './alerts/alerts.ts';
 import { AlertWatcher } from './alerts/watcher.ts';
 import { guardianCredentialsOf, guardianSettingsOf } from './configuration/guardian-settings.ts';
 import type { LiveConfiguration } from './configuration/live-configuration.ts';
@@ -94,6 +95,7 @@ export class RunningNode {
   readonly #parts: NodeParts;
   readonly #driver: Driver;
   readonly #hooks: Hooks;
+  readonly #alerts: Alerts;
   /** Runs the optional script `resource.d/startstop` before and after the daemon's start and stop. */
   readonly #startStop: StartStop;
   /** Heartbeat's file `hostcache`, with the weight and site of each node. */
@@ -134,8 +136,14 @@ export class RunningNode {
       uuidOf: (node) => (node === self ? parts.engine.node.options.uuid : parts.engine.node.peer.uuid),
       log: parts.log,
     });
-    const sendAlert = createAlerts({ ...parts, configuration: () => parts.configuration });
-    const alerts = new AlertWatcher(parts.engine, deferredAlerts(sendAlert, parts.log));
+    this.#alerts = createAlerts({
+      ...parts,
+      configuration: () => parts.configuration,
+      runDir: parts.directories.runDir,
+      disk: createDurableFiles(parts.directories.stateDir),
+      nowMs: () => parts.clock.nowUs() / 1000,
+    });
+    const alerts = new AlertWatcher(parts.engine, deferredAlerts(this.#alerts.send, parts.log));
     this.#driver = createDriver(parts.engine, {
       ...parts,
       // Alerts, the debug log and crm mode observe the core by wrapping the recorder that writes the journal.
@@ -219,6 +227,7 @@ export class RunningNode {
     this.#hostEvents.begin();
     this.#parts.crm?.connect({ ...this.#parts, driver: this.#driver });
     this.#openScriptFifo();
+    void this.#alerts.open();
     if (this.#stopAsked) void this.#startStop.run('pre-stop').then(() => this.#driver.requestStop());
     // A `heartbeat` command that started the daemon in the background returns when it finds the pid file.
     writePidFiles(this.#pidFiles, this.#parts.log);
@@ -322,7 +331,7 @@ export class RunningNode {
       nowMs: () => Math.round(clock.nowUs() / 1000),
       parameters: () => configuration.parameters,
       reload: (options) => this.#change.reload(options),
-      restart: (who) => this.#change.restart(who),
+      restart: (who) => this.#alerts.save().then(() => this.#change.restart(who)),
       timeline: (count) => recorder.timeline(clock.nowUs(), count),
       status: () => this.#status(),
       configuration: () => configurationReport(this.#parts.engine.node),
@@ -403,7 +412,7 @@ export class RunningNode {
   async #leave(code: number, keepHost: boolean): Promise<void> {
     const { host, network } = this.#parts;
     notifyServiceManager('STOPPING=1');
-    await this.#supervision.end();
+    await Promise.all([this.#supervision.end(), this.#alerts.finish()]);
     // The agent host runs this hook to its end even after it has been dismissed.
     void this.#startStop.run('post-stop', code);
     host.dismiss(keepHost);

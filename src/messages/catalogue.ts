@@ -10,6 +10,7 @@ import type { Problem } from '../core/base/result.ts';
 import { administrationMessages } from './administration.ts';
 import { agentTestMessages } from './agent-test.ts';
 import { agentMessages } from './agents.ts';
+import { alertMessages } from './alerts.ts';
 import { attributeMessages } from './attributes.ts';
 import { cibMessages } from './cib.ts';
 import { commandMessages } from './commands.ts';
@@ -62,6 +63,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Writing resource agents': agentTestMessages,
   'Respawn programs, watchdog and log': respawnMessages,
   Monitoring: monitoringMessages,
+  Alerts: alertMessages,
   Maintenance: maintenanceMessages,
   'Files and clock': storageMessages,
   Configuration: configurationMessages,

@@ -85,6 +85,8 @@ export function reportsProblem(alert: Alert): boolean {
 export interface Message {
   readonly to: { readonly kind: 'mail'; readonly address: string } | { readonly kind: 'webhook'; readonly url: string };
   readonly smtp: string;
+  readonly smtpTls?: 'opportunistic' | 'verify';
+  readonly caFile?: string;
   readonly sender: string;
   readonly timeoutMs: number;
   readonly subject: string;
@@ -92,6 +94,10 @@ export interface Message {
   readonly alert: Alert;
   /** The node that sends the alert. */
   readonly reportedBy: string;
+  /** Identifies the alert in all attempts. A daemon of an earlier release sends neither this nor `receiptFile`. */
+  readonly id?: string;
+  /** The file in which the sender reports the result. */
+  readonly receiptFile?: string;
   readonly sequence: number;
   /** The time of the event, in ISO 8601. */
   readonly time: string;

@@ -128,9 +128,12 @@ export function effectiveTuning(parsed: ParsedDirectives): Tuning {
 }
 
 function effectiveAlerting({ scalars, alerts }: ParsedDirectives, { nodeName }: HostFacts): AlertingConfiguration {
+  const caFile = scalars.get('alert_ca_file')?.value;
   return {
     targets: alerts,
     smtp: String(directiveValue({ scalars }, 'alert_smtp')),
+    smtpTls: directiveValue({ scalars }, 'alert_smtp_tls') === 'verify' ? 'verify' : 'opportunistic',
+    ...(caFile === undefined ? {} : { caFile: String(caFile) }),
     sender: String(scalars.get('alert_sender')?.value ?? `pairbeat@${nodeName}`),
     timeoutMs: numberValue({ scalars }, 'alert_timeout'),
   };

@@ -86,6 +86,10 @@ export interface AlertingConfiguration {
   readonly targets: readonly AlertTarget[];
   /** The mail server, as `host` or `host:port`. */
   readonly smtp: string;
+  /** With `verify`, mail is sent only over TLS, and only to a server with a valid certificate. */
+  readonly smtpTls: 'opportunistic' | 'verify';
+  /** A file with further certificate authorities, for mail and webhooks. */
+  readonly caFile?: string;
   readonly sender: string;
   readonly timeoutMs: number;
 }

@@ -1,44 +1,115 @@
 /**
- * Sends each alert that `watcher.ts` detects to the configured recipients: `alert_mail`, `alert_webhook`,
- * `alert_agent`, and the alerts of the CIB. The daemon does not send anything itself. It asks the agent host to run the
- * alert agent, or the program `alert-sender` for mails and webhooks. Each recipient has its own queue, so that an
- * unresponsive mail server delays only its own mails.
- *
- * The agent host is the separate process that runs resource agents and other programs for the daemon.
+ * Passes each alert to the recipients that are subscribed to it: `alert_mail`, `alert_webhook`, `alert_agent`, and the
+ * alerts of the CIB. An alert agent is run once (`agent-call.ts`). Mails and webhooks go through the outbox, which
+ * retries them, and which is saved for the next daemon.
  */
-import type { AlertAgent, AlertTarget, Configuration } from '../../core/config/configuration.ts';
+import { randomUUID } from 'node:crypto';
+import type { AlertAgent, AlertTarget } from '../../core/config/configuration.ts';
 import { describeAlertTarget } from '../../core/config/messages/effective-values.ts';
-import { productFile } from '../../io/system/product-files.ts';
-import type { AgentHost, HookCall } from '../../ports/agents.ts';
+import type { Disk } from '../../ports/disk.ts';
 import type { Log } from '../../ports/log.ts';
-import { type Alert, type Message, reportsProblem } from '../../protocol/alerts.ts';
-import { whyNotRun } from '../hooks/hook-list.ts';
-import { type AlertContext, agentVariables } from './alert-environment.ts';
+import { type Alert, reportsProblem } from '../../protocol/alerts.ts';
+import { agentCall } from './agent-call.ts';
+import { attemptDelivery, type DeliveryParts, type MessageTarget, recipientKey } from './delivery.ts';
+import { Outbox } from './outbox.ts';
+import { OutboxFile } from './outbox-file.ts';
 
-export interface AlertsOptions {
-  readonly configuration: () => Configuration;
-  readonly host: Pick<AgentHost, 'runHook'>;
+export interface AlertsOptions extends DeliveryParts {
+  /** The state directory. It must not share its queue of writes with the records for which a failover waits. */
+  readonly disk: Disk;
+  readonly nowMs: () => number;
   readonly log: Log;
 }
 
-export function createAlerts(options: AlertsOptions): (alert: Alert) => void {
-  // The alerts of this daemon are numbered, so that a recipient can put them in order.
+export interface Alerts {
+  /** Takes over the alerts that the previous daemon left. New alerts are held until then, so that the order is kept. */
+  open(): Promise<void>;
+  send(alert: Alert): void;
+  /** Saves the waiting alerts now, because the daemon is about to be replaced. */
+  save(): Promise<void>;
+  /** Gives the alerts that are on their way a few seconds, and saves the rest, because the daemon is stopping. */
+  finish(): Promise<void>;
+}
+
+/** A hung disk delays alerts, a stop or a restart for no longer than this. */
+const diskWaitMs = 2000;
+const finishWaitMs = 5000;
+const finishPollMs = 50;
+/** The limit on alerts that are held until `open` has ended. */
+const heldMax = 2000;
+
+export function createAlerts(options: AlertsOptions): Alerts {
+  const { configuration, host, log, nowMs } = options;
+  const targetOf = (recipient: string): MessageTarget | undefined =>
+    configuration()
+      .alerting.targets.filter((target) => target.kind !== 'agent')
+      .find((target) => recipientKey(target) === recipient);
+  const outbox: Outbox = new Outbox({
+    // The outbox tries only recipients that `nameOf` has just found.
+    attempt: (recipient, waiting) => attemptDelivery(options, targetOf(recipient)!, waiting),
+    nameOf(recipient) {
+      const target = targetOf(recipient);
+      return target === undefined ? undefined : describeAlertTarget(target);
+    },
+    changed: () => file.saveSoon(),
+    nowMs,
+    log,
+  });
+  const file = new OutboxFile(options.disk, log, () => outbox.queues);
+  // The alerts are numbered, so that a recipient can put them in order.
   let sequence = 0;
-  return (alert) => {
-    const configuration = options.configuration();
-    const { targets } = configuration.alerting;
+  let held: { readonly alert: Alert; readonly wallMs: number }[] | undefined = [];
+
+  function dispatch(alert: Alert, wallMs: number): void {
+    const { alerting, nodes } = configuration();
+    const targets = alerting.targets.filter((target) => isSubscribed(target, alert));
     if (targets.length === 0) return;
     sequence++;
-    const nodes = [...configuration.nodes].sort();
-    const context = { alert, sequence, wallMs: Date.now(), nodes };
-    for (const target of targets) {
-      if (!isSubscribed(target, alert)) continue;
-      const call =
-        target.kind === 'agent' ? agentCall(target, context, options) : senderCall(target, context, configuration);
-      if (call !== undefined)
-        options.host.runHook({ ...call, name: describeAlertTarget(target), queue: queueOf(target) });
+    const waiting = { id: randomUUID(), alert, sequence, wallMs };
+    const recipients = new Set(targets.filter((target) => target.kind !== 'agent').map(recipientKey));
+    for (const recipient of recipients) outbox.add(recipient, waiting);
+    for (const target of targets.filter((target) => target.kind === 'agent')) {
+      const call = agentCall(target, { ...waiting, nodes: [...nodes].sort() }, alerting.timeoutMs, log);
+      if (call !== undefined) host.runHook(call);
     }
+  }
+
+  async function restore(): Promise<void> {
+    for (const { recipients, ...waiting } of await file.load()) {
+      sequence = Math.max(sequence, waiting.sequence);
+      // The age is negative if the date has been set back.
+      const ageMs = Math.max(0, Date.now() - waiting.wallMs);
+      for (const recipient of recipients) outbox.add(recipient, waiting, ageMs);
+    }
+  }
+
+  const save = (): Promise<void> => within(diskWaitMs, file.save());
+
+  return {
+    async open() {
+      await within(diskWaitMs, restore());
+      const alerts = held ?? [];
+      held = undefined;
+      for (const { alert, wallMs } of alerts) dispatch(alert, wallMs);
+    },
+    send(alert) {
+      if (held !== undefined && held.length < heldMax) held.push({ alert, wallMs: Date.now() });
+      else dispatch(alert, Date.now());
+    },
+    save,
+    async finish() {
+      // The alerts of the daemon's last step are still deferred (`deferredAlerts`).
+      await new Promise(setImmediate);
+      for (let waitedMs = 0; outbox.isDelivering && waitedMs < finishWaitMs; waitedMs += finishPollMs)
+        await new Promise((resolve) => setTimeout(resolve, finishPollMs));
+      await save();
+    },
   };
+}
+
+/** Resolves when the work is done, or when the time is up. */
+function within(milliseconds: number, work: Promise<void>): Promise<void> {
+  return Promise.race([work, new Promise<void>((resolve) => setTimeout(resolve, milliseconds).unref())]);
 }
 
 /**
@@ -70,53 +141,4 @@ function isSubscribed(target: AlertTarget, alert: Alert): boolean {
   const { eventKinds = defaultAlertKinds, attributes } = target;
   if (!eventKinds.some((kind) => kind === alert.kind)) return false;
   return alert.kind !== 'attribute' || attributes === undefined || attributes.includes(alert.name);
-}
-
-/** Names the recipient's queue in the agent host. Programs in the same queue run one after another. */
-const queueOf = (target: AlertTarget): string => `alert ${JSON.stringify(target)}`;
-
-function agentCall(
-  target: AlertAgent,
-  context: AlertContext,
-  { configuration, log }: AlertsOptions,
-): HookCall | undefined {
-  const reason = whyNotRun(target.file);
-  if (reason !== undefined) {
-    const { file: hook } = target;
-    // An empty reason means that the file is missing or not executable. Any other says why it is unsafe to run as root.
-    const missing = { code: 'hook-failed', fields: { hook, how: 'there is no such executable' } };
-    log.write('warning', reason === '' ? missing : { code: 'hook-unsafe', fields: { hook, reason } });
-    return undefined;
-  }
-  const { timeoutMs = configuration().alerting.timeoutMs } = target;
-  // As in Pacemaker, the agent gets the alert in `CRM_alert_*` environment variables.
-  return { file: target.file, args: [], environment: agentVariables(context, target), timeoutMs };
-}
-
-/** The sender process gets this much more than its own timeout, so that it can report the error before it is killed. */
-const graceMs = 2000;
-
-function senderCall(
-  target: Exclude<AlertTarget, { kind: 'agent' }>,
-  { alert, sequence, wallMs }: AlertContext,
-  { alerting, localNode }: Configuration,
-): HookCall {
-  const message: Message = {
-    to: target.kind === 'mail' ? { kind: 'mail', address: target.to } : target,
-    smtp: alerting.smtp,
-    sender: alerting.sender,
-    timeoutMs: alerting.timeoutMs,
-    subject: `${reportsProblem(alert) ? 'PROBLEM' : 'OK'} ${localNode}: ${alert.text}`,
-    text: alert.text,
-    alert,
-    reportedBy: localNode,
-    sequence,
-    time: new Date(wallMs).toISOString(),
-  };
-  return {
-    file: process.execPath,
-    args: [productFile('dist/bin/alert-sender.js')],
-    environment: { PAIRBEAT_ALERT: JSON.stringify(message) },
-    timeoutMs: alerting.timeoutMs + graceMs,
-  };
 }

@@ -1,7 +1,7 @@
 /** Tests the delivery of alerts: to agents with Pacemaker's variables, and to a local mail server and web server. */
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer as createWebServer, type IncomingMessage } from 'node:http';
-import { type AddressInfo, createServer, type Server } from 'node:net';
+import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
@@ -14,11 +14,12 @@ import type { HookCall } from '../../../src/ports/agents.ts';
 import type { Alert, Message } from '../../../src/protocol/alerts.ts';
 import { parse } from '../../core/config/parsing.ts';
 import { soon } from '../../soon.ts';
+import { memoryDisk } from './alerts-fixture.ts';
+import { listening, mailServer } from './mock-servers.ts';
 
 let directory: string;
 let logged: Problem[];
 let runner: HookRunner;
-const closing: (() => void)[] = [];
 
 beforeEach(() => {
   directory = mkdtempSync(join(tmpdir(), 'pairbeat-alerts-'));
@@ -38,7 +39,6 @@ beforeEach(() => {
   );
 });
 afterEach(() => {
-  for (const close of closing.splice(0)) close();
   rmSync(directory, { recursive: true, force: true });
 });
 
@@ -56,16 +56,24 @@ const failed: Alert = {
 const went: Alert = { ...failed, outcome: 'done', exitCode: 0, text: 'httpd on node1: start done' };
 
 /** Sends an alert with these lines in pairbeat.conf. */
-function sendAlert(
+async function sendAlert(
   lines: string,
   alerts: readonly Alert[],
   runHook: (call: HookCall) => void = (call) => runner.submit(call),
-): void {
+): Promise<void> {
   const { configuration, findings } = parse({ pairbeatConf: lines });
   if (configuration === undefined) throw new Error(JSON.stringify(findings));
   const log = { write: (_level: string, message: Problem) => void logged.push(message) };
-  const sent = createAlerts({ configuration: () => configuration, host: { runHook }, log });
-  for (const alert of alerts) sent(alert);
+  const sent = createAlerts({
+    configuration: () => configuration,
+    host: { runHook },
+    log,
+    runDir: directory,
+    disk: memoryDisk(),
+    nowMs: Date.now,
+  });
+  await sent.open();
+  for (const alert of alerts) sent.send(alert);
 }
 
 function agent(body: string): string {
@@ -92,7 +100,7 @@ describe('an alert agent', () => {
   it('gets the variables that Pacemaker documents, with texts passed literally', async () => {
     const out = join(directory, 'out');
     const file = agent(`env | grep -E '^(CRM_alert_|email_)' | sort >> ${out}; echo >> ${out}`);
-    sendAlert(`alert_agent ${file} ops@example.com email_sender=ha@example.com\n`, [lost, failed]);
+    await sendAlert(`alert_agent ${file} ops@example.com email_sender=ha@example.com\n`, [lost, failed]);
     await soon(() => expect(logged.map(({ code }) => code)).toEqual(['hook-done', 'hook-done']));
     const [first = '', second = ''] = readFileSync(out, 'utf8').split('\n\n');
     expect(first).toContain(
@@ -115,21 +123,21 @@ describe('an alert agent', () => {
       expect(second).toContain(`CRM_alert_${line}\n`);
   });
 
-  it('gets every operation, while mails and webhooks get only important alerts', () => {
+  it('gets every operation, while mails and webhooks get only important alerts', async () => {
     const calls: HookCall[] = [];
     const lines = `alert_agent ${agent('exit 0')}\nalert_mail ops@example.com\nalert_webhook https://example.com/hook\n`;
-    sendAlert(lines, [went], (call) => void calls.push(call));
+    await sendAlert(lines, [went], (call) => void calls.push(call));
     expect(calls.map(({ name }) => name)).toEqual([expect.stringContaining('alert_agent')]);
     calls.length = 0;
-    sendAlert(lines, [failed], (call) => void calls.push(call));
+    await sendAlert(lines, [failed], (call) => void calls.push(call));
     expect(calls).toHaveLength(3);
   });
 
-  it('is not run if every user can change it, and is reported if it is missing', () => {
+  it('is not run if every user can change it, and is reported if it is missing', async () => {
     const open = agent('exit 0');
     writeFileSync(open, '#!/bin/sh\n', { mode: 0o755 });
     const missing = join(directory, 'missing.sh');
-    sendAlert(`alert_agent ${missing}\n`, [lost], () => expect.unreachable());
+    await sendAlert(`alert_agent ${missing}\n`, [lost], () => expect.unreachable());
     expect(logged).toMatchObject([{ code: 'hook-failed', fields: { hook: missing } }]);
   });
 });
@@ -137,7 +145,7 @@ describe('an alert agent', () => {
 it('does not delay other recipients, and dropped alerts are logged', async () => {
   const slow = agent('sleep 30');
   const calls: HookCall[] = [];
-  sendAlert(`alert_agent ${slow} first\nalert_agent ${slow} second\n`, [lost], (call) => void calls.push(call));
+  await sendAlert(`alert_agent ${slow} first\nalert_agent ${slow} second\n`, [lost], (call) => void calls.push(call));
   expect(new Set(calls.map(({ queue }) => queue)).size).toBe(2);
   const [first, second] = calls as [HookCall, HookCall];
   for (let count = 0; count < hooksWaitingMax + 2; count++) runner.submit({ ...first, timeoutMs: 100 });
@@ -147,13 +155,13 @@ it('does not delay other recipients, and dropped alerts are logged', async () =>
   await soon(() => expect(logged.map(({ code }) => code)).toContain('hook-done'));
   expect(logged[0]).toEqual({
     code: 'hook-dropped',
-    fields: { hook: `alert_agent ${slow} first`, limit: hooksWaitingMax },
+    fields: { hook: expect.stringContaining(`alert_agent ${slow}`), limit: hooksWaitingMax },
   });
 });
 
-it('keeps the URL of a webhook out of process lists and logs', () => {
+it('keeps the URL of a webhook out of process lists and logs', async () => {
   const calls: HookCall[] = [];
-  sendAlert('alert_webhook https://example.com/services/T0KEN\n', [lost], (call) => void calls.push(call));
+  await sendAlert('alert_webhook https://example.com/services/T0KEN\n', [lost], (call) => void calls.push(call));
   const [{ args, name, environment }] = calls as [HookCall];
   expect(`${args} ${name}`).not.toContain('T0KEN');
   expect(JSON.parse(environment['PAIRBEAT_ALERT']!)).toMatchObject({
@@ -162,45 +170,17 @@ it('keeps the URL of a webhook out of process lists and logs', () => {
 });
 
 /** Returns the message that the sender process gets for this alert. */
-function messageOf(lines: string, alert: Alert): Message {
+async function messageOf(lines: string, alert: Alert): Promise<Message> {
   const calls: HookCall[] = [];
-  sendAlert(lines, [alert], (call) => void calls.push(call));
+  await sendAlert(lines, [alert], (call) => void calls.push(call));
   return JSON.parse(calls[0]!.environment['PAIRBEAT_ALERT']!) as Message;
-}
-
-async function listening(server: Server): Promise<number> {
-  closing.push(() => server.close());
-  await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
-  return (server.address() as AddressInfo).port;
-}
-
-/** Creates a mail server that accepts every mail and collects the lines that it receives. */
-function mailServer(received: string[]): Server {
-  return createServer((socket) => {
-    let inData = false;
-    let rest = '';
-    socket.write('220 ready\r\n');
-    socket.on('data', (data) => {
-      const lines = (rest + data.toString()).split('\r\n');
-      rest = lines.pop() ?? '';
-      for (const line of lines) {
-        received.push(line);
-        if (inData && line !== '.') continue;
-        const word = line.slice(0, 4).toUpperCase();
-        const begins = !inData && word === 'DATA';
-        socket.write(begins ? '354 go on\r\n' : word === 'QUIT' ? '221 bye\r\n' : '250 ok\r\n');
-        inData = begins;
-      }
-    });
-    socket.on('error', () => {});
-  });
 }
 
 describe('a mail', () => {
   it('has one recipient and only the intended headers, whatever a script has printed', async () => {
     const received: string[] = [];
     const port = await listening(mailServer(received));
-    const message = messageOf(
+    const message = await messageOf(
       `alert_mail ops@example.com\nalert_smtp 127.0.0.1:${port}\nalert_sender ha@example.com\n`,
       failed,
     );
@@ -228,7 +208,10 @@ describe('a mail', () => {
 
   it('times out if the server does not answer', async () => {
     const port = await listening(createServer(() => {}));
-    const message = messageOf(`alert_mail ops@example.com\nalert_smtp 127.0.0.1:${port}\nalert_timeout 1\n`, lost);
+    const message = await messageOf(
+      `alert_mail ops@example.com\nalert_smtp 127.0.0.1:${port}\nalert_timeout 1\n`,
+      lost,
+    );
     await expect(sendMail(message, 'ops@example.com')).rejects.toThrow();
   });
 
@@ -256,7 +239,7 @@ describe('a webhook', () => {
     });
     const port = await listening(server);
     const url = `http://127.0.0.1:${port}`;
-    const message = messageOf(`alert_webhook ${url}/hook\n`, failed);
+    const message = await messageOf(`alert_webhook ${url}/hook\n`, failed);
     await callWebhook(message, `${url}/hook`);
     expect(asked[0]?.request.method).toBe('POST');
     expect(JSON.parse(asked[0]!.body)).toMatchObject({

@@ -5,6 +5,8 @@
 import { createTransport } from 'nodemailer';
 import { plainText } from '../../../messages/plain-text.ts';
 import type { Message } from '../../../protocol/alerts.ts';
+import { Refusal } from './refusal.ts';
+import { trustedAuthorities } from './trusted-authorities.ts';
 
 const subjectMax = 150;
 
@@ -17,9 +19,7 @@ export async function sendMail(message: Message, address: string): Promise<void>
     connectionTimeout: timeoutMs,
     greetingTimeout: timeoutMs,
     socketTimeout: timeoutMs,
-    // Loopback needs no TLS. A remote server gets TLS if it offers it, and its certificate is not verified.
-    ignoreTLS: isLoopback(host),
-    tls: { rejectUnauthorized: false },
+    ...tlsOptions(message, host),
     disableFileAccess: true,
     disableUrlAccess: true,
   });
@@ -29,12 +29,37 @@ export async function sendMail(message: Message, address: string): Promise<void>
       to: { name: '', address },
       subject: `[pairbeat] ${plainText(subject)}`.slice(0, subjectMax),
       text: textOf(message),
+      // An alert may arrive late or twice, so its date and ID are those of the event and not of the attempt.
+      date: new Date(message.time),
+      ...(message.id === undefined
+        ? {}
+        : { messageId: `<${message.id}.${encodeURIComponent(address)}@pairbeat.invalid>` }),
       headers: { 'Auto-Submitted': 'auto-generated', 'X-Pairbeat-Sequence': String(sequence) },
     });
+  } catch (error) {
+    throw isPermanent(error as SmtpError) ? new Refusal((error as Error).message) : error;
   } finally {
     transport.close();
   }
 }
+
+function tlsOptions(message: Message, host: string) {
+  if (message.smtpTls === 'verify')
+    return { requireTLS: true, tls: { rejectUnauthorized: true, ...trustedAuthorities(message) } };
+  // Loopback needs no TLS. A remote server gets TLS if it offers it, and its certificate is not verified.
+  return { ignoreTLS: isLoopback(host), tls: { rejectUnauthorized: false } };
+}
+
+interface SmtpError {
+  readonly code?: string;
+  readonly responseCode?: number;
+}
+
+/**
+ * A reply of 5xx is final (RFC 5321, 4.2.1). The exception is the reply to STARTTLS, which is not about the mail and
+ * could be forged by anybody on the path.
+ */
+const isPermanent = ({ code, responseCode = 0 }: SmtpError): boolean => responseCode >= 500 && code !== 'ETLS';
 
 /** Splits `HOST`, `HOST:PORT` or `[IPV6]:PORT`. The default port is 25. */
 export function serverOf(smtp: string): { readonly host: string; readonly port: number } {
@@ -49,7 +74,7 @@ function textOf({ text, reportedBy, time, sequence, alert }: Message): string {
   return [
     plainText(text),
     '',
-    `Reported by ${reportedBy} at ${time} (${alert.kind}; alert ${sequence} since the daemon started).`,
+    `Reported by ${reportedBy} at ${time} (${alert.kind}; alert ${sequence}).`,
     'For the current state, run: pairbeat status',
     '',
   ].join('\n');

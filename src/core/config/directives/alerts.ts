@@ -42,6 +42,23 @@ export const alertDirectives: readonly Directive[] = [
   },
   {
     ...common,
+    name: 'alert_smtp_tls',
+    shape: { kind: 'choice', choices: ['opportunistic', 'verify'], ignoreCase: true },
+    usage: 'opportunistic|verify',
+    default: 'opportunistic',
+    summary:
+      'With `verify`, mail is sent only over TLS, to a server whose certificate is valid for the host in `alert_smtp`. With `opportunistic`, TLS is used if a remote server offers it, and any certificate is accepted, so somebody on the path can read or swallow alerts.',
+  },
+  {
+    ...common,
+    name: 'alert_ca_file',
+    shape: { kind: 'word' },
+    usage: 'file',
+    summary:
+      'The absolute path of a PEM file with certificate authorities that are trusted besides the public ones, for HTTPS webhooks and for `alert_smtp_tls verify`.',
+  },
+  {
+    ...common,
     name: 'alert_sender',
     shape: { kind: 'word' },
     usage: 'address',
@@ -54,6 +71,7 @@ export const alertDirectives: readonly Directive[] = [
     shape: { kind: 'time', minimumMs: 1000 },
     usage: 'time',
     default: '30',
-    summary: 'The timeout for sending one alert. An alert that times out is dropped, and this is logged.',
+    summary:
+      'The timeout for one attempt to send an alert. A mail or webhook that times out is tried again, and an alert agent is killed.',
   },
 ];

@@ -3,6 +3,7 @@
  * valid pairbeat.conf. Fence parameters and webhook URLs are left out, because they may contain secrets.
  */
 
+import { maskRecipient } from '../../base/secret.ts';
 import type { AlertTarget, Configuration, LinkConfiguration } from '../configuration.ts';
 import type { Directive } from '../directives.ts';
 import { directives, isScalar } from '../directives.ts';
@@ -107,6 +108,8 @@ function tuningLines({ tuning, alerting }: Configuration): string[] {
     `monitor_failures ${tuning.monitoring.failuresMax}`,
     `monitor_failure_window ${printTime(tuning.monitoring.failureWindowMs)}`,
     `alert_smtp ${alerting.smtp}`,
+    `alert_smtp_tls ${alerting.smtpTls}`,
+    ...(alerting.caFile === undefined ? [] : [`alert_ca_file ${alerting.caFile}`]),
     `alert_sender ${alerting.sender}`,
     `alert_timeout ${printTime(alerting.timeoutMs)}`,
     ...alerting.targets.map(describeAlertTarget),
@@ -119,8 +122,8 @@ export function describeAlertTarget(target: AlertTarget): string {
     case 'mail':
       return `alert_mail ${target.to}`;
     case 'webhook':
-      return `alert_webhook ${/^https?:\/\/(?:[^/@]*@)?([^/?#]+)/i.exec(target.url)?.[1] ?? '?'}`;
+      return `alert_webhook ${URL.canParse(target.url) ? new URL(target.url).host : '?'}`;
     case 'agent':
-      return ['alert_agent', target.file, target.recipient ?? ''].join(' ').trimEnd();
+      return ['alert_agent', target.file, maskRecipient(target.recipient ?? '')].join(' ').trimEnd();
   }
 }

@@ -21,6 +21,11 @@ export function parseAlert(context: ParserContext, { name }: Directive, words: r
   }
 }
 
+export function reportMissingCaFile({ host, reporter }: ParserContext, file: Word): void {
+  if (!file.text.startsWith('/') || host.fileKind?.(file.text) === 'missing')
+    reporter.report('alert-ca-file', file, { file: file.text });
+}
+
 function parseMail({ reporter, result }: ParserContext, word: Word): void {
   const to = word.text.replace(/,+$/, '');
   if (address.test(to)) result.alerts.push({ kind: 'mail', to });
@@ -34,7 +39,8 @@ function parseWebhook({ reporter, result }: ParserContext, [word, ...rest]: read
       words: rest.map(({ text }) => text).join(' '),
       usage: 'alert_webhook url',
     });
-  if (/^https?:\/\/[^/\s]+/i.test(word.text)) result.alerts.push({ kind: 'webhook', url: word.text });
+  if (/^https?:\/\/[^/\s]+/i.test(word.text) && URL.canParse(word.text))
+    result.alerts.push({ kind: 'webhook', url: word.text });
   else reporter.report('alert-url', word, {});
 }
 

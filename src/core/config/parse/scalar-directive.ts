@@ -12,6 +12,7 @@ import type { Directive } from '../directives.ts';
 import type { Word } from '../syntax/lexer.ts';
 import { nearestWord } from '../syntax/nearest.ts';
 import { booleanWords, maxTimeMs, printTime, readBoolean, readInteger, readTime } from '../syntax/values.ts';
+import { reportMissingCaFile } from './alert-line.ts';
 import { reportDirectiveStatus } from './directive-status.ts';
 import type { ParserContext, Scalar } from './parsed-directives.ts';
 
@@ -39,6 +40,7 @@ export function parseScalar(context: ParserContext, directive: Directive, name: 
   // An invalid value has been reported already, and its consequences cannot be judged.
   if (valid) reportDirectiveStatus(reporter, directive, name, values.at(-1)!.text);
   if (valid && directive.name === 'udpport') reportLatePort(context, values.at(-1)!);
+  if (directive.name === 'alert_ca_file') reportMissingCaFile(context, values.at(-1)!);
   if (valid && directive.name === 'baud') reportLateBaud(context, values.at(-1)!);
 }
 

@@ -23,8 +23,14 @@ export const monitoringTexts = {
   'alert-url': {
     severity: 'warning',
     heartbeat: 'ignores',
-    problem: () => 'a webhook URL must begin with https:// or http://, so this line sends no alerts',
-    advice: () => 'Write the complete URL.',
+    problem: () => 'this is not a valid URL that begins with https:// or http://, so this line sends no alerts',
+    advice: () => 'Write the complete URL. In a password, write / as %2F, ? as %3F and # as %23.',
+  },
+  'alert-ca-file': {
+    severity: 'warning',
+    heartbeat: 'ignores',
+    problem: ({ file }) => `"${file}" is not the absolute path of an existing file, so alerts over verified TLS fail`,
+    advice: () => 'Install the PEM file on both nodes and write its path, beginning with /, or remove the line.',
   },
   'alert-agent-path': {
     severity: 'warning',

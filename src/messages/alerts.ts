@@ -1,0 +1,26 @@
+/** The messages about the delivery of alerts. They are part of the catalogue (`catalogue.ts`). */
+import type { MessageTemplate } from './template.ts';
+
+export const alertMessages: Readonly<Record<string, MessageTemplate>> = {
+  'alert-delayed': {
+    what: 'An alert could not be sent to {recipient}: {reason}.',
+    meaning: 'It is tried again for up to an hour, and later alerts for this recipient wait behind it.',
+    advice: 'Check the mail server or the webhook. After a change of pairbeat.conf, run "pairbeat reload".',
+  },
+  'alert-delivery-resumed': { what: 'Alerts reach {recipient} again.' },
+  'alert-dropped': {
+    what: 'The alert "{alert}" for {recipient} was dropped, because {reason}.',
+    meaning: 'This recipient will not get that alert. Other recipients are not affected.',
+    advice: 'Check the recipient in pairbeat.conf, and run "pairbeat status" for the current state.',
+  },
+  'alerts-not-saved': {
+    what: 'The alerts that wait for delivery could not be saved ({reason}).',
+    meaning: 'They are still sent, but are lost if the daemon ends first.',
+    advice: 'Check the free space and the disk of the state directory.',
+  },
+  'alerts-unreadable': {
+    what: 'The file {file} in the state directory cannot be read.',
+    meaning: 'Alerts that the previous daemon had not delivered are lost. New alerts are sent.',
+    advice: 'Check the disk of the state directory.',
+  },
+};
