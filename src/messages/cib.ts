@@ -172,7 +172,7 @@ export const cibMessages: MessageTable = {
   'cib-constraint-with-itself': {
     what: '[Line {line}, column {column}: ]{element} names {resource} on both sides.',
     meaning: 'The constraint has no effect.',
-    advice: 'Correct one of the two ids, or remove the constraint.',
+    advice: 'Correct one of the two ids.',
   },
   'cib-bundle-not-run': {
     what: '[Line {line}, column {column}: ]{element} is a container bundle, which Pairbeat does not support.',

@@ -16,7 +16,7 @@ export const pingMessages: MessageTable = {
   'ping-node-never-up': {
     what: 'Ping node {name} does not answer ({live} of {count} do).',
     meaning: 'It counts as dead until it answers. Some devices never answer pings.',
-    advice: 'Try "ping {name}" on this machine. If it never answers, remove it from ha.cf.',
+    advice: 'Try "ping {name}" on this machine. If it never answers, replace it in ha.cf with a host that does.',
   },
   'ping-by-command': {
     what: 'An {family} socket for pings cannot be opened ({error}).',

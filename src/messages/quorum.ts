@@ -13,7 +13,7 @@ export const quorumMessages: MessageTable = {
   },
   'quorum-minority': {
     what: '{self} is alone, and one vote of two is not a majority (two_node off).',
-    advice: 'Start {peer}, or set "two_node on" in pairbeat.conf.',
+    advice: 'Start {peer}, or repair the links to it.',
   },
   'quorum-untold': {
     what: 'The running daemon does not report quorum, because it is from an older release than this command.',

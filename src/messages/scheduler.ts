@@ -18,7 +18,7 @@ export const schedulerMessages: MessageTable = {
   'suicide-without-fencing': {
     what: 'no-quorum-policy=suicide is set, but fencing is disabled.',
     meaning: 'A node without quorum stops its resources, as with the policy "stop".',
-    advice: 'Configure a fence device and set stonith-enabled=true, or choose another policy.',
+    advice: 'Configure a fence device and set stonith-enabled=true.',
   },
   'node-type-unknown': {
     what: 'Node {node} has the invalid type "{type}".',
@@ -84,7 +84,7 @@ export const schedulerMessages: MessageTable = {
   'on-fail-fence-without-fencing': {
     what: 'on-fail={value} is set for the operation {operation} of {resource}, but fencing is disabled.',
     meaning: 'After such a failure, the resource is stopped and stays stopped.',
-    advice: 'Configure a fence device and set stonith-enabled=true, or choose another on-fail.',
+    advice: 'Configure a fence device and set stonith-enabled=true.',
   },
   'on-fail-not-understood': {
     what: 'on-fail={value} of the operation {operation} of {resource} is not a valid value.',
@@ -94,7 +94,7 @@ export const schedulerMessages: MessageTable = {
   'constraint-resource-unknown': {
     what: 'The constraint {constraint} names {resource}, which is not a resource, template or tag.',
     meaning: 'The constraint is ignored. If it has resource sets, only the part from that name on is ignored.',
-    advice: 'Remove the constraint, or correct the name.',
+    advice: 'Correct the name, or create the missing resource.',
   },
   'location-without-rules': {
     what: 'The location constraint {constraint} has neither a node with a score nor a rule.',
@@ -120,6 +120,6 @@ export const schedulerMessages: MessageTable = {
   'ticket-fence-without-fencing': {
     what: 'loss-policy=fence is set in {constraint}, but fencing is disabled.',
     meaning: 'When the ticket is lost, the resources are stopped instead.',
-    advice: 'Configure a fence device and set stonith-enabled=true, or choose another loss-policy.',
+    advice: 'Configure a fence device and set stonith-enabled=true.',
   },
 };

@@ -49,8 +49,7 @@ export const simulateMessages: MessageTable = {
   'simulate-too-entangled': {
     what: 'The constraints of this configuration form a chain that is too long to evaluate.',
     meaning: 'Nothing was simulated.',
-    advice:
-      'Put related resources into a group, or remove colocations from the chain. A chain of a thousand still works.',
+    advice: 'Put related resources into a group, which shortens the chain. A chain of a thousand still works.',
   },
   'simulate-output-unwritable': {
     what: 'The file {file} cannot be written: {reason}.',

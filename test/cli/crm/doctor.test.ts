@@ -130,6 +130,7 @@ it.each<[string, readonly string[]]>([
     'ping-outweighed-by-stickiness',
     [...fences, 'rsc_defaults resource-stickiness=5000', vip, ...ping, 'location l vip rule pingd: defined pingd'],
   ],
+  ['rule-on-unset-attribute', [...fences, vip, 'location l vip rule -inf: not_defined pingd or pingd lte 0']],
   ['not-monitored', [...fences, 'primitive web systemd:nginx']],
   ['stop-timeout-short', [...fences, 'primitive d Dummy op stop timeout=2s op monitor interval=10s']],
   ['start-timeout-short', [...fences, 'primitive d Dummy op start timeout=2s op monitor interval=10s']],

@@ -119,7 +119,7 @@ it.each<[string, Parameters<typeof why>, RegExp]>([
   [
     'Why does it not go back to its preferred node',
     [['location prefer vip 100: alpha', 'rsc_defaults resource-stickiness=200'], ['vip_start_0@beta=0']],
-    /runs on beta and stays there; its score there is 200, on alpha 100/,
+    /runs on beta and stays there; resource-stickiness keeps it on beta, which outweighs the location constraint prefer \(its score there is 200, on alpha 100/,
   ],
   [
     'The database of the node that came back after a crash is not promoted',
@@ -181,4 +181,155 @@ it.each<[string, Parameters<typeof why>, RegExp]>([
   ],
 ])('%s', (_, question, answer) => {
   expect(why(...question)).toMatch(answer);
+});
+
+const pingRule = 'location net vip rule -inf: not_defined pingd or pingd lte 0';
+const ping = ['primitive gw ocf:pacemaker:ping params host_list=192.0.2.1', 'clone gw-clone gw'];
+const scores = ['node 1: alpha attributes master-db=10', 'node 2: beta attributes master-db=5'];
+const dummies = (...ids: string[]): string[] => ids.map((id) => `primitive ${id} Dummy`);
+
+it.each<[string, Parameters<typeof why>, RegExp, RegExp?]>([
+  [
+    'nothing sets the attribute of a ping rule',
+    [[pingRule], []],
+    /pingd is not set, and no resource sets it/,
+    /ping clone/,
+  ],
+  [
+    'the ping resource sets another attribute',
+    [[...ping, 'location net vip rule -inf: not_defined pingdd'], []],
+    /pingdd is not set/,
+    /gw sets pingd/,
+  ],
+  [
+    'the ping resource is stopped',
+    [[pingRule, ping[0]!, 'clone gw-clone gw meta target-role=Stopped'], []],
+    /gw, which sets it, does not run there: its target-role is Stopped/,
+    /crm resource start gw-clone/,
+  ],
+  [
+    'one node has lost the router',
+    [[pingRule, ...ping, 'node 1: alpha attributes pingd=0', 'node 2: beta attributes pingd=1'], []],
+    /cannot run on alpha: .*pingd is 0: gw reaches none of its targets/,
+    /Repair the network between alpha and 192.0.2.1/,
+  ],
+  [
+    'a chain of colocations and an order ends at a missing program',
+    [
+      [...dummies('a', 'b', 'c'), 'colocation va inf: vip a', 'colocation ab inf: a b', 'order cb Mandatory: c b'],
+      ['c_start_0@alpha=5', 'c_start_0@beta=5'],
+    ],
+    /needs a .*needs b .*needs c .*not installed/,
+    /Install .*cleanup c"/,
+  ],
+  [
+    'a chain of colocations ends at a stopped group',
+    [
+      [
+        ...dummies('a', 'b', 'c'),
+        'group g b c meta target-role=Stopped',
+        'colocation va inf: vip a',
+        'colocation ag inf: a g',
+      ],
+      [],
+    ],
+    /with a \(va\).*with b \(ag\).*target-role is Stopped/,
+    /crm resource start g"/,
+  ],
+  [
+    'a later member has failed on the preferred node',
+    [[...dummies('web'), 'group g vip web', 'location l g 100: alpha'], ['web_start_0@alpha=5']],
+    /starts on beta; it has to stay with web, and web's agent reports that it cannot run on alpha/,
+    /cleanup web/,
+  ],
+  [
+    'a dependent prefers a node',
+    [[...dummies('web'), 'colocation c inf: web vip', 'location l web 100: beta'], []],
+    /starts on beta; the location constraint l of web .*favours beta/,
+  ],
+  [
+    'the primary was moved by hand',
+    [[...dummies('fs'), 'colocation c inf: vip fs', 'location cli-prefer-fs fs inf: beta'], []],
+    /must be with fs \(c\), which is not on alpha: .*cli-prefer-fs favours beta/,
+    /crm resource clear fs/,
+  ],
+  [
+    'it and its primary are banned from different nodes',
+    [[...dummies('fs'), 'colocation c inf: vip fs', 'location v vip -inf: alpha', 'location f fs -inf: beta'], []],
+    /on alpha the location constraint v forbids it; it must be with fs.*constraint f forbids it/,
+  ],
+  [
+    'a finite negative score leaves no node',
+    [['location l vip -5: alpha'], ['beta down']],
+    /l gives it a negative score \(-5\); beta is offline/,
+    /Start the cluster on beta/,
+  ],
+  [
+    'a health attribute is red',
+    [['property node-health-strategy=migrate-on-red', 'node 1: alpha attributes #health-disk=red'], []],
+    /#health-disk is red/,
+    /Repair/,
+  ],
+  [
+    'it follows the promoted instance',
+    [[...replicated, ...scores, 'colocation c inf: vip db-clone:Promoted'], []],
+    /not promoted on beta: its promotion score is 5 on beta, and 10 on alpha/,
+  ],
+  [
+    'DRBD forbids the promotion that it waits for',
+    [
+      [
+        ...replicated,
+        ...scores,
+        'order o Mandatory: db-clone:promote vip:start',
+        'location drbd-fence-by-handler-r0 db-clone rule $role=Master -inf: #uname ne beta',
+      ],
+      ['beta down'],
+    ],
+    /needs db-clone promoted \(o\).*drbd-fence-by-handler-r0 forbids/,
+    /Reconnect DRBD/,
+  ],
+  [
+    'the promotion has to be with a stopped resource',
+    [
+      [
+        ...replicated,
+        ...scores,
+        'primitive fs Dummy meta target-role=Stopped',
+        'colocation c inf: db-clone:Promoted fs',
+      ],
+      [],
+      'db-clone',
+    ],
+    /promoted nowhere: it must be with fs \(c\).*target-role is Stopped/,
+    /crm resource start fs/,
+  ],
+  [
+    'its stop has failed',
+    [[], ['vip_start_0@alpha=0', 'vip_stop_0@alpha=1']],
+    /stop failed/,
+    /crm resource cleanup vip"/,
+  ],
+  [
+    'colocations form a cycle',
+    [['primitive a Dummy meta target-role=Stopped', 'colocation x inf: vip a', 'colocation y inf: a vip'], []],
+    /target-role is Stopped/,
+    /crm resource start a/,
+  ],
+])('the first line has the root cause if %s', (_, question, cause, cure) => {
+  const text = why(...question);
+  const [sentence, advice] = text.split('\n');
+  expect(sentence).toMatch(cause);
+  if (cure !== undefined) expect(advice).toMatch(cure);
+  expect(text).not.toMatch(/delete|remove|stonith-enabled=false|=ignore/i);
+});
+
+it('shortens a long chain, and keeps its root cause', () => {
+  const ids = Array.from({ length: 40 }, (_, index) => `r${index}`);
+  const chain = ids.map((id, index) => `colocation c${index} inf: ${ids[index - 1] ?? 'vip'} ${id}`);
+  const [sentence = ''] = why([...dummies(...ids), ...chain, 'location l r39 rule -inf: not_defined ready'], []).split(
+    '\n',
+  );
+  expect(sentence).toMatch(/with r0 .*with r39 .*ready is not set/);
+  expect(sentence.length).toBeLessThan(400);
 });

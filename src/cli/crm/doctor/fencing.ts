@@ -38,15 +38,13 @@ export const noFenceDeviceId = 'fencing-without-device';
 const noDevice: DoctorRule = (checked) => {
   const { primitives } = checked;
   if (!hasFencing(checked) || devicesIn(checked).length > 0 || primitives.length === 0) return [];
-  const disableFencing =
-    '; or, if running on both nodes cannot damage any data, crm configure property stonith-enabled=false';
   return [
     {
       id: noFenceDeviceId,
       severity: 'error',
       about: 'stonith-enabled',
       reason: 'Fencing is enabled but there is no fence device. No resource starts unless ha.cf defines one.',
-      fix: `${configureDevice}${primitives.some(holdsData) ? '' : disableFencing}`,
+      fix: configureDevice,
     },
   ];
 };
@@ -78,15 +76,16 @@ const quorumIgnored: DoctorRule = (checked) =>
         },
       ];
 
-const noTakeoverWithoutQuorum: DoctorRule = ({ option }) =>
-  /^(freeze|suicide)$/.test(option('no-quorum-policy'))
+/** With the default `two_node on`, the survivor keeps quorum, so the fix need not be `ignore`. */
+const noTakeoverWithoutQuorum: DoctorRule = (checked) =>
+  /^(freeze|suicide)$/.test(checked.option('no-quorum-policy'))
     ? [
         {
           id: 'no-takeover-without-quorum',
           severity: 'error',
           about: 'no-quorum-policy',
-          reason: `With no-quorum-policy=${option('no-quorum-policy')} the surviving node does not take over, because one node of two has no quorum.`,
-          fix: 'crm configure property no-quorum-policy=ignore',
+          reason: `With no-quorum-policy=${checked.option('no-quorum-policy')} the surviving node does not take over if it loses quorum, as it does with "two_node off".`,
+          fix: 'crm configure property no-quorum-policy=stop',
         },
       ]
     : [];
@@ -170,7 +169,7 @@ const onOwnTarget: DoctorRule = (checked) =>
         severity: 'error',
         about: device.id,
         reason: `The device fences ${target} but may run only on ${target}. A failed node cannot fence itself.`,
-        fix: `crm configure delete ${forbidden.map(({ id }) => id).join(' ')}`,
+        fix: `crm configure edit ${forbidden.map(({ id }) => id).join(' ')}, and ban the device from ${target} instead`,
       },
     ];
   });

@@ -6,7 +6,9 @@
  * returns findings with a reason and a fix; doctor.ts runs them.
  */
 import type { AttributeExpression, Rule as CibRule } from '../../../core/cib/model.ts';
+import { adviceForUnsetAttribute, attributesUsedBy, locationsIn, setterOf } from '../../../core/cib/rule-attributes.ts';
 import { parseScore } from '../../../core/cib/values.ts';
+import { ruleHolds } from '../../../core/scheduler/cluster-state/rules.ts';
 import type { CheckedConfiguration, CheckedPrimitive, DoctorRule } from './checked-configuration.ts';
 
 /** Returns the address of an IP address resource, or undefined for any other primitive. */
@@ -26,12 +28,12 @@ const ambiguousSubnet: DoctorRule = (checked) =>
     .filter(
       ({ params }) => params['ip'] !== undefined && params['cidr_netmask'] === undefined && params['nic'] === undefined,
     )
-    .map(({ id }) => ({
+    .map(({ id, params }) => ({
       id: 'address-without-network',
       severity: 'warning',
       about: id,
       reason: 'Neither cidr_netmask nor nic is set. The address cannot start on a node without a route to its network.',
-      fix: `crm resource param ${id} set cidr_netmask 24`,
+      fix: `crm resource param ${id} set cidr_netmask ${params['ip']?.includes(':') ? 64 : 24}`,
     }));
 
 const sameAddress: DoctorRule = (checked) => {
@@ -48,7 +50,7 @@ const sameAddress: DoctorRule = (checked) => {
         severity: 'error' as const,
         about: `${first}, ${id}`,
         reason: `Both resources use the address ${ip}, so it may be active on both nodes.`,
-        fix: `crm configure delete ${id}`,
+        fix: `Give ${id} another address; or, if it is a duplicate of ${first}, crm configure delete ${id}`,
       },
     ];
   });
@@ -111,12 +113,12 @@ const pingRuleWithoutNotDefined: DoctorRule = (checked) => {
       ? []
       : constraint.rules
           .filter((rule) => /^-inf/i.test(rule.score ?? '') && ignoresUndefinedAttribute(rule, attributes))
-          .map(() => ({
+          .map((rule) => ({
             id: 'ping-rule-without-not-defined',
             severity: 'error' as const,
             about: constraint.id,
             reason: 'The rule bans a node that reaches no ping target, but not a node that has no ping result yet.',
-            fix: `crm configure delete ${constraint.id}; then crm configure location ${constraint.id} ${constraint.resource ?? 'RESOURCE'} rule -inf: not_defined pingd or pingd lte 0`,
+            fix: `crm configure edit ${constraint.id}, and add "or not_defined ${attributesUsedBy(checked.cib, [rule]).find((name) => attributes.has(name))}" to the rule`,
           })),
   );
 };
@@ -160,6 +162,37 @@ const pingOutweighedByStickiness: DoctorRule = (checked) => {
   });
 };
 
+/** Finds location rules on a node attribute that no node has and no resource sets, such as `pingd` without a ping resource. */
+const ruleOnUnsetAttribute: DoctorRule = ({ cib }) => {
+  const sets = [
+    ...cib.configuration.nodes.flatMap(({ attributes }) => attributes),
+    ...cib.status.nodes.flatMap(({ transientAttributes }) => transientAttributes),
+  ];
+  const present = new Set(sets.flatMap(({ pairs }) => pairs.map(({ name }) => name)));
+  // A rule is evaluated as on a node without attributes, to see what the missing one does.
+  const bareNode = { nowS: Date.now() / 1000, ruleById: new Map(), attributes: new Map<string, string>() };
+  return locationsIn(cib).flatMap(({ id, rules }) =>
+    attributesUsedBy(cib, rules)
+      .filter((name) => !present.has(name) && setterOf(cib, name) === undefined)
+      .map((name) => {
+        const isBanning = rules.some(
+          (rule) =>
+            (parseScore(rule.score) ?? 0) < 0 &&
+            attributesUsedBy(cib, [rule]).includes(name) &&
+            ruleHolds(rule, bareNode),
+        );
+        const effect = isBanning ? 'So it keeps the resource off every node.' : 'So it never reacts to anything.';
+        return {
+          id: 'rule-on-unset-attribute',
+          severity: isBanning ? ('error' as const) : ('warning' as const),
+          about: id,
+          reason: `The rule depends on the node attribute ${name}, which no node has and no resource sets. ${effect}`,
+          fix: adviceForUnsetAttribute(cib, name),
+        };
+      }),
+  );
+};
+
 export const networkRules: readonly DoctorRule[] = [
   ambiguousSubnet,
   sameAddress,
@@ -168,4 +201,5 @@ export const networkRules: readonly DoctorRule[] = [
   pingNotCloned,
   pingRuleWithoutNotDefined,
   pingOutweighedByStickiness,
+  ruleOnUnsetAttribute,
 ];

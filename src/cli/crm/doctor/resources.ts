@@ -116,7 +116,7 @@ const cannotFailOver: DoctorRule = (checked) =>
         severity: 'warning' as const,
         about: primitive.id,
         reason: `${ban.id} bans the resource from ${ban.node}, so it cannot fail over to that node.`,
-        fix: `crm configure delete ${ban.id}`,
+        fix: `Find out why ${ban.id} was added, and make ${ban.node} able to run ${primitive.id}. Only then lift the ban.`,
       },
     ];
   });

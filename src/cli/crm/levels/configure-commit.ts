@@ -124,7 +124,7 @@ export function previewOf({ cib }: Pick<CibSnapshot, 'cib'>, after: Cib): Commit
     difference,
     actions: actions.map(actionText),
     stops: actions.filter(({ action }) => action === 'stop').map(actionText),
-    outages: outagesOf(cib, actions).map(outageText),
+    outages: outagesOf(next.value.simulation.decision, actions).map(outageText),
     idle: notStartedIn(cib, after, next.value),
   };
 }

@@ -26,6 +26,7 @@ import { WorkingCopy } from '../configure/working-copy.ts';
 import type { Call, Command } from '../context/command.ts';
 import { lineErrorText } from '../context/line-error-text.ts';
 import type { CibSnapshot } from '../context/shell-context.ts';
+import { explainPlacement } from '../preview/explanation.ts';
 import { outagesOf, outageText } from '../preview/outage.ts';
 
 export const whatIf: Command = {
@@ -52,7 +53,7 @@ export const whatIf: Command = {
     const actions = actionsCausedBy(before.value, after.value);
     const { cluster } = after.value.simulation.decision;
     // The length of an outage is estimated from the recorded durations and the timeouts of the stop and the start.
-    const outages = outagesOf(cib, actions).map(outageText);
+    const outages = outagesOf(after.value.simulation.decision, actions).map(outageText);
     // The resources that would run without the event, but not with it. `simulation.after` is the state after the
     // transition.
     const down = after.value.simulation.after.resources
@@ -62,11 +63,15 @@ export const whatIf: Command = {
           locationsOf(before.value.simulation.after, id).length > 0 &&
           locationsOf(after.value.simulation.after, id).length === 0,
       );
+    const reasons = down.flatMap((id) => explainPlacement(after.value, id) ?? []);
+    const advices = new Set(reasons.flatMap(({ advice }) => advice ?? []));
     const lines = [
       actions.length === 0 ? 'Nothing would be started, stopped or moved.' : 'This would follow:',
       ...actions.map((action) => `  ${actionText(action)}`),
       ...(outages.length === 0 ? [] : ['Expected outage:', ...outages.map((line) => `  ${line}`)]),
       ...(down.length === 0 ? [] : [`These resources would not run anywhere: ${down.join(', ')}.`]),
+      ...reasons.map(({ sentence }) => `  ${sentence}`),
+      ...[...advices].map((advice) => `  -> ${advice}`),
       ...(cluster.options.fencing || event !== 'node-down' ? [] : [noFencingWarning]),
     ];
     return call.answer({ event, subject, actions, outages, down }, lines.map((line) => `${line}\n`).join(''));

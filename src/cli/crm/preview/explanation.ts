@@ -9,6 +9,7 @@
 import type { Preview } from '../../../admin/preview/preview.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { infinity, printScore } from '../../../core/cib/values.ts';
+import { about, accountOf, accountText } from '../../../core/scheduler/explain/account.ts';
 import { type Explanation, explain } from '../../../core/scheduler/explain/explain.ts';
 import { describeReason } from '../../../core/scheduler/explain/reason-texts.ts';
 import type { Decision, Reason, ScoreEntry } from '../../../core/scheduler/model.ts';
@@ -81,7 +82,7 @@ function nodeScoreText(
   );
   const forbidding = entriesHere.filter(({ score: entryScore }) => entryScore <= -infinity);
   if (forbidding.length > 0)
-    return `Not on ${name}: ${forbidding.map(({ why }) => banText(cluster.cib, why)).join(', and ')}.`;
+    return `Not on ${name}: ${forbidding.map((ban) => banText(cluster.cib, ban, resource)).join(', and ')}.`;
   if (entriesHere.length === 0) return undefined;
   const reasons = entriesHere.map(
     ({ score: entryScore, why }) => `${entryScore > 0 ? '+' : ''}${printScore(entryScore)} ${sourceOf(why)}`,
@@ -90,8 +91,11 @@ function nodeScoreText(
   return `${name}: ${reasons.join(', ')}${sum}.`;
 }
 
-/** Describes a score of -INFINITY. For a colocation, it names the other resource. */
-function banText({ configuration }: Cib, why: Reason): string {
+/** Describes a score of -INFINITY. For a colocation, it names the other resource, and for a failure the member that failed. */
+function banText({ configuration }: Cib, { why, resource }: ScoreEntry, subject: string): string {
+  const isOfMember = resource.parent?.kind === 'group' && resource.name !== subject;
+  if (isOfMember && ['failure', 'failures', 'refused'].includes(why.rule))
+    return accountText(about(resource.name, accountOf(why, resource.name)));
   const other = why.fields?.['with'];
   if (why.rule !== 'colocation' || other === undefined) return describeReason(why);
   const constraint = configuration.constraints.find(({ id }) => id === why.by);

@@ -1,48 +1,82 @@
 /**
  * Estimates how long a planned move or restart interrupts a resource, for the preview of a commit and for `what-if`.
- * The usual time is the duration of its last recorded stop and start. The longest time is the sum of their timeouts.
+ * It adds up the actions from its stop to its start, with all that they wait for, such as a fencing or the start of an
+ * earlier group member. The usual time uses their last recorded durations, and the longest time their timeouts.
  */
 import type { Cib, Operation, Primitive } from '../../../core/cib/model.ts';
 import { parseDurationMs } from '../../../core/cib/values.ts';
+import type { Action, Decision } from '../../../core/scheduler/model.ts';
 import type { ActionEntry } from '../../../core/scheduler/report/report.ts';
 
 export interface Outage {
   readonly resource: string;
-  /** Absent if the history has no stop and start of the resource. */
+  /** Absent if the history lacks one of the durations. */
   readonly usualMs?: number;
   readonly longestMs: number;
+  /** The times begin only when the resource's node has been declared dead. */
+  readonly isNodeLost: boolean;
 }
 
-const interrupting = new Set(['stop', 'move', 'restart', 'recover']);
+const interrupting = new Set(['move', 'restart', 'recover']);
+const timedTasks = new Set(['start', 'stop', 'promote', 'demote', 'fence']);
 /** The timeout of an operation for which none is configured. */
 const defaultTimeoutMs = 20_000;
 
-/** `from` is the node on which the resource runs before the action. It is null if the resource does not run. */
-export function outagesOf(cib: Cib, actions: readonly ActionEntry[]): readonly Outage[] {
+/** The default of `stonith-timeout`. */
+const defaultFenceTimeoutMs = 60_000;
+
+/** Returns the outage of each resource that `actions`, a part of the decision's transition, stop and start again. */
+export function outagesOf(decision: Decision, actions: readonly ActionEntry[]): readonly Outage[] {
+  const { cib } = decision.cluster;
+  const longest = timesOf(decision, (action) => timeoutMsOf(cib, action));
+  const usual = timesOf(decision, (action) => usualMsOf(cib, action));
+  // `from` is the node on which the resource runs before the action. It is null if the resource does not run.
   return actions
     .filter(({ action, from }) => interrupting.has(action) && from !== null)
-    .flatMap(({ action, resource = '', from }) => {
-      // A resource that stays stopped has no outage with an end.
-      if (action === 'stop') return [];
-      const tasks = ['stop', 'start'] as const;
-      const longestMs = tasks.reduce((sum, task) => sum + operationTimeoutMs(cib, resource, task), 0);
-      const durationMs = tasks.map((task) => lastDurationMs(cib, resource, task, from ?? undefined));
-      const known = durationMs.every((ms) => ms !== undefined);
-      return [
-        {
-          resource,
-          longestMs,
-          ...(known ? { usualMs: durationMs.reduce<number>((sum, ms) => sum + (ms ?? 0), 0) } : {}),
-        },
-      ];
+    .flatMap(({ resource = '', instance, from }): Outage[] => {
+      const own = decision.transition.filter(({ resource: subject }) =>
+        [subject?.id, subject?.name].includes(instance ?? resource),
+      );
+      const stop = own.find(({ task, node }) => task === 'stop' && node?.name === from);
+      const start = own.find(({ task }) => task === 'start');
+      // A resource that stays stopped has no outage with an end, and no client notices that a fence device moves.
+      if (start === undefined || (start.resource?.kind === 'primitive' && start.resource.fenceDevice)) return [];
+      const isNodeLost = decision.cluster.nodes.some(({ name, online }) => name === from && !online);
+      // The resources of a lost node are down from the start. Any other is down from the beginning of its stop.
+      const lengthMs = (times: Times): number =>
+        times.get(start)!.endMs - (isNodeLost || stop === undefined ? 0 : times.get(stop)!.beginMs);
+      const usualMs = lengthMs(usual);
+      return [{ resource, longestMs: lengthMs(longest), ...(Number.isNaN(usualMs) ? {} : { usualMs }), isNodeLost }];
     });
 }
 
-export function outageText({ resource, usualMs, longestMs }: Outage): string {
+export function outageText({ resource, usualMs, longestMs, isNodeLost }: Outage): string {
   const seconds = (ms: number): string => `${ms < 10_000 ? (ms / 1000).toFixed(1) : Math.round(ms / 1000)} s`;
   const usual = usualMs === undefined ? '' : `about ${seconds(usualMs)}, `;
-  return `${resource} is down for ${usual}${seconds(longestMs)} at most`;
+  return `${resource} is down for ${isNodeLost ? 'the deadtime and then ' : ''}${usual}${seconds(longestMs)} at most`;
 }
+
+type Times = ReadonlyMap<Action, { readonly beginMs: number; readonly endMs: number }>;
+
+/** Returns when each action begins and ends. An unknown duration is NaN, and makes all later times NaN. */
+function timesOf({ transition, after }: Decision, durationMsOf: (action: Action) => number): Times {
+  const times = new Map<Action, { beginMs: number; endMs: number }>();
+  for (const action of transition) {
+    const beginMs = Math.max(0, ...(after.get(action) ?? []).map((earlier) => times.get(earlier)?.endMs ?? 0));
+    const takesTime = !action.implied && timedTasks.has(action.task);
+    times.set(action, { beginMs, endMs: beginMs + (takesTime ? durationMsOf(action) : 0) });
+  }
+  return times;
+}
+
+function timeoutMsOf(cib: Cib, { task, resource }: Action): number {
+  if (task !== 'fence') return operationTimeoutMs(cib, resource?.name ?? '', task);
+  const pairs = cib.configuration.properties.flatMap((set) => set.pairs);
+  return parseDurationMs(pairs.find(({ name }) => name === 'stonith-timeout')?.value ?? '') ?? defaultFenceTimeoutMs;
+}
+
+const usualMsOf = (cib: Cib, { task, resource, node }: Action): number =>
+  lastDurationMs(cib, resource?.name ?? '', task, node?.name) ?? Number.NaN;
 
 function primitiveNamed({ configuration }: Cib, id: string): Primitive | undefined {
   const primitives = configuration.resources.flatMap((resource) => {

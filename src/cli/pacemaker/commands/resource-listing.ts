@@ -11,9 +11,13 @@
  */
 
 import { type ClusterView, findResource } from '../../../admin/cluster-view.ts';
+import { previewCluster } from '../../../admin/preview/preview.ts';
+import { locationsOf } from '../../../admin/resource-locations.ts';
 import { type PrimitiveView, primitivesIn, type ResourceView } from '../../../admin/status-view.ts';
 import type { RecordedOperation, ResourceHistory } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
+import { explain, whyNotOn } from '../../../core/scheduler/explain/explain.ts';
+import type { Simulation } from '../../../core/scheduler/simulate.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
@@ -149,7 +153,11 @@ export function printWhy(call: Call, cluster: ClusterView, id: string | undefine
     return exitCodes.ok;
   }
   const asked = id === undefined ? view.resources : [findResource(view.resources, id)!.found];
-  const reasons = asked.map((resource) => explainResource(call, cluster, resource));
+  const preview = previewCluster(cluster.tree.cib);
+  const simulation = preview.ok && !preview.value.assumesNodesUp ? preview.value.simulation : undefined;
+  const reasons = asked.map((resource) =>
+    explainResource(call, cluster, resource, obstacleLines(simulation, resource.id, node)),
+  );
   if (!call.isXml) return exitCodes.ok;
   const [first] = reasons;
   const each = reasons.map(({ id: name, isRunning, check }) =>
@@ -168,7 +176,7 @@ export function printWhy(call: Call, cluster: ClusterView, id: string | undefine
  * Prints whether the resource runs, and whether the configuration stops it or leaves it unmanaged. With XML output it
  * prints nothing, and the caller uses the returned `<check>` element, which holds those reasons.
  */
-function explainResource(call: Call, cluster: ClusterView, resource: ResourceView) {
+function explainResource(call: Call, cluster: ClusterView, resource: ResourceView, obstacles: readonly string[]) {
   const isRunning = primitivesIn(resource).some(({ active }) => active);
   const top = findResource(cluster.view.resources, resource.id)!.top;
   const isStopped = /^stopped$/i.test(resource.targetRole ?? top.targetRole ?? '');
@@ -176,6 +184,7 @@ function explainResource(call: Call, cluster: ClusterView, resource: ResourceVie
     call.print(`Resource ${resource.id} is ${isRunning ? 'running' : 'not running'}`);
     if (isStopped) call.print(`Configuration specifies '${resource.id}' should remain stopped`);
     else if (!resource.managed) call.print(`Configuration specifies '${resource.id}' is unmanaged`);
+    else for (const line of obstacles) call.print(line);
   }
   const check = element('check', {
     id: top.id,
@@ -183,4 +192,18 @@ function explainResource(call: Call, cluster: ClusterView, resource: ResourceVie
     unmanaged: resource.managed ? undefined : true,
   });
   return { id: resource.id, isRunning, check };
+}
+
+/**
+ * Returns the scheduler's reason why a resource will run nowhere, or cannot run on `node`, with the advice. These lines
+ * follow Pacemaker's, which name no such reason.
+ */
+function obstacleLines(simulation: Simulation | undefined, id: string, node: string | undefined): readonly string[] {
+  if (simulation === undefined) return [];
+  const withAdvice = (text: string, advice: string | undefined): string[] =>
+    advice === undefined ? [text] : [text, `-> ${advice}`];
+  const explanation = locationsOf(simulation.after, id).length === 0 ? explain(simulation.decision, id) : undefined;
+  if (explanation !== undefined) return withAdvice(explanation.sentence, explanation.advice);
+  const ban = node === undefined ? undefined : whyNotOn(simulation.decision, id, node);
+  return ban === undefined ? [] : withAdvice(`${id} cannot run on ${node}: ${ban.text}.`, ban.advice);
 }

@@ -1,7 +1,7 @@
 /**
  * Explains the scheduler's decision about one resource, for `pairbeat simulate --why`, the crm shell, and the list of
- * stopped resources in each plan for the daemon. The result is normally one sentence, advice if there is a problem, and
- * the scores behind it. For example:
+ * stopped resources in each plan for the daemon. The result is normally one sentence with the deciding
+ * reason, advice that cures it, and the scores behind it. For example:
  *
  *     vip runs on node2 and stays there; node1 is in standby.
  *
@@ -12,10 +12,12 @@
 import type { RawElement } from '../../cib/model.ts';
 import { printScore } from '../../cib/values.ts';
 import type { Decision, Node, Primitive, Resource, ScoreEntry } from '../model.ts';
-import { isPromotable, primitivesOf, withParents } from '../resource-queries.ts';
+import { enclosingClone, isPromotable, primitivesOf, topLevelOf, withParents } from '../resource-queries.ts';
+import { type Account, about, accountText } from './account.ts';
 import { carrierSentences } from './carrier.ts';
-import { adviceForOutcome, describeCause } from './causes.ts';
-import { outcomeOf, type PrimitiveOutcome } from './outcome.ts';
+import { CauseTracer } from './causes.ts';
+import { indexOf } from './decision-index.ts';
+import type { PrimitiveOutcome } from './outcome.ts';
 import { describeReason } from './reason-texts.ts';
 
 export interface Explanation {
@@ -41,26 +43,21 @@ export interface Explanation {
 export function explain(decision: Decision, name: string, nodeName?: string): Explanation | undefined {
   const { cluster, placement } = decision;
   const exactMatch = cluster.resourceById.get(name);
-  // The name of a cloned primitive has no entry of its own, and stands for all its instances.
-  const primitives =
-    exactMatch === undefined
-      ? cluster.primitives.filter((primitive) => primitive.name === name)
-      : primitivesOf(exactMatch);
+  const primitives = primitivesNamed(decision, name);
   const [first] = primitives;
   if (first === undefined) return explainBundle(decision, name);
 
   const resource = exactMatch ?? first;
-  const outcomes = primitives.map((primitive) => outcomeOf(decision, primitive));
+  const outcomes = primitives.map((primitive) => indexOf(decision).outcomeOf(primitive));
   const finalScores = placement.scores.get(resource) ?? placement.scores.get(first);
   const related = new Set<Resource>([resource, ...primitives.flatMap(withParents)]);
-  const problem = outcomes.find(({ cause }) => cause !== undefined);
-  const advice = problem === undefined ? undefined : adviceForOutcome(decision, problem);
+  const { sentence, advice } = resourceStatement(decision, resource, name, outcomes);
   const isSelected = (node: Node): boolean => nodeName === undefined || node.name === nodeName;
   return {
     resource: name,
     // `carrierSentences` adds a sentence for each address in the same group, or colocated with the resource, whose
     // network device has lost its carrier.
-    sentence: [resourceSentence(decision, resource, name, outcomes), ...carrierSentences(cluster, first)].join(' '),
+    sentence: [sentence, ...carrierSentences(cluster, first)].join(' '),
     ...(advice === undefined ? {} : { advice }),
     nodes: cluster.nodes.filter(isSelected).map((node) => {
       const score = finalScores?.get(node);
@@ -70,6 +67,28 @@ export function explain(decision: Decision, name: string, nodeName?: string): Ex
     scoreEntries: placement.scoreEntries.filter((entry) => related.has(entry.resource) && isSelected(entry.node)),
     ...(primitives.length === 1 ? { primitiveId: first.id } : {}),
   };
+}
+
+/**
+ * Returns the deciding reason why a resource cannot run on a node, as a clause such as "the location constraint ban-vip
+ * forbids it". Returns undefined if it runs there, or if another node is merely preferred.
+ */
+export function whyNotOn(
+  decision: Decision,
+  name: string,
+  nodeName: string,
+): { readonly text: string; readonly advice?: string } | undefined {
+  const node = decision.cluster.nodes.find((candidate) => candidate.name === nodeName);
+  const account = node && new CauseTracer(decision).whyAbsent(primitivesNamed(decision, name), node);
+  if (account === undefined || account.isPreference) return undefined;
+  return { text: accountText(account), ...(account.advice === undefined ? {} : { advice: account.advice }) };
+}
+
+/** The name of a cloned primitive or group has no entry of its own, and stands for all its instances. */
+function primitivesNamed({ cluster }: Decision, name: string): readonly Primitive[] {
+  const exactMatch = cluster.resourceById.get(name);
+  if (exactMatch !== undefined) return primitivesOf(exactMatch);
+  return cluster.primitives.filter((primitive) => primitive.name === name || primitive.parent?.name === name);
 }
 
 /** Explains a bundle, or a resource inside one. Pairbeat keeps bundles in the configuration, but does not run them. */
@@ -86,69 +105,109 @@ function explainBundle({ cluster }: Decision, name: string): Explanation | undef
   return { resource: name, sentence, advice, nodes: [], scoreEntries: [] };
 }
 
-/** For a group, the sentence is about the first member that has a problem, or else about the first member. */
-function resourceSentence(
+/** A sentence, and the advice that goes with it. */
+interface Statement {
+  readonly sentence: string;
+  readonly advice?: string | undefined;
+}
+
+/** For a group, the statement is about the first member that has a problem, or else about the first member. */
+function resourceStatement(
   decision: Decision,
   resource: Resource,
   name: string,
   outcomes: readonly PrimitiveOutcome[],
-): string {
+): Statement {
   const isClone = resource.kind === 'clone' || (outcomes.length > 1 && resource.kind === 'primitive');
-  if (isClone) return cloneSentence(decision, name, outcomes);
+  if (isClone) return cloneStatement(decision, name, outcomes);
   const problem = outcomes.find(({ to, untouchable }) => to === undefined || untouchable === true);
   const outcome = problem ?? outcomes[0];
-  if (outcome === undefined) return `${name} has no members.`;
+  if (outcome === undefined) return { sentence: `${name} has no members.` };
   const subject = problem === undefined || outcome.primitive.id === name ? name : `${outcome.primitive.id} in ${name}`;
-  return `${subject} ${describeOutcome(decision, outcome)}.`;
+  const { sentence, advice } = outcomeStatement(decision, outcome, problem === undefined && resource.kind === 'group');
+  return { sentence: `${subject} ${sentence}.`, advice };
 }
 
-function describeOutcome(decision: Decision, outcome: PrimitiveOutcome): string {
-  const { primitive, from, to, cause, untouchable } = outcome;
+const because = (account: Account | undefined): string => (account === undefined ? '' : `: ${accountText(account)}`);
+
+/** @param isForGroup - the subject of the sentence is the group of the primitive. */
+function outcomeStatement(decision: Decision, outcome: PrimitiveOutcome, isForGroup: boolean): Statement {
+  const { primitive, from, to, untouchable } = outcome;
   const currentNodes = from.map(({ name }) => name).join(' and ');
   const isRunning = from.length > 0;
-  const because = cause === undefined ? '' : `: ${describeCause(decision, primitive, cause)}`;
-  if (untouchable)
-    return `${isRunning ? `runs on ${currentNodes}` : 'is stopped'}, and the cluster does not act on it${because}`;
-  if (to === undefined) return `${isRunning ? `stops on ${currentNodes}` : 'stays stopped'}${because}`;
+  const limit = new CauseTracer(decision).whyLimited(primitive);
+  if (untouchable) {
+    const state = isRunning ? `runs on ${currentNodes}` : 'is stopped';
+    return { sentence: `${state}, and the cluster does not act on it${because(limit)}`, advice: limit?.advice };
+  }
+  if (to === undefined) {
+    const state = isRunning ? `stops on ${currentNodes}` : 'stays stopped';
+    return { sentence: `${state}${because(limit)}`, advice: limit?.advice };
+  }
 
   let role = '';
-  if (isPromotable(primitive)) role = outcome.promoted ? ', promoted' : `, not promoted${because}`;
-  const details = `${role}${compareWithOtherNodes(decision, primitive, to)}`;
-  if (!isRunning) return `starts on ${to.name}${details}`;
-  if (from.includes(to)) return `runs on ${to.name} and stays there${details}`;
-  return `moves from ${currentNodes} to ${to.name}${details}`;
+  if (isPromotable(primitive)) role = outcome.promoted ? ', promoted' : `, not promoted${because(limit)}`;
+  let movement = `moves from ${currentNodes} to ${to.name}`;
+  if (!isRunning) movement = `starts on ${to.name}`;
+  else if (from.includes(to)) movement = `runs on ${to.name} and stays there`;
+  const others = decision.cluster.nodes
+    .filter((node) => node !== to)
+    .flatMap((node) => comparisonWith(decision, primitive, to, node, isForGroup) ?? []);
+  return {
+    sentence: [`${movement}${role}`, ...others.map(({ sentence }) => sentence)].join('; '),
+    advice: limit?.advice ?? others.find(({ advice }) => advice !== undefined)?.advice,
+  };
 }
 
-/** Says why each other node was not chosen: it is unavailable, or has another score. */
-function compareWithOtherNodes({ cluster, placement }: Decision, primitive: Primitive, chosen: Node): string {
-  const scores = placement.scores.get(primitive);
-  const chosenScore = scores?.get(chosen);
-  const phrases = cluster.nodes.flatMap((node) => {
-    if (node === chosen) return [];
-    if (node.unavailable !== undefined) return [describeReason(node.unavailable)];
-    const score = scores?.get(node);
-    if (score === undefined || chosenScore === undefined || score === chosenScore) return [];
-    return [`its score there is ${printScore(chosenScore)}, on ${node.name} ${printScore(score)}`];
-  });
-  return phrases.map((phrase) => `; ${phrase}`).join('');
+/** Says why another node was not chosen. The scores follow the reason, if they were compared. */
+function comparisonWith(
+  decision: Decision,
+  primitive: Primitive,
+  chosen: Node,
+  other: Node,
+  isForGroup: boolean,
+): Statement | undefined {
+  // An instance of a clone is not an alternative to the instance on the other node.
+  if (enclosingClone(primitive) !== undefined && other.unavailable === undefined) return undefined;
+  const account = new CauseTracer(decision).whyNotOn(primitive, other);
+  if (account === undefined) return undefined;
+  const { advice, isPreference, steps } = account;
+  // A failure belongs to the member, and not to its group.
+  const isAboutMember = isForGroup && steps.length === 0 && /^its? (has failed|agent|\w+ failed)/.test(account.root);
+  const text = accountText(isAboutMember ? about(primitive.name, account) : account);
+  if (other.unavailable !== undefined) return { sentence: text, advice };
+  if (!isPreference) return { sentence: `it cannot run on ${other.name}: ${text}`, advice };
+  const [here = 0, there = 0] = [chosen, other].map((node) => decision.placement.scores.get(primitive)?.get(node));
+  if (here === there || steps.length > 0) return { sentence: text, advice };
+  return {
+    sentence: `${text} (its score there is ${printScore(here)}, on ${other.name} ${printScore(there)})`,
+    advice,
+  };
 }
 
-function cloneSentence(decision: Decision, name: string, outcomes: readonly PrimitiveOutcome[]): string {
+function cloneStatement(decision: Decision, name: string, outcomes: readonly PrimitiveOutcome[]): Statement {
+  const tracer = new CauseTracer(decision);
   const runningOn = nodeList(outcomes);
   const promotedOn = nodeList(outcomes.filter((outcome) => outcome.promoted));
+  const clone = topLevelOf(outcomes[0]!.primitive);
+  const hasRoles = clone.kind === 'clone' && clone.promotable;
   const problem = outcomes.find(
-    ({ cause, to, untouchable }) => cause !== undefined && (untouchable || to === undefined || promotedOn === ''),
+    ({ cause, to, untouchable }) => cause !== undefined && (untouchable || to === undefined),
   );
-  const because = problem?.cause === undefined ? '' : `: ${describeCause(decision, problem.primitive, problem.cause)}`;
-  if (runningOn === '') return `${name} runs nowhere${because}.`;
+  let account = problem && tracer.whyLimited(problem.primitive);
+  if (runningOn === '') return { sentence: `${name} runs nowhere${because(account)}.`, advice: account?.advice };
 
-  let roles = '';
-  if (outcomes.some(({ primitive }) => isPromotable(primitive)))
-    roles = promotedOn === '' ? ', promoted nowhere' : `, promoted on ${promotedOn}`;
-  let limitation = '';
-  if (problem?.untouchable) limitation = ', and the cluster does not act on it';
-  else if (problem !== undefined && problem.to === undefined) limitation = ', not everywhere';
-  return `${name} runs on ${runningOn}${roles}${limitation}${because}.`;
+  let state = `${name} runs on ${runningOn}`;
+  if (hasRoles) state += promotedOn === '' ? ', promoted nowhere' : `, promoted on ${promotedOn}`;
+  const unpromotedOn = outcomes.find((outcome) => !outcome.promoted)?.to;
+  if (problem?.untouchable) state += ', and the cluster does not act on it';
+  else if (hasRoles && promotedOn === '') account = tracer.whyPromotedNowhere(clone);
+  else if (problem !== undefined) state += ', not everywhere';
+  else if (hasRoles && unpromotedOn !== undefined) {
+    state += `, not on ${unpromotedOn.name}`;
+    account = tracer.whyNotPromotedOn(clone, unpromotedOn);
+  }
+  return { sentence: `${state}${because(account)}.`, advice: account?.advice };
 }
 
 /** Returns the nodes on which the primitives will run, as in "node1 and node2". */

@@ -3,6 +3,9 @@
  * completes a sentence such as "vip stays stopped: ...". Placeholders such as `{by}` are filled from the reason (`by`
  * is the ID of the responsible constraint, resource or node), and a part in square brackets is left out if its
  * placeholder has no value.
+ *
+ * Advice cures the cause. It never suggests giving up a protection, such as a constraint, fencing, quorum,
+ * `migration-threshold` or a health strategy.
  */
 import { infinity } from '../../cib/values.ts';
 import type { Reason } from '../model.ts';
@@ -14,6 +17,8 @@ interface ReasonText {
 }
 
 const cleanupAdvice = 'Fix the cause, then run "crm resource cleanup {by}".';
+const promotionAdvice =
+  'The agent allows a promotion only where the data is current. Check the replication of {by}, and the log of its agent.';
 const fenceDeviceAdvice =
   'Configure a fence device. Without one, the cluster cannot be sure that a lost node has stopped its resources.';
 
@@ -36,12 +41,15 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
   },
   // States of a node.
   standby: { cause: '{by} is in standby', advice: 'Run "crm node online {by}" to use it again.' },
-  offline: { cause: '{by} is offline' },
+  offline: { cause: '{by} is offline', advice: 'Start the cluster on {by} to use it again.' },
   unclean: { cause: '{by} is lost and has not been fenced yet' },
   pending: { cause: '{by} is still joining the cluster' },
   leaving: { cause: '{by} is shutting down' },
   // States of the cluster.
-  'no-quorum': { cause: 'the cluster has no quorum', advice: 'Bring the other node back, or see no-quorum-policy.' },
+  'no-quorum': {
+    cause: 'the cluster has no quorum (no-quorum-policy)',
+    advice: 'Bring the other node back, or repair the links to it.',
+  },
   'no-fence-device': {
     cause: 'fencing is on (stonith-enabled), but no fence device can be used',
     advice: fenceDeviceAdvice,
@@ -56,13 +64,14 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
   'remote-node': { cause: 'it runs on {by}, and Pairbeat does not support remote nodes' },
   'opt-in': {
     cause: 'the cluster is opt-in (symmetric-cluster=false), and no location constraint allows it there',
-    advice: 'Add a location constraint with a score of 0 or more, or set symmetric-cluster=true.',
+    advice: 'Add a location constraint with a score of 0 or more for each node that may run it.',
   },
   'target-role': { cause: 'its target-role is {role}', advice: 'Run "crm resource start {by}" to start it.' },
-  location: {
-    cause: 'the location constraint {by} forbids it',
-    advice: 'Remove the constraint {by} if it is no longer needed ("crm configure delete {by}").',
+  'target-role-unpromoted': {
+    cause: 'its target-role is {role}',
+    advice: 'Run "crm resource promote {by}" to allow it.',
   },
+  location: { cause: 'the location constraint {by} forbids it' },
   colocation: { cause: 'the colocation {by} forbids it' },
   failures: {
     cause: 'it has failed {times} on {node}, and {allowed} allowed (migration-threshold)',
@@ -74,13 +83,16 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
   },
   refused: {
     cause: 'its agent reports that it cannot run on {node}[ (exit code {code}, {codeText})]',
-    advice: cleanupAdvice,
+    advice: '{remedy}, then run "crm resource cleanup {by}".',
   },
   'no-carrier': {
     cause: 'its network device on {by} has lost its carrier',
     advice: 'Check the cable of {by} and the switch port at its other end.',
   },
-  health: { cause: 'the health score of {by} is too low' },
+  health: {
+    cause: 'the health score of {by} is too low',
+    advice: 'Repair what the health attributes of {by} report ("crm_mon -A1").',
+  },
   capacity: {
     cause: 'no node has enough capacity left',
     advice: 'Check the utilization attributes of the nodes and resources.',
@@ -94,7 +106,17 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
   definition: { cause: 'its parameters have changed' },
   'no-node': { cause: 'no node can run it' },
   'not-promoted': { cause: 'no node has a promotion score of 0 or more for it' },
-  'promotion-score': { cause: 'its agent has set no promotion score (crm_attribute --promotion)' },
+  'promotion-score': {
+    cause: 'its agent has set no promotion score (crm_attribute --promotion)',
+    advice: promotionAdvice,
+  },
+  'negative-promotion-score': { cause: 'its agent has set the promotion score {score}', advice: promotionAdvice },
+  'promoted-max': { cause: 'as many instances are promoted as promoted-max allows' },
+  'promoted-node-max': { cause: 'as many instances are promoted on the node as promoted-node-max allows' },
+  'order-cycle': {
+    cause: 'its order constraints form a cycle',
+    advice: 'Correct the direction of the order that is wrong.',
+  },
   // Reasons for fencing a node.
   'membership-lost': { cause: 'it has left the cluster unexpectedly' },
   'controller-lost': { cause: 'its cluster manager no longer responds' },
@@ -103,6 +125,14 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
   terminate: { cause: 'fencing was requested with the node attribute terminate' },
   'active-there': { cause: '{by} may still run there' },
   'failed-there': { cause: '{by} failed there' },
+};
+
+/** What to do about the exit codes with which an agent refuses a node. */
+const remedies: Readonly<Record<number, string>> = {
+  2: 'Correct its parameters, or provide what they name on that node',
+  4: 'Give the agent the permissions that it needs',
+  5: 'Install the agent and the programs that it needs',
+  6: 'Correct its parameters',
 };
 
 export function describeReason(reason: Reason): string {
@@ -114,13 +144,14 @@ export function describeReason(reason: Reason): string {
 }
 
 export function adviceFor(reason: Reason): string | undefined {
-  const advice = reasonTexts[reason.rule]?.advice;
+  const isUnpromoted = reason.rule === 'target-role' && reason.fields?.['role'] === 'Unpromoted';
+  const advice = reasonTexts[isUnpromoted ? 'target-role-unpromoted' : reason.rule]?.advice;
   return advice === undefined ? undefined : fillTemplate(advice, reason);
 }
 
 /** Fills the placeholders. A part such as `[ on {node}]` is left out if the reason has no node. */
 function fillTemplate(template: string, { by, fields }: Reason): string {
-  // The placeholders `times`, `allowed` and `codeText` put the fail count, the `migration-threshold` and the agent's
+  // The placeholders `times`, `allowed`, `codeText` and `remedy` put the fail count, the `migration-threshold` and the agent's
   // exit code into words.
   const { count, limit, code } = fields ?? {};
   const values: Readonly<Record<string, unknown>> = {
@@ -128,6 +159,7 @@ function fillTemplate(template: string, { by, fields }: Reason): string {
     ...fields,
     times: count === 1 ? 'once' : `${count} times`,
     allowed: limit === 1 ? '1 is' : `${limit} are`,
+    remedy: remedies[Number(code)] ?? 'Fix the cause',
     codeText: code === undefined ? undefined : ocfExitText(Number(code)),
   };
   const hasAllValues = (part: string): boolean =>

@@ -144,9 +144,7 @@ export const fencingTexts = {
       `${type} does not prove that the peer is off: ${why}. It is not used${alone ? ', and this node has no other device: if the peer falls silent, nothing is taken over until an operator confirms that it is off' : ''}`,
     advice: ({ alone, agent }) =>
       `${
-        alone
-          ? "Configure a device that cuts the peer's power. To run without fencing, remove the line: silence alone then causes a takeover, and the pair is UNPROTECTED."
-          : 'Remove the line.'
+        alone ? "Configure a device that cuts the peer's power." : 'Remove the line.'
       }${agent ? '' : ' Heartbeat trusts this device.'}`,
   },
   'fence-timeout-short': {
