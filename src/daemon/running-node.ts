@@ -142,6 +142,7 @@ export class RunningNode {
       runDir: parts.directories.runDir,
       disk: createDurableFiles(parts.directories.stateDir),
       nowMs: () => parts.clock.nowUs() / 1000,
+      model: () => this.#status().cluster,
     });
     const alerts = new AlertWatcher(parts.engine, deferredAlerts(this.#alerts.send, parts.log));
     this.#driver = createDriver(parts.engine, {

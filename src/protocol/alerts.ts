@@ -3,8 +3,9 @@
  * webhooks the daemon starts the program `alert-sender` and passes it a `Message` as JSON. Webhook receivers see the
  * `Alert` object, so its fields must stay stable.
  */
+import type { Verdict } from './cluster-model.ts';
 
-export type Alert = NodeAlert | FencingAlert | ResourceAlert | AttributeAlert | GroupAlert | AlarmAlert;
+export type Alert = NodeAlert | FencingAlert | ResourceAlert | AttributeAlert | GroupAlert | AlarmAlert | VerdictAlert;
 
 interface Common {
   /** The node that the alert is about. */
@@ -24,14 +25,28 @@ export interface FencingAlert extends Common {
   readonly succeeded: boolean;
 }
 
-/** Reports a finished start or stop, or a monitor that found the resource failed. */
+/** Reports the result of an operation on a resource. */
 export interface ResourceAlert extends Common {
   readonly kind: 'resource';
+  /** The ID from the CIB, or the resource as haresources spells it. */
   readonly resource: string;
-  readonly task: 'start' | 'stop' | 'monitor';
+  readonly task:
+    | 'start'
+    | 'stop'
+    | 'monitor'
+    | 'promote'
+    | 'demote'
+    | 'migrate_to'
+    | 'migrate_from'
+    | 'reload-agent'
+    | 'notify';
   readonly outcome: 'done' | 'failed' | 'timeout' | 'unknown';
-  /** The agent's OCF exit code. The expected code is always 0. */
+  /** The agent's OCF exit code. */
   readonly exitCode: number;
+  /** The expected exit code. Default: 0. */
+  readonly targetExitCode?: number;
+  /** The interval of a recurring monitor. Default: 0. */
+  readonly intervalMs?: number;
   readonly tookMs: number;
 }
 
@@ -43,8 +58,8 @@ export interface AttributeAlert extends Common {
 }
 
 /**
- * Reports that a resource group has been started or restarted on a node. Group and alarm alerts go only to mail and
- * webhooks, because Pacemaker's alert agents know neither kind.
+ * Reports that a resource group has been started or restarted on a node. Group, alarm and verdict alerts go only to
+ * mail and webhooks, because Pacemaker's alert agents do not know these kinds.
  */
 export interface GroupAlert extends Common {
   readonly kind: 'group';
@@ -56,6 +71,15 @@ export interface AlarmAlert extends Common {
   readonly kind: 'alarm';
   readonly code: string;
   readonly isOver: boolean;
+}
+
+/** `unprotected` means that everything serves, but the cluster cannot fail over. */
+export const verdictConditions = ['healthy', 'degraded', 'unprotected', 'down'] as const;
+
+/** Reports that the verdict on the whole cluster has changed. `reasons` has only the most serious ones. */
+export interface VerdictAlert extends Common, Verdict {
+  readonly kind: 'verdict';
+  readonly condition: (typeof verdictConditions)[number];
 }
 
 /**
@@ -75,6 +99,8 @@ export function reportsProblem(alert: Alert): boolean {
       return false;
     case 'alarm':
       return !alert.isOver;
+    case 'verdict':
+      return alert.condition !== 'healthy';
   }
 }
 

@@ -24,6 +24,8 @@ export interface HookRunner {
 
 /** The limit on waiting hooks per queue. A takeover produces fewer than ten. */
 export const hooksWaitingMax = 64;
+/** The limit for the queue of an alert recipient, which in crm mode gets several alerts for each resource at once. */
+export const alertsWaitingMax = 1024;
 const idlePollMs = 20;
 
 interface WaitingHook {
@@ -51,8 +53,9 @@ export function createHookRunner(
       // Hooks that name no queue share one.
       const name = call.queue ?? '';
       const waiting = queues.get(name);
-      if (waiting !== undefined && waiting.length >= hooksWaitingMax) {
-        log('warning', { code: 'hook-dropped', fields: { hook: call.name ?? call.file, limit: hooksWaitingMax } });
+      const limit = name.startsWith('alert ') ? alertsWaitingMax : hooksWaitingMax;
+      if (waiting !== undefined && waiting.length >= limit) {
+        log('warning', { code: 'hook-dropped', fields: { hook: call.name ?? call.file, limit } });
         ended?.();
       } else if (waiting !== undefined) waiting.push({ call, ended });
       else {

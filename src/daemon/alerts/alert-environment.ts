@@ -4,7 +4,8 @@
  * shell interprets it.
  */
 import type { AlertAgent } from '../../core/config/configuration.ts';
-import type { Alert } from '../../protocol/alerts.ts';
+import { ocfExitText } from '../../core/scheduler/ocf-exit-text.ts';
+import type { Alert, ResourceAlert } from '../../protocol/alerts.ts';
 import { productVersion } from '../version.ts';
 import { formatTime } from './time-format.ts';
 
@@ -48,16 +49,15 @@ function variablesOfKind({ alert, nodes }: AlertContext): Record<string, string>
     case 'fencing':
       return { CRM_alert_desc: alert.text, CRM_alert_task: alert.action, CRM_alert_rc: alert.succeeded ? '0' : '1' };
     case 'resource': {
-      const [status, description] = statuses[alert.outcome];
+      const [status, description] = statusOf(alert);
       return {
         CRM_alert_rsc: alert.resource,
         CRM_alert_task: alert.task,
-        // An alert carries no interval, so even a failed monitor is reported with 0.
-        CRM_alert_interval: '0',
+        CRM_alert_interval: String(alert.intervalMs ?? 0),
         CRM_alert_desc: description,
         CRM_alert_status: status,
         CRM_alert_rc: String(alert.exitCode),
-        CRM_alert_target_rc: '0',
+        CRM_alert_target_rc: String(alert.targetExitCode ?? 0),
         CRM_alert_exec_time: String(alert.tookMs),
       };
     }
@@ -67,19 +67,21 @@ function variablesOfKind({ alert, nodes }: AlertContext): Record<string, string>
         CRM_alert_attribute_value: alert.value,
         CRM_alert_nodeid: String(nodes.indexOf(alert.node) + 1),
       };
-    // The kinds `group` and `alarm` exist only in Pairbeat, and have just a description.
+    // The kinds `group`, `alarm` and `verdict` exist only in Pairbeat, and have just a description.
     default:
       return { CRM_alert_desc: alert.text };
   }
 }
 
-/** Pacemaker's status code and description for each outcome of an operation. */
-const statuses = {
-  done: ['0', 'ok'],
-  timeout: ['2', 'Timed Out'],
-  failed: ['4', 'error'],
-  unknown: ['4', 'error'],
-} as const;
+/**
+ * Returns Pacemaker's status code and description of an operation. The status tells whether the agent ran to its end, so
+ * it is 0 even if the agent reported a failure. The description is then that of the exit code.
+ */
+function statusOf({ outcome, exitCode }: ResourceAlert): readonly [status: string, description: string] {
+  if (outcome === 'timeout') return ['2', 'Timed Out'];
+  if (outcome === 'unknown') return ['4', 'error'];
+  return ['0', ocfExitText(exitCode)];
+}
 
 /**
  * Replaces control characters with a space and limits the length. A variable cannot contain NUL, and an agent may print

@@ -9,20 +9,24 @@ import { describeAlertTarget } from '../../core/config/messages/effective-values
 import type { Disk } from '../../ports/disk.ts';
 import type { Log } from '../../ports/log.ts';
 import { type Alert, reportsProblem } from '../../protocol/alerts.ts';
+import type { ClusterModel } from '../../protocol/cluster-model.ts';
 import { agentCall } from './agent-call.ts';
 import { attemptDelivery, type DeliveryParts, type MessageTarget, recipientKey } from './delivery.ts';
 import { Outbox } from './outbox.ts';
 import { OutboxFile } from './outbox-file.ts';
+import { watchVerdict } from './verdict-watcher.ts';
 
 export interface AlertsOptions extends DeliveryParts {
   /** The state directory. It must not share its queue of writes with the records for which a failover waits. */
   readonly disk: Disk;
   readonly nowMs: () => number;
+  /** Builds the model of the cluster's state, whose verdict is watched. */
+  readonly model?: () => ClusterModel | undefined;
   readonly log: Log;
 }
 
 export interface Alerts {
-  /** Takes over the alerts that the previous daemon left. New alerts are held until then, so that the order is kept. */
+  /** Takes over the alerts that the previous daemon left. New alerts are held until then, so that the order is kept. It also begins to watch the verdict. */
   open(): Promise<void>;
   send(alert: Alert): void;
   /** Saves the waiting alerts now, because the daemon is about to be replaced. */
@@ -83,6 +87,9 @@ export function createAlerts(options: AlertsOptions): Alerts {
     }
   }
 
+  const hasMessageTargets = (): boolean => configuration().alerting.targets.some(({ kind }) => kind !== 'agent');
+  let stopWatching = (): void => {};
+
   const save = (): Promise<void> => within(diskWaitMs, file.save());
 
   return {
@@ -91,6 +98,12 @@ export function createAlerts(options: AlertsOptions): Alerts {
       const alerts = held ?? [];
       held = undefined;
       for (const { alert, wallMs } of alerts) dispatch(alert, wallMs);
+      stopWatching = watchVerdict({
+        ...options,
+        node: configuration().localNode,
+        model: () => (hasMessageTargets() ? options.model?.() : undefined),
+        send: (alert) => dispatch(alert, Date.now()),
+      });
     },
     send(alert) {
       if (held !== undefined && held.length < heldMax) held.push({ alert, wallMs: Date.now() });
@@ -98,6 +111,7 @@ export function createAlerts(options: AlertsOptions): Alerts {
     },
     save,
     async finish() {
+      stopWatching();
       // The alerts of the daemon's last step are still deferred (`deferredAlerts`).
       await new Promise(setImmediate);
       for (let waitedMs = 0; outbox.isDelivering && waitedMs < finishWaitMs; waitedMs += finishPollMs)

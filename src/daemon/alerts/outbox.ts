@@ -7,6 +7,7 @@
  * `delivery.ts` makes the attempts, and `outbox-file.ts` keeps the queues for the next daemon.
  */
 
+import { maskText } from '../../core/base/secret.ts';
 import type { Receipt } from '../../io/files/alert-receipt.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Alert } from '../../protocol/alerts.ts';
@@ -129,7 +130,7 @@ export class Outbox {
   }
 
   #drop(queue: Queue, entry: Entry, reason: string): void {
-    const fields = { recipient: queue.name, alert: entry.alert.text, reason };
+    const fields = { recipient: queue.name, alert: maskText(entry.alert.text, []), reason };
     this.#parts.log.write('error', { code: 'alert-dropped', fields });
     this.#remove(queue, entry);
   }

@@ -8,22 +8,18 @@
  * around it. An alarm is a lasting problem that the status shows.
  */
 import type { Problem } from '../../core/base/result.ts';
+import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
 import { describe } from '../../messages/catalogue.ts';
-import type { Operation, OperationResult } from '../../ports/agents.ts';
-import type { Alert, ResourceAlert } from '../../protocol/alerts.ts';
+import type { Alert } from '../../protocol/alerts.ts';
 import type { DriverJournal, DriverPorts } from '../driver/driver-ports.ts';
-
-/**
- * Limits the operations and fencing attempts that are remembered until their result arrives. A node never has more in
- * progress.
- */
-const pendingMax = 2000;
+import { OperationAlerts } from './operation-alerts.ts';
+import { remember } from './pending.ts';
 
 export class AlertWatcher {
   readonly #engine: Engine;
   readonly #send: (alert: Alert) => void;
-  readonly #operations = new Map<number, Operation>();
+  readonly #operations: OperationAlerts;
   readonly #attempts = new Map<number, { readonly action: string; readonly target: string; readonly device: string }>();
   /** The alarms that have been reported, kept so that their end can be reported with the same text. */
   readonly #alarms = new Map<string, Problem>();
@@ -32,6 +28,7 @@ export class AlertWatcher {
   constructor(engine: Engine, send: (alert: Alert) => void) {
     this.#engine = engine;
     this.#send = send;
+    this.#operations = new OperationAlerts(() => engine.node);
   }
 
   /**
@@ -69,7 +66,10 @@ export class AlertWatcher {
   }
 
   #onEvent({ event }: EngineEvent): void {
-    if (event.type === 'operationResult') this.#onOperationResult(event.result);
+    if (event.type === 'operationResult') {
+      const alert = this.#operations.ended(event.result);
+      if (alert !== undefined) this.#send(alert);
+    }
     if (event.type === 'fenceResult') {
       const attempt = this.#attempts.get(event.attempt);
       this.#attempts.delete(event.attempt);
@@ -82,15 +82,18 @@ export class AlertWatcher {
     }
   }
 
-  /** A `clusterEvent` has the fields of a Heartbeat message: `t` is its type, and `st` the node's status. */
+  /** A `clusterEvent` has the fields of a Heartbeat message: `t` is its type, `st` the node's status, and `info` marks a ping node. */
   #onEffect(effect: EngineEffect): void {
-    if (effect.type === 'operation' && isChange(effect.operation))
-      remember(this.#operations, effect.operation.id, effect.operation);
+    if (effect.type === 'operation') this.#operations.began(effect.operation);
     else if (effect.type === 'fence') {
       const { attempt, action, target, device } = effect;
       remember(this.#attempts, attempt, { action, target, device });
     } else if (effect.type === 'log') this.#onLog(effect.message);
-    else if (effect.type === 'clusterEvent' && effect.event.fields['t'] === 'status')
+    else if (
+      effect.type === 'clusterEvent' &&
+      effect.event.fields['t'] === 'status' &&
+      effect.event.fields['info'] !== 'ping'
+    )
       this.#onPeerStatus(effect.event.fields['st'] ?? '');
   }
 
@@ -100,15 +103,14 @@ export class AlertWatcher {
    */
   #onLog({ code, fields }: Problem): void {
     const { self: node } = this.#engine.node.options;
-    const group = String(fields['group']);
-    if (code === 'group-running' || code === 'group-restarted')
-      this.#send({ kind: 'group', node, group, text: `${group} runs on ${node}` });
-    else if (code === 'resource-failed') {
-      const resource = String(fields['resource']);
-      // `said` is the monitor's result. The OCF codes are 7 for "not running" and 1 for a generic error.
-      const exitCode = fields['said'] === 'not-running' ? 7 : 1;
-      const text = `${resource} on ${node} has failed`;
-      this.#send({ kind: 'resource', node, resource, task: 'monitor', outcome: 'failed', exitCode, tookMs: 0, text });
+    if (code === 'group-running' || code === 'group-restarted') {
+      // In crm mode, the promoted role of a resource is a group of its own.
+      const key = String(fields['group']);
+      const group = instanceOf(key);
+      this.#send({ kind: 'group', node, group, text: `${group} ${group === key ? 'runs' : 'is promoted'} on ${node}` });
+    } else if (code === 'resource-failed') {
+      // `said` is the monitor's result.
+      this.#send(this.#operations.declaredFailed(String(fields['resource']), fields['said'] === 'not-running'));
     }
   }
 
@@ -128,13 +130,6 @@ export class AlertWatcher {
       state: now,
       text: now === 'lost' ? `${peer} is dead or has left` : `${peer} has joined`,
     });
-  }
-
-  #onOperationResult(result: OperationResult): void {
-    const operation = this.#operations.get(result.id);
-    this.#operations.delete(result.id);
-    if (operation === undefined) return;
-    this.#send(resourceAlert(this.#engine.node.options.self, operation, result));
   }
 
   /** Sends an alert for each alarm that the core has raised or cleared since the last call. */
@@ -157,31 +152,4 @@ export class AlertWatcher {
       send(problem, true);
     }
   }
-}
-
-function remember<Value>(pending: Map<number, Value>, id: number, value: Value): void {
-  const [oldest] = pending.keys();
-  if (pending.size >= pendingMax && oldest !== undefined) pending.delete(oldest);
-  pending.set(id, value);
-}
-
-const isChange = ({ action }: Operation): boolean => action === 'start' || action === 'stop';
-
-function resourceAlert(node: string, { action, resource }: Operation, result: OperationResult): ResourceAlert {
-  const { outcome, startedUs, finishedUs, reason } = result;
-  const done = outcome === 'done';
-  const why = reason === undefined || done ? '' : ` (${reason})`;
-  return {
-    kind: 'resource',
-    node,
-    // `written` is the resource as the configuration spells it, such as `IPaddr2::10.0.0.1`.
-    resource: resource.written,
-    task: action === 'stop' ? 'stop' : 'start',
-    outcome: done || outcome === 'timeout' || outcome === 'unknown' ? outcome : 'failed',
-    // A result without an exit code, as after a timeout, is reported with OCF's code for success or for a generic
-    // error.
-    exitCode: result.exitCode ?? (done ? 0 : 1),
-    tookMs: Math.max(0, Math.round((finishedUs - startedUs) / 1000)),
-    text: `${resource.written} on ${node}: ${action} ${outcome}${why}`,
-  };
 }

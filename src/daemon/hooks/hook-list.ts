@@ -61,9 +61,9 @@ function entriesOf(directory: string): string[] {
 
 /**
  * Returns undefined if the file may be run, `''` if it is missing or not executable, and otherwise the reason why
- * running it as root would be unsafe.
+ * running it would be unsafe. A file that runs as another user than root (`runsAsUid`) may also belong to that user.
  */
-export function whyNotRun(file: string): string | undefined {
+export function whyNotRun(file: string, runsAsUid?: number): string | undefined {
   let status: Stats | undefined;
   try {
     status = statSync(file, { throwIfNoEntry: false });
@@ -71,7 +71,7 @@ export function whyNotRun(file: string): string | undefined {
     return `it cannot be accessed (${(error as NodeJS.ErrnoException).code})`;
   }
   if (status === undefined || !status.isFile() || (status.mode & 0o111) === 0) return '';
-  if (status.uid !== 0 && status.uid !== process.geteuid?.()) return `it belongs to uid ${status.uid}`;
+  if (![0, process.geteuid?.(), runsAsUid].includes(status.uid)) return `it belongs to uid ${status.uid}`;
   if ((status.mode & 0o002) !== 0) return 'every user may write to it';
   const foreignGroup = status.gid !== 0 && status.gid !== process.getegid?.();
   return (status.mode & 0o020) !== 0 && foreignGroup ? `group ${status.gid} may write to it` : undefined;

@@ -5,7 +5,7 @@ import { createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
-import { createHookRunner, type HookRunner, hooksWaitingMax } from '../../../src/agent-host/runners/hook-runner.ts';
+import { alertsWaitingMax, createHookRunner, type HookRunner } from '../../../src/agent-host/runners/hook-runner.ts';
 import { sendMail, serverOf } from '../../../src/cli/pairbeat/alerts/mail.ts';
 import { callWebhook } from '../../../src/cli/pairbeat/alerts/webhook.ts';
 import type { Problem } from '../../../src/core/base/result.ts';
@@ -148,14 +148,14 @@ it('does not delay other recipients, and dropped alerts are logged', async () =>
   await sendAlert(`alert_agent ${slow} first\nalert_agent ${slow} second\n`, [lost], (call) => void calls.push(call));
   expect(new Set(calls.map(({ queue }) => queue)).size).toBe(2);
   const [first, second] = calls as [HookCall, HookCall];
-  for (let count = 0; count < hooksWaitingMax + 2; count++) runner.submit({ ...first, timeoutMs: 100 });
+  for (let count = 0; count < alertsWaitingMax + 2; count++) runner.submit({ ...first, timeoutMs: 1000 });
   const quick = join(directory, 'quick.sh');
   writeFileSync(quick, '#!/bin/sh\nexit 0\n', { mode: 0o755 });
   runner.submit({ ...second, file: quick });
   await soon(() => expect(logged.map(({ code }) => code)).toContain('hook-done'));
   expect(logged[0]).toEqual({
     code: 'hook-dropped',
-    fields: { hook: expect.stringContaining(`alert_agent ${slow}`), limit: hooksWaitingMax },
+    fields: { hook: expect.stringContaining(`alert_agent ${slow}`), limit: alertsWaitingMax },
   });
 });
 

@@ -58,6 +58,14 @@ it('reports a failed resource when the core does, and ignores an unreliable stat
   expect(monitors()).toMatchObject([{ resource: 'web', exitCode: 7 }]);
 });
 
+it('does not take a dead ping node for the peer', async () => {
+  const { nodes, alerts } = await watchedPair();
+  alerts.length = 0;
+  const event = { fields: { t: 'status', st: 'dead', info: 'ping', src: '10.0.1.254' } };
+  watcher!.wrapJournal(nodes[1].recorder).effect(0, { type: 'clusterEvent', event } as never);
+  expect(alerts).toEqual([]);
+});
+
 it('reports only the beginning and the end of an alarm', async () => {
   const { nodes, alerts } = await watchedPair();
   alerts.length = 0;

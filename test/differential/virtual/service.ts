@@ -8,6 +8,8 @@ import { type Result, success } from '../../../src/core/base/result.ts';
 import type { DatagramLink } from '../../../src/core/config/configuration.ts';
 import { tuningFor } from '../../../src/core/config/tuning.ts';
 import type { NodeEvent } from '../../../src/core/node/events.ts';
+import { watchVerdict } from '../../../src/daemon/alerts/verdict-watcher.ts';
+import { AlertWatcher } from '../../../src/daemon/alerts/watcher.ts';
 import { guardianSettingsOf } from '../../../src/daemon/configuration/guardian-settings.ts';
 import { createLiveConfiguration } from '../../../src/daemon/configuration/live-configuration.ts';
 import type { Administration } from '../../../src/daemon/control/cluster-administration.ts';
@@ -28,6 +30,7 @@ import type { Disk } from '../../../src/ports/disk.ts';
 import type { Log } from '../../../src/ports/log.ts';
 import type { Network } from '../../../src/ports/network.ts';
 import type { PlainFiles } from '../../../src/ports/plain-files.ts';
+import type { Alert } from '../../../src/protocol/alerts.ts';
 import { cibSocket } from '../../../src/protocol/cib-messages.ts';
 import { controlSockets } from '../../../src/protocol/sockets.ts';
 import type { StatusReport } from '../../../src/protocol/status.ts';
@@ -65,6 +68,8 @@ export interface Machine {
 
 export class Service {
   readonly #machine: Machine;
+  /** The alerts that this daemon has detected. They are not delivered. */
+  readonly alerts: Alert[] = [];
   #hasEnded = false;
   #close = (): void => undefined;
   requestStop = (): void => undefined;
@@ -156,10 +161,12 @@ export class Service {
     };
     const host = virtualAgentHost(settings, clock, machine.strip, after);
     const ignored = (): void => undefined;
+    const send = (alert: Alert): void => void this.alerts.push(alert);
+    const journal = { event: ignored, effect: ignored, milestone: ignored, settled: () => crm?.afterStep() };
     const driver = createDriver(engine, {
       ...{ clock, log, network, host, records, fault },
       ping: { send: ignored },
-      journal: { event: ignored, effect: ignored, milestone: ignored, settled: () => crm?.afterStep() },
+      journal: new AlertWatcher(engine, send).wrapJournal(journal),
       loadAverage: () => '0.1',
       ownDeadtime: ignored,
       guardianIdentity: ignored,
@@ -191,6 +198,8 @@ export class Service {
       probeFence: () => prober.run(),
       configuration: () => configurationReport(engine.node),
     } as ControlHandlerOptions);
+    const model = () => (this.#hasEnded || configuration.alerting.targets.length === 0 ? undefined : status().cluster);
+    watchVerdict({ node: name, model, send, nowMs, disk: this.#disk('alerts') });
     const caller = { rights: 'admin', isOperator: true, who: 'root', gone: new AbortController().signal };
     own.control = (verb, args) =>
       handle(...([verb, args, caller] as Parameters<typeof handle>)) as Promise<Result<unknown>>;

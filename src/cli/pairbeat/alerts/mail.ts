@@ -5,6 +5,7 @@
 import { createTransport } from 'nodemailer';
 import { plainText } from '../../../messages/plain-text.ts';
 import type { Message } from '../../../protocol/alerts.ts';
+import type { VerdictReason } from '../../../protocol/cluster-model.ts';
 import { Refusal } from './refusal.ts';
 import { trustedAuthorities } from './trusted-authorities.ts';
 
@@ -70,10 +71,17 @@ export function serverOf(smtp: string): { readonly host: string; readonly port: 
 
 const isLoopback = (host: string): boolean => /^(?:localhost|127\.[\d.]+|::1)$/i.test(host);
 
+const reasonLines = ({ text, advice }: VerdictReason): string[] => [
+  plainText(text),
+  ...(advice === '' ? [] : [`-> ${plainText(advice)}`]),
+  '',
+];
+
 function textOf({ text, reportedBy, time, sequence, alert }: Message): string {
   return [
-    plainText(text),
-    '',
+    ...(alert.kind === 'verdict' && alert.reasons.length > 0
+      ? alert.reasons.flatMap(reasonLines)
+      : [plainText(text), '']),
     `Reported by ${reportedBy} at ${time} (${alert.kind}; alert ${sequence}).`,
     'For the current state, run: pairbeat status',
     '',

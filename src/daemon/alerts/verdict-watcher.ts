@@ -1,0 +1,88 @@
+/**
+ * Sends an alert when the verdict of the cluster's model (`protocol/cluster-model.ts`) has changed: the cluster is down,
+ * cannot fail over, is degraded, or is healthy again. It only renders the verdict, and decides nothing itself.
+ *
+ * The verdict is also `down` while a resource moves, and briefly uncertain after a commit. So a new condition is reported
+ * only when it has lasted a while in which nothing was starting or stopping. The last reported condition is stored, so
+ * that the next daemon neither repeats it nor omits the all-clear.
+ */
+import type { Disk } from '../../ports/disk.ts';
+import { type Alert, type VerdictAlert, verdictConditions } from '../../protocol/alerts.ts';
+import type { ClusterModel, Verdict } from '../../protocol/cluster-model.ts';
+
+type Condition = VerdictAlert['condition'];
+
+export interface VerdictWatcherParts {
+  readonly node: string;
+  /** Returns undefined while nobody would get the alert, which saves building the model. */
+  readonly model: () => ClusterModel | undefined;
+  readonly send: (alert: Alert) => void;
+  readonly disk: Disk;
+  readonly nowMs: () => number;
+}
+
+/** The model is polled, because the scheduler's answers change it without a step of the core. */
+const pollMs = 3000;
+export const steadyMs = 15_000;
+/** A changed condition is reported after this time even if it never becomes steady, as when a start hangs. */
+export const unsteadyMaxMs = 180_000;
+const reasonsMax = 10;
+const fileName = 'verdict';
+
+const headlines: Readonly<Record<Condition, string>> = {
+  healthy: 'the cluster is healthy again',
+  degraded: 'the cluster is degraded',
+  unprotected: 'the cluster cannot fail over',
+  down: 'the cluster is down',
+};
+
+/** Starts watching, and returns the function that ends it. */
+export function watchVerdict({ node, model, send, disk, nowMs }: VerdictWatcherParts): () => void {
+  let reported: Condition | undefined;
+  /** Present while the condition differs from the reported one. */
+  let change: { readonly condition: Condition; readonly sinceMs: number; readonly steadySinceMs: number } | undefined;
+
+  void disk.read(fileName).then((read) => {
+    const stored = read.ok ? new TextDecoder().decode(read.value) : '';
+    reported ??= verdictConditions.find((condition) => condition === stored);
+  });
+
+  function poll(): void {
+    const current = model();
+    const condition = current === undefined ? undefined : conditionOf(current.verdict);
+    if (current === undefined || condition === undefined || condition === (reported ?? 'healthy')) {
+      change = undefined;
+      return;
+    }
+    const now = nowMs();
+    const steadySinceMs = change?.condition === condition && !isMoving(current) ? change.steadySinceMs : now;
+    change = { condition, sinceMs: change?.sinceMs ?? now, steadySinceMs };
+    const isOverdue = condition !== 'healthy' && now - change.sinceMs >= unsteadyMaxMs;
+    if (now - steadySinceMs < steadyMs && !isOverdue) return;
+    reported = condition;
+    change = undefined;
+    send(verdictAlert(node, condition, current.verdict));
+    // If this write fails, the next daemon at worst repeats the alert or omits the all-clear.
+    void disk.write(fileName, new TextEncoder().encode(condition));
+  }
+
+  const timer = setInterval(poll, pollMs).unref();
+  return () => clearInterval(timer);
+}
+
+function conditionOf({ state, canFailOver }: Verdict): Condition {
+  if (state === 'ok') return 'healthy';
+  return state === 'degraded' && !canFailOver ? 'unprotected' : state;
+}
+
+const isMoving = ({ resources }: ClusterModel): boolean =>
+  resources.some(({ on }) => Object.values(on).some(({ state }) => state === 'starting' || state === 'stopping'));
+
+function verdictAlert(node: string, condition: Condition, verdict: Verdict): VerdictAlert {
+  const { state, canFailOver } = verdict;
+  const reasons = verdict.reasons.slice(0, reasonsMax);
+  const omitted = verdict.reasons.length - reasons.length;
+  const sentences = [...reasons.map(({ text }) => text), ...(omitted > 0 ? [`And ${omitted} more.`] : [])];
+  const text = sentences.length === 0 ? headlines[condition] : `${headlines[condition]}: ${sentences.join(' ')}`;
+  return { kind: 'verdict', node, condition, state, canFailOver, reasons, text };
+}
