@@ -8,9 +8,11 @@
  * The agent host is the separate process that runs resource agents. It outlives the daemon, and its guardian stops the
  * resources if the daemon dies or hangs.
  */
+
 import { closeSync, openSync, renameSync, statSync, writeSync } from 'node:fs';
 import type { Problem } from '../core/base/result.ts';
 import { appendingFlags } from '../io/files/plain-file.ts';
+import { maskMessage } from '../io/log/masked-message.ts';
 import type { LogLevel } from '../ports/log.ts';
 
 export type HostLog = (level: LogLevel, message: Problem) => void;
@@ -24,7 +26,7 @@ export function createHostLog(path: string): HostLog {
       pid: process.pid,
       level,
       code: message.code,
-      ...message.fields,
+      ...maskMessage(message).fields,
     });
     try {
       if ((statSync(path, { throwIfNoEntry: false })?.size ?? 0) > maximumBytes) renameSync(path, `${path}.1`);

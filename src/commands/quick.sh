@@ -192,6 +192,8 @@ folder=$known/$kind
 [ "$kind" = crm_config ] || folder=$folder/${node:-$self}
 [ "$name" = crm_node ] || [ -d "$folder" ] || run_full "$@"
 file=$folder/$attribute
+# Only root can read a secret. The full program decides what another user may know of it.
+[ ! -e "$file" ] || [ -r "$file" ] || run_full "$@"
 # The file of a change that the daemon has received but not yet committed. It has two lines: the set, and the value.
 pending=''
 [ "$kind" = reboot ] || pending=$run/owed${folder#"$known"}/$attribute

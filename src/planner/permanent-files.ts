@@ -10,7 +10,7 @@
 import { mkdirSync, readdirSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Cib, NvSet } from '../core/cib/model.ts';
-import { fileNameOf } from '../io/files/attribute-files.ts';
+import { fileNameOf, modeOfValue, nameOfFile } from '../io/files/attribute-files.ts';
 
 export function writePermanentFiles(runDir: string, { configuration }: Cib): void {
   const known = join(runDir, 'known');
@@ -38,7 +38,9 @@ function syncFolder(folder: string, values: ReadonlyMap<string, string>): void {
   for (const [file, value] of files) {
     if (Buffer.byteLength(file) > fileNameMax) continue;
     const temporary = join(folder, '.new');
-    writeFileSync(temporary, `${value}\n`);
+    // A file that an interrupted run has left would keep its mode.
+    rmSync(temporary, { force: true });
+    writeFileSync(temporary, `${value}\n`, { mode: modeOfValue(nameOfFile(file), value) });
     renameSync(temporary, join(folder, file));
   }
   for (const file of readdirSync(folder)) if (!files.has(file)) rmSync(join(folder, file), { force: true });

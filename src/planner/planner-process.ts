@@ -18,6 +18,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Problem, Result } from '../core/base/result.ts';
 import { configurationDigest } from '../core/cib/digest.ts';
 import type { Cib } from '../core/cib/model.ts';
+import { secretsInTree } from '../core/cib/secret.ts';
 import { cibFromTree, cibToTree } from '../core/cib/xml.ts';
 import type { CrmQuestion } from '../core/node/crm-plan.ts';
 import { lockDirectory } from '../io/files/directory-lock.ts';
@@ -144,8 +145,15 @@ export class PlannerProcess {
     clearTimeout(this.#recheckTimer);
     this.#recheckTimer =
       recheckInMs === undefined ? undefined : setTimeout(() => this.#prepare(cib, digest, nowS()), recheckInMs).unref();
+    const secrets = secretsInTree(cibToTree(cib));
     // `calls` has the agent and the parameters of each resource.
-    const configured = { configuration, calls, fencing, alerts: prepareAlerts(cib) };
+    const configured = {
+      configuration,
+      calls,
+      fencing,
+      alerts: prepareAlerts(cib),
+      ...(secrets.length === 0 ? {} : { secrets }),
+    };
     if (isDeepStrictEqual(configured, this.#configured)) return leftOut;
     this.#configured = configured;
     this.#writeFiles();

@@ -65,6 +65,8 @@ export interface Configured {
   readonly configuration: CrmConfiguration;
   /** The agent calls, by the names that the resources in `configuration` refer to. */
   readonly calls: Readonly<Record<string, AgentCall>>;
+  /** All secrets of the CIB, which the daemon masks in the output of agents. Absent if there are none. */
+  readonly secrets?: readonly string[];
   readonly fencing: ConfiguredFencing;
   readonly alerts: readonly AlertAgent[];
 }

@@ -34,6 +34,7 @@ import { reloadTests } from './reload.lab.test.ts';
 import { returningTests } from './returning.lab.test.ts';
 import { countLine, type LabCount, runLabTests, skipLabTests } from './runner.ts';
 import { scriptTests } from './scripts.lab.test.ts';
+import { secretTests } from './secrets.lab.test.ts';
 import { selfTests } from './self.lab.test.ts';
 import { serviceTests } from './services.lab.test.ts';
 import { takeoverTests } from './takeover.lab.test.ts';
@@ -75,6 +76,7 @@ const allTests = [
   ...configurationTests,
   ...chaosTests,
   ...recorderTests,
+  ...secretTests,
 ];
 const tests = (args.includes('--short') ? shortTests : allTests).filter(
   (test) => wanted.length === 0 || wanted.some((part) => test.name.includes(part)),

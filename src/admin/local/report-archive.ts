@@ -1,31 +1,30 @@
 /**
  * Builds the archive of `pairbeat report`: the configuration, status, logs and journal of this node, for a support
- * request. Keys, passwords of fence devices and the values of `env` lines are taken from the configuration, and masked
- * wherever they occur, also in logs. A journal that contains one is left out.
+ * request. In crm mode it also has the CIB, its commits and the output of `crm_mon`. All secrets that can be found, also
+ * those of former versions of the CIB, are masked in every file.
  */
 
-import {
-  closeSync,
-  fstatSync,
-  mkdirSync,
-  mkdtempSync,
-  openSync,
-  readFileSync,
-  readSync,
-  rmSync,
-  writeFileSync,
-} from 'node:fs';
+import { closeSync, fstatSync, mkdirSync, mkdtempSync, openSync, readSync, rmSync, writeFileSync } from 'node:fs';
 import { arch, hostname, release, tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { fileURLToPath } from 'node:url';
 import { execaSync } from 'execa';
+import { KnownSecrets } from '../../core/base/known-secrets.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
-import { isSecretName } from '../../core/base/secret.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import { readText } from '../../core/config/syntax/decode-text.ts';
+import { configuredSecrets } from '../../daemon/configuration/configured-secrets.ts';
 import { loadConfiguration } from '../../daemon/configuration/load-configuration.ts';
 import { productVersion } from '../../daemon/version.ts';
 import { exportJournal } from '../../io/journal/export.ts';
 import type { Directories } from '../../protocol/directories.ts';
+import { readStoredCib } from './report-cib.ts';
+import {
+  maskLikelySecrets,
+  secretsInAttributeFiles,
+  secretsInJournal,
+  secretsInUnparsedFile,
+} from './report-secrets.ts';
 
 export interface ReportOptions {
   readonly directories: Directories;
@@ -48,6 +47,8 @@ export interface ReportArchive {
 /** Only this many bytes from the end of each file are included. */
 const logBytes = 4 * 1024 * 1024;
 
+const configurationFiles = ['ha.cf', 'haresources', 'pairbeat.conf', 'nodeinfo'];
+
 /** Problem codes: report-failed. */
 export async function collectReport({
   directories,
@@ -63,18 +64,21 @@ export async function collectReport({
     const folder = `pairbeat-${node}`;
     const inside = join(scratch, folder);
     mkdirSync(inside);
-    const secrets = secretsOf(configuration);
+    const cib = readStoredCib(directories.stateDir);
+    const secrets = new KnownSecrets([...cib.secrets, ...(await secretsOf(configuration, directories))]);
     const files: string[] = [];
     const put = (name: string, text: string | undefined): void => {
       if (text === undefined) return;
-      writeFileSync(join(inside, name), maskLikelySecrets(maskSecrets(text, secrets)));
+      writeFileSync(join(inside, name), maskLikelySecrets(secrets.mask(text)));
       files.push(name);
     };
     put('machine.txt', machineText());
     put('status.json', status);
     put('check.txt', check);
-    for (const name of ['ha.cf', 'haresources', 'pairbeat.conf', 'nodeinfo'])
-      put(name, readTail(join(directories.haDir, name)));
+    for (const name of configurationFiles) put(name, readTail(join(directories.haDir, name)));
+    for (const [name, text] of Object.entries(cib.files)) put(name, text);
+    if ('cib.xml' in cib.files || configuration?.resourceManager === 'crm')
+      put('crm_mon.txt', monitorText(directories));
     // guardian.log is written by the process that stops the resources if the daemon dies or hangs.
     const { logfile, debugfile } = configuration?.logging ?? {};
     for (const path of new Set([logfile, debugfile, join(directories.runDir, 'guardian.log')]))
@@ -82,8 +86,8 @@ export async function collectReport({
     // The journal is the daemon's record of events. Its last `hours` are exported as one JSON object per line.
     const journal = join(inside, 'journal.ndjson');
     const since = Date.now() / 1000 - hours * 3600;
-    const exported = await exportJournal(join(directories.stateDir, 'journal'), journal, since);
-    if (exported.ok && isClean(journal, secrets)) files.push('journal.ndjson');
+    const exported = await exportJournal(join(directories.stateDir, 'journal'), journal, since, secrets);
+    if (exported.ok) files.push('journal.ndjson');
     else rmSync(journal, { force: true });
     // The peer's archive is compressed, and is included without further masking.
     if (peer !== undefined) {
@@ -113,44 +117,28 @@ export async function collectReport({
   }
 }
 
-/** Returns the secrets with the longest first, so that masking a short one leaves no part of a longer one. */
-function secretsOf(configuration: Configuration | undefined): string[] {
-  if (configuration === undefined) return [];
-  // A device may combine several (`parts`). Of positional parameters, all words but the first count as secret.
-  const all = (configuration.fencing?.devices ?? []).flatMap((device) => device.parts ?? [device]);
-  const devices = all.flatMap(({ parameters }) =>
-    parameters.form === 'named'
-      ? Object.entries(parameters.values).flatMap(([name, value]) => (isSecretName(name) ? [value] : []))
-      : parameters.text.split(/\s+/).slice(1),
-  );
-  const keys = configuration.authentication.keys.map(({ secret }) => secret);
-  // Masking shorter values would also hide ordinary text.
-  const values = [...keys, ...devices, ...Object.values(configuration.environment)].filter(({ length }) => length >= 4);
-  return [...new Set(values)].sort((left, right) => right.length - left.length);
+async function secretsOf(configuration: Configuration | undefined, directories: Directories): Promise<string[]> {
+  const unparsed = (name: string) => secretsInUnparsedFile(name, readTail(join(directories.haDir, name)) ?? '');
+  return [
+    ...(configuration === undefined
+      ? [...configurationFiles, 'authkeys'].flatMap(unparsed)
+      : // The archive leaves the site, so every `env` value is masked, whatever its name.
+        [...configuredSecrets(configuration), ...Object.values(configuration.environment)]),
+    ...secretsInAttributeFiles(directories.runDir),
+    ...(await secretsInJournal(join(directories.stateDir, 'journal'))),
+  ];
 }
 
-const mask = '********';
+/** The build puts all programs and their shared chunks into `dist/bin`, so `crm_mon` is next to this code. */
+const monitorProgram = fileURLToPath(new URL('./crm_mon.js', import.meta.url));
 
-const maskSecrets = (text: string, secrets: readonly string[]): string =>
-  secrets.reduce((result, secret) => result.replaceAll(secret, mask), text);
-
-const isClean = (path: string, secrets: readonly string[]): boolean => {
-  const text = readFileSync(path, 'utf8');
-  return !secrets.some((secret) => text.includes(secret));
-};
-
-/**
- * Masks values whose names suggest a secret, and the parameters in `stonith` lines. If the configuration does not load,
- * this is the only protection. It is not applied to the journal.
- */
-function maskLikelySecrets(text: string): string {
-  // In order: the URL of `alert_webhook`, the value of `env` (also as `pairbeat check` quotes it, after `12 |`), the
-  // parameters of `stonith` lines, and the value of any name such as `password`.
-  return text
-    .replace(/^(\s*alert_webhook\s+\w+:\/\/)\S*/gim, `$1${mask}`)
-    .replace(/^((?:\s*\d+ \|)?\s*env\s+\w+[=\s]\s*)\S.*$/gim, `$1${mask}`)
-    .replace(/^(\s*stonith\S*\s+\S+\s+\S+\s+)\S.*$/gim, `$1${mask}`)
-    .replace(/([\w-]*(?:pass|pwd|secret|token|community)[\w-]*\s*[=:]\s*)[^\s:]+/gi, `$1${mask}`);
+/** Returns what `crm_mon` shows with inactive resources, fail counts and attributes, or the reason why it fails. */
+function monitorText({ haDir, runDir, stateDir }: Directories): string {
+  const directories = { PAIRBEAT_HA_DIR: haDir, PAIRBEAT_RUN_DIR: runDir, PAIRBEAT_STATE_DIR: stateDir };
+  const env = { ...directories, CIB_file: undefined, CIB_shadow: undefined };
+  const options = { env, reject: false, timeout: 20_000, stripFinalNewline: false } as const;
+  const { stdout, stderr } = execaSync(process.execPath, [monitorProgram, '-1', '-r', '-f', '-A'], options);
+  return `${stdout}${stderr}`;
 }
 
 function machineText(): string {

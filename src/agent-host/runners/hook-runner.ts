@@ -87,7 +87,9 @@ function logResult(call: HookCall, result: ProcessResult, log: (level: LogLevel,
   const hook = call.name ?? call.file;
   if (result.kind === 'exited' && result.exitCode === 0) return log('debug', { code: 'hook-done', fields: { hook } });
   const output =
-    result.kind === 'not-started' ? result.reason : (summarizeOutput(result.output, result.errorOutput) ?? '');
+    result.kind === 'not-started'
+      ? result.reason
+      : (summarizeOutput(result.output, result.errorOutput, result.secrets) ?? '');
   const how =
     result.kind === 'exited'
       ? `exit code ${result.exitCode}`

@@ -42,7 +42,7 @@ export function roleStatusFrom({ exitCode, reason }: ScriptResult): ScriptResult
 
 function statusOf(end: ProcessResult): ScriptResult {
   if (end.kind === 'not-started') return { outcome: 'unknown', reason: end.reason };
-  const reason = summarizeOutput(end.output, end.errorOutput);
+  const reason = summarizeOutput(end.output, end.errorOutput, end.secrets);
   const withReason = reason === undefined ? {} : { reason };
   if (end.kind === 'timeout') return { outcome: 'timeout', ...withReason };
   if (end.kind === 'signalled') return { outcome: 'unknown', reason: `ended by ${end.signal}` };

@@ -218,7 +218,7 @@ async function statusOf(agent: Agent, call: Call): Promise<ScriptResult> {
   const { convention } = agent.found;
   const end = await call(agent, convention === 'ocf' ? 'monitor' : 'status');
   if (end.kind === 'not-started') return { outcome: 'unknown', reason: end.reason };
-  const reason = summarizeOutput(end.output, end.errorOutput);
+  const reason = summarizeOutput(end.output, end.errorOutput, end.secrets);
   if (end.kind === 'timeout') return withReason({ outcome: 'timeout' }, reason);
   if (end.kind === 'signalled') return { outcome: 'unknown', reason: `ended by ${end.signal}` };
   const { exitCode, output } = end;
@@ -242,7 +242,7 @@ function actionResult(operation: Operation, end: ProcessResult): ScriptResult {
     const result = { outcome: 'failed', reason: `it could not be run: ${end.reason}` } as const;
     return end.isTransient ? result : { ...result, notCalled: true };
   }
-  const reason = summarizeOutput(end.output, end.errorOutput);
+  const reason = summarizeOutput(end.output, end.errorOutput, end.secrets);
   if (end.kind === 'signalled') return { outcome: 'failed', reason: `ended by ${end.signal}` };
   if (end.kind === 'timeout') {
     const suffix = reason === undefined ? '' : ` Last output: ${reason}`;

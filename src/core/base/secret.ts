@@ -13,12 +13,21 @@
  */
 export const maskedValue = '******';
 
-/** `community` is the password of SNMP. The address of a webhook is all that is needed to use it. */
-const secretWords = 'pass|pwd|secret|token|cred|community|key|psk|webhook';
+/**
+ * `community` is the password of SNMP. The address of a webhook is all that is needed to use it. `OCF_RESKEY_` is the
+ * prefix of every parameter in an agent's environment.
+ */
+const secretWords = 'pass|pwd|secret|token|cred|community|(?<!ocf_res)key|psk|webhook';
 const secretName = new RegExp(`${secretWords}|pin$|(?:^|[_-])pw$`, 'i');
 
 /** Returns whether the value of a parameter, attribute or property of this name is a secret. */
 export const isSecretName = (name: string | undefined): boolean => name !== undefined && secretName.test(name);
+
+/** These attributes are named after a resource, such as `master-keycloak`, and hold a number. */
+const isScore = (name: string | undefined, value: string): boolean =>
+  /^(?:master|fail-count|last-failure)-/.test(name ?? '') && /^[-+]?(?:\d+|INFINITY)$/.test(value);
+
+const isWholeSecret = (name: string | undefined, value: string): boolean => isSecretName(name) && !isScore(name, value);
 
 /** In both patterns, the first group introduces a secret and the second group is the secret. */
 const urlUser = /(:\/\/)([^\s/"<>]{1,512})(?=@)/g;
@@ -33,11 +42,11 @@ export const maskEmbeddedSecrets = (text: string): string =>
 
 /** Returns the value of a setting as it may be shown. */
 export const maskValue = (name: string | undefined, value: string): string =>
-  isSecretName(name) ? maskedValue : maskEmbeddedSecrets(value);
+  isWholeSecret(name, value) ? maskedValue : maskEmbeddedSecrets(value);
 
 /** Returns whether a setting has anything to hide. */
 export const holdsSecret = (name: string | undefined, value: string): boolean =>
-  isSecretName(name) || maskEmbeddedSecrets(value) !== value;
+  isWholeSecret(name, value) || maskEmbeddedSecrets(value) !== value;
 
 /** A file, mail addresses, an IP address or a host name with its domain. The last two may have a port. */
 const plainRecipients = [
@@ -54,8 +63,12 @@ export const maskRecipient = (recipient: string): string =>
 export function secretsInValue(name: string | undefined, value: string): readonly string[] {
   const users = Array.from(value.matchAll(urlUser), (match) => match[2]!).flatMap(secretsInUrlUser);
   const assigned = Array.from(value.matchAll(assignment), (match) => match[2]!.replace(/^["']|["']$/g, ''));
-  return [...(isSecretName(name) ? [value, ...secretsInUrlPath(value)] : []), ...users, ...assigned];
+  return [...(isWholeSecret(name, value) ? [value, ...secretsInUrlPath(value)] : []), ...users, ...assigned];
 }
+
+/** Returns the secrets in parameters or environment variables, for `maskText`. */
+export const secretsInSettings = (settings: Readonly<Record<string, string>>): readonly string[] =>
+  Object.entries(settings).flatMap(([name, value]) => secretsInValue(name, value));
 
 /** Returns the secrets in the recipient of an alert, for `maskText`. */
 export const secretsInRecipient = (recipient: string): readonly string[] =>
@@ -95,9 +108,17 @@ export function spellingsOf(secrets: readonly string[]): readonly string[] {
   const spellings = secrets
     .flatMap((secret) => [secret, ...secret.split('\n').map((line) => line.trim())])
     .filter((secret) => !tooCommon.test(secret))
-    .flatMap((secret) => [secret, JSON.stringify(secret).slice(1, -1), xmlEscaped(secret), percentEncoded(secret)]);
+    .flatMap((secret) => [
+      secret,
+      jsonEscaped(secret),
+      jsonEscaped(jsonEscaped(secret)),
+      xmlEscaped(secret),
+      percentEncoded(secret),
+    ]);
   return [...new Set(spellings)].sort((left, right) => right.length - left.length);
 }
+
+const jsonEscaped = (text: string): string => JSON.stringify(text).slice(1, -1);
 
 const xmlEscaped = (text: string): string =>
   text.replaceAll('&', '&amp;').replaceAll('<', '&lt;').replaceAll('>', '&gt;').replaceAll('"', '&quot;');
@@ -111,10 +132,6 @@ function percentEncoded(text: string): string {
   }
 }
 
-/** Masks the given secrets wherever they occur. */
-export const maskKnownSecrets = (text: string, secrets: readonly string[]): string =>
-  spellingsOf(secrets).reduce((shown, secret) => shown.replaceAll(secret, maskedValue), text);
-
 /** Masks the given secrets in free text, and whatever else looks like a secret. */
 export const maskText = (text: string, secrets: readonly string[]): string =>
-  maskEmbeddedSecrets(maskKnownSecrets(text, secrets));
+  maskEmbeddedSecrets(spellingsOf(secrets).reduce((shown, secret) => shown.replaceAll(secret, maskedValue), text));

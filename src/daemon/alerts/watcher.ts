@@ -7,7 +7,9 @@
  * The core is the daemon's pure logic: it takes events and returns effects, and does no I/O. The driver is the loop
  * around it. An alarm is a lasting problem that the status shows.
  */
+
 import type { Problem } from '../../core/base/result.ts';
+import { maskValue } from '../../core/base/secret.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
 import { describe } from '../../messages/catalogue.ts';
@@ -59,7 +61,8 @@ export class AlertWatcher {
   wrapAttributeListener(next: DriverPorts['attributeChanged']): DriverPorts['attributeChanged'] {
     return (attribute) => {
       next?.(attribute);
-      const { node, name, value = '' } = attribute;
+      const { node, name } = attribute;
+      const value = attribute.value === undefined ? '' : maskValue(name, attribute.value);
       if (name.startsWith('#')) return;
       this.#send({ kind: 'attribute', node, name, value, text: `${name} of ${node} is ${value || 'unset'}` });
     };

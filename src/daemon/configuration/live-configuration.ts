@@ -13,11 +13,16 @@ export interface LiveConfiguration {
   replace(next: Configuration): void;
 }
 
-export function createLiveConfiguration(initial: Configuration): LiveConfiguration {
+/** `replacing` is called with each later configuration, before any other part sees it. */
+export function createLiveConfiguration(
+  initial: Configuration,
+  replacing?: (next: Configuration) => void,
+): LiveConfiguration {
   const configuration: Record<string, unknown> = { ...initial };
   return {
     configuration: configuration as unknown as Configuration,
     replace(next) {
+      replacing?.(next);
       for (const name of Object.keys(configuration)) if (!Object.hasOwn(next, name)) delete configuration[name];
       Object.assign(configuration, next);
     },

@@ -2,7 +2,10 @@
  * Removes confidential details from the answers to users who are not operators, which any local user can request on
  * status.sock. Such users see what runs where, and whether the pair is healthy. They do not see resource arguments or
  * agents' output, which may contain passwords, or lines of the configuration.
+ *
+ * Secrets are masked for every reader, root included, because answers end up in metrics, tickets and reports.
  */
+import { maskEmbeddedSecrets, maskValue } from '../../core/base/secret.ts';
 import type { ConfigurationReport, TimelineReport } from '../../protocol/schemas.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 
@@ -12,7 +15,8 @@ interface Reader {
 
 const withheld = 'for root and the group haclient only';
 
-export function statusFor({ isOperator }: Reader, status: StatusReport): StatusReport {
+export function statusFor({ isOperator }: Reader, complete: StatusReport): StatusReport {
+  const status = withoutSecrets(complete);
   if (isOperator) return status;
   // `configurationDifference` quotes the configuration lines in which the two nodes differ.
   const { configurationDifference: _files, ...visible } = status;
@@ -38,7 +42,8 @@ export function statusFor({ isOperator }: Reader, status: StatusReport): StatusR
   };
 }
 
-export function configurationFor({ isOperator }: Reader, report: ConfigurationReport): ConfigurationReport {
+export function configurationFor({ isOperator }: Reader, complete: ConfigurationReport): ConfigurationReport {
+  const report = withoutSecrets(complete);
   if (isOperator) return report;
   const { peer, ...own } = report;
   // `meaning` holds the normalized lines of a node's configuration. Only their digest stays.
@@ -46,9 +51,22 @@ export function configurationFor({ isOperator }: Reader, report: ConfigurationRe
   return { ...own, meaning: [], ...(peer === undefined ? {} : { peer: theirs }) };
 }
 
-export function timelineFor({ isOperator }: Reader, report: TimelineReport): TimelineReport {
+export function timelineFor({ isOperator }: Reader, complete: TimelineReport): TimelineReport {
+  const report = withoutSecrets(complete);
   if (isOperator) return report;
   return { ...report, entries: report.entries.map((entry) => ({ ...entry, text: firstSentence(entry.text) })) };
+}
+
+/** Masks secret node attributes, and the secrets inside any other text, such as the arguments of a resource. */
+function withoutSecrets<Value>(value: Value, property = ''): Value {
+  if (typeof value === 'string') return maskEmbeddedSecrets(value) as Value;
+  if (Array.isArray(value)) return value.map((item) => withoutSecrets(item)) as Value;
+  if (typeof value !== 'object' || value === null) return value;
+  const entries = Object.entries(value).map(([name, held]) => [
+    name,
+    property === 'attributes' && typeof held === 'string' ? maskValue(name, held) : withoutSecrets(held, name),
+  ]);
+  return Object.fromEntries(entries) as Value;
 }
 
 /** Hides a resource's arguments, except for addresses and systemd units, which every user can see anyway. */

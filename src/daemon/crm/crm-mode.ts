@@ -55,6 +55,8 @@ export interface CrmModeParts {
   readonly last?: Configured | undefined;
   /** The permanent attributes that scripts have set and that are not committed to the CIB yet. */
   readonly pendingAttributes: PendingAttributes;
+  /** Called with the secrets of each configuration, before it is put to use. */
+  readonly learnSecrets?: (secrets: readonly string[]) => void;
   /**
    * True if the previous daemon's agent host is still running. Its guardian stops the resources unless a keepalive is
    * sent soon.
@@ -151,6 +153,7 @@ export class CrmMode {
    */
   #remember(configured: Configured): void {
     this.#configured = configured;
+    this.#parts.learnSecrets?.(configured.secrets ?? []);
     this.#calls = { ...this.#calls, ...configured.calls };
   }
 

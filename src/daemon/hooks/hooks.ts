@@ -28,6 +28,9 @@ export interface Hooks {
   reload(): void;
 }
 
+/** The messages by which the nodes exchange attributes, which may be secrets. They are no events for hooks. */
+const internalTypes = /^pbattr/;
+
 /** The timeout of a hook. A hook that hangs delays the others for this long. */
 export const hookTimeoutMs = 60_000;
 
@@ -43,7 +46,7 @@ export function createHooks(options: HookOptions): Hooks {
     onClusterEvent(event) {
       const type = event.fields['t']?.toLowerCase() ?? '';
       const files = list.files.get(type);
-      if (files === undefined) return;
+      if (files === undefined || internalTypes.test(type)) return;
       const configuration = options.configuration();
       // `local_giveip` is no real message type. The daemon emits it just before it stops resources to hand them to the
       // peer.

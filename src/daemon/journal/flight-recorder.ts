@@ -46,6 +46,8 @@ export interface FlightRecorderOptions {
     code: string;
     fields: Readonly<Record<string, string | number | boolean>>;
   }) => string;
+  /** Called with each event of the node machine before it is recorded or logged, to find the secrets in it. */
+  readonly learnSecrets?: (event: NodeEvent) => void;
   /** Called when the recording of steps has ended because of an error. */
   readonly onFault?: (problem: Problem) => void;
 }
@@ -140,7 +142,10 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
     milestone,
     // In each step the engine calls `before`, then `decided` with the resulting effects, and `after` at the end.
     witness: {
-      before: (state, event) => guarded(() => steps.before(state, event)),
+      before(state, event) {
+        options.learnSecrets?.(event);
+        guarded(() => steps.before(state, event));
+      },
       decided(event, effects) {
         for (const effect of effects) nodeEffects.add(effect);
         recordEventMilestones(event);
@@ -153,6 +158,7 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
     flush: () => guarded(() => steps.flush()),
     event(nowUs, { to, event }) {
       if (event.type === 'datagram') return countPackets(nowUs, event.link, event.bytes.length, 'received');
+      if (to === 'node') options.learnSecrets?.(event);
       // Events of the node machine are recorded with their step. `environment` (wall clock and load average) and
       // `socketsDrained` (all waiting packets have been read) are routine, and are left out.
       if (to === 'node' || event.type === 'environment' || event.type === 'socketsDrained') return;

@@ -28,6 +28,7 @@ import { nextGeneration, readIdentity } from '../../io/files/node-identity.ts';
 import { PendingAttributes } from '../../io/files/pending-attributes.ts';
 import { createJournal } from '../../io/journal/journal.ts';
 import { createLogger, type Logger } from '../../io/log/logger.ts';
+import { maskMessage } from '../../io/log/masked-message.ts';
 import { createNetworkWatch } from '../../io/netlink/network-watch.ts';
 import { createNetwork } from '../../io/network.ts';
 import { createPing } from '../../io/ping/ping.ts';
@@ -41,6 +42,7 @@ import { describeLine } from '../../messages/catalogue.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import { controlSockets } from '../../protocol/sockets.ts';
 import { agentEnvironment } from '../configuration/agent-environment.ts';
+import { DaemonSecrets } from '../configuration/daemon-secrets.ts';
 import { createLiveConfiguration } from '../configuration/live-configuration.ts';
 import { clientAccess } from '../control/client-access.ts';
 import { CrmMode } from '../crm/crm-mode.ts';
@@ -71,7 +73,10 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   const free = await findRunningDaemon(directories.runDir);
   if (!free.ok) return free;
   const clock = createClock();
+  const secrets = new DaemonSecrets();
+  secrets.learnConfiguration(options.configuration);
   const log = createLogger({
+    maskOutput: secrets.maskOutput,
     configuration: options.configuration.logging,
     messageText: describeLine,
     identifier: 'heartbeat',
@@ -80,9 +85,11 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   // The cryptographic functions are checked against known results, because a broken library could accept any packet.
   const selfTest = testAuthentication(options.configuration.authentication, nodeHashes);
   if (!selfTest.ok) return refuse(log, selfTest.problem);
-  const crm = await openCrmMode(options, log, () => clock.nowUs());
+  const crm = await openCrmMode(options, secrets, log, () => clock.nowUs());
   // All parts share this one configuration object, which a reload updates in place.
-  const live = createLiveConfiguration(crm?.apply(options.configuration) ?? options.configuration);
+  const live = createLiveConfiguration(crm?.apply(options.configuration) ?? options.configuration, (next) =>
+    secrets.learnConfiguration(next),
+  );
   const { configuration } = live;
   // With `hbgenmethod time` (`fromClock`), the generation is raised to the wall clock if that is higher.
   const numbering = { wallSeconds: () => clock.wallSeconds(), fromClock: configuration.generationFromClock };
@@ -127,6 +134,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     stateDir: directories.stateDir,
     environment: agentEnvironment(configuration, directories),
     log: log.child('agent-host'),
+    maskOutput: secrets.maskOutput,
     ...tuningFor('agentHost', configuration.tuning),
     fenceDevices: configuration.fencing?.devices ?? [],
     // Crm mode: `calls` has the agent and parameters of each resource, and `stopOrder` the order in which the agent
@@ -142,13 +150,15 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     nowUs: () => clock.nowUs(),
     wallSeconds: () => clock.wallSeconds(),
     version: productVersion,
+    secrets: secrets.inJournal,
     onProblem: (problem) => log.child('journal').write('warning', problem),
   });
   const recorder = createFlightRecorder({
     self: configuration.localNode,
     engine: engine.value,
     sink: journal,
-    describeLine,
+    describeLine: (message) => describeLine(maskMessage(message, secrets.maskOutput)),
+    learnSecrets: (event) => secrets.learnEvent(event),
     onFault: (problem) => log.child('journal').write('error', problem),
   });
   // Each journal file begins with a snapshot of the core's state, from which a replay can start.
@@ -193,6 +203,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
  */
 async function openCrmMode(
   { configuration, directories }: DaemonOptions,
+  secrets: DaemonSecrets,
   log: Logger,
   nowUs: () => number,
 ): Promise<CrmMode | undefined> {
@@ -222,6 +233,7 @@ async function openCrmMode(
     last: lastConfigured(runDir),
     pendingAttributes,
     hasRunningAgentHost,
+    learnSecrets: (found) => secrets.learn(found),
   });
   await crm.open();
   return crm;

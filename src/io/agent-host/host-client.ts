@@ -51,6 +51,11 @@ export interface AgentHostOptions extends Partial<TuningFor<'agentHost'>> {
   /** Environment variables for agents, under the names that the agents see (`HA_LOGFILE` and so on). */
   readonly environment: Readonly<Record<string, string>>;
   readonly log: Log;
+  /**
+   * Masks the secrets in an agent's output. The host masks only those that it gave to that agent, and a host of an older
+   * release masks none.
+   */
+  readonly maskOutput?: (line: string) => string;
 
   readonly initDir?: string;
   readonly ocfRoot?: string;
@@ -87,6 +92,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   let options = initial;
   const files = hostFiles(options.runDir);
   const clock = createClock();
+  const mask = (line: string): string => options.maskOutput?.(line) ?? line;
   // Runs Pairbeat's own address agents in this process, only for `releaseLocally`.
   const builtIn = createBuiltInRunner({
     net: createNetworkTools(),
@@ -103,7 +109,10 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   // Gives each operation exactly one result. `isFollowed` tells the daemon that more messages have already arrived, so
   // that it can put off its decisions until the last.
   const pending = createPendingOperations(clock, (result, isFollowed) =>
-    connected?.handlers.result(result, isFollowed),
+    connected?.handlers.result(
+      result.reason === undefined ? result : { ...result, reason: mask(result.reason) },
+      isFollowed,
+    ),
   );
   let connected: { readonly guardianSettings: GuardianSettings; readonly handlers: AgentHostHandlers } | undefined;
   let connection: HostConnection | undefined;
@@ -127,8 +136,8 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   const fences = createFenceDispatcher({
     connection: () => (connection?.canFence() === true ? connection : undefined),
     localFencer,
-    fenced: (result) => connected?.handlers.fenced?.(result),
-    probed: (result) => connected?.handlers.fenceDeviceProbed?.(result),
+    fenced: (result) => connected?.handlers.fenced?.({ ...result, detail: mask(result.detail) }),
+    probed: (result) => connected?.handlers.fenceDeviceProbed?.({ ...result, detail: mask(result.detail) }),
   });
   let respawnPrograms: readonly RespawnConfiguration[] | undefined;
   /** This daemon is exiting or has been replaced by another, so a lost host is not replaced. */
@@ -228,7 +237,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     hung: hangFactor.recordFailure,
     fenced: fences.answered,
     fenceDeviceProbed: (result: Parameters<NonNullable<AgentHostHandlers['fenceDeviceProbed']>>[0]) =>
-      handlers.fenceDeviceProbed?.(result),
+      handlers.fenceDeviceProbed?.({ ...result, detail: mask(result.detail) }),
     closed: (reason: string, superseded: boolean) => void onHostLost(reason, superseded, handlers),
   });
 

@@ -3,9 +3,11 @@
  * `<ha-dir>/conf/OCF/type/instance`, or in all files of a directory of that name. Values may be quoted as in a shell,
  * but nothing is expanded.
  */
+
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Result, success } from '../../core/base/result.ts';
+import { holdsSecret, maskedValue } from '../../core/base/secret.ts';
 import { readText } from '../../core/config/syntax/decode-text.ts';
 
 const namePattern = /^[A-Za-z_][A-Za-z0-9_-]*$/;
@@ -62,7 +64,11 @@ export function parseParameters(text: string, file: string): Result<Record<strin
       .replace(/^export\s+/, '')
       .replace(/^OCF_RESKEY_/, '');
     if (separator < 0 || !namePattern.test(name))
-      return failure('ocf-parameter-invalid', { file, line: index + 1, text: trimmed });
+      return failure('ocf-parameter-invalid', {
+        file,
+        line: index + 1,
+        text: holdsSecret(trimmed, trimmed) ? maskedValue : trimmed,
+      });
     const value = unquoted(trimmed.slice(separator + 1).trim());
     if (value.includes('\0')) return failure('ocf-parameter-invalid', { file, line: index + 1, text: name });
     parameters[name] = value;

@@ -3,12 +3,10 @@
  * and has no control characters and none of the device's passwords.
  */
 import { isIP } from 'node:net';
-import { secretsInValue } from '../../core/base/secret.ts';
+import { maskText, secretsInSettings } from '../../core/base/secret.ts';
 import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
 
 const maximumBytes = 200;
-/** Shorter secrets are not masked, because they would match all over the line. */
-const minimumSecretLength = 3;
 
 /**
  * Returns the last line that mentions an error, or else the last line. Interpreter warnings are skipped, since fence
@@ -40,20 +38,15 @@ function withoutWarnings(text: string): string[] {
   });
 }
 
+export const withoutSecrets = (device: FenceDevice, text: string): string => maskText(text, secretsOfDevice(device));
+
 /**
- * Masks the device's passwords in the text. Its parameters are either `named` (`name=value`) or one positional text, as
- * in Heartbeat's `stonith_host` line. `pair` has the names of the two nodes.
+ * A device's parameters are either `named` (`name=value`) or one positional text, as in Heartbeat's `stonith_host` line.
+ * `pair` has the names of the two nodes.
  */
-export function withoutSecrets({ parameters, pair }: FenceDevice, text: string): string {
-  const values =
-    parameters.form === 'named'
-      ? Object.entries(parameters.values).flatMap(([name, value]) => secretsInValue(name, value))
-      : parameters.text.split(/\s+/).filter((parameter) => !isHarmless(parameter, [pair?.self, pair?.peer]));
-  // Longer secrets are masked first. Otherwise one that contains a shorter secret would stay partly visible.
-  return values
-    .filter((value) => value.length >= minimumSecretLength)
-    .sort((left, right) => right.length - left.length)
-    .reduce((shown, value) => shown.replaceAll(value, '***'), text);
+export function secretsOfDevice({ parameters, pair }: FenceDevice): readonly string[] {
+  if (parameters.form === 'named') return secretsInSettings(parameters.values);
+  return parameters.text.split(/\s+/).filter((parameter) => !isHarmless(parameter, [pair?.self, pair?.peer]));
 }
 
 /**

@@ -9,8 +9,10 @@
  * is one set with `attrd_updater --private`, and only root can read its file. A receipt is an ID that a script sends
  * with its change, and then waits for in `reboot/.receipts`.
  */
+
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { holdsSecret } from '../../core/base/secret.ts';
 
 export interface InheritedAttribute {
   readonly name: string;
@@ -84,7 +86,7 @@ export function createAttributeFiles(
     write({ node, name, value, isHidden = false }) {
       const file = join(directory, 'reboot', node, fileNameOf(name));
       if (value === undefined) attempt(() => rmSync(file, { force: true }));
-      else attempt(() => replace(file, value, isHidden ? hiddenMode : undefined));
+      else attempt(() => replace(file, value, isHidden ? hiddenMode : modeOfValue(name, value)));
     },
     writeReceipt(receipt) {
       // The receipt comes from a script's message. Anything but a short ID could corrupt the space-separated list.
@@ -99,6 +101,12 @@ export function createAttributeFiles(
 const receiptsMax = 64;
 /** The file mode by which a hidden attribute is recognized after a restart. */
 const hiddenMode = 0o600;
+
+/**
+ * Returns the mode of a file with an attribute's value. Agents read ordinary attributes as the user of their service.
+ * Only root reads a secret, whose mode must differ from `hiddenMode`.
+ */
+export const modeOfValue = (name: string, value: string): number => (holdsSecret(name, value) ? 0o400 : 0o644);
 
 function attributesIn(folder: string): InheritedAttribute[] {
   if (!existsSync(folder)) return [];

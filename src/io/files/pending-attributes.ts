@@ -14,7 +14,7 @@ import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync
 import { dirname, join } from 'node:path';
 import type { PermanentChange } from '../../core/node/clients/script-messages.ts';
 import type { PendingAttribute } from '../../ports/planner.ts';
-import { fileNameOf, nameOfFile } from './attribute-files.ts';
+import { fileNameOf, modeOfValue, nameOfFile } from './attribute-files.ts';
 
 /** The limit on pending changes. Beyond it, the script commits its change itself. */
 const pendingMax = 1000;
@@ -46,7 +46,11 @@ export class PendingAttributes {
       const file = this.#fileOf(change);
       const temporary = join(this.#directory, '.new');
       mkdirSync(dirname(file), { recursive: true, mode: 0o755 });
-      writeFileSync(temporary, `${change.set ?? ''}\n${change.value}\n`);
+      // A file that an interrupted `add` has left would keep its mode.
+      rmSync(temporary, { force: true });
+      writeFileSync(temporary, `${change.set ?? ''}\n${change.value}\n`, {
+        mode: modeOfValue(change.name, change.value),
+      });
       renameSync(temporary, file);
       this.#remember(change);
     });

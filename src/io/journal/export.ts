@@ -1,12 +1,14 @@
 /**
  * Exports the recent part of a journal (the daemon's record of its events and decisions) into one file that can be
- * copied to the peer. Records are copied unchanged, together with the header and checkpoint of their segment, so that
+ * copied to the peer. Records are copied with any given secrets masked, together with the header and checkpoint of their segment, so that
  * `pairbeat timeline --peer` can read the file like a journal.
  *
  * A segment is one file of the journal. Its header relates the records' boot-time timestamps (`us`) to the wall clock,
  * and its checkpoint is the daemon's state at that point. Damaged parts of the journal are skipped.
  */
+
 import { open } from 'node:fs/promises';
+import type { KnownSecrets } from '../../core/base/known-secrets.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { type JournalRecord, type SegmentRecord, wallSecondsOf } from '../../core/journal/records.ts';
 import { encodeLine } from './line.ts';
@@ -16,7 +18,12 @@ import { openJournal } from './read.ts';
  * Exports the records from `sinceSeconds` (wall clock) on, and returns their number. It never overwrites an existing
  * file.
  */
-export async function exportJournal(path: string, file: string, sinceSeconds: number): Promise<Result<number>> {
+export async function exportJournal(
+  path: string,
+  file: string,
+  sinceSeconds: number,
+  secrets?: KnownSecrets,
+): Promise<Result<number>> {
   const opened = await openJournal(path);
   if (!opened.ok) return opened;
   try {
@@ -38,7 +45,7 @@ export async function exportJournal(path: string, file: string, sinceSeconds: nu
         else if (segment !== undefined && wallSecondsOf(segment, record.us) >= sinceSeconds) {
           // The header and checkpoint are written once, before the first exported record of their segment. `encodeLine`
           // returns undefined for an overlong record, which is left out.
-          for (const exported of [...head.splice(0), record]) await out.appendFile(encodeLine(exported) ?? '');
+          for (const exported of [...head.splice(0), record]) await out.appendFile(encodeLine(exported, secrets) ?? '');
           written += 1;
         }
       }

@@ -11,6 +11,7 @@
  */
 
 import { mkdirSync } from 'node:fs';
+import type { KnownSecrets } from '../../core/base/known-secrets.ts';
 import type { Problem } from '../../core/base/result.ts';
 import type { Microseconds } from '../../core/base/types.ts';
 import type { CheckpointRecord, JournalRecord } from '../../core/journal/records.ts';
@@ -32,6 +33,8 @@ export interface JournalOptions {
   readonly version?: string;
   /** Called when the journal cannot be written, once until writing succeeds again. */
   readonly onProblem?: (problem: Problem) => void;
+  /** These are masked in every record. */
+  readonly secrets?: KnownSecrets;
   readonly flushIntervalMs?: number;
 }
 
@@ -101,7 +104,7 @@ export function createJournal(options: JournalOptions): Journal {
 
   const bufferRecord = (record: JournalRecord): void => {
     // A record that is too long for one line gives undefined, and counts as lost.
-    const line = encodeLine(record);
+    const line = encodeLine(record, options.secrets);
     if (line !== undefined && writer.add(segmentPath(directory, number), segmentBytes, line))
       segmentBytes += line.length;
     else countLost();

@@ -8,6 +8,7 @@
  */
 
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
+import type { KnownSecrets } from '../../core/base/known-secrets.ts';
 import { translateRecord } from '../../core/journal/recorded-names.ts';
 import type { JournalRecord } from '../../core/journal/records.ts';
 import { verifiedJson, withChecksum } from '../files/checked-line.ts';
@@ -18,10 +19,28 @@ import { verifiedJson, withChecksum } from '../files/checked-line.ts';
  */
 export const lineLimitBytes = 4 * 1024 * 1024;
 
-/** Returns undefined if the record is too long. */
-export function encodeLine(record: JournalRecord): Buffer | undefined {
-  const line = Buffer.from(`${withChecksum(JSON.stringify(translateRecord(record, 'encode'), replaceForJson))}\n`);
+/** Returns undefined if the record is too long. A record that held one of the `secrets` is marked with `isMasked`. */
+export function encodeLine(record: JournalRecord, secrets?: KnownSecrets): Buffer | undefined {
+  const line = Buffer.from(`${withChecksum(jsonOf(translateRecord(record, 'encode'), secrets))}\n`);
   return line.length > lineLimitBytes ? undefined : line;
+}
+
+/** These properties hold words of the format, which stay readable even if somebody has chosen one as a password. */
+const formatProperties = new Set(['kind', 'type', 'code', 'to', 'verb', 'action', 'outcome', '$bytes']);
+
+function jsonOf(record: unknown, secrets: KnownSecrets | undefined): string {
+  if (secrets === undefined || secrets.isEmpty) return JSON.stringify(record, replaceForJson);
+  let isMasked = false;
+  const masked = (text: string): string => {
+    const shown = secrets.mask(text);
+    isMasked ||= shown !== text;
+    return shown;
+  };
+  const json = JSON.stringify(record, function (this: unknown, name: string, value: unknown) {
+    const plain = replaceForJson.call(this, name, value);
+    return typeof plain === 'string' && !formatProperties.has(name) ? masked(plain) : plain;
+  });
+  return isMasked ? `${json.slice(0, -1)},"isMasked":true}` : json;
 }
 
 /** Only the properties that all kinds of record share are validated. The checksum vouches for the rest. */

@@ -3,6 +3,7 @@
  * per problem code, and passes the line to pino (`pino-logger.ts`), which writes it to the configured destinations
  * (`destinations.ts`). Writing never waits for a disk or for another process, and every queue is bounded.
  */
+
 import { hostname } from 'node:os';
 import type { Problem } from '../../core/base/result.ts';
 import type { LoggingConfiguration } from '../../core/config/configuration.ts';
@@ -10,13 +11,16 @@ import type { Log, LogLevel } from '../../ports/log.ts';
 import type { Sink } from './descriptor-sink.ts';
 import { chooseDestinations, type DestinationOptions } from './destinations.ts';
 import { singleLine } from './line.ts';
-import { createPinoLogger, type LevelLogger, withoutSecrets } from './pino-logger.ts';
+import { maskMessage } from './masked-message.ts';
+import { createPinoLogger, type LevelLogger } from './pino-logger.ts';
 import { createRateLimit } from './rate-limit.ts';
 
 export interface LoggerOptions extends DestinationOptions {
   readonly configuration: LoggingConfiguration;
   /** Returns the text of a message, normally from the message catalogue. */
   readonly messageText: (problem: Problem) => string;
+  /** Masks the known secrets in the output of a program that a message quotes. */
+  readonly maskOutput?: (line: string) => string;
   /** The program name in each line, such as `heartbeat`. */
   readonly identifier: string;
   readonly now?: () => Date;
@@ -82,9 +86,9 @@ export function createLogger(options: LoggerOptions): Logger {
     const admitted = rateLimit.admit(message.code, performance.now());
     if (admitted === undefined) return;
     const suppressed = admitted.heldBack > 0 ? ` (and ${admitted.heldBack} more like this, held back)` : '';
-    // Secret fields are masked before the text is built, because pino can mask only fields and not a text.
-    const text = singleLine(textOf(options.messageText, withoutSecrets(message)));
-    logger[level]({ code: message.code, fields: message.fields }, text + suppressed);
+    const masked = maskMessage(message, options.maskOutput);
+    const text = singleLine(textOf(options.messageText, masked));
+    logger[level]({ code: masked.code, fields: masked.fields }, text + suppressed);
   };
   const flushSync = (): void => {
     for (const sink of pipeline.sinks) sink.flushSync();

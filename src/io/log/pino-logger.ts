@@ -1,5 +1,5 @@
 /**
- * Sets up pino for `logger.ts`. pino filters by level, masks secret fields, adds the component of a child logger,
+ * Sets up pino for `logger.ts`. pino filters by level, adds the component of a child logger,
  * serializes each line as JSON, and hands it to every destination whose level it reaches. A destination gets both that
  * JSON and the parts of the line, so that it can write a text format instead.
  *
@@ -8,7 +8,6 @@
 import { existsSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import type { DestinationStream, Logger as PinoLogger } from 'pino';
-import type { Problem } from '../../core/base/result.ts';
 import type { LogLevel } from '../../ports/log.ts';
 import { productFile } from '../system/product-files.ts';
 import type { LineOrigin, LogLine } from './line.ts';
@@ -31,13 +30,6 @@ const levels: Readonly<Record<LogLevel, number>> = {
   debug: 20,
 };
 
-/**
- * No message is meant to have these fields. If one does, its value must not reach a log. `community` is the password of
- * SNMP.
- */
-const secretFields: readonly string[] = ['password', 'passwd', 'secret', 'community'];
-const mask = '***';
-
 export function createPinoLogger(
   origin: LineOrigin,
   destinations: readonly Destination[],
@@ -58,20 +50,9 @@ export function createPinoLogger(
       messageKey: 'text',
       timestamp: () => `,"time":"${now().toISOString()}"`,
       formatters: { level: (label) => ({ level: label }) },
-      redact: { paths: secretFields.map((name) => `fields.${name}`), censor: mask },
     },
     pino.multistream(streams, { levels }),
   );
-}
-
-/**
- * Masks the same fields that pino masks in the JSON. A message's text is built from the result, because pino cannot
- * redact a text.
- */
-export function withoutSecrets(message: Problem): Problem {
-  const present = secretFields.filter((name) => name in message.fields);
-  if (present.length === 0) return message;
-  return { ...message, fields: { ...message.fields, ...Object.fromEntries(present.map((name) => [name, mask])) } };
 }
 
 /** What pino sets on a stream before each write, if the stream asks for metadata. */

@@ -12,7 +12,9 @@
  * The guardian is the part of the agent host (the process that runs resource agents) that stops the resources if the
  * daemon dies or hangs.
  */
+
 import { type ChildProcess, spawn } from 'node:child_process';
+import { secretsInRecipient, secretsInSettings, secretsInValue } from '../../core/base/secret.ts';
 import { afterIterations } from './after-iterations.ts';
 import { allProcesses, signal } from './process-identity.ts';
 import { collectOutput, type ProcessOutput } from './process-output.ts';
@@ -30,10 +32,17 @@ export interface AgentCommand {
   started(pid: number): void;
 }
 
+interface Output {
+  readonly output: string;
+  readonly errorOutput: string;
+  /** The secrets that the program was given, if any. The output is unmasked, because a script's status is read from it. */
+  readonly secrets?: readonly string[];
+}
+
 export type ProcessResult =
-  | { readonly kind: 'exited'; readonly exitCode: number; readonly output: string; readonly errorOutput: string }
-  | { readonly kind: 'signalled'; readonly signal: string; readonly output: string; readonly errorOutput: string }
-  | { readonly kind: 'timeout'; readonly output: string; readonly errorOutput: string }
+  | ({ readonly kind: 'exited'; readonly exitCode: number } & Output)
+  | ({ readonly kind: 'signalled'; readonly signal: string } & Output)
+  | ({ readonly kind: 'timeout' } & Output)
   /**
    * The program never ran, for example for lack of memory or of its interpreter. `isTransient`: a retry may succeed.
    */
@@ -100,7 +109,7 @@ function supervise(child: ChildProcess, pid: number, output: ProcessOutput, comm
     ending = true;
     clearTimeout(timer);
     const killAfterMs = first === 'SIGKILL' ? 0 : (command.killAfterMs ?? defaultKillAfterMs);
-    endProcessGroup(pid, killAfterMs, () => resolveEnd({ kind: 'timeout', ...outputTexts(output) }));
+    endProcessGroup(pid, killAfterMs, () => resolveEnd({ kind: 'timeout', ...outputTexts(output, command) }));
   };
   const expire = (): void => {
     if (child.exitCode === null && child.signalCode === null) endGroup('SIGTERM');
@@ -113,7 +122,7 @@ function supervise(child: ChildProcess, pid: number, output: ProcessOutput, comm
     if (ending) return;
     // Reading is throttled while the process runs. This lifts the throttle for what is left in the pipes.
     output.readRemainder();
-    afterOutputRead(output, () => resolveEnd(exitResult(exitCode, signalName, output)));
+    afterOutputRead(output, () => resolveEnd(exitResult(exitCode, signalName, outputTexts(output, command))));
   });
   return { ended, kill: () => endGroup('SIGKILL') };
 }
@@ -163,13 +172,20 @@ function afterOutputRead(output: ProcessOutput, done: () => void): void {
   else setImmediate(poll);
 }
 
-function exitResult(exitCode: number | null, signalName: string | null, output: ProcessOutput): ProcessResult {
-  if (exitCode !== null) return { kind: 'exited', exitCode, ...outputTexts(output) };
-  return { kind: 'signalled', signal: signalName ?? 'unknown signal', ...outputTexts(output) };
+function exitResult(exitCode: number | null, signalName: string | null, output: Output): ProcessResult {
+  if (exitCode !== null) return { kind: 'exited', exitCode, ...output };
+  return { kind: 'signalled', signal: signalName ?? 'unknown signal', ...output };
 }
 
-function outputTexts(output: ProcessOutput): { readonly output: string; readonly errorOutput: string } {
-  return { output: output.stdout(), errorOutput: output.stderr() };
+function outputTexts(output: ProcessOutput, { environment, args }: AgentCommand): Output {
+  const texts = { output: output.stdout(), errorOutput: output.stderr() };
+  if (texts.output === '' && texts.errorOutput === '') return texts;
+  const secrets = [
+    ...secretsInSettings(environment),
+    ...secretsInRecipient(environment['CRM_alert_recipient'] ?? ''),
+    ...args.flatMap((argument) => secretsInValue('', argument)),
+  ];
+  return secrets.length === 0 ? texts : { ...texts, secrets };
 }
 
 /** Errors that may go away: the machine has run out of a resource, or the file is being written. */

@@ -2,6 +2,7 @@
  * Picks the one line of an agent's or hook's output that best explains its result. The line becomes the reason of the
  * operation in the log and the status.
  */
+import { maskText } from '../../core/base/secret.ts';
 
 const maximumLength = 300;
 const exitReasonPrefix = 'ocf-exit-reason:';
@@ -22,8 +23,13 @@ const bareFailurePattern = /^[\s.]*(?:\[\s*)?fail(?:ed|ure)?(?:\s*\])?[\s.!]*$/i
  * Returns the first of these that exists: the last `ocf-exit-reason:` on standard error (OCF API 1.1), the first line
  * of the highest severity, the last informative line of standard error, or that of standard output.
  */
-export function summarizeOutput(output: string, errorOutput: string): string | undefined {
-  const [errors, others] = [errorOutput.split('\n'), output.split('\n')];
+export function summarizeOutput(
+  output: string,
+  errorOutput: string,
+  secrets: readonly string[] = [],
+): string | undefined {
+  // Secrets are masked first, because a line that has been cut may hold only a part of one.
+  const [errors, others] = [maskText(errorOutput, secrets).split('\n'), maskText(output, secrets).split('\n')];
   const exitReason = errors.findLast((line) => line.startsWith(exitReasonPrefix))?.slice(exitReasonPrefix.length);
   const summary =
     clean(exitReason ?? '') || mostSevereLine([...errors, ...others]) || lastLine(errors) || lastLine(others);

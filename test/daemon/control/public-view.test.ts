@@ -30,8 +30,9 @@ test('other users see placement and failures, but no resource arguments or agent
   expect(seen.alarms).toMatchObject([{ code: 'start-failed', text: 'mysql did not start' }]);
 });
 
-test('operators see everything', () => {
-  expect(statusFor({ isOperator: true }, status)).toBe(status);
+test('operators see everything but secrets', () => {
+  const masked = JSON.stringify(status).replace('PASSWORD=Sekret4711', 'PASSWORD=******');
+  expect(JSON.stringify(statusFor({ isOperator: true }, status))).toBe(masked);
 });
 
 test('only operators see the configuration lines, but every user sees the digests', () => {

@@ -57,7 +57,7 @@ describe('external/NAME', () => {
 
   test.each([
     ['exit 1', 'failed', 'reset: exit code 1'],
-    ['ha_log.sh err "cannot reach 10.0.0.2 with secret"; exit 1', 'failed', 'cannot reach 10.0.0.2 with ***'],
+    ['ha_log.sh err "cannot reach 10.0.0.2 with secret"; exit 1', 'failed', 'cannot reach 10.0.0.2 with ******'],
     ['kill -TERM $$', 'unknown', 'reset: ended by SIGTERM'],
     ['exec sleep 100', 'unknown', 'reset: timed out and was killed'],
   ])('reset that ends with %j: %s', async (end, outcome, detail) => {

@@ -298,17 +298,17 @@ describe('the reported lines of device output', () => {
   });
 
   test.each([
-    ['ip=1.2.3.4 passwd=hunter2', '', 'login as admin with hunter2 failed', 'login as admin with *** failed'],
+    ['ip=1.2.3.4 passwd=hunter2', '', 'login as admin with hunter2 failed', 'login as admin with ****** failed'],
     [
       'node2 1.2.3.4 admin hunter2 lan',
       '',
       'ipmitool -H 1.2.3.4 -U admin -P hunter2 lan',
-      'ipmitool -H 1.2.3.4 -U *** -P *** ***',
+      'ipmitool -H 1.2.3.4 -U ****** -P ****** ******',
     ],
-    ['Node2 fe80::1 1234', '', 'Node2 at fe80::1 refused 1234', 'Node2 at fe80::1 refused ***'],
-    ['node2 1.2.3.4 cafe', '', 'login failed: cafe', 'login failed: ***'],
-    ['node2 1.2.3.4 public', '', 'community public refused', 'community *** refused'],
-    ['node2 1.2.3.4 1.2.3', '', 'refused 1.2.3', 'refused ***'],
+    ['Node2 fe80::1 1234', '', 'Node2 at fe80::1 refused 1234', 'Node2 at fe80::1 refused ******'],
+    ['node2 1.2.3.4 cafe', '', 'login failed: cafe', 'login failed: ******'],
+    ['node2 1.2.3.4 public', '', 'community public refused', 'community ****** refused'],
+    ['node2 1.2.3.4 1.2.3', '', 'refused 1.2.3', 'refused ******'],
     ['a=b', 'Status: ON', '', 'Status: ON'],
     [
       'a=b',

@@ -86,7 +86,7 @@ describe('logger', () => {
     const fields = { password: 'hunter2' };
     log.write('error', { code: 'login-failed', fields });
     log.flushSync();
-    expect(await content('ha-log')).toContain('100%s ***');
+    expect(await content('ha-log')).toContain('100%s ******');
     expect(await content('ha-log')).not.toContain('hunter2');
     expect(fields.password).toBe('hunter2');
   });

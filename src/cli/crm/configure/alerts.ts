@@ -5,6 +5,7 @@
  * for example `alert mail /usr/local/bin/notify.sh select fencing to ops@example.org`. statements.ts registers these
  * functions.
  */
+import { maskRecipient } from '../../../core/base/secret.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { descriptionText, lineBreak, type PrintOptions, readSet, setsText, setText } from './attribute-sets.ts';
 import type { Cursor } from './cursor.ts';
@@ -70,7 +71,8 @@ export function alertText({ attributes, children }: RawElement, printOptions: Pr
     const inside = child.children.map(
       (set) => ` ${setNames[set.name as 'meta_attributes']} ${setText(set, printOptions)}`,
     );
-    return `${lineBreak}to ${quoted(child.attributes['value'] ?? '')}${inside.join('')}`;
+    const { value = '' } = child.attributes;
+    return `${lineBreak}to ${quoted(printOptions.reveal ? value : maskRecipient(value))}${inside.join('')}`;
   });
   return `${attributes['id']} ${quoted(attributes['path'] ?? '')}${descriptionText(attributes)}${parts.join('')}`;
 }

@@ -8,8 +8,10 @@
  * if it fits. `end` throws a syntax error if a word is left. `expect`, and the trailing arguments of `take`, `match`
  * and `failAtPrevious`, only record acceptable words for error hints and tab completion.
  */
+
 import type { RawElement } from '../../../core/cib/model.ts';
 import { canonicalName, type OptionScope, optionNamed } from '../../../core/cib/options.ts';
+import { maskTree } from '../../../core/cib/secret.ts';
 import { lineBreak, type PrintOptions, pairOrRule, readSet } from './attribute-sets.ts';
 import { type Cursor, type Expected, StatementError } from './cursor.ts';
 import type { Draft, Section } from './draft.ts';
@@ -112,7 +114,7 @@ export function propertiesText(
     // A set that the statement cannot express is printed as an `xml` statement, so that nothing is lost.
     return isPrintable
       ? `${comments.join('')}${keyword} ${idOf(set)}:${parts.join('')}`
-      : xmlText(element(section, {}, [set]));
+      : xmlText(element(section, {}, [printOptions.reveal ? set : maskTree(set)]));
   });
 }
 

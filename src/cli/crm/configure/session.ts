@@ -12,6 +12,7 @@
  * from the configuration that is being replaced.
  */
 
+import { maskedValue } from '../../../core/base/secret.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import { Cursor, type Expected, type Remark, StatementError } from './cursor.ts';
@@ -20,6 +21,7 @@ import { editNamed, edits } from './edits.ts';
 import { idOf } from './elements.ts';
 import { expectedText } from './expected.ts';
 import { keepIds } from './keep-ids.ts';
+import { restoreMaskedValues } from './masked-values.ts';
 import { findUnexpectedCharacter } from './pasted-characters.ts';
 import type { Container } from './resources.ts';
 import { type CommandHelp, statementNamed, statements } from './statements.ts';
@@ -171,7 +173,10 @@ export class ConfigureSession {
     const before = this.draft.root;
     const remarks: Remark[] = [];
     try {
-      return { ...done, output: act(remarks) ?? '', remarks };
+      const output = act(remarks) ?? '';
+      if (line.includes(maskedValue))
+        this.draft.restore(restoreMaskedValues(this.draft.root, [this.#options.previous ?? before, before]));
+      return { ...done, output, remarks };
     } catch (error) {
       this.draft.restore(before);
       if (!(error instanceof StatementError)) throw error;

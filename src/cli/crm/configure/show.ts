@@ -13,6 +13,7 @@
  */
 
 import type { RawElement } from '../../../core/cib/model.ts';
+import { maskTree } from '../../../core/cib/secret.ts';
 import { schema } from '../../../core/cib/validation/schema.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import type { PrintOptions } from './attribute-sets.ts';
@@ -177,7 +178,9 @@ function objectText(statement: Statement, object: RawElement, printOptions: Prin
   // The statement is used only if parsing its unmasked text gives the same object again. Otherwise an `edit` would lose
   // something.
   const hasStatementSyntax = whole !== undefined && survivesRoundTrip(statement, bare, whole);
-  const text = hasStatementSyntax ? `${statement.keyword} ${statement.text(bare, printOptions)}` : xmlText(bare);
+  const text = hasStatementSyntax
+    ? `${statement.keyword} ${statement.text(bare, printOptions)}`
+    : xmlText(printOptions.reveal ? bare : maskTree(bare));
   return `${comments.join('')}${text}`;
 }
 

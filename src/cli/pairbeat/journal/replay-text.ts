@@ -84,6 +84,7 @@ function gapsText(terminal: Terminal, gaps: readonly Gap[]): string {
   const gapTexts = {
     lost: (records: number) => `${counted(records, 'record')} were not written (the disk was full or too slow)`,
     damage: () => 'a line is damaged or fails its checksum',
+    masked: (records: number) => `${counted(records, 'record')} after a secret was masked`,
     headless: (records: number) => `${counted(records, 'step')} before the first checkpoint`,
     ended: () => 'a line is incomplete (the daemon was killed while writing it, or is writing it now)',
   };

@@ -110,7 +110,7 @@ function masked(line: Line): Line {
 
 function isHarmless(word: string): boolean {
   const bare = word.replace(/^[-+]?\d{1,4}/, '');
-  return bare === '' || bare === '#' || bare.startsWith('auth') || nearestWord(bare, methods) !== undefined;
+  return bare === '' || bare === '#' || /^auth\d{0,4}$/.test(bare) || nearestWord(bare, methods) !== undefined;
 }
 
 function parseLine(line: Line, shown: Line, parsed: ParseState, reporter: Reporter): void {

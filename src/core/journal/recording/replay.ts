@@ -74,9 +74,9 @@ export interface Gap {
   readonly wallSeconds: number;
   /**
    * `lost`: records were not written. `damage`: lines were altered or segments are missing. `ended`: the last line is
-   * incomplete, because the writer was killed. `headless`: there is no checkpoint to start from.
+   * incomplete, because the writer was killed. `headless`: there is no checkpoint to start from. `masked`: the records held a secret.
    */
-  readonly what: 'lost' | 'damage' | 'ended' | 'headless';
+  readonly what: 'lost' | 'damage' | 'ended' | 'headless' | 'masked';
   readonly records: number;
 }
 
@@ -138,7 +138,9 @@ export function createReplay(options: ReplayOptions = {}): Replay {
   /** Records a gap, or extends the previous one of the same kind, and drops the state until the next checkpoint. */
   function gap(what: Gap['what'], us: Microseconds, records: number): void {
     const before = gaps.at(-1);
-    if (state === undefined && before?.what === what)
+    // The steps after a masked record lack a checkpoint for that same reason.
+    const isSameGap = before?.what === what || (before?.what === 'masked' && what === 'headless');
+    if (state === undefined && before !== undefined && isSameGap)
       gaps[gaps.length - 1] = { ...before, records: before.records + records };
     else gaps.push({ what, wallSeconds: wallSecondsAt(us), records });
     state = undefined;
@@ -274,6 +276,9 @@ export function createReplay(options: ReplayOptions = {}): Replay {
         versions.add(record.version ?? '');
         return;
       }
+      // The machine saw the secret, and not the mask that was written in its place.
+      if ('isMasked' in record && record.kind !== 'effect' && (record.kind !== 'event' || isStep(record)))
+        return gap('masked', record.us, 1);
       if (record.kind === 'checkpoint') return begin(record);
       if (record.kind === 'lost') return gap('lost', record.us, record.records);
       if (record.kind === 'steps') return takeQuiet(record);

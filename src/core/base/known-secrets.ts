@@ -1,0 +1,58 @@
+/**
+ * The secrets that a running process has come across, for masking them in free text. A secret stays known after it has
+ * left the configuration, because an agent that was started with it may still print it.
+ */
+import { maskedValue, spellingsOf } from './secret.ts';
+
+/** Beyond this many earlier spellings, those that were added longest ago are forgotten. */
+const spellingsMax = 4096;
+/** Output is cut to 200 characters or more, and the cut may go through a secret. */
+const cutLengthMin = 190;
+const visiblePartMin = 4;
+
+export class KnownSecrets {
+  readonly #spellings = new Set<string>();
+  #longestFirst: readonly string[] = [];
+
+  constructor(secrets: readonly string[] = []) {
+    this.add(secrets);
+  }
+
+  get isEmpty(): boolean {
+    return this.#spellings.size === 0;
+  }
+
+  add(secrets: readonly string[]): void {
+    if (secrets.length === 0) return;
+    const added = spellingsOf(secrets);
+    for (const spelling of added) {
+      this.#spellings.delete(spelling);
+      this.#spellings.add(spelling);
+    }
+    for (const oldest of this.#spellings)
+      if (this.#spellings.size > added.length + spellingsMax) this.#spellings.delete(oldest);
+    this.#longestFirst = [...this.#spellings].sort((left, right) => right.length - left.length);
+  }
+
+  mask(text: string): string {
+    return this.#longestFirst.reduce((shown, secret) => shown.replaceAll(secret, maskedValue), text);
+  }
+
+  /** Masks a line that may have been cut before anybody looked for secrets, so that it ends in the first part of one. */
+  maskCutLine(line: string): string {
+    const shown = this.mask(line);
+    if (line.length < cutLengthMin) return shown;
+    const body = shown.replace(/\.{3}$/, '');
+    const starts = this.#longestFirst.map((secret) => startOfPartAtEnd(body, secret));
+    const start = Math.min(body.length, ...starts);
+    return start === body.length ? shown : `${body.slice(0, start)}${maskedValue}...`;
+  }
+}
+
+/** Returns where the first part of the secret begins if the text ends in it, and otherwise the text's length. */
+function startOfPartAtEnd(text: string, secret: string): number {
+  const head = secret.slice(0, visiblePartMin);
+  for (let at = text.indexOf(head); at >= 0; at = text.indexOf(head, at + 1))
+    if (secret.startsWith(text.slice(at))) return at;
+  return text.length;
+}
