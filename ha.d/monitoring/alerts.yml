@@ -9,12 +9,24 @@ groups:
         annotations:
           summary: "heartbeat does not answer on {{ $labels.instance }}"
           description: "The other node serves alone, and nothing would take over from it."
-      - alert: GroupRunsNowhere
-        expr: sum by (group) (max by (group, node) (ha_cluster_pacemaker_resources{status="active"})) == 0
+      - alert: ServiceDown
+        expr: pairbeat_health{state="down"} == 1
         for: 1m
         labels: { severity: critical }
         annotations:
-          summary: "{{ $labels.group }} runs on neither node"
+          summary: "{{ $labels.instance }} reports that clients are not served; pairbeat status says why"
+      - alert: GroupRunsNowhere
+        expr: pairbeat_resource_serving == 0
+        for: 1m
+        labels: { severity: critical }
+        annotations:
+          summary: "{{ $labels.resource }} should run, but serves on neither node"
+      - alert: ClusterDegraded
+        expr: pairbeat_health{state="degraded"} == 1
+        for: 15m
+        labels: { severity: warning }
+        annotations:
+          summary: "{{ $labels.instance }} reports a problem that clients do not notice yet; pairbeat status says which"
       - alert: NodeDead
         expr: ha_cluster_pacemaker_nodes{status="unclean"} == 1
         for: 1m
@@ -22,11 +34,11 @@ groups:
         annotations:
           summary: "{{ $labels.node }} is dead: the pair has no second node"
       - alert: CannotFailOver
-        expr: pairbeat_protection{state="CANNOT FAIL OVER"} == 1
+        expr: pairbeat_can_fail_over == 0
         for: 5m
         labels: { severity: warning }
         annotations:
-          summary: "{{ $labels.instance }} could not take over now; pairbeat status says why"
+          summary: "{{ $labels.instance }} reports that the loss of a node would not be survived; pairbeat status says why"
       - alert: HeartbeatLinkLost
         expr: ha_cluster_corosync_ring_errors > 0
         for: 2m

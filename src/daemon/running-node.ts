@@ -127,7 +127,7 @@ export class RunningNode {
       log: parts.log,
     });
     this.#startStop = createStartStop(parts.configuration.directory, parts.host, parts.log);
-    this.#supervision = createMachineSupervision(parts);
+    this.#supervision = createMachineSupervision(parts, () => this.#status());
     const { self, peer } = parts.engine.node.options;
     this.#fenceProber = createFenceProber(parts.configuration, peer, parts.host);
     this.#hostCache = createHostCache({

@@ -68,6 +68,21 @@ export function prepareFencing(cibReader: CibReader, cluster: ClusterState, self
   };
 }
 
+const unusedTexts = {
+  'fence-no-proof': 'Pairbeat does not use this device, because it cannot confirm that a node is off',
+  'fence-type': 'Pairbeat does not use this device, because its type is not valid',
+} as const;
+
+/** Returns the reason why neither node uses a device, by its ID, as `crm_mon` shows it. */
+export function unusedDevices(cib: Cib): ReadonlyMap<string, string> {
+  return new Map(
+    fencePrimitives(cib).flatMap((primitive) => {
+      const why = unusableReason(cib, primitive);
+      return why === undefined ? [] : [[primitive.id, unusedTexts[why]]];
+    }),
+  );
+}
+
 function unusableReason(cib: Cib, primitive: Primitive): 'fence-no-proof' | 'fence-type' | undefined {
   const { type } = agentOf(primitive, templateOf(cib, primitive));
   // The kind says how the device is run: as a fence agent, an `external/` script or a plugin. A malformed name has

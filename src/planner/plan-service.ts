@@ -15,6 +15,7 @@ import { decide } from '../core/scheduler/simulate.ts';
 import { StatusEditor } from '../core/scheduler/simulation/status-editor.ts';
 import { withHarmlessBans } from './carrier.ts';
 import { withNodes } from './cib-nodes.ts';
+import { unusedDevices } from './fence-devices.ts';
 import { notificationsOf } from './notifications.ts';
 import { isFenceDevice, tasksOf } from './plan-tasks.ts';
 import { primitiveFor } from './resource-keys.ts';
@@ -108,19 +109,32 @@ export class PlanService {
   }
 }
 
+/** The exit code OCF_ERR_CONFIGURED. */
+const notConfigured = 6;
+
 /**
  * Shows each fence device as started on the node that the scheduler would choose. Pairbeat never starts a device,
  * because any node can use it. But Pacemaker users expect it to run somewhere, and a tool that waits for an idle
- * cluster would wait for that start.
+ * cluster would wait for that start. A device that no node uses is shown as stopped after a failed start, with the
+ * reason, because it protects nothing.
  */
 function withDevicesStarted(cib: Cib, environment: Environment): Cib {
   if (![...primitivesById(cib).values()].some(({ class: standard }) => standard === 'stonith')) return cib;
   const status = new StatusEditor(cib, environment.nowS);
+  const unused = unusedDevices(cib);
   for (const { task, resource, node } of decide(cib, environment).transition) {
     if (task !== 'start' || node === undefined || resource?.kind !== 'primitive' || !resource.fenceDevice) continue;
     const { name, class: standard, type } = resource;
     const record = { node: node.name, resource: name, agent: { class: standard, type }, intervalMs: 0, rc: 0 };
-    status.record({ ...record, task, extraAttributes: { 'op-digest': resource.digestOf(node, 0, task) } });
+    const digest = { 'op-digest': resource.digestOf(node, 0, task) };
+    const why = unused.get(primitiveIdOfKey(name));
+    if (why === undefined) {
+      status.record({ ...record, task, extraAttributes: digest });
+      continue;
+    }
+    // This exit code keeps the scheduler from trying the other node.
+    status.record({ ...record, task, rc: notConfigured, extraAttributes: { ...digest, 'exit-reason': why } });
+    status.record({ ...record, task: 'stop', extraAttributes: digest });
   }
   return status.finish();
 }

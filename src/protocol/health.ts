@@ -55,6 +55,3 @@ function healthOfEarlierRelease(status: StatusReport): Health {
  */
 const isServed = ({ holdings }: GroupReport): boolean =>
   Object.values(holdings).some((state) => ['running', 'starting', 'stopping'].includes(state));
-
-/** Returns whether `group` is running on `node`. */
-export const runsOn = (group: GroupReport, node: string): boolean => group.holdings[node] === 'running';

@@ -6,7 +6,9 @@
 import { execa } from 'execa';
 import { ask } from '../client/connection.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
-import { type Family, metricFamilies } from './metrics.ts';
+import { infinity } from '../core/cib/values.ts';
+import type { Family } from './metric-family.ts';
+import { metricFamilies } from './metrics.ts';
 
 export interface GangliaOptions {
   readonly runDir: string;
@@ -31,6 +33,8 @@ const families: Readonly<
   Record<string, { readonly labels: readonly string[]; readonly only?: Readonly<Record<string, string>> }>
 > = {
   pairbeat_up: { labels: [] },
+  pairbeat_health: { labels: ['state'] },
+  pairbeat_can_fail_over: { labels: [] },
   pairbeat_protection: { labels: ['state'] },
   pairbeat_alarms: { labels: [] },
   pairbeat_last_heard_seconds: { labels: ['node', 'link'] },
@@ -54,7 +58,8 @@ export function gangliaMetrics(all: readonly Family[]): GangliaMetric[] {
     for (const [values, value] of rows) {
       if (Object.entries(only).some(([label, wanted]) => values[label] !== wanted)) continue;
       const fullName = [name, ...labels.map((label) => sanitizeName(values[label] ?? ''))].join('_');
-      sums.set(fullName, (sums.get(fullName) ?? 0) + value);
+      // Ganglia cannot store an infinite fail count, so it gets the number that Pacemaker means by INFINITY.
+      sums.set(fullName, (sums.get(fullName) ?? 0) + (value === Infinity ? infinity : value));
     }
     return [...sums].map(([fullName, value]) => ({ name: fullName, value, units }));
   });

@@ -2,19 +2,12 @@
  * Converts the daemon's status report into Prometheus metrics, for `/metrics` of `pairbeat serve` and for Ganglia. The
  * `ha_cluster_*` metrics have the names and labels of ha_cluster_exporter, so that existing dashboards and alert rules
  * keep working. The `pairbeat_*` metrics are specific to Pairbeat. All are rebuilt for each scrape, so the series of a
- * removed resource disappear.
+ * removed resource disappear. Those of the verdict, the nodes and the resources are in model-metrics.ts.
  */
 import { Counter, Gauge, Registry } from 'prom-client';
-import type { GroupReport, NodeReport, StatusReport } from '../protocol/status.ts';
-
-type Row = readonly [labels: Readonly<Record<string, string>>, value: number];
-
-/** One metric with all its series. Each row is one series. */
-export interface Family {
-  readonly name: string;
-  readonly help: string;
-  readonly rows: readonly Row[];
-}
+import type { NodeReport, StatusReport } from '../protocol/status.ts';
+import type { Family, Row } from './metric-family.ts';
+import { modelFamilies } from './model-metrics.ts';
 
 export async function metricsText(status: StatusReport | undefined, scrapeSeconds: number): Promise<string> {
   const registry = new Registry();
@@ -37,7 +30,8 @@ export async function metricsText(status: StatusReport | undefined, scrapeSecond
 
 /** Returns all metric families. Without a status, they show only that the daemon is down. */
 export function metricFamilies(status: StatusReport | undefined, scrapeSeconds: number): Family[] {
-  return [...pairbeatFamilies(status, scrapeSeconds), ...(status === undefined ? [] : clusterFamilies(status))];
+  const ofCluster = status === undefined ? [] : [...modelFamilies(status), ...membershipFamilies(status)];
+  return [...pairbeatFamilies(status, scrapeSeconds), ...ofCluster];
 }
 
 export const metricsType = Registry.PROMETHEUS_CONTENT_TYPE;
@@ -97,38 +91,11 @@ const collector = { collector: 'pairbeat' };
 const countBy = (codes: readonly string[]): Row[] =>
   [...new Set(codes)].sort().map((code): Row => [{ code }, codes.filter((other) => other === code).length]);
 
-/**
- * Returns the metrics of ha_cluster_exporter. As in that exporter, each possible status is a series with the value 0 or
- * 1.
- */
-function clusterFamilies(status: StatusReport): Family[] {
-  const { nodes, groups, fencing } = status;
+/** Returns ha_cluster_exporter's metrics about attributes, fencing, quorum and links. */
+function membershipFamilies(status: StatusReport): Family[] {
+  const { nodes, fencing } = status;
   const members = nodes.filter(isMember).length;
   return [
-    {
-      name: 'ha_cluster_pacemaker_nodes',
-      help: 'The nodes, one line for each status; 1 means that the node has it.',
-      rows: nodes.flatMap((node) =>
-        Object.entries(statesOf(node)).map(
-          ([state, isSet]): Row => [{ node: node.name, type: 'member', status: state }, isSet ? 1 : 0],
-        ),
-      ),
-    },
-    {
-      name: 'ha_cluster_pacemaker_resources',
-      help: 'The resources, one line for each status; 1 means that the resource has it.',
-      rows: groups.flatMap((group) => nodes.flatMap(({ name }) => resourceRows(group, name))),
-    },
-    {
-      name: 'ha_cluster_pacemaker_fail_count',
-      help: "Failures of each resource within the monitor's failure window.",
-      rows: monitored(groups, status.node, ({ failures }) => failures),
-    },
-    {
-      name: 'ha_cluster_pacemaker_migration_threshold',
-      help: 'Number of failures after which a resource moves to the peer.',
-      rows: monitored(groups, status.node, ({ failuresMax }) => failuresMax),
-    },
     {
       name: 'ha_cluster_pacemaker_node_attributes',
       help: 'Attributes of the nodes.',
@@ -185,61 +152,3 @@ function clusterFamilies(status: StatusReport): Family[] {
  * others are `init` (not heard yet) and `dead`.
  */
 const isMember = ({ status }: NodeReport): boolean => status === 'up' || status === 'active';
-
-/**
- * The states that are always false are not derived from the report. They exist because dashboards expect the series.
- */
-function statesOf(node: NodeReport): Record<string, boolean> {
-  return {
-    online: isMember(node),
-    standby: false,
-    standby_onfail: false,
-    maintenance: false,
-    pending: node.status === 'init',
-    unclean: node.status === 'dead',
-    shutdown: false,
-    expected_up: node.status !== 'dead',
-    // Each node reports itself as the DC, so that a dashboard that filters by DC uses the node that it scrapes.
-    dc: node.self,
-  };
-}
-
-function resourceRows(group: GroupReport, node: string): Row[] {
-  // `holdings` has the state of the group on each node.
-  const held = group.holdings[node] ?? 'unknown';
-  const running = held === 'running';
-  const states: Record<string, boolean> = {
-    active: running,
-    orphaned: false,
-    blocked: held === 'stop-failed',
-    failed: held === 'start-failed' || held === 'stop-failed',
-    failure_ignored: false,
-  };
-  return group.resources.flatMap((resource) =>
-    Object.entries(states).map(([state, isSet]): Row => {
-      const labels = {
-        // A haresources entry is `AGENT::ARG1::ARG2`. The label keeps the agent and its first argument.
-        resource: resource.split('::').slice(0, 2).join('::'),
-        agent: resource.includes('::') ? (resource.split('::')[0] ?? '') : resource,
-        node,
-        group: group.key,
-        clone: '',
-        managed: String(group.unmanaged === undefined),
-        role: running ? 'started' : 'stopped',
-        status: state,
-      };
-      return [labels, isSet ? 1 : 0];
-    }),
-  );
-}
-
-/** Returns one row for each group that is monitored. The report has that data only for groups that run on this node. */
-function monitored(
-  groups: readonly GroupReport[],
-  node: string,
-  metricOf: (monitoring: NonNullable<GroupReport['monitoring']>) => number,
-): Row[] {
-  return groups.flatMap(({ key, monitoring }): Row[] =>
-    monitoring === undefined ? [] : [[{ node, resource: key }, metricOf(monitoring)]],
-  );
-}

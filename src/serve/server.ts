@@ -1,14 +1,13 @@
 /**
- * The HTTP server of `pairbeat serve`, with `/metrics` for Prometheus, `/health` for monitoring, and `/primary` for
- * load balancers. It is a separate, unprivileged process that reads the daemon's public status socket like any other
+ * The HTTP server of `pairbeat serve`, for the pages in pages.ts.
+ * It is a separate, unprivileged process that reads the daemon's public status socket like any other
  * tool, so HTTP clients cannot delay a keepalive. The status is cached briefly, which limits the load on the daemon.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { ask } from '../client/connection.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
-import { healthOf, runsOn } from '../protocol/health.ts';
 import type { StatusReport } from '../protocol/status.ts';
-import { metricsText, metricsType } from './metrics.ts';
+import { jsonResponse, type PageResponse, pages } from './pages.ts';
 
 export interface ServeOptions {
   readonly runDir: string;
@@ -34,7 +33,9 @@ export async function serve({ runDir, address, port }: ServeOptions): Promise<Re
   const server = createServer({ maxHeaderSize: 8192, requestTimeout: requestTimeoutMs }, (request, response) => {
     // Request bodies are discarded.
     request.resume();
-    void handleRequest(request, response, read).catch(() => response.destroy());
+    void respond(request, read)
+      .then((page) => send(response, page))
+      .catch(() => response.destroy());
   });
   server.maxConnections = connectionsMax;
   server.headersTimeout = requestTimeoutMs;
@@ -64,59 +65,19 @@ function sharedStatus(runDir: string): () => Promise<StatusSample> {
   };
 }
 
-async function handleRequest(
-  request: IncomingMessage,
-  response: ServerResponse,
-  read: () => Promise<StatusSample>,
-): Promise<void> {
+async function respond(request: IncomingMessage, read: () => Promise<StatusSample>): Promise<PageResponse> {
   const url = new URL(request.url ?? '/', 'http://node');
   // OPTIONS is answered like GET, because HAProxy's health checks use it by default.
   if (request.method !== 'GET' && request.method !== 'HEAD' && request.method !== 'OPTIONS')
-    return sendJson(response, 405, { error: 'only GET, HEAD and OPTIONS are supported' });
+    return jsonResponse(405, { error: 'only GET, HEAD and OPTIONS are supported' });
   const page = pages[url.pathname];
-  if (page === undefined) return sendJson(response, 404, { error: 'there is no such page', pages: Object.keys(pages) });
+  if (page === undefined) return jsonResponse(404, { error: 'there is no such page', pages: Object.keys(pages) });
   const { status, seconds } = await read();
-  await page(response, status.ok ? status.value : undefined, { seconds, group: url.searchParams.get('group') });
+  return page({ status: status.ok ? status.value : undefined, seconds, query: url.searchParams });
 }
 
-/** `seconds` is the time taken to read the status, and `group` is the query parameter of `/primary`. */
-interface PageRequest {
-  readonly seconds: number;
-  readonly group: string | null;
-}
-
-type Page = (response: ServerResponse, status: StatusReport | undefined, request: PageRequest) => void | Promise<void>;
-
-const pages: Readonly<Record<string, Page>> = {
-  '/metrics': async (response, status, { seconds }) => {
-    const text = await metricsText(status, seconds);
-    response.writeHead(200, { 'content-type': metricsType }).end(text);
-  },
-  /** Returns 200 as long as clients are served. Warnings appear only in the body. */
-  '/health': (response, status) => {
-    if (status === undefined)
-      return sendJson(response, 503, {
-        state: 'down',
-        reasons: ['the heartbeat daemon on this node does not respond'],
-      });
-    // `healthOf` condenses the status into `ok`, `degraded` or `down`, with the reasons.
-    const health = healthOf(status);
-    sendJson(response, health.state === 'down' ? 503 : 200, { node: status.node, ...health });
-  },
-  /**
-   * Returns 200 on the node that runs the group (or all groups, if none is named), so that a load balancer can find it.
-   */
-  '/primary': (response, status, { group }) => {
-    const wanted = status?.groups.filter(({ key }) => group === null || key === group) ?? [];
-    const primary =
-      status !== undefined && wanted.length > 0 && wanted.every((candidate) => runsOn(candidate, status.node));
-    sendJson(response, primary ? 200 : 503, { node: status?.node, primary, groups: wanted.map(({ key }) => key) });
-  },
-};
-
-function sendJson(response: ServerResponse, code: number, body: object): void {
-  const headers = { 'content-type': 'application/json; charset=utf-8', 'x-content-type-options': 'nosniff' };
-  response.writeHead(code, headers).end(`${JSON.stringify(body)}\n`);
+function send(response: ServerResponse, { code, type, body }: PageResponse): void {
+  response.writeHead(code, { 'content-type': type, 'x-content-type-options': 'nosniff' }).end(body);
 }
 
 function listen(server: Server, host: string, port: number): Promise<Result<{ address: string; port: number }>> {

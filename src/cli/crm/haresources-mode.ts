@@ -18,7 +18,7 @@ import type { ShellContext } from './context/shell-context.ts';
  * Returns the daemon's status if the shell works on a live cluster in haresources mode. The CIB socket exists only in
  * crm mode; if it is missing, the daemon is asked.
  */
-async function haresourcesStatus({ options, shadow, system }: ShellContext): Promise<StatusReport | undefined> {
+export async function haresourcesStatus({ options, shadow, system }: ShellContext): Promise<StatusReport | undefined> {
   const { runDir } = system.directories;
   // With a CIB file or a shadow (a private copy of the CIB), the shell does not work on the cluster at all.
   if (options.file !== undefined || shadow !== undefined || existsSync(join(runDir, cibSocket.name))) return undefined;
@@ -29,12 +29,12 @@ async function haresourcesStatus({ options, shadow, system }: ShellContext): Pro
 
 /**
  * Returns whether a command queries or changes the cluster. All other commands work the same in both modes. The root
- * level has an empty name, and its `undo`, `confirm` and `report` are left to run normally.
+ * level has an empty name, and its `undo`, `confirm`, `report` and `doctor` are left to run normally.
  */
 const isAboutCluster = (level: Level, command: string): boolean =>
   /^(node|resource|maintenance|cibstatus)$/.test(level.name) ||
   (level.name === 'cluster' && /^(rename|crash_test)$/.test(command)) ||
-  (level.name === '' && !/^(undo|confirm|report)$/.test(command));
+  (level.name === '' && !/^(undo|confirm|report|doctor)$/.test(command));
 
 type ProgramCall = readonly [program: string, ...words: string[]];
 

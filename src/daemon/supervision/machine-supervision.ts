@@ -14,17 +14,17 @@
 import type { Configuration } from '../../core/config/configuration.ts';
 import type { WatchdogView } from '../../core/config/runtime/watchdog.ts';
 import type { Engine } from '../../core/engine.ts';
-import { ownStatus, peerStatus } from '../../core/node/cluster-events.ts';
 import { stageOf } from '../../core/node/state.ts';
-import { protectionOf } from '../../core/node/status/protection.ts';
 import type { RespawnView } from '../../core/respawn/program.ts';
 import type { Journal } from '../../io/journal/journal.ts';
 import type { AgentHost, AgentHostHandlers } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
+import type { StatusReport } from '../../protocol/status.ts';
 import { createDaemonAlarms, type DaemonAlarm } from '../daemon-alarms.ts';
 import type { RunRecord } from '../state/run-record.ts';
 import { applyPriority, type PriorityParts } from './priority.ts';
 import { createRespawnPrograms } from './respawn-programs.ts';
+import { statusLine } from './status-line.ts';
 import { createSystemdNotifier } from './systemd-notifier.ts';
 
 export interface MachineSupervision {
@@ -57,14 +57,17 @@ export interface MachineSupervisionParts extends PriorityParts {
 const stopTimeoutMs = 60_000;
 const diskCodes = ['disk-full', 'disk-read-only', 'disk-failed'];
 
-export function createMachineSupervision(parts: MachineSupervisionParts): MachineSupervision {
+export function createMachineSupervision(
+  parts: MachineSupervisionParts,
+  status: () => StatusReport,
+): MachineSupervision {
   const { configuration, engine, host, clock, journal, runRecord } = parts;
   const alarms = createDaemonAlarms(clock);
   const respawnPrograms = createRespawnPrograms(host, alarms);
   const systemd = createSystemdNotifier({
     clock,
     keepaliveMs: configuration.timing.keepaliveMs,
-    status: () => statusLine(engine),
+    status: () => statusLine(status()),
   });
   let watchdog: WatchdogView | undefined;
   return {
@@ -99,18 +102,4 @@ export function createMachineSupervision(parts: MachineSupervisionParts): Machin
       return { services: respawnPrograms.views(), watchdog, alarms: [...alarms.list(), ...runRecord.alarms()] };
     },
   };
-}
-
-export function statusLine({ node }: Engine): string {
-  const { self, peer } = node.options;
-
-  const line = `${self} is ${ownStatus(node)}, ${peer} is ${peerStatus(node)}; ${activityText(node)}; ${protectionOf(node).state}`;
-  return line.slice(0, 500);
-}
-
-function activityText(node: Engine['node']): string {
-  // In crm mode, nothing is started or stopped until there is a CIB.
-  if (node.options.awaitsCib) return 'crm mode, manages no resources';
-  const running = node.groups.filter((group) => group.ownership === 'running').map((group) => group.configuration.key);
-  return running.length === 0 ? 'runs no group' : `runs ${running.join(' ')}`;
 }

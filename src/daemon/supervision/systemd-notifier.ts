@@ -16,7 +16,7 @@ export interface SystemdNotifier {
 export interface SystemdNotifierOptions {
   readonly clock: Pick<Clock, 'nowUs'>;
   readonly keepaliveMs: number;
-  /** Returns the status line. It is called at most once per second. */
+  /** Returns the status line. It is called at most once per second, and less often if it is slow. */
   readonly status: () => string;
   readonly notify?: (state: string) => void;
   /**
@@ -27,18 +27,33 @@ export interface SystemdNotifierOptions {
 }
 
 const statusIntervalUs = 1_000_000;
+/** With very many resources the status takes milliseconds. It may use one part in this many of the daemon's time. */
+const statusTimeShare = 500;
+/** A single slow call, on a busy machine, must not freeze the line for long. */
+const statusIntervalMaxUs = 30_000_000;
 
 export function createSystemdNotifier(options: SystemdNotifierOptions): SystemdNotifier {
   const { clock, keepaliveMs, status } = options;
   const notify = options.notify ?? ((state: string) => notifyServiceManager(state));
   const requestedMs = 'intervalMs' in options ? options.intervalMs : watchdogIntervalMs();
   let lastWatchdogUs = Number.NEGATIVE_INFINITY;
-  let statusUs = Number.NEGATIVE_INFINITY;
+  // Without systemd nobody reads the line, so it is never built.
+  const hasReader = options.notify !== undefined || (process.env['NOTIFY_SOCKET'] ?? '') !== '';
+  let statusDueUs = hasReader ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
   let lastStatus = '';
   // If keepalives are too rare for systemd's timeout, systemd is asked to extend it to four keepalive intervals.
   const neededMs = 2 * keepaliveMs;
   const intervalMs = requestedMs === undefined ? undefined : Math.max(requestedMs, neededMs);
   if (requestedMs !== undefined && intervalMs !== requestedMs) notify(`WATCHDOG_USEC=${neededMs * 2 * 1000}`);
+
+  const updateStatus = (): void => {
+    const beganUs = clock.nowUs();
+    const line = status();
+    const pauseUs = Math.min((clock.nowUs() - beganUs) * statusTimeShare, statusIntervalMaxUs);
+    statusDueUs = Math.max(statusDueUs, beganUs + pauseUs);
+    if (line !== lastStatus) notify(`STATUS=${line}`);
+    lastStatus = line;
+  };
 
   return {
     keepaliveSent() {
@@ -48,11 +63,10 @@ export function createSystemdNotifier(options: SystemdNotifierOptions): SystemdN
         lastWatchdogUs = nowUs;
         notify('WATCHDOG=1');
       }
-      if (nowUs - statusUs < statusIntervalUs) return;
-      statusUs = nowUs;
-      const line = status();
-      if (line !== lastStatus) notify(`STATUS=${line}`);
-      lastStatus = line;
+      if (nowUs < statusDueUs) return;
+      statusDueUs = nowUs + statusIntervalUs;
+      // The step that sent this keepalive may still have resources to start, which must not wait for the line.
+      setImmediate(updateStatus);
     },
   };
 }

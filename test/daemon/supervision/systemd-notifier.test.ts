@@ -1,14 +1,21 @@
-import { expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { createSystemdNotifier } from '../../../src/daemon/supervision/systemd-notifier.ts';
 
-function scene(keepaliveMs: number, intervalMs: number | undefined) {
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+
+/** `statusTakesUs` is the time that building the status line takes. */
+function scene(keepaliveMs: number, intervalMs: number | undefined, statusTakesUs = 0) {
   let nowUs = 0;
   let status = 'one';
   const sent: string[] = [];
   const supervision = createSystemdNotifier({
     clock: { nowUs: () => nowUs },
     keepaliveMs,
-    status: () => status,
+    status() {
+      nowUs += statusTakesUs;
+      return status;
+    },
     notify: (state) => void sent.push(state),
     intervalMs,
   });
@@ -18,6 +25,7 @@ function scene(keepaliveMs: number, intervalMs: number | undefined) {
       status = text;
       nowUs = milliseconds * 1000;
       supervision.keepaliveSent();
+      vi.runAllTimers();
     },
   };
 }
@@ -53,4 +61,20 @@ it('sends the status when it has changed, at most once a second', () => {
   one.keepaliveAt(1000, 'two');
   one.keepaliveAt(2000, 'two');
   expect(one.said).toEqual(['STATUS=one', 'STATUS=two']);
+});
+
+it('builds a slow status less often', () => {
+  const one = scene(100, undefined, 10_000);
+  one.keepaliveAt(0, 'one');
+  one.keepaliveAt(4900, 'two');
+  one.keepaliveAt(5000, 'three');
+  expect(one.said).toEqual(['STATUS=one', 'STATUS=three']);
+});
+
+it('builds the status only after the step that sent the keepalive', () => {
+  const status = vi.fn(() => 'one');
+  createSystemdNotifier({ clock: { nowUs: () => 0 }, keepaliveMs: 100, status, notify: () => {} }).keepaliveSent();
+  expect(status).not.toHaveBeenCalled();
+  vi.runAllTimers();
+  expect(status).toHaveBeenCalledOnce();
 });

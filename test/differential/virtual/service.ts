@@ -22,7 +22,7 @@ import { createDriver } from '../../../src/daemon/driver/driver.ts';
 import { defaultWeightAndSite } from '../../../src/daemon/state/host-cache.ts';
 import { openRecords } from '../../../src/daemon/state/records.ts';
 import { buildStatus, configurationReport } from '../../../src/daemon/status/status-report.ts';
-import { statusLine } from '../../../src/daemon/supervision/machine-supervision.ts';
+import { statusLine } from '../../../src/daemon/supervision/status-line.ts';
 import { initialHostSettings } from '../../../src/io/agents/host-settings.ts';
 import { PendingAttributes } from '../../../src/io/files/pending-attributes.ts';
 import { describeLine } from '../../../src/messages/catalogue.ts';
@@ -177,7 +177,6 @@ export class Service {
     });
     this.requestStop = driver.requestStop;
     this.coordinator = () => engine.node.crm?.coordinator;
-    this.statusLine = () => statusLine(engine);
     this.#close = () => {
       for (const part of [driver, network, crm]) part?.close();
     };
@@ -193,6 +192,7 @@ export class Service {
         lastFailover: undefined,
         weightAndSiteOf: () => defaultWeightAndSite,
       });
+    this.statusLine = () => statusLine(status());
     const handle = createControlHandler({
       ...{ driver, nowMs, self: name, peer, status },
       probeFence: () => prober.run(),

@@ -14,7 +14,8 @@ import { parseBoolean } from '../../../core/cib/values.ts';
 import { cibToTree } from '../../../core/cib/xml.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import { describe } from '../../../messages/catalogue.ts';
-import { type DoctorRule, isFenceDevice } from './checked-configuration.ts';
+import { type DoctorRule, isFenceDevice, valuesOf } from './checked-configuration.ts';
+import { redHealth } from './failover.ts';
 
 const leftoverMoveConstraints: DoctorRule = ({ cib }) =>
   cib.configuration.constraints
@@ -209,7 +210,13 @@ const wrongNodeCount: DoctorRule = ({ nodes }) =>
         },
       ];
 
+const permanentRedHealth: DoctorRule = ({ cib }) =>
+  cib.configuration.nodes.flatMap(({ uname, attributes }) =>
+    Object.entries(valuesOf(attributes)).flatMap(([name, value]) => redHealth(uname, name, value, 'permanent')),
+  );
+
 export const leftoverRules: readonly DoctorRule[] = [
+  permanentRedHealth,
   leftoverMoveConstraints,
   unmanagedOrStandby,
   unknownOptions,

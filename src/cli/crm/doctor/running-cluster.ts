@@ -2,11 +2,14 @@
  * The findings of `crm doctor` that come from the status of the running cluster instead of its CIB.
  *
  * They cover heartbeat links, timing, authentication keys, an unacknowledged split brain, differing configuration
- * files, failing fence devices and current problems. The command adds them to the findings of doctor.ts when a daemon
+ * files, failing fence devices, current problems, and resources that could not fail over. The command adds them to the findings of doctor.ts when a daemon
  * answers.
  */
+import type { Problem } from '../../../core/base/result.ts';
+import { describe } from '../../../messages/catalogue.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import type { Finding } from './checked-configuration.ts';
+import { failoverFindings, healthFindings } from './failover.ts';
 import { noFenceDeviceId } from './fencing.ts';
 
 /**
@@ -87,5 +90,12 @@ export function clusterFindings(status: StatusReport): readonly Finding[] {
   const known = new Set(found.map(({ id }) => id));
   for (const { code, text, advice, state } of condition?.troubles ?? [])
     if (!known.has(code)) add(state === 'down' ? 'error' : 'warning', code, 'now', text, advice);
-  return found;
+  return [...found, ...failoverFindings(status), ...healthFindings(status)];
+}
+
+/** The finding for a cluster whose daemon did not answer, so that the doctor does not report that all is well. */
+export function statusUnknown(problem: Problem): Finding {
+  const { what, advice } = describe(problem);
+  const reason = `${what} So only the configuration was checked.`;
+  return { id: 'status-unknown', severity: 'warning', about: 'cluster', reason, fix: advice };
 }

@@ -18,7 +18,8 @@ import type { Call, Level } from '../context/command.ts';
 import { fitToTerminal } from '../context/output.ts';
 import { type Finding, prepareCheck } from '../doctor/checked-configuration.ts';
 import { runDoctorRules } from '../doctor/doctor.ts';
-import { withClusterFindings } from '../doctor/running-cluster.ts';
+import { clusterFindings, statusUnknown, withClusterFindings } from '../doctor/running-cluster.ts';
+import { haresourcesStatus } from '../haresources-mode.ts';
 import { absentPeer } from '../preview/absent-peer.ts';
 import { explainPlacement, explanationText } from '../preview/explanation.ts';
 import { confirm, rollBackUnlessConfirmed, undoCommits } from './confirm.ts';
@@ -133,6 +134,9 @@ const notRunning: Finding = {
 /** Checks the CIB for risky settings. On a running cluster, it adds findings from the daemon's status. */
 async function doctor(call: Call): Promise<number> {
   const { context } = call;
+  // Haresources mode has no CIB, so only the status is judged.
+  const withoutCib = await haresourcesStatus(context);
+  if (withoutCib !== undefined) return printFindings(call, clusterFindings(withoutCib));
   const snapshot = await context.read();
   if (!snapshot.ok) return call.refuse(snapshot.problem);
   // `prepareCheck` collects what the rules examine. `askAgent` reads the meta-data of an installed agent.
@@ -142,8 +146,12 @@ async function doctor(call: Call): Promise<number> {
   if (source.ok && source.value.isStored) findings = [...findings, notRunning];
   if (source.ok && source.value.isLive) {
     const pair = await ask(context.system.directories.runDir, 'status', {});
-    if (pair.ok) findings = withClusterFindings(findings, pair.value);
+    findings = pair.ok ? withClusterFindings(findings, pair.value) : [...findings, statusUnknown(pair.problem)];
   }
+  return printFindings(call, findings);
+}
+
+function printFindings(call: Call, findings: readonly Finding[]): number {
   const code = findings.some(({ severity }) => severity === 'error') ? exitCodes.error : exitCodes.ok;
   const blocks = findings.map(
     ({ id, severity, about, reason, fix }) =>

@@ -6,6 +6,7 @@ import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { type Health, healthOf } from '../../../protocol/health.ts';
+import { modelOf } from '../../../protocol/model-of-status.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { type CommonOptions, directoriesOf, type Session, withCommonOptions } from '../session.ts';
 
@@ -51,16 +52,18 @@ function resultWithoutStatus(problem: Parameters<typeof describe>[0]): [line: st
 function resultOfStatus(status: StatusReport): [line: string, code: number] {
   const health = healthOf(status);
   const [label, code] = verdicts[health.state];
-  const online = status.nodes.filter((node) => node.status === 'up' || node.status === 'active').length;
-  // `groups` are the lines of haresources, or single resources in crm mode. `holdings` is the state on each node.
-  const here = status.groups.filter(({ holdings }) => holdings[status.node] === 'running').length;
+  const { nodes, resources } = modelOf(status);
+  const online = nodes.filter((node) => node.online).length;
+  // The resources of one haresources line have the same key. In crm mode each resource has its own.
+  const all = new Set(resources.map(({ key }) => key)).size;
+  const here = new Set(resources.filter(({ on }) => on[status.node]?.state === 'running').map(({ key }) => key)).size;
   const noun = status.resourceManager === 'crm' ? 'resources' : 'groups';
-  const summary = `${online} of ${status.nodes.length} nodes online, ${here} of ${status.groups.length} ${noun} here, ${status.protection.state}`;
+  const summary = `${online} of ${nodes.length} nodes online, ${here} of ${all} ${noun} here, ${status.protection.state}`;
   const message = health.reasons.length === 0 ? summary : health.reasons.map(oneLine).join('; ');
   // Performance data has the format 'label'=value;warning;critical;minimum;maximum.
   const data = [
     ['nodes_online', online, status.nodes.length],
-    ['groups_here', here, status.groups.length],
+    ['groups_here', here, all],
     ['alarms', status.alarms.length, undefined],
     ...lastHeard(status),
   ].map(([name, value, most]) => `'${name}'=${value};;;0;${most ?? ''}`);

@@ -1,0 +1,124 @@
+/**
+ * Renders the model of the cluster (protocol/cluster-model.ts) as metrics: its verdict, its nodes and its resources. The
+ * `ha_cluster_*` metrics have the names and labels of ha_cluster_exporter. As in that exporter, each possible status is a
+ * series with the value 0 or 1.
+ */
+import { infinity } from '../core/cib/values.ts';
+import type { ClusterModel, ClusterNode, ClusterResource, ResourceOnNode } from '../protocol/cluster-model.ts';
+import { modelOf } from '../protocol/model-of-status.ts';
+import type { StatusReport } from '../protocol/status.ts';
+import type { Family, Labels, Row } from './metric-family.ts';
+
+export function modelFamilies(status: StatusReport): Family[] {
+  const model = modelOf(status);
+  const failures = failureSeries(model, status);
+  return [
+    ...verdictFamilies(model),
+    {
+      name: 'ha_cluster_pacemaker_nodes',
+      help: 'The nodes, one line for each status; 1 means that the node has it.',
+      rows: model.nodes.flatMap((node) => statusRows({ node: node.name, type: 'member' }, nodeStates(node, status))),
+    },
+    {
+      name: 'ha_cluster_pacemaker_resources',
+      help: 'The resources, one line for each status; 1 means that the resource has it.',
+      rows: model.resources.flatMap((resource) => resourceRows(resource, status)),
+    },
+    {
+      name: 'ha_cluster_pacemaker_fail_count',
+      help: 'Failures of each resource on each node that still count.',
+      rows: failures.map(([labels, { failCount }]) => [labels, failCount < infinity ? failCount : Infinity]),
+    },
+    {
+      name: 'ha_cluster_pacemaker_migration_threshold',
+      help: 'Number of failures after which a resource moves to the peer; 1000000 means never.',
+      rows: failures.map(([labels, { failureThreshold = infinity }]) => [labels, failureThreshold]),
+    },
+  ];
+}
+
+function verdictFamilies({ verdict, resources }: ClusterModel): Family[] {
+  const wanted = resources.filter(({ shouldRun }) => shouldRun);
+  return [
+    {
+      name: 'pairbeat_health',
+      help: 'The verdict on the cluster; 1 for the current state.',
+      rows: ['ok', 'degraded', 'down'].map((state) => [{ state }, Number(verdict.state === state)]),
+    },
+    {
+      name: 'pairbeat_can_fail_over',
+      help: 'Whether everything that should run would survive the loss of either node.',
+      rows: [[{}, Number(verdict.canFailOver)]],
+    },
+    {
+      name: 'pairbeat_resource_serving',
+      help: 'Whether a resource that should run serves on some node; a promotable clone must be promoted.',
+      rows: wanted.map((resource) => [identityOf(resource), Number(resource.servingOn.length > 0)]),
+    },
+    {
+      name: 'pairbeat_resource_can_fail_over',
+      help: 'Whether a resource that should run would survive the loss of either node.',
+      rows: wanted.map((resource) => [
+        identityOf(resource),
+        Number(Object.values(resource.survivesLossOf).every(({ answer }) => answer === 'yes')),
+      ]),
+    },
+  ];
+}
+
+/** A haresources entry is `AGENT::ARG1::ARG2`. Its label keeps only the agent and the first argument. */
+function identityOf({ id, group = '', clone = '' }: ClusterResource): Labels {
+  return { resource: id.split('::').slice(0, 2).join('::'), group, clone };
+}
+
+function statusRows(labels: Labels, states: Readonly<Record<string, boolean>>): Row[] {
+  return Object.entries(states).map(([status, isSet]) => [{ ...labels, status }, Number(isSet)]);
+}
+
+/** The states that are always false exist because dashboards expect the series. */
+function nodeStates(
+  { name, online, standby, maintenance }: ClusterNode,
+  status: StatusReport,
+): Record<string, boolean> {
+  // This is Heartbeat's status. `init` means that the node has not been heard yet.
+  const membership = status.nodes.find((node) => node.name === name)?.status;
+  return {
+    online,
+    standby,
+    standby_onfail: false,
+    maintenance,
+    pending: membership === 'init',
+    unclean: membership === 'dead',
+    shutdown: false,
+    expected_up: membership !== 'dead',
+    // Each node reports itself as the DC, so that a dashboard that filters by DC uses the node that it scrapes.
+    dc: name === status.node,
+  };
+}
+
+function resourceRows(resource: ClusterResource, { groups }: StatusReport): Row[] {
+  const identity = { ...identityOf(resource), agent: resource.agent, managed: String(resource.managed) };
+  return Object.entries(resource.on).flatMap(([node, { state, role = 'started' }]) =>
+    statusRows(
+      { ...identity, node, role: state === 'running' ? role : 'stopped' },
+      {
+        active: state === 'running',
+        orphaned: false,
+        // The model does not tell a failed stop, which blocks every start, from other failures.
+        blocked: state === 'failed' && groups.find(({ key }) => key === resource.key)?.holdings[node] === 'stop-failed',
+        failed: state === 'failed',
+        failure_ignored: false,
+      },
+    ),
+  );
+}
+
+/** In haresources mode failures count for a whole line, and each node knows only its own. */
+function failureSeries({ resources }: ClusterModel, status: StatusReport): (readonly [Labels, ResourceOnNode])[] {
+  const oneForEachKey = new Map(resources.map(({ key, on }) => [key, on]));
+  return [...oneForEachKey].flatMap(([resource, on]) =>
+    Object.entries(on)
+      .filter(([node]) => node === status.node || (status.resourceManager === 'crm' && status.cluster !== undefined))
+      .map(([node, there]) => [{ node, resource }, there] as const),
+  );
+}

@@ -1,0 +1,53 @@
+/**
+ * The pages of `pairbeat serve`: `/metrics` for Prometheus, `/health` for monitoring, and `/primary` for load balancers.
+ * Each is a function of the daemon's status, which is undefined if the daemon does not answer. server.ts speaks HTTP.
+ */
+import { healthOf } from '../protocol/health.ts';
+import { modelOf } from '../protocol/model-of-status.ts';
+import type { StatusReport } from '../protocol/status.ts';
+import { metricsText, metricsType } from './metrics.ts';
+import { primaryOf } from './primary.ts';
+
+export interface PageRequest {
+  readonly status: StatusReport | undefined;
+  /** The time taken to read the status. */
+  readonly seconds: number;
+  readonly query: URLSearchParams;
+}
+
+export interface PageResponse {
+  readonly code: number;
+  readonly type: string;
+  readonly body: string;
+}
+
+export const pages: Readonly<Record<string, (request: PageRequest) => PageResponse | Promise<PageResponse>>> = {
+  '/metrics': async ({ status, seconds }) => ({
+    code: 200,
+    type: metricsType,
+    body: await metricsText(status, seconds),
+  }),
+  '/health': healthPage,
+  '/primary': primaryPage,
+};
+
+/** Returns 200 as long as clients are served. Warnings appear only in the body. */
+function healthPage({ status }: PageRequest): PageResponse {
+  if (status === undefined) {
+    const reasons = ['the heartbeat daemon on this node does not respond'];
+    return jsonResponse(503, { state: 'down', reasons, canFailOver: false });
+  }
+  const health = healthOf(status);
+  const { canFailOver } = modelOf(status).verdict;
+  return jsonResponse(health.state === 'down' ? 503 : 200, { node: status.node, ...health, canFailOver });
+}
+
+function primaryPage({ status, query }: PageRequest): PageResponse {
+  if (status === undefined) return jsonResponse(503, { primary: false, groups: [] });
+  const answer = primaryOf(modelOf(status), status.node, query.get('group') ?? undefined);
+  return jsonResponse(answer.primary ? 200 : 503, { node: status.node, ...answer });
+}
+
+export function jsonResponse(code: number, body: object): PageResponse {
+  return { code, type: 'application/json; charset=utf-8', body: `${JSON.stringify(body)}\n` };
+}

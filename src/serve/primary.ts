@@ -1,0 +1,40 @@
+/**
+ * Decides whether a load balancer should send clients to a node, for the `/primary` route. It reads only the model of
+ * the cluster, in which a promotable clone serves where it is promoted.
+ */
+import type { ClusterModel, ClusterResource } from '../protocol/cluster-model.ts';
+
+export interface Primary {
+  readonly primary: boolean;
+  /** The haresources lines or the primitives that the answer is about. It is empty if the name is unknown. */
+  readonly groups: readonly string[];
+}
+
+/** `name` is a haresources line or one of its resources, or the ID of a primitive, a group or a clone. */
+export function primaryOf({ resources }: ClusterModel, node: string, name: string | undefined): Primary {
+  const named = resources.filter((resource) => name === undefined || namesOf(resource).includes(name));
+  // A resource that is stopped on purpose runs on neither node, so it says nothing about which one is primary.
+  const inUse = named.filter(({ shouldRun, servingOn }) => shouldRun || servingOn.length > 0);
+  // A plain clone runs on both nodes, so it counts only where there is nothing else to go by.
+  const exclusive = inUse.filter(({ clone, promotable }) => clone === undefined || promotable);
+  const deciding = exclusive.length > 0 ? exclusive : inUse;
+  const servedHere = new Set(deciding.filter(({ servingOn }) => servingOn.includes(node)).map(primitiveOf));
+  return {
+    primary: deciding.length > 0 && deciding.every((resource) => servedHere.has(primitiveOf(resource))),
+    groups: [...new Set((deciding.length > 0 ? deciding : named).map(({ key }) => key))],
+  };
+}
+
+const namesOf = (resource: ClusterResource): (string | undefined)[] => [
+  resource.id,
+  resource.key,
+  resource.group,
+  resource.clone,
+  primitiveOf(resource),
+];
+
+/**
+ * Returns the same text for all instances of a unique clone (`web:0`, `web:1`), because one of them is enough to serve.
+ * Two haresources lines may have the same resource, so there the line stands for it.
+ */
+const primitiveOf = ({ key, clone }: ClusterResource): string => (clone === undefined ? key : key.replace(/:\d+$/, ''));

@@ -1,0 +1,162 @@
+/** The rows of the table in agreement.test.ts: what happens to the cluster of site.ts, and the verdict that is then true. */
+import type { NodeName } from '../differential/story.ts';
+import { type Mode, primitive, type Site, type SiteOptions } from './site.ts';
+
+export interface Situation extends SiteOptions {
+  readonly name: string;
+  /** Set if the other mode has no such situation. */
+  readonly only?: Mode;
+  readonly cause: (site: Site) => unknown;
+  readonly state: 'ok' | 'degraded' | 'down';
+  readonly canFailOver: boolean;
+  /** The node to which a load balancer should send clients. */
+  readonly primary: NodeName | 'neither';
+  /** The resource that the reasons must name, in crm mode. */
+  readonly names?: string;
+}
+
+const ok = { state: 'ok', canFailOver: true, primary: 'node1' } as const;
+const degraded = { ...ok, state: 'degraded' } as const;
+const noFailover = { ...degraded, canFailOver: false } as const;
+const down = { state: 'down', canFailOver: false, primary: 'neither' } as const;
+const onNode2 = { primary: 'node2' } as const;
+
+const nothing = (): void => undefined;
+const clone = [primitive('cache'), 'clone caches cache'];
+const promotable = [
+  `${primitive('db')} op monitor interval=1s role=Promoted`,
+  'clone dbs db meta promotable=true promoted-max=1',
+];
+
+/** Puts a command of the crm shell into a row. */
+const crm = (line: string) => ({ only: 'crm', cause: (site: Site) => site.crm(line) }) as const;
+
+export const situations: readonly Situation[] = [
+  { name: 'healthy', cause: nothing, ...ok },
+  { name: 'no fencing', hasFencing: false, cause: nothing, ...ok },
+  {
+    name: 'a resource fails on both nodes',
+    cause: (site) => {
+      site.breakResource('node2', 'web');
+      site.breakResource('node1', 'web');
+    },
+    ...down,
+    names: 'web',
+  },
+  {
+    name: 'a start has failed on the standby',
+    cause: (site) => site.breakResource('node1', 'web'),
+    ...noFailover,
+    ...onNode2,
+    names: 'web',
+  },
+  {
+    name: 'a failed start has been cleaned up',
+    cause: async (site) => {
+      site.breakResource('node1', 'web');
+      await site.settle();
+      site.pair.shared.faults.clear();
+      await site.pairbeat('cleanup');
+    },
+    more: ['rsc_defaults resource-stickiness=100'],
+    ...ok,
+    ...onNode2,
+  },
+  { name: 'the standby is stopped', cause: ({ pair }) => pair.stop('node2'), ...noFailover },
+  { name: 'the active node is stopped', cause: ({ pair }) => pair.stop('node1'), ...noFailover, ...onNode2 },
+  { name: 'the active node is dead', cause: ({ pair }) => pair.cutPower('node1'), ...noFailover, ...onNode2 },
+  {
+    name: 'the active node is dead and cannot be fenced',
+    cause: ({ pair }) => {
+      pair.fenceDevicesAnswer = false;
+      pair.cutPower('node1');
+    },
+    ...down,
+  },
+  {
+    name: 'the group is unmanaged',
+    cause: (site) => site.pairbeat(`unmanage ${site.group}`),
+    only: 'crm',
+    ...noFailover,
+  },
+  {
+    // In this mode the group still moves if its node dies.
+    name: 'the group is unmanaged',
+    only: 'haresources',
+    cause: (site) => site.pairbeat(`unmanage ${site.group}`),
+    ...degraded,
+  },
+  {
+    name: 'a stop has failed',
+    hasFencing: false,
+    cause: async (site) => {
+      site.pair.fail('node1', 'web', 'stop');
+      for (const action of ['monitor', 'probe']) site.pair.fail('node1', 'web', action);
+      await site.settle();
+    },
+    ...down,
+    names: 'web',
+  },
+  { name: 'one link is dead', cause: ({ pair }) => pair.cutDevices.add('eth1'), ...degraded },
+  {
+    name: 'the fence device fails',
+    cause: ({ pair }) => {
+      pair.fenceDevicesAnswer = false;
+    },
+    ...noFailover,
+  },
+  {
+    name: 'a split brain has healed',
+    hasFencing: false,
+    cause: async (site) => {
+      site.pair.cutDevices.add('eth0').add('eth1');
+      await site.settle();
+      site.pair.cutDevices.clear();
+    },
+    ...degraded,
+  },
+  { name: 'a node is in standby', ...crm('node standby node1'), ...noFailover, ...onNode2 },
+  { name: 'the cluster is in maintenance', ...crm('configure property maintenance-mode=true'), ...noFailover },
+  { name: 'the standby is in maintenance', ...crm('node maintenance node2'), ...noFailover },
+  { name: 'a resource is stopped on purpose', ...crm('resource stop web'), ...ok },
+  { name: 'a group is stopped on purpose', ...crm('resource stop service'), ...ok, primary: 'neither' },
+  { name: 'a resource is banned from the standby', ...crm('resource ban web node2'), ...noFailover, names: 'web' },
+  {
+    name: 'the health of the standby is red',
+    more: ['property node-health-strategy=migrate-on-red'],
+    ...crm('node status-attr node2 set #health-disk red'),
+    ...noFailover,
+  },
+  { name: 'clones are healthy', only: 'crm', more: [...clone, ...promotable], cause: nothing, ...ok },
+  {
+    name: 'one instance of a clone has failed',
+    only: 'crm',
+    more: clone,
+    cause: (site) => site.breakResource('node1', 'cache'),
+    ...noFailover,
+    names: 'cache',
+  },
+  {
+    name: 'a promotable clone has no primary',
+    only: 'crm',
+    more: promotable,
+    cause: async (site) => {
+      for (const node of ['node2', 'node1']) await site.crm(`node status-attr ${node} set master-db -INFINITY`);
+    },
+    ...down,
+    names: 'db',
+  },
+  {
+    name: 'a promotable clone is demoted on purpose',
+    more: promotable,
+    ...crm('resource meta dbs set target-role Unpromoted'),
+    ...ok,
+  },
+  {
+    name: 'the replica cannot be promoted',
+    more: promotable,
+    ...crm('node status-attr node2 set master-db -INFINITY'),
+    ...noFailover,
+    names: 'db',
+  },
+];
