@@ -44,6 +44,11 @@ export function fenceDevicesChanged(state: NodeState): void {
     settings,
     settings.devices.filter(({ name }) => healthOf(state.fencing, name).state === 'unknown'),
   );
+  // A node that started without devices has no timer yet, and the interval may have become shorter. A timer that is due
+  // sooner stays, so that frequent changes do not postpone the probes.
+  if (settings.devices.length === 0 || settings.probeIntervalMs === 0) return;
+  const dueUs = state.nowUs + settings.probeIntervalMs * usPerMs;
+  arm(state.timers, timer, Math.min(dueUs, state.timers.armed.get(timer) ?? dueUs));
 }
 
 function requestProbes(state: NodeState, settings: FencingSettings, devices: FencingSettings['devices']): void {
