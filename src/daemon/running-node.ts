@@ -349,6 +349,7 @@ export class RunningNode {
       fault: (error) => this.#fault(error),
       credentials: peerCredentials,
       access: clientAccess(configuration.clients),
+      areOperatorsReadOnly: () => this.#parts.crm?.areOperatorsReadOnly === true,
       // The sockets are open a moment before the node knows what already runs here.
       handle: (...call) => (this.#booted ? handle(...call) : Promise.resolve(failure('daemon-starting'))),
     });

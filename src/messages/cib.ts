@@ -139,6 +139,17 @@ export const cibMessages: MessageTable = {
     meaning: '{consequence}',
     advice: 'Remove the option.',
   },
+  'cib-acls-read-only': {
+    what: '[Line {line}, column {column}: ]enable-acl={value} makes all users but root read-only.',
+    meaning:
+      'Pairbeat does not evaluate ACLs. Members of haclient can change nothing, and can read everything but secrets, whatever the lists say.',
+    advice: 'Use sudo for changes, and remove users who must not read the configuration from haclient.',
+  },
+  'cib-acls-ignored': {
+    what: '[Line {line}, column {column}: ]The ACLs have no effect.',
+    meaning: 'Every member of haclient can start, stop and move resources, whatever the lists say.',
+    advice: 'Set enable-acl=true to make all users but root read-only, or remove the ACLs.',
+  },
   'cib-option-value': {
     what: '[Line {line}, column {column}: ]{option}[ of {owner}] is set to "{value}", which is not {expected}[ (did you mean {nearest}?)].',
     meaning: 'The option is treated as not set[, so the default {default} applies].',

@@ -14,6 +14,13 @@ export const configurationStoreMessages: MessageTable = {
     what: 'The change is committed, but it will be rolled back in {seconds} s together with an unconfirmed commit by {who}.',
     meaning: '"crm confirm" keeps both changes.',
   },
+  'configuration-committed': {
+    what: 'User {who} committed version {version} of the configuration[ (tool: {tool})].',
+  },
+  'configuration-commit-refused': {
+    what: 'A commit by user {who} was refused with {reason}[ at version {version}][ (tool: {tool})].',
+    meaning: 'The user received the full reason.',
+  },
   'configuration-committed-here': {
     what: 'Committed on this node only[, not on {peer}][: {why}][ {detail}].',
     meaning:

@@ -72,7 +72,12 @@ export const crmMessages: MessageTable = {
   'cib-root-needed': {
     what: 'This change needs root.',
     meaning:
-      'Nothing was changed. Members of haclient may change only meta attributes, node attributes and location constraints, because a user who can change agents or their parameters has root access to both nodes.',
+      'Nothing was changed. Members of haclient may change only meta attributes, node attributes and location constraints, because a user who can change agents or their parameters has root access to both nodes. Templates, references (id-ref, value-source), rsc-pattern, existing secrets and rules on them, and the node attributes terminate and shutdown need root too.',
+    advice: 'Run the command with sudo.',
+  },
+  'cib-read-only': {
+    what: 'This change needs root, because the cluster property enable-acl is true.',
+    meaning: 'Nothing was changed. Pairbeat does not evaluate ACLs, so with enable-acl all other users can only read.',
     advice: 'Run the command with sudo.',
   },
   'cib-directory-unusable': {

@@ -1,7 +1,8 @@
 /**
  * Serves `cib.sock`, the planner's socket for `crm`, `cibadmin` and similar tools. Each connection carries one request
  * and one reply, each a line of JSON. The kernel's peer credentials identify the user. A client that sends malformed
- * data, too much data or nothing is disconnected. `cib-service.ts` handles the requests.
+ * data or too much data, or that takes too long, is disconnected. Root has places of its own, so that operators cannot
+ * lock it out. `cib-service.ts` handles the requests.
  *
  * The planner is the process in crm mode that stores the CIB and runs the scheduler. `access` holds the `apiauth` rules
  * of ha.cf.
@@ -9,10 +10,15 @@
 import { renameSync, rmSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { failure, type Result } from '../core/base/result.ts';
-import { admitClient, anonymousClient, type ClientAccess } from '../core/config/runtime/client-access.ts';
+import { failure, type Problem, type Result } from '../core/base/result.ts';
+import {
+  admitClient,
+  anonymousClient,
+  type ClientAccess,
+  type ClientUser,
+} from '../core/config/runtime/client-access.ts';
 import { groupIdOf, listenAt } from '../io/system/listen.ts';
-import { peerCredentials } from '../io/system/peer-credentials.ts';
+import { credentialsOf } from '../io/system/peer-credentials.ts';
 import { findUserName } from '../io/system/users.ts';
 import {
   type CibAnswer,
@@ -25,22 +31,55 @@ import type { CibUser } from './cib-service.ts';
 
 export type CibHandler = (request: CibQuestion, user: CibUser) => Promise<Result<unknown>>;
 
+export interface CibServerOptions {
+  /** Is called for a commit or confirmation that the `apiauth` rules refuse, so that it can be logged. */
+  readonly refused?: (tool: string, user: CibUser, problem: Problem) => void;
+  /** Only tests pass these two. */
+  readonly identify?: (client: Socket) => ClientUser | undefined;
+  readonly deadlineMs?: number;
+}
+
+/** The number of connections for root, and again for all other users together. */
 const clientsMax = 32;
-/** How long a client may be idle while it sends a request or reads the reply. */
-const idleTimeoutMs = 30_000;
+/** The total time in which a client must send its request, and again to read the reply. Activity does not extend it. */
+const defaultDeadlineMs = 30_000;
+/** How long a client for which there is no place may take to read that. */
+const rejectionDeadlineMs = 1000;
 const newline = 0x0a;
 
-export async function serveCib(runDir: string, access: ClientAccess, handle: CibHandler): Promise<Result<Server>> {
+export async function serveCib(
+  runDir: string,
+  access: ClientAccess,
+  handle: CibHandler,
+  { refused, identify = credentialsOf, deadlineMs = defaultDeadlineMs }: CibServerOptions = {},
+): Promise<Result<Server>> {
   const path = join(runDir, cibSocket.name);
-  let clients = 0;
+  const counts = { root: 0, others: 0 };
   // With `allowHalfOpen`, a client that closes its sending side after the request still gets the reply.
   const server = createServer({ allowHalfOpen: true }, (client) => {
-    clients += 1;
+    // A client that disconnects early must not crash the planner with an unhandled `error` event.
+    client.on('error', () => {});
+    const credentials = identify(client);
+    // The user that the cluster runs as has the same rights as root.
+    const isRoot = credentials?.uid === 0 || credentials?.uid === access.ownerUid;
+    const kind = isRoot ? 'root' : 'others';
+    counts[kind] += 1;
     client.once('close', () => {
-      clients -= 1;
+      counts[kind] -= 1;
     });
-    if (clients > clientsMax) return finish(client, failure('too-many-clients', { limit: clientsMax }));
-    serve(client, access, handle);
+    // Even a rejected connection costs a descriptor until it is closed.
+    if (counts[kind] > 2 * clientsMax) return void client.destroy();
+    if (counts[kind] > clientsMax)
+      return finish(client, failure('too-many-clients', { limit: clientsMax }), rejectionDeadlineMs);
+    serve(client, deadlineMs, (request) => {
+      const user = { name: nameOf(credentials), isRoot };
+      // `ask` is the type of the request: read, commit or confirm. `client` is the name that `apiauth` rules match.
+      const { client: name = anonymousClient, ask: verb } = request;
+      const admitted = admitClient(access, { client: name, verb, reads: verb === 'read' }, credentials);
+      if (admitted.ok) return handle(request, user);
+      if (request.ask !== 'read') refused?.(request.tool, user, admitted.problem);
+      return Promise.resolve(admitted);
+    });
   });
   // The socket replaces the old one atomically, because tools take a missing socket for a stopped cluster.
   const temporaryPath = `${path}.new`;
@@ -52,46 +91,39 @@ export async function serveCib(runDir: string, access: ClientAccess, handle: Cib
   return { ok: true, value: server };
 }
 
-function serve(client: Socket, access: ClientAccess, handle: CibHandler): void {
+const nameOf = (user: ClientUser | undefined): string =>
+  user === undefined ? 'unknown' : (findUserName(user.uid) ?? `uid ${user.uid}`);
+
+function serve(client: Socket, deadlineMs: number, answer: (request: CibQuestion) => Promise<Result<unknown>>): void {
   const pieces: Buffer[] = [];
   let bytes = 0;
-  // A client that disconnects early must not crash the planner with an unhandled `error` event.
-  client.on('error', () => {});
-  client.setTimeout(idleTimeoutMs, () => client.destroy());
+  const deadline = closeAfter(client, deadlineMs);
   client.on('data', (chunk) => {
     const end = chunk.indexOf(newline);
     pieces.push(end < 0 ? chunk : chunk.subarray(0, end));
     bytes += chunk.length;
-    if (bytes > cibFrameBytesMax) return finish(client, failure('frame-oversized', { limit: cibFrameBytesMax }));
-    if (end < 0) return;
-    // Anything after the first line is read and discarded.
+    if (end < 0 && bytes <= cibFrameBytesMax) return;
+    // Anything further is read and discarded.
     client.removeAllListeners('data').resume();
-    // A commit may wait for the peer for longer than the idle timeout.
-    client.setTimeout(0);
+    // A commit may wait for the peer for longer than the deadline.
+    clearTimeout(deadline);
+    const reply = (result: Result<unknown>): void => finish(client, result, deadlineMs);
+    if (bytes > cibFrameBytesMax) return reply(failure('frame-oversized', { limit: cibFrameBytesMax }));
     const request = readCibQuestion(Buffer.concat(pieces).toString('utf8'));
-    const admitted = request === undefined ? failure('frame-malformed', { bytes }) : admit(client, access, request);
-    if (!admitted.ok) return finish(client, admitted);
-    void handle(request!, admitted.value).then((result) => finish(client, result));
+    if (request === undefined) return reply(failure('frame-malformed', { bytes }));
+    void answer(request).then(reply);
   });
 }
 
-function admit(client: Socket, access: ClientAccess, request: CibQuestion): Result<CibUser> {
-  // net.Socket exposes its file descriptor only through its handle.
-  const handle = (client as unknown as { readonly _handle?: { readonly fd?: number } })._handle;
-  const user = peerCredentials(handle?.fd ?? -1);
-  const { client: name = anonymousClient, ask: verb } = request;
-  // `ask` is the type of the request: read, commit or confirm. `client` is the tool's name, which `apiauth` rules
-  // match.
-  const admitted = admitClient(access, { client: name, verb, reads: verb === 'read' }, user);
-  if (!admitted.ok) return admitted;
-  const uid = user?.uid;
-  // The user that the cluster runs as has the same rights as root.
-  const isRoot = uid === 0 || uid === access.ownerUid;
-  return { ok: true, value: { name: uid === undefined ? 'unknown' : (findUserName(uid) ?? `uid ${uid}`), isRoot } };
-}
-
-function finish(client: Socket, result: Result<unknown>): void {
-  client.setTimeout(idleTimeoutMs, () => client.destroy());
+function finish(client: Socket, result: Result<unknown>, deadlineMs: number): void {
+  if (client.destroyed) return;
+  closeAfter(client, deadlineMs);
   client.resume();
   client.end(`${JSON.stringify(result satisfies Result<unknown> as CibAnswer)}\n`);
+}
+
+function closeAfter(client: Socket, delayMs: number): NodeJS.Timeout {
+  const timer = setTimeout(() => client.destroy(), delayMs).unref();
+  client.once('close', () => clearTimeout(timer));
+  return timer;
 }

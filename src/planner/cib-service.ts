@@ -5,7 +5,8 @@
  * before it goes to the configuration store.
  *
  * Agents run as root, so changing the configuration amounts to root access on both nodes. Operators other than root
- * therefore read it without passwords, and may change only a few settings (`operator-change.ts`).
+ * therefore read it without secrets (`operator-view.ts`), and may change only a few settings (`operator-change.ts`), or
+ * none with `enable-acl=true`.
  *
  * The planner is the process in crm mode that stores the CIB and runs the scheduler. A read returns a `base` that
  * identifies the version, and a commit passes it back, so that a commit on top of an outdated version fails with
@@ -15,6 +16,7 @@
 
 import { createHmac, randomBytes } from 'node:crypto';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
+import { pairEnablingAcls } from '../core/cib/access-control.ts';
 import { emptyCibText } from '../core/cib/empty.ts';
 import type { Cib, RawElement } from '../core/cib/model.ts';
 import type { LoadedVersion } from '../core/cib/store/load.ts';
@@ -28,13 +30,14 @@ import type { ConfigurationStore } from '../io/files/configuration-store.ts';
 import type { CibCommit, CibQuestion, CibRead } from '../protocol/cib-messages.ts';
 import { withNodes } from './cib-nodes.ts';
 import { committedText, readDocument } from './configuration-file.ts';
-import { checkOperatorChange, maskSecrets } from './operator-change.ts';
+import { checkOperatorChange } from './operator-change.ts';
+import { operatorView } from './operator-view.ts';
 
 /** A confirmation is retried if another commit comes first. */
 const confirmAttempts = 5;
 
 export interface CibUser {
-  /** The user name for the configuration history. */
+  /** The user name for the configuration history and the log. It comes from the kernel, never from the request. */
   readonly name: string;
   /** Whether the user is root, or the user that the cluster runs as. */
   readonly isRoot: boolean;
@@ -53,6 +56,8 @@ export interface CibServiceOptions {
   readonly nodes: readonly string[];
   /** Returns the wall-clock time, for the configuration history. */
   readonly now: () => string;
+  /** Writes a line to the daemon's log. */
+  readonly log?: (problem: Problem) => void;
 }
 
 export class CibService {
@@ -67,9 +72,20 @@ export class CibService {
     this.#options = options;
   }
 
-  answer(question: CibQuestion, user: CibUser): Promise<Result<CibRead | CibCommit>> {
+  async answer(question: CibQuestion, user: CibUser): Promise<Result<CibRead | CibCommit>> {
     if (question.ask === 'read') return this.read(user);
-    return question.ask === 'confirm' ? this.#confirm(question, user) : this.#commit(question, user);
+    const named = { ...question, tool: printableTool(question.tool) };
+    const result = await (named.ask === 'confirm' ? this.#confirm(named, user) : this.#commit(named, user));
+    // `ConfigurationManager` logs the commits that succeed, because tools are not their only source.
+    if (!result.ok) this.logRefusal(named.tool, user, result.problem);
+    return result;
+  }
+
+  /** Logs only the code of the problem, because its fields may quote the submitted document. */
+  logRefusal(tool: string, user: CibUser, { code }: Problem): void {
+    const version = versionText(this.#active?.entry.version);
+    const fields = { who: user.name, tool: printableTool(tool), version, reason: code };
+    this.#options.log?.({ code: 'configuration-commit-refused', fields });
   }
 
   async read(user: CibUser): Promise<Result<CibRead>> {
@@ -86,7 +102,7 @@ export class CibService {
     const named = withNodes(parsed.value.cib, this.#options.nodes);
     const cib = situation === undefined ? named : this.#options.withStatus(named, situation);
     const complete: Cib = { ...cib, attributes: { ...cib.attributes, ...this.#originAttributes() } };
-    return success({ text: printCib(user.isRoot ? complete : maskSecrets(complete)), ...fields });
+    return success({ text: printCib(user.isRoot ? complete : operatorView(complete)), ...fields });
   }
 
   get #active(): LoadedVersion | undefined {
@@ -108,6 +124,7 @@ export class CibService {
       const { unconfirmed, digest } = current?.entry ?? {};
       if (current === undefined || unconfirmed === undefined || digest === undefined)
         return failure('crm-nothing-to-confirm');
+      if (!user.isRoot && this.#isReadOnly()) return readOnly;
       if (!user.isRoot && user.name !== unconfirmed.who) return rootNeeded;
       const committed = await this.#options.commit({
         document: new TextDecoder().decode(current.document),
@@ -125,7 +142,17 @@ export class CibService {
 
   #baseFor({ isRoot }: CibUser): string {
     const digest = this.#active?.entry.digest ?? '';
-    return isRoot || digest === '' ? digest : createHmac('sha256', this.#key).update(digest).digest('hex');
+    return isRoot || digest === '' ? digest : this.#keyed(digest);
+  }
+
+  #keyed(text: string): string {
+    return createHmac('sha256', this.#key).update(text).digest('hex');
+  }
+
+  /** Returns whether the stored CIB makes all users but root read-only. */
+  #isReadOnly(): boolean {
+    const stored = this.#storedTree();
+    return stored !== undefined && pairEnablingAcls(stored) !== undefined;
   }
 
   /** Returns Pacemaker's `<cib>` attributes that say who wrote the active version, when, where and with which tool. */
@@ -142,6 +169,7 @@ export class CibService {
 
   async #commit(question: CibQuestion & { readonly ask: 'commit' }, user: CibUser): Promise<Result<CibCommit>> {
     const { store, commit, now } = this.#options;
+    if (!user.isRoot && this.#isReadOnly()) return readOnly;
     const read = readDocument(question.text);
     if (!read.ok) return read;
     const permitted = user.isRoot ? read : this.#checkOperatorChange(read.value);
@@ -153,9 +181,11 @@ export class CibService {
     const isFirst = isBasedOnActive && question.confirmWithinMs !== undefined && this.#active === undefined;
     const before = isFirst ? await this.#commitBaseline(question, user) : undefined;
     if (before?.ok === false) return before;
+    // The store must never see an operator's own text as a digest, or it would confirm a guess of the whole document.
+    const outdatedBase = user.isRoot ? question.base : this.#keyed(question.base);
     const candidate: Candidate = {
       document: committedText(permitted.value),
-      parent: isBasedOnActive ? (this.#active?.entry.digest ?? '') : question.base,
+      parent: isBasedOnActive ? (this.#active?.entry.digest ?? '') : outdatedBase,
       who: user.name,
       when: now(),
       tool: question.tool,
@@ -206,8 +236,12 @@ export class CibService {
 }
 
 const rootNeeded = failure('cib-root-needed');
+const readOnly = failure('cib-read-only');
 
 /** A `notice` is a warning about a commit that succeeded, for example that the peer does not have it yet. */
 function commitOf({ version, notice }: Committed): CibCommit {
   return { version: versionText(version), ...(notice === undefined ? {} : { notice: notice satisfies Problem }) };
 }
+
+/** The client chooses the name of its tool, so it must not be able to imitate another line or user in the log. */
+const printableTool = (tool: string): string => tool.slice(0, 64).replace(/[^\w .+/-]/g, '_');

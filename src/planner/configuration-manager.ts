@@ -28,6 +28,8 @@ export interface ConfigurationHooks {
   /** Is called with each configuration that becomes active. */
   readonly changed: (cib: Cib) => void;
   readonly problem: (problem: Problem) => void;
+  /** Is called with the log line for each commit that was requested on this node and has succeeded. */
+  readonly committed?: (line: Problem) => void;
   /** Sends a message to the peer's store. */
   readonly send: (body: Uint8Array) => void;
 }
@@ -185,6 +187,10 @@ export class ConfigurationManager {
       this.#peer === undefined ? resolve() : this.#peer.whenHandshakeEnds(resolve),
     );
     const committed = await store.commit(candidate);
+    if (committed.ok) {
+      const fields = { version: versionText(committed.value.version), who: candidate.who, tool: candidate.tool };
+      this.#hooks.committed?.({ code: 'configuration-committed', fields });
+    }
     const notice = committed.ok ? committed.value.notice : undefined;
     if (!committed.ok || notice === undefined) return committed;
     // The store knows only that it committed without its peer. Replace `alone` by the actual reason (`absence`): the

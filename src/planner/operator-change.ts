@@ -1,75 +1,104 @@
 /**
- * Limits what members of the operators' group can read and change in the CIB; `cib-service.ts` applies it to every user
- * but root. Operators may start, stop, move and unmanage resources, but must not gain root access through an agent. So
- * they can change only meta attributes, node attributes and location constraints, and see passwords masked.
+ * Decides whether an operator may commit a changed CIB; `cib-service.ts` applies it to every user but root. Operators may
+ * start, stop, move and unmanage resources, but must not gain root access through an agent, fence a node, or learn a
+ * secret. So they can change only meta attributes, node attributes and location constraints, and only with plain values
+ * (`operator-indirection.ts`).
+ *
+ * No answer may depend on the value of a secret, or an operator could try out guesses. So the submitted CIB is judged
+ * against the masked one first, and the secrets are put back only afterwards.
  */
-
-import { isSecretName } from '../core/base/secret.ts';
 import { canonicalText } from '../core/cib/digest.ts';
 import type { Cib, RawElement } from '../core/cib/model.ts';
+import { resolveReferences } from '../core/cib/resolve-references.ts';
+import { isMaskedFormOf, maskTree, shownValueOf } from '../core/cib/secret.ts';
 import { cibFromTree, cibToTree } from '../core/cib/xml.ts';
-import { fencingAttribute } from '../core/node/attributes/attributes-state.ts';
+import { isRootAttribute } from '../core/node/attributes/attributes-state.ts';
+import { addsIndirection } from './operator-indirection.ts';
 
-const mask = '********';
-
-export function maskSecrets(cib: Cib): Cib {
-  const hide = (element: RawElement): RawElement =>
-    isSecret(element) ? { ...element, attributes: { ...element.attributes, value: mask } } : element;
-  // The second argument supplies the XML comments around the root element, which the tree does not contain.
-  return cibFromTree(mapTree(cibToTree(cib), hide), cib);
-}
-
-/** Returns the submitted configuration with its masked passwords restored, or undefined if the change needs root. */
+/** Returns the submitted configuration with its masked secrets restored, or undefined if the change needs root. */
 export function checkOperatorChange(current: Cib, submitted: Cib): Cib | undefined {
-  const before = cibToTree(current);
-  const secrets = new Map<string, string>();
-  mapTree(before, (element) => {
-    const { id, value } = element.attributes;
-    if (isSecret(element) && id !== undefined && value !== undefined) secrets.set(id, value);
-    return element;
-  });
-  // An operator submits what they have read, so the mask in place of a known password means "unchanged".
-  const after = mapTree(cibToTree(submitted), (element) => {
-    const secret = secrets.get(element.attributes['id'] ?? '');
-    if (secret === undefined || element.attributes['value'] !== mask || !isSecret(element)) return element;
-    return { ...element, attributes: { ...element.attributes, value: secret } };
-  });
+  const [before, written] = [cibToTree(current), cibToTree(submitted)];
+  const secrets = secretsById(before);
+  // A secret may be deleted with its pair, but wherever it stays, it must be masked and keep its name and place.
+  const isKept = ({ element, place }: PlacedElement): boolean => {
+    const secret = secrets.get(idOf(element));
+    return (
+      secret === undefined || (place === secret.place && isMaskedFormOf(element.attributes['value'], secret.element))
+    );
+  };
+  if (!placedElementsIn(written).every(isKept)) return undefined;
+
+  const withValues = (valueFor: (secret: RawElement) => string, element: RawElement): RawElement => {
+    const secret = secrets.get(idOf(element))?.element;
+    const attributes = secret === undefined ? element.attributes : { ...element.attributes, value: valueFor(secret) };
+    return { ...element, attributes, children: element.children.map((child) => withValues(valueFor, child)) };
+  };
+  const [maskedBefore, maskedAfter] = [maskTree(before), withValues((secret) => shownValueOf(secret)!, written)];
+  if (addsIndirection(maskedBefore, maskedAfter)) return undefined;
+  if (rootOnlyText(maskedBefore) !== rootOnlyText(maskedAfter)) return undefined;
+  const after = withValues(({ attributes }) => attributes['value']!, written);
+  // This refuses stars that stand for no known secret, which would replace one.
   return rootOnlyText(before) === rootOnlyText(after) ? cibFromTree(after, submitted) : undefined;
 }
 
-function isSecret({ name, attributes }: RawElement): boolean {
-  return name === 'nvpair' && attributes['value'] !== undefined && isSecretName(attributes['name'] ?? '');
+interface PlacedElement {
+  readonly element: RawElement;
+  /** The kinds, IDs and names of the element and of all that contain it. */
+  readonly place: string;
 }
 
-function mapTree(element: RawElement, change: (element: RawElement) => RawElement): RawElement {
-  return change({ ...element, children: element.children.map((child) => mapTree(child, change)) });
+function placedElementsIn(element: RawElement, outerPlace = ''): PlacedElement[] {
+  const { id, name, attribute } = element.attributes;
+  const place = `${outerPlace}${JSON.stringify([element.name, id, name, attribute])}`;
+  return [{ element, place }, ...element.children.flatMap((child) => placedElementsIn(child, place))];
 }
+
+const idOf = ({ attributes }: RawElement): string => attributes['id'] ?? '';
+
+function secretsById(root: RawElement): ReadonlyMap<string, PlacedElement> {
+  const secrets = placedElementsIn(root).filter(
+    ({ element }) => idOf(element) !== '' && shownValueOf(element) !== element.attributes['value'],
+  );
+  return new Map(secrets.map((secret) => [idOf(secret.element), secret]));
+}
+
+/** The elements that operators may change, in each section that has any. */
+const operatorElements: Readonly<Record<string, string>> = {
+  resources: 'meta_attributes',
+  nodes: 'instance_attributes',
+  constraints: 'rsc_location',
+};
 
 /**
- * Returns a canonical text of everything that only root may change. That includes the node attribute that requests
- * fencing.
+ * Returns a canonical text of everything that only root may change. References are resolved, because a parameter of
+ * root's may take its value from a pair that operators can edit.
  */
-function rootOnlyText(root: RawElement): string {
-  const configuration = root.children.find(({ name }) => name === 'configuration');
-  const fixed = configuration?.children.map((section) => {
-    if (section.name === 'resources') return without(section, 'meta_attributes');
-    if (section.name === 'nodes') return without(section, 'instance_attributes');
-    return section.name === 'constraints' ? without(section, 'rsc_location') : section;
-  });
-  const nodes = configuration?.children.find(({ name }) => name === 'nodes')?.children ?? [];
-  const fenceRequests = nodes.flatMap((node) => fenceRequestsIn(node, node.attributes['uname']));
-  return [...(fixed ?? []).map(canonicalText), ...fenceRequests].join('\n');
+function rootOnlyText(written: RawElement): string {
+  const root = resolveReferences(written);
+  const sections = root.children.flatMap(({ name, children }) => (name === 'configuration' ? children : []));
+  const fixed = sections.map((section) => canonicalText(without(section, operatorElements[section.name])));
+  const nodes = sections.flatMap(({ name, children }) => (name === 'nodes' ? children : []));
+  // A higher `admin_epoch` beats every version of the peer, and `execution-date` replaces the clock in rules.
+  const { admin_epoch: adminEpoch = '0', 'execution-date': date } = root.attributes;
+  return [JSON.stringify([adminEpoch, date]), ...fixed, ...nodes.flatMap(rootAttributesOf)].join('\n');
 }
 
-function fenceRequestsIn({ attributes, children }: RawElement, node: string | undefined): readonly string[] {
-  const own = attributes['name'] === fencingAttribute ? [`${node} ${attributes['value']}`] : [];
-  return [...own, ...children.flatMap((child) => fenceRequestsIn(child, node))];
+/** Returns the node's attributes that need root, such as `terminate`, with the score and rule that make them apply. */
+function rootAttributesOf(node: RawElement): string[] {
+  const isRoots = ({ attributes }: RawElement): boolean => isRootAttribute(attributes['name'] ?? '');
+  return node.children
+    .filter(({ name, children }) => name === 'instance_attributes' && children.some(isRoots))
+    .map((set) => {
+      const children = set.children.filter((child) => child.name === 'rule' || isRoots(child));
+      return `${node.attributes['uname']} ${canonicalText({ ...set, children })}`;
+    });
 }
 
 /** Removes the elements named `omittedName` at any depth, and all XML comments, which an operator may change too. */
-function without(element: RawElement, omittedName: string): RawElement {
-  // The meta attributes of an operation can set `on-fail`, so they remain root's.
-  const isOperation = element.name === 'op';
-  const children = element.children.filter(({ name }) => (isOperation || name !== omittedName) && name !== '#comment');
-  return { ...element, children: children.map((child) => without(child, omittedName)) };
+function without(element: RawElement, omittedName: string | undefined): RawElement {
+  // The meta attributes of an operation can set `on-fail`, and those of a template reach other resources, so they
+  // remain root's.
+  const omitted = element.name === 'op' || element.name === 'template' ? undefined : omittedName;
+  const children = element.children.filter(({ name }) => name !== omitted && name !== '#comment');
+  return { ...element, children: children.map((child) => without(child, omitted)) };
 }

@@ -16,6 +16,7 @@ import { createHash } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { isDeepStrictEqual } from 'node:util';
 import type { Problem, Result } from '../core/base/result.ts';
+import { pairEnablingAcls } from '../core/cib/access-control.ts';
 import { configurationDigest } from '../core/cib/digest.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { secretsInTree } from '../core/cib/secret.ts';
@@ -87,6 +88,7 @@ export class PlannerProcess {
     this.#configuration = new ConfigurationManager(files, {
       changed: (cib) => this.#configure(cib),
       problem: (problem) => send({ type: 'problem', problem }),
+      committed: (problem) => send({ type: 'problem', problem }),
       send: sendToPeer,
     });
     this.#attributeWriter = new AttributeWriter({
@@ -153,6 +155,7 @@ export class PlannerProcess {
       fencing,
       alerts: prepareAlerts(cib),
       ...(secrets.length === 0 ? {} : { secrets }),
+      ...(pairEnablingAcls(cibToTree(cib)) === undefined ? {} : { areOperatorsReadOnly: true }),
     };
     if (isDeepStrictEqual(configured, this.#configured)) return leftOut;
     this.#configured = configured;
@@ -242,8 +245,11 @@ export class PlannerProcess {
         withStatus(cib, situation, { nowS: nowS(), digestOf: () => '' }),
       nodes: this.#members(),
       now: () => new Date().toISOString(),
+      log: (problem) => this.#send({ type: 'problem', problem }),
     });
-    const served = await serveCib(runDir, access, (question, user) => service.answer(question, user));
+    const served = await serveCib(runDir, access, (question, user) => service.answer(question, user), {
+      refused: (tool, user, problem) => service.logRefusal(tool, user, problem),
+    });
     if (!served.ok) this.#send({ type: 'problem', problem: served.problem });
     const failed = (problem: Problem): void => this.#send({ type: 'problem', problem });
     // Agents call `crm_mon` and `cibadmin` often, and starting those is slow. `serveAgentQueries` answers such calls

@@ -69,6 +69,8 @@ export interface Configured {
   readonly secrets?: readonly string[];
   readonly fencing: ConfiguredFencing;
   readonly alerts: readonly AlertAgent[];
+  /** Set with `enable-acl=true`: the control sockets then let only root change anything. */
+  readonly areOperatorsReadOnly?: boolean;
 }
 
 /** A change of a permanent attribute that an agent has requested and that is not committed yet. */

@@ -114,6 +114,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   usage: 'usage',
   'cib-file-missing': 'no-such-object',
   'cib-root-needed': 'insufficient-privilege',
+  'cib-read-only': 'insufficient-privilege',
   'cib-directory-unusable': 'insufficient-privilege',
   'planner-gone': 'disconnected',
   'configuration-stale': 'old',

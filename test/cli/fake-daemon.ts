@@ -34,6 +34,7 @@ export async function startFakeDaemon(
     readonly limits?: Partial<ControlLimits>;
     readonly credentials?: (fd: number) => { pid: number; uid: number; gids?: readonly number[] } | undefined;
     readonly access?: ClientAccess;
+    readonly areOperatorsReadOnly?: () => boolean;
   } = {},
 ): Promise<FakeDaemon> {
   const runDir = temporaryDirectory();

@@ -114,7 +114,6 @@ describe('an option that is unsafe to ignore', () => {
 
   it.each([
     ['remote-node', withGuest],
-    ['enable-acl', withProperty('enable-acl', 'true')],
     ['stonith-watchdog-timeout', withProperty('stonith-watchdog-timeout', '10s')],
   ])('opens, runs and stays editable if release 0373321f has stored %s', async (name, withOption) => {
     const before = await withDatabase();

@@ -13,6 +13,11 @@ const cib = (resources: string): string =>
     <resources>${resources}</resources><constraints/></configuration></cib>`;
 const dummy = (id: string): string => `<primitive id="${id}" class="ocf" provider="heartbeat" type="Dummy"/>`;
 
+const importLine = {
+  type: 'problem',
+  problem: { code: 'configuration-committed', fields: { version: '0.1.0', who: 'root', tool: 'cib.xml' } },
+};
+
 it('saves the configuration for a restarted daemon, readable only by its owner', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
   writeFileSync(join(folder, 'cib.xml'), cib(dummy('web')));
@@ -25,7 +30,7 @@ it('saves the configuration for a restarted daemon, readable only by its owner',
   await planner.open();
   const serving = planner.handle({ type: 'serve', runDir: folder, access: { users: [], groups: [] } as never });
   const last = lastConfigured(folder);
-  expect(messages).toEqual([{ type: 'configured', configured: last }]);
+  expect(messages).toEqual([{ type: 'configured', configured: last }, importLine]);
   const [file] = readdirSync(folder).filter((name) => name.startsWith('crm-'));
   expect(statSync(join(folder, file!)).mode & 0o777).toBe(0o600);
   writeFileSync(join(folder, file!), '{"format":2,"configured":{}}');
@@ -63,6 +68,7 @@ it('sends the configuration before any problem, because the daemon starts with t
   expect(messages).toMatchObject([
     { type: 'configured' },
     { type: 'problem', problem: { code: 'crm-left-out-bundle' } },
+    importLine,
   ]);
 });
 

@@ -6,6 +6,7 @@
  * load and stay editable.
  */
 import { failure, type Problem, type Result, success } from '../base/result.ts';
+import { aclOption, aclSectionOf, pairEnablingAcls } from './access-control.ts';
 import type { RawElement } from './model.ts';
 import type { OptionDefinition, Unsupported } from './options/option.ts';
 import { canonicalValue, type OptionScope, optionNamed, scopeOfSet } from './options.ts';
@@ -21,6 +22,8 @@ export interface UnsupportedSetting {
   readonly element: RawElement;
   /** The ID of the resource. Cluster properties and defaults have none. */
   readonly owner: string | undefined;
+  /** The problem code, if the setting has a warning of its own. */
+  readonly code?: 'cib-acls-read-only' | 'cib-acls-ignored';
 }
 
 const resourceElements: ReadonlySet<string> = new Set(['primitive', 'template', 'group', 'clone', 'master', 'bundle']);
@@ -31,6 +34,7 @@ export function unsupportedSettingsIn(root: RawElement): UnsupportedSetting[] {
   const visit = (parent: RawElement, outerOwner: string | undefined): void => {
     const owner = resourceElements.has(parent.name) ? parent.attributes['id'] : outerOwner;
     const check = (scope: OptionScope, element: RawElement, name = '', value = ''): void => {
+      if (name === aclOption) return;
       const option = optionNamed(scope, name);
       const mark = option && (unsupportedMarkOf(option, value) ?? markForAction(parent, option, value));
       if (option !== undefined && mark !== undefined) found.push({ option, mark, name, value, element, owner });
@@ -44,7 +48,18 @@ export function unsupportedSettingsIn(root: RawElement): UnsupportedSetting[] {
     }
   };
   for (const section of root.children) if (section.name === 'configuration') visit(section, undefined);
-  return found;
+  return [...found, ...aclSettingsIn(root)];
+}
+
+/** ACLs get a warning either way: with `enable-acl` they do more than they say, and without it nothing. */
+function aclSettingsIn(root: RawElement): UnsupportedSetting[] {
+  const pair = pairEnablingAcls(root);
+  const element = pair ?? aclSectionOf(root);
+  const option = optionNamed('cluster', aclOption);
+  if (element === undefined || option?.mark.kind !== 'unsupported') return [];
+  const code = pair === undefined ? 'cib-acls-ignored' : 'cib-acls-read-only';
+  const value = pair?.attributes['value'] ?? 'false';
+  return [{ option, mark: option.mark, name: aclOption, value, element, owner: undefined, code }];
 }
 
 /** A primitive without a class has that of its template, which may be a fence device. */
@@ -91,7 +106,7 @@ const fieldsOf = ({ name, value, owner, mark }: UnsupportedSetting): Problem['fi
 });
 
 export const warningAbout = (setting: UnsupportedSetting): Problem => ({
-  code: 'cib-option-unsupported',
+  code: setting.code ?? 'cib-option-unsupported',
   fields: fieldsOf(setting),
 });
 

@@ -9,7 +9,7 @@
 import type { Socket } from 'node:net';
 import { failure, type Problem, type Result } from '../../core/base/result.ts';
 import { admitClient, anonymousClient } from '../../core/config/runtime/client-access.ts';
-import { fencingAttribute } from '../../core/node/attributes/attributes-state.ts';
+import { isRootAttribute } from '../../core/node/attributes/attributes-state.ts';
 import { createFrameSplitter, encodeFrame } from '../../protocol/frames.ts';
 import { type Answer, noRequest, type Request } from '../../protocol/messages.ts';
 import type { VerbArguments } from '../../protocol/schemas.ts';
@@ -136,7 +136,7 @@ function admit(
   socket: ControlSocket,
   credentials: ClientCredentials | undefined,
   inFlight: number,
-  { limits, access, operators }: ClientService,
+  { limits, access, operators, areOperatorsReadOnly }: ClientService,
 ): Result<Request> {
   if (inFlight >= limits.requestsInFlight) return failure('too-many-requests', { limit: limits.requestsInFlight });
   const request = readRequest(frame);
@@ -149,13 +149,9 @@ function admit(
       needed: controlSockets[needed].name,
     });
   }
-  if (
-    isFenceRequest(request.value) &&
-    socket.rights !== 'admin' &&
-    credentials?.uid !== 0 &&
-    credentials?.uid !== operators.uid
-  )
-    return failure('cib-root-needed');
+  const isRoot = socket.rights === 'admin' || credentials?.uid === 0 || credentials?.uid === operators.uid;
+  if (!isRoot && needed !== 'read' && areOperatorsReadOnly?.() === true) return failure('cib-read-only');
+  if (!isRoot && changesRootAttribute(request.value)) return failure('cib-root-needed');
   // `access` holds the `apiauth` rules of ha.cf, which name the users and groups that may run each client program.
   if (access === undefined) return request;
   // `client` is the program name that the request claims. Without one, the rule for `anon` applies.
@@ -165,9 +161,9 @@ function admit(
   return admitted.ok ? request : admitted;
 }
 
-/** Setting the node attribute `terminate` fences that node, so it needs the rights of an administrator. */
-const isFenceRequest = ({ verb, args }: Request): boolean =>
-  verb === 'attribute' && (args as VerbArguments['attribute']).name === fencingAttribute;
+/** Some node attributes need the rights of an administrator, such as `terminate`, which fences the node. */
+const changesRootAttribute = ({ verb, args }: Request): boolean =>
+  verb === 'attribute' && isRootAttribute((args as VerbArguments['attribute']).name);
 
 async function answerRequest(
   request: Request,

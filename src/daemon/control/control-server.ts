@@ -53,6 +53,8 @@ export interface ControlServerOptions {
   ) => { readonly pid: number; readonly uid: number; readonly gids?: readonly number[] } | undefined;
   /** The `apiauth` rules. Without them, only the file modes of the sockets restrict access. */
   readonly access?: ClientAccess;
+  /** Returns true while only root and the daemon's user may use the verbs of the class `operate`. */
+  readonly areOperatorsReadOnly?: () => boolean;
   readonly limits?: Partial<ControlLimits>;
 }
 

@@ -47,6 +47,15 @@ const firstAnswerMs = 10_000;
 /** The interval at which the precomputed failover plan is checked and, if outdated, recomputed. */
 const planRefreshIntervalMs = 1000;
 
+/** The planner's messages that are no errors. With `configuration-caught-up`, a version has reached the disk late. */
+const plannerLogLevels: Readonly<Record<string, 'notice' | 'warning'>> = {
+  'configuration-caught-up': 'notice',
+  'configuration-committed': 'notice',
+  // Every new pair begins without a configuration.
+  'crm-configuration-missing': 'notice',
+  'configuration-commit-refused': 'warning',
+};
+
 export interface CrmModeParts {
   readonly planner: Planner;
   readonly log: Log;
@@ -131,9 +140,7 @@ export class CrmMode {
         },
         toPeer: (body) => this.#link?.toPeer(body),
         problem: (problem) => {
-          // `configuration-caught-up` is not an error: a version of the CIB that could not be written at first is now
-          // on disk.
-          log.write(problem.code === 'configuration-caught-up' ? 'notice' : 'error', problem);
+          log.write(plannerLogLevels[problem.code] ?? 'error', problem);
           this.#onFirstAnswer();
         },
         lost: (reason) => {
@@ -205,6 +212,11 @@ export class CrmMode {
     });
     const settings = nodeSettings(live.configuration, devices);
     this.#feedNode({ type: 'reconfigure', nowUs: this.#parts.nowUs(), settings });
+  }
+
+  /** Whether `enable-acl=true` leaves all changes to root. */
+  get areOperatorsReadOnly(): boolean {
+    return this.#configured?.areOperatorsReadOnly === true;
   }
 
   get calls(): Readonly<Record<string, AgentCall>> {

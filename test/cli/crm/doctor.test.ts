@@ -150,6 +150,7 @@ it.each<[string, readonly string[]]>([
   ['option-misspelt', [...fences, 'property stonith-enable=false']],
   ['option-value-invalid', [...fences, 'property stonith-enabled=maybe']],
   ['option-unsupported', [...fences, 'property transition-delay=5s']],
+  ['option-unsupported', [...fences, 'property enable-acl=true']],
   ['value-without-effect', [...fences, vip, 'location l vip rule 5: date spec weekdays=mon-fri']],
   ['meta-misspelt', [...fences, `${vip} meta is-managd=false`]],
   ['secret-elsewhere', [...fences, 'primitive d Dummy params password="lrm://" op monitor interval=10s']],

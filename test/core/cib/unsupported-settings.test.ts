@@ -46,7 +46,7 @@ it.each([
 });
 
 it('is only a warning of validation, even if it is unsafe', () => {
-  expect(validateCib(cibOf('', { 'enable-acl': 'true' }))).toMatchObject([
+  expect(validateCib(cibOf('', { 'stonith-watchdog-timeout': '10s' }))).toMatchObject([
     { severity: 'warning', code: 'cib-option-unsupported', againstSchema: false },
   ]);
 });
@@ -55,9 +55,21 @@ it.each<[Record<string, string>, Record<string, string>, boolean]>([
   [{}, { 'stonith-watchdog-timeout': '10s' }, false],
   [{}, { 'stonith-watchdog-timeout': '0' }, true],
   [{}, { 'transition-delay': '5s' }, true],
-  [{ 'enable-acl': 'false' }, { 'enable-acl': 'true' }, false],
+  [{ 'enable-acl': 'false' }, { 'enable-acl': 'true' }, true],
+  [{ 'stonith-watchdog-timeout': '0' }, { 'stonith-watchdog-timeout': '10s' }, false],
   [{ 'stonith-watchdog-timeout': '10s' }, { 'fencing-watchdog-timeout': '20s' }, true],
-  [{ 'stonith-watchdog-timeout': '10s' }, { 'enable-acl': 'true' }, false],
 ])('a change from %o to %o is permitted: %s', (before, after, isPermitted) => {
   expect(checkUnsafeAdditions(() => cibToTree(cibOf('', before)), cibToTree(cibOf('', after))).ok).toBe(isPermitted);
+});
+
+const acls = '<acls><acl_role id="r"><acl_permission id="p" kind="read" xpath="/cib"/></acl_role></acls>';
+
+it.each<[Record<string, string>, string, string[]]>([
+  [{ 'enable-acl': 'true' }, acls, ['cib-acls-read-only']],
+  [{ 'enable-acl': 'on' }, '', ['cib-acls-read-only']],
+  [{ 'enable-acl': 'false' }, acls, ['cib-acls-ignored']],
+  [{}, acls, ['cib-acls-ignored']],
+  [{}, '<acls/>', []],
+])('warns of ACLs with the properties %o and the section %s', (properties, section, codes) => {
+  expect(validateCib(cibOf('', properties, '', section)).map(({ code }) => code)).toEqual(codes);
 });

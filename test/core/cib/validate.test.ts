@@ -35,8 +35,9 @@ describe('a configuration full of mistakes', () => {
 
   it('triggers every kind of finding, except the one about too many', () => {
     const met = new Set(findingsOf(broken).map(({ code }) => code));
+    // The two warnings about ACLs exclude each other, and unsupported-settings.test.ts triggers them.
     const known = Object.keys(cibMessages).filter(
-      (code) => !/^cib-(xml|not-a|file|illegal)-/.test(code) && code !== 'cib-too-many-findings',
+      (code) => !/^cib-(xml|not-a|file|illegal|acls)-/.test(code) && code !== 'cib-too-many-findings',
     );
     expect(known.filter((code) => !met.has(code))).toEqual([]);
   });
@@ -73,7 +74,7 @@ describe('a configuration without mistakes', () => {
       .replace('devices="ipmi-a,sbd"', 'devices="ipmi-a"')
       .replace('</resources>', '<primitive id="ipmi-a" class="stonith" type="fence_ipmilan"/></resources>')
       .replace('id-ref="elsewhere"', 'id-ref="rsc-options"')
-      .replace('<role id="operator"/>', '')
+      .replace(/<acls>.*<\/acls>/s, '')
       .replace(' weight="2"', '');
     expect(findingsOf(clean).map(shown)).toEqual([]);
     expect(hasCibErrors(findingsOf(clean))).toBe(false);

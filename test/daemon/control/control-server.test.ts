@@ -188,6 +188,28 @@ describe('a request', () => {
     expect(root.asked).toHaveLength(1);
   });
 
+  it.each(['shutdown', '#node-unfenced'])('that sets the attribute "%s" requires root', async (name) => {
+    const operator = await fake({}, { credentials: () => ({ pid: 1, uid: 4711 }) });
+    const answer = await ask(operator.runDir, 'attribute', { name, value: '1' });
+    expect(answer).toMatchObject({ problem: { code: 'cib-root-needed' } });
+  });
+
+  it.each([
+    ['cleanup', {}],
+    ['standby', { scope: 'all' }],
+    ['attribute', { name: 'standby', value: 'on' }],
+    ['failures', { resource: 'db', count: 1 }],
+    ['unmanage', { group: 'db' }],
+  ] as const)('for %s requires root while operators are read-only', async (verb, args) => {
+    const withUser = (uid: number) =>
+      fake({}, { credentials: () => ({ pid: 1, uid }), areOperatorsReadOnly: () => true });
+    const [operator, root] = [await withUser(4711), await withUser(0)];
+    expect(await ask(operator.runDir, verb, args)).toMatchObject({ problem: { code: 'cib-read-only' } });
+    await ask(operator.runDir, 'status', {});
+    await ask(root.runDir, verb, args);
+    expect([...operator.asked, ...root.asked].map((request) => request.verb)).toEqual(['status', verb]);
+  });
+
   it('whose handler throws is answered, and the fault is reported', async () => {
     const daemon = await fake({ status: () => Promise.reject(new Error('broken')) });
     expect(await ask(daemon.runDir, 'status', {})).toMatchObject({ problem: { code: 'internal-fault' } });

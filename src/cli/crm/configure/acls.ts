@@ -2,7 +2,8 @@
  * Parses and prints the access control statements of `crm configure`: `role`, `acl_target` and `acl_group`.
  *
  * A role is a list of permissions, for example `role operator write meta:web:target-role read cib`. A target or group
- * assigns roles to a user or a group of users. Pairbeat stores and prints ACLs, but does not enforce them.
+ * assigns roles to a user or a group of users. Pairbeat stores and prints ACLs, but does not evaluate them
+ * (`core/cib/access-control.ts`).
  * statements.ts registers these functions.
  *
  * A `Cursor` reads the words of one statement. `take` consumes the next word, and `match` and `takeKeyword` do so only

@@ -9,7 +9,7 @@
 import { formerNodesOf } from '../../../admin/nodes.ts';
 import { mistakenValuesIn } from '../../../core/cib/mistaken-values.ts';
 import { isValidValue, namesOf, optionNamed, optionsByScope } from '../../../core/cib/options.ts';
-import { unsupportedSettingsIn } from '../../../core/cib/unsupported-settings.ts';
+import { unsupportedSettingsIn, warningAbout } from '../../../core/cib/unsupported-settings.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
 import { cibToTree } from '../../../core/cib/xml.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
@@ -141,13 +141,21 @@ const unknownOptions: DoctorRule = ({ cib, primitives }) => {
 };
 
 const unsupportedOptions: DoctorRule = ({ cib }) =>
-  unsupportedSettingsIn(cibToTree(cib)).map(({ name, value, owner, mark }) => ({
-    id: 'option-unsupported',
-    severity: mark.isUnsafe ? 'error' : 'warning',
-    about: owner ?? name,
-    reason: `${name}=${value} is not supported. ${mark.consequence}`,
-    fix: `crm configure edit${owner === undefined ? '' : ` ${owner}`}, and remove ${name}`,
-  }));
+  unsupportedSettingsIn(cibToTree(cib)).map((setting) => {
+    const { name, value, owner, mark, code } = setting;
+    const finding = {
+      id: 'option-unsupported',
+      severity: mark.isUnsafe ? 'error' : 'warning',
+      about: owner ?? name,
+    } as const;
+    const { what, meaning, advice = '' } = describe(warningAbout(setting));
+    if (code !== undefined) return { ...finding, reason: `${what} ${meaning}`, fix: advice };
+    return {
+      ...finding,
+      reason: `${name}=${value} is not supported. ${mark.consequence}`,
+      fix: `crm configure edit${owner === undefined ? '' : ` ${owner}`}, and remove ${name}`,
+    };
+  });
 
 const mistakenValues: DoctorRule = ({ cib }) =>
   mistakenValuesIn(cibToTree(cib)).map(({ owner, attribute, problem }) => {

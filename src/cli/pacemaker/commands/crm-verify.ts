@@ -51,7 +51,7 @@ export const crmVerify: CrmCommand = {
         const { what, meaning } = describe(warningAbout(setting));
         call.printError(`  warning: ${what} ${meaning}`);
       }
-      const others = findings.filter(({ code }) => code !== 'cib-option-unsupported');
+      const others = findings.filter(({ code }) => code !== 'cib-option-unsupported' && !code.startsWith('cib-acls-'));
       if (!hasCibErrors(findings) && !lacksFenceDevice) {
         if (call.options.has('verbose'))
           for (const other of others) call.printError(`  warning: ${describeLine(other)}`);

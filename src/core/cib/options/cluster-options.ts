@@ -293,10 +293,9 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'enable-acl',
-    mark: unsupported(
-      'Access control lists are not enforced, so every operator has the same rights, whatever the lists say.',
-      { except: 'false', isUnsafe: true },
-    ),
+    mark: unsupported('The lists are not evaluated. Instead, all users but root become read-only.', {
+      except: 'false',
+    }),
     type: 'boolean',
     default: 'false',
     description: 'Whether the access control lists of the configuration are enforced.',

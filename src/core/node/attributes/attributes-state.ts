@@ -9,6 +9,13 @@ import type { Microseconds } from '../../base/types.ts';
 /** In crm mode, setting this attribute fences the node. So it requires the same rights as a fencing order. */
 export const fencingAttribute = 'terminate';
 
+/**
+ * Returns whether only root may set or delete this node attribute. Besides `terminate`, these are the ones by which the
+ * scheduler learns the state of a node: `shutdown`, and all that begin with `#`.
+ */
+export const isRootAttribute = (name: string): boolean =>
+  name === fencingAttribute || name === 'shutdown' || name.startsWith('#');
+
 export interface AttributeStore {
   /** This node's effective attributes, which the scheduler and the status use. */
   readonly own: Map<string, string>;

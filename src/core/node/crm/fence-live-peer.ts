@@ -17,6 +17,7 @@ import type { Report } from '../ownership/report-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { peerCrmReport } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
+import { isSetCount } from './set-failures.ts';
 
 /** Recomputes `mustFencePeer`. The crm manager calls this on both nodes whenever it applies its rules. */
 export function settleLivePeerFencing(state: NodeState, crm: CrmState): void {
@@ -66,13 +67,13 @@ const hasTerminateAttribute = (attributes: ReadonlyMap<string, string>): boolean
 
 /**
  * Returns whether a report shows a failed stop, or any other failure that `on-fail=fence` could apply to. A resource
- * that is only degraded does not count.
+ * that is only degraded does not count, nor does a fail count that somebody has set.
  */
 export function reportsFailure(report: Report | undefined): boolean {
   if (report === undefined) return false;
   return (
     report.groups.some(({ ownership }) => ownership === 'stopFailed') ||
-    report.crm?.failures.every(isDegradedResult) === false
+    report.crm?.failures.some((failure) => !isDegradedResult(failure) && !isSetCount(failure)) === true
   );
 }
 
@@ -81,7 +82,7 @@ export function requestsOwnFencing({ options, groups, attributes }: NodeState, c
   const { self, peer } = options;
   if (crm.coordinator !== self || !crm.fence.includes(self) || crm.fence.includes(peer)) return false;
   return (
-    crm.failures.length > 0 ||
+    crm.failures.some((failure) => !isSetCount(failure)) ||
     hasTerminateAttribute(attributes.own) ||
     groups.some(({ ownership }) => ownership === 'stopFailed')
   );

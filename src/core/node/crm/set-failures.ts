@@ -3,7 +3,7 @@
  * own counts, so a count for the peer is sent there as the message `pbfailures`.
  */
 import type { Problem } from '../../base/result.ts';
-import { crmResource } from '../../config/crm-configuration.ts';
+import { crmResource, instanceOf } from '../../config/crm-configuration.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
 import type { NodeCommand } from '../events.ts';
 import { noSuchGroup } from '../groups/no-such-group.ts';
@@ -19,6 +19,10 @@ const infinity = 1_000_000;
  * apply.
  */
 const noError = 0;
+
+/** Returns whether the entry is a count that was set by command. The monitor of a promoted role can fail with code 0. */
+export const isSetCount = ({ resource, task, exitCode }: Pick<OwnFailure, 'resource' | 'task' | 'exitCode'>): boolean =>
+  task === 'monitor' && exitCode === noError && instanceOf(resource) === resource;
 
 /**
  * Sets the count on `node`, which defaults to this node. Returns a problem if the resource or node is unknown, or the

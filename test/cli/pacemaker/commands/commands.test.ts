@@ -195,7 +195,12 @@ describe('an unsupported option', () => {
   });
 
   it('is stored in a file even if it is unsafe, with a warning that a cluster refuses it', async () => {
-    const error = expect.stringMatching(/enable-acl=true is not supported.*A running cluster refuses/);
+    const error = expect.stringMatching(/stonith-watchdog-timeout=10s is not supported.*A running cluster refuses/);
+    expect(await call('crm_attribute -n stonith-watchdog-timeout -v 10s', sample)).toMatchObject({ code: 0, error });
+  });
+
+  it('says that enable-acl makes operators read-only', async () => {
+    const error = expect.stringMatching(/enable-acl=true makes all users but root read-only/);
     expect(await call('crm_attribute -n enable-acl -v true', sample)).toMatchObject({ code: 0, error });
   });
 
