@@ -1,5 +1,5 @@
 /**
- * Error texts of `pairbeat prove`, which runs the user's ha.cf and haresources through simulated failures. Each text is
+ * Error texts of `pairbeat prove`, which runs the user's configuration through simulated failures. Each text is
  * a reason why the simulation cannot begin. Each key is a problem code; `catalogue.ts` fills in the placeholders.
  */
 import type { MessageTable } from './template.ts';
@@ -8,18 +8,32 @@ export const proveMessages: MessageTable = {
   'prove-no-directory': {
     what: 'The directory {directory} does not exist.',
     meaning: 'Nothing was simulated.',
-    advice: 'Name the directory that has ha.cf and haresources: "pairbeat prove DIR".',
+    advice: 'Name the directory that has ha.cf: "pairbeat prove DIR".',
   },
   'prove-configuration-invalid': {
     what: 'The files in {directory} have errors ({errors}).',
     meaning: 'The daemon would not start with these files, so nothing was simulated.',
     advice: 'Fix the errors that "pairbeat check {directory}" lists.',
   },
-  'prove-crm-mode': {
-    what: 'ha.cf in {directory} enables crm mode, but "pairbeat prove" supports only haresources mode.',
+  'prove-not-crm-mode': {
+    what: 'ha.cf in {directory} does not enable crm mode, so the pair would not use the CIB that --cib names.',
     meaning: 'Nothing was simulated.',
-    advice:
-      'To simulate a CIB, use "pairbeat simulate --cib FILE". To test haresources, copy the directory, remove the crm line from the copy, and name the copy.',
+    advice: 'Leave out --cib, or name a copy of the directory whose ha.cf has the line "crm on".',
+  },
+  'prove-cib-invalid': {
+    what: 'The CIB in {source} cannot be used: {reason}',
+    meaning: 'The cluster would not accept this configuration, so nothing was simulated.',
+    advice: 'Correct it. The file can have XML, or the statements of "crm configure".',
+  },
+  'prove-no-resources': {
+    what: 'There is no resource that could fail over in {source}.',
+    meaning: 'Nothing was simulated.',
+    advice: 'Add one with "crm configure primitive", or name another CIB with --cib FILE.',
+  },
+  'prove-nothing-starts': {
+    what: 'No resource in {source} starts, even without a failure. {why}',
+    meaning: 'No failure was simulated, because there is no service to interrupt.',
+    advice: 'Remove that cause, in the cluster or in a copy that you name with --cib FILE.',
   },
   'prove-no-pair': {
     what: 'ha.cf in {directory} names {nodes} node(s), but a pair has two.',

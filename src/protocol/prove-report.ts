@@ -3,7 +3,7 @@
  * failures. It reports the failures after which a resource ran on both nodes or stayed down, and the settings that
  * would have prevented that. The result is also the command's `--json` output. All times are simulated seconds.
  */
-import type { Problem } from '../core/base/result.ts';
+import type { Problem, Result } from '../core/base/result.ts';
 
 export interface ProveReport {
   readonly directory: string;
@@ -28,8 +28,35 @@ export interface ProveReport {
   readonly preventions: readonly Prevention[];
   readonly longestOutage?: LongestOutage;
   readonly stayedDown: readonly StayedDown[];
+  /** Only in crm mode: the other bad results, and what was found out about the CIB before any failure. */
+  readonly setbacks?: readonly Setback[];
+  readonly cib?: ProvedCib;
   /** The runs in which Pairbeat violated one of its own invariants. These are bugs and not configuration errors. */
   readonly faults: readonly { readonly seed: number; readonly text: string }[];
+}
+
+export interface ProvedCib {
+  /** Where the CIB was read. */
+  readonly source: string;
+  /** The resources that should run, but do not start even without a failure. */
+  readonly neverStarted: readonly { readonly resource: string; readonly why: string }[];
+  /** A change with which more resources start. If `isAssumed`, none starts without it, so all trials included it. */
+  readonly startsWith?: Pick<Prevention, 'what' | 'lines'> & { readonly isAssumed: boolean };
+  /** What the simulation leaves out or guesses, in sentences. */
+  readonly notSimulated: readonly string[];
+}
+
+/** A kind of failure that had a bad `result` other than a double run or a lasting outage, in `times` of `tried` runs. */
+export interface Setback {
+  readonly kind: string;
+  readonly title: string;
+  readonly tried: number;
+  readonly times: number;
+  readonly result: 'ran-apart' | 'started-early' | 'moved-back' | 'fenced-each-other';
+  /** The result in a sentence, with the names of the resources. */
+  readonly what: string;
+  readonly seed: number;
+  readonly preventedBy: readonly number[];
 }
 
 /** The totals for one kind of failure. `ranTwice` counts the runs in which a resource ran on both nodes. */
@@ -71,6 +98,7 @@ export interface Prevention {
 }
 
 export interface ConfigurationLine {
+  /** The name of a file, or `crm configure` for a statement that changes the CIB. */
   readonly file: string;
   readonly line: string;
 }
@@ -96,6 +124,8 @@ export interface StayedDown {
   readonly why: string;
   readonly advice: string;
   readonly seed: number;
+  /** Only in crm mode: the positions in `preventions` of the changes that prevent this, counted from 1. */
+  readonly preventedBy?: readonly number[];
 }
 
 /** The step-by-step account of one simulated failure. */
@@ -109,12 +139,23 @@ export interface ProveStory {
 }
 
 export interface ProveQuestion {
-  readonly seeds: number;
+  /** The number of failures. The default depends on the mode. */
+  readonly seeds?: number;
+  readonly cib?: CibAccess;
   /** If this is set, only this seed is run, and the result is a `ProveStory`. */
   readonly story?: number;
   readonly peer?: PeerConfiguration;
   readonly signal: AbortSignal;
   readonly onProgress: (done: number, all: number) => void;
+}
+
+/** The simulation's access to the user's CIB. It is used only in crm mode. */
+export interface CibAccess {
+  /** Whether the command line names a CIB, which is a mistake in haresources mode. */
+  readonly isNamed: boolean;
+  read(): Promise<Result<{ readonly source: string; readonly xml: string }>>;
+  /** Returns the XML after these statements of `crm configure`, or `undefined` if one fails. Nothing is committed. */
+  changed(xml: string, statements: readonly string[]): string | undefined;
 }
 
 /** The peer's active configuration, as the peer reported it to the local daemon. */

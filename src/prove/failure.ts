@@ -9,6 +9,7 @@ import { type Fault, roundMs } from '../simulator/faults/fault.ts';
 import { pathsOver } from '../simulator/faults/network.ts';
 import type { Draw } from '../simulator/world/draw.ts';
 import { nodeNames, type Setup } from '../simulator/world/setup.ts';
+import type { World } from '../simulator/world/world.ts';
 import type { Network, UserPair } from './user-pair.ts';
 
 export interface FailureKind {
@@ -24,7 +25,10 @@ export interface FailureKind {
 export interface Failure {
   /** The failure with names and times, such as `node1 lost power for 42 s`. */
   readonly description: string;
+  /** A fault without `forMs` is never repaired. */
   readonly faults: readonly Fault[];
+  /** Schedules a part of the failure for which the simulator has no fault, such as one broken agent. */
+  prepare?(world: World): void;
 }
 
 const typicalDeadtimeMs = 10_000;
@@ -42,7 +46,14 @@ export class FailureContext {
   readonly activeNode: string;
   readonly standbyNode: string;
 
-  constructor(pair: UserPair, setup: Setup, atMs: number, activeNode: string) {
+  /**
+   * In crm mode, the resources and Promoted roles on the active node. Each trial of a kind has another one first, so
+   * that all of them get their turn to fail.
+   */
+  readonly victims: readonly string[];
+
+  constructor(pair: UserPair, setup: Setup, atMs: number, activeNode: string, victims: readonly string[] = []) {
+    this.victims = victims;
     this.pair = pair;
     this.setup = setup;
     this.atMs = atMs;
@@ -57,6 +68,15 @@ export class FailureContext {
 
   peerOf(node: string): string {
     return nodeNames.find((candidate) => candidate !== node)!;
+  }
+
+  /** Returns the names of the fence devices that this node can use, in the order in which it tries them. */
+  fenceDevicesOf(node: string): string[] {
+    const { daemonSettings, fencing } = this.setup;
+    const configured = daemonSettings?.[(nodeNames as readonly string[]).indexOf(node)]?.fencing?.devices;
+    return (
+      configured?.map(({ name }) => name) ?? Array.from({ length: fencing?.devices ?? 0 }, (_, at) => `fence${at}`)
+    );
   }
 
   /** Returns the user's name for the simulator's `node1` or `node2`. */

@@ -4,6 +4,7 @@
  */
 
 import type { FailureKind } from './failure.ts';
+import { crmFailures } from './failures/crm.ts';
 import { fenceFailures } from './failures/fencing.ts';
 import { machineFailures } from './failures/machines.ts';
 import { networkFailures } from './failures/networks.ts';
@@ -12,6 +13,9 @@ import type { UserPair } from './user-pair.ts';
 
 const all: readonly FailureKind[] = [...networkFailures, ...machineFailures, ...serviceFailures, ...fenceFailures];
 
+/** In crm mode, each resource has its own settings, so its failures are aimed at one resource at a time. */
+const allOfCrm: readonly FailureKind[] = [...networkFailures, ...machineFailures, ...crmFailures, ...fenceFailures];
+
 export function failuresFor(pair: UserPair): readonly FailureKind[] {
-  return all.filter(({ applies }) => applies?.(pair) !== false);
+  return (pair.crm === undefined ? all : allOfCrm).filter(({ applies }) => applies?.(pair) !== false);
 }

@@ -1,7 +1,7 @@
 /**
  * Loads a configuration directory for `pairbeat prove`, once as each of its two nodes would, and converts it to a
- * simulated pair. The directory can be a copy on any machine. Only haresources mode with exactly two nodes and at least
- * one group can be simulated.
+ * simulated pair. The directory can be a copy on any machine. Only exactly two nodes with at least one
+ * group can be simulated. In crm mode, the pair has no resources yet: `crm/load-cib.ts` adds them.
  */
 import { existsSync } from 'node:fs';
 import { type Problem, success } from '../core/base/result.ts';
@@ -13,6 +13,8 @@ import { type UserPair, userPair } from './user-pair.ts';
 
 export interface LoadedFiles {
   readonly pair: UserPair;
+  /** The files as each of the two nodes reads them. */
+  readonly views: readonly [Configuration, Configuration];
   /** The normalized configuration lines, for a comparison with the peer's copy. */
   readonly meaning: readonly string[];
   /** Whether the files allow a safe failover. If one of the nodes cannot fail over, that result is used. */
@@ -24,7 +26,7 @@ export type LoadedPair =
   /** `findings` has each error with its line, as `pairbeat check` prints it. */
   | { readonly ok: false; readonly problem: Problem; readonly findings: readonly string[] };
 
-/** Problem codes: prove-no-directory, prove-configuration-invalid, prove-crm-mode, prove-no-pair, prove-no-groups. */
+/** Problem codes: prove-no-directory, prove-configuration-invalid, prove-no-pair, prove-no-groups. */
 export async function loadPair(directory: string): Promise<LoadedPair> {
   if (!existsSync(directory)) return loadFailure('prove-no-directory', { directory });
   const loaded = await loadAsAnyNode(directory);
@@ -37,14 +39,18 @@ export async function loadPair(directory: string): Promise<LoadedPair> {
     );
   }
   const { nodes, groups, resourceManager } = loaded.configuration;
-  if (resourceManager === 'crm') return loadFailure('prove-crm-mode', { directory });
   if (nodes.length !== 2) return loadFailure('prove-no-pair', { directory, nodes: nodes.length });
-  if (groups.length === 0) return loadFailure('prove-no-groups', { directory });
+  if (groups.length === 0 && resourceManager !== 'crm') return loadFailure('prove-no-groups', { directory });
   const views = await Promise.all([...nodes].sort().map((node) => loadAsNode(directory, node)));
   const [first, second] = views.map(({ configuration }) => configuration) as [Configuration, Configuration];
   const protections = [first, second].map((configuration) => configuredProtection(configuration));
   const protection = protections.find(({ state }) => state === 'CANNOT FAIL OVER') ?? protections[0]!;
-  return success({ pair: userPair([first, second]), meaning: loaded.configuration.digestLines, protection });
+  return success({
+    pair: userPair([first, second]),
+    views: [first, second] as const,
+    meaning: loaded.configuration.digestLines,
+    protection,
+  });
 }
 
 /** Loads the files as one of their nodes. A first attempt with a made-up name yields the real names in its error. */

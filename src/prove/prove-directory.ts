@@ -1,27 +1,59 @@
 /**
  * The entry point of `pairbeat prove`, which runs the simulator on a user's own configuration directory. It loads the
- * files, and applies the peer's copy of them if that differs. Then it either tries many simulated failures and returns
+ * files, and in crm mode the CIB, and applies the peer's copy of them if that differs. Then it either tries many simulated failures and returns
  * a report, or replays one seed and returns its timeline.
  */
 import { success } from '../core/base/result.ts';
+import { maskText } from '../core/base/secret.ts';
 import { differenceOf } from '../core/node/membership/configuration-difference.ts';
 import type { ProveAnswer, ProveQuestion } from '../protocol/prove-report.ts';
+import { loadCib } from './crm/load-cib.ts';
 import { loadPair } from './load-pair.ts';
 import { withPeerCopy } from './peer-copy.ts';
 import { prove, traceSeed } from './prove.ts';
 
+/** The default numbers of failures. A trial in crm mode takes longer, because it runs the scheduler. */
+const defaultSeeds = { haresources: 1000, crm: 400 };
+
 export async function proveDirectory(directory: string, question: ProveQuestion): Promise<ProveAnswer> {
   const loaded = await loadPair(directory);
   if (!loaded.ok) return loaded;
-  // `story` is the single seed to replay, if any. `seeds` is the number of failures to try.
-  const { peer, story, seeds, signal, onProgress } = question;
-  // `meaning` holds the normalized configuration lines, and `onlyThere` those that only the peer has. `protection` says
-  // whether the files allow a safe failover.
-  const { meaning, protection } = loaded.value;
-  // `peer` is the configuration that the running peer has sent to the local daemon, if there is one.
+  // `story` is the single seed to replay, if any.
+  const { peer, story, cib, signal, onProgress } = question;
+  // `meaning` holds the normalized configuration lines.
+  const { meaning, views } = loaded.value;
+  const isCrm = views[0].resourceManager === 'crm';
+  if (!isCrm && cib?.isNamed === true)
+    return { ok: false, problem: { code: 'prove-not-crm-mode', fields: { directory } }, findings: [] };
+  const withCib = isCrm ? await loadCib(views, cib) : undefined;
+  if (withCib?.ok === false) return withCib;
+  const crm = withCib?.value;
+  // `protection` says whether the configuration allows a safe failover.
+  const { pair: own, protection } = crm ?? loaded.value;
+  // `peer` is the configuration that the running peer has sent to the local daemon, and `onlyThere` has the lines that
+  // only the peer has.
   const onlyThere = peer === undefined ? [] : differenceOf(meaning, peer.meaning).onlyThere;
-  const pair = peer === undefined || onlyThere.length === 0 ? loaded.value.pair : withPeerCopy(loaded.value.pair, peer);
-  if (story !== undefined) return success(traceSeed(pair, story));
-  const results = await prove(pair, { seeds, firstSeed: 1, signal, onProgress });
-  return success({ directory, nodes: pair.names, onlyThere, protection, ...results });
+  const pair = peer === undefined || onlyThere.length === 0 ? own : withPeerCopy(own, peer);
+  if (story !== undefined) return success(masked(traceSeed(pair, story), crm?.secrets));
+  const seeds = question.seeds ?? (isCrm ? defaultSeeds.crm : defaultSeeds.haresources);
+  const results = await prove(pair, {
+    seeds,
+    firstSeed: 1,
+    signal,
+    onProgress,
+    ...(crm && { remedies: crm.remedies }),
+  });
+  const report = { directory, nodes: pair.names, onlyThere, protection, ...results, ...(crm && { cib: crm.summary }) };
+  return success(masked(report, crm?.secrets));
+}
+
+/** The fields that quote the scheduler, a daemon or an exception, any of which may quote a value of the CIB. */
+const quotingFields: ReadonlySet<string> = new Set(['why', 'advice', 'story', 'text', 'fault']);
+
+function masked<Value>(value: Value, secrets: readonly string[] | undefined): Value {
+  if (secrets === undefined) return value;
+  const mask = (text: string): string => maskText(text, secrets);
+  return JSON.parse(JSON.stringify(value), (name, field: string | string[]) =>
+    !quotingFields.has(name) ? field : Array.isArray(field) ? field.map(mask) : mask(field),
+  ) as Value;
 }

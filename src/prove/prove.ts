@@ -15,8 +15,12 @@ import type {
   ProveReport,
   ProveStory,
   RanTwice,
+  Setback,
   StayedDown,
 } from '../protocol/prove-report.ts';
+import type { CrmRemedies } from './crm/remedies.ts';
+import { runCrmTrial } from './crm/trial.ts';
+import { tryRemedies } from './crm/try-remedies.ts';
 import type { FailureKind } from './failure.ts';
 import { failuresFor } from './failures.ts';
 import { preventionsFor, type Remedy, shorteningsFor } from './remedies.ts';
@@ -28,6 +32,8 @@ export interface ProveOptions {
   readonly seeds: number;
   readonly firstSeed: number;
   readonly signal: AbortSignal;
+  /** In crm mode, the changes to the CIB that may prevent bad results. */
+  readonly remedies?: CrmRemedies;
   /** Reports how many trials are done. The total grows when seeds are run again. */
   readonly onProgress: (done: number, all: number) => void;
 }
@@ -41,16 +47,25 @@ export async function prove(pair: UserPair, options: ProveOptions): Promise<Resu
   // `failuresFor` lists the kinds of failure that apply to this pair's configuration.
   const kinds = failuresFor(pair).map((kind) => new TrialsOfKind(kind, trials));
   const twice = kinds.filter((kind) => kind.twice.length > 0);
-  const { preventions, preventedBy } = await tryPreventions(runner, twice);
+  const crm = options.remedies && (await tryRemedies(pair, options.remedies, trials, options.signal));
+  const { preventions, preventedBy } = await tryPreventions(runner, crm === undefined ? twice : []);
   const longest = await findLongest(runner, kinds);
+  const setbacks = kinds.flatMap((kind) => kind.setbacks);
   return {
     firstSeed,
     failures: trials.length,
     kinds: kinds.map((kind) => kind.summary),
-    ranTwice: twice.map((kind) => kind.ranTwice(preventedBy.get(kind) ?? [])),
-    preventions,
+    ranTwice: twice.map((kind) =>
+      kind.ranTwice(crm?.preventedBy(kind.kind.name, 'ran-twice') ?? preventedBy.get(kind) ?? []),
+    ),
+    preventions: crm?.preventions ?? preventions,
     ...(longest === undefined ? {} : { longestOutage: longest }),
-    stayedDown: kinds.flatMap((kind) => kind.stayedDown ?? []),
+    stayedDown: kinds
+      .flatMap((kind) => kind.stayedDown ?? [])
+      .map((down) => (crm === undefined ? down : { ...down, preventedBy: crm.preventedBy(down.kind, 'stayed-down') })),
+    ...(crm === undefined
+      ? {}
+      : { setbacks: setbacks.map((each) => ({ ...each, preventedBy: crm.preventedBy(each.kind, each.result) })) }),
     faults: trials.flatMap(({ seed, fault }) => (fault === undefined ? [] : [{ seed, text: fault }])),
   };
 }
@@ -58,7 +73,8 @@ export async function prove(pair: UserPair, options: ProveOptions): Promise<Resu
 /** Replays one seed, and returns its timeline (`story`) and its result. */
 export function traceSeed(pair: UserPair, seed: number): ProveStory {
   const story: string[] = [];
-  const { description, twice, outages, fault } = runTrial(pair, seed, { onStory: (line) => story.push(line) });
+  const run = pair.crm === undefined ? runTrial : runCrmTrial;
+  const { description, twice, outages, fault } = run(pair, seed, { onStory: (line) => story.push(line) });
   return {
     seed,
     failure: description,
@@ -129,6 +145,14 @@ class TrialsOfKind {
     const [first] = this.#stillDownTrials;
     if (first === undefined) return undefined;
     return { ...this.#name, times: this.#stillDownTrials.length, seed: first.seed, ...first.stillDown[0]! };
+  }
+
+  get setbacks(): Omit<Setback, 'preventedBy'>[] {
+    const seen = this.trials.flatMap(({ seed, setbacks = [] }) => setbacks.map((setback) => ({ seed, ...setback })));
+    return [...new Set(seen.map(({ result }) => result))].map((result) => {
+      const same = seen.filter((setback) => setback.result === result);
+      return { ...this.#name, times: same.length, ...same[0]! };
+    });
   }
 
   get #stillDownTrials(): readonly Trial[] {

@@ -87,7 +87,7 @@ export function shorteningsFor({ setup }: UserPair): Remedy[] {
   const least = 2 * deadtimeMs;
   return [
     ...(initdeadMs > least ? [line('ha.cf', `initdead ${least / 1000}`, { initdeadMs: least })] : []),
-    ...(fencing !== undefined && fencing.delayMs < safeDelayMs
+    ...(fencing !== undefined && fencing.delayMs < safeDelayMs && setup.daemonSettings === undefined
       ? [
           line('pairbeat.conf', `fence_delay ${safeDelayMs / 1000}`, {
             fencing: { ...fencing, delayMs: safeDelayMs },

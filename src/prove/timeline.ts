@@ -5,7 +5,8 @@
 import { describeLine } from '../messages/catalogue.ts';
 import type { Checker } from '../simulator/checkers/checker.ts';
 import type { World } from '../simulator/world/world.ts';
-import { serves } from './measure.ts';
+import { labelOf } from './crm-model.ts';
+import type { Services } from './measure.ts';
 import { withRealNodeNames } from './node-names.ts';
 import type { UserPair } from './user-pair.ts';
 
@@ -14,6 +15,7 @@ export class Timeline {
   readonly #pair: UserPair;
   readonly #print: (line: string) => void;
   #beganUs: number | undefined;
+  #services: Services | undefined;
   readonly #serving = new Map<string, string>();
 
   constructor(world: World, pair: UserPair, print: (line: string) => void) {
@@ -31,7 +33,8 @@ export class Timeline {
     world.addChecker(observer);
   }
 
-  begin(description: string): void {
+  begin(description: string, services: Services): void {
+    this.#services = services;
     this.#beganUs = this.#world.nowUs;
     this.#printChanges();
     this.#printLine('', `FAILURE: ${description}`);
@@ -42,9 +45,10 @@ export class Timeline {
   }
 
   #printChanges(): void {
-    if (this.#beganUs === undefined) return;
+    if (this.#services === undefined) return;
     const world = this.#world;
-    for (const { key } of world.files.groups) {
+    const { keys, serves } = this.#services;
+    for (const key of keys) {
       const nodes = world.machines.flatMap((machine) =>
         // A machine serves a group if clients can reach it, and all the group's resources really run there.
         serves(world, machine, key) ? [this.#pair.names[machine.index]!] : [],
@@ -52,7 +56,7 @@ export class Timeline {
       const state = nodes.length === 0 ? 'is unavailable' : `runs on ${nodes.join(' AND ')}`;
       if (this.#serving.get(key) === state) continue;
       this.#serving.set(key, state);
-      this.#printLine('', `${key} ${state}`);
+      this.#printLine('', `${labelOf(key)} ${state}`);
     }
   }
 

@@ -10,6 +10,7 @@
 
 import type { Problem } from '../core/base/result.ts';
 import { describe } from '../messages/catalogue.ts';
+import type { Setback } from '../protocol/prove-report.ts';
 import { unmetConditions } from '../simulator/checkers/l1-recovers.ts';
 import { Faults } from '../simulator/faults/injector.ts';
 import { Draw } from '../simulator/world/draw.ts';
@@ -18,7 +19,7 @@ import { World } from '../simulator/world/world.ts';
 import { type Failure, FailureContext } from './failure.ts';
 import { scriptSlowdownMax } from './failures/services.ts';
 import { failuresFor } from './failures.ts';
-import { type DoubleRun, Measure, type Outage, serves } from './measure.ts';
+import { type DoubleRun, groupsOf, Measure, type Outage, serves } from './measure.ts';
 import { withRealNodeNames } from './node-names.ts';
 import { Timeline } from './timeline.ts';
 import type { UserPair } from './user-pair.ts';
@@ -34,9 +35,13 @@ export interface Trial {
   readonly twice: DoubleRun | undefined;
   /** The groups that were still down long after the failure had ended, and so need an administrator. */
   readonly stillDown: readonly DownGroup[];
+  /** In crm mode, the bad results other than a double run and a lasting outage. */
+  readonly setbacks?: readonly SeenSetback[];
   /** A failed assertion in the core, or another exception. This is a bug in Pairbeat, which no configuration fixes. */
   readonly fault: string | undefined;
 }
+
+export type SeenSetback = Pick<Setback, 'result' | 'what'>;
 
 export interface DownGroup {
   readonly group: string;
@@ -67,7 +72,8 @@ export function runTrial(pair: UserPair, seed: number, { setup = pair.setup, onS
   world.addChecker(measure.observer);
   const timeline = onStory === undefined ? undefined : new Timeline(world, pair, onStory);
   bootPair(world, draw);
-  measure.begin(world);
+  const services = groupsOf(setup);
+  measure.begin(world, services);
   // The third argument is the time of the failure in milliseconds. It is drawn, so that it falls anywhere in the
   // keepalive cycle.
   const context = new FailureContext(
@@ -77,7 +83,7 @@ export function runTrial(pair: UserPair, seed: number, { setup = pair.setup, onS
     activeNodeOf(world),
   );
   const failure = kind.draw(draw, context);
-  timeline?.begin(failure.description);
+  timeline?.begin(failure.description, services);
   injectFailure(world, failure, measure);
   recover(world, measure);
   timeline?.end();
@@ -93,7 +99,7 @@ export function runTrial(pair: UserPair, seed: number, { setup = pair.setup, onS
 }
 
 /** Returns the peer's setup: its own values, except that a change that is being tried applies to both nodes. */
-function filesOf(overrides: Partial<Setup>, configured: Setup, tried: Setup): Setup {
+export function filesOf(overrides: Partial<Setup>, configured: Setup, tried: Setup): Setup {
   const kept = Object.entries(overrides).filter(
     ([name]) => tried[name as keyof Setup] === configured[name as keyof Setup],
   );
@@ -121,7 +127,7 @@ function activeNodeOf(world: World): string {
   return world.machines.find((machine) => serves(world, machine, group!.key))?.name ?? nodeNames[0];
 }
 
-function injectFailure(world: World, { faults: list }: Failure, measure: Measure): void {
+export function injectFailure(world: World, { faults: list }: Failure, measure: Measure): void {
   const { seed, setup } = world;
   const faults = new Faults(world);
   // After each step, this observer injects the faults that were waiting for their moment.
@@ -149,7 +155,7 @@ function recover(world: World, measure: Measure): void {
   }
 }
 
-function advance(world: World, measure: Measure, untilUs: number): void {
+export function advance(world: World, measure: Measure, untilUs: number): void {
   while (world.violation === undefined && world.nowUs < untilUs) {
     world.runUntil(Math.min(untilUs, world.nowUs + stepOf(world)));
     measure.sample(world);
@@ -157,7 +163,7 @@ function advance(world: World, measure: Measure, untilUs: number): void {
 }
 
 /** The interval at which the pair is sampled, in microseconds: half a keepalive, but at least 100 ms. */
-const stepOf = ({ setup }: World): number => Math.max(100_000, setup.keepaliveMs * 500);
+export const stepOf = ({ setup }: World): number => Math.max(100_000, setup.keepaliveMs * 500);
 
 function groupsStillDown(world: World, pair: UserPair): DownGroup[] {
   const down = world.files.groups.filter(({ key }) => !world.machines.some((machine) => serves(world, machine, key)));
@@ -170,7 +176,7 @@ function groupsStillDown(world: World, pair: UserPair): DownGroup[] {
 }
 
 /** Returns the alarm that names the group, or else the oldest alarm. */
-function problemOf({ machines }: World, group: string): Problem | undefined {
+export function problemOf({ machines }: World, group: string): Problem | undefined {
   const alarms = machines.flatMap(({ daemon }) => [...(daemon?.engine.node.alarms.values() ?? [])]);
   const ofGroup = alarms.find(({ problem }) => Object.values(problem.fields).includes(group));
   return (ofGroup ?? alarms.sort((left, right) => left.sinceUs - right.sinceUs)[0])?.problem;

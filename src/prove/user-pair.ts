@@ -11,6 +11,7 @@ import { guardianMarginMs } from '../core/config/runtime/guardian-margin.ts';
 import { isAddressResource } from '../core/network/view.ts';
 import type { FenceSetup } from '../simulator/world/fence-devices.ts';
 import { nodeNames, plainSetup, type Setup } from '../simulator/world/setup.ts';
+import type { CrmModel } from './crm-model.ts';
 
 /** One physical network, identified by its device. All its links fail together. */
 export interface Network {
@@ -25,6 +26,8 @@ export interface UserPair {
   /** The real names of the simulator's `node1` and `node2`. They are sorted, because name order decides some ties. */
   readonly names: readonly [NodeName, NodeName];
   readonly setup: Setup;
+  /** What the simulation needs of the CIB. It is absent in haresources mode. */
+  readonly crm?: CrmModel;
   /** The networks that carry heartbeats. */
   readonly networks: readonly Network[];
   /**
@@ -112,7 +115,7 @@ function fencingOf([first, second]: readonly [Configuration, Configuration]): Fe
  * Maps the owner to a simulator node, and every address resource to `IPaddr`, the only address type that the simulator
  * knows.
  */
-function simulatedGroup(group: GroupConfiguration, names: readonly NodeName[]): GroupConfiguration {
+export function simulatedGroup(group: GroupConfiguration, names: readonly NodeName[]): GroupConfiguration {
   return {
     ...group,
     owner: nodeNames[names.indexOf(group.owner)]!,

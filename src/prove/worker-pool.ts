@@ -8,6 +8,7 @@ import { availableParallelism } from 'node:os';
 import { setImmediate } from 'node:timers/promises';
 import { Worker } from 'node:worker_threads';
 import type { Setup } from '../simulator/world/setup.ts';
+import { runCrmTrial } from './crm/trial.ts';
 import { runTrial, type Trial } from './trial.ts';
 import type { UserPair } from './user-pair.ts';
 
@@ -78,7 +79,7 @@ function runWorker(pair: UserPair, jobs: readonly Job[], take: TakeJob, done: On
  */
 export function runJob(pair: UserPair, { seed, setup }: Job): Trial {
   try {
-    return runTrial(pair, seed, setup === undefined ? {} : { setup });
+    return (pair.crm === undefined ? runTrial : runCrmTrial)(pair, seed, setup === undefined ? {} : { setup });
   } catch (error) {
     const fault = error instanceof Error ? error.message : String(error);
     return { seed, kind: '', description: '', outages: [], twice: undefined, stillDown: [], fault };

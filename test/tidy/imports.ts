@@ -27,7 +27,17 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'src/daemon': ['src/io', 'src/ports', 'src/protocol', 'src/messages', 'src/core'],
   // The simulator runs the core with the daemon's own code for stored files and journal records.
   'src/simulator': ['src/agent-host', 'src/daemon', 'src/io', 'src/ports', 'src/core'],
-  'src/prove': ['src/simulator', 'src/daemon', 'src/io', 'src/ports', 'src/protocol', 'src/messages', 'src/core'],
+  // `pairbeat prove` runs the planner's scheduling in its own process, for the simulated nodes.
+  'src/prove': [
+    'src/simulator',
+    'src/planner',
+    'src/daemon',
+    'src/io',
+    'src/ports',
+    'src/protocol',
+    'src/messages',
+    'src/core',
+  ],
   // The planner is a separate program. The daemon and the commands only send it messages.
   'src/planner': ['src/io', 'src/ports', 'src/protocol', 'src/messages', 'src/core'],
   'src/client': ['src/protocol', 'src/messages', 'src/core'],

@@ -19,7 +19,7 @@ const unreachable: FailureKind = {
   applies,
   draw: (draw, context) => {
     const forMs = context.drawDurationMs(draw, 1.5, 4);
-    const devices = Array.from({ length: context.pair.setup.fencing!.devices }, (_, index) => `fence${index}`);
+    const devices = context.fenceDevicesOf(context.standbyNode);
     return {
       description: `${context.nameOf(context.activeNode)} and its fence device had no power for ${seconds(forMs)}`,
       faults: [

@@ -45,7 +45,7 @@ const stopFails: FailureKind = {
     ),
 };
 
-const slowScripts: FailureKind = {
+export const slowScripts: FailureKind = {
   name: 'slow-scripts',
   title: 'stops and starts took very long',
   draw: (draw, context) =>

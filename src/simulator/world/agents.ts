@@ -36,6 +36,8 @@ export class Agents {
   readonly faults: AgentFaults = { startFails: 0, stopFails: 0, slow: 0, wrongStatus: 0, hangs: 0.3, slowest: 100 };
   /** The resources (`group#index`) whose start or stop always fails on this machine. */
   readonly broken = new Map<string, 'start' | 'stop'>();
+  /** The groups whose start reports success on this machine, although they die at once. */
+  readonly shortLived = new Set<string>();
   /** The resources (`group#index`) whose stop takes nearly its whole timeout. */
   readonly slowToStop = new Set<string>();
   /** The resources whose script does not support `status` and always reports "stopped". */
@@ -75,6 +77,7 @@ export class Agents {
       const isBroken = this.broken.get(`${operation.group}#${operation.index}`) === 'stop';
       return { tookUs, outcome: isBroken ? 'failed' : 'done', runsAfterwards: false };
     }
+    if (this.shortLived.has(operation.group)) return { tookUs, outcome: 'done', runsAfterwards: false };
     if (!this.#fails(operation, action)) return { tookUs, outcome: 'done', runsAfterwards: action === 'start' };
     const draw = this.#streams.failures;
     this.#world.coverage.count(`${action} failed`);

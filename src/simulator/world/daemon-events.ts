@@ -7,6 +7,7 @@
  * separate process that runs resource agents, and the planner is the one that runs the scheduler.
  */
 
+import { crmResource } from '../../core/config/crm-configuration.ts';
 import { isAddressResource } from '../../core/network/view.ts';
 import type { CrmPlan } from '../../core/node/crm-plan.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
@@ -64,7 +65,10 @@ function predecessorOf({ machine, engine: { node } }: Daemon): Predecessor {
  * is unplugged. Only the carrier is simulated, so the event's other findings (`missing`, `cutOff`) are always empty.
  */
 export function cableEvent(machine: Machine, isOut: boolean): NodeEvent {
-  const withAddress = machine.files.groups.filter(({ resources }) => resources.some(isAddressResource));
+  const crm = machine.files.daemonSettings?.[machine.index]?.crm;
+  const withAddress = machine.files.groups.filter(
+    ({ key, resources }) => resources.some(isAddressResource) || crmResource(crm, key)?.watchedAddress !== undefined,
+  );
   const groups = withAddress.map(({ key }) => ({
     key,
     device: 'eth9',

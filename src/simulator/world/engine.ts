@@ -104,7 +104,9 @@ function fencingSettings({ fencing }: Setup, lines: FenceLines): FencingSettings
 }
 
 /** Returns the node settings. In crm mode, a daemon may have to start before it has a CIB. */
-export function settingsOf({ name, files, fenceLines, isConfigured }: Machine): NodeSettings {
+export function settingsOf({ name, index, files, fenceLines, isConfigured }: Machine): NodeSettings {
+  const { daemonSettings, keepaliveMs, deadtimeMs, initdeadMs } = files;
+  if (daemonSettings !== undefined) return { ...daemonSettings[index]!, keepaliveMs, deadtimeMs, initdeadMs };
   const settings = nodeSettings(files, fenceLines);
   // With `awaitsCib`, the node starts and stops nothing until a reload brings the CIB.
   if (!isConfigured) return { ...settings, groups: [], crm: undefined, awaitsCib: true };

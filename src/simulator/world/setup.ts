@@ -8,6 +8,7 @@ import { groupKey, type LinkId, linkId, type NodeName, nodeName } from '../../co
 import type { GroupConfiguration } from '../../core/config/configuration.ts';
 import type { MonitoringOptions } from '../../core/config/resources/monitoring.ts';
 import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
+import type { NodeSettings } from '../../core/node/settings.ts';
 import type { FenceSetup } from './fence-devices.ts';
 import type { NodeMaintenance } from './maintenance.ts';
 import type { Version } from './versions.ts';
@@ -32,6 +33,11 @@ export interface Setup {
    * for the process that runs the scheduler, places it.
    */
   readonly crm?: boolean;
+  /**
+   * The settings that the real daemon of each node derives from a user's CIB, for `pairbeat prove`. They replace those
+   * that the simulator would build from this setup, apart from the timing.
+   */
+  readonly daemonSettings?: readonly NodeSettings[];
   /** The digest of the CIB version that `groups` come from. Requests to the planner refer to it. */
   readonly crmDigest?: string;
   /** The stop order of that CIB version. Resources start in the reverse order. */

@@ -47,6 +47,8 @@ export interface WorldOptions {
   readonly previous?: Core;
   /** The planner of crm mode. If it returns `undefined`, it hangs and is killed after a timeout. */
   readonly planner?: (question: CrmQuestion, nowS: number) => CrmPlan | undefined;
+  /** If this is set, the planner is never slow and never dies. */
+  readonly isPlannerReliable?: boolean;
   /** Returns the delay before a starting daemon gets its CIB: 0 for at once, Infinity for never. */
   readonly configuredInMs?: (machine: Machine) => number;
   /** Creates the CIB stores, for crm-mode runs in which each node uses the configuration that was committed there. */
@@ -139,11 +141,11 @@ export class World {
 
   /** Sends a request to the planner. Some answers are slow, and sometimes the planner dies instead of answering. */
   askPlanner(question: CrmQuestion, answered: (plan: CrmPlan | undefined) => void): void {
-    const { planner } = this.#options;
+    const { planner, isPlannerReliable = false } = this.#options;
     assert(planner !== undefined, 'crm mode has a planner');
     // The question's number decides, so that no random number is used: every 17th kills the planner, every 5th is slow.
-    const dies = question.id % 17 === 0;
-    const afterMs = dies ? 1000 : question.id % 5 === 0 ? 400 : 5;
+    const dies = !isPlannerReliable && question.id % 17 === 0;
+    const afterMs = dies ? 1000 : !isPlannerReliable && question.id % 5 === 0 ? 400 : 5;
     this.schedule(afterMs * 1000, () => {
       const plan = dies ? undefined : planner(question, Math.floor(this.nowUs / 1e6));
       if (dies || plan !== undefined) answered(plan);

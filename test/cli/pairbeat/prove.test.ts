@@ -110,11 +110,11 @@ it('exits with 0 when nothing ran twice, 1 when something did, and otherwise whe
   const refused = [
     'prove-no-directory',
     'prove-configuration-invalid',
-    'prove-crm-mode',
+    'prove-cib-invalid',
     'prove-no-pair',
     'prove-no-groups',
   ].map((code) => prove(['/x'], { ok: false, problem: { code, fields: {} }, findings: [] }));
-  expect((await Promise.all(refused)).map(({ code }) => code)).toEqual([66, 6, 3, 6, 6]);
+  expect((await Promise.all(refused)).map(({ code }) => code)).toEqual([66, 6, 6, 6, 6]);
   expect((await prove(['--seeds', '0'], { ok: true, value: clean })).code).toBe(64);
 });
 
@@ -136,8 +136,8 @@ it('passes on --seeds and --seed', async () => {
   await prove(['/x', '--seeds', '50'], { ok: true, value: clean }, asked);
   await prove(['/x', '--seed', '7'], { ok: true, value: clean }, asked);
   expect(asked.map(({ seeds, story }) => [seeds, story])).toEqual([
-    [1000, undefined],
+    [undefined, undefined],
     [50, undefined],
-    [1000, 7],
+    [undefined, 7],
   ]);
 });

@@ -7,7 +7,15 @@
  * the failures were simulated again. `faults` are bugs in Pairbeat itself that the simulation ran into.
  */
 import { plainText } from '../../../messages/plain-text.ts';
-import type { LongestOutage, Prevention, ProveReport, ProveStory, RanTwice } from '../../../protocol/prove-report.ts';
+import type {
+  LongestOutage,
+  Prevention,
+  ProvedCib,
+  ProveReport,
+  ProveStory,
+  RanTwice,
+  Setback,
+} from '../../../protocol/prove-report.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { paint, wrap } from '../../common/text.ts';
 
@@ -16,22 +24,33 @@ import { paint, wrap } from '../../common/text.ts';
  * `onlyThere` has the lines that only the peer's files contain. The last line suggests the seed of the first double run
  * listed, or else that of the longest outage.
  */
-export function proveText(terminal: Terminal, report: ProveReport): string {
-  const { directory, nodes, failures, firstSeed, ranTwice, longestOutage, faults, protection } = report;
+export function proveText(terminal: Terminal, report: ProveReport, cibFiles: readonly string[] = []): string {
+  const { directory, nodes, failures, firstSeed, ranTwice, longestOutage, faults, protection, cib } = report;
   const line: Line = (text, indent, first = indent) => wrap(text, terminal.columns, indent, first);
+  const preventions = report.preventions.map((entry, index) =>
+    preventionText(entry, index + 1, line, cib !== undefined),
+  );
+  const cibOptions = cibFiles.map((file) => ` --cib ${file}`).join('');
   const seed = ranTwice[0]?.seed ?? longestOutage?.seed ?? firstSeed;
   const sections = [
-    line(`${failures} simulated failures of ${nodes.join(' and ')} with the files in ${directory}:`, ''),
+    line(
+      `${failures} simulated failures of ${nodes.join(' and ')} with the files in ${directory}${cib === undefined ? '' : ` and the CIB (${cib.source})`}:`,
+      '',
+    ),
+    cib === undefined ? '' : neverStartedText(terminal, cib, line),
     report.onlyThere.length === 0 ? '' : differenceText(report.onlyThere, line),
     protection.state === 'CANNOT FAIL OVER'
       ? line(`${protection.state}: ${protection.reason}. To improve: ${protection.advice}`, '  ', '')
       : '',
     ranTwice.length > 0 ? doubleRunsText(terminal, report, line) : `${paint(terminal, 'good', 'NOTHING RAN TWICE')}\n`,
-    ...report.preventions.map((entry, index) => preventionText(entry, index + 1, line)),
+    // In crm mode, the preventions also answer the later sections, so they follow them.
+    ...(cib === undefined ? preventions : []),
     outageText(terminal, report, line),
     downText(terminal, report, line),
+    setbacksText(terminal, report, line),
+    ...(cib === undefined ? [] : [...preventions, notSimulatedText(cib, line)]),
     ...faults.slice(0, faultsShown).map((fault) => faultText(fault, line)),
-    line(`To follow one failure step by step: pairbeat prove ${directory} --seed ${seed}`, '  ', ''),
+    line(`To follow one failure step by step: pairbeat prove ${directory}${cibOptions} --seed ${seed}`, '  ', ''),
   ];
   return sections.filter((section) => section !== '').join('\n');
 }
@@ -50,11 +69,11 @@ function differenceText(lines: readonly string[], line: Line): string {
   ].join('');
 }
 
-function doubleRunsText(terminal: Terminal, { ranTwice, preventions }: ProveReport, line: Line): string {
+function doubleRunsText(terminal: Terminal, { ranTwice }: ProveReport, line: Line): string {
   return [
     `${paint(terminal, 'bad', 'RAN TWICE')}, on both nodes at the same time, after\n`,
     ...ranTwice.map((entry) => doubleRunText(entry, line)),
-    preventions.length > 0 ? '' : line('No known setting prevents this.', '  '),
+    ranTwice.some(({ preventedBy }) => preventedBy.length > 0) ? '' : line('No known setting prevents this.', '  '),
   ].join('');
 }
 
@@ -74,12 +93,21 @@ function doubleRunText(
   ].join('');
 }
 
-function preventionText({ what, lines, triedAgain, stillTwice }: Prevention, number: number, line: Line): string {
-  const outcome = stillTwice === 0 ? 'nothing ran twice' : `something still ran twice after ${stillTwice} of them`;
+function preventionText(
+  { what, lines, triedAgain, stillTwice }: Prevention,
+  number: number,
+  line: Line,
+  isCrm: boolean,
+): string {
+  const twice = stillTwice === 0 ? 'nothing ran twice' : `something still ran twice after ${stillTwice} of them`;
+  const outcome = isCrm ? 'none had that result' : twice;
   return [
     line(what, '    ', `(${number}) `),
-    ...lines.map(({ file, line: text }) => `      ${file}: ${plainText(text)}\n`),
-    line(`Repeating the same ${triedAgain} failures with this change: ${outcome}.`, '    '),
+    linesText(lines),
+    line(
+      `Repeating ${isCrm ? `${triedAgain} of those` : `the same ${triedAgain}`} failures with this change: ${outcome}.`,
+      '    ',
+    ),
   ].join('');
 }
 
@@ -107,11 +135,53 @@ function downText(terminal: Terminal, { stayedDown }: ProveReport, line: Line): 
   if (stayedDown.length === 0) return '';
   return [
     `${paint(terminal, 'strong', 'STAYED DOWN')} until an operator acted, after\n`,
-    ...stayedDown.flatMap(({ title, times, tried, why, advice, seed }) => [
+    ...stayedDown.flatMap(({ title, times, tried, why, advice, seed, preventedBy }) => [
       line(`${title}: ${times} of ${tried} times (seed ${seed})`, '    ', '  - '),
       line(`${why} ${advice}`, '    '),
+      preventedBy === undefined ? '' : preventedText(preventedBy, line),
     ]),
   ].join('');
+}
+
+const linesText = (lines: Prevention['lines']): string =>
+  lines.map(({ file, line }) => `      ${file}: ${plainText(line)}\n`).join('');
+
+function preventedText(numbers: readonly number[], line: Line): string {
+  const remedies = numbers.map((number) => `(${number})`).join(' or ');
+  return line(remedies === '' ? 'no setting that was tried prevents this' : `prevented by ${remedies}`, '    ');
+}
+
+function neverStartedText(terminal: Terminal, { neverStarted, startsWith }: ProvedCib, line: Line): string {
+  if (neverStarted.length === 0) return '';
+  return [
+    `${paint(terminal, 'bad', 'NEVER STARTED')}, even without a failure\n`,
+    ...neverStarted.map(({ resource, why }) => line(`${resource}: ${why}`, '    ', '  - ')),
+    startsWith === undefined ? '' : line(`It helps to have ${startsWith.what}:`, '  ') + linesText(startsWith.lines),
+    startsWith?.isAssumed === true ? line('All results below are for the CIB with this change.', '  ') : '',
+  ].join('');
+}
+
+function setbacksText(terminal: Terminal, { setbacks = [] }: ProveReport, line: Line): string {
+  if (setbacks.length === 0) return '';
+  // A missing constraint shows after almost every kind of failure, so each sentence is printed once.
+  const entries = [...new Set(setbacks.map(({ what }) => what))].flatMap((what) => {
+    const [{ title, seed, preventedBy }, ...others] = setbacks.filter((each) => each.what === what) as [
+      Setback,
+      ...Setback[],
+    ];
+    const more =
+      others.length === 0 ? '' : `, and ${others.length} more kind${others.length === 1 ? '' : 's'} of failure`;
+    return [
+      line(what, '    ', '  - '),
+      line(`after ${title} (seed ${seed})${more}`, '    '),
+      preventedText(preventedBy, line),
+    ];
+  });
+  return [`${paint(terminal, 'strong', 'OTHER BAD RESULTS')}\n`, ...entries].join('');
+}
+
+function notSimulatedText({ notSimulated }: ProvedCib, line: Line): string {
+  return ['NOT SIMULATED\n', ...notSimulated.map((text) => line(text, '    ', '  - '))].join('');
 }
 
 function faultText({ seed, text }: ProveReport['faults'][number], line: Line): string {

@@ -1,7 +1,7 @@
 /**
  * `pairbeat prove`: runs the user's configuration files through simulated failures (src/prove), without touching the
- * running pair. Each seed is one reproducible failure. It exits with 1 if a resource ran on both nodes, or if the
- * simulation found a bug in Pairbeat.
+ * running pair. Each seed is one reproducible failure. It exits with 1 if a resource ran on both nodes, if one in
+ * a CIB never started, or if the simulation found a bug in Pairbeat.
  */
 
 import { resolve } from 'node:path';
@@ -12,10 +12,12 @@ import type { PeerConfiguration, ProveReport, ProveStory } from '../../../protoc
 import { fail, succeed, warn } from '../../common/report.ts';
 import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
+import { cibAccess } from './cib-access.ts';
 import { proveText, storyText } from './prove-text.ts';
 
 interface Options extends CommonOptions {
-  readonly seeds: number;
+  readonly seeds?: number;
+  readonly cib?: readonly string[];
   readonly seed?: number;
 }
 
@@ -27,13 +29,22 @@ export function addProve(program: Command, session: Session): void {
     .command('prove')
     .argument('[dir]', 'configuration directory')
     .description('test the configuration against simulated failures; the running pair is not affected')
-    .option('--seeds <n>', 'number of failures to simulate', wholeNumber(1, 1_000_000), 1000)
+    .option(
+      '--seeds <n>',
+      'number of failures to simulate (default: 1000, or 400 in crm mode)',
+      wholeNumber(1, 1_000_000),
+    )
+    .option(
+      '--cib <file>',
+      "in crm mode, use this XML or crm file instead of the cluster's CIB; repeat it to add more",
+      (file: string, before: readonly string[] = []) => [...before, file],
+    )
     .option('--seed <s>', 'show this one failure step by step', wholeNumber(1, seedMax));
   withCommonOptions(command).action(async (argument: string | undefined, options: Options) => {
     const invocation = invocationOf(session, 'prove', options);
     const { terminal, services } = session;
     const directory = resolve(argument ?? directoriesOf(session, options).haDir);
-    if (options.seed !== undefined && command.getOptionValueSource('seeds') === 'cli')
+    if (options.seed !== undefined && options.seeds !== undefined)
       warn(invocation, '--seeds has no effect with --seed');
     // The progress line is shown only to a person at a terminal.
     const watched = terminal.interactive && !invocation.json;
@@ -41,7 +52,11 @@ export function addProve(program: Command, session: Session): void {
     const peer = argument === undefined ? await peerCopy(directoriesOf(session, options).runDir) : undefined;
     const answer = await services.prove(directory, {
       ...(peer === undefined ? {} : { peer }),
-      seeds: options.seeds,
+      ...(options.seeds === undefined ? {} : { seeds: options.seeds }),
+      cib: cibAccess(options.cib ?? [], {
+        environment: terminal.environment,
+        directories: directoriesOf(session, options),
+      }),
       ...(options.seed === undefined ? {} : { story: options.seed }),
       signal: terminal.interrupted,
       onProgress: watched ? progressLine(terminal.error) : () => {},
@@ -55,7 +70,7 @@ export function addProve(program: Command, session: Session): void {
     // With `--seed` the answer is a story: the steps of that one failure. `fault` and `faults` are bugs in Pairbeat.
     const { value } = answer;
     const code = isClean(value) ? exitCodes.ok : exitCodes.error;
-    const text = () => ('story' in value ? storyText(terminal, value) : proveText(terminal, value));
+    const text = () => ('story' in value ? storyText(terminal, value) : proveText(terminal, value, options.cib));
     session.finish(succeed(invocation, { prove: value }, text, code));
   });
 }
@@ -72,7 +87,7 @@ async function peerCopy(runDir: string): Promise<PeerConfiguration | undefined> 
 
 function isClean(found: ProveReport | ProveStory): boolean {
   if ('story' in found) return found.ranTwiceSeconds === 0 && found.fault === undefined;
-  return found.ranTwice.length === 0 && found.faults.length === 0;
+  return found.ranTwice.length === 0 && found.faults.length === 0 && (found.cib?.neverStarted.length ?? 0) === 0;
 }
 
 const clearLine = '\r\u001b[K';
