@@ -21,7 +21,7 @@ export const proveMessages: MessageTable = {
     advice: 'Leave out --cib, or name a copy of the directory whose ha.cf has the line "crm on".',
   },
   'prove-cib-invalid': {
-    what: 'The CIB in {source} cannot be used: {reason}',
+    what: 'The CIB in {source} cannot be used: {reason}.',
     meaning: 'The cluster would not accept this configuration, so nothing was simulated.',
     advice: 'Correct it. The file can have XML, or the statements of "crm configure".',
   },
@@ -31,7 +31,7 @@ export const proveMessages: MessageTable = {
     advice: 'Add one with "crm configure primitive", or name another CIB with --cib FILE.',
   },
   'prove-nothing-starts': {
-    what: 'No resource in {source} starts, even without a failure. {why}',
+    what: 'No resource in {source} starts, even without a failure: {why}.',
     meaning: 'No failure was simulated, because there is no service to interrupt.',
     advice: 'Remove that cause, in the cluster or in a copy that you name with --cib FILE.',
   },

@@ -13,7 +13,7 @@ import { withPeerCopy } from './peer-copy.ts';
 import { prove, traceSeed } from './prove.ts';
 
 /** The default numbers of failures. A trial in crm mode takes longer, because it runs the scheduler. */
-const defaultSeeds = { haresources: 1000, crm: 400 };
+const defaultSeeds = { haresources: 1000, crm: 300 };
 
 export async function proveDirectory(directory: string, question: ProveQuestion): Promise<ProveAnswer> {
   const loaded = await loadPair(directory);

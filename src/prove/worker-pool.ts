@@ -38,7 +38,11 @@ export async function runAll(pair: UserPair, jobs: readonly Job[], options: Pool
     trials[index] = trial;
     options.onDone();
   };
-  const size = existsSync(workerProgram) ? Math.min(workersMax, availableParallelism(), Math.ceil(jobs.length / 4)) : 0;
+  // A new thread has to compile the scheduler, which takes as long as dozens of trials.
+  const jobsPerWorker = pair.crm === undefined ? 4 : 50;
+  const size = existsSync(workerProgram)
+    ? Math.min(workersMax, availableParallelism(), Math.ceil(jobs.length / jobsPerWorker))
+    : 0;
   if (size < 2) await runInThisThread(pair, jobs, take, done);
   else await Promise.all(Array.from({ length: size }, () => runWorker(pair, jobs, take, done)));
   return trials.filter((trial) => trial !== undefined);

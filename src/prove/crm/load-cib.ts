@@ -45,11 +45,12 @@ export async function loadCib(files: Views, access: CibAccess | undefined): Prom
   if (!reading.ok) return { ...reading, findings: [] };
   const { source, xml } = reading.value;
   const secrets = secretsInXmlText(xml);
+  const clause = (sentence: string): string => maskText(sentence, secrets).replace(/\.$/, '');
   const document = readDocument(xml);
   if (!document.ok) {
     // For an invalid CIB, `first` is its first error.
     const reason = String(document.problem.fields['first'] ?? describe(document.problem).what);
-    return refusal('prove-cib-invalid', { source, reason: maskText(reason, secrets) });
+    return refusal('prove-cib-invalid', { source, reason: clause(reason) });
   }
   const nowS = Math.floor(Date.now() / 1000);
   const own = buildPair(files, document.value, nowS);
@@ -73,7 +74,7 @@ export async function loadCib(files: Views, access: CibAccess | undefined): Prom
   if (isAssumed && starter === undefined)
     return refusal('prove-nothing-starts', {
       source,
-      why: maskText(stopped[0]?.why ?? 'All have target-role=Stopped.', secrets),
+      why: clause(stopped[0]?.why ?? 'all have target-role=Stopped'),
     });
   const assumed = isAssumed ? starter! : [];
   const tried = isAssumed ? withChanges(assumed)! : own;

@@ -59,7 +59,15 @@ const unique = (texts: readonly string[]): string[] => [...new Set(texts)];
 
 function management({ cluster }: BuiltPair): CrmRemedy[] {
   const statements = cluster.options.maintenance ? ['property maintenance-mode=false'] : [];
-  return [{ what: 'the cluster out of maintenance mode', statements, against: ['never-started'] }];
+  const online = cluster.nodes.filter(({ standby }) => standby).map(({ id }) => `set ${id}.standby off`);
+  return [
+    { what: 'the cluster out of maintenance mode', statements, against: ['never-started'] },
+    {
+      what: 'both nodes out of standby, as after "crm node online"',
+      statements: online,
+      against: ['never-started', 'stayed-down'],
+    },
+  ];
 }
 
 /** Returns the statements for a device that fences `target`. With a topology, a device is used only if a level names it. */
@@ -195,7 +203,9 @@ function meta({ pair }: BuiltPair, name: string, value: string, isBad: (written:
   const owners = pair.crm.cib.configuration.resources.flatMap((resource) => {
     if (resource.kind === 'bundle') return [];
     const inner = resource.kind === 'clone' ? [resource, resource.child] : [resource];
-    return inner.flatMap((each): readonly (Primitive | Group | Clone)[] => (each.kind === 'group' ? [each, ...each.members] : [each]));
+    return inner.flatMap((each): readonly (Primitive | Group | Clone)[] =>
+      each.kind === 'group' ? [each, ...each.members] : [each],
+    );
   });
   const written = (sets: readonly NvSet[]): string | undefined =>
     sets.flatMap(({ pairs }) => pairs).find((each) => each.name === name)?.value;

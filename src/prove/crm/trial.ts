@@ -127,7 +127,12 @@ class Run {
       checkers: [this.measure.observer, agentAttributes(pair.crm!)],
       isPlannerReliable: true,
       planner: (question) => {
-        this.#lastPlan = plan(question);
+        try {
+          this.#lastPlan = plan(question);
+        } catch (error) {
+          world.violate('no exception', `the scheduler: ${String(error)}`);
+          return undefined;
+        }
         if (this.#lastPlan.tasks.length > 0) this.#activeUs = world.nowUs;
         return this.#lastPlan;
       },
@@ -188,6 +193,8 @@ class Run {
   explain(key: string): DownGroup {
     const { world } = this;
     const group = labelOf(key);
+    if (this.fault !== undefined)
+      return { group, why: `The simulation ended at a bug in Pairbeat: ${this.fault}`, advice: '' };
     const idle = this.#lastPlan?.idle ?? [];
     const instance = instanceOf(key);
     const scheduled = idle.find(({ resource }) => resource === instance || resource.startsWith(`${instance}:`))?.why;

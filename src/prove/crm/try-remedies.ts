@@ -21,7 +21,7 @@ export interface TriedRemedies {
 
 /** How many failures of one finding are repeated, and how many partitions as a check that a change is safe. */
 const repeatsMax = 5;
-const partitionsMax = 4;
+const partitionsMax = 3;
 
 export async function tryRemedies(
   pair: UserPair,
@@ -89,7 +89,7 @@ export function curesAmong(
   return [needed];
 }
 
-function resultsOf({ twice, stillDown, setbacks = [] }: Trial): BadResult[] {
+export function resultsOf({ twice, stillDown, setbacks = [] }: Trial): BadResult[] {
   return [
     ...(twice === undefined ? [] : ['ran-twice' as const]),
     ...(stillDown.length === 0 ? [] : ['stayed-down' as const]),
@@ -101,6 +101,8 @@ function resultsOf({ twice, stillDown, setbacks = [] }: Trial): BadResult[] {
 function sampleOf(trials: readonly Trial[], result: BadResult): Trial[] {
   if (result === 'ran-twice')
     return trials.toSorted((left, right) => right.twice!.us - left.twice!.us).slice(0, repeatsMax);
+  // A missing constraint shows after almost every kind of failure, so one failure of each kind is enough.
+  if (result === 'ran-apart' || result === 'started-early') return trials.slice(0, 1);
   const distinct = new Map(trials.map((trial) => [trial.stillDown[0]?.why, trial]));
   return [...new Set([...distinct.values(), ...trials])].slice(0, repeatsMax);
 }
@@ -111,7 +113,7 @@ class Changes {
   readonly #create: (remedies: readonly CrmRemedy[]) => Change;
 
   constructor(pair: UserPair, { apply }: CrmRemedies, trials: readonly Trial[]) {
-    const partitions = trials.filter(({ kind }) => kind === 'every-network-cut').slice(0, partitionsMax);
+    const partitions = trials.filter(({ kind }) => kind === 'long-split').slice(0, partitionsMax);
     const { running } = tryBoot(pair);
     this.#create = (remedies) => {
       const changed = apply(remedies);

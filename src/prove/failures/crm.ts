@@ -51,6 +51,19 @@ const lostWithDevice: FailureKind = {
   }),
 };
 
+/** Many of the cuts in `every-network-cut` end before the deadtime. This one never does, so a few trials are enough. */
+const longSplit: FailureKind = {
+  name: 'long-split',
+  title: 'the nodes lost contact for longer than the deadtime',
+  draw: (draw, context) => {
+    const forMs = context.drawDurationMs(draw, 3, 5);
+    return {
+      description: `nothing got through between the nodes for ${seconds(forMs)}, and both kept running`,
+      faults: [context.fault('cut', { paths: context.everyPath(), forMs })],
+    };
+  },
+};
+
 const uplinkLost: FailureKind = {
   name: 'uplink-lost',
   title: 'a node lost its way to the clients and the ping hosts for good',
@@ -78,12 +91,14 @@ function failsDuringMove(
       const { atMs, activeNode } = context;
       const [victim, nodes] = [victimOf(context, wantsRole), nodesOf(context)];
       const forMs = context.drawDurationMs(draw, 3, 5);
+      // If the agents of both nodes are broken, the standby ends early, so that both get to try.
+      const standbyMs = nodes.length > 1 ? Math.round(forMs / 2) : forMs;
       const where = nodes.map((node) => context.nameOf(node)).join(' and ');
       return {
-        description: `${context.nameOf(activeNode)} was in standby for ${seconds(forMs)}, and meanwhile every ${action} of ${instanceOf(victim)} failed on ${where}`,
+        description: `${context.nameOf(activeNode)} was in standby for ${seconds(standbyMs)}, and for ${seconds(forMs)} every ${action} of ${instanceOf(victim)} failed on ${where}`,
         faults: [
           context.fault('operator', { verb: 'standby', nodes: [activeNode], scope: 'all' }, 10),
-          context.fault('operator', { verb: 'takeover', nodes: [activeNode], scope: 'all' }, forMs),
+          context.fault('operator', { verb: 'takeover', nodes: [activeNode], scope: 'all' }, standbyMs),
         ],
         prepare: (world) => {
           at(world, atMs, nodes, ({ agents }) => agents.broken.set(`${victim}#0`, operation));
@@ -120,6 +135,7 @@ const onStandby = ({ standbyNode }: FailureContext): string[] => [standbyNode];
 export const crmFailures: readonly FailureKind[] = [
   lostForGood,
   lostWithDevice,
+  longSplit,
   uplinkLost,
   failsDuringMove('start-failed', 'a service failed to start on the node that was to take it over', 'start', onStandby),
   failsDuringMove('start-failed-everywhere', 'a service could be started on neither node', 'start', () => bothNodes),

@@ -56,7 +56,7 @@ const cableOut: FailureKind = {
         // separately.
         context.fault('unplugged', { nodes: [node], forMs }),
         ...(paths.length === 0 ? [] : [context.fault('cut', { paths, forMs })]),
-        ...(pair.setup.pingNodes.length === 0 ? [] : [context.fault('outsideCut', { nodes: [node], forMs })]),
+        ...(!hasPingHosts(pair) ? [] : [context.fault('outsideCut', { nodes: [node], forMs })]),
       ],
     };
   },
@@ -108,7 +108,7 @@ const flapping: FailureKind = {
 const pingNodesLost: FailureKind = {
   name: 'ping-nodes-lost',
   title: 'a node could not reach the ping nodes',
-  applies: ({ setup }) => setup.pingNodes.length > 0,
+  applies: hasPingHosts,
   draw: (draw, context) => {
     const nodes = drawNodes(draw, context);
     const forMs = context.drawDurationMs(draw, 0.5, 3);
@@ -128,6 +128,10 @@ export const networkFailures: readonly FailureKind[] = [
   flapping,
   pingNodesLost,
 ];
+
+function hasPingHosts({ setup, crm }: UserPair): boolean {
+  return setup.pingNodes.length > 0 || (crm?.pings.length ?? 0) > 0;
+}
 
 function hasClientNetwork({ networks, setup }: UserPair): boolean {
   const isShared = ({ carriesClients }: Network): boolean => carriesClients;

@@ -84,7 +84,8 @@ export const replay: FaultKind<{ readonly from: string; readonly packets: number
 /** Cuts nodes off from the ping nodes. The heartbeat links keep working. */
 export const outsideCut: FaultKind<{ readonly nodes: readonly string[]; readonly forMs: number }> = {
   share: 1,
-  applies: ({ pingNodes }) => pingNodes.length > 0,
+  // A user's CIB may have a ping resource instead of ping nodes.
+  applies: ({ pingNodes, daemonSettings }) => pingNodes.length > 0 || daemonSettings !== undefined,
   draw: (draw, pair) => ({
     // `together` is the chance that both nodes are hit.
     nodes: drawNodes(draw, { ...pair, together: 0.4 }),

@@ -61,9 +61,11 @@ function readFile(path: string): Result<string> {
   }
 }
 
+const clause = (sentence: string): string => maskText(sentence, []).replace(/\.$/, '');
+
 function updated(xml: string, text: string, source: string): Result<string> {
   const parsed = parseCib(xml);
-  if (!parsed.ok) return failure('prove-cib-invalid', { source, reason: describe(parsed.problem).what });
+  if (!parsed.ok) return failure('prove-cib-invalid', { source, reason: clause(describe(parsed.problem).what) });
   const { root } = parsed.value.positions;
   const session = new ConfigureSession(configurationIn(root) ?? emptyConfiguration());
   const [first] = load(session, 'update', text).faults;
@@ -73,6 +75,6 @@ function updated(xml: string, text: string, source: string): Result<string> {
   }
   // The line itself is not quoted, because it may have a password.
   const number = first.line.parts[0]?.line;
-  const reason = `${number === undefined ? '' : `line ${number}: `}${maskText(first.fault.message, [])}`;
+  const reason = `${number === undefined ? '' : `line ${number}: `}${clause(first.fault.message)}`;
   return failure('prove-cib-invalid', { source, reason });
 }

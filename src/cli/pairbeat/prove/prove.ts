@@ -17,7 +17,7 @@ import { proveText, storyText } from './prove-text.ts';
 
 interface Options extends CommonOptions {
   readonly seeds?: number;
-  readonly cib?: readonly string[];
+  readonly cib: readonly string[];
   readonly seed?: number;
 }
 
@@ -31,13 +31,14 @@ export function addProve(program: Command, session: Session): void {
     .description('test the configuration against simulated failures; the running pair is not affected')
     .option(
       '--seeds <n>',
-      'number of failures to simulate (default: 1000, or 400 in crm mode)',
+      'number of failures to simulate (default: 1000, or 300 in crm mode)',
       wholeNumber(1, 1_000_000),
     )
     .option(
       '--cib <file>',
       "in crm mode, use this XML or crm file instead of the cluster's CIB; repeat it to add more",
-      (file: string, before: readonly string[] = []) => [...before, file],
+      (file: string, before: readonly string[]) => [...before, file],
+      [],
     )
     .option('--seed <s>', 'show this one failure step by step', wholeNumber(1, seedMax));
   withCommonOptions(command).action(async (argument: string | undefined, options: Options) => {
@@ -53,7 +54,7 @@ export function addProve(program: Command, session: Session): void {
     const answer = await services.prove(directory, {
       ...(peer === undefined ? {} : { peer }),
       ...(options.seeds === undefined ? {} : { seeds: options.seeds }),
-      cib: cibAccess(options.cib ?? [], {
+      cib: cibAccess(options.cib, {
         environment: terminal.environment,
         directories: directoriesOf(session, options),
       }),
