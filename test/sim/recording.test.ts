@@ -91,6 +91,13 @@ describe('a journal with gaps', () => {
     expect(replayed([...journal.slice(0, 40), ...journal.slice(42)]).gaps).toMatchObject([{ what: 'lost' }, {}]);
   });
 
+  it('skips the steps from a record with a masked secret to the next checkpoint', () => {
+    const at = journal.findIndex((record, index) => index > 40 && 'said' in record && record.kind === 'event');
+    const report = replayed(journal.with(at, { ...journal[at]!, isMasked: true } as (typeof journal)[number]));
+    expect(report.divergence).toBeUndefined();
+    expect(report.gaps).toMatchObject([{ what: 'masked' }]);
+  });
+
   it('reports that it has no checkpoint if its beginning is missing', () => {
     const report = replayed(journal.slice(2, second));
     expect(report.events).toBe(0);

@@ -15,9 +15,9 @@ export const maskedValue = '******';
 
 /**
  * `community` is the password of SNMP. The address of a webhook is all that is needed to use it. `OCF_RESKEY_` is the
- * prefix of every parameter in an agent's environment.
+ * prefix of every parameter in an agent's environment, and `notify_key_type` describes a notification.
  */
-const secretWords = 'pass|pwd|secret|token|cred|community|(?<!ocf_res)key|psk|webhook';
+const secretWords = 'pass|pwd|secret|token|cred|community|(?<!ocf_res|notify_)key|psk|webhook';
 const secretName = new RegExp(`${secretWords}|pin$|(?:^|[_-])pw$`, 'i');
 
 /** Returns whether the value of a parameter, attribute or property of this name is a secret. */
@@ -48,9 +48,10 @@ export const maskValue = (name: string | undefined, value: string): string =>
 export const holdsSecret = (name: string | undefined, value: string): boolean =>
   isWholeSecret(name, value) || maskEmbeddedSecrets(value) !== value;
 
-/** A file, mail addresses, an IP address or a host name with its domain. The last two may have a port. */
+/** A file, a local user, mail addresses, an IP address or a host name with its domain. The last two may have a port. */
 const plainRecipients = [
   /^\/[\w./-]*$/,
+  /^[a-z]{1,10}$/,
   /^[\w.+-]+@[\w.-]+(?:[, ]+[\w.+-]+@[\w.-]+)*$/,
   /^(?:\d{1,3}(?:\.\d{1,3}){3}|localhost|(?:[a-z\d-]+\.)+[a-z]{2,12})(?::\d{1,5})?$/,
 ];
@@ -135,3 +136,15 @@ function percentEncoded(text: string): string {
 /** Masks the given secrets in free text, and whatever else looks like a secret. */
 export const maskText = (text: string, secrets: readonly string[]): string =>
   maskEmbeddedSecrets(spellingsOf(secrets).reduce((shown, secret) => shown.replaceAll(secret, maskedValue), text));
+
+/** Masks plain data, such as a status: its secret node attributes, and the secrets inside any other text. */
+export function maskData<Value>(value: Value, property = ''): Value {
+  if (typeof value === 'string') return maskEmbeddedSecrets(value) as Value;
+  if (Array.isArray(value)) return value.map((item) => maskData(item)) as Value;
+  if (typeof value !== 'object' || value === null) return value;
+  const entries = Object.entries(value).map(([name, held]) => [
+    name,
+    property === 'attributes' && typeof held === 'string' ? maskValue(name, held) : maskData(held, name),
+  ]);
+  return Object.fromEntries(entries) as Value;
+}

@@ -3,7 +3,9 @@
  * alerts of the CIB. An alert agent is run once (`agent-call.ts`). Mails and webhooks go through the outbox, which
  * retries them, and which is saved for the next daemon.
  */
+
 import { randomUUID } from 'node:crypto';
+import { maskData } from '../../core/base/secret.ts';
 import type { AlertAgent, AlertTarget } from '../../core/config/configuration.ts';
 import { describeAlertTarget } from '../../core/config/messages/effective-values.ts';
 import type { Disk } from '../../ports/disk.ts';
@@ -102,7 +104,7 @@ export function createAlerts(options: AlertsOptions): Alerts {
         ...options,
         node: configuration().localNode,
         model: () => (hasMessageTargets() ? options.model?.() : undefined),
-        send: (alert) => dispatch(alert, Date.now()),
+        send: (alert) => dispatch(maskData(alert), Date.now()),
       });
     },
     send(alert) {
@@ -134,7 +136,8 @@ export function deferredAlerts(send: (alert: Alert) => void, log: Log): (alert: 
   return (alert) => {
     setImmediate(() => {
       try {
-        send(alert);
+        // The name of a resource in haresources includes its arguments.
+        send(maskData(alert));
       } catch (error) {
         log.write('error', { code: 'hook-failed', fields: { hook: 'alert', how: String(error) } });
       }

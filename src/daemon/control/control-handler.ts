@@ -9,6 +9,7 @@
 
 import { setTimeout as pause } from 'node:timers/promises';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
+import { maskData } from '../../core/base/secret.ts';
 import type { NodeCommand } from '../../core/node/events.ts';
 import type { FenceProbeReport } from '../../protocol/fence-probe.ts';
 import type { LinkTestReport } from '../../protocol/link-test.ts';
@@ -21,6 +22,7 @@ import type {
   VerbArguments,
 } from '../../protocol/schemas.ts';
 import type { StatusReport } from '../../protocol/status.ts';
+import { verbs } from '../../protocol/verbs.ts';
 import type { Driver } from '../driver/driver.ts';
 import type { CommandProgress } from '../driver/pending-commands.ts';
 import type { ChangeKeysOptions } from '../reload/change-keys.ts';
@@ -56,6 +58,17 @@ export interface ControlHandlerOptions {
 const watchIntervalMs = 500;
 
 export function createControlHandler(options: ControlHandlerOptions): RequestHandler {
+  const handle = createVerbHandler(options);
+  return (...call) => {
+    const outcome = handle(...call);
+    // The answer to an operator's command, or its refusal, may name a resource of haresources with its arguments.
+    return verbs[call[0]].rights === 'operate' && outcome instanceof Promise
+      ? outcome.then((answer) => maskData(answer))
+      : outcome;
+  };
+}
+
+function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
   const { driver, administration } = options;
   const runCommand = (command: NodeCommand, { who }: Caller, wait = true): Promise<Result<CommandReport>> =>
     awaitCommand(options, driver.command(command, who), wait);

@@ -5,7 +5,7 @@
  *
  * Secrets are masked for every reader, root included, because answers end up in metrics, tickets and reports.
  */
-import { maskEmbeddedSecrets, maskValue } from '../../core/base/secret.ts';
+import { maskData } from '../../core/base/secret.ts';
 import type { ConfigurationReport, TimelineReport } from '../../protocol/schemas.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 
@@ -16,7 +16,7 @@ interface Reader {
 const withheld = 'for root and the group haclient only';
 
 export function statusFor({ isOperator }: Reader, complete: StatusReport): StatusReport {
-  const status = withoutSecrets(complete);
+  const status = maskData(complete);
   if (isOperator) return status;
   // `configurationDifference` quotes the configuration lines in which the two nodes differ.
   const { configurationDifference: _files, ...visible } = status;
@@ -43,7 +43,7 @@ export function statusFor({ isOperator }: Reader, complete: StatusReport): Statu
 }
 
 export function configurationFor({ isOperator }: Reader, complete: ConfigurationReport): ConfigurationReport {
-  const report = withoutSecrets(complete);
+  const report = maskData(complete);
   if (isOperator) return report;
   const { peer, ...own } = report;
   // `meaning` holds the normalized lines of a node's configuration. Only their digest stays.
@@ -52,21 +52,9 @@ export function configurationFor({ isOperator }: Reader, complete: Configuration
 }
 
 export function timelineFor({ isOperator }: Reader, complete: TimelineReport): TimelineReport {
-  const report = withoutSecrets(complete);
+  const report = maskData(complete);
   if (isOperator) return report;
   return { ...report, entries: report.entries.map((entry) => ({ ...entry, text: firstSentence(entry.text) })) };
-}
-
-/** Masks secret node attributes, and the secrets inside any other text, such as the arguments of a resource. */
-function withoutSecrets<Value>(value: Value, property = ''): Value {
-  if (typeof value === 'string') return maskEmbeddedSecrets(value) as Value;
-  if (Array.isArray(value)) return value.map((item) => withoutSecrets(item)) as Value;
-  if (typeof value !== 'object' || value === null) return value;
-  const entries = Object.entries(value).map(([name, held]) => [
-    name,
-    property === 'attributes' && typeof held === 'string' ? maskValue(name, held) : withoutSecrets(held, name),
-  ]);
-  return Object.fromEntries(entries) as Value;
 }
 
 /** Hides a resource's arguments, except for addresses and systemd units, which every user can see anyway. */

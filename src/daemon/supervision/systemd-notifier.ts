@@ -5,6 +5,7 @@
  *
  * The agent host is the separate process that runs resource agents, and stops the resources if the daemon hangs.
  */
+import { maskEmbeddedSecrets } from '../../core/base/secret.ts';
 import { notifyServiceManager, watchdogIntervalMs } from '../../io/system/notify.ts';
 import type { Clock } from '../../ports/clock.ts';
 
@@ -51,7 +52,7 @@ export function createSystemdNotifier(options: SystemdNotifierOptions): SystemdN
     const line = status();
     const pauseUs = Math.min((clock.nowUs() - beganUs) * statusTimeShare, statusIntervalMaxUs);
     statusDueUs = Math.max(statusDueUs, beganUs + pauseUs);
-    if (line !== lastStatus) notify(`STATUS=${line}`);
+    if (line !== lastStatus) notify(`STATUS=${maskEmbeddedSecrets(line)}`);
     lastStatus = line;
   };
 

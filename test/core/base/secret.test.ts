@@ -12,6 +12,7 @@ test.each(['passwd', 'db_pwd', 'community', 'API_TOKEN', 'ssh_key', 'credentials
 test.each([
   ['url', 'postgres://app:p@ss@db/x', 'postgres://******@db/x'],
   ['options', 'username=a,password=hunter2,ro', 'username=a,password=******,ro'],
+  ['OCF_RESKEY_CRM_meta_notify_key_type', 'post', 'post'],
   ['master-keycloak', '100', '100'],
   ['OCF_RESKEY_ip', '192.0.2.1', '192.0.2.1'],
 ])('%s=%s is shown as %s', (name, value, shown) => expect(maskValue(name, value)).toBe(shown));

@@ -17,6 +17,14 @@ describe('the difference of two configurations', () => {
     expect(lines(parsed(everything.replace('epoch="7"', 'epoch="8"')))).toEqual([]);
   });
 
+  it('masks the old value of a password that was renamed', () => {
+    const withPair = (pair: string) => parsed(everything.replace('value="10"', `value="10"/><nvpair id="new" ${pair}`));
+    const [before, after] = [withPair('name="password" value="s3cret"'), withPair('name="user" value="app"')];
+    expect(differenceLines(configurationDifferences(before, after)).join(' ')).toMatch(
+      /^(?!.*s3cret).*password -> user/,
+    );
+  });
+
   it('masks a password that was added, changed or removed', () => {
     const withPassword = (value: string) =>
       parsed(

@@ -24,8 +24,8 @@ it('sets, shows and deletes a password', async () => {
 });
 
 it('warns if `configure show` would not hide a parameter of that name', async () => {
-  expect((await crm('resource secret st set community public')).out).toContain('"show obscure:community" does');
-  expect((await crm('configure show obscure:comm*')).out).toMatch(/^node 1: alpha[\s\S]*community="\*{6}"/);
+  expect((await crm('resource secret st set login public')).out).toContain('"show obscure:login" does');
+  expect((await crm('configure show obscure:log*')).out).toMatch(/^node 1: alpha[\s\S]*login="\*{6}"/);
 });
 
 // A refusal would break the migration, because `secret unstash` needs the committed resource.
