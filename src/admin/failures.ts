@@ -5,12 +5,15 @@
  * such as `fail-count-web#monitor_10000` and `last-failure-web#monitor_10000`. A running cluster keeps them in the
  * daemons, so the `request...` functions ask the daemon. The `with...` functions do the same to a CIB in a file.
  */
+
 import { ask } from '../client/connection.ts';
-import { type Result, success } from '../core/base/result.ts';
+import { failure, type Result, success } from '../core/base/result.ts';
 import type { Cib, NodeState } from '../core/cib/model.ts';
 import { infinity, parseScore, printScore } from '../core/cib/values.ts';
+import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-state.ts';
 import { withAttributeChanges } from './attributes.ts';
 import type { CibNode } from './nodes.ts';
+import { md5 } from './preview/prepare-simulation.ts';
 import { descendantsOf, expandTags, resourcesNamed, withoutInstanceNumber } from './resources.ts';
 
 export interface FailureSelection {
@@ -27,6 +30,8 @@ export async function requestCleanup(
   { resource, node }: FailureSelection,
   { reprobe }: { readonly reprobe: boolean },
 ): Promise<Result<unknown>> {
+  if (node !== undefined && reachesNoNode(cib, node, reprobe))
+    return failure('cleanup-node-offline', { node: node.uname });
   // `group` and `looks` are the control socket's names for the resource and for `reprobe`.
   const common = { ...(node === undefined ? {} : { node: node.uname }), ...(reprobe ? { looks: true } : {}) };
   if (resource === undefined) return ask(runDir, 'cleanup', common);
@@ -38,6 +43,14 @@ export async function requestCleanup(
     if (!done.ok) return done;
   }
   return success(undefined);
+}
+
+/** A refresh for an offline node still has an effect with `shutdown-lock`: it releases that node's resources. */
+function reachesNoNode(cib: Cib, { uname }: CibNode, reprobe: boolean): boolean {
+  const { nodes, options } = readClusterState(cib, { nowS: Math.floor(Date.now() / 1000), md5 });
+  const isOffline = nodes.some(({ name, online, pending }) => name === uname && !online && !pending);
+  // Without a configuration, the CIB shows no node as online.
+  return isOffline && nodes.some(({ online }) => online) && !(reprobe && options.shutdownLock);
 }
 
 /** Has the daemons set the fail count of a resource on a node. */

@@ -7,6 +7,7 @@
  * command can receive from a newer daemon, is shown with its raw fields.
  */
 import type { Problem } from '../core/base/result.ts';
+import { promotedSuffix } from '../core/config/crm-configuration.ts';
 import { administrationMessages } from './administration.ts';
 import { agentTestMessages } from './agent-test.ts';
 import { agentMessages } from './agents.ts';
@@ -33,6 +34,7 @@ import { protectionMessages } from './protection.ts';
 import { proveMessages } from './prove.ts';
 import { quorumMessages } from './quorum.ts';
 import { reconfigurationMessages } from './reconfiguration.ts';
+import { withoutRepeatedName, withRoleNames } from './resource-names.ts';
 import { respawnMessages } from './respawn.ts';
 import { restartMessages } from './restart.ts';
 import { schedulerMessages } from './scheduler.ts';
@@ -87,8 +89,13 @@ export function describe(problem: Problem): Description {
   const entry = templateOf(problem.code);
   if (entry === undefined) return describeUnknown(problem);
   const fields = withDisplayValues(problem.fields, entry.values ?? {});
-  const fill = (template: string | undefined) => fillTemplate(template ?? '', fields);
-  return { what: fill(entry.what), meaning: fill(entry.meaning), advice: fill(entry.advice) };
+  const fill = (template = '') => withRoleNames(fillTemplate(withoutRepeatedName(template, fields), fields));
+  const isRole = String(fields['group']).endsWith(promotedSuffix);
+  const what =
+    isRole && entry.whatOfRole !== undefined
+      ? fillTemplate(entry.whatOfRole, fields).replaceAll(promotedSuffix, '')
+      : fill(entry.what);
+  return { what, meaning: fill(entry.meaning), advice: fill(entry.advice) };
 }
 
 /** Returns the event and its consequence on one line, without the advice. Logs and lists use this form. */

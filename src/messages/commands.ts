@@ -115,7 +115,8 @@ export const commandMessages = {
   },
   'explain-nothing': {
     what: 'No Pairbeat message contains these words: {words}.',
-    advice: 'Give a problem code, a log line in quotes, or fewer words.',
+    advice:
+      'Give a problem code, a log line in quotes, or fewer words. To learn why a resource runs where it does, run "pairbeat status", or in crm mode "crm explain RESOURCE".',
   },
   'no-split': { what: 'There is no SPLIT to acknowledge.' },
   'option-not-built': { what: '{reason}.' },

@@ -61,8 +61,30 @@ export const crmMessages: MessageTable = {
     advice: 'Write the type as "stonith_admin -I" lists it, for example stonith:fence_ipmilan.',
   },
   'crm-resource-failed': {
-    what: '{resource} is no longer running: {said}[ ({reason})].',
+    what: '{resource} {said}[ ({reason})].',
+    whatOfRole: '{group} is no longer promoted: its monitor returned {exitCode}[ ({reason})].',
+    values: {
+      said: {
+        'not-running': 'is no longer running',
+        failed: 'has failed, as its monitor reports',
+        timeout: 'counts as failed, because its monitor has timed out',
+        stray: 'has failed its monitor of the Stopped role',
+      },
+      exitCode: {
+        '-1': 'no result',
+        0: '0, running unpromoted',
+        1: '1, error',
+        7: '7, not running',
+        9: '9, failed while promoted',
+      },
+    },
     meaning: 'The cluster recovers it according to its on-fail and migration-threshold settings.',
+  },
+  'cleanup-node-offline': {
+    what: 'Nothing was cleared or probed: {node} is offline.',
+    meaning: 'A node loses its failures when it leaves the cluster, and probes all resources when it joins.',
+    advice:
+      'To confirm that a resource whose stop failed on {node} no longer runs there, repeat the command without the node.',
   },
   'planner-gone': {
     what: 'The planner (the process that stores the cluster configuration) exited before it answered.',

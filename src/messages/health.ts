@@ -28,7 +28,10 @@ export const healthMessages = {
     meaning: 'It may still be partly running there, so neither node starts it.',
     advice: 'Stop it by hand on {node}, then run "pairbeat cleanup {group}" there.',
   },
-  'condition-resource-dead': { what: '{resource} of {group} should run on {node}, but it is not running.' },
+  'condition-resource-dead': {
+    what: '{resource} of {group} should run on {node}, but it is not running.',
+    whatOfRole: '{group} should be promoted on {node}, but it is not.',
+  },
   'condition-resource-degraded': {
     what: '{resource} of {group} runs on {node}, but its agent reports it as degraded[: {reason}].',
     advice: 'Check the resource before it fails.',

@@ -35,7 +35,8 @@ export const monitoringMessages = {
   'status-unknown': {
     what: 'The status of {resource} in {group} returned no clear result ({said})[: {reason}].',
     meaning: 'This does not count as a failure. The status is checked again at the next interval.',
-    advice: 'Test the script by hand. If it is slow, raise status_timeout in pairbeat.conf.',
+    advice:
+      'Test the agent by hand. If it is slow, raise status_timeout in pairbeat.conf, or in crm mode the timeout of its monitor.',
   },
   'status-known-again': { what: 'The status of {resource} in {group} works again and reports that it is running.' },
   'monitor-gave-up': {

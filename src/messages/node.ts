@@ -91,6 +91,7 @@ const membership: MessageTable = {
 const groups: MessageTable = {
   'group-starting': {
     what: 'Starting {group} here: {evidence}.',
+    whatOfRole: 'Promoting {group} here; as to the Promoted role, {evidence}.',
     values: {
       evidence: {
         peerConfirmedStopped: 'the peer reported that it does not run it',
@@ -104,13 +105,32 @@ const groups: MessageTable = {
       },
     },
   },
-  'group-running': { what: '{group} runs here, {tookMs} ms after the decision.' },
-  'group-stopped': { what: '{group} is stopped here.' },
+  'group-running': {
+    what: '{group} runs here, {tookMs} ms after the decision.',
+    whatOfRole: '{group} is promoted here, {tookMs} ms after the decision.',
+  },
+  'group-stopped': { what: '{group} is stopped here.', whatOfRole: '{group} is demoted here.' },
   'group-adopted': { what: '{group} was already running here and continues without a restart.' },
   'found-running-at-boot': {
     what: '{group} was found running here at boot ({outcome}), although heartbeat had not started it.',
-    meaning: 'This node now counts as running it. Another program starts it when the machine boots.',
+    meaning: 'This node now counts as running it. Another program may start it when the machine boots.',
     advice: 'Disable its services at boot ("systemctl disable[ {units}]"), because heartbeat must start and stop them.',
+  },
+  'found-running-stray': {
+    what: '{group} was found running here, although the cluster had not started it.',
+    whatOfRole: '{group} was found promoted here, although the cluster had not promoted it.',
+    meaning: 'This node now counts as running it, and either keeps it or stops it.',
+    advice:
+      'Find out who started it: an administrator, another service, or the init system at boot. Only the cluster may start and stop it.',
+  },
+  'found-left-running': {
+    what: '{group} is left from an earlier run of heartbeat, which ended without stopping it.',
+    meaning: 'The peer may have taken it over since then, so it is stopped unless this node can safely keep it.',
+    advice: 'If nobody killed heartbeat, the log before this start shows why it ended.',
+  },
+  'found-state-unknown': {
+    what: 'It is not known whether {group} runs here, because the record of the agent host is damaged.',
+    meaning: 'It is stopped before anything starts.',
   },
   'found-running-kept': {
     what: '{group} was running here before heartbeat was started for the first time, so it is left running.',
@@ -127,6 +147,7 @@ const groups: MessageTable = {
   },
   'group-start-failed': {
     what: '{group} could not be started[: {reason}].',
+    whatOfRole: '{group} could not be promoted[: {reason}].',
     meaning: 'It was stopped again, and the peer is asked to run it. This node does not retry it automatically.',
     advice: 'Fix the cause, then run "pairbeat cleanup {group}".',
   },
@@ -137,6 +158,7 @@ const groups: MessageTable = {
   },
   'group-stop-failed': {
     what: '{group} could not be stopped[: {reason}].',
+    whatOfRole: '{group} could not be demoted[: {reason}].',
     meaning: 'It may still run here, so the peer does not start it.',
     advice: 'Stop it by hand, make sure that it has stopped, then run "pairbeat cleanup {group}".',
   },
@@ -211,7 +233,7 @@ const handover: MessageTable = {
     advice: 'If the peer\'s log keeps showing "Standby in progress", restart heartbeat on {peer}.',
   },
   'takeover-awaited': {
-    what: '{peer} has taken over the groups of this node and may still be starting them.',
+    what: '{peer} has taken over the resources of this node and may still be starting them.',
     meaning: 'They fail back when the peer reports that it is done, or after {waitMs} ms at the latest.',
   },
   'handover-timeout': {

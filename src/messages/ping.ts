@@ -26,7 +26,7 @@ export const pingMessages: MessageTable = {
   },
   'ping-socket-failed': { what: 'A socket for pings could not be opened ({error}).' },
   'ipfail-gives': {
-    what: '{peer} reaches {theirs} ping nodes and this node only {ours}, so this node hands its groups over.',
+    what: '{peer} reaches {theirs} ping nodes and this node only {ours}, so this node hands its resources over.',
   },
   'carrier-gives': {
     what: '{device} has had no carrier for two seconds, so this node hands {groups} over to {peer}, where clients can reach it.',

@@ -6,7 +6,7 @@
 import type { MessageTable } from './template.ts';
 
 export const reconfigurationMessages = {
-  'evidence-heldHere': { what: 'The group already runs on this node, and one of its resources is being started.' },
+  'evidence-heldHere': { what: 'This node already holds it, and starts a part of it.' },
   'reload-begins': { what: '{who} requested a reload of the configuration: {lines} line(s) differ.' },
   'reload-nothing-new': { what: '{who} requested a reload of the configuration: nothing has changed.' },
   'reload-change': { what: '{text}' },
@@ -94,7 +94,7 @@ export const reconfigurationMessages = {
     advice: 'Plan an outage of the group, edit haresources on both nodes by hand, and reload both.',
   },
   'group-changing': {
-    what: 'The resources of {group} have changed in haresources: {stops} to stop, {starts} to start. The others keep running.',
+    what: 'The definition of {group} has changed: {stops} to stop, {starts} to start. Anything else keeps running.',
   },
   'group-renamed': {
     what: '{from} was renamed to {group} and keeps running.',

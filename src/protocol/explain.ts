@@ -5,8 +5,10 @@
  * An entry has the templates `what`, `meaning` and `advice`, in which `{name}` is a placeholder and `[...]` is omitted
  * if its placeholder has no value. Findings, the messages about configuration files, are searched too.
  */
+import { promotedSuffix } from '../core/config/crm-configuration.ts';
 import { type FindingCode, findingCodes, findingText } from '../core/config/messages/finding-texts.ts';
 import { catalogue, type Description, describe, templateOf } from '../messages/catalogue.ts';
+import { withoutRepeatedName } from '../messages/resource-names.ts';
 
 export interface Explanation extends Description {
   readonly code: string;
@@ -60,11 +62,22 @@ const matchLengthMin = 10;
 /** Returns the entry whose template matches the most literal characters of `line`. */
 function explainLine(line: string): Explanation | undefined {
   let best: { readonly code: string; readonly fields: Fields; readonly score: number } | undefined;
-  for (const [code, { what, meaning = '' }] of Object.values(catalogue).flatMap((entry) => Object.entries(entry))) {
+  const templates = Object.values(catalogue)
+    .flatMap((area) => Object.entries(area))
+    .flatMap(([code, { what, whatOfRole, meaning = '' }]) => {
+      // These are the forms that resource-names.ts and `whatOfRole` give the first sentence in crm mode.
+      const forms = new Set([what, withoutRepeatedName(what, { resource: '', group: '' }), whatOfRole ?? what]);
+      return [...forms].map((form) => ({ code, what: form, meaning, isRole: form === whatOfRole }));
+    });
+  for (const { code, what, meaning, isRole } of templates) {
     // A log line has both the event and its meaning, but a user may paste only the first sentence.
     const match = matchLine(`${line} `, `${what} ${meaning} `) ?? matchLine(`${line} `, `${what} `);
     if (match !== undefined && match.score >= matchLengthMin && match.score > (best?.score ?? 0))
-      best = { code, ...match };
+      best = {
+        code,
+        ...match,
+        ...(isRole ? { fields: { ...match.fields, group: `${match.fields['group']}${promotedSuffix}` } } : {}),
+      };
   }
   return best === undefined ? undefined : explainCode(best.code, best.fields);
 }

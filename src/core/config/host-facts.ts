@@ -44,6 +44,8 @@ export interface HostFacts {
   readonly addressRefusal?: (args: readonly string[]) => string | undefined;
   /** Returns the faults in the parameters of `OCF::type::instance`, if the type has a built-in agent. */
   readonly parameterFaults?: (type: string, instance: string) => readonly ParameterFault[];
+  /** Returns the path at which the agent of `OCF::type` is missing, or undefined if it is installed or built in. */
+  readonly missingOcfAgent?: (type: string) => string | undefined;
   readonly authkeysFile?: AuthkeysFile;
   /** The file mode of ha.cf, which may contain passwords of fence devices. */
   readonly haCfMode?: number;

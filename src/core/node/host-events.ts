@@ -195,7 +195,7 @@ const entriesOf = (
 
 /** The inventory is damaged, so the resource may run. A managed one is stopped; an unmanaged one is probed. */
 function handleLostInventory(state: NodeState, group: GroupState, hadFailedStop: boolean): void {
-  if (hadFailedStop || !isUnmanaged(state, group)) return markSuspect(state, group, 'its record is damaged');
+  if (hadFailedStop || !isUnmanaged(state, group)) return markSuspect(state, group, 'found-state-unknown');
   const { key, resources } = group.configuration;
   startProbe(
     state,
@@ -205,12 +205,12 @@ function handleLostInventory(state: NodeState, group: GroupState, hadFailedStop:
 }
 
 function stopUnguarded(state: NodeState, group: NodeState['groups'][number]): void {
-  if (group.ownership === 'running') markSuspect(state, group, 'unguarded');
+  if (group.ownership === 'running') markSuspect(state, group, 'found-left-running');
 }
 
-function markSuspect(state: NodeState, group: NodeState['groups'][number], outcome: string): void {
-  const fields = { group: group.configuration.key, outcome };
-  state.effects.push({ type: 'log', level: 'warning', message: { code: 'found-running-at-boot', fields } });
+function markSuspect(state: NodeState, group: NodeState['groups'][number], code: string): void {
+  const fields = { group: group.configuration.key };
+  state.effects.push({ type: 'log', level: 'warning', message: { code, fields } });
   sendToGroup(state, group, { type: 'suspect' });
 }
 
@@ -224,7 +224,7 @@ export function operationResult(state: NodeState, result: OperationResult, manag
   if (
     handleProbeResult(state, result) ||
     handleCheckResult(state, result, manager) ||
-    handleStoppedMonitorResult(state, result) ||
+    handleStoppedMonitorResult(state, result, manager) ||
     handleNotifyResult(state, result)
   )
     return;

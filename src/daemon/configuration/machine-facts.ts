@@ -11,7 +11,7 @@ import type { FileKind, HostFacts, ScriptFault } from '../../core/config/host-fa
 import { builtInAgentTypes } from '../../core/config/parse/resource.ts';
 import { printIPv6, readIPv6 } from '../../core/config/syntax/ipv6.ts';
 import { addressRefusal } from '../../io/agents/address-check.ts';
-import { installedFallbackFor, parameterFaults } from '../../io/agents/parameter-check.ts';
+import { installedFallbackFor, missingOcfAgent, parameterFaults } from '../../io/agents/parameter-check.ts';
 import { shebangFault } from '../../io/agents/shebang.ts';
 import { missingFenceProgram } from '../../io/fencing/find-device.ts';
 import { machineAddresses } from '../../io/netlink/machine-addresses.ts';
@@ -34,6 +34,7 @@ type MachineFacts = Pick<
   | 'scriptFault'
   | 'addressRefusal'
   | 'parameterFaults'
+  | 'missingOcfAgent'
   | 'machineAddresses'
   | 'haCfMode'
   | 'haCfWritableByOthers'
@@ -74,6 +75,7 @@ export function machineFacts(haDirectory: string): MachineFacts {
     addressRefusal,
     parameterFaults: (type, instance) => parameterFaults(haDirectory, type, instance),
     machineAddresses,
+    missingOcfAgent,
   };
 }
 

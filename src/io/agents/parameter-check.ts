@@ -8,6 +8,8 @@
  * that is missing.
  */
 
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { builtInAgent, fallbackAgent } from '../../../resource-agents/registry.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import type { FallbackAgentFacts, ParameterFault } from '../../core/config/host-facts.ts';
@@ -37,6 +39,12 @@ export function parameterFaults(haDir: string, type: string, instance: string): 
   });
   const valid = agent.validate(read.value);
   return valid.ok ? faults : [...faults, { kind: 'invalid', reason: agent.explain(valid.problem) }];
+}
+
+/** Returns the path at which the agent of `OCF::type` is missing, or undefined if it is installed or built in. */
+export function missingOcfAgent(type: string, ocfRoot = '/usr/lib/ocf'): string | undefined {
+  const path = join(ocfRoot, 'resource.d', 'heartbeat', type);
+  return (builtInAgent(type) ?? fallbackAgent(type)) !== undefined || existsSync(path) ? undefined : path;
 }
 
 /**

@@ -12,7 +12,7 @@ describe('at boot', () => {
     node.nowUs = ms(200);
     node.boot({ adopted: true, inventory: inventoryOf(vip), lastBeatUs: 0 });
     // The group is held, but whether it may stay depends on a probe and on the peer.
-    expect(node.logged).toEqual(['found-running-at-boot']);
+    expect(node.logged).toEqual(['found-left-running']);
     expect(node.operations).toContain('status vip#0');
     expect(node.state.groups[0]!.ownership).toBe('unknown');
   });

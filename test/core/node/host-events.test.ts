@@ -51,7 +51,7 @@ describe('boot', () => {
   ])('releases the addresses first, then stops, what a host runs %s', (_, hello) => {
     const node = new LoneNode();
     node.boot(hello(node));
-    expect(node.logged).toContain('found-running-at-boot');
+    expect(node.logged).toContain('found-left-running');
     const order = node.effects.flatMap((effect) =>
       effect.type === 'releaseAddresses' || (effect.type === 'operation' && effect.operation.action === 'stop')
         ? [effect.type]
@@ -65,7 +65,7 @@ describe('boot', () => {
   it('stops everything when it is not known what an earlier host left running, before it starts anything', () => {
     const node = new LoneNode();
     node.boot({ inventoryLost: true });
-    expect(node.logged).toContain('found-running-at-boot');
+    expect(node.logged).toContain('found-state-unknown');
     expect(node.operations.filter((text) => text.startsWith('stop'))).toEqual([
       'stop vip#1',
       'stop web#0',

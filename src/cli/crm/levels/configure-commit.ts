@@ -19,6 +19,7 @@ import type { Call } from '../context/command.ts';
 import { printError, printRemarks, printWarning } from '../context/output.ts';
 import type { CibSnapshot } from '../context/shell-context.ts';
 import { explainPlacement } from '../preview/explanation.ts';
+import { missingFenceDevice } from '../preview/missing-fence-device.ts';
 import { outagesOf, outageText } from '../preview/outage.ts';
 import { deadlineText, startRollbackTimer } from './confirm.ts';
 import { answerAfterWaiting } from './wait.ts';
@@ -86,6 +87,13 @@ export async function commit(call: Call): Promise<number> {
   context.editing = undefined;
   // `notice` is a warning that the commit is stored on this node only.
   printWarning(context, done.value.notice);
+  // At a prompt, the preview has already said which resources will not start.
+  const unfenced =
+    isForCluster && context.prompt === undefined
+      ? await missingFenceDevice(context, snapshot.cib, after.cib)
+      : undefined;
+  if (unfenced !== undefined) warnings.push(unfenced);
+  printWarning(context, unfenced);
   if (confirmMs !== undefined && !options.json) system.terminal.out(deadlineText(confirmMs, isForCluster));
   // This prints the result and, with `crm --wait`, waits until the cluster has carried out the change.
   return answerAfterWaiting(call, done.value, { ...done.value, ...preview, warnings }, '');

@@ -71,11 +71,12 @@ function cleanUp(
     if (node?.ok === false) return call.refuse(node.problem);
     const selection = { resource, node: node?.value };
     const subject = `the failures of ${resource ?? 'all resources'}${node === undefined ? '' : ` on ${node.value.uname}`}`;
-    const message = `Cleared ${subject}.\n`;
+    const isProbing = options.reprobe && source.isLive;
+    const message = `Cleared ${subject}${isProbing ? ', and requested a new probe' : ''}.\n`;
     if (!source.isLive)
       return commitChange(call, (current) => success({ cib: withoutFailures(current, selection), message }));
     return requestFromDaemon(call, {
-      intent: `clear ${subject}`,
+      intent: `clear ${subject}${isProbing ? ', and request a new probe' : ''}`,
       send: (runDir) => requestCleanup(runDir, cib, selection, options),
       message,
       data: { resource: resource ?? 'all' },

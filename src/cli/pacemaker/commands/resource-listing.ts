@@ -184,7 +184,8 @@ function explainResource(call: Call, cluster: ClusterView, resource: ResourceVie
     call.print(`Resource ${resource.id} is ${isRunning ? 'running' : 'not running'}`);
     if (isStopped) call.print(`Configuration specifies '${resource.id}' should remain stopped`);
     else if (!resource.managed) call.print(`Configuration specifies '${resource.id}' is unmanaged`);
-    else for (const line of obstacles) call.print(line);
+    // A resource also counts as unmanaged while there is no fence device, which only the scheduler's reason reveals.
+    if (!isStopped) for (const line of obstacles) call.print(line);
   }
   const check = element('check', {
     id: top.id,

@@ -14,7 +14,7 @@ import { nearestNode } from '../syntax/nearest-node.ts';
 import { checkBuiltInPrograms } from './built-in-programs.ts';
 import { checkFencing } from './fencing.ts';
 import { checkPingNodes } from './ping-nodes.ts';
-import { checkManager } from './resource-manager.ts';
+import { checkManager, resourceManagerOf } from './resource-manager.ts';
 import { checkTiming } from './timing.ts';
 
 export function checkDirectives(
@@ -27,7 +27,8 @@ export function checkDirectives(
   checkLinks(haCf, reporter);
   checkTiming(haCf, tuning, reporter);
   checkManager(haCf, reporter);
-  checkFailback(haCf, reporter);
+  // In crm mode, stickiness and location constraints decide about failback.
+  if (resourceManagerOf(haCf) !== 'crm') checkFailback(haCf, reporter);
   checkBuiltInPrograms(haCf, effectiveFailback(haCf), reporter);
   checkPingNodes(haCf, host, reporter);
   checkFencing(haCf, tuning, host, reporter);

@@ -19,7 +19,11 @@ export function parsePing(context: ParserContext, word: Word, family: 4 | 6): vo
     addPingNode(context, word, 'ping', [target]);
   } else if (family === 4 && isAbbreviatedIPv4(word.text))
     context.reporter.report('address-abbreviated', word, { address: word.text });
-  else context.reporter.report('ping-name', word, { address: word.text, family });
+  else {
+    const isOtherFamily = family === 4 ? isIPv6Address(withoutZone(word.text).toLowerCase()) : isIPv4Address(word.text);
+    const meant = isOtherFamily ? { directive: family === 4 ? 'ping6' : 'ping' } : {};
+    context.reporter.report('ping-name', word, { address: word.text, family, ...meant });
+  }
 }
 
 /**

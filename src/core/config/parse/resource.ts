@@ -111,6 +111,8 @@ function parseOcf(
     return undefined;
   }
   const resource = word.text.slice(0, 120);
+  const path = host.missingOcfAgent?.(type);
+  if (path !== undefined) reporter.report('resource-agent-missing', word, { type, path });
   // If the type has a built-in agent, the instance's parameters are checked for unknown, ineffective or invalid ones.
   for (const { kind, ...fault } of host.parameterFaults?.(type, instance) ?? [])
     reporter.report(`resource-parameter-${kind}`, word, { resource, type, instance, ...fault });

@@ -444,6 +444,7 @@ function settleNothingFound(state: NodeState, group: GroupState, mayStop: boolea
  * in the log.
  */
 function reportFound(state: NodeState, group: GroupState, probe: Probe): void {
+  const code = foundCode(state, probe);
   probe.isReported = true;
   probe.recorded = true;
   probe.nextProbeUs = state.nowUs + reprobeIntervalUs;
@@ -453,9 +454,15 @@ function reportFound(state: NodeState, group: GroupState, probe: Probe): void {
   if (probe.wasUnmanaged === true) return;
   const services = probe.running.map((index) => resources[index]!).filter((resource) => !isAddress(resource));
   const fields = { group: key, outcome: 'running', units: services.map(({ type }) => type).join(' ') };
-  const problem = { code: 'found-running-at-boot', fields };
+  const problem = { code, fields };
   state.effects.push({ type: 'log', level: 'warning', message: problem });
   if (state.firstStart) raiseAlarm(state, { code: 'found-running-kept', fields: { group: key } }, key);
+}
+
+/** Returns the log code that says where a running resource came from. */
+function foundCode({ bootUs }: NodeState, { recorded, sinceUs }: Probe): string {
+  if (recorded) return 'found-left-running';
+  return sinceUs === bootUs ? 'found-running-at-boot' : 'found-running-stray';
 }
 
 function requestStatus(state: NodeState, group: GroupState, indexes: Iterable<number>, isRetry = false): void {

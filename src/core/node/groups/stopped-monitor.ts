@@ -1,7 +1,8 @@
 /**
  * Runs the monitors with `role=Stopped` in crm mode, which check that a resource is not running where it should be
  * stopped, for example because somebody has started it by hand. The check itself changes nothing, so it delays no plan
- * and no takeover. If it finds the resource, the resource is probed, and probe.ts stops it or keeps it.
+ * and no takeover. If it finds the resource, that counts as a failure. The resource is then probed, and probe.ts stops it
+ * or keeps it.
  *
  * Terms:
  * - In crm mode, a group is one resource or Promoted role.
@@ -12,6 +13,7 @@ import { arm, disarm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
 import { type CrmMonitor, crmResource } from '../../config/crm-configuration.ts';
 import type { OperationResult } from '../agents.ts';
+import type { Manager } from '../manager.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { operationFor } from './group-driver.ts';
@@ -49,11 +51,28 @@ export function settleStoppedMonitors(state: NodeState): void {
 }
 
 /** Applies the result of a check. Returns false if no check with this ID is pending. */
-export function handleStoppedMonitorResult(state: NodeState, { id, outcome }: OperationResult): boolean {
+export function handleStoppedMonitorResult(
+  state: NodeState,
+  { id, outcome }: OperationResult,
+  manager: Manager,
+): boolean {
   const group = state.groups.find(({ stoppedCheck }) => stoppedCheck?.operation === id);
   if (group === undefined) return false;
   group.stoppedCheck = undefined;
-  if (outcome === 'running' && activeMonitorOf(state, group) !== undefined) startProbe(state, group, []);
+  const monitor = activeMonitorOf(state, group);
+  if (outcome !== 'running' || monitor === undefined) return true;
+  const { key } = group;
+  const reason = 'it was running where it should be stopped';
+  manager.handleMonitorFailure(state, group, monitor.intervalMs, {
+    group: key,
+    resource: key,
+    said: 'stray',
+    reason,
+    exitCode: 0,
+  });
+  // The probe decides what becomes of the copy, so the failure is marked as past, and the scheduler plans no recovery.
+  manager.seenRunning(state, group, monitor.intervalMs);
+  startProbe(state, group, []);
   return true;
 }
 

@@ -129,6 +129,31 @@ describe('haresources', () => {
     expect(findings.map(({ code }) => code)).toContain('resource-parameter-unknown');
   });
 
+  test('an OCF agent that is not installed is reported', () => {
+    const { findings } = parse({ haresources: 'node1 OCF::db::main\n' }, { missingOcfAgent: (type) => `/ocf/${type}` });
+    expect(findings.map((finding) => renderFinding(finding)).join('')).toContain('db is not installed as /ocf/db');
+  });
+
+  test.each([
+    ['ping fd00::1', 'ping6 fd00::1'],
+    ['ping6 192.0.2.1', 'ping 192.0.2.1'],
+  ])('"%s" is corrected to the directive for its IP version', (line, meant) => {
+    const { findings } = parse({ haCf: `node node1 node2\nbcast eth0\n${line}\n` }, { addressOf: () => undefined });
+    expect(
+      findings
+        .map((finding) => renderFinding(finding))
+        .join('')
+        .replace(/\s+/g, ' '),
+    ).toContain(meant);
+  });
+
+  test('auto_failback is not asked for in crm mode', () => {
+    const codes = (line: string) =>
+      parse({ haCf: `node node1 node2\nbcast eth0\n${line}\n` }).findings.map(({ code }) => code);
+    expect(codes('crm off')).toContain('auto-failback-legacy');
+    expect(codes('crm on')).not.toContain('auto-failback-legacy');
+  });
+
   test('a space after the backslash is reported', () => {
     expect(found('node1 a \\ \nnode2 b\n')).toEqual(['haresources:1:9 continuation-broken']);
   });

@@ -140,6 +140,12 @@ export const haresourcesTexts = {
     heartbeat: 'accepts',
     problem: ({ type, instance, reason }) => `conf/OCF/${type}/${instance}: the group could not start. ${reason}`,
   },
+  'resource-agent-missing': {
+    severity: 'warning',
+    heartbeat: 'accepts',
+    problem: ({ type, path }) => `the OCF agent ${type} is not installed as ${path}: the group could not start here`,
+    advice: () => 'Install it on both nodes, or correct its name. Most agents are in the package resource-agents.',
+  },
   'resource-script-missing': {
     severity: 'warning',
     heartbeat: 'accepts',

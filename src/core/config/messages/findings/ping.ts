@@ -15,8 +15,8 @@ export const pingTexts = {
       family === 6
         ? `"${address}" is not an IPv6 address`
         : `"${address}" is neither an IPv4 address nor a name in /etc/hosts`,
-    advice: () =>
-      'Write the address itself, or add the name to /etc/hosts. Pairbeat never queries a name server; Heartbeat does, and fails to start if it gets no answer.',
+    advice: ({ address, directive }) =>
+      `${directive ? `Did you mean \`${directive} ${address}\`? ` : ''}Write the address itself, or add the name to /etc/hosts. Pairbeat never queries a name server; Heartbeat does, and fails to start if it gets no answer.`,
   },
   'ping-device-missing': {
     severity: 'warning',
