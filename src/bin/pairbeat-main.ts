@@ -88,6 +88,10 @@ await runAsProcess((argv, terminal) =>
       const { openJournal } = await import('../io/journal/read.ts');
       return openJournal(path);
     },
+    async readHistory(path, sinceMs) {
+      const { readHistory } = await import('../io/journal/history-files.ts');
+      return readHistory(path, sinceMs);
+    },
     async exportJournal(path, file, sinceSeconds) {
       const { exportJournal } = await import('../io/journal/export.ts');
       return exportJournal(path, file, sinceSeconds);

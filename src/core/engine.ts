@@ -15,6 +15,7 @@ import { pingDeadline } from './node/ping/ping-nodes.ts';
 import type { NodeState } from './node/state.ts';
 import { nodeDeadline, stepNode } from './node/step.ts';
 import { isStoreMessage } from './transport/auth/store-messages.ts';
+import { isHistoryMessage } from './transport/codec/history-message.ts';
 import type { Message } from './transport/codec/message.ts';
 import type { TransportEffect } from './transport/effects.ts';
 import type { TransportEvent } from './transport/events.ts';
@@ -45,7 +46,9 @@ export type EngineEffect =
   | Exclude<TransportEffect, { type: 'toNode' }>
   | Exclude<NodeEffect, { type: 'send' } | { type: 'advertise' }>
   /** A message from the peer's configuration store for the local one. It bypasses the node machine and its journal. */
-  | { readonly type: 'storeMessage'; readonly message: Message };
+  | { readonly type: 'storeMessage'; readonly message: Message }
+  /** A message from the peer's event history, which bypasses them too. */
+  | { readonly type: 'historyMessage'; readonly message: Message };
 
 /** The most steps that one event may cause. More would mean that the machines trigger each other endlessly. */
 const hopsMax = 1000;
@@ -138,8 +141,8 @@ export function runTimers(engine: Engine, nowUs: Microseconds, effects: EffectSi
 }
 
 /**
- * Routes the transport's effects. A message for the configuration store is passed on only if the peer is up and the
- * message is from its current run (`isOfPeer`). Otherwise it is dropped.
+ * Routes the transport's effects. A message for the configuration store or the history is passed on only if the peer is
+ * up and the message is from its current run (`isOfPeer`). Otherwise it is dropped.
  */
 function fromTransport(
   { node }: Engine,
@@ -148,11 +151,21 @@ function fromTransport(
   effects: EffectSink,
 ): void {
   for (const effect of produced) {
-    if (effect.type !== 'toNode') effects.push(effect);
-    else if (effect.event.type !== 'message' || !isStoreMessage(effect.event.message))
-      queue.push({ to: 'node', event: effect.event });
-    else if (isOfPeer(node, effect.event)) effects.push({ type: 'storeMessage', message: effect.event.message });
+    if (effect.type !== 'toNode') {
+      effects.push(effect);
+      continue;
+    }
+    const { event } = effect;
+    const type = event.type === 'message' ? bypassOf(event.message) : undefined;
+    if (event.type !== 'message' || type === undefined) queue.push({ to: 'node', event });
+    else if (isOfPeer(node, event)) effects.push({ type, message: event.message });
   }
+}
+
+/** Returns the effect that carries a message past the node machine, or undefined if the message is for that machine. */
+function bypassOf(message: Message): 'storeMessage' | 'historyMessage' | undefined {
+  if (isStoreMessage(message)) return 'storeMessage';
+  return isHistoryMessage(message) ? 'historyMessage' : undefined;
 }
 
 /**

@@ -17,6 +17,7 @@ import { configurationCapability } from '../core/node/membership/configuration-d
 import { reachOptions } from '../core/node/ping/reach-options.ts';
 import type { NodeSettings } from '../core/node/settings.ts';
 import { createNode } from '../core/node/state.ts';
+import { historyCapability } from '../core/transport/codec/history-message.ts';
 import { guardianCapability } from '../core/transport/liveness/guardian-report.ts';
 import { createTransport, type TransportSettings } from '../core/transport/machine.ts';
 import { partsCapability } from '../core/transport/reliability/parts.ts';
@@ -56,7 +57,16 @@ export function createEngine(configuration: Configuration, inputs: EngineInputs)
     // The protocol extensions that this node announces to the peer: states for each group, showing configuration
     // differences, two kinds of compression, the probes of `link-test`, reports about a dead daemon from its guardian
     // process, and messages that are split into several datagrams.
-    capabilities: ['groups', configurationCapability, 'zlib', 'bz2', 'probe', guardianCapability, partsCapability],
+    capabilities: [
+      'groups',
+      configurationCapability,
+      'zlib',
+      'bz2',
+      'probe',
+      guardianCapability,
+      partsCapability,
+      historyCapability,
+    ],
     wallSeconds: inputs.wallSeconds,
     loadAverage: inputs.loadAverage,
   });

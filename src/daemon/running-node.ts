@@ -47,6 +47,7 @@ import { type AgentHostEvents, createAgentHostEvents } from './driver/agent-host
 import { createDriver, type Driver } from './driver/driver.ts';
 import type { DriverPorts } from './driver/driver-ports.ts';
 import { createNetworkEvents, type NetworkEvents } from './driver/network-events.ts';
+import type { EventHistory } from './history/event-history.ts';
 import { createHooks, type Hooks } from './hooks/hooks.ts';
 import { createStartStop, type StartStop } from './hooks/start-stop.ts';
 import { withDebugTrace } from './journal/debug-trace.ts';
@@ -79,6 +80,7 @@ export interface NodeParts {
   readonly engine: Engine;
   readonly journal: Journal;
   readonly recorder: FlightRecorder;
+  readonly history: EventHistory;
   readonly attributeChanged: DriverPorts['attributeChanged'];
   /** Confirms to an agent's script that its attribute change, which carried this ID, has been applied. */
   readonly attributeReceived: (receipt: string) => void;
@@ -148,7 +150,10 @@ export class RunningNode {
     this.#driver = createDriver(parts.engine, {
       ...parts,
       // Alerts, the debug log and crm mode observe the core by wrapping the recorder that writes the journal.
-      journal: afterSteps(alerts.wrapJournal(withDebugTrace(parts.recorder, parts.log)), () => parts.crm?.afterStep()),
+      journal: afterSteps(alerts.wrapJournal(withDebugTrace(parts.recorder, parts.log)), () => {
+        parts.crm?.afterStep();
+        parts.history.afterStep();
+      }),
       loadAverage: () => readLoadAverage(),
       // The guardian needs the deadtime that the peer applies to this node, and the identity under which it reports to
       // the peer if this daemon dies.
@@ -158,6 +163,7 @@ export class RunningNode {
       // Crm mode: requests for a plan, and the peer's messages that replicate the CIB, go to the scheduler's process.
       ask: (question) => parts.crm?.ask(question),
       storeMessage: (message) => parts.crm?.fromPeer(message),
+      historyMessage: (message) => parts.history.fromPeer(message),
       attributeChanged: alerts.wrapAttributeListener(parts.attributeChanged),
       clusterEvent: (event) => {
         this.#hostCache.onClusterEvent(event);
@@ -167,6 +173,7 @@ export class RunningNode {
       exit: (code, keepHost) => void this.#leave(code, keepHost),
       fault: (error) => this.#fault(error),
     });
+    parts.history.connect(parts.engine, this.#driver);
     this.#hostEvents = createAgentHostEvents((event) => this.#driver.feed({ to: 'node', event }), parts.clock);
     this.#networkEvents = createNetworkEvents({ ...parts, watch: parts.networkWatch, driver: this.#driver });
     this.#change = createConfigurationChange({
@@ -334,6 +341,7 @@ export class RunningNode {
       reload: (options) => this.#change.reload(options),
       restart: (who) => this.#alerts.save().then(() => this.#change.restart(who)),
       timeline: (count) => recorder.timeline(clock.nowUs(), count),
+      history: this.#parts.history,
       status: () => this.#status(),
       configuration: () => configurationReport(this.#parts.engine.node),
       linkTest: (durationMs) => linkTester.run(durationMs),
@@ -378,6 +386,7 @@ export class RunningNode {
   #status(): StatusReport {
     const { clock, recorder, network } = this.#parts;
     const nowUs = clock.nowUs();
+    const supervision = this.#supervision.report();
     return buildStatus({
       ...this.#parts,
       nowUs,
@@ -388,7 +397,7 @@ export class RunningNode {
       lastFailover: recorder.lastFailover(nowUs),
       counters: { ...this.#control?.counters(), kernelDropped: network.dropped?.() ?? 0 },
       weightAndSiteOf: (node) => this.#hostCache.weightAndSiteOf(node),
-      supervision: this.#supervision.report(),
+      supervision: { ...supervision, alarms: [...supervision.alarms, ...this.#parts.history.lostCommits.alarms()] },
     });
   }
 

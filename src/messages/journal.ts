@@ -75,12 +75,32 @@ export const journalMessages = {
   'moment-host-lost': { what: 'The agent host was lost: {reason}.' },
   'moment-exit': { what: 'The daemon exits.' },
   'moment-journal-ends': {
-    what: 'The journal of this daemon ends here without a shutdown: the daemon or its machine failed, or it is still running.',
+    what: 'The journal of this daemon ends here without a record of its exit. It may still be running.',
   },
   'moment-core-broke': {
     what: 'The daemon detects an inconsistent internal state and exits, and the guardian stops its resources.',
   },
   'moment-lost': { what: '{records} records were not written: the disk was full or too slow.' },
+  'history-failover': {
+    what: '{kind}: {result} after {ms} ms[, {protection}][ ({phases})].',
+    values: {
+      kind: {
+        crash: 'Failover, because {from} went silent',
+        failure: 'Failover, because a resource failed on {from}',
+        standby: 'Handover from {from}',
+        stop: 'Handover, because {from} shut down',
+        start: 'Start of {from}',
+      },
+    },
+  },
+  'history-gap': { what: '{count} events were not stored: the disk was full or too slow.' },
+  'commit-lost': {
+    what: 'A commit was lost in a split: version {lost} of the configuration was replaced by version {winner}.',
+    meaning:
+      'Both nodes changed the configuration while they were out of contact. Both keep the replaced one as a lost version, digest {digest}.',
+    advice:
+      '"crm history events" shows who made that commit. Commit the change again if it is still needed, then run "pairbeat acknowledge-split" on each node.',
+  },
   'timeline-nothing': {
     what: 'The journal records no start, failover or handover[ since {since}].',
     advice: 'Omit --since to see the most recent incident, however old it is.',

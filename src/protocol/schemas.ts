@@ -4,7 +4,9 @@
  * arguments are refused, to catch typing errors. Results may have unknown fields, because a newer daemon may report
  * more.
  */
+
 import type { FromSchema } from 'json-schema-to-ts';
+import type { HistoryEvent } from '../core/journal/history/event.ts';
 import type { FenceProbeReport } from './fence-probe.ts';
 import type { LinkTestReport } from './link-test.ts';
 import type { FailoverReport, StatusReport } from './status.ts';
@@ -47,6 +49,12 @@ export const argumentSchemas = {
   timeline: {
     type: 'object',
     properties: { count: { type: 'integer', minimum: 1, maximum: 1000 } },
+    additionalProperties: false,
+  },
+  // Returns one page of the history of both nodes, from a time in milliseconds since 1970.
+  history: {
+    type: 'object',
+    properties: { sinceMs: { type: 'integer', minimum: 0 }, count: { type: 'integer', minimum: 1, maximum: 200 } },
     additionalProperties: false,
   },
   // Streams the status whenever it changes.
@@ -175,6 +183,7 @@ export interface VerbArguments {
   readonly status: FromSchema<Schemas['status']>;
   readonly parameters: FromSchema<Schemas['parameters']>;
   readonly timeline: FromSchema<Schemas['timeline']>;
+  readonly history: FromSchema<Schemas['history']>;
   readonly watch: FromSchema<Schemas['watch']>;
   readonly linkTest: FromSchema<Schemas['linkTest']>;
   readonly clientStatus: FromSchema<Schemas['clientStatus']>;
@@ -206,6 +215,8 @@ export interface VerbResults {
   /** The effective value of every scalar directive, as text. */
   readonly parameters: Readonly<Record<string, string>>;
   readonly timeline: TimelineReport;
+  /** The events are oldest first. `nextMs` is present if there are more, and is the `sinceMs` of the next page. */
+  readonly history: { readonly events: readonly HistoryEvent[]; readonly nextMs?: number };
   readonly watch: StatusReport;
   readonly linkTest: LinkTestReport;
   readonly clientStatus: { readonly state: 'online' | 'offline' };
@@ -246,6 +257,8 @@ export interface TimelineReport {
   readonly failovers: readonly FailoverReport[];
   /** The node's recent decisions and actions as text, oldest first. */
   readonly entries: readonly TimelineEntry[];
+  /** The latest events of both nodes, oldest first. Only operators get them, and not from an earlier release. */
+  readonly history?: readonly HistoryEvent[];
 }
 
 export interface TimelineEntry {

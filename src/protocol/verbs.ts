@@ -30,6 +30,7 @@ export const verbs = {
     rights: 'read',
     summary: 'check whether a client program is online on a node: {node, client, timeoutMs?}',
   },
+  history: { rights: 'operate', summary: 'return a page of the events of both nodes: {sinceMs?, count?}' },
   linkTest: { rights: 'operate', summary: 'probe every link for some seconds: {seconds}' },
   standby: { rights: 'operate', summary: 'hand resources over to the peer: {scope, groups?, wait?}' },
   takeover: { rights: 'operate', summary: 'take resources over from the peer: {scope, groups?, wait?}' },
@@ -57,7 +58,10 @@ export const verbs = {
     summary: 'confirm that the peer is off: {node: string, force?: string}',
   },
   fence: { rights: 'admin', summary: 'fence a node, even a live one: {node, action: reset | off | on}' },
-  acknowledgeSplit: { rights: 'operate', summary: 'clear the record of a split brain' },
+  acknowledgeSplit: {
+    rights: 'operate',
+    summary: 'clear the record of a split brain, and of the commits that it has cost',
+  },
   configuration: {
     rights: 'read',
     summary: 'return the normalized configuration lines of both nodes',

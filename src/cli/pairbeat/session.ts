@@ -7,6 +7,7 @@ import type { ConformanceReport } from '../../core/agent-kit/conformance.ts';
 import type { AgentMetaData } from '../../core/agent-kit/meta-data.ts';
 import type { Problem, Result } from '../../core/base/result.ts';
 import type { Authentication, Configuration } from '../../core/config/configuration.ts';
+import type { HistoryEvent } from '../../core/journal/history/event.ts';
 import type { JournalEntry } from '../../core/journal/records.ts';
 import type { HaresourcesCluster } from '../../core/migration/import-cib.ts';
 import type { InstalledScripts } from '../../core/migration/resource.ts';
@@ -60,6 +61,11 @@ export interface PairbeatServices {
   probeFenceDevices(directories: Pick<Directories, 'haDir' | 'stateDir'>): Promise<Result<FenceProbeReport>>;
   /** For `replay` and `timeline`: opens a journal's directory, or one of the files (segments) in it. */
   openJournal(path: string): Promise<Result<AsyncIterable<JournalEntry>>>;
+  /**
+   * For `timeline`: returns the history events of both nodes from `sinceMs` on, and the time of this node's oldest
+   * event. A journal of an earlier release has neither.
+   */
+  readHistory(path: string, sinceMs: number): Promise<{ events: readonly HistoryEvent[]; beginsMs?: number }>;
   /**
    * Writes the records since `sinceSeconds` (seconds since 1970) to a new file as one segment, and returns their
    * number.

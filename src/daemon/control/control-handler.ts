@@ -25,6 +25,7 @@ import type { StatusReport } from '../../protocol/status.ts';
 import { verbs } from '../../protocol/verbs.ts';
 import type { Driver } from '../driver/driver.ts';
 import type { CommandProgress } from '../driver/pending-commands.ts';
+import type { EventHistory } from '../history/event-history.ts';
 import type { ChangeKeysOptions } from '../reload/change-keys.ts';
 import type { ReloadOptions } from '../reload/reload.ts';
 import type { Administration } from './cluster-administration.ts';
@@ -47,6 +48,7 @@ export interface ControlHandlerOptions {
   /** Returns the effective directives. It is called for each request, because a reload changes them. */
   readonly parameters: () => Readonly<Record<string, string>>;
   readonly timeline: (count: number) => TimelineReport;
+  readonly history?: Pick<EventHistory, 'latest' | 'page' | 'lostCommits'>;
   readonly nowMs: () => number;
   readonly self: string;
   readonly peer: string;
@@ -56,6 +58,8 @@ export interface ControlHandlerOptions {
 
 /** The interval at which a `watch` request gets a new status. */
 const watchIntervalMs = 500;
+/** This many history events fit into one answer, even if all are long. */
+const historyPageMax = 200;
 
 export function createControlHandler(options: ControlHandlerOptions): RequestHandler {
   const handle = createVerbHandler(options);
@@ -82,8 +86,17 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
         return Promise.resolve(success(statusFor(caller, options.status())));
       case 'parameters':
         return Promise.resolve(success(options.parameters()));
-      case 'timeline':
-        return Promise.resolve(success(timelineFor(caller, options.timeline(args.count ?? 100))));
+      case 'timeline': {
+        const { count = 100 } = args;
+        // The history quotes agents and names users, so only operators get it.
+        const history = caller.isOperator ? options.history?.latest(Math.min(count, historyPageMax)) : undefined;
+        const report = timelineFor(caller, options.timeline(count));
+        return Promise.resolve(success(history === undefined ? report : { ...report, history }));
+      }
+      case 'history': {
+        const page = options.history?.page(args.sinceMs ?? 0, args.count ?? historyPageMax);
+        return (page ?? Promise.resolve({ events: [] })).then(success);
+      }
       case 'watch':
         return watch(options, caller);
       case 'clientStatus':
@@ -136,6 +149,7 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
       }
       // Clears the record of a past split brain, which the status shows until then.
       case 'acknowledgeSplit':
+        options.history?.lostCommits.acknowledge();
         return runCommand({ verb }, caller);
       case 'configuration':
         return Promise.resolve(success(configurationFor(caller, options.configuration())));

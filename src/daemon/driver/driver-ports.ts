@@ -39,6 +39,8 @@ export interface DriverPorts {
   readonly ask?: (question: CrmQuestion) => void;
   /** Crm mode: delivers a message from the peer's configuration store to the local one. */
   readonly storeMessage?: (message: Message) => void;
+  /** Delivers a message from the peer's event history to the local one. */
+  readonly historyMessage?: (message: Message) => void;
   /** Called after each keepalive, which shows that the daemon is working. */
   readonly keepaliveSent?: () => void;
   /**

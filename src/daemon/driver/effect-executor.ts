@@ -55,6 +55,8 @@ export class EffectExecutor {
       // Crm mode: a message from the peer that replicates the CIB.
       case 'storeMessage':
         return ports.storeMessage?.(effect.message);
+      case 'historyMessage':
+        return ports.historyMessage?.(effect.message);
       case 'ping':
         return ports.ping.send(effect.targets);
       // The agent host takes each keepalive as a sign that this daemon still works.

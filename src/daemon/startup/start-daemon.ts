@@ -53,6 +53,9 @@ import { openRecords, readBootId } from '../state/records.ts';
 import { createRunRecord } from '../state/run-record.ts';
 import { productVersion } from '../version.ts';
 import { keepReserve, retryWhileDiskFull } from './full-disk.ts';
+import { journalShares } from '../../core/journal/history/event.ts';
+import { EventHistory } from '../history/event-history.ts';
+import { observedLog } from '../history/observed-log.ts';
 
 export interface DaemonOptions {
   readonly directories: Directories;
@@ -75,12 +78,23 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   const clock = createClock();
   const secrets = new DaemonSecrets();
   secrets.learnConfiguration(options.configuration);
-  const log = createLogger({
+  const journalDirectory = join(directories.stateDir, 'journal');
+  const { journalMaxBytes, journalSegments } = options.configuration.tuning;
+  const { segmentBytes, historyBytes } = journalShares(journalMaxBytes, journalSegments);
+  const history = new EventHistory({
+    directory: journalDirectory,
+    node: options.configuration.localNode,
+    historyBytes,
+    maskOutput: secrets.maskOutput,
+    nowUs: () => clock.nowUs(),
+  });
+  const logger = createLogger({
     maskOutput: secrets.maskOutput,
     configuration: options.configuration.logging,
     messageText: describeLine,
     identifier: 'heartbeat',
   });
+  const log = observedLog(logger, history);
   for (const warning of options.warnings) log.write('warning', warning);
   // The cryptographic functions are checked against known results, because a broken library could accept any packet.
   const selfTest = testAuthentication(options.configuration.authentication, nodeHashes);
@@ -104,6 +118,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   const disk = createDurableFiles(directories.stateDir, {
     onDamage: (problem) => log.child('disk').write('error', problem),
   });
+  await history.lostCommits.open(disk, log);
   // The records are what earlier daemons stored, such as failed stops. The callback is for later: a running daemon
   // needs another generation after it has hung for a deadtime, or when the peer demands one of `atLeast`.
   const records = await openRecords(disk, async (atLeast = 0) => {
@@ -144,9 +159,9 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     ...watchdogSettings(configuration),
   });
   const journal = createJournal({
-    directory: join(directories.stateDir, 'journal'),
-    maxBytes: configuration.tuning.journalMaxBytes,
-    segments: configuration.tuning.journalSegments,
+    directory: journalDirectory,
+    maxBytes: segmentBytes,
+    segments: journalSegments,
     nowUs: () => clock.nowUs(),
     wallSeconds: () => clock.wallSeconds(),
     version: productVersion,
@@ -156,7 +171,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   const recorder = createFlightRecorder({
     self: configuration.localNode,
     engine: engine.value,
-    sink: journal,
+    sink: history.watching(journal),
     describeLine: (message) => describeLine(maskMessage(message, secrets.maskOutput)),
     learnSecrets: (event) => secrets.learnEvent(event),
     onFault: (problem) => log.child('journal').write('error', problem),
@@ -185,6 +200,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     engine: engine.value,
     journal,
     recorder,
+    history,
     attributeChanged: attributes.write,
     // A receipt tells a waiting script that its attribute change has been applied.
     attributeReceived: attributes.writeReceipt,

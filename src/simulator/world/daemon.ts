@@ -386,6 +386,7 @@ export class Daemon {
         return;
       // These effects go to other processes, the journal or a client, and change nothing in the simulated world.
       case 'storeMessage':
+      case 'historyMessage':
       case 'clusterEvent':
       case 'record':
       case 'attribute':

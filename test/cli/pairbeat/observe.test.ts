@@ -214,6 +214,7 @@ describe('pairbeat observe', () => {
           ...(authentication === undefined ? {} : { authentication }),
         }),
       ),
+    readHistory: () => Promise.reject(new Error('not asked for')),
     openJournal: () => Promise.reject(new Error('not asked for')),
     exportJournal: () => Promise.reject(new Error('not asked for')),
     serve: () => Promise.resolve(failure('serve-address-unusable')),

@@ -7,6 +7,7 @@ import { runPairbeat } from '../../../src/cli/pairbeat/pairbeat.ts';
 import type { PairbeatServices } from '../../../src/cli/pairbeat/session.ts';
 import { failure, success } from '../../../src/core/base/result.ts';
 import { exportJournal } from '../../../src/io/journal/export.ts';
+import { readHistory } from '../../../src/io/journal/history-files.ts';
 import { openJournal } from '../../../src/io/journal/read.ts';
 import { nodeHashes } from '../../../src/io/system/hashes.ts';
 import { type FakeDaemon, startFakeDaemon, temporaryDirectory } from '../fake-daemon.ts';
@@ -38,6 +39,7 @@ const services: PairbeatServices = {
   whyCannotStart: () => Promise.resolve(undefined),
   testLinksAlone: (_haDir, { port }) => Promise.resolve(failure('link-test-nobody', { peer: 'node2', port })),
   openJournal,
+  readHistory,
   exportJournal,
   serve: () => Promise.resolve(failure('serve-address-unusable')),
   collectReport: () => Promise.resolve(failure('report-failed')),

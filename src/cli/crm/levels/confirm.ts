@@ -18,6 +18,7 @@ import { parseCib } from '../../../core/cib/xml.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
 import type { Call } from '../context/command.ts';
+import { rolledBackEntries } from '../context/rolled-back.ts';
 import type { CibSnapshot, ShellContext } from '../context/shell-context.ts';
 import { answerAfterWaiting } from './wait.ts';
 
@@ -91,8 +92,9 @@ export async function undoCommits(
   if (!snapshot.ok) return call.refuse(snapshot.problem);
   const source = await context.source();
   if (!source.ok) return call.refuse(source.problem);
-  dropRolledBackEntries(context, source.value.name, snapshot.value.cib);
-  const entries = context.undo.list(source.value.name);
+  const recorded = context.undo.list(source.value.name);
+  const rolledBack = rolledBackEntries(recorded, snapshot.value.cib);
+  const entries = recorded.filter((entry) => !rolledBack.has(entry));
   const at = entries.findIndex((entry, index) => isSelected(entry, entries.length - index));
   const first = entries[at];
   if (first === undefined) return call.refuse({ code: 'crm-nothing-to-undo', fields: { source: source.value.name } });
@@ -106,7 +108,7 @@ export async function undoCommits(
   if (!done.ok) return call.refuse(done.problem);
   if (!context.options.dryRun) {
     // The undo's own commit is dropped too, so that the next undo goes further back.
-    context.undo.drop(source.value.name, entries.length - at + 1);
+    context.undo.drop(source.value.name, recorded.length - recorded.indexOf(first) + 1);
     for (const { token } of entries.slice(at))
       if (token !== undefined) rmSync(context.undo.pendingPath(token), { force: true });
     // This undo has already reverted the unconfirmed commit. Confirming ends its deadline, so that later commits are
@@ -131,17 +133,6 @@ export async function undoCommits(
  */
 const versionPrefixOf = ({ attributes: { admin_epoch: adminEpoch = '0', epoch = '0' } }: Cib): string =>
   `${adminEpoch}.${epoch}.`;
-
-/** Removes the newest undo entries if the cluster has already rolled their commits back. */
-function dropRolledBackEntries(context: ShellContext, source: string, now: Cib): void {
-  for (let last = context.undo.list(source).at(-1); last !== undefined; last = context.undo.list(source).at(-1)) {
-    const [before, after] = [parseCib(last.before), parseCib(last.after)];
-    const isRolledBack =
-      before.ok && after.ok && sameConfiguration(before.value.cib, now) && !sameConfiguration(after.value.cib, now);
-    if (!isRolledBack) return;
-    context.undo.drop(source, 1);
-  }
-}
 
 const sameConfiguration = (left: { configuration: unknown }, right: { configuration: unknown }): boolean =>
   JSON.stringify(left.configuration) === JSON.stringify(right.configuration);

@@ -15,10 +15,14 @@ import { paint, span, type Tone, wrap } from '../../common/text.ts';
 import { formatTime } from '../../common/time.ts';
 import { phaseBars } from './timeline-text.ts';
 
+/** Formats incidents without the notes on clocks and ownership. */
+export function incidentsText(terminal: Terminal, { nodes, incidents }: MergedTimeline): string {
+  return incidents.map((incident) => incidentText(terminal, incident, nodes)).join('\n');
+}
+
 export function mergedText(terminal: Terminal, timeline: MergedTimeline): string {
-  const { nodes, clocks, incidents, both } = timeline;
-  const incidentsText = incidents.map((incident) => incidentText(terminal, incident, nodes)).join('\n');
-  return `${incidentsText}\n${clocksText(terminal, nodes, clocks)}${doubleOwnershipText(terminal, clocks, both)}`;
+  const { nodes, clocks, both } = timeline;
+  return `${incidentsText(terminal, timeline)}\n${clocksText(terminal, nodes, clocks)}${doubleOwnershipText(terminal, clocks, both)}`;
 }
 
 /** Returns the timeline for `--json`, with a description added to each moment. */

@@ -1,16 +1,18 @@
 /**
  * Formats the default output of `pairbeat timeline`: a bar chart of the phases of each recent failover, followed by the
- * daemon's recent events.
+ * latest events of both nodes. Other users than operators, and an earlier daemon, get only this daemon's own.
  */
 import { plainText } from '../../../messages/plain-text.ts';
 import type { TimelineReport } from '../../../protocol/schemas.ts';
 import type { FailoverReport } from '../../../protocol/status.ts';
+import { historyText } from '../../common/history-text.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { age, paint, span, wrap } from '../../common/text.ts';
 
-export function timelineText(terminal: Terminal, { failovers, entries }: TimelineReport): string {
+export function timelineText(terminal: Terminal, { failovers, entries, history = [] }: TimelineReport): string {
   const drawn = failovers.map((failover) => waterfall(terminal, failover)).join('\n');
   const head = drawn === '' ? 'No failover since this daemon started.\n' : drawn;
+  if (history.length > 0) return `${head}\n${historyText(terminal, history)}`;
   const list = entries.map((entry) => {
     const when = `${age(entry.agoMs)} ago`.padStart(12);
     return wrap(entry.text, terminal.columns, ' '.repeat(14), `${when}  `);
@@ -19,7 +21,8 @@ export function timelineText(terminal: Terminal, { failovers, entries }: Timelin
 }
 
 const kinds = {
-  crash: 'Crash',
+  // A silent peer may have crashed, or only be cut off.
+  crash: 'Loss',
   standby: 'Handover',
   stop: 'Graceful stop',
   start: 'Start',

@@ -1,7 +1,7 @@
 /**
- * `pairbeat timeline`: shows how long each phase of the last failovers took, from the running daemon. With `--last`,
- * `--since`, `--peer` or `--journal`, it reads the journal instead, and lists each incident step by step. `--export`
- * writes a part of the journal for the peer.
+ * `pairbeat timeline`: shows how long each phase of the last failovers took, from the running daemon. `--since` lists
+ * the event history of both nodes. With `--last`, `--steps` or `--peer`, or if there is no history, it reads the journal
+ * instead, and lists each incident step by step. `--export` writes a part of the journal for the peer.
  *
  * The journal is the daemon's recording of its events on disk, so it also covers earlier runs of the daemon.
  *
@@ -18,6 +18,7 @@ import { parseTime } from '../../common/time.ts';
 import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { mergedText, withMomentTexts } from './incident-text.ts';
+import { historyJson, historySince, historySinceText } from './timeline-history.ts';
 import { timelineOf } from './timeline-journal.ts';
 import { timelineText } from './timeline-text.ts';
 
@@ -25,6 +26,7 @@ interface TimelineOptions extends CommonOptions {
   readonly count?: number;
   readonly last?: boolean;
   readonly since?: string;
+  readonly steps?: boolean;
   readonly peer?: string;
   readonly journal?: string;
   readonly export?: string;
@@ -33,10 +35,11 @@ interface TimelineOptions extends CommonOptions {
 export function addTimeline(program: Command, session: Session): void {
   const command = program
     .command('timeline')
-    .description('show the phases of the last failovers, or the incidents in the journal')
-    .option('--count <n>', "number of the daemon's recent events to show", wholeNumber(1, 1000))
+    .description('show the last failovers with their phases, and the events of both nodes')
+    .option('--count <n>', 'number of recent events to show', wholeNumber(1, 1000))
     .option('--last', "show the last incident in this node's journal")
-    .option('--since <when>', 'show all incidents since: 14:30, "2026-11-25 14:30:05", 10m (ago)')
+    .option('--since <when>', 'show the events of both nodes since: 14:30, "2026-11-25 14:30:05", 30d (ago)')
+    .option('--steps', "with --since, show the incidents in this node's journal step by step")
     .option('--peer <path>', "add the peer's journal (a copy of its directory, or a file from --export)")
     .option('--journal <path>', "read this journal instead of this node's")
     .option('--export <file>', 'write the journal since --since (default: 1h) to a file, for --peer on the peer')
@@ -51,6 +54,8 @@ export function addTimeline(program: Command, session: Session): void {
     if (file !== undefined && (last === true || peer !== undefined))
       warn(invocation, '--last and --peer have no effect with --export');
     else if (last === true && since !== undefined) warn(invocation, '--last has no effect with --since');
+    if (options.steps === true && (since === undefined || file !== undefined))
+      warn(invocation, '--steps has an effect only with --since, and without --export');
     session.finish(
       fromFiles
         ? await printFromJournal(invocation, session, options)
@@ -81,6 +86,11 @@ async function printFromJournal(invocation: Invocation, session: Session, option
     const records = written.value;
     const text = `${records} records written to ${file}. Copy it to the peer, and run there: pairbeat timeline --last --peer ${file}\n`;
     return succeed(invocation, { export: { file, records } }, () => text);
+  }
+  if (since.value !== undefined && peer === undefined && options.steps !== true) {
+    const history = await historySince(services, journal, since.value, invocation.json);
+    if (history !== undefined)
+      return succeed(invocation, historyJson(history), () => historySinceText(terminal, history));
   }
   // This reads the journal, merges in the peer's if given, and keeps the incidents since that time, or else the last
   // one.

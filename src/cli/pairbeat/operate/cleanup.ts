@@ -32,10 +32,17 @@ export function addAcknowledgeSplit(program: Command, session: Session): void {
     const status = await ask(runDir, 'status', {});
     if (!status.ok) return session.finish(fail(invocation, status.problem));
     const { split } = status.value;
-    if (split === undefined) return session.finish(fail(invocation, { code: 'no-split', fields: {} }));
+    const lostCommits = status.value.alarms.filter(({ code }) => code === 'commit-lost').length;
+    if (split === undefined && lostCommits === 0)
+      return session.finish(fail(invocation, { code: 'no-split', fields: {} }));
     const answer = await ask(runDir, 'acknowledgeSplit', {});
     if (!answer.ok) return session.finish(fail(invocation, answer.problem));
-    const text = () => `Acknowledged the split brain in which ${split.groups.join(', ')} ran on both nodes.\n`;
-    session.finish(succeed(invocation, { split }, text));
+    const splitText =
+      split === undefined
+        ? ''
+        : `Acknowledged the split brain in which ${split.groups.join(', ')} ran on both nodes.\n`;
+    const commitsText = lostCommits === 0 ? '' : `Acknowledged the loss of ${lostCommits} commit(s) on this node.\n`;
+    const acknowledged = { ...(split === undefined ? {} : { split }), ...(lostCommits === 0 ? {} : { lostCommits }) };
+    session.finish(succeed(invocation, acknowledged, () => splitText + commitsText));
   });
 }

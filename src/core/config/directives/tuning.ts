@@ -115,7 +115,7 @@ export const tuningDirectives = [
     shape: { kind: 'integer', minimum: 65_536, maximum: 1_073_741_824 },
     usage: 'bytes',
     default: '8388608',
-    summary: 'The size at which the journal begins a new segment.',
+    summary: 'The space for each segment of the journal. A quarter of it goes to the event history of the two nodes.',
   },
   {
     ...common,

@@ -75,6 +75,9 @@ export function createEpochReader(): EpochReader {
   let last: LastStatus = { event: undefined };
   /** True while the daemon whose steps are read has started and has not recorded its exit. */
   let isDaemonRunning = false;
+  /** True from a daemon's exit until the next one starts. It may still begin a segment in that time. */
+  let hasExited = false;
+  let isCrmMode = false;
 
   /** Begins a new epoch if the segment, which is one file of the journal, belongs to another boot. */
   function beginEpochOnNewBoot(segment: SegmentRecord): void {
@@ -96,6 +99,7 @@ export function createEpochReader(): EpochReader {
     });
     runSpans = new RunSpans();
     isDaemonRunning = false;
+    hasExited = false;
   }
 
   function closeEpoch(epoch: MutableEpoch): void {
@@ -109,6 +113,16 @@ export function createEpochReader(): EpochReader {
     isDaemonRunning = false;
     operations.clear();
   }
+
+  /** Corrects the end of the previous daemon, which has recorded no exit: it restarted in place, or the disk was full. */
+  function endedOnPurpose(epoch: MutableEpoch): void {
+    daemonGone(epoch);
+    const end = epoch.moments.at(-1);
+    if (end?.code === 'moment-journal-ends') epoch.moments.splice(-1, 1, { ...end, code: 'moment-exit' });
+  }
+
+  /** Returns the name that users know. In crm mode that is the CIB's ID, also for an address. */
+  const nameOf = ({ group, resource }: Operation): string => (isCrmMode ? group : resource.written);
 
   function note(
     epoch: MutableEpoch,
@@ -136,6 +150,7 @@ export function createEpochReader(): EpochReader {
     const { nowUs: us } = event;
     switch (event.type) {
       case 'boot':
+        if (event.predecessor !== undefined && event.predecessor.end.kind !== 'crash') endedOnPurpose(epoch);
         return booted(epoch, us, event.generation, event.hello);
       // The first keepalive of the peer, or with `returning` the first after a silence.
       case 'peerHeard':
@@ -170,6 +185,7 @@ export function createEpochReader(): EpochReader {
   function booted(epoch: MutableEpoch, us: Microseconds, generation: number, hello: HostHello): void {
     daemonGone(epoch);
     isDaemonRunning = true;
+    hasExited = false;
     // `hello` is the agent host's greeting to a new daemon, with the resources that it has started. `written` is their
     // ID.
     const running = hello.inventory.filter(({ state }) => state === 'running').map(({ resource }) => resource.written);
@@ -196,7 +212,7 @@ export function createEpochReader(): EpochReader {
     operations.delete(result.id);
     const { action, resource, group } = operation;
     const { startedUs, finishedUs: us, announcedUs, outcome, reason } = result;
-    const fields = { resource: resource.written, group, ms: Math.max(0, us - startedUs) / usPerMs };
+    const fields = { resource: nameOf(operation), group, ms: Math.max(0, us - startedUs) / usPerMs };
     if (outcome !== 'done')
       return note(epoch, us, action === 'stop' ? 'stop' : 'start', 'moment-failed', {
         ...{ ...fields, action, outcome },
@@ -219,7 +235,7 @@ export function createEpochReader(): EpochReader {
         const { action, group, resource, id } = operation;
         if (action !== 'start' && action !== 'stop') return;
         operations.set(id, operation);
-        if (action === 'stop') return note(epoch, us, 'stop', 'moment-stops', { resource: resource.written, group });
+        if (action === 'stop') return note(epoch, us, 'stop', 'moment-stops', { resource: nameOf(operation), group });
         // This records whether the resource may run on both nodes. A restart in place does not tell, so it is skipped.
         if (evidence?.kind !== 'heldHere') runSpans.permitted(resource.written, evidence?.kind === 'shared');
         // The start of a group's first resource marks the decision. Evidence is shown only there and for a restart in
@@ -232,7 +248,7 @@ export function createEpochReader(): EpochReader {
           us,
           first ? 'decide' : 'start',
           'moment-starts',
-          { resource: resource.written, group },
+          { resource: nameOf(operation), group },
           shown,
         );
       }
@@ -240,7 +256,7 @@ export function createEpochReader(): EpochReader {
       case 'releaseAddresses': {
         for (const operation of effect.operations) operations.set(operation.id, operation);
         if (effect.operations.length === 0) return;
-        const resources = effect.operations.map(({ resource }) => resource.written).join(' ');
+        const resources = effect.operations.map(nameOf).join(' ');
         return note(epoch, us, 'stop', 'moment-releases', { resources });
       }
       case 'fence':
@@ -254,6 +270,7 @@ export function createEpochReader(): EpochReader {
         return takeMilestone(epoch, effect.record);
       case 'exit':
         isDaemonRunning = false;
+        hasExited = true;
         // With `keepHost`, the agent host and its resources keep running for the next daemon.
         runSpans.exit(us, effect.keepHost);
         return note(epoch, us, '', 'moment-exit', {});
@@ -295,13 +312,14 @@ export function createEpochReader(): EpochReader {
     if (record.kind === 'checkpoint') {
       last = { event: undefined };
       // A checkpoint is a copy of the whole state, and gives the names of the nodes.
-      const names = (record.state as { node?: { options?: { self?: string; peer?: string } } } | undefined)?.node
-        ?.options;
+      const { node } = (record.state ?? {}) as { node?: { options?: { self?: string; peer?: string }; crm?: unknown } };
+      const names = node?.options;
+      isCrmMode = node?.crm !== undefined;
       if (names?.self !== undefined) epoch.node = names.self;
       if (names?.peer !== undefined) epoch.peer = names.peer;
       // Step 0 is the start of a new daemon, so the previous one is gone.
       if (record.step === 0) daemonGone(epoch);
-      else isDaemonRunning = true;
+      else isDaemonRunning = !hasExited;
     } else if (record.kind === 'packets' && record.said !== undefined) {
       // In a record of packet counts, `said` is this node's newest message and its send time.
       const newest = epoch.sent.at(-1);

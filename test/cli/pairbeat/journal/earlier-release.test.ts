@@ -6,10 +6,11 @@ import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { runPairbeat } from '../../../../src/cli/pairbeat/pairbeat.ts';
 import type { PairbeatServices } from '../../../../src/cli/pairbeat/session.ts';
+import { readHistory } from '../../../../src/io/journal/history-files.ts';
 import { openJournal } from '../../../../src/io/journal/read.ts';
 import { run } from '../../run-command.ts';
 
-const services = { version: '0.1.0', openJournal } as unknown as PairbeatServices;
+const services = { version: '0.1.0', readHistory, openJournal } as unknown as PairbeatServices;
 const directory = join(import.meta.dirname, '../../../data/release-838c15b');
 const pairbeat = (...words: readonly string[]) => run((terminal) => runPairbeat(words, terminal, services));
 

@@ -5,11 +5,12 @@ import { afterAll, beforeAll, expect, it } from 'vitest';
 import { runPairbeat } from '../../../../src/cli/pairbeat/pairbeat.ts';
 import type { PairbeatServices } from '../../../../src/cli/pairbeat/session.ts';
 import { exportJournal } from '../../../../src/io/journal/export.ts';
+import { readHistory } from '../../../../src/io/journal/history-files.ts';
 import { openJournal } from '../../../../src/io/journal/read.ts';
 import { expectGolden, type Run, run, transcribe } from '../../run-command.ts';
 import { writeSplit } from './split-journals.ts';
 
-const services = { version: '0.1.0', openJournal, exportJournal } as unknown as PairbeatServices;
+const services = { version: '0.1.0', readHistory, openJournal, exportJournal } as unknown as PairbeatServices;
 let directory: string;
 let zone: string | undefined;
 beforeAll(() => {

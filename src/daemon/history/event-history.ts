@@ -1,0 +1,213 @@
+/**
+ * The daemon's event history: the decisions, failures, commits and failovers of both nodes, kept for a month or more.
+ * The step journal beside it has every step, and so lasts only hours.
+ *
+ * The events are the log messages from the level `notice` up, and what `journal-watcher.ts` adds. Successful monitors
+ * and keepalives log nothing, so an idle pair writes and sends nothing. Noting an event only queues it. Its text is
+ * built, stored and sent to the peer a moment later, so that none of this delays a takeover.
+ */
+import type { LogLevel } from '../../core/base/log-level.ts';
+import type { Problem } from '../../core/base/result.ts';
+import type { Engine } from '../../core/engine.ts';
+import { byTime, type HistoryEvent } from '../../core/journal/history/event.ts';
+import { Folding } from '../../core/journal/history/folding.ts';
+import type { StepSink } from '../../core/journal/recording/step-writer.ts';
+import { historyCapability } from '../../core/transport/codec/history-message.ts';
+import type { Message } from '../../core/transport/codec/message.ts';
+import { type HistoryPage, readHistoryPage } from '../../io/journal/history-files.ts';
+import { type HistoryStore, openHistoryStore } from '../../io/journal/history-store.ts';
+import { withoutSecrets } from '../../io/log/pino-logger.ts';
+import { describe, describeLine } from '../../messages/catalogue.ts';
+import type { Driver } from '../driver/driver.ts';
+import { createLostCommits, type LostCommits } from '../state/lost-commits.ts';
+import { HistoryExchange } from './exchange.ts';
+import { JournalWatcher } from './journal-watcher.ts';
+
+export interface EventHistoryOptions {
+  readonly directory: string;
+  readonly node: string;
+  /** The space for the events of each node. */
+  readonly historyBytes: number;
+  readonly nowUs: () => number;
+}
+
+interface Noted extends Pick<HistoryEvent, 'atMs' | 'code' | 'subject' | 'folded' | 'failover'> {
+  readonly level: LogLevel;
+  readonly fields: Problem['fields'];
+}
+
+/** Agents change attributes all the time, and the values may be confidential. */
+const routineCodes: ReadonlySet<string> = new Set(['attribute-changed']);
+/** The first of these fields that a message has is its subject. */
+const subjectFields = ['group', 'resource', 'link', 'device', 'who'];
+const storeDelayMs = 100;
+/** The number of events that are stored before other work gets its turn. */
+const eventsPerTurn = 16;
+const textMax = 600;
+const subjectMax = 200;
+
+export class EventHistory {
+  /** The commits that a split has cost, which the status shows as alarms. */
+  readonly lostCommits: LostCommits;
+  readonly #options: EventHistoryOptions;
+  readonly #own: HistoryStore;
+  readonly #copies: HistoryStore;
+  readonly #folding: Folding<Noted>;
+  readonly #watcher: JournalWatcher;
+  /** The events that are not stored yet. Folding bounds their number. */
+  readonly #queue: Noted[] = [];
+  #engine: Engine | undefined;
+  #exchange: HistoryExchange | undefined;
+  #storeTimer: NodeJS.Timeout | undefined;
+  #foldTimer: NodeJS.Timeout | undefined;
+  #dropped = 0;
+
+  constructor(options: EventHistoryOptions) {
+    this.#options = options;
+    this.lostCommits = createLostCommits(options.nowUs);
+    this.#own = openHistoryStore(options.directory, 'own', options.historyBytes);
+    this.#copies = openHistoryStore(options.directory, 'peer', options.historyBytes);
+    this.#folding = new Folding(options.historyBytes);
+    for (const event of this.#own.recent()) this.#folding.restore(event);
+    this.#watcher = new JournalWatcher((message, details) => {
+      const { agoMs = 0, ...rest } = details ?? {};
+      this.#note('notice', message, { atMs: Date.now() - agoMs, ...rest });
+    }, options.nowUs);
+  }
+
+  /** Takes each message of the daemon's log. */
+  logged(level: LogLevel, message: Problem): void {
+    if (level === 'debug' || level === 'info' || routineCodes.has(message.code)) return;
+    this.lostCommits.logged(message);
+    this.#note(level, message, { atMs: Date.now() });
+  }
+
+  /** Returns a sink that writes to the step journal, and shows each record to the history. */
+  watching(journal: StepSink): StepSink {
+    return {
+      isSegmentDue: () => journal.isSegmentDue(),
+      beginSegment: () => journal.beginSegment(),
+      append: (record) => {
+        journal.append(record);
+        this.#watcher.take(record);
+      },
+    };
+  }
+
+  /** Begins the exchange with the peer. */
+  connect(engine: Engine, driver: Pick<Driver, 'feed'>): void {
+    const { peer } = engine.node.options;
+    this.#engine = engine;
+    this.#exchange = new HistoryExchange({
+      own: this.#own,
+      copies: this.#copies,
+      peer,
+      hasSerialLink: (engine.transport.options.serialLinks?.length ?? 0) > 0,
+      send: (message) =>
+        driver.feed({ to: 'transport', event: { type: 'send', nowUs: this.#options.nowUs(), message, dest: peer } }),
+    });
+  }
+
+  /** Called after each step of the core, to notice that the peer has come or gone. */
+  afterStep(): void {
+    if (this.#engine === undefined) return;
+    const { node, transport } = this.#engine;
+    const isReader = node.peer.presence === 'up' && transport.peer?.capabilities.includes(historyCapability) === true;
+    this.#exchange?.setPeer(isReader ? node.peer.generation : undefined);
+  }
+
+  fromPeer(message: Message): void {
+    this.#exchange?.receive(message);
+  }
+
+  /** Returns the newest events of both nodes, oldest first. */
+  latest(count: number): HistoryEvent[] {
+    while (this.#queue.length > 0) this.#storeSome();
+    return [...this.#own.recent(), ...this.#copies.recent()].sort(byTime).slice(-count);
+  }
+
+  page(sinceMs: number, count: number): Promise<HistoryPage> {
+    return readHistoryPage(this.#options.directory, sinceMs, count);
+  }
+
+  /** Writes everything that is queued or counted, before the process exits. */
+  flushSync(): void {
+    this.#watcher.noteFailover();
+    this.#queueFolded(Number.POSITIVE_INFINITY);
+    while (this.#queue.length > 0) this.#storeSome();
+    this.#own.flushSync();
+    this.#copies.flushSync();
+  }
+
+  #note(level: LogLevel, { code, fields }: Problem, details: Pick<Noted, 'atMs' | 'failover'>): void {
+    const name = subjectFields.find((field) => field in fields);
+    const subject = name === undefined ? {} : { subject: String(fields[name]).slice(0, subjectMax) };
+    const noted = { level, code, fields, ...subject, ...details };
+    if (this.#folding.admit(noted)) this.#enqueue(noted);
+    else this.#checkFoldedLater();
+  }
+
+  #enqueue(noted: Noted): void {
+    this.#queue.push(noted);
+    this.#storeAfter(storeDelayMs);
+  }
+
+  /** The timer runs only while events are being counted. A minute is the shortest window of folding. */
+  #checkFoldedLater(): void {
+    this.#foldTimer ??= setTimeout(() => {
+      this.#foldTimer = undefined;
+      this.#queueFolded(Date.now());
+      if (Number.isFinite(this.#folding.nextDueMs())) this.#checkFoldedLater();
+    }, 60_000).unref();
+  }
+
+  #queueFolded(nowMs: number): void {
+    for (const { last, count, sinceMs } of this.#folding.takeDue(nowMs))
+      this.#enqueue(count > 1 ? { ...last, folded: { count, sinceMs } } : last);
+  }
+
+  #storeAfter(delayMs: number): void {
+    this.#storeTimer ??= setTimeout(() => {
+      this.#storeTimer = undefined;
+      this.#storeSome();
+      if (this.#queue.length > 0) this.#storeAfter(1);
+    }, delayMs).unref();
+  }
+
+  #storeSome(): void {
+    for (const noted of this.#queue.splice(0, eventsPerTurn)) {
+      // The gap that a full disk has left is reported before the first event that fits again.
+      const gap = { atMs: noted.atMs, code: 'history-gap', fields: { count: this.#dropped } };
+      if (this.#dropped > 0 && this.#own.append(this.#eventOf({ ...gap, level: 'warning' }))) this.#dropped = 0;
+      if (!this.#own.append(this.#eventOf(noted))) this.#dropped += 1;
+    }
+    this.#exchange?.eventsAdded();
+  }
+
+  #eventOf({ fields, ...noted }: Noted): HistoryEvent {
+    const id = Math.max(noted.atMs, this.#own.lastId() + 1, (this.#exchange?.peerHas ?? 0) + 1);
+    const message = withoutSecrets({ code: noted.code, fields });
+    // The meaning is worth its space only for the serious events.
+    const isSerious = noted.level === 'error' || noted.level === 'critical';
+    const text = this.#withResourceIds(isSerious ? describeLine(message) : describe(message).what);
+    const { who, version } = message.fields;
+    return {
+      ...noted,
+      id,
+      node: this.#options.node,
+      text: text.length > textMax ? `${text.slice(0, textMax)}...` : text,
+      ...(who === undefined ? {} : { who: String(who) }),
+      ...(version === undefined ? {} : { version: String(version) }),
+    };
+  }
+
+  /** In crm mode, the core names an address as haresources would, such as `IPaddr2::10.0.0.1`. Users know its ID. */
+  #withResourceIds(text: string): string {
+    const node = this.#engine?.node;
+    if (node?.options.crm === undefined) return text;
+    return text.replace(/\w+::[^\s,]*[^\s,.:]/g, (written) => {
+      const group = node.groups.find(({ configuration }) => configuration.resources[0]?.written === written);
+      return group?.configuration.key ?? written;
+    });
+  }
+}
