@@ -19,6 +19,7 @@ import { createScriptMessages } from '../../../src/daemon/control/script-message
 import { CrmMode } from '../../../src/daemon/crm/crm-mode.ts';
 import { createAgentHostEvents } from '../../../src/daemon/driver/agent-host-events.ts';
 import { createDriver } from '../../../src/daemon/driver/driver.ts';
+import { EventHistory } from '../../../src/daemon/history/event-history.ts';
 import { defaultWeightAndSite } from '../../../src/daemon/state/host-cache.ts';
 import { openRecords } from '../../../src/daemon/state/records.ts';
 import { buildStatus, configurationReport } from '../../../src/daemon/status/status-report.ts';
@@ -38,6 +39,7 @@ import { configurationOf, createFollowingClock, engineOf, type Texts } from '../
 import type { Cable } from '../../fakes/fake-network.ts';
 import type { NodeName } from '../story.ts';
 import { type Endpoints, endpoints } from './boundaries.ts';
+import { historyPorts } from './history.ts';
 import type { Vary } from './pace.ts';
 import { type After, type Strip, valueIn, virtualAgentHost, virtualPlanner } from './processes.ts';
 import { runRecorder, type Shared } from './recorder.ts';
@@ -61,6 +63,8 @@ export interface Machine {
   /** The state directory. */
   readonly files: Map<string, Uint8Array>;
   generation: number;
+  /** If it is set before the start, the service keeps an event history in this directory. */
+  journalDirectory?: string;
   writeLog(line: string): void;
   /** Reports a broken invariant. */
   fault(error: unknown): void;
@@ -72,6 +76,7 @@ export class Service {
   readonly alerts: Alert[] = [];
   #hasEnded = false;
   #close = (): void => undefined;
+  history: EventHistory | undefined;
   requestStop = (): void => undefined;
   coordinator = (): string | undefined => undefined;
   /** The line that `systemctl status` would show. */
@@ -127,7 +132,17 @@ export class Service {
     const peer = name === 'node1' ? 'node2' : 'node1';
     const clock = createFollowingClock();
     const { nowUs } = clock;
-    const log: Log = { write: (_level, message) => machine.writeLog(describeLine(message)) };
+    const { journalDirectory: directory } = machine;
+    const history =
+      directory === undefined ? undefined : new EventHistory({ directory, node: name, historyBytes: 8 << 20, nowUs });
+    this.history = history;
+    const log: Log = {
+      write(level, message) {
+        machine.writeLog(describeLine(message));
+        history?.logged(level, message);
+      },
+    };
+    await history?.lostCommits.open(this.#disk('records'), log);
     const parsed = configurationOf(name, machine.texts);
     const crm = parsed.resourceManager === 'crm' ? await this.#openCrmMode(peer, log, nowUs) : undefined;
     // The crm shell tells the mode by which sockets exist.
@@ -174,7 +189,9 @@ export class Service {
       ask: (question) => crm?.ask(question),
       storeMessage: (message) => crm?.fromPeer(message),
       exit: () => after(1, () => this.end()),
+      ...(history === undefined ? {} : historyPorts(history, engine, () => crm?.afterStep())),
     });
+    history?.connect(engine, driver);
     this.requestStop = driver.requestStop;
     this.coordinator = () => engine.node.crm?.coordinator;
     this.#close = () => {

@@ -1,4 +1,5 @@
 /** `commit --confirm` on a running cluster, which keeps the deadline itself, so that either node can confirm. */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { cibFile } from '../../../../src/admin/cib-file.ts';
 import { runCrm } from '../../../../src/cli/crm/crm.ts';
@@ -69,4 +70,19 @@ it('ends the deadline when the commit is undone, so that later commits are not r
   expect(within).toBe(60_000);
   expect((await crm(['undo'])).code).toBe(0);
   expect(within).toBeUndefined();
+});
+
+it('lists commits that the cluster has rolled back as such, and undoes only those that are in effect', async () => {
+  await crm(['configure'], 'primitive a Dummy\ncommit\n');
+  const confirmed = readFileSync(fixture.cib);
+  await crm(['configure'], 'primitive b Dummy\ncommit --confirm 60s\n');
+  await crm(['configure'], 'primitive c Dummy\ncommit\n');
+  writeFileSync(fixture.cib, confirmed);
+  within = undefined;
+  await crm(['configure'], 'primitive d Dummy\ncommit\n');
+  const listed = (await crm(['history', 'changes'])).out;
+  expect(listed.match(/^(\d\.|Rolled back:)/gm)).toEqual(['2.', 'Rolled back:', 'Rolled back:', '1.']);
+  expect((await crm(['undo'])).code).toBe(0);
+  expect(await crm(['undo'])).toMatchObject({ code: 0, error: '' });
+  expect(readFileSync(fixture.cib, 'utf8')).not.toContain('<primitive');
 });

@@ -50,3 +50,12 @@ it('shows the timeline of both nodes', async () => {
   ])
     expect(text).toContain(words);
 });
+
+it.each(['crm', 'haresources'])('tells of no crash in a %s journal of release 0373321f', async (mode) => {
+  const journal = join(directory, '../release-0373321f', mode, 'node1');
+  const { code, out } = await pairbeat('timeline', '--journal', journal, '--since', '2000-01-01');
+  expect(code).toBe(0);
+  expect(out).not.toMatch(/inconsistent|invariant/);
+  // Only haresources mode names an address by its agent and parameters.
+  expect(/(Starts|Stops) \w+::/.test(out)).toBe(mode === 'haresources');
+});

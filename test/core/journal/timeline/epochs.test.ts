@@ -64,6 +64,15 @@ describe('the epochs of a journal', () => {
     expect(JSON.stringify(reader.end()).includes('moment-core-broke')).toBe(isBroken);
   });
 
+  it.each([
+    ['restart', 'exit'],
+    ['stop', 'exit'],
+    ['crash', 'journal-ends'],
+  ])('tell a daemon that ended by a %s without recording its exit as "%s"', (kind, code) => {
+    const next = { at: 9, event: { ...boot(false).event, predecessor: { end: { kind } } } };
+    expect(codes(epochsOf(boot(false), next)[0]).slice(0, 3)).toEqual(['boot', code, 'boot']);
+  });
+
   it('show each fence attempt, its outcome, and the start that waited for it', () => {
     const fenced = (at: number, confirmed: boolean): NodeEffect => ({
       type: 'record',
