@@ -56,7 +56,7 @@ export const journalMessages = {
       reason: {
         standby: 'requested by an operator',
         failback: 'failback to the node that haresources names',
-        stop: '{from} leaves the cluster',
+        stop: 'the giving node leaves the cluster',
       },
     },
   },
@@ -82,14 +82,14 @@ export const journalMessages = {
   },
   'moment-lost': { what: '{records} records were not written: the disk was full or too slow.' },
   'history-failover': {
-    what: '{kind}: {result} after {ms} ms[, {protection}][ ({phases})].',
+    what: '{kind} {from}: {result} after {ms} ms[, {protection}][ ({phases})].',
     values: {
       kind: {
-        crash: 'Failover, because {from} went silent',
-        failure: 'Failover, because a resource failed on {from}',
-        standby: 'Handover from {from}',
-        stop: 'Handover, because {from} shut down',
-        start: 'Start of {from}',
+        crash: 'Failover after the silence of',
+        failure: 'Failover after a resource failure on',
+        standby: 'Handover from',
+        stop: 'Handover at the shutdown of',
+        start: 'Start of',
       },
     },
   },

@@ -43,6 +43,7 @@ const subjectFields = ['group', 'resource', 'link', 'device', 'who'];
 const storeDelayMs = 100;
 /** The number of events that are stored before other work gets its turn. */
 const eventsPerTurn = 16;
+const shortRunUs = 600_000_000;
 const textMax = 600;
 const subjectMax = 200;
 
@@ -61,9 +62,11 @@ export class EventHistory {
   #storeTimer: NodeJS.Timeout | undefined;
   #foldTimer: NodeJS.Timeout | undefined;
   #dropped = 0;
+  readonly #openedUs: number;
 
   constructor(options: EventHistoryOptions) {
     this.#options = options;
+    this.#openedUs = options.nowUs();
     this.lostCommits = createLostCommits(options.nowUs);
     this.#own = openHistoryStore(options.directory, 'own', options.historyBytes);
     this.#copies = openHistoryStore(options.directory, 'peer', options.historyBytes);
@@ -133,7 +136,8 @@ export class EventHistory {
   /** Writes everything that is queued or counted, before the process exits. */
   flushSync(): void {
     this.#watcher.noteFailover();
-    this.#queueFolded(Number.POSITIVE_INFINITY);
+    // A daemon in a restart loop would otherwise store each of its events as a count of one.
+    if (this.#options.nowUs() - this.#openedUs >= shortRunUs) this.#queueFolded(Number.POSITIVE_INFINITY);
     while (this.#queue.length > 0) this.#storeSome();
     this.#own.flushSync();
     this.#copies.flushSync();

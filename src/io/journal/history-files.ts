@@ -8,7 +8,6 @@
 import { readdirSync } from 'node:fs';
 import { readFile, stat } from 'node:fs/promises';
 import { join } from 'node:path';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { byTime, type HistoryEvent, parseHistoryEvent } from '../../core/journal/history/event.ts';
 import { verifiedJson, withChecksum } from '../files/checked-line.ts';
 
@@ -113,7 +112,7 @@ export async function readHistoryPage(directory: string, sinceMs: number, count:
   const events: HistoryEvent[] = [];
   while (page.length > 0) {
     events.push(...decodeHistoryLines(page.splice(0, linesPerTurn)));
-    if (page.length > 0) await nextTurn();
+    if (page.length > 0) await new Promise<void>((resolve) => setImmediate(resolve));
   }
   return { events, ...(nextMs === undefined ? {} : { nextMs }) };
 }

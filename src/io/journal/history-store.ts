@@ -51,18 +51,19 @@ export function openHistoryStore(directory: string, side: HistorySide, shareByte
   const recent = decodeHistoryLines(linesOf(tail.join('\n')).slice(-recentMax));
   // A power loss may have cut the last line short. A newline separates it from the next event.
   let isTorn = tail.at(-1)?.endsWith('\n') === false;
-  let timer: NodeJS.Timeout | undefined;
+  /** True from the planning of a write until its end, which plans the next one if events are left. */
+  let isWriting = false;
 
   const writeAfter = (delayMs: number): void => {
-    if (timer !== undefined) return;
-    timer = setTimeout(() => {
-      timer = undefined;
-      writer.flush(() => {
-        if (writer.waiting) writeAfter(writer.trouble === undefined ? 100 : retryMs);
-        // Old events are given up only for new ones that are on the disk.
-        else prune();
-      });
-    }, delayMs).unref();
+    if (isWriting) return;
+    isWriting = true;
+    const written = (): void => {
+      isWriting = false;
+      // Old events are given up only for new ones that are on the disk.
+      if (writer.waiting) writeAfter(writer.trouble === undefined ? 0 : retryMs);
+      else prune();
+    };
+    setTimeout(() => writer.flush(written), delayMs).unref();
   };
   const prune = (): void => {
     // The newest file counts with the size that it will reach.

@@ -18,7 +18,7 @@ const modes = {
   haresources: {
     timing,
     haresources: names.map((name) => `node1 OCF::Recorder::${name}\n`).join(''),
-    pairbeatConf: 'monitor_interval 1s\n',
+    pairbeatConf: 'monitor_interval 1\n',
   },
 };
 const configuration = [
@@ -35,7 +35,7 @@ function withPair(mode: keyof typeof modes, use: (pair: VirtualPair) => Promise<
     await pair.start(...nodeNames);
     await pair.pass(8000);
     if (mode === 'crm') expect((await crm(pair, 'node1', ['-F', 'configure'], configuration)).code).toBe(0);
-    await pair.pass(15_000);
+    await pair.pass(10_000);
     expect(pair.machines.node1.running.size + pair.machines.node2.running.size).toBe(names.length);
     await use(pair);
   });
@@ -57,7 +57,7 @@ describe.each(['crm', 'haresources'] as const)('in %s mode', (mode) => {
       withPair(mode, async (pair) => {
         const before = await timelineOn(pair, 'node1');
         const received = nodeNames.map((node) => vi.spyOn(historyOf(pair, node), 'fromPeer'));
-        await pair.pass(30_000);
+        await pair.pass(20_000);
         for (const spy of received) expect(spy).not.toHaveBeenCalled();
         expect(await timelineOn(pair, 'node1')).toBe(before);
         expect((await timelineOn(pair, 'node2')).split('\n').sort()).toEqual(before.split('\n').sort());
@@ -70,14 +70,14 @@ describe.each(['crm', 'haresources'] as const)('in %s mode', (mode) => {
     () =>
       withPair(mode, async (pair) => {
         pair.cutPower('node1');
-        await pair.pass(15_000);
-        const failover = /node2 {2}Failover, because node1 went silent: .* started here after .*\(detect \d+/;
+        await pair.pass(10_000);
+        const failover = /node2 {2}Failover after the silence of node1: .* started here after .*\(detect \d+/;
         const shown = await timelineOn(pair, 'node2');
         expect(shown).toMatch(/node1 {2}Starting \S*r\d here/);
         expect(shown).toMatch(failover);
         expect(shown).not.toMatch(/crash|invariant|inconsistent/i);
         await pair.start('node1');
-        await pair.pass(15_000);
+        await pair.pass(10_000);
         expect(await timelineOn(pair, 'node1')).toMatch(failover);
       }),
     60_000,

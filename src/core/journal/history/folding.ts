@@ -73,7 +73,8 @@ export class Folding<Item extends Occurrence> {
 
   /** Charges an event that an earlier daemon stored, so that a daemon in a restart loop is folded too. */
   restore(stored: Occurrence): void {
-    this.#spend(this.#seriesOf(stored), stored.atMs);
+    const series = this.#seriesOf(stored);
+    if (!this.#spend(series, stored.atMs)) series.windowMs = Math.min(2 * series.windowMs, longestWindowMs);
   }
 
   /** Returns the series whose window has ended by `nowMs`, and closes those windows. */
