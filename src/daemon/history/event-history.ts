@@ -16,7 +16,7 @@ import { historyCapability } from '../../core/transport/codec/history-message.ts
 import type { Message } from '../../core/transport/codec/message.ts';
 import { type HistoryPage, readHistoryPage } from '../../io/journal/history-files.ts';
 import { type HistoryStore, openHistoryStore } from '../../io/journal/history-store.ts';
-import { withoutSecrets } from '../../io/log/pino-logger.ts';
+import { maskMessage } from '../../io/log/masked-message.ts';
 import { describe, describeLine } from '../../messages/catalogue.ts';
 import type { Driver } from '../driver/driver.ts';
 import { createLostCommits, type LostCommits } from '../state/lost-commits.ts';
@@ -29,6 +29,8 @@ export interface EventHistoryOptions {
   /** The space for the events of each node. */
   readonly historyBytes: number;
   readonly nowUs: () => number;
+  /** Masks the known secrets in the output of a program that a message quotes. */
+  readonly maskOutput?: (line: string) => string;
 }
 
 interface Noted extends Pick<HistoryEvent, 'atMs' | 'code' | 'subject' | 'folded' | 'failover'> {
@@ -190,7 +192,7 @@ export class EventHistory {
 
   #eventOf({ fields, ...noted }: Noted): HistoryEvent {
     const id = Math.max(noted.atMs, this.#own.lastId() + 1, (this.#exchange?.peerHas ?? 0) + 1);
-    const message = withoutSecrets({ code: noted.code, fields });
+    const message = maskMessage({ code: noted.code, fields }, this.#options.maskOutput);
     // The meaning is worth its space only for the serious events.
     const isSerious = noted.level === 'error' || noted.level === 'critical';
     const text = this.#withResourceIds(isSerious ? describeLine(message) : describe(message).what);

@@ -18,6 +18,7 @@ import { usPerSecond } from '../../core/base/types.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import { type WatchdogSettings, watchdogTimeoutSeconds } from '../../core/config/runtime/watchdog.ts';
 import { tuningFor } from '../../core/config/tuning.ts';
+import { journalShares } from '../../core/journal/history/event.ts';
 import { packetStarts } from '../../core/transport/auth/packet.ts';
 import { testAuthentication } from '../../core/transport/auth/self-test.ts';
 import { createAgentHost } from '../../io/agent-host/host-client.ts';
@@ -47,15 +48,14 @@ import { createLiveConfiguration } from '../configuration/live-configuration.ts'
 import { clientAccess } from '../control/client-access.ts';
 import { CrmMode } from '../crm/crm-mode.ts';
 import { createEngine } from '../engine-factory.ts';
+import { EventHistory } from '../history/event-history.ts';
+import { observedLog } from '../history/observed-log.ts';
 import { createFlightRecorder } from '../journal/flight-recorder.ts';
 import { RunningNode } from '../running-node.ts';
 import { openRecords, readBootId } from '../state/records.ts';
 import { createRunRecord } from '../state/run-record.ts';
 import { productVersion } from '../version.ts';
 import { keepReserve, retryWhileDiskFull } from './full-disk.ts';
-import { journalShares } from '../../core/journal/history/event.ts';
-import { EventHistory } from '../history/event-history.ts';
-import { observedLog } from '../history/observed-log.ts';
 
 export interface DaemonOptions {
   readonly directories: Directories;
