@@ -56,6 +56,6 @@ it.each(['crm', 'haresources'])('tells of no crash in a %s journal of release 03
   const { code, out } = await pairbeat('timeline', '--journal', journal, '--since', '2000-01-01');
   expect(code).toBe(0);
   expect(out).not.toMatch(/inconsistent|invariant/);
-  // Only haresources mode names an address by its agent and parameters.
-  expect(/(Starts|Stops) \w+::/.test(out)).toBe(mode === 'haresources');
+  // Only haresources mode names an address by its value.
+  expect(out.includes('Starts 10.0.0.0')).toBe(mode === 'haresources');
 });
