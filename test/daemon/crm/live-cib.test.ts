@@ -2,7 +2,16 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  appendFileSync,
+  chmodSync,
+  existsSync,
+  mkdirSync,
+  readFileSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { openCib } from '../../../src/admin/open-cib.ts';
@@ -129,3 +138,39 @@ it('shows an attribute that a script has just set, through every command', async
   expect(call(process.execPath, join(bin, 'crm_attribute.js'), ...wanted, '-v', 'LATEST')).toBe('0');
   expect(versionIn(valueIn(await (await open()).read()).text)).toBe(versionIn(text));
 });
+
+/** Sends one request as the user nobody, and returns all that the socket answers. */
+function askAsNobody(socket: string, request: object): string {
+  // The test machine need not have the group haclient.
+  chmodSync(join(runDir, socket), 0o666);
+  const program = `require('net').connect(process.argv[1]).end(process.argv[2] + '\\n').pipe(process.stdout)`;
+  const args = ['-e', `process.setuid(65534); ${program}`, join(runDir, socket), JSON.stringify(request)];
+  return spawnSync(process.execPath, args, { encoding: 'utf8', env: {} }).stdout;
+}
+
+it.runIf(process.geteuid?.() === 0)(
+  'lets only root change anything with enable-acl, and logs the commits',
+  async () => {
+    const log = join(directory, 'log');
+    appendFileSync(join(directory, 'ha.d/ha.cf'), `logfile ${log}\n`);
+    chmodSync(directory, 0o755);
+    await begin();
+    const setAttribute = () =>
+      askAsNobody('oper.sock', { v: 1, id: 1, verb: 'attribute', client: 'test', args: { name: 'a', value: '1' } });
+    expect(setAttribute()).toContain('"ok":true');
+    const cib = await open();
+    const { text, base } = valueIn(await cib.read());
+    const option =
+      '<cluster_property_set id="o"><nvpair id="acl" name="enable-acl" value="true"/></cluster_property_set>';
+    valueIn(await cib.commit(text.replace('<crm_config/>', `<crm_config>${option}</crm_config>`), base, 'test'));
+    await vi.waitFor(() => expect(setAttribute()).toContain('cib-read-only'), 100_000);
+    expect(askAsNobody('cib.sock', { ask: 'commit', client: 'test', tool: 'test', text, base })).toContain(
+      'cib-read-only',
+    );
+    await vi.waitFor(
+      () => expect(readFileSync(log, 'utf8')).toContain('by user nobody was refused with cib-read-only'),
+      100_000,
+    );
+    expect(readFileSync(log, 'utf8')).toContain('User root committed version 0.2.0');
+  },
+);
