@@ -343,6 +343,7 @@ export class RunningNode {
       timeline: (count) => recorder.timeline(clock.nowUs(), count),
       history: this.#parts.history,
       status: () => this.#status(),
+      whenStatusIsCurrent: () => this.#parts.crm?.whenOutlookIsCurrent(),
       configuration: () => configurationReport(this.#parts.engine.node),
       linkTest: (durationMs) => linkTester.run(durationMs),
       reloadKeys: (options) => this.reloadKeys(options),

@@ -32,6 +32,22 @@ export const healthMessages = {
     what: '{resource} of {group} should run on {node}, but it is not running.',
     whatOfRole: '{group} should be promoted on {node}, but it is not.',
   },
+  'condition-monitor-failed': {
+    what: '{group} has failed on {node} and has not recovered.',
+    advice: '"crm explain {group}" shows what the cluster does about it.',
+  },
+  'condition-unmanaged': {
+    what: '{resources} would not be restarted after a failure: unmanaged or in maintenance.',
+    advice: '"crm status" shows which setting applies.',
+  },
+  'condition-no-ping-node': {
+    what: '{node} reaches no ping node, so clients may not reach it either.',
+    advice: 'Check the network of {node}, and that the ping nodes of ha.cf are up.',
+  },
+  'condition-no-resources': {
+    what: 'No resource is configured, so the pair serves nothing.',
+    advice: 'Add resources to haresources or, in crm mode, with "crm configure".',
+  },
   'condition-resource-degraded': {
     what: '{resource} of {group} runs on {node}, but its agent reports it as degraded[: {reason}].',
     advice: 'Check the resource before it fails.',

@@ -36,6 +36,11 @@ export const protectionMessages: MessageTable = {
     advice:
       'Configure a fence device for {other} (in ha.cf: a stonith_host line on both nodes). "pairbeat check" on {node} shows the lines that apply there.',
   },
+  'protection-fence-none-in-cib': {
+    what: '{node} has no fence device that can fence {other}, so it would not take over if {other} failed.',
+    advice:
+      'Add a stonith resource for {other} with "crm configure primitive" (docs/configure/fencing.md). "crm doctor" checks the existing ones.',
+  },
   'protection-fence-unasked': {
     what: '{device}, with which {node} would fence {other}, has not answered yet.',
     advice: 'Wait for the first check, or run "pairbeat fence-status" on {node}.',
@@ -114,5 +119,37 @@ export const protectionMessages: MessageTable = {
   'protection-start-failed': {
     what: '{group} could not be started on {node}.',
     advice: 'Fix the cause there, then run "pairbeat cleanup {group}" on {node}.',
+  },
+  'survival-refused': {
+    what: 'If {lost} fails, {survivor} does not serve {resources}: {reason}.',
+    advice: '[{advice}]',
+  },
+  'survival-unknown': {
+    what: 'It is not known whether {resources} would survive the loss of a node: the scheduler has not answered.',
+    advice: 'If this lasts for more than a few seconds, look for messages about the planner in the log.',
+  },
+  'survival-unmanaged': {
+    what: '{resource} is unmanaged, so it is neither monitored nor moved to {survivor}.',
+    advice: 'When you are done: "pairbeat manage {resource}".',
+  },
+  'survival-not-managed': {
+    what: '{resource} is unmanaged or in maintenance, so {survivor} does not take it over if {lost} fails.',
+    advice: 'When you are done: "crm resource manage {resource}", or "crm resource maintenance {resource} off".',
+  },
+  'survival-node-maintenance': {
+    what: 'If {lost} fails, {survivor} does not take over {resources}: {node} is in maintenance.',
+    advice: 'When you are done: "crm node ready {node}".',
+  },
+  'survival-standby': {
+    what: 'If {lost} fails, {survivor} does not serve {resources}: {survivor} is in standby.',
+    advice: 'Run "crm node online {survivor}" to use it again.',
+  },
+  'survival-no-carrier': {
+    what: 'If {lost} fails, clients cannot reach {resources} on {survivor}: its network device there has no carrier.',
+    advice: 'Check the cable of {survivor} and the switch port at its other end.',
+  },
+  'survival-no-ping-node': {
+    what: 'If {lost} fails, clients may not reach {resources} on {survivor}, which reaches no ping node.',
+    advice: 'Check the network of {survivor}, and that the ping nodes of ha.cf are up.',
   },
 };

@@ -77,9 +77,13 @@ export class PlanService {
     return { cib: withUnmanaged(configured, allUnmanagedIds), visible };
   }
 
-  answer(question: CrmQuestion, nowS: number): CrmPlan {
+  decide(question: CrmQuestion, nowS: number): Decision {
     const { cib, visible } = this.#schedulerInput(question);
-    const decision = decide(this.withStatus(cib, visible, nowS, false), { ...this.#environment, nowS });
+    return decide(this.withStatus(cib, visible, nowS, false), { ...this.#environment, nowS });
+  }
+
+  answer(question: CrmQuestion, nowS: number): CrmPlan {
+    const decision = this.decide(question, nowS);
     // This is the next time at which the plan may change by itself, for example through a date rule.
     const { recheckAtS } = decision.cluster;
     const notifications = notificationsOf(decision);
@@ -92,7 +96,7 @@ export class PlanService {
       idle: stoppedResourcesOf(decision),
       ...(recheckAtS === undefined
         ? {}
-        : { recheckInMs: new CibReader(cib, { ...this.#environment, nowS }).waitMsUntil(recheckAtS) }),
+        : { recheckInMs: new CibReader(this.#cib, { ...this.#environment, nowS }).waitMsUntil(recheckAtS) }),
       ...limitsOf(new CibReader(this.#cib, { ...this.#environment, nowS })),
     };
   }

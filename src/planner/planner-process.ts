@@ -45,6 +45,7 @@ import { writePermanentFiles } from './permanent-files.ts';
 import { PlanService } from './plan-service.ts';
 import { type PreparedConfiguration, prepareConfiguration } from './prepare-configuration.ts';
 import { withStatus } from './status-section.ts';
+import { outlookSteps } from './outlook.ts';
 
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
 const utcOffsetS = (atS: number): number => -60 * new Date(atS * 1000).getTimezoneOffset();
@@ -52,6 +53,8 @@ const sha256 = (text: string): string => createHash('sha256').update(text).diges
 const nowS = (): number => Math.floor(Date.now() / 1000);
 /** How long to wait for the daemon's view of the cluster. The daemon replies between two of its steps. */
 const situationTimeoutMs = 3000;
+/** Long enough for the event loop to read the daemon's messages. */
+const outlookPauseMs = 2;
 
 export class PlannerProcess {
   readonly #names: NodeNames;
@@ -134,7 +137,7 @@ export class PlannerProcess {
     };
     // The node list is made to match ha.cf, because a former node would shift the numbers of clone instances.
     const memberCib = withoutFormerNodes(withNodes(cib, this.#members()), this.#members());
-    const { configuration, calls, fencing, leftOut, recheckInMs } = prepareConfiguration(
+    const { configuration, calls, fencing, outline, leftOut, recheckInMs } = prepareConfiguration(
       memberCib,
       digest,
       this.#names.node,
@@ -154,6 +157,7 @@ export class PlannerProcess {
       calls,
       fencing,
       alerts: prepareAlerts(cib),
+      outline,
       ...(secrets.length === 0 ? {} : { secrets }),
       ...(pairEnablingAcls(cibToTree(cib)) === undefined ? {} : { areOperatorsReadOnly: true }),
     };
@@ -173,6 +177,8 @@ export class PlannerProcess {
     switch (message.type) {
       case 'ask':
         return this.#answer(message.question);
+      case 'assess':
+        return this.#assess(message);
       case 'pair':
         return this.#configuration.setPeerStatus(message.pair);
       case 'fromPeer': {
@@ -205,6 +211,20 @@ export class PlannerProcess {
     const mayBeOutdated = atS < this.#preparedAtS || (atS > this.#preparedAtS && this.#recheckTimer !== undefined);
     if (mayBeOutdated) this.#prepare(this.#cib, this.#digest, atS);
     this.#send({ type: 'planned', plan: this.#planService!.answer(question, atS) });
+  }
+
+  /** Sends an outlook. It pauses before each run of the scheduler, so that a request for a plan is answered first. */
+  async #assess({ question, isTwoNode }: ToPlanner & { readonly type: 'assess' }): Promise<void> {
+    const { id } = question;
+    const [service, outline] = [this.#planService, this.#configured?.outline];
+    if (service === undefined || outline === undefined || question.configuration !== this.#digest)
+      return this.#send({ type: 'assessed', id });
+    const steps = outlookSteps({ question, isTwoNode, outline, decide: (asked) => service.decide(asked, nowS()) });
+    for (;;) {
+      await new Promise((resolve) => setTimeout(resolve, outlookPauseMs));
+      const step = steps.next();
+      if (step.done) return this.#send({ type: 'assessed', id, outlook: step.value });
+    }
   }
 
   /**

@@ -16,10 +16,12 @@ import { withInheritedParameters } from '../core/scheduler/cluster-state/inherit
 import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-state.ts';
 import { upgradeOldOptions } from '../core/scheduler/cluster-state/upgrade.ts';
 import type { ClusterState } from '../core/scheduler/model.ts';
+import type { Outline } from '../ports/outlook.ts';
 import type { AgentCall, ConfiguredFencing } from '../ports/planner.ts';
 import { type PreparedFencing, prepareFencing } from './fence-devices.ts';
 import { fencePrioritiesOf } from './fence-priorities.ts';
 import { defaultTimeoutMs } from './operations.ts';
+import { outlineOf } from './outline.ts';
 import { type PreparationEnvironment, type PreparedResources, prepareResources } from './prepare-resources.ts';
 import { localPrerequisites, stopPrerequisites } from './stop-order.ts';
 
@@ -28,6 +30,7 @@ export interface PreparedConfiguration {
   /** The agent calls, by the name in `CrmResource.call`. */
   readonly calls: Readonly<Record<string, AgentCall>>;
   readonly fencing: ConfiguredFencing;
+  readonly outline: Outline;
   /** Resources and fence devices that are configured, but that Pairbeat cannot use. */
   readonly leftOut: readonly (PreparedFencing['leftOut'][number] | PreparedResources['leftOut'][number])[];
   /** Present if a date rule may change the result: the time after which it has to be prepared again. */
@@ -86,6 +89,7 @@ export function prepareConfiguration(
     },
     calls,
     fencing,
+    outline: outlineOf(cluster, leftOut),
     leftOut: [...unusableDevices, ...leftOut],
     ...(recheckAtS === undefined ? {} : { recheckInMs: cibReader.waitMsUntil(recheckAtS) }),
   };

@@ -18,6 +18,7 @@ import type { FenceDevice } from '../core/config/fencing/fence-device.ts';
 import type { PermanentChange } from '../core/node/clients/script-messages.ts';
 import type { CrmPlan, CrmQuestion } from '../core/node/crm-plan.ts';
 import type { FenceAction } from '../core/node/fencing/settings.ts';
+import type { Outline, Outlook } from './outlook.ts';
 
 /**
  * The agent and parameters of one resource in crm mode. They may contain passwords, so they go to the agent host but
@@ -71,6 +72,8 @@ export interface Configured {
   readonly alerts: readonly AlertAgent[];
   /** Set with `enable-acl=true`: the control sockets then let only root change anything. */
   readonly areOperatorsReadOnly?: boolean;
+  /** It is missing from a configuration that an earlier release has stored. */
+  readonly outline?: Outline;
 }
 
 /** A change of a permanent attribute that an agent has requested and that is not committed yet. */
@@ -97,6 +100,8 @@ export interface PlannerHandlers {
   /** Called at the start, and whenever another configuration becomes active. */
   configured(configured: Configured): void;
   planned(plan: CrmPlan): void;
+  /** Answers `requestOutlook`, without an outlook if the question was about another configuration. */
+  assessed(id: number, outlook: Outlook | undefined): void;
   /** Returns the current cluster state for a command that reads the status, or undefined before the node has booted. */
   situation(): CrmQuestion | undefined;
   /** Called with a message from the local configuration store to the peer's. */
@@ -113,6 +118,8 @@ export interface Planner {
   open(handlers: PlannerHandlers): void;
   /** Requests a plan. A new request replaces an outstanding one. */
   requestPlan(question: CrmQuestion): void;
+  /** Requests an outlook for the status. `isTwoNode` says whether one node alone has quorum. */
+  requestOutlook(question: CrmQuestion, isTwoNode: boolean): void;
   /** Reads the configuration from disk again. */
   reload(): void;
   /** Must be called after each change. The adapter repeats the last state to a new planner. */

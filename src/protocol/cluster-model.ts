@@ -54,6 +54,8 @@ export interface ClusterResource {
 export interface ResourceOnNode {
   /** `failed` means that a start, a stop or a monitor has failed there, and that it has not recovered. */
   readonly state: 'running' | 'starting' | 'stopping' | 'stopped' | 'failed' | 'unknown';
+  /** Set with `failed` if a monitor has failed and the cluster has not stopped the resource since. */
+  readonly isActive?: true;
   /** Present while an instance of a promotable clone runs there. */
   readonly role?: 'promoted' | 'unpromoted';
   /** 1,000,000 stands for INFINITY. In haresources mode it counts for the line, and is known only for this node. */

@@ -45,6 +45,8 @@ export interface ControlHandlerOptions {
   readonly retryRespawnPrograms?: () => void;
   readonly reload: (options: ReloadOptions) => Promise<Result<ReloadReport>>;
   readonly restart: (who: string) => Promise<Result<CommandReport>>;
+  /** Resolves when the scheduler has had a moment to judge the latest change, so that the status includes it. */
+  readonly whenStatusIsCurrent?: () => Promise<void> | undefined;
   /** Returns the effective directives. It is called for each request, because a reload changes them. */
   readonly parameters: () => Readonly<Record<string, string>>;
   readonly timeline: (count: number) => TimelineReport;
@@ -83,7 +85,7 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
     switch (verb) {
       // `statusFor` and the like remove confidential details if the caller is not an operator.
       case 'status':
-        return Promise.resolve(success(statusFor(caller, options.status())));
+        return Promise.resolve(options.whenStatusIsCurrent?.()).then(() => success(statusFor(caller, options.status())));
       case 'parameters':
         return Promise.resolve(success(options.parameters()));
       case 'timeline': {

@@ -24,7 +24,7 @@ import { type CrmConfiguration, type CrmResource, promotedRole } from '../../cor
 import { clusterAddressType } from '../../core/config/resources/cluster-address.ts';
 import type { Engine } from '../../core/engine.ts';
 import type { PermanentChange } from '../../core/node/clients/script-messages.ts';
-import { situationNow } from '../../core/node/crm/question.ts';
+import { isQuiet, situationNow } from '../../core/node/crm/question.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
 import type { Message } from '../../core/transport/codec/message.ts';
@@ -32,12 +32,14 @@ import type { PendingAttributes } from '../../io/files/pending-attributes.ts';
 import { nodeHashes } from '../../io/system/hashes.ts';
 import type { AgentHost } from '../../ports/agents.ts';
 import type { Log } from '../../ports/log.ts';
+import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { AgentCall, Configured, Planner } from '../../ports/planner.ts';
 import type { LiveConfiguration } from '../configuration/live-configuration.ts';
 import type { Driver } from '../driver/driver.ts';
 import { nodeSettings } from '../engine-factory.ts';
 import { withFencing } from './crm-fencing.ts';
 import { FailoverPlanCache } from './failover-plan-cache.ts';
+import { OutlookCache } from './outlook-cache.ts';
 import { StoreLink } from './store-link.ts';
 
 /**
@@ -90,6 +92,7 @@ export class CrmMode {
   #onFirstAnswer = (): void => undefined;
   #planRefreshTimer: NodeJS.Timeout | undefined;
   readonly #failoverPlans: FailoverPlanCache;
+  readonly #outlooks: OutlookCache;
 
   constructor(parts: CrmModeParts) {
     this.#parts = parts;
@@ -98,9 +101,39 @@ export class CrmMode {
       situation: () => this.#situation(),
       ask: (question) => parts.planner.requestPlan(question),
       // The cache plans ahead for the loss of the peer, and must know whether this node alone would have quorum.
-      isTwoNode: () => this.#running?.live.configuration.tuning.twoNode === true,
+      isTwoNode: () => this.#isTwoNode(),
       nowMs: () => parts.nowUs() / usPerMs,
     });
+    this.#outlooks = new OutlookCache({
+      situation: () => this.#situation(),
+      activity: () => this.#activity(),
+      ask: (question) => parts.planner.requestOutlook(question, this.#isTwoNode()),
+      nowMs: () => parts.nowUs() / usPerMs,
+    });
+  }
+
+  #isTwoNode(): boolean {
+    return this.#running?.live.configuration.tuning.twoNode === true;
+  }
+
+  #activity(): 'planning' | 'acting' | 'idle' {
+    const { node } = this.#running!.engine;
+    if (node.crm?.pendingQuestion !== undefined) return 'planning';
+    return node.crm?.plan === undefined && isQuiet(node) ? 'idle' : 'acting';
+  }
+
+  /** The planner's description of the configuration, for the status. */
+  get outline(): Outline | undefined {
+    return this.#configured?.outline;
+  }
+
+  /** The scheduler's answer to what would survive the loss of a node, unless it is missing or outdated. */
+  get outlook(): Outlook | undefined {
+    return this.#outlooks.outlook;
+  }
+
+  whenOutlookIsCurrent(): Promise<void> {
+    return this.#outlooks.whenCurrent();
   }
 
   /**
@@ -132,6 +165,7 @@ export class CrmMode {
         planned: (plan) => {
           if (!this.#failoverPlans.acceptPlan(plan)) this.#feedNode({ type: 'planned', nowUs: nowUs(), plan });
         },
+        assessed: (id, outlook) => this.#outlooks.accept(id, outlook),
         situation: () => this.#situation(),
         // The planner has committed these queued attributes, or has rejected them for good.
         attributesSettled: (ids) => {
@@ -146,6 +180,7 @@ export class CrmMode {
         lost: (reason) => {
           log.write('warning', { code: 'planner-lost', fields: { reason } });
           this.#failoverPlans.clear();
+          this.#outlooks.clear();
           this.#feedNode({ type: 'plannerLost', nowUs: nowUs() });
         },
       });
@@ -170,7 +205,11 @@ export class CrmMode {
     this.#running = { driver, host, live, engine };
     this.#link = new StoreLink({ planner, engine, hashes: nodeHashes, driver, nowUs });
     this.#link.reportPairState();
-    this.#planRefreshTimer = setInterval(() => this.#failoverPlans.refresh(), planRefreshIntervalMs).unref();
+    this.#planRefreshTimer = setInterval(() => {
+      // The failover plan is requested first, because a takeover may wait for it.
+      this.#failoverPlans.refresh();
+      this.#outlooks.refresh();
+    }, planRefreshIntervalMs).unref();
     // The configuration arrived after the start had stopped waiting for it.
     if (this.#configured !== undefined && live.configuration.crm !== this.#configured.configuration)
       this.#activateConfiguration();

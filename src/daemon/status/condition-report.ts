@@ -7,19 +7,87 @@
  */
 
 import { type Microseconds, usPerMs } from '../../core/base/types.ts';
+import type { Problem } from '../../core/base/result.ts';
+import { instanceOf, promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { Engine } from '../../core/engine.ts';
 import type { NodeState } from '../../core/node/state.ts';
-import { type ConditionProblem, conditionProblems } from '../../core/node/status/condition.ts';
+import { type ConditionProblem, conditionProblems, type GroupKnowledge, whyIdle } from '../../core/node/status/condition.ts';
 import { obstaclesSince } from '../../core/transport/view.ts';
+import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { NodeReport } from '../../protocol/status.ts';
+import { alternativesOf, type ListedResource, wantedRoleOf } from './model-resources.ts';
+import { livePingNodesOf } from './survival.ts';
 
-export function presentTroubles(
-  { node, transport }: Pick<Engine, 'node' | 'transport'>,
-  nodes: readonly NodeReport[],
-  nowUs: Microseconds,
+export interface TroubleInputs {
+  readonly engine: Pick<Engine, 'node' | 'transport'>;
+  readonly nodes: readonly NodeReport[];
+  readonly resources: readonly ListedResource[];
+  readonly outline: Outline | undefined;
+  readonly outlook: Outlook | undefined;
+  readonly nowUs: Microseconds;
+}
+
+export function presentTroubles(inputs: TroubleInputs): ConditionProblem[] {
+  const { engine, nodes, resources, outline, nowUs } = inputs;
+  const { node, transport } = engine;
+  const knowledge = knowledgeOf(inputs);
+  const known = conditionProblems(node, knowledge);
+  return [
+    ...known,
+    ...failedResources(node, resources, known, knowledge),
+    ...rejectedPacketTroubles(node, transport, nowUs),
+    ...deadLinks(node, nodes),
+    ...nodes
+      .filter(({ name }) => livePingNodesOf(node, name) === 0)
+      .map(({ name }) => degraded('condition-no-ping-node', { node: name })),
+    ...(outline?.leftOut ?? []).map(({ resource, why }) => degraded(`crm-left-out-${why}`, { resource })),
+    ...(resources.length === 0 && node.options.awaitsCib !== true ? [degraded('condition-no-resources', {})] : []),
+  ];
+}
+
+const degraded = (code: string, fields: Problem['fields']): ConditionProblem => ({
+  state: 'degraded',
+  problem: { code, fields },
+});
+
+function knowledgeOf({ engine: { node }, resources, outline, outlook }: TroubleInputs): GroupKnowledge {
+  const byKey = new Map(resources.map((resource) => [resource.key, resource]));
+  const alternatives = alternativesOf(node, resources);
+  return {
+    isUnwanted(key) {
+      const wanted = wantedRoleOf(node, outline, instanceOf(key));
+      return wanted === 'stopped' || (wanted === 'started' && key !== instanceOf(key));
+    },
+    isCovered(key) {
+      const resource = byKey.get(instanceOf(key));
+      return resource?.clone !== undefined && alternatives(resource).some(({ servingOn }) => servingOn.length > 0);
+    },
+    whyIdle: (key) => outlook?.idle[instanceOf(key)]?.text ?? whyIdle(node, key),
+  };
+}
+
+/**
+ * Reports the resources that the cluster counts as running although their monitor has failed, for example on the peer,
+ * or under `on-fail=block`. `known` are the problems that have already been found.
+ */
+function failedResources(
+  { crm }: NodeState,
+  resources: readonly ListedResource[],
+  known: readonly ConditionProblem[],
+  { isUnwanted, isCovered }: GroupKnowledge,
 ): ConditionProblem[] {
-  // `conditionProblems` returns the core's troubles with the worst first.
-  return [...conditionProblems(node), ...rejectedPacketTroubles(node, transport, nowUs), ...deadLinks(node, nodes)];
+  if (crm === undefined) return [];
+  const reported = new Set(known.filter(({ state }) => state === 'down').map(({ problem }) => problem.fields['group']));
+  return resources
+    .filter(({ key }) => !reported.has(key) && !reported.has(`${key}${promotedSuffix}`) && !isUnwanted(key))
+    .flatMap(({ key, on }) =>
+      Object.keys(on)
+        .filter((node) => on[node]!.state === 'failed' && on[node]!.isActive === true)
+        .map((node) => ({
+          ...degraded('condition-monitor-failed', { group: key, node }),
+          ...(isCovered(key) ? {} : { state: 'down' as const }),
+        })),
+    );
 }
 
 /**

@@ -1,21 +1,29 @@
 /**
  * Builds the model of the cluster (protocol/cluster-model.ts) and its one verdict. The `condition` and `protection`
- * sections of the status are two views of that verdict. An alarm is a lasting problem, such as a full disk.
+ * sections of the status are two views of that verdict. An alarm is a lasting problem, such as a full disk. The outline
+ * and the outlook are the planner's contributions in crm mode (ports/outlook.ts).
  */
 import type { Problem } from '../../core/base/result.ts';
+import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { Engine } from '../../core/engine.ts';
+import type { GroupState } from '../../core/node/groups/group-state.ts';
 import { protectionOf } from '../../core/node/status/protection.ts';
 import { describe } from '../../messages/catalogue.ts';
+import { adviceWithoutRoleKeys, withoutRoleKeys } from '../../messages/role-names.ts';
+import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { Survival, VerdictReason } from '../../protocol/cluster-model.ts';
 import type { GroupReport, NodeReport, StatusReport } from '../../protocol/status.ts';
 import { presentTroubles } from './condition-report.ts';
-import { modelNodes, modelResources } from './model-resources.ts';
+import { alternativesOf, type ListedResource, modelNodes, modelResources } from './model-resources.ts';
+import { obstacleToSurvival, type SurvivalFacts, unknownSurvival } from './survival.ts';
 
 export interface ModelInputs {
   readonly engine: Pick<Engine, 'node' | 'transport'>;
   readonly nodes: readonly NodeReport[];
   readonly groups: readonly GroupReport[];
   readonly alarms: readonly Problem[];
+  readonly outline: Outline | undefined;
+  readonly outlook: Outlook | undefined;
   readonly nowUs: number;
 }
 
@@ -23,40 +31,108 @@ export interface ModelInputs {
 const outageAlarms: ReadonlySet<string> = new Set(['address-unreachable', 'no-carrier']);
 
 export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'cluster' | 'condition' | 'protection'>> {
-  const { engine, nodes, groups, alarms, nowUs } = inputs;
+  const { engine, groups, alarms, outline, outlook } = inputs;
   const { node } = engine;
-  const protection = protectionOf(node);
-  const { text, advice } = reasonOf('degraded', protection);
-  const canFailOver = protection.state !== 'CANNOT FAIL OVER' && node.peer.presence === 'up';
-  const survival: Survival = canFailOver ? { answer: 'yes' } : { answer: 'no', reason: text };
-  const all: VerdictReason[] = [
-    ...presentTroubles(engine, nodes, nowUs).map(({ state, problem }) => reasonOf(state, problem)),
-    ...(canFailOver ? [] : [{ ...reasonOf('degraded', protection), blocksFailover: true as const }]),
-    ...(node.split === undefined
-      ? []
-      : [reasonOf('degraded', { code: 'split-record', fields: { groups: node.split.groups.join(' ') } })]),
-    ...alarms.map((alarm) => reasonOf(outageAlarms.has(alarm.code) ? 'down' : 'degraded', alarm)),
-  ];
-  const reasons = all.sort((left, right) => Number(right.state === 'down') - Number(left.state === 'down'));
-  const resources = modelResources(node, groups).map((resource) => ({
+  const listed = modelResources(node, groups, outline);
+  const losses = lossesOf({ node, outline, outlook }, listed);
+  // Failed starts and stops are left out here, because they count for each resource.
+  const pair = protectionOf(node, []);
+  const isPairReady = pair.state !== 'CANNOT FAIL OVER' && node.peer.presence === 'up';
+  const blockers = (isPairReady ? blockersOf(losses) : [pair]).map((problem) => reasonOf('degraded', problem));
+  const split = node.split === undefined ? [] : [{ code: 'split-record', fields: { groups: node.split.groups.join(' ') } }];
+  const reasons = mostSeriousFirst([
+    ...presentTroubles({ ...inputs, resources: listed }).map(({ state, problem }) => reasonOf(state, problem)),
+    ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),
+    ...(blockers.length > 0 ? [] : unmanagedOf(listed)).map((problem) => reasonOf('degraded', problem)),
+    ...[...split, ...alarms].map((alarm) => reasonOf(outageAlarms.has(alarm.code) ? 'down' : 'degraded', alarm)),
+  ]);
+  const resources = listed.map((resource) => ({
     ...resource,
-    survivesLossOf: resource.shouldRun ? Object.fromEntries(nodes.map(({ name }) => [name, survival])) : {},
+    survivesLossOf: Object.fromEntries(losses.get(resource)!.map((loss) => [loss.lost, survivalOf(resource, loss)])),
   }));
+  const { text, advice } = blockers[0] ?? reasonOf('degraded', pair);
   return {
     cluster: {
-      nodes: modelNodes(node),
+      nodes: modelNodes(node, outline, outlook),
       resources,
-      verdict: { state: reasons[0]?.state ?? 'ok', canFailOver, reasons },
+      verdict: { state: reasons[0]?.state ?? 'ok', canFailOver: blockers.length === 0, reasons },
     },
     condition: {
       state: reasons[0]?.state ?? 'healthy',
       troubles: reasons.map(({ blocksFailover: _, ...trouble }) => trouble),
     },
-    protection: { state: protection.state, reason: text, advice },
+    protection: { state: isPairReady && blockers.length > 0 ? 'CANNOT FAIL OVER' : pair.state, reason: text, advice },
   };
+}
+
+/** What the loss of one node means for one resource. */
+interface Loss {
+  readonly lost: string;
+  readonly obstacle: Problem | undefined;
+}
+
+type Losses = ReadonlyMap<ListedResource, readonly Loss[]>;
+
+function lossesOf(facts: SurvivalFacts, resources: readonly ListedResource[]): Losses {
+  const { groups, options } = facts.node;
+  const entries = new Map<string, GroupState[]>();
+  for (const group of groups) entries.set(instanceOf(group.key), [...(entries.get(instanceOf(group.key)) ?? []), group]);
+  const alternatives = alternativesOf(facts.node, resources);
+  const lossOf = (resource: ListedResource, lost: string): Loss => {
+    const obstacles = alternatives(resource).map((one) => obstacleToSurvival(facts, one, entries.get(one.key) ?? [], lost));
+    return { lost, obstacle: obstacles.includes(undefined) ? undefined : obstacles[0] };
+  };
+  const names = [options.self, options.peer].sort();
+  return new Map(resources.map((one) => [one, one.shouldRun ? names.map((lost) => lossOf(one, lost)) : []]));
+}
+
+function survivalOf({ key }: ListedResource, { obstacle }: Loss): Survival {
+  if (obstacle === undefined) return { answer: 'yes' };
+  const { text } = reasonOf('degraded', withResources(obstacle, [key]));
+  return { answer: obstacle === unknownSurvival ? 'unknown' : 'no', reason: text };
+}
+
+/**
+ * Returns one problem for each obstacle, naming all resources that it affects. Of a group only the first such member
+ * counts, because the others follow from it. The loss of a node that serves a resource comes before that of an idle one.
+ */
+function blockersOf(losses: Losses): Problem[] {
+  const all = [...losses].flatMap(([resource, ofResource]) =>
+    ofResource.map((loss) => ({ ...loss, resource, rank: Number(!resource.servingOn.includes(loss.lost)) })),
+  );
+  const seen = new Set<string>();
+  const merged = new Map<string, { readonly obstacle: Problem; readonly keys: Set<string> }>();
+  for (const { resource, lost, obstacle } of all.sort((left, right) => left.rank - right.rank)) {
+    const unit = `${resource.group ?? resource.key} ${lost}`;
+    if (obstacle === undefined || seen.has(unit)) continue;
+    seen.add(unit);
+    const text = JSON.stringify(obstacle);
+    merged.set(text, { obstacle, keys: (merged.get(text)?.keys ?? new Set<string>()).add(resource.key) });
+  }
+  return [...merged.values()].map(({ obstacle, keys }) => withResources(obstacle, [...keys]));
+}
+
+/** An unmanaged clone that runs on both nodes would survive a loss, but nothing looks after it. */
+function unmanagedOf(resources: readonly ListedResource[]): Problem[] {
+  const keys = resources.filter(({ shouldRun, managed }) => shouldRun && !managed).map(({ key }) => key);
+  return keys.length === 0 ? [] : [withResources({ code: 'condition-unmanaged', fields: {} }, keys)];
+}
+
+const namesShown = 4;
+
+function withResources({ code, fields }: Problem, keys: readonly string[]): Problem {
+  const more = keys.length > namesShown ? ` and ${keys.length - namesShown} more` : '';
+  return { code, fields: { ...fields, resources: keys.slice(0, namesShown).join(', ') + more } };
+}
+
+/** Keeps the order within each state, and drops a reason that repeats an earlier text. */
+function mostSeriousFirst(reasons: readonly VerdictReason[]): VerdictReason[] {
+  const sorted = [...reasons].sort((left, right) => Number(right.state === 'down') - Number(left.state === 'down'));
+  const seen = new Set<string>();
+  return sorted.filter(({ text }) => !seen.has(text) && seen.add(text));
 }
 
 function reasonOf(state: VerdictReason['state'], problem: Problem): VerdictReason {
   const { what, advice } = describe(problem);
-  return { state, code: problem.code, text: what, advice };
+  return { state, code: problem.code, text: withoutRoleKeys(what), advice: adviceWithoutRoleKeys(advice) };
 }

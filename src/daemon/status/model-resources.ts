@@ -4,27 +4,68 @@
  * split into its resources here, and a role is merged into its clone instance.
  */
 import { isIP } from 'node:net';
-import { infinity } from '../../core/cib/values.ts';
+import { infinity, parseBoolean } from '../../core/cib/values.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
-import { type CrmResource, instanceOf, promotedSuffix } from '../../core/config/crm-configuration.ts';
+import { type CrmResource, crmResource, instanceOf, promotedSuffix } from '../../core/config/crm-configuration.ts';
 import { situationNow } from '../../core/node/crm/question.ts';
 import type { CrmNode } from '../../core/node/crm-plan.ts';
 import type { NodeState } from '../../core/node/state.ts';
+import type { Outline, Outlook, ResourceOutline } from '../../ports/outlook.ts';
 import type { ClusterNode, ClusterResource, ResourceOnNode } from '../../protocol/cluster-model.ts';
 import type { GroupReport } from '../../protocol/status.ts';
 
 export type ListedResource = Omit<ClusterResource, 'survivesLossOf'>;
 
-export function modelNodes({ options, peer, attributes }: NodeState): ClusterNode[] {
+export function modelNodes(node: NodeState, outline: Outline | undefined, outlook: Outlook | undefined): ClusterNode[] {
+  const { options, peer } = node;
   return [options.self, options.peer].map((name) => ({
     name,
     online: name === options.self || peer.presence === 'up',
-    standby: (name === options.self ? attributes.own : attributes.peer).get('standby') === 'on',
+    standby: isSetToStandby(node, outline, name) || outlook?.standby.includes(name) === true,
     maintenance: options.crm?.maintenance?.nodes.includes(name) === true,
   }));
 }
 
-export function modelResources(node: NodeState, groups: readonly GroupReport[]): ListedResource[] {
+/** The transient attribute overrides the permanent one. Haresources mode has no lasting standby. */
+export function isSetToStandby(
+  { options, attributes, crm }: NodeState,
+  outline: Outline | undefined,
+  name: string,
+): boolean {
+  const transient = (name === options.self ? attributes.own : attributes.peer).get('standby');
+  return crm !== undefined && (parseBoolean(transient) ?? outline?.standby.includes(name) === true);
+}
+
+/** Without an outline, as in haresources mode, only the resource's own `target-role` is known. */
+export function wantedRoleOf(
+  { options }: NodeState,
+  outline: Outline | undefined,
+  key: string,
+): ResourceOutline['wanted'] {
+  const [instance, role] = [key, `${key}${promotedSuffix}`].map((id) => crmResource(options.crm, id));
+  const promotion = role === undefined || role.isDisabled === true ? 'started' : 'promoted';
+  return outline?.resources[key]?.wanted ?? (instance?.isDisabled === true ? 'stopped' : promotion);
+}
+
+/**
+ * Returns a function that lists a resource and those that can serve in its place. A clone needs one instance, so these
+ * are the other instances of a unique clone, unless each serves its own share of the clients of a cloned address.
+ */
+export function alternativesOf(
+  { options }: NodeState,
+  resources: readonly ListedResource[],
+): (resource: ListedResource) => readonly ListedResource[] {
+  const primitiveOf = ({ key }: ListedResource): string => key.replace(/:\d+$/, '');
+  const instances = resources.filter(({ clone }) => clone !== undefined);
+  return (resource) =>
+    resource.clone === undefined ||
+    primitiveOf(resource) === resource.key ||
+    crmResource(options.crm, resource.key)?.clusterAddress !== undefined
+      ? [resource]
+      : [resource, ...instances.filter((other) => other !== resource && primitiveOf(other) === primitiveOf(resource))];
+}
+
+export function modelResources(node: NodeState, groups: readonly GroupReport[], outline: Outline | undefined): ListedResource[] {
   const reports = new Map(groups.map((group) => [group.key, group]));
   const nodes = situationNow(node)?.nodes;
   if (nodes === undefined)
@@ -33,7 +74,7 @@ export function modelResources(node: NodeState, groups: readonly GroupReport[]):
     );
   return (node.options.crm?.resources ?? [])
     .filter(({ roleOf }) => roleOf === undefined)
-    .map((resource) => cibResource(resource, nodes, reports));
+    .map((resource) => cibResource(resource, { node, nodes, reports, outline }));
 }
 
 function lineResource(node: NodeState, resource: ResourceConfiguration, group: GroupReport): ListedResource {
@@ -59,34 +100,58 @@ function lineResource(node: NodeState, resource: ResourceConfiguration, group: G
   };
 }
 
-function cibResource(
-  resource: CrmResource,
-  nodes: readonly CrmNode[],
-  reports: ReadonlyMap<string, GroupReport>,
-): ListedResource {
-  const { id, agent, within = [] } = resource;
-  const [instance, role] = [reports.get(id), reports.get(`${id}${promotedSuffix}`)];
-  const on = nodes.map(({ name, failures }): [string, ResourceOnNode] => {
-    const state = stateOf(instance?.holdings[name]);
-    const count = failures.reduce((sum, failure) => sum + (instanceOf(failure.resource) === id ? failure.count : 0), 0);
-    const roleThere = role?.holdings[name] === 'running' ? 'promoted' : 'unpromoted';
-    const hasRole = role !== undefined && state === 'running';
-    return [name, { state, ...(hasRole ? { role: roleThere } : {}), failCount: Math.min(count, infinity) }];
-  });
-  const isClone = resource.isShared === true || role !== undefined;
+interface CibFacts {
+  readonly node: NodeState;
+  /** Both nodes, with their failures. */
+  readonly nodes: readonly CrmNode[];
+  readonly reports: ReadonlyMap<string, GroupReport>;
+  readonly outline: Outline | undefined;
+}
+
+function cibResource(resource: CrmResource, facts: CibFacts): ListedResource {
+  const { node, nodes, reports, outline } = facts;
+  const { id, agent } = resource;
+  const { group, clone } = outline?.resources[id] ?? {};
+  const wanted = wantedRoleOf(node, outline, id);
+  const on = nodes.map((there) => [there.name, stateOnNode(id, there, facts)] as const);
+  const serving = on.filter(([, { state, role }]) => state === 'running' && (wanted !== 'promoted' || role === 'promoted'));
   return {
     id,
     key: id,
     agent,
-    ...(within.length > Number(isClone) ? { group: within[0]! } : {}),
-    ...(isClone ? { clone: within.at(-1)! } : {}),
-    ...(role === undefined ? {} : { promotable: true }),
+    ...(group === undefined ? {} : { group }),
+    ...(clone === undefined ? {} : { clone }),
+    ...(reports.has(`${id}${promotedSuffix}`) ? { promotable: true } : {}),
     ...addressIn(resource.address ?? resource.watchedAddress ?? resource.clusterAddress),
-    shouldRun: resource.isDisabled !== true,
-    managed: resource.isUnmanaged !== true && instance?.unmanaged === undefined,
-    servingOn: on.filter(([, there]) => there.state === 'running' && there.role !== 'unpromoted').map(([name]) => name),
+    shouldRun: wanted !== 'stopped',
+    managed: isManaged(resource, facts),
+    servingOn: serving.map(([name]) => name),
     on: Object.fromEntries(on),
   };
+}
+
+function stateOnNode(id: string, { name, failures }: CrmNode, { reports, outline }: CibFacts): ResourceOnNode {
+  const [instance, role] = [id, `${id}${promotedSuffix}`].map((key) => reports.get(key)?.holdings[name]);
+  const own = failures.filter(({ resource }) => instanceOf(resource) === id);
+  const isDead = own.some(
+    ({ resource, task, isPresent }) =>
+      task === 'monitor' && isPresent === true && (resource === id ? instance : role) === 'running',
+  );
+  const { failureThreshold } = outline?.resources[id] ?? {};
+  return {
+    ...(isDead ? { state: 'failed', isActive: true } : { state: stateOf(instance) }),
+    ...(role !== undefined && instance === 'running' ? { role: role === 'running' ? 'promoted' : 'unpromoted' } : {}),
+    failCount: Math.min(infinity, own.reduce((sum, { count }) => sum + count, 0)),
+    ...(failureThreshold === undefined ? {} : { failureThreshold }),
+  };
+}
+
+/** A node in maintenance marks all resources as unmanaged (`onlyHere`), but that holds only for those that run there. */
+function isManaged({ id, isUnmanaged }: CrmResource, { node, reports }: CibFacts): boolean {
+  const { nodes = [], onlyHere = [] } = node.options.crm?.maintenance ?? {};
+  const { holdings = {}, unmanaged } = reports.get(id) ?? {};
+  if (unmanaged !== undefined || (isUnmanaged === true && !onlyHere.includes(id))) return false;
+  return nodes.every((name) => holdings[name] !== 'running');
 }
 
 function stateOf(holding = 'unknown'): ResourceOnNode['state'] {

@@ -24,6 +24,7 @@ import type { NodeState } from '../../core/node/state.ts';
 import { whyIdle } from '../../core/node/status/condition.ts';
 import { transportView } from '../../core/transport/view.ts';
 import { describe } from '../../messages/catalogue.ts';
+import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import type { ConfigurationReport } from '../../protocol/schemas.ts';
 import type { FailoverReport, GroupReport, NodeReport, PingNodeReport, StatusReport } from '../../protocol/status.ts';
@@ -50,16 +51,20 @@ export interface StatusInputs {
   readonly weightAndSiteOf: (node: string) => WeightAndSite;
   /** The state of the respawn programs and the watchdog, and the daemon's own alarms. */
   readonly supervision?: ReturnType<MachineSupervision['report']>;
+  /** The planner's contributions in crm mode. */
+  readonly crm?: { readonly outline: Outline | undefined; readonly outlook: Outlook | undefined } | undefined;
   readonly directories?: Pick<Directories, 'runDir'>;
 }
 
 export function buildStatus(inputs: StatusInputs): StatusReport {
   const { engine, configuration, nowUs } = inputs;
   const { node } = engine;
+  const { outline, outlook } = inputs.crm ?? {};
   const nodes = nodeReports(inputs);
   const alarms = [...node.alarms.values(), ...(inputs.supervision?.alarms ?? [])];
   const groups = node.groups.map((group) => ({
     ...groupReport(node, group, nowUs),
+    ...idleReport(node, group, outlook),
     // Names a start or stop that is taking long, and the process group of its agent, which an operator could kill.
     ...slowOperationReport(group, nowUs, processGroupsIn(inputs.directories?.runDir)),
   }));
@@ -82,7 +87,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
       ...(configuration.tuning.statusExitCode === 'zero' ? { statusExitCode: 'zero' } : {}),
     },
     // The model with its verdict, and `condition` and `protection`, which follow from it.
-    ...modelReport({ engine, nodes, alarms: alarms.map(({ problem }) => problem), groups, nowUs }),
+    ...modelReport({ engine, nodes, alarms: alarms.map(({ problem }) => problem), groups, outline, outlook, nowUs }),
     resourceManager: configuration.resourceManager,
     // What `cl_status rscstatus` prints: local, foreign, all, none or transition.
     resourceStatus: resourceClass(node),
@@ -199,7 +204,6 @@ function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupRe
     ...(node.peer.reportUs === 0 ? {} : { peerStatementMs: ms(nowUs - node.peer.reportUs) }),
     ...because,
     ...(group.lastFailure === undefined ? {} : { lastFailure: group.lastFailure }),
-    ...idleReport(node, group),
     ...unmanagedReport(node, group),
     ...monitoringReport(node, group, nowUs),
   };
@@ -216,9 +220,10 @@ function peerGroupStatus(node: NodeState, group: GroupState): GroupReport['holdi
   return isCurrent && statement !== undefined ? statusNameOf(statement.ownership) : 'unknown';
 }
 
-/** Returns why a resource is not running. Only the coordinator (Pacemaker's DC) knows that. */
-function idleReport(state: NodeState, { key }: GroupState): Pick<GroupReport, 'idle'> {
-  const why = whyIdle(state, key);
+/** Returns why a resource is not running. The last plan also explains a missing clone instance and a wanted stop. */
+function idleReport(state: NodeState, { key }: GroupState, outlook: Outlook | undefined): Pick<GroupReport, 'idle'> {
+  const obstacle = outlook?.idle[key];
+  const why = obstacle === undefined ? whyIdle(state, key) : `${obstacle.text}.`;
   return why === undefined ? {} : { idle: why };
 }
 

@@ -73,6 +73,7 @@ const validateFromPlanner: JsonValidator<FromPlanner> = jsonValidator(
         idle: arrayOf(objectWith({ resource: text })),
       }),
     },
+    assessed: { id: number },
     // The planner asks for the current state of both nodes. The answer is `situation`, with the same `id`.
     requestSituation: { id: number },
     // The IDs of the agents' attribute changes that have been committed or finally rejected.
@@ -86,6 +87,7 @@ const validateFromPlanner: JsonValidator<FromPlanner> = jsonValidator(
 const validateToPlanner: JsonValidator<ToPlanner> = jsonValidator(
   messageSchema({
     ask: { question: questionSchema },
+    assess: { question: questionSchema, isTwoNode: boolean },
     // `peerIncarnation` identifies the run of the peer's daemon, `isStrong` means that the keys are strong enough to
     // accept a configuration from it, and `held` counts the resources that run here.
     pair: { pair: objectWith({ peerIncarnation: text, isStrong: boolean, hasFenced: boolean, held: number }) },

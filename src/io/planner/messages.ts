@@ -10,12 +10,15 @@
 import type { Problem } from '../../core/base/result.ts';
 import type { ClientAccess } from '../../core/config/runtime/client-access.ts';
 import type { CrmPlan, CrmQuestion } from '../../core/node/crm-plan.ts';
+import type { Outlook } from '../../ports/outlook.ts';
 import type { Configured, PairState, PendingAttribute } from '../../ports/planner.ts';
 import { plannerMessageNames } from './message-names.ts';
 
 export type ToPlanner =
   /** Requests a plan. `question` is the state of both nodes and their resources. */
   | { readonly type: 'ask'; readonly question: CrmQuestion }
+  /** Requests an outlook for the status. `isTwoNode` says whether one node alone has quorum. */
+  | { readonly type: 'assess'; readonly question: CrmQuestion; readonly isTwoNode: boolean }
   /** Makes the planner read the configuration from disk again. */
   | { readonly type: 'reload' }
   /** Whether the peer is up or fenced, and the other facts that the replication of the CIB needs. */
@@ -37,6 +40,8 @@ export type FromPlanner =
   | { readonly type: 'configured'; readonly configured: Configured }
   /** The reply to `ask`. */
   | { readonly type: 'planned'; readonly plan: CrmPlan }
+  /** The reply to `assess`. It has no outlook if the question was about another configuration. */
+  | { readonly type: 'assessed'; readonly id: number; readonly outlook?: Outlook }
   /** Requests the daemon's current view of both nodes, for a tool that reads the status. */
   | { readonly type: 'requestSituation'; readonly id: number }
   /** The attributes from `pendingAttributes` that have been committed, or finally rejected. */

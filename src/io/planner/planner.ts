@@ -156,6 +156,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     if (message.type === 'configured') handlers?.configured(message.configured);
     else if (message.type === 'problem') handlers?.problem(message.problem);
     else if (message.type === 'toPeer') handlers?.toPeer(Buffer.from(message.body, 'base64'));
+    else if (message.type === 'assessed') handlers?.assessed(message.id, message.outlook);
     else if (message.type === 'settled') handlers?.attributesSettled(message.ids);
     else if (message.type === 'requestSituation') {
       // A command such as crm_mon has asked the planner for the status, and only the daemon knows what runs where.
@@ -191,6 +192,10 @@ export function createPlanner(options: PlannerOptions): Planner {
       startChild();
     },
     requestPlan: ask,
+    requestOutlook(question, isTwoNode) {
+      if (child === undefined) handlers?.assessed(question.id, undefined);
+      else send({ type: 'assess', question, isTwoNode });
+    },
     // Makes the planner read the CIB from disk again.
     reload: () => send({ type: 'reload' }),
     setPairState(status) {

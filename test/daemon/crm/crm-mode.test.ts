@@ -39,6 +39,7 @@ const crmMode = (more: Partial<CrmModeParts> = {}): CrmMode => {
     open,
     setPendingAttributes,
     requestPlan() {},
+    requestOutlook() {},
     reload() {},
     setPairState() {},
     fromPeer() {},

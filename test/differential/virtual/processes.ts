@@ -47,6 +47,7 @@ export function virtualPlanner(
     if (message.type === 'configured') handlers.configured(message.configured);
     else if (message.type === 'problem') handlers.problem(message.problem);
     else if (message.type === 'toPeer') handlers.toPeer(Buffer.from(message.body, 'base64'));
+    else if (message.type === 'assessed') handlers.assessed(message.id, message.outlook);
     else if (message.type === 'settled') handlers.attributesSettled(message.ids);
     else if (message.type === 'planned') handlers.planned(message.plan);
     else if (message.type === 'requestSituation') {
@@ -69,6 +70,7 @@ export function virtualPlanner(
       send({ type: 'serve', runDir, access: { rules: [], builtIn: [], ownerUid: 0 } });
     },
     requestPlan: (question) => send({ type: 'ask', question }),
+    requestOutlook: (question, isTwoNode) => send({ type: 'assess', question, isTwoNode }),
     reload: () => send({ type: 'reload' }),
     setPairState: (pair) => send({ type: 'pair', pair }),
     setPendingAttributes: (attributes) => send({ type: 'pendingAttributes', attributes }),

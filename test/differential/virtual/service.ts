@@ -205,6 +205,7 @@ export class Service {
     const status = (): StatusReport =>
       buildStatus({
         ...{ engine, configuration, nowUs: nowUs(), version: '0', pid: 1, hostPid: 2, counters: {} },
+        crm,
         failedLinks: new Set(),
         lastFailover: undefined,
         weightAndSiteOf: () => defaultWeightAndSite,
@@ -212,6 +213,7 @@ export class Service {
     this.statusLine = () => statusLine(status());
     const handle = createControlHandler({
       ...{ driver, nowMs, self: name, peer, status },
+      whenStatusIsCurrent: () => crm?.whenOutlookIsCurrent(),
       probeFence: () => prober.run(),
       configuration: () => configurationReport(engine.node),
     } as ControlHandlerOptions);

@@ -86,7 +86,9 @@ function awaitsRecovery({ crm }: NodeState, { key }: GroupState): boolean {
  * Returns why the last plan leaves the resource stopped. Only the coordinator knows that. A plan names a clone by its
  * instances, such as `db:0`.
  */
-function idleReason({ crm }: NodeState, key: string): string | undefined {
+function idleReason({ crm, options }: NodeState, key: string): string | undefined {
+  // A former coordinator still has the reasons of its last plan, which may be long outdated.
+  if (crm?.coordinator === options.peer) return undefined;
   const isThisGroup = (resource: string): boolean => resource === key || resource.replace(/:\d+$/, '') === key;
   return crm?.idle.find(({ resource, why }) => why !== '' && isThisGroup(resource))?.why;
 }

@@ -34,14 +34,30 @@ export interface ConditionProblem {
   readonly problem: Problem;
 }
 
+/** What the planner knows about a group in crm mode. */
+export interface GroupKnowledge {
+  /** It is stopped on purpose, perhaps through a resource on which it depends. */
+  isUnwanted(key: string): boolean;
+  /** Another instance of its clone serves the clients. */
+  isCovered(key: string): boolean;
+  whyIdle(key: string): string | undefined;
+}
+
+/** Without the planner, only a resource's own `target-role` and the coordinator's last plan are known. */
+const ownKnowledge = (state: NodeState): GroupKnowledge => ({
+  isUnwanted: (key) => crmResource(state.options.crm, key)?.isDisabled === true,
+  isCovered: () => false,
+  whyIdle: (key) => whyIdle(state, key),
+});
+
 /** Returns the problems, worst first. The daemon adds its own alarms. */
-export function conditionProblems(state: NodeState): ConditionProblem[] {
+export function conditionProblems(state: NodeState, knowledge = ownKnowledge(state)): ConditionProblem[] {
   // In crm mode without a CIB, there are no resources to judge.
   if (state.options.awaitsCib === true) return [];
   // `wanted` is unset for a group that has been removed from the configuration.
   const wanted = state.groups.filter((group) => group.wanted !== undefined);
   const found = new Map<string, ConditionProblem | undefined>(
-    wanted.map((group) => [group.key, groupProblem(state, group)]),
+    wanted.map((group) => [group.key, weighed(groupProblem(state, group, knowledge), group.key, knowledge)]),
   );
   // A role cannot run without its instance, so only the instance is reported. `roleOf` is the key of the clone instance
   // to which a Promoted role belongs.
@@ -52,7 +68,20 @@ export function conditionProblems(state: NodeState): ConditionProblem[] {
   return problems.sort((left, right) => Number(right.state === 'down') - Number(left.state === 'down'));
 }
 
-function groupProblem(state: NodeState, group: GroupState): ConditionProblem | undefined {
+/** The problems that only say that a group is not running, without any failure. */
+const absences: ReadonlySet<string> = new Set(['condition-nowhere', 'condition-starting', 'condition-stopping']);
+
+/** A group on which no client depends is no outage, and its mere absence is no problem. */
+function weighed(
+  found: ConditionProblem | undefined,
+  key: string,
+  { isUnwanted, isCovered }: GroupKnowledge,
+): ConditionProblem | undefined {
+  if (found === undefined || !(isUnwanted(key) || isCovered(key))) return found;
+  return absences.has(found.problem.code) ? undefined : { ...found, state: 'degraded' };
+}
+
+function groupProblem(state: NodeState, group: GroupState, knowledge: GroupKnowledge): ConditionProblem | undefined {
   const { self, peer } = state.options;
   const key = group.configuration.key;
   const problemOf = (
@@ -97,15 +126,13 @@ function groupProblem(state: NodeState, group: GroupState): ConditionProblem | u
     });
   // The absent peer left this resource running as unmanaged, so it probably still serves there.
   if (mayRunUnmanagedAtPeer(state, group)) return problemOf('degraded', 'condition-left-running', { peer });
-  // A resource that is configured to be stopped is not a problem.
-  if (crmResource(state.options.crm, key)?.isDisabled === true) return undefined;
   // After a reload, the group's resources may still run in a group with another name.
   const former = runningUnderName(state, group);
   if (former !== undefined) return problemOf('degraded', 'condition-other-name', { former });
   // `traitsOf` returns the properties of the current mode. `explainsIdleResources` is set in crm mode, where the
   // scheduler can say why a resource is stopped. In haresources mode, only a failed start gives a reason.
   const why =
-    whyIdle(state, key) ?? (ownership === 'startFailed' || traitsOf(state).explainsIdleResources ? reason : '');
+    knowledge.whyIdle(key) ?? (ownership === 'startFailed' || traitsOf(state).explainsIdleResources ? reason : '');
   // These fields select the advice in the message: `crm explain`, a cleanup, or a look at both nodes.
   const nextStep = why === '' ? { node: self, other: peer } : { toCleanUp: key };
   const next = traitsOf(state).explainsIdleResources ? { toExplain: instanceOf(key) } : nextStep;

@@ -7,11 +7,13 @@
  * `works`, `unasked` (not probed yet), `failing`, `lied` (it confirmed falsely), `none` (no device for its peer),
  * `unconfigured`, or `untold` (the peer does not report it).
  */
+import type { Problem } from '../../base/result.ts';
 import { hasAlarm } from '../alarms.ts';
 import type { FencingReport, PeerFencingReport } from '../fencing/fencing-report.ts';
 import { fencePhaseOf } from '../fencing/fencing-state.ts';
 import { ownFencingReport } from '../fencing/pair-rule.ts';
 import { hasPowerAgain } from '../fencing/power.ts';
+import type { GroupState } from '../groups/group-state.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
 
@@ -22,7 +24,8 @@ export interface ProtectionView {
   readonly fields: Readonly<Record<string, string | number>>;
 }
 
-export function protectionOf(state: NodeState): ProtectionView {
+/** `groups` are those whose failed starts and stops count. */
+export function protectionOf(state: NodeState, groups: readonly GroupState[] = state.groups): ProtectionView {
   const { peer, options } = state;
   const fields = { peer: options.peer, self: options.self };
   const cannot = (code: string, more: Record<string, string> = {}): ProtectionView => ({
@@ -37,13 +40,36 @@ export function protectionOf(state: NodeState): ProtectionView {
   if (peer.presence === 'left') return cannot('protection-peer-left');
   // The peer is heard, but does not receive our packets.
   if (peer.notReceivingSinceUs !== undefined) return cannot('protection-peer-deaf');
-  const stopFailed = findGroupIn(state, 'stopFailed');
+  const stopFailed = findGroupIn(state, groups, 'stopFailed');
   if (stopFailed !== undefined) return cannot('protection-stop-failed', stopFailed);
   const away = notMember(state);
   if (away !== undefined) return cannot(away.code, { node: away.node });
-  const refused = findGroupIn(state, 'startFailed');
+  const refused = findGroupIn(state, groups, 'startFailed');
   if (refused !== undefined) return cannot('protection-start-failed', refused);
   return fencingOfPair(state, cannot);
+}
+
+/** Returns why `survivor` would take nothing over if the other node were lost now. */
+export function takeoverObstacle(state: NodeState, survivor: string): Problem | undefined {
+  const pair = protectionOf(state, []);
+  if (state.peer.presence !== 'up') return pair;
+  if (pair.state !== 'CANNOT FAIL OVER') return undefined;
+  if (!pair.code.startsWith('protection-fence-')) return pair;
+  // Fencing can work in one direction only.
+  const { self, peer } = state.options;
+  if (survivor === self) return fencingWeakness(state, ownFencingReport(state), self, peer);
+  const theirs = state.fencing.peerReport;
+  return theirs === undefined || theirs.ability === 'untold' ? pair : fencingWeakness(state, theirs, peer, self);
+}
+
+/** Returns the failed stop or start that keeps `survivor` from running one of the groups. */
+export function groupObstacle(state: NodeState, groups: readonly GroupState[], survivor: string): Problem | undefined {
+  const stuck = findGroupIn(state, groups, 'stopFailed');
+  if (stuck !== undefined) return { code: 'protection-stop-failed', fields: stuck };
+  const refusing = groups.find(
+    (group) => (survivor === state.options.self ? group : peerStatementOf(state, group))?.ownership === 'startFailed',
+  );
+  return refusing && { code: 'protection-start-failed', fields: { group: refusing.key, node: survivor } };
 }
 
 type Cannot = (code: string, more?: Record<string, string>) => ProtectionView;
@@ -51,10 +77,11 @@ type Cannot = (code: string, more?: Record<string, string>) => ProtectionView;
 /** Returns a group that is in this state on either node, and the name of that node. */
 function findGroupIn(
   state: NodeState,
+  groups: readonly GroupState[],
   ownership: 'stopFailed' | 'startFailed',
 ): { readonly group: string; readonly node: string } | undefined {
   const { self, peer } = state.options;
-  for (const group of state.groups) {
+  for (const group of groups) {
     const { key } = group.configuration;
     if (group.ownership === ownership) return { group: key, node: self };
     // If the peer's report does not mention the group, a failed stop that is remembered from earlier still counts.
@@ -94,8 +121,8 @@ function fencingOfPair(state: NodeState, cannot: Cannot): ProtectionView {
     return ours.needsProof ? cannot(code) : { state: 'UNPROTECTED', code, fields: { peer, self } };
   }
   const weak =
-    fencingWeakness(ours, self, peer) ??
-    (theirs.ability === 'untold' ? undefined : fencingWeakness(theirs, peer, self));
+    fencingWeakness(state, ours, self, peer) ??
+    (theirs.ability === 'untold' ? undefined : fencingWeakness(state, theirs, peer, self));
   if (weak !== undefined) return cannot(weak.code, weak.fields);
   // This node can fence the peer, but nothing shows that the peer could fence this node.
   if (theirs.ability === 'untold')
@@ -105,11 +132,15 @@ function fencingOfPair(state: NodeState, cannot: Cannot): ProtectionView {
 
 /** Returns why `node` could not fence `other` now, or `undefined` if it could. */
 function fencingWeakness(
+  { options }: NodeState,
   { ability, device }: FencingReport,
   node: string,
   other: string,
 ): { readonly code: string; readonly fields: Record<string, string> } | undefined {
   if (ability === 'works') return undefined;
+  // In crm mode, devices belong in the CIB, so the advice differs.
+  if (ability === 'none' && options.crm !== undefined)
+    return { code: 'protection-fence-none-in-cib', fields: { node, other } };
   return { code: `protection-fence-${ability}`, fields: { node, other, device } };
 }
 
@@ -137,7 +168,7 @@ function protectionWithoutPeer(state: NodeState, cannot: Cannot): ProtectionView
   if (fencePhaseOf(fencing) !== 'idle') {
     const ours = ownFencingReport(state);
     if (ours.ability === 'unconfigured') return cannot('protection-silent-unconfigured');
-    const weak = fencingWeakness(ours, options.self, options.peer);
+    const weak = fencingWeakness(state, ours, options.self, options.peer);
     // A device that has not been probed yet is being tried right now.
     return weak === undefined || weak.code === 'protection-fence-unasked'
       ? cannot('protection-fencing')

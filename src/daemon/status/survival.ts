@@ -1,0 +1,81 @@
+/**
+ * Answers for one resource whether it would serve after the loss of a node. In crm mode the scheduler's outlook says
+ * whether the other node, the survivor, may run it. This file adds what only the daemon knows, in both modes: whether
+ * the survivor is there and can fence, failed starts and stops, unmanaged resources, and whether clients could reach it.
+ */
+import type { Problem } from '../../core/base/result.ts';
+import type { GroupState } from '../../core/node/groups/group-state.ts';
+import { peerStatementOf } from '../../core/node/ownership/facts.ts';
+import { servedHere } from '../../core/node/ping/carrier-view.ts';
+import { peerReach, reachReport } from '../../core/node/ping/reach.ts';
+import type { NodeState } from '../../core/node/state.ts';
+import { groupObstacle, takeoverObstacle } from '../../core/node/status/protection.ts';
+import type { Outline, Outlook } from '../../ports/outlook.ts';
+import { isSetToStandby, type ListedResource } from './model-resources.ts';
+
+export const unknownSurvival: Problem = { code: 'survival-unknown', fields: {} };
+
+export interface SurvivalFacts {
+  readonly node: NodeState;
+  readonly outline: Outline | undefined;
+  readonly outlook: Outlook | undefined;
+}
+
+/**
+ * Returns why the resource would not survive the loss of `lost`, or undefined if it would. `groups` are the daemon's
+ * entries for it: its line or instance, and its promoted role. The texts of the codes `survival-*` also need the
+ * field `resources`.
+ */
+export function obstacleToSurvival(
+  { node, outline, outlook }: SurvivalFacts,
+  resource: ListedResource,
+  groups: readonly GroupState[],
+  lost: string,
+): Problem | undefined {
+  const { self, peer } = node.options;
+  const survivor = lost === self ? peer : self;
+  const because = (code: string, fields: Problem['fields'] = {}): Problem => ({
+    code,
+    fields: { lost, survivor, ...fields },
+  });
+  if (!resource.servingOn.includes(survivor)) {
+    const obstacle = takeoverObstacle(node, survivor);
+    if (obstacle !== undefined) return obstacle;
+    if (!resource.managed) return unmanagedObstacle(node, resource, groups, { lost, survivor });
+    // The scheduler would say the same, but only once the standby has taken effect.
+    if (isSetToStandby(node, outline, survivor)) return because('survival-standby');
+    const failed = groupObstacle(node, groups, survivor);
+    if (failed !== undefined) return failed;
+    if (groups.some((group) => isServedOn(node, group, survivor) === false)) return because('survival-no-carrier');
+    if (livePingNodesOf(node, survivor) === 0) return because('survival-no-ping-node');
+  }
+  if (node.crm === undefined) return undefined;
+  const losses = outlook?.lostWith[lost];
+  if (losses === undefined) return unknownSurvival;
+  if (!Object.hasOwn(losses, resource.key)) return undefined;
+  const { text, advice = '' } = losses[resource.key]!;
+  return because('survival-refused', { reason: text, advice });
+}
+
+/** The advice depends on the way in which the resource became unmanaged. */
+function unmanagedObstacle(
+  node: NodeState,
+  { key }: ListedResource,
+  groups: readonly GroupState[],
+  fields: { readonly lost: string; readonly survivor: string },
+): Problem {
+  const inMaintenance = node.options.crm?.maintenance?.nodes[0];
+  if (inMaintenance !== undefined) return { code: 'survival-node-maintenance', fields: { ...fields, node: inMaintenance } };
+  const isByCommand = groups.some(
+    (group) => group.unmanaged !== undefined || peerStatementOf(node, group)?.unmanaged === true,
+  );
+  return { code: isByCommand ? 'survival-unmanaged' : 'survival-not-managed', fields: { ...fields, resource: key } };
+}
+
+/** Returns whether the device of the group's address has a carrier there, if that is known. */
+const isServedOn = (node: NodeState, group: GroupState, name: string): boolean | undefined =>
+  name === node.options.self ? servedHere(node, group) : peerStatementOf(node, group)?.served;
+
+/** It is undefined if ha.cf names no ping node. */
+export const livePingNodesOf = (node: NodeState, name: string): number | undefined =>
+  name === node.options.self ? reachReport(node)?.live : peerReach(node);
