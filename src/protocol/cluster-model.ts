@@ -19,6 +19,8 @@ export interface ClusterNode {
   readonly online: boolean;
   readonly standby: boolean;
   readonly maintenance: boolean;
+  /** Set in crm mode on the node that runs the scheduler's plans (Pacemaker's DC). */
+  readonly coordinator?: true;
 }
 
 /** A primitive of the CIB, or one resource of a haresources line. An anonymous clone has one entry for both nodes. */

@@ -85,7 +85,9 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
     switch (verb) {
       // `statusFor` and the like remove confidential details if the caller is not an operator.
       case 'status':
-        return Promise.resolve(options.whenStatusIsCurrent?.()).then(() => success(statusFor(caller, options.status())));
+        return Promise.resolve(options.whenStatusIsCurrent?.()).then(() =>
+          success(statusFor(caller, options.status())),
+        );
       case 'parameters':
         return Promise.resolve(success(options.parameters()));
       case 'timeline': {

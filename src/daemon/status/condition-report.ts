@@ -6,12 +6,17 @@
  * generation is the increasing number of one run of a daemon.
  */
 
-import { type Microseconds, usPerMs } from '../../core/base/types.ts';
 import type { Problem } from '../../core/base/result.ts';
+import { type Microseconds, usPerMs } from '../../core/base/types.ts';
 import { instanceOf, promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { Engine } from '../../core/engine.ts';
 import type { NodeState } from '../../core/node/state.ts';
-import { type ConditionProblem, conditionProblems, type GroupKnowledge, whyIdle } from '../../core/node/status/condition.ts';
+import {
+  type ConditionProblem,
+  conditionProblems,
+  type GroupKnowledge,
+  whyIdle,
+} from '../../core/node/status/condition.ts';
 import { obstaclesSince } from '../../core/transport/view.ts';
 import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { NodeReport } from '../../protocol/status.ts';

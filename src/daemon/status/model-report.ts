@@ -39,7 +39,8 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
   const pair = protectionOf(node, []);
   const isPairReady = pair.state !== 'CANNOT FAIL OVER' && node.peer.presence === 'up';
   const blockers = (isPairReady ? blockersOf(losses) : [pair]).map((problem) => reasonOf('degraded', problem));
-  const split = node.split === undefined ? [] : [{ code: 'split-record', fields: { groups: node.split.groups.join(' ') } }];
+  const split =
+    node.split === undefined ? [] : [{ code: 'split-record', fields: { groups: node.split.groups.join(' ') } }];
   const reasons = mostSeriousFirst([
     ...presentTroubles({ ...inputs, resources: listed }).map(({ state, problem }) => reasonOf(state, problem)),
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),
@@ -76,10 +77,13 @@ type Losses = ReadonlyMap<ListedResource, readonly Loss[]>;
 function lossesOf(facts: SurvivalFacts, resources: readonly ListedResource[]): Losses {
   const { groups, options } = facts.node;
   const entries = new Map<string, GroupState[]>();
-  for (const group of groups) entries.set(instanceOf(group.key), [...(entries.get(instanceOf(group.key)) ?? []), group]);
+  for (const group of groups)
+    entries.set(instanceOf(group.key), [...(entries.get(instanceOf(group.key)) ?? []), group]);
   const alternatives = alternativesOf(facts.node, resources);
   const lossOf = (resource: ListedResource, lost: string): Loss => {
-    const obstacles = alternatives(resource).map((one) => obstacleToSurvival(facts, one, entries.get(one.key) ?? [], lost));
+    const obstacles = alternatives(resource).map((one) =>
+      obstacleToSurvival(facts, one, entries.get(one.key) ?? [], lost),
+    );
     return { lost, obstacle: obstacles.includes(undefined) ? undefined : obstacles[0] };
   };
   const names = [options.self, options.peer].sort();

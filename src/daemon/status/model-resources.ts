@@ -23,6 +23,7 @@ export function modelNodes(node: NodeState, outline: Outline | undefined, outloo
     online: name === options.self || peer.presence === 'up',
     standby: isSetToStandby(node, outline, name) || outlook?.standby.includes(name) === true,
     maintenance: options.crm?.maintenance?.nodes.includes(name) === true,
+    ...(node.crm?.coordinator === name ? { coordinator: true } : {}),
   }));
 }
 
@@ -65,7 +66,11 @@ export function alternativesOf(
       : [resource, ...instances.filter((other) => other !== resource && primitiveOf(other) === primitiveOf(resource))];
 }
 
-export function modelResources(node: NodeState, groups: readonly GroupReport[], outline: Outline | undefined): ListedResource[] {
+export function modelResources(
+  node: NodeState,
+  groups: readonly GroupReport[],
+  outline: Outline | undefined,
+): ListedResource[] {
   const reports = new Map(groups.map((group) => [group.key, group]));
   const nodes = situationNow(node)?.nodes;
   if (nodes === undefined)
@@ -114,7 +119,9 @@ function cibResource(resource: CrmResource, facts: CibFacts): ListedResource {
   const { group, clone } = outline?.resources[id] ?? {};
   const wanted = wantedRoleOf(node, outline, id);
   const on = nodes.map((there) => [there.name, stateOnNode(id, there, facts)] as const);
-  const serving = on.filter(([, { state, role }]) => state === 'running' && (wanted !== 'promoted' || role === 'promoted'));
+  const serving = on.filter(
+    ([, { state, role }]) => state === 'running' && (wanted !== 'promoted' || role === 'promoted'),
+  );
   return {
     id,
     key: id,
@@ -141,7 +148,10 @@ function stateOnNode(id: string, { name, failures }: CrmNode, { reports, outline
   return {
     ...(isDead ? { state: 'failed', isActive: true } : { state: stateOf(instance) }),
     ...(role !== undefined && instance === 'running' ? { role: role === 'running' ? 'promoted' : 'unpromoted' } : {}),
-    failCount: Math.min(infinity, own.reduce((sum, { count }) => sum + count, 0)),
+    failCount: Math.min(
+      infinity,
+      own.reduce((sum, { count }) => sum + count, 0),
+    ),
     ...(failureThreshold === undefined ? {} : { failureThreshold }),
   };
 }

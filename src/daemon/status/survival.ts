@@ -65,7 +65,8 @@ function unmanagedObstacle(
   fields: { readonly lost: string; readonly survivor: string },
 ): Problem {
   const inMaintenance = node.options.crm?.maintenance?.nodes[0];
-  if (inMaintenance !== undefined) return { code: 'survival-node-maintenance', fields: { ...fields, node: inMaintenance } };
+  if (inMaintenance !== undefined)
+    return { code: 'survival-node-maintenance', fields: { ...fields, node: inMaintenance } };
   const isByCommand = groups.some(
     (group) => group.unmanaged !== undefined || peerStatementOf(node, group)?.unmanaged === true,
   );

@@ -1,17 +1,20 @@
 /**
  * Formats the text of `pairbeat status`. Failures and whether the pair could fail over come first, then alarms, nodes,
  * links, resources and fencing. The text fits 80 columns, and an outdated report from the peer is shown with its age.
- * `status.groups` holds haresources groups, or in crm mode single resources.
  *
  * `wrap(text, columns, indent, firstIndent)` breaks a paragraph into lines, and returns '' for an empty text. `paint`
  * colours a text by its tone. `age` and `span` format durations.
  */
-import type { GroupReport, NodeReport, Protection, StatusReport } from '../../../protocol/status.ts';
+import { instanceOf } from '../../../core/config/crm-configuration.ts';
+import { withoutRoleKeys } from '../../../messages/role-names.ts';
+import type { ClusterNode, Verdict } from '../../../protocol/cluster-model.ts';
+import type { NodeReport, Protection, StatusReport } from '../../../protocol/status.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { age, type Cell, paint, span, type Tone, table, wrap } from '../../common/text.ts';
 import { differenceText } from '../configuration/difference-text.ts';
 import { fencingText } from './fencing-text.ts';
 import { keysText } from './keys-text.ts';
+import { resourcesText } from './resources-text.ts';
 import { respawnAndWatchdogText } from './respawn-text.ts';
 
 export function statusText(terminal: Terminal, status: StatusReport): string {
@@ -20,7 +23,7 @@ export function statusText(terminal: Terminal, status: StatusReport): string {
     troubleText(terminal, status),
     nodesText(terminal, status) + keysText(terminal, status),
     pingNodesText(terminal, status),
-    groupsText(terminal, status),
+    resourcesText(terminal, status),
     fencingText(terminal, status),
     respawnAndWatchdogText(terminal, status),
     failoverLine(terminal, status),
@@ -32,8 +35,18 @@ export function statusText(terminal: Terminal, status: StatusReport): string {
 const conditionsShown = 4;
 
 /** Formats the current failures. They come first, so the first line changes as soon as anything fails. */
-function conditionText(terminal: Terminal, { condition }: StatusReport): string {
-  const troubles = condition?.troubles ?? [];
+function conditionText(terminal: Terminal, status: StatusReport): string {
+  // The other reasons of the verdict have sections of their own below.
+  const elsewhere = new Set(['split-record', ...status.alarms.map(({ code }) => code)]);
+  const troubles =
+    status.cluster?.verdict.reasons.filter(
+      ({ state, code, blocksFailover }) => !blocksFailover && (state === 'down' || !elsewhere.has(code)),
+    ) ??
+    status.condition?.troubles ??
+    [];
+  // The first line must give the state of the pair, even if its only reason is shown further down.
+  if (troubles.length === 0 && status.cluster?.verdict.state === 'degraded')
+    return `${paint(terminal, 'doubtful', `DEGRADED: ${degradedSummary(status.cluster.verdict)}`)}\n`;
   const more = troubles.length - conditionsShown;
   return [
     ...troubles.slice(0, conditionsShown).map(({ state, text, advice }) => {
@@ -45,6 +58,9 @@ function conditionText(terminal: Terminal, { condition }: StatusReport): string 
   ].join('');
 }
 
+const degradedSummary = ({ canFailOver }: Verdict): string =>
+  canFailOver ? 'All resources serve, but see below.' : 'The loss of a node might not be survived.';
+
 const protectionTone: Readonly<Record<Protection, Tone>> = {
   PROTECTED: 'good',
   UNPROTECTED: 'doubtful',
@@ -52,11 +68,15 @@ const protectionTone: Readonly<Record<Protection, Tone>> = {
 };
 
 /** Formats whether the pair could fail over now, and whether that would be safe from running a resource twice. */
-function protectionText(terminal: Terminal, { protection }: StatusReport): string {
+function protectionText(terminal: Terminal, { protection, cluster }: StatusReport): string {
   const head = `${paint(terminal, protectionTone[protection.state] ?? 'bad', protection.state)}\n`;
-  return (
-    head + wrap(protection.reason, terminal.columns, '  ') + wrap(protection.advice, terminal.columns, '     ', '  -> ')
-  );
+  const blockers = cluster?.verdict.reasons.filter(({ blocksFailover }) => blocksFailover) ?? [];
+  const reasons = blockers.length > 0 ? blockers : [{ text: protection.reason, advice: protection.advice }];
+  const lines = reasons
+    .slice(0, conditionsShown)
+    .map(({ text, advice }) => wrap(text, terminal.columns, '  ') + wrap(advice, terminal.columns, '     ', '  -> '));
+  const more = reasons.length - conditionsShown;
+  return head + lines.join('') + (more > 0 ? `  and ${more} more\n` : '');
 }
 
 /** This alarm is omitted, because the first lines already report it. */
@@ -75,7 +95,8 @@ function troubleText(terminal: Terminal, status: StatusReport): string {
   }
   if (status.peerWait !== undefined) add('doubtful', 'WAITING', status.peerWait.text);
   for (const alarm of status.alarms)
-    if (alarm.code !== alarmShownAsCondition) add('bad', 'ALARM', `${alarm.text} (${age(alarm.ageMs)} ago)`);
+    if (alarm.code !== alarmShownAsCondition)
+      add('bad', 'ALARM', `${withoutRoleKeys(alarm.text)} (${age(alarm.ageMs)} ago)`);
   const difference = differentConfiguration(status);
   if (difference !== undefined) add('doubtful', 'CONFIGURATION', difference);
   if (status.configurationDifference !== undefined) {
@@ -98,7 +119,10 @@ function nodesText(terminal: Terminal, status: StatusReport): string {
   const head: Cell[] = ['Node', 'State', 'Heard', 'Links'].map((text) => ({ text, tone: 'quiet' as const }));
   const rows = status.nodes.flatMap((node) => {
     const [first = { text: '' }, ...more] = linkCells(node);
-    const state = { text: nodeState(node), tone: nodeTone(node) };
+    const state = nodeStateCell(
+      node,
+      status.cluster?.nodes.find(({ name }) => name === node.name),
+    );
     const row: Cell[] = [
       { text: node.self ? `${node.name} *` : node.name },
       state,
@@ -127,12 +151,11 @@ function pingNodesText(terminal: Terminal, { nodes, pingNodes = [] }: StatusRepo
   return table(terminal, [head, ...rows]) + wrap(`${counts.join(', ')}.`, terminal.columns, '  ', '');
 }
 
-function nodeTone({ status }: NodeReport): Tone {
-  return status === 'active' ? 'good' : status === 'dead' ? 'bad' : 'doubtful';
-}
-
-function nodeState(node: NodeReport): string {
-  return node.product === 'heartbeat' ? `${node.status} (Heartbeat 3)` : node.status;
+function nodeStateCell({ status, product }: NodeReport, model: ClusterNode | undefined): Cell {
+  const modes = (['standby', 'maintenance'] as const).filter((mode) => model?.[mode] === true);
+  const text = [product === 'heartbeat' ? `${status} (Heartbeat 3)` : status, ...modes].join(', ');
+  if (status === 'dead') return { text, tone: 'bad' };
+  return { text, tone: status === 'active' && modes.length === 0 ? 'good' : 'doubtful' };
 }
 
 function lastSeenText(node: NodeReport): string {
@@ -152,109 +175,10 @@ function silence(lastHeardMs: number | undefined): string {
   return lastHeardMs === undefined ? ' (no packet yet)' : ` (${age(lastHeardMs)})`;
 }
 
-function groupsText(terminal: Terminal, status: StatusReport): string {
-  const isCrm = status.resourceManager === 'crm';
-  if (status.groups.length === 0)
-    return isCrm ? 'No resources: see "crm configure".\n' : 'No resource groups: haresources is empty.\n';
-  const names = status.nodes.map(({ name }) => name);
-  const columns = isCrm ? ['Resource', ...names] : ['Group', 'Home', ...names];
-  const head: Cell[] = columns.map((text) => ({ text, tone: 'quiet' as const }));
-  // The promoted role has an entry of its own, but is shown in the row of its clone instance.
-  const listed = status.groups.filter(({ roleOf }) => roleOf === undefined);
-  const rows = listed.map((group): Cell[] => [
-    { text: group.key },
-    // In crm mode `owner` is always the coordinator, and not a preferred node, so it is omitted.
-    ...(isCrm ? [] : [{ text: group.owner }]),
-    ...status.nodes.map((node) => stateCell(status, group, node)),
-  ]);
-  return table(terminal, [head, ...rows]) + notes(terminal, status);
-}
-
-/** Returns the state of a running clone instance as its role, such as "promoted", if it has one. */
-function withRole(status: StatusReport, { key }: GroupReport, node: NodeReport, state: string): string {
-  // The Promoted role is an entry of its own, whose `roleOf` names the instance. If it runs, the instance is promoted.
-  const role = status.groups.find(({ roleOf }) => roleOf === key)?.holdings[node.name];
-  if (state !== 'running' || role === undefined || role === 'stopped') return state;
-  return roleTexts[role] ?? state;
-}
-
-const roleTexts: Readonly<Record<string, string>> = {
-  running: 'promoted',
-  starting: 'being promoted',
-  stopping: 'being demoted',
-  'start-failed': 'promotion failed',
-  'stop-failed': 'demotion failed',
-};
-
-const stateTone: Readonly<Record<string, Tone>> = {
-  running: 'good',
-  starting: 'doubtful',
-  stopping: 'doubtful',
-  'stop-failed': 'bad',
-  'start-failed': 'bad',
-  unknown: 'doubtful',
-};
-
-function stateCell(status: StatusReport, group: GroupReport, node: NodeReport): Cell {
-  // `holdings` is the state on each node. `peerStatementMs` is the age of what the peer last said about it.
-  const state = group.holdings[node.name] ?? 'unknown';
-  const tone = stateTone[state];
-  const ageMs = group.peerStatementMs;
-  // A report older than a few keepalives may no longer be true.
-  const old = !node.self && ageMs !== undefined && ageMs > 3 * status.configuration.keepaliveMs + 1000;
-  const label = withRole(status, group, node, state);
-  const text = old && state !== 'unknown' ? `${label}, ${age(ageMs)} ago` : label;
-  return { text, ...(tone === undefined ? {} : { tone: old ? 'doubtful' : tone }) };
-}
-
-/** Formats the notes under the table: why each resource runs here or does not run, and its failures. */
-function notes(terminal: Terminal, status: StatusReport): string {
-  let text = '';
-  for (const group of status.groups) {
-    const here = group.holdings[status.node];
-    if (group.because !== undefined && here === 'running') {
-      text += wrap(`${group.key} runs here because: ${group.because}`, terminal.columns, '    ', '  ');
-    }
-    // `idle` is the reason why a resource is stopped although it should run.
-    if (group.idle !== undefined) text += wrap(`${group.key}: ${group.idle}`, terminal.columns, '    ', '  ');
-    text += monitoringNotes(terminal, group);
-    if (group.lastFailure !== undefined) {
-      text += wrap(`${group.key}: last failure here: ${group.lastFailure}`, terminal.columns, '    ', '  ');
-    }
-  }
-  return text;
-}
-
-/** Formats slow operations, unmanaged resources and monitor problems. A healthy resource gets no line. */
-function monitoringNotes(terminal: Terminal, { key, unmanaged, monitoring, underWay }: GroupReport): string {
-  const lines: string[] = [];
-  if (underWay !== undefined) {
-    const { resource, action, sinceMs, limitMs, processGroup } = underWay;
-    const end = processGroup === undefined ? '' : `; to abort it as failed: kill -- -${processGroup}`;
-    lines.push(`${key} waits for the ${action} of ${resource}: ${age(sinceMs)} so far, timeout ${age(limitMs)}${end}`);
-  }
-  if (unmanaged !== undefined) {
-    const by = unmanaged.who === undefined ? '' : ` by ${unmanaged.who}, ${unmanaged.at ?? ''}`;
-    lines.push(
-      `${key} is UNMANAGED on ${unmanaged.node}${by}: not monitored, not moved. When done: pairbeat manage ${key}`,
-    );
-  }
-  for (const { resource, status, ageMs } of monitoring?.resources ?? []) {
-    const ago = ageMs === undefined ? '' : ` (${age(ageMs)} ago)`;
-    if (status === 'unreliable')
-      lines.push(`${key}: the status action of ${resource} is unreliable, so it is not monitored`);
-    if (status === 'unknown') lines.push(`${key}: the status of ${resource} is unknown${ago}`);
-    if (status === 'stopped' || status === 'failed') lines.push(`${key}: ${resource} reports "${status}"${ago}`);
-  }
-  if (monitoring !== undefined && monitoring.failures > 0)
-    lines.push(`${key}: ${monitoring.failures} of ${monitoring.failuresMax} allowed failures on this node`);
-  return lines.map((line) => wrap(line, terminal.columns, '    ', '  ')).join('');
-}
-
 function failoverLine(terminal: Terminal, { lastFailover }: StatusReport): string {
   if (lastFailover === undefined) return '';
   const { kind, from, groups, totalMs, agoMs } = lastFailover;
-  const what = groups.join(', ');
+  const what = [...new Set(groups.map(instanceOf))].join(', ');
   // On the node that handed over, `groups` is empty, because only the peer knows when they started.
   const gave = `${from} handed over its resources`;
   // `kind` is the cause: the node `from` died, went into standby, was stopped, or had a resource that failed.

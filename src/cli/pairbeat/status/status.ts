@@ -14,7 +14,7 @@ import { wrap } from '../../common/text.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { statusText } from './status-text.ts';
 
-const exitCodesHelp = `\nExit codes: 0 healthy, 190 degraded (for example the peer is dead, or an alarm),
+const exitCodesHelp = `\nExit codes: 0 healthy, 190 degraded (for example no failover is possible),
 7 a resource is not running, 102 heartbeat is not running.
 With "status_exit_code zero" in pairbeat.conf, it is 0 whenever heartbeat runs.`;
 
