@@ -63,6 +63,8 @@ import type { RunRecord } from './state/run-record.ts';
 import { buildStatus, configurationReport } from './status/status-report.ts';
 import { createMachineSupervision, type MachineSupervision } from './supervision/machine-supervision.ts';
 import { productVersion } from './version.ts';
+import { initialHostSettings } from '../io/agents/host-settings.ts';
+import { TroubleWatch } from './status/trouble-watch.ts';
 
 export interface NodeParts {
   /** The same object as `live.configuration`. A reload changes its properties, so they must not be copied. */
@@ -108,6 +110,7 @@ export class RunningNode {
   readonly #pidFiles: readonly string[];
   /** Looks after the respawn programs, the watchdog device and the scheduling priority. */
   readonly #supervision: MachineSupervision;
+  readonly #troubleWatch: TroubleWatch;
   readonly #fenceProber: FenceProber;
   /** Carries out reloads and restarts in place. */
   readonly #change: ConfigurationChange;
@@ -162,7 +165,9 @@ export class RunningNode {
       guardianIdentity: (identity) => parts.host.setGuardianCredentials(guardianCredentialsOf(identity, parts)),
       // Crm mode: requests for a plan, and the peer's messages that replicate the CIB, go to the scheduler's process.
       ask: (question) => parts.crm?.ask(question),
-      storeMessage: (message) => parts.crm?.fromPeer(message),
+      storeMessage: (message) => {
+        if (!this.#troubleWatch.receive(message)) parts.crm?.fromPeer(message);
+      },
       historyMessage: (message) => parts.history.fromPeer(message),
       attributeChanged: alerts.wrapAttributeListener(parts.attributeChanged),
       clusterEvent: (event) => {
@@ -174,6 +179,14 @@ export class RunningNode {
       fault: (error) => this.#fault(error),
     });
     parts.history.connect(parts.engine, this.#driver);
+    this.#troubleWatch = new TroubleWatch({
+      engine: parts.engine,
+      driver: this.#driver,
+      alarms: () => this.#supervision.report().alarms.map(({ problem }) => problem),
+      crm: parts.crm,
+      places: { ...initialHostSettings, haDir: parts.directories.haDir },
+      nowUs: () => parts.clock.nowUs(),
+    });
     this.#hostEvents = createAgentHostEvents((event) => this.#driver.feed({ to: 'node', event }), parts.clock);
     this.#networkEvents = createNetworkEvents({ ...parts, watch: parts.networkWatch, driver: this.#driver });
     this.#change = createConfigurationChange({
@@ -234,6 +247,7 @@ export class RunningNode {
     // The agent host's reports were queued until the boot, and are delivered now.
     this.#hostEvents.begin();
     this.#parts.crm?.connect({ ...this.#parts, driver: this.#driver });
+    this.#troubleWatch.begin();
     this.#openScriptFifo();
     void this.#alerts.open();
     if (this.#stopAsked) void this.#startStop.run('pre-stop').then(() => this.#driver.requestStop());
@@ -399,6 +413,7 @@ export class RunningNode {
       counters: { ...this.#control?.counters(), kernelDropped: network.dropped?.() ?? 0 },
       weightAndSiteOf: (node) => this.#hostCache.weightAndSiteOf(node),
       supervision: { ...supervision, alarms: [...supervision.alarms, ...this.#parts.history.lostCommits.alarms()] },
+      troubles: this.#troubleWatch.troubles,
     });
   }
 
@@ -432,6 +447,7 @@ export class RunningNode {
     network.close();
     this.#networkEvents.close();
     this.#parts.crm?.close();
+    this.#troubleWatch.close();
     this.#closeFifo();
     this.#parts.ping.close();
     void Promise.resolve(this.#control?.close()).finally(() => setImmediate(() => this.#end(code)));

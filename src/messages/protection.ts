@@ -144,6 +144,10 @@ export const protectionMessages: MessageTable = {
     what: 'If {lost} fails, {survivor} does not serve {resources}: {survivor} is in standby.',
     advice: 'Run "crm node online {survivor}" to use it again.',
   },
+  'survival-no-agent-host': { what: '{node} cannot start or stop resources: its agent host is not running.' },
+  'survival-no-planner': { what: '{node} cannot plan a takeover: its planner does not answer.' },
+  'survival-no-script': { what: '{node} cannot start {group}: the script {script} is missing or cannot be run there.' },
+  'survival-node-trouble': { what: '{text}', advice: 'See "pairbeat status" and the log on {node}.' },
   'survival-no-carrier': {
     what: 'If {lost} fails, clients cannot reach {resources} on {survivor}: its network device there has no carrier.',
     advice: 'Check the cable of {survivor} and the switch port at its other end.',

@@ -75,7 +75,8 @@ export function wrap(text: string, columns: number, indent: string, firstIndent 
 
 /** Formats an age, where only the magnitude matters: `0.4 s`, `12 s`, `3 min`, `5 h`, `2 d`. */
 export function age(milliseconds: number): string {
-  const seconds = milliseconds / 1000;
+  // An age that was computed from two clocks can be slightly negative.
+  const seconds = Math.max(0, milliseconds) / 1000;
   if (seconds < 10) return `${seconds.toFixed(1)} s`;
   if (seconds < 120) return `${Math.round(seconds)} s`;
   if (seconds < 7200) return `${Math.round(seconds / 60)} min`;

@@ -15,7 +15,9 @@ import type { Survival, VerdictReason } from '../../protocol/cluster-model.ts';
 import type { GroupReport, NodeReport, StatusReport } from '../../protocol/status.ts';
 import { presentTroubles } from './condition-report.ts';
 import { alternativesOf, type ListedResource, modelNodes, modelResources } from './model-resources.ts';
+import type { NodeTrouble } from './peer-troubles.ts';
 import { obstacleToSurvival, type SurvivalFacts, unknownSurvival } from './survival.ts';
+import type { Troubles } from './trouble-watch.ts';
 
 export interface ModelInputs {
   readonly engine: Pick<Engine, 'node' | 'transport'>;
@@ -23,6 +25,7 @@ export interface ModelInputs {
   readonly groups: readonly GroupReport[];
   readonly alarms: readonly Problem[];
   readonly outline: Outline | undefined;
+  readonly troubles: Troubles | undefined;
   readonly outlook: Outlook | undefined;
   readonly nowUs: number;
 }
@@ -31,22 +34,23 @@ export interface ModelInputs {
 const outageAlarms: ReadonlySet<string> = new Set(['address-unreachable', 'no-carrier']);
 
 export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'cluster' | 'condition' | 'protection'>> {
-  const { engine, groups, alarms, outline, outlook } = inputs;
+  const { engine, groups, alarms, outline, outlook, troubles } = inputs;
   const { node } = engine;
   const listed = modelResources(node, groups, outline);
-  const losses = lossesOf({ node, outline, outlook }, listed);
+  const losses = lossesOf({ node, outline, outlook, troubles }, listed);
   // Failed starts and stops are left out here, because they count for each resource.
   const pair = protectionOf(node, []);
   const isPairReady = pair.state !== 'CANNOT FAIL OVER' && node.peer.presence === 'up';
   const blockers = (isPairReady ? blockersOf(losses) : [pair]).map((problem) => reasonOf('degraded', problem));
   const split =
     node.split === undefined ? [] : [{ code: 'split-record', fields: { groups: node.split.groups.join(' ') } }];
-  const reasons = mostSeriousFirst([
+  const found = [
     ...presentTroubles({ ...inputs, resources: listed }).map(({ state, problem }) => reasonOf(state, problem)),
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),
     ...(blockers.length > 0 ? [] : unmanagedOf(listed)).map((problem) => reasonOf('degraded', problem)),
     ...[...split, ...alarms].map((alarm) => reasonOf(outageAlarms.has(alarm.code) ? 'down' : 'degraded', alarm)),
-  ]);
+  ];
+  const reasons = mostSeriousFirst([...found, ...nodeTroubles(inputs, found)]);
   const resources = listed.map((resource) => ({
     ...resource,
     survivesLossOf: Object.fromEntries(losses.get(resource)!.map((loss) => [loss.lost, survivalOf(resource, loss)])),
@@ -64,6 +68,25 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     },
     protection: { state: isPairReady && blockers.length > 0 ? 'CANNOT FAIL OVER' : pair.state, reason: text, advice },
   };
+}
+
+/** Returns the troubles of single nodes that no reason covers yet. An alarm that both nodes have is listed once. */
+function nodeTroubles({ engine, troubles }: ModelInputs, found: readonly VerdictReason[]): VerdictReason[] {
+  const { self, peer } = engine.node.options;
+  const { own = [], peer: theirs = [] } = troubles ?? {};
+  const isNew = ({ state, code, text }: NodeTrouble): boolean =>
+    !found.some((reason) => reason.text === text || (reason.code === code && reason.state === state));
+  const reasonFor = (node: string, { state, text, blocks }: NodeTrouble): VerdictReason =>
+    reasonOf(state, {
+      code: blocks === undefined ? 'condition-peer-trouble' : 'survival-node-trouble',
+      fields: { node, text },
+    });
+  return [
+    ...own
+      .filter((trouble) => trouble.blocks !== undefined && isNew(trouble))
+      .map((trouble) => reasonFor(self, trouble)),
+    ...theirs.filter(isNew).map((trouble) => reasonFor(peer, trouble)),
+  ];
 }
 
 /** What the loss of one node means for one resource. */

@@ -36,6 +36,7 @@ import { monitoringReport, unmanagedReport } from './monitoring-report.ts';
 import { peerWaitReport } from './peer-wait-report.ts';
 import { quorumReport } from './quorum-report.ts';
 import { processGroupsIn, slowOperationReport } from './slow-operation-report.ts';
+import type { Troubles } from './trouble-watch.ts';
 
 export interface StatusInputs {
   readonly engine: Engine;
@@ -53,6 +54,8 @@ export interface StatusInputs {
   readonly supervision?: ReturnType<MachineSupervision['report']>;
   /** The planner's contributions in crm mode. */
   readonly crm?: { readonly outline: Outline | undefined; readonly outlook: Outlook | undefined } | undefined;
+  /** The troubles that only one of the nodes can see. */
+  readonly troubles?: Troubles;
   readonly directories?: Pick<Directories, 'runDir'>;
 }
 
@@ -87,7 +90,16 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
       ...(configuration.tuning.statusExitCode === 'zero' ? { statusExitCode: 'zero' } : {}),
     },
     // The model with its verdict, and `condition` and `protection`, which follow from it.
-    ...modelReport({ engine, nodes, alarms: alarms.map(({ problem }) => problem), groups, outline, outlook, nowUs }),
+    ...modelReport({
+      engine,
+      nodes,
+      alarms: alarms.map(({ problem }) => problem),
+      groups,
+      outline,
+      outlook,
+      troubles: inputs.troubles,
+      nowUs,
+    }),
     resourceManager: configuration.resourceManager,
     // What `cl_status rscstatus` prints: local, foreign, all, none or transition.
     resourceStatus: resourceClass(node),

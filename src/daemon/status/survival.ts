@@ -12,12 +12,14 @@ import type { NodeState } from '../../core/node/state.ts';
 import { groupObstacle, takeoverObstacle } from '../../core/node/status/protection.ts';
 import type { Outline, Outlook } from '../../ports/outlook.ts';
 import { isSetToStandby, type ListedResource } from './model-resources.ts';
+import type { Troubles } from './trouble-watch.ts';
 
 export const unknownSurvival: Problem = { code: 'survival-unknown', fields: {} };
 
 export interface SurvivalFacts {
   readonly node: NodeState;
   readonly outline: Outline | undefined;
+  readonly troubles: Troubles | undefined;
   readonly outlook: Outlook | undefined;
 }
 
@@ -27,7 +29,7 @@ export interface SurvivalFacts {
  * field `resources`.
  */
 export function obstacleToSurvival(
-  { node, outline, outlook }: SurvivalFacts,
+  { node, outline, outlook, troubles }: SurvivalFacts,
   resource: ListedResource,
   groups: readonly GroupState[],
   lost: string,
@@ -46,6 +48,10 @@ export function obstacleToSurvival(
     if (isSetToStandby(node, outline, survivor)) return because('survival-standby');
     const failed = groupObstacle(node, groups, survivor);
     if (failed !== undefined) return failed;
+    const trouble = troubles?.[survivor === self ? 'own' : 'peer'].find(
+      ({ blocks }) => blocks === '*' || blocks === resource.key,
+    );
+    if (trouble !== undefined) return { code: 'survival-node-trouble', fields: { node: survivor, text: trouble.text } };
     if (groups.some((group) => isServedOn(node, group, survivor) === false)) return because('survival-no-carrier');
     if (livePingNodesOf(node, survivor) === 0) return because('survival-no-ping-node');
   }

@@ -1,6 +1,9 @@
 /** Tests the cluster's model and its verdict on the virtual pair, with the real planner. Both nodes must agree. */
 import '../../differential/virtual/mocks.ts';
+import { rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { OutlookCache } from '../../../src/daemon/crm/outlook-cache.ts';
 import { PlanService } from '../../../src/planner/plan-service.ts';
 import type { ClusterModel } from '../../../src/protocol/cluster-model.ts';
 import type { StatusReport } from '../../../src/protocol/status.ts';
@@ -14,8 +17,9 @@ const web = [primitive('ip'), primitive('web'), 'group site ip web', 'location h
 const database = [primitive('db', 'op monitor interval=1s role=Promoted'), 'clone dbs db meta promotable=true'];
 const device = 'primitive pdu stonith:fence_strip params pcmk_host_list="node1 node2"';
 
-async function shell(pair: VirtualPair, line: string, input = ''): Promise<void> {
-  expect(await crm(pair, 'node1', ['-F', ...line.split(' ')], input)).toMatchObject({ code: 0 });
+async function shell(pair: VirtualPair, line: string): Promise<void> {
+  const { code, err } = await crm(pair, 'node1', ['-F', ...line.split(' ')]);
+  expect(code, err).toBe(0);
 }
 
 function withCib(lines: readonly string[], use: (pair: VirtualPair) => Promise<void>, prepare?: typeof use) {
@@ -23,7 +27,9 @@ function withCib(lines: readonly string[], use: (pair: VirtualPair) => Promise<v
     await pair.start(...nodeNames);
     await pair.pass(3000);
     await prepare?.(pair);
-    await shell(pair, 'configure load update -', `${lines.join('\n')}\n`);
+    const file = join(pair.machines.node1.runDir, 'start.crm');
+    writeFileSync(file, `${lines.join('\n')}\n`);
+    await shell(pair, `configure load update ${file}`);
     await pair.pass(5000);
     await use(pair);
   });
@@ -141,6 +147,19 @@ describe('crm mode', { timeout }, () => {
       expect((await statusOn(pair, 'node1')).protection.advice).toContain('crm configure primitive');
     }));
 
+  it('is not ok once the scheduler has left a change unanswered for a while', () =>
+    withCib([device, ...web], async (pair) => {
+      const ask = vi.spyOn(OutlookCache.prototype, 'accept').mockImplementation(() => undefined);
+      await shell(pair, 'node attribute node2 set rack 7');
+      await expectVerdict(pair, 'ok', true);
+      await pair.pass(8000);
+      const { resources } = await expectVerdict(pair, 'degraded', false, /has not answered|does not answer/);
+      expect(resources[0]!.survivesLossOf['node2']!.answer).toBe('unknown');
+      ask.mockRestore();
+      await pair.pass(25_000);
+      await expectVerdict(pair, 'ok', true);
+    }));
+
   it('is not ok without resources', () =>
     withCib([device], async (pair) => void (await expectVerdict(pair, 'degraded', true, /No resource/))));
 });
@@ -160,5 +179,14 @@ describe('haresources mode', { timeout }, () => {
       await pairbeat(pair, 'node1', 'unmanage', resources[0]!.key);
       await pair.pass(1000);
       await expectVerdict(pair, 'degraded', false, /is unmanaged/);
+    }));
+
+  it('cannot fail over to a node that has lost a script', () =>
+    withLine(async (pair) => {
+      rmSync(join(pair.machines.node2.ocfRoot, 'resource.d/heartbeat/Recorder'));
+      // The search uses the real file system, so it takes an unknown amount of virtual time.
+      const isKnown = async (node: 'node1' | 'node2'): Promise<boolean> =>
+        /node2 cannot start .*Recorder is missing/.test(JSON.stringify((await statusOn(pair, node)).cluster));
+      expect(await pair.within(60_000, () => isKnown('node1'))).toBe(true);
     }));
 });

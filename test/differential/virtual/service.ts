@@ -43,6 +43,7 @@ import { historyPorts } from './history.ts';
 import type { Vary } from './pace.ts';
 import { type After, type Strip, valueIn, virtualAgentHost, virtualPlanner } from './processes.ts';
 import { runRecorder, type Shared } from './recorder.ts';
+import { TroubleWatch } from '../../../src/daemon/status/trouble-watch.ts';
 
 /** Packets take time, so that the reports of the two nodes can cross. */
 const networkMs = 3;
@@ -187,15 +188,16 @@ export class Service {
       guardianIdentity: ignored,
       clusterEvent: ignored,
       ask: (question) => crm?.ask(question),
-      storeMessage: (message) => crm?.fromPeer(message),
+      storeMessage: (message) => void (watch.receive(message) || crm?.fromPeer(message)),
       exit: () => after(1, () => this.end()),
       ...(history === undefined ? {} : historyPorts(history, engine, () => crm?.afterStep())),
     });
     history?.connect(engine, driver);
+    const watch: TroubleWatch = new TroubleWatch({ engine, driver, crm, nowUs, alarms: () => [], places: settings });
     this.requestStop = driver.requestStop;
     this.coordinator = () => engine.node.crm?.coordinator;
     this.#close = () => {
-      for (const part of [driver, network, crm]) part?.close();
+      for (const part of [driver, network, crm, watch]) part?.close();
     };
 
     // Reloads, keys, link tests and the node list are left out of these two.
@@ -206,6 +208,7 @@ export class Service {
       buildStatus({
         ...{ engine, configuration, nowUs: nowUs(), version: '0', pid: 1, hostPid: 2, counters: {} },
         crm,
+        troubles: watch.troubles,
         failedLinks: new Set(),
         lastFailover: undefined,
         weightAndSiteOf: () => defaultWeightAndSite,
@@ -248,5 +251,6 @@ export class Service {
     driver.boot(hello, { ...records, firstStart });
     events.begin();
     crm?.connect({ driver, host, live, engine });
+    watch.begin();
   }
 }

@@ -39,6 +39,7 @@ it('sends a question asked while no planner runs to the next planner', async () 
       configured: () => undefined,
       planned: ({ id }) => resolve(id),
       situation: () => undefined,
+      assessed: () => undefined,
       attributesSettled: () => undefined,
       toPeer: () => undefined,
       problem: () => undefined,
@@ -83,6 +84,7 @@ it.each([
       configured: () => undefined,
       planned: () => resolve('planned'),
       situation: () => undefined,
+      assessed: () => undefined,
       // The program reports its process ID with this message.
       attributesSettled([pid]) {
         if (isWoken) waking = setInterval(() => signal(Number(pid), 'SIGCONT'), 50);

@@ -29,7 +29,9 @@ export function ownFencingReport(state: NodeState): FencingReport {
   const report = { needsProof: needsProof(state), device: '', repliedUs: 0 };
   // `unconfigured` means that this node has no fencing configuration of its own.
   if (settings === undefined) return { ...report, ability: 'unconfigured' };
-  const health = settings.devices.map(({ name }) => ({ name, ...healthOf(state.fencing, name) }));
+  // fence_kdump confirms only a node whose kernel has crashed, and never one that has lost power or hangs.
+  const general = settings.devices.filter(({ type }) => !/(^|\+)fence_kdump($|\+)/.test(type));
+  const health = general.map(({ name }) => ({ name, ...healthOf(state.fencing, name) }));
   for (const [deviceState, ability] of [
     ['ok', 'works'],
     ['unknown', 'unasked'],

@@ -139,6 +139,12 @@ function groupProblem(state: NodeState, group: GroupState, knowledge: GroupKnowl
   return problemOf('down', 'condition-nowhere', { reason: why.replace(/\.$/, ''), ...next });
 }
 
+/** Returns the problems of the groups that run on this node, which the peer cannot see. */
+export function localProblems(state: NodeState): ConditionProblem[] {
+  const running = state.groups.filter(({ ownership }) => ownership === 'running');
+  return running.flatMap((group) => groupProblem(state, group, ownKnowledge(state)) ?? []);
+}
+
 /** Returns the scheduler's reason why the resource is not running. Only the coordinator has it. */
 export function whyIdle(state: NodeState, key: string): string | undefined {
   return traitsOf(state).idleReason(state, key);

@@ -1,0 +1,111 @@
+/**
+ * Tells the peer the troubles that only this node can see, such as its alarms, so that both reach the same verdict.
+ * Nothing is sent while there are none. The messages are for the status alone, and bypass the node machine.
+ *
+ * They have the type of the messages between the configuration stores, but another field. An earlier release drops such
+ * a message silently, whereas it would pass an unknown type to the hooks in rc.d.
+ */
+import { type JsonParser, jsonParser } from '../../core/base/json.ts';
+import { usPerMs } from '../../core/base/types.ts';
+import type { NodeState } from '../../core/node/state.ts';
+import { storeMessageType } from '../../core/transport/auth/store-messages.ts';
+import { type Message, textOf } from '../../core/transport/codec/message.ts';
+import type { Driver } from '../driver/driver.ts';
+
+/** A trouble of one node, in words, because the other node may run a release that does not know its code. */
+export interface NodeTrouble {
+  readonly state: 'degraded' | 'down';
+  readonly code: string;
+  readonly text: string;
+  /** The group that the node cannot take over because of it, or `*` for all. */
+  readonly blocks?: string;
+}
+
+export interface PeerTroublesParts {
+  readonly engine: { readonly node: NodeState };
+  readonly driver: Pick<Driver, 'feed'>;
+  readonly own: () => readonly NodeTrouble[];
+  readonly nowUs: () => number;
+}
+
+const fieldName = 'troubles';
+const checkIntervalMs = 1000;
+/** A list is repeated at this interval, and expires after three, so that a lost message has no lasting effect. */
+const repeatMs = 10_000;
+const troublesMax = 8;
+const textLengthMax = 300;
+
+const text = { type: 'string' } as const;
+const parseTroubles: JsonParser<NodeTrouble[]> = jsonParser({
+  type: 'array',
+  maxItems: troublesMax,
+  items: {
+    type: 'object',
+    properties: { state: { enum: ['degraded', 'down'] }, code: text, text, blocks: text },
+    required: ['state', 'code', 'text'],
+  },
+});
+
+interface Exchanged<Content> {
+  readonly content: Content;
+  /** The run of the peer's daemon that has sent it, or for which it was meant. */
+  readonly generation: number;
+  readonly atMs: number;
+}
+
+export class PeerTroubles {
+  readonly #parts: PeerTroublesParts;
+  #timer: NodeJS.Timeout | undefined;
+  #sent: Exchanged<string> = { content: '[]', generation: 0, atMs: 0 };
+  #received: Exchanged<readonly NodeTrouble[]> = { content: [], generation: 0, atMs: 0 };
+
+  constructor(parts: PeerTroublesParts) {
+    this.#parts = parts;
+  }
+
+  begin(): void {
+    this.#timer = setInterval(() => this.#send(), checkIntervalMs).unref();
+  }
+
+  close(): void {
+    clearInterval(this.#timer);
+  }
+
+  /** The troubles that the peer currently reports. */
+  get list(): readonly NodeTrouble[] {
+    const isUp = this.#parts.engine.node.peer.presence === 'up';
+    return isUp && this.#isCurrent(this.#received, 3 * repeatMs) ? this.#received.content : [];
+  }
+
+  /** Returns false if the message is meant for the configuration store. */
+  receive(message: Message): boolean {
+    const body = textOf(message, fieldName);
+    if (body === undefined) return false;
+    const troubles = parseTroubles(Buffer.from(body, 'base64').toString());
+    if (troubles.ok) this.#received = this.#stamped(troubles.value);
+    return true;
+  }
+
+  #send(): void {
+    const { engine, driver, own, nowUs } = this.#parts;
+    const { peer, options } = engine.node;
+    if (peer.presence !== 'up' || peer.product !== 'pairbeat') return;
+    const troubles = own().slice(0, troublesMax);
+    const content = JSON.stringify(troubles.map((one) => ({ ...one, text: one.text.slice(0, textLengthMax) })));
+    if (content === this.#sent.content && (troubles.length === 0 || this.#isCurrent(this.#sent, repeatMs))) return;
+    this.#sent = this.#stamped(content);
+    const fields = [
+      { name: 't', value: storeMessageType },
+      { name: fieldName, value: Buffer.from(content).toString('base64') },
+    ];
+    driver.feed({ to: 'transport', event: { type: 'send', nowUs: nowUs(), message: { fields }, dest: options.peer } });
+  }
+
+  #stamped<Content>(content: Content): Exchanged<Content> {
+    return { content, generation: this.#parts.engine.node.peer.generation, atMs: this.#parts.nowUs() / usPerMs };
+  }
+
+  #isCurrent({ generation, atMs }: Exchanged<unknown>, lifeMs: number): boolean {
+    return generation === this.#parts.engine.node.peer.generation && this.#parts.nowUs() / usPerMs - atMs < lifeMs;
+  }
+}

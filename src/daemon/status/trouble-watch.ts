@@ -1,0 +1,82 @@
+/**
+ * Keeps the troubles of both nodes that the core does not know (own-troubles.ts), and exchanges them with the peer. The
+ * status reads them from here.
+ */
+import type { Problem } from '../../core/base/result.ts';
+import { usPerMs } from '../../core/base/types.ts';
+import type { Engine } from '../../core/engine.ts';
+import type { Message } from '../../core/transport/codec/message.ts';
+import type { AgentDirectories } from '../../io/agents/script-lookup.ts';
+import type { Outlook } from '../../ports/outlook.ts';
+import type { Driver } from '../driver/driver.ts';
+import { findMissingScripts } from './missing-scripts.ts';
+import { ownTroubles } from './own-troubles.ts';
+import { type NodeTrouble, PeerTroubles } from './peer-troubles.ts';
+
+export interface TroubleWatchParts {
+  readonly engine: Engine;
+  readonly driver: Pick<Driver, 'feed'>;
+  readonly alarms: () => readonly Problem[];
+  readonly crm: { readonly outlook: Outlook | undefined } | undefined;
+  readonly places: AgentDirectories;
+  readonly nowUs: () => number;
+}
+
+export interface Troubles {
+  readonly own: readonly NodeTrouble[];
+  readonly peer: readonly NodeTrouble[];
+}
+
+const scriptCheckIntervalMs = 10_000;
+/** A planner that has just started needs a moment for its first answer. */
+const plannerSilenceMs = 4000;
+
+export class TroubleWatch {
+  readonly #parts: TroubleWatchParts;
+  readonly #peer: PeerTroubles;
+  #timer: NodeJS.Timeout | undefined;
+  #isClosed = false;
+  #missingScripts: ReadonlyMap<string, string> = new Map();
+  #noOutlookSinceUs: number | undefined;
+
+  constructor(parts: TroubleWatchParts) {
+    this.#parts = parts;
+    this.#peer = new PeerTroubles({ ...parts, own: () => this.#own() });
+  }
+
+  /** Called once the node has booted. */
+  begin(): void {
+    this.#peer.begin();
+    if (this.#parts.crm === undefined) void this.#checkScripts();
+  }
+
+  close(): void {
+    this.#isClosed = true;
+    clearTimeout(this.#timer);
+    this.#peer.close();
+  }
+
+  /** Returns false if the peer's message is meant for the configuration store. */
+  receive(message: Message): boolean {
+    return this.#peer.receive(message);
+  }
+
+  get troubles(): Troubles {
+    return { own: this.#own(), peer: this.#peer.list };
+  }
+
+  #own(): NodeTrouble[] {
+    const { engine, alarms, crm, nowUs } = this.#parts;
+    const lacksOutlook = engine.node.options.crm !== undefined && crm?.outlook === undefined;
+    this.#noOutlookSinceUs = lacksOutlook ? (this.#noOutlookSinceUs ?? nowUs()) : undefined;
+    const isPlannerSilent = nowUs() - (this.#noOutlookSinceUs ?? nowUs()) > plannerSilenceMs * usPerMs;
+    return ownTroubles({ engine, alarms: alarms(), missingScripts: this.#missingScripts, isPlannerSilent });
+  }
+
+  async #checkScripts(): Promise<void> {
+    const groups = this.#parts.engine.node.groups.map(({ configuration }) => configuration);
+    // A directory that cannot be read leaves the last result in place, and must not end the daemon.
+    this.#missingScripts = await findMissingScripts(groups, this.#parts.places).catch(() => this.#missingScripts);
+    if (!this.#isClosed) this.#timer = setTimeout(() => void this.#checkScripts(), scriptCheckIntervalMs).unref();
+  }
+}
