@@ -61,10 +61,9 @@ import { createHostCache, type HostCache } from './state/host-cache.ts';
 import type { Records } from './state/records.ts';
 import type { RunRecord } from './state/run-record.ts';
 import { buildStatus, configurationReport } from './status/status-report.ts';
+import { TroubleWatch } from './status/trouble-watch.ts';
 import { createMachineSupervision, type MachineSupervision } from './supervision/machine-supervision.ts';
 import { productVersion } from './version.ts';
-import { initialHostSettings } from '../io/agents/host-settings.ts';
-import { TroubleWatch } from './status/trouble-watch.ts';
 
 export interface NodeParts {
   /** The same object as `live.configuration`. A reload changes its properties, so they must not be copied. */
@@ -182,9 +181,10 @@ export class RunningNode {
     this.#troubleWatch = new TroubleWatch({
       engine: parts.engine,
       driver: this.#driver,
-      alarms: () => this.#supervision.report().alarms.map(({ problem }) => problem),
+      alarms: () =>
+        [...this.#supervision.report().alarms, ...parts.history.lostCommits.alarms()].map(({ problem }) => problem),
       crm: parts.crm,
-      places: { ...initialHostSettings, haDir: parts.directories.haDir },
+      places: { haDir: parts.directories.haDir, initDir: '/etc/init.d', ocfRoot: '/usr/lib/ocf' },
       nowUs: () => parts.clock.nowUs(),
     });
     this.#hostEvents = createAgentHostEvents((event) => this.#driver.feed({ to: 'node', event }), parts.clock);

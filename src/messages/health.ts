@@ -44,7 +44,7 @@ export const healthMessages = {
     what: '{node} reaches no ping node, so clients may not reach it either.',
     advice: 'Check the network of {node}, and that the ping nodes of ha.cf are up.',
   },
-  'condition-peer-trouble': { what: '{node} reports: {text}', advice: 'Run "pairbeat status" on {node}.' },
+  'condition-peer-trouble': { what: '{node} reports: {text}.', advice: 'Run "pairbeat status" on {node}.' },
   'condition-no-resources': {
     what: 'No resource is configured, so the pair serves nothing.',
     advice: 'Add resources to haresources or, in crm mode, with "crm configure".',

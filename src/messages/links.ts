@@ -8,7 +8,7 @@ const links: MessageTable = {
   'link-up': { what: 'The link {link} to {peer} is up.' },
   'link-dead': {
     what: 'The link {link} is down: no keepalives from {peer} arrive on it.',
-    meaning: 'If this was the last link, {peer} will be declared dead.',
+    meaning: 'If this was the last link and {peer} has not shut down, it will be declared dead.',
     advice: 'Check the cable, switch, firewall and address of that link on both nodes.',
   },
   'heartbeat-links-dead': {

@@ -125,7 +125,7 @@ export const protectionMessages: MessageTable = {
     advice: '[{advice}]',
   },
   'survival-unknown': {
-    what: 'It is not known whether {resources} would survive the loss of a node: the scheduler has not answered.',
+    what: 'It is not known whether the loss of a node would be survived[ by {resources}]: the scheduler has not answered.',
     advice: 'If this lasts for more than a few seconds, look for messages about the planner in the log.',
   },
   'survival-unmanaged': {
@@ -147,7 +147,7 @@ export const protectionMessages: MessageTable = {
   'survival-no-agent-host': { what: '{node} cannot start or stop resources: its agent host is not running.' },
   'survival-no-planner': { what: '{node} cannot plan a takeover: its planner does not answer.' },
   'survival-no-script': { what: '{node} cannot start {group}: the script {script} is missing or cannot be run there.' },
-  'survival-node-trouble': { what: '{text}', advice: 'See "pairbeat status" and the log on {node}.' },
+  'survival-node-trouble': { what: '{text}.', advice: 'See "pairbeat status" and the log on {node}.' },
   'survival-no-carrier': {
     what: 'If {lost} fails, clients cannot reach {resources} on {survivor}: its network device there has no carrier.',
     advice: 'Check the cable of {survivor} and the switch port at its other end.',

@@ -41,11 +41,11 @@ import { serveCib } from './cib-server.ts';
 import { CibService } from './cib-service.ts';
 import { ConfigurationManager, type NodeNames } from './configuration-manager.ts';
 import { ExitReasonExchange } from './exit-reasons.ts';
+import { outlookSteps } from './outlook.ts';
 import { writePermanentFiles } from './permanent-files.ts';
 import { PlanService } from './plan-service.ts';
 import { type PreparedConfiguration, prepareConfiguration } from './prepare-configuration.ts';
 import { withStatus } from './status-section.ts';
-import { outlookSteps } from './outlook.ts';
 
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
 const utcOffsetS = (atS: number): number => -60 * new Date(atS * 1000).getTimezoneOffset();

@@ -22,6 +22,7 @@ export function statusFor({ isOperator }: Reader, complete: StatusReport): Statu
   const { configurationDifference: _files, ...visible } = status;
   return {
     ...visible,
+    ...publicModel(status),
     groups: status.groups.map((group) => ({
       ...group,
       resources: group.resources.map(withoutArguments),
@@ -40,6 +41,25 @@ export function statusFor({ isOperator }: Reader, complete: StatusReport): Statu
     })),
     alarms: status.alarms.map((alarm) => ({ ...alarm, text: firstSentence(alarm.text) })),
   };
+}
+
+/** The model and its reasons name resources as they are written, and quote the agents' last failures. */
+function publicModel(status: StatusReport): Pick<StatusReport, 'cluster' | 'condition' | 'protection'> {
+  const { cluster, condition, protection, groups } = status;
+  const hidden = groups.flatMap(({ key, resources, lastFailure }) => [
+    ...(lastFailure === undefined ? [] : [[lastFailure.replace(/\.$/, ''), withheld] as const]),
+    // A key is shown in any case, and the model refers to its group by it.
+    ...resources.filter((written) => written !== key).map((written) => [written, withoutArguments(written)] as const),
+  ]);
+  // The longest goes first, because one text may contain another.
+  const changed = hidden
+    .filter(([text, shown]) => text !== shown && text !== '')
+    .sort(([a], [b]) => b.length - a.length);
+  const hide = (name: string, value: unknown): unknown =>
+    typeof value === 'string' && ['id', 'text', 'reason'].includes(name)
+      ? changed.reduce((rest, [text, shown]) => rest.replaceAll(text, shown), value)
+      : value;
+  return JSON.parse(JSON.stringify({ cluster, condition, protection }, hide));
 }
 
 export function configurationFor({ isOperator }: Reader, complete: ConfigurationReport): ConfigurationReport {

@@ -15,7 +15,7 @@ import type { Survival, VerdictReason } from '../../protocol/cluster-model.ts';
 import type { GroupReport, NodeReport, StatusReport } from '../../protocol/status.ts';
 import { presentTroubles } from './condition-report.ts';
 import { alternativesOf, type ListedResource, modelNodes, modelResources } from './model-resources.ts';
-import type { NodeTrouble } from './peer-troubles.ts';
+import { clauseOf, type NodeTrouble } from './peer-troubles.ts';
 import { obstacleToSurvival, type SurvivalFacts, unknownSurvival } from './survival.ts';
 import type { Troubles } from './trouble-watch.ts';
 
@@ -76,10 +76,10 @@ function nodeTroubles({ engine, troubles }: ModelInputs, found: readonly Verdict
   const { own = [], peer: theirs = [] } = troubles ?? {};
   const isNew = ({ state, code, text }: NodeTrouble): boolean =>
     !found.some((reason) => reason.text === text || (reason.code === code && reason.state === state));
-  const reasonFor = (node: string, { state, text, blocks }: NodeTrouble): VerdictReason =>
-    reasonOf(state, {
-      code: blocks === undefined ? 'condition-peer-trouble' : 'survival-node-trouble',
-      fields: { node, text },
+  const reasonFor = (node: string, trouble: NodeTrouble): VerdictReason =>
+    reasonOf(trouble.state, {
+      code: trouble.blocks === undefined ? 'condition-peer-trouble' : 'survival-node-trouble',
+      fields: { node, text: clauseOf(trouble) },
     });
   return [
     ...own
@@ -142,14 +142,18 @@ function blockersOf(losses: Losses): Problem[] {
 /** An unmanaged clone that runs on both nodes would survive a loss, but nothing looks after it. */
 function unmanagedOf(resources: readonly ListedResource[]): Problem[] {
   const keys = resources.filter(({ shouldRun, managed }) => shouldRun && !managed).map(({ key }) => key);
-  return keys.length === 0 ? [] : [withResources({ code: 'condition-unmanaged', fields: {} }, keys)];
+  return keys.length === 0 ? [] : [{ code: 'condition-unmanaged', fields: { resources: namesOf(keys) } }];
 }
 
 const namesShown = 4;
 
-function withResources({ code, fields }: Problem, keys: readonly string[]): Problem {
+function namesOf(keys: readonly string[]): string {
   const more = keys.length > namesShown ? ` and ${keys.length - namesShown} more` : '';
-  return { code, fields: { ...fields, resources: keys.slice(0, namesShown).join(', ') + more } };
+  return keys.slice(0, namesShown).join(', ') + more;
+}
+
+function withResources({ code, fields }: Problem, keys: readonly string[]): Problem {
+  return { code, fields: { ...fields, resources: namesOf(keys) } };
 }
 
 /** Keeps the order within each state, and drops a reason that repeats an earlier text. */

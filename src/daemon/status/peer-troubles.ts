@@ -21,6 +21,9 @@ export interface NodeTrouble {
   readonly blocks?: string;
 }
 
+/** Returns the text without its full stop, for use inside another message. */
+export const clauseOf = ({ text }: NodeTrouble): string => text.replace(/\.$/, '');
+
 export interface PeerTroublesParts {
   readonly engine: { readonly node: NodeState };
   readonly driver: Pick<Driver, 'feed'>;

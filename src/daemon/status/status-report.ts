@@ -274,6 +274,15 @@ function alarmReport(problem: Problem, ageMs: number): { code: string; text: str
   return { code: problem.code, text: `${text.what} ${text.advice}`.trim(), ageMs };
 }
 
+/** The record may span several splits, or begin at an earlier silence of the peer. Its length then means nothing. */
+function isOnePartition({ peer }: NodeState, { sinceUs, healedUs }: NonNullable<NodeState['split']>): boolean {
+  if (peer.silentSinceUs === 0) return true;
+  return peer.silentSinceUs === sinceUs && healedUs - (peer.returnedUs ?? sinceUs) < splitFoundWithinMs * usPerMs;
+}
+
+/** A split brain is found as soon as the returning peer has reported its groups. */
+const splitFoundWithinMs = 10_000;
+
 /** Describes a past split brain. It lasted from `sinceUs` to `healedUs`, and the reported age counts from its end. */
 function splitReport(node: NodeState, nowUs: number): { sinceMs: number; groups: readonly string[]; text: string } {
   const split = node.split!;
@@ -281,7 +290,9 @@ function splitReport(node: NodeState, nowUs: number): { sinceMs: number; groups:
     code: 'split-record',
     fields: {
       groups: split.groups.join(' '),
-      ...(split.healedUs > split.sinceUs ? { forMs: ms(split.healedUs - split.sinceUs) } : {}),
+      ...(split.healedUs > split.sinceUs && isOnePartition(node, split)
+        ? { forMs: ms(split.healedUs - split.sinceUs) }
+        : {}),
     },
   });
   return { sinceMs: ms(nowUs - split.healedUs), groups: split.groups, text: `${text.what} ${text.advice}`.trim() };

@@ -12,6 +12,7 @@ import type { NodeState } from '../../core/node/state.ts';
 import { groupObstacle, takeoverObstacle } from '../../core/node/status/protection.ts';
 import type { Outline, Outlook } from '../../ports/outlook.ts';
 import { isSetToStandby, type ListedResource } from './model-resources.ts';
+import { clauseOf } from './peer-troubles.ts';
 import type { Troubles } from './trouble-watch.ts';
 
 export const unknownSurvival: Problem = { code: 'survival-unknown', fields: {} };
@@ -51,7 +52,8 @@ export function obstacleToSurvival(
     const trouble = troubles?.[survivor === self ? 'own' : 'peer'].find(
       ({ blocks }) => blocks === '*' || blocks === resource.key,
     );
-    if (trouble !== undefined) return { code: 'survival-node-trouble', fields: { node: survivor, text: trouble.text } };
+    if (trouble !== undefined)
+      return { code: 'survival-node-trouble', fields: { node: survivor, text: clauseOf(trouble) } };
     if (groups.some((group) => isServedOn(node, group, survivor) === false)) return because('survival-no-carrier');
     if (livePingNodesOf(node, survivor) === 0) return because('survival-no-ping-node');
   }

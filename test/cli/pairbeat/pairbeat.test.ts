@@ -92,7 +92,7 @@ describe('pairbeat status', () => {
     const role = { ...common, key: 'db#promoted', roleOf: 'db', holdings: { node1: 'running', node2: 'stopped' } };
     const status = { ...healthy, resourceManager: 'crm', groups: [instance, role] } as const;
     const { out } = await pairbeat('status', await daemonWith({ status: success(status) }));
-    expect(out).toMatch(/db +promoted +running/);
+    expect(out).toMatch(/db +promoted +unpromoted/);
     expect(out).not.toContain('#promoted');
   });
 

@@ -18,8 +18,8 @@ const database = [primitive('db', 'op monitor interval=1s role=Promoted'), 'clon
 const device = 'primitive pdu stonith:fence_strip params pcmk_host_list="node1 node2"';
 
 async function shell(pair: VirtualPair, line: string): Promise<void> {
-  const { code, err } = await crm(pair, 'node1', ['-F', ...line.split(' ')]);
-  expect(code, err).toBe(0);
+  const run = await crm(pair, 'node1', ['-F', ...line.split(' ')]);
+  expect(run.code, JSON.stringify(run)).toBe(0);
 }
 
 function withCib(lines: readonly string[], use: (pair: VirtualPair) => Promise<void>, prepare?: typeof use) {
@@ -116,7 +116,7 @@ describe('crm mode', { timeout }, () => {
     withCib([device, 'primitive web ocf:test:Recorder op monitor interval=2s on-fail=block'], async (pair) => {
       for (const node of nodeNames) if (pair.machines[node].running.has('web')) pair.fail(node, 'web', 'monitor');
       await pair.pass(5000);
-      await expectVerdict(pair, 'down', false, /^web /);
+      await expectVerdict(pair, 'down', true, /^web has failed on node/);
     }));
 
   it('stays ok throughout the stop of a resource and of all that depends on it', () =>

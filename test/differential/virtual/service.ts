@@ -23,6 +23,7 @@ import { EventHistory } from '../../../src/daemon/history/event-history.ts';
 import { defaultWeightAndSite } from '../../../src/daemon/state/host-cache.ts';
 import { openRecords } from '../../../src/daemon/state/records.ts';
 import { buildStatus, configurationReport } from '../../../src/daemon/status/status-report.ts';
+import { TroubleWatch } from '../../../src/daemon/status/trouble-watch.ts';
 import { statusLine } from '../../../src/daemon/supervision/status-line.ts';
 import { initialHostSettings } from '../../../src/io/agents/host-settings.ts';
 import { PendingAttributes } from '../../../src/io/files/pending-attributes.ts';
@@ -43,7 +44,6 @@ import { historyPorts } from './history.ts';
 import type { Vary } from './pace.ts';
 import { type After, type Strip, valueIn, virtualAgentHost, virtualPlanner } from './processes.ts';
 import { runRecorder, type Shared } from './recorder.ts';
-import { TroubleWatch } from '../../../src/daemon/status/trouble-watch.ts';
 
 /** Packets take time, so that the reports of the two nodes can cross. */
 const networkMs = 3;

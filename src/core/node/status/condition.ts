@@ -173,7 +173,9 @@ function localGroupProblem(
   );
   // Under `pairbeat unmanage`, the administrator may stop a resource on purpose. `written` is its configured text.
   if (dead !== undefined && group.unmanaged === undefined)
-    return problemOf('down', 'condition-resource-dead', { node, resource: dead.written });
+    return state.crm === undefined
+      ? problemOf('down', 'condition-resource-dead', { node, resource: dead.written })
+      : problemOf('down', 'condition-monitor-failed', { node });
   // `leftOut` are resources that a reload added, but that did not start.
   if (group.leftOut.length > 0)
     return problemOf('degraded', 'condition-incomplete', { node, missing: group.leftOut.join(' ') });
