@@ -4,7 +4,8 @@
  * earlier release, which would ignore that request and run the agent as root. The agent stays in this process group, so
  * a timeout ends both.
  */
-import { spawnSync } from 'node:child_process';
+import { once } from 'node:events';
+import { spawnAs } from '../io/process/spawn-as-user.ts';
 import { findUser } from '../io/system/users.ts';
 import { restoreVariables } from '../protocol/alert-variables.ts';
 
@@ -18,16 +19,13 @@ const [name = '', file = ''] = process.argv.slice(2);
 const user = await findUser(name);
 if (user === undefined)
   fail(`the agent was not run, because the user ${name} does not exist; see docs/configure/alerts.md`);
-try {
-  // The user ID changes last, because setting the groups needs root.
-  process.setgroups!([...user.groups]);
-  process.setgid!(user.gid);
-  process.setuid!(user.uid);
-} catch (error) {
-  fail(`the agent was not run, because this process cannot become ${name}: ${(error as Error).message}`);
-}
 const env = restoreVariables({ ...process.env, HOME: user.home ?? '/', USER: name, LOGNAME: name });
-const { status, signal, error } = spawnSync(file, { env, stdio: 'inherit' });
-if (error !== undefined) fail(`${name} cannot run the agent: ${error.message}`);
-if (status === null) fail(`the agent was ended by ${signal}`);
-process.exitCode = status;
+try {
+  // `process.setuid` is not used, because some releases of Node.js have disabled it.
+  const { child } = spawnAs(user, file, [], { env, stdio: 'inherit' });
+  const [exitCode, signal] = (await once(child, 'exit')) as [number | null, string | null];
+  if (exitCode === null) fail(`the agent was ended by ${signal}`);
+  process.exitCode = exitCode;
+} catch (error) {
+  fail(`the agent cannot be run as ${name}: ${(error as Error).message}`);
+}

@@ -1,7 +1,7 @@
 /**
- * Carries the variables of an alert agent from the daemon through `alert-agent`, the program that gives up root and then
- * starts the agent. The CIB may name any variable, such as `LD_PRELOAD` or `NODE_OPTIONS`, so the names have a prefix
- * while the process is still root.
+ * Carries the variables of an alert agent from the daemon through `alert-agent`, the program of root that starts the
+ * agent as another user. The CIB may name any variable, such as `LD_PRELOAD` or `NODE_OPTIONS`, so the names have a prefix
+ * in the environment of that program.
  */
 type Variables = Readonly<Record<string, string | undefined>>;
 

@@ -13,6 +13,7 @@ import { heartbeatServices } from '../../src/cli/heartbeat/daemon/heartbeat-serv
 import { ask } from '../../src/client/connection.ts';
 import { findDaemon } from '../../src/daemon/pid-files.ts';
 import { temporaryDirectory } from '../cli/fake-daemon.ts';
+import { listening, mailServer } from './alerts/mock-servers.ts';
 
 const bin = join(import.meta.dirname, '../../dist/bin');
 
@@ -188,13 +189,14 @@ const unusedRequests = (): Promise<never> => Promise.reject(new Error('the test 
 const nobody = { status: unusedRequests, reload: unusedRequests, restart: unusedRequests };
 
 describe('alerts', () => {
-  it('reach an agent in order, and an unreachable mail server does not delay them', async () => {
+  it('reach an agent in order, while the mails for an unreachable server wait for the next daemon', async () => {
     const told = join(directory, 'told');
     const agent = join(directory, 'agent.sh');
     writeFileSync(agent, `#!/bin/sh\necho "$CRM_alert_kind $CRM_alert_rsc $CRM_alert_task" >> ${told}\n`, {
       mode: 0o755,
     });
-    const targets = `alert_mail ops@example.com\nalert_smtp 127.0.0.1:${await closedPort()}\nalert_agent ${agent}\n`;
+    const smtpPort = await closedPort();
+    const targets = `alert_mail ops@example.com\nalert_smtp 127.0.0.1:${smtpPort}\nalert_agent ${agent}\n`;
     writeFileSync(join(directory, 'ha.d/pairbeat.conf'), targets);
     writeFileSync(join(directory, 'ha.d/ha.cf'), `logfile ${directory}/ha-log\n`, { flag: 'a' });
     const { child, ended } = await running();
@@ -203,10 +205,20 @@ describe('alerts', () => {
     // A resource that does not run yet when the daemon starts is not reported as failed.
     expect(lines().slice(0, 2)).toEqual(['node  ', 'resource marker start']);
     const log = () => readFileSync(join(directory, 'ha-log'), 'utf8');
-    await until(() => log().includes('alert_mail ops@example.com failed: exit code 1'));
+    await until(() => log().includes('could not be sent to alert_mail ops@example.com'));
     expect(log()).toContain('ECONNREFUSED');
     child.kill('SIGTERM');
     expect((await ended).code).toBe(0);
+    const received: string[] = [];
+    await listening(mailServer(received), smtpPort);
+    const restartedAt = new Date().toISOString();
+    const next = await running();
+    const times = (): string[] => received.flatMap((line) => /^Reported by node1 at (\S+)/.exec(line)?.[1] ?? []);
+    await until(() => times().some((time) => time > restartedAt));
+    expect(times()[0]! < restartedAt).toBe(true);
+    expect(times()).toEqual(times().sort());
+    next.child.kill('SIGTERM');
+    expect((await next.ended).code).toBe(0);
   });
 });
 

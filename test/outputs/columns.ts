@@ -3,6 +3,7 @@
  * must show in a situation. A new output needs only an entry in `columns`.
  */
 import type { Finding } from '../../src/cli/crm/doctor/checked-configuration.ts';
+import { steadyMs } from '../../src/daemon/alerts/verdict-watcher.ts';
 import { statusFor } from '../../src/daemon/control/public-view.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
 import { gangliaMetrics } from '../../src/serve/ganglia.ts';
@@ -132,6 +133,16 @@ export const columns: Readonly<Record<string, Column>> = {
       };
     },
     expected: ({ state, canFailOver }) => ({ warns: state !== 'ok', fails: !canFailOver, isNamed: true }),
+  },
+  'the last alert': {
+    async read(site, node, situation) {
+      // An alert is sent only when a condition has lasted.
+      await site.pair.pass(steadyMs);
+      const last = site.pair.services.get(node)!.alerts.findLast((alert) => alert.kind === 'verdict');
+      const { state = 'ok', canFailOver = true, text = '' } = last ?? {};
+      return { state, canFailOver, isNamed: namesCulprit(text, site, situation) };
+    },
+    expected: ({ state, canFailOver }) => ({ state, canFailOver, isNamed: true }),
   },
   'systemctl status': {
     read: async ({ pair }, node) => pair.services.get(node)!.statusLine().split(':')[0],

@@ -25,7 +25,7 @@ const settleMs = 20_000;
 
 export function withSite<Value>(mode: Mode, options: SiteOptions, use: (site: Site) => Promise<Value>): Promise<Value> {
   const { hasFencing = true, more = [] } = options;
-  const pairbeatConf = 'fence_delay 1000ms\nfence_probe_interval 5\n';
+  const pairbeatConf = 'fence_delay 1000ms\nfence_probe_interval 5\nalert_mail ops@example.com\n';
   const texts =
     mode === 'crm'
       ? { timing: [...timers, 'crm respawn'].join('\n'), haresources: '', pairbeatConf, autoFailback: 'legacy' }

@@ -66,7 +66,6 @@ describe('JSON', () => {
 
 /** The files that may start processes with node:child_process, and why execa does not fit. */
 const childProcessUsers: Readonly<Record<string, string>> = {
-  'src/bin/alert-agent.ts': 'after giving up root it may be unable to read a library',
   'src/bin/crm-process.ts': 'a background process that outlives the shell',
   'src/cli/heartbeat/cl-respawn.ts': 'a supervised program',
   'src/cli/heartbeat/daemon/heartbeat-services.ts': 'the daemon outlives the command',

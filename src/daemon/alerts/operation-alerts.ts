@@ -137,7 +137,8 @@ function taskOf(operation: Operation): ResourceAlert['task'] {
 /** Returns the OCF exit code. Built-in agents have no exit code, and init scripts have other codes. */
 function exitCodeOf(operation: Operation, { outcome, exitCode }: OperationResult): number {
   if (outcome === 'done') return ocf.success;
-  if (outcome === 'running') return exitCode ?? ocf.success;
+  // The runner of built-in agents reports a promoted role with 0.
+  if (outcome === 'running') return exitCode || (isRole(operation) ? ocf.promoted : ocf.success);
   // For a role, `not-running` also covers an instance that runs unpromoted, which exits with 0.
   if (outcome === 'not-running') return isRole(operation) ? (exitCode ?? ocf.notRunning) : ocf.notRunning;
   return exitCode ?? ocf.error;

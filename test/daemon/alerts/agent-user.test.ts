@@ -44,6 +44,15 @@ describe.runIf(process.geteuid?.() === 0 && hacluster !== undefined)('an alert a
     expect(logged).toMatchObject([{ code: 'hook-failed', fields: { how: 'exit code 3', said: 'broken' } }]);
   });
 
+  it('of the CIB cannot bring its secrets into the log', async () => {
+    const parameters = { password: 'first-planted', key: 'second-planted', pwd: 'third-planted' };
+    const settings = { isOfCluster: true, recipient: 'fourth-planted', parameters } as const;
+    const { run, logged } = agentWith('echo got $password $key $pwd $CRM_alert_recipient >&2; exit 1', settings);
+    await run();
+    expect(JSON.stringify(logged)).toContain('got ');
+    expect(JSON.stringify(logged)).not.toContain('planted');
+  });
+
   it('of the CIB is not run if the user is missing', async () => {
     const { out, call, run, logged } = agentWith('true', { isOfCluster: true });
     await run({ ...call(), args: call().args.map((word) => (word === 'hacluster' ? 'no-such-user' : word)) });
