@@ -31,11 +31,18 @@ import { influencesOn, preferenceAccount } from './preference.ts';
 /** Reasons that state only that no node is left, or name just one of the bans. The scores have the actual causes. */
 const rulesFromScores: ReadonlySet<string> = new Set(['no-node', 'placement', 'clone-node-max', 'colocation']);
 
+/**
+ * The most steps of one trace. The planner explains stopped resources in every plan, and a dense web of constraints must
+ * neither delay that plan nor overflow the stack. At the limit, the explanation ends with the resource it has reached.
+ */
+const questionsMax = 200;
+
 export class CauseTracer {
   readonly #index: DecisionIndex;
   readonly #decision: Decision;
   /** The questions that are being answered. Constraints can form a cycle, which would repeat one. */
   readonly #open = new Set<string>();
+  #questionCount = 0;
 
   constructor(decision: Decision) {
     this.#decision = decision;
@@ -96,7 +103,8 @@ export class CauseTracer {
   }
 
   #once(question: string, answer: () => Account | undefined): Account | undefined {
-    if (this.#open.has(question)) return undefined;
+    if (this.#open.has(question) || this.#questionCount >= questionsMax) return undefined;
+    this.#questionCount += 1;
     this.#open.add(question);
     const account = answer();
     this.#open.delete(question);
@@ -217,7 +225,11 @@ export class CauseTracer {
       // In a group, the first member that does not run stops all later ones.
       const candidates = primary.parent?.kind === 'group' ? primary.parent.members : members;
       const first = candidates.find((member) => this.#runsNowhere(member));
-      return continued(primary.kind === 'clone' ? primary : first!, 'does not run', first && this.whyLimited(first));
+      return continued(
+        primary.kind === 'clone' ? primary : (first ?? primary),
+        'does not run',
+        first && this.whyLimited(first),
+      );
     }
     if (needsPromoted) {
       const clone = topLevelOf(primary);
