@@ -58,14 +58,19 @@ const set = (id: string, values: Readonly<Record<string, string>>): string =>
 
 const resources = `<primitive id="db" class="ocf" provider="heartbeat" type="Talker">
     ${set('db-a', { password: planted('parameter'), url: `postgres://app:${planted('url')}@db/x` })}</primitive>
+  <primitive id="spare" class="ocf" provider="heartbeat" type="Talker"/>
   <primitive id="strip" class="stonith" type="fence_absent">
     ${set('strip-a', { community: planted('fence'), pcmk_host_list: 'node1 node2' })}</primitive>`;
 const alerts = `<alerts><alert id="chat" path="/etc/ha.d/alert">${set('chat-a', { api_key: planted('alert') })}
   <recipient id="chat-to" value="${webhook('recipient')}"/></alert></alerts>`;
+/** The scheduler's explanation of why `spare` is stopped names the attribute that this rule tests. */
+const constraints = `<constraints><rsc_location id="off" rsc="spare"><rule id="off-r" score="-INFINITY">
+  <expression id="off-e" attribute="ipmi_pwd" operation="ne" value="${planted('rule')}"/></rule></rsc_location></constraints>`;
 const plantedCib = cib()
   .replace(/<group[\s\S]*<\/group>/, resources)
   .replace('</cluster_property_set>', `${pairs('o', { repl_secret: planted('property') })}$&`)
   .replace('uname="node1">', `$&${set('n', { ipmi_pwd: planted('permanent'), site: 'north' })}`)
+  .replace('<constraints/>', constraints)
   .replace('</configuration>', `${alerts}$&`);
 
 export const secretTests: readonly LabTest[] = [
@@ -93,7 +98,7 @@ export const secretTests: readonly LabTest[] = [
     expectEqual((await pair.run(node1, 'crm_resource', ...change)).code, 0, 'exit code of the change');
     // An older release has logged the former password.
     writeFileSync(node1.path('/run/heartbeat/guardian.log'), `said ${planted('parameter')}\n`, { flag: 'a' });
-    const archive = await reportOf(scene, ['cib.xml', 'cib-commits.txt', 'crm_mon.txt']);
+    const archive = await reportOf(scene, ['cib.xml', 'cib-commits.txt', 'crm_mon.txt', 'history.txt']);
     expectEqual(leaksIn('the report', archive).join('\n'), '', 'secrets of a former version');
     rmSync(node1.path('/run/heartbeat/guardian.log'));
     expectEqual(readFileSync(node1.path('/run/heartbeat/known/forever/node1/site'), 'utf8'), 'north\n', 'the site');
@@ -166,7 +171,7 @@ async function expectNoLeaks(scene: Scene, commands: readonly string[][], report
     ...leaksIn('the CIB of an operator', await cibOfOperator(node1)),
   ];
   for (const host of [node1, node2]) {
-    for (const verb of ['status', 'timeline', 'configuration', 'parameters'] as const) {
+    for (const verb of ['status', 'timeline', 'history', 'configuration', 'parameters'] as const) {
       const answer = await ask(host.path('/run/heartbeat'), verb, {});
       expectTrue(answer.ok, `${verb} is answered`, answer);
       leaks.push(...leaksIn(`${host.name}: ${verb}`, JSON.stringify(answer)));

@@ -1,5 +1,5 @@
 /**
- * Builds the archive of `pairbeat report`: the configuration, status, logs and journal of this node, for a support
+ * Builds the archive of `pairbeat report`: the configuration, status, logs, journal and event history of this node, for a support
  * request. In crm mode it also has the CIB, its commits and the output of `crm_mon`. All secrets that can be found, also
  * those of former versions of the CIB, are masked in every file.
  */
@@ -17,6 +17,7 @@ import { configuredSecrets } from '../../daemon/configuration/configured-secrets
 import { loadConfiguration } from '../../daemon/configuration/load-configuration.ts';
 import { productVersion } from '../../daemon/version.ts';
 import { exportJournal } from '../../io/journal/export.ts';
+import { readHistory } from '../../io/journal/history-files.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import { readStoredCib } from './report-cib.ts';
 import {
@@ -83,6 +84,7 @@ export async function collectReport({
     const { logfile, debugfile } = configuration?.logging ?? {};
     for (const path of new Set([logfile, debugfile, join(directories.runDir, 'guardian.log')]))
       if (path !== undefined) put(`${path.slice(path.lastIndexOf('/') + 1)}.txt`, readTail(path));
+    put('history.txt', await historyText(directories.stateDir));
     // The journal is the daemon's record of events. Its last `hours` are exported as one JSON object per line.
     const journal = join(inside, 'journal.ndjson');
     const since = Date.now() / 1000 - hours * 3600;
@@ -139,6 +141,16 @@ function monitorText({ haDir, runDir, stateDir }: Directories): string {
   const options = { env, reject: false, timeout: 20_000, stripFinalNewline: false } as const;
   const { stdout, stderr } = execaSync(process.execPath, [monitorProgram, '-1', '-r', '-f', '-A'], options);
   return `${stdout}${stderr}`;
+}
+
+/** Returns all stored events of both nodes. The history is small, and an earlier failure often explains the latest. */
+async function historyText(stateDir: string): Promise<string | undefined> {
+  const { events } = await readHistory(stateDir, 0);
+  const lines = events.map(({ atMs, node, level, text, folded }) => {
+    const count = folded === undefined ? '' : ` (${folded.count} times)`;
+    return `${new Date(atMs).toISOString()}  ${node}  ${level}  ${text}${count}\n`;
+  });
+  return lines.length === 0 ? undefined : lines.join('');
 }
 
 function machineText(): string {

@@ -6,8 +6,10 @@
  * and keepalives log nothing, so an idle pair writes and sends nothing. Noting an event only queues it. Its text is
  * built, stored and sent to the peer a moment later, so that none of this delays a takeover.
  */
+
 import type { LogLevel } from '../../core/base/log-level.ts';
 import type { Problem } from '../../core/base/result.ts';
+import { maskData } from '../../core/base/secret.ts';
 import type { Engine } from '../../core/engine.ts';
 import { byTime, type HistoryEvent } from '../../core/journal/history/event.ts';
 import { Folding } from '../../core/journal/history/folding.ts';
@@ -190,7 +192,9 @@ export class EventHistory {
     this.#exchange?.eventsAdded();
   }
 
-  #eventOf({ fields, ...noted }: Noted): HistoryEvent {
+  #eventOf({ fields, ...details }: Noted): HistoryEvent {
+    // The subject and the steps of a failover may name a resource of haresources with its arguments.
+    const noted = maskData(details);
     const id = Math.max(noted.atMs, this.#own.lastId() + 1, (this.#exchange?.peerHas ?? 0) + 1);
     const message = maskMessage({ code: noted.code, fields }, this.#options.maskOutput);
     // The meaning is worth its space only for the serious events.

@@ -178,9 +178,8 @@ function objectText(statement: Statement, object: RawElement, printOptions: Prin
   // The statement is used only if parsing its unmasked text gives the same object again. Otherwise an `edit` would lose
   // something.
   const hasStatementSyntax = whole !== undefined && survivesRoundTrip(statement, bare, whole);
-  const text = hasStatementSyntax
-    ? `${statement.keyword} ${statement.text(bare, printOptions)}`
-    : xmlText(printOptions.reveal ? bare : maskTree(bare));
+  const shown = printOptions.reveal ? bare : maskTree(bare);
+  const text = hasStatementSyntax ? `${statement.keyword} ${statement.text(shown, printOptions)}` : xmlText(shown);
   return `${comments.join('')}${text}`;
 }
 

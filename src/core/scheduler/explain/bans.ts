@@ -5,6 +5,7 @@
  * A constraint is there to protect something, so the advice is never to delete it. The exception is the constraint that
  * `crm resource move` or `ban` leaves behind, which is meant to be cleared.
  */
+import { maskValue } from '../../base/secret.ts';
 import { adviceForUnsetAttribute, attributesUsedBy, locationsIn, setterOf } from '../../cib/rule-attributes.ts';
 import { addScores, infinity, printScore } from '../../cib/values.ts';
 import type { ClusterState, Node, Primitive, ScoreEntry } from '../model.ts';
@@ -60,7 +61,10 @@ function locationAccount(cluster: ClusterState, ban: ScoreEntry, whyAbsent: WhyA
     const isTimed = rules.some(({ expressions }) => expressions.some(({ kind }) => kind === 'date'));
     return { steps: [], root: isTimed ? `${root} at this time` : root };
   }
-  const values = attributes.map((name) => `${name} is ${node.attributes.get(name) ?? 'not set'}`);
+  const values = attributes.map((name) => {
+    const value = node.attributes.get(name);
+    return `${name} is ${value === undefined ? 'not set' : maskValue(name, value)}`;
+  });
   const text = `${root}, because ${values.join(' and ')}`;
   // Of several attributes, one that is missing or 0 is the likely cause.
   const suspect = attributes.find((name) => (node.attributes.get(name) ?? '0') === '0') ?? attributes[0]!;

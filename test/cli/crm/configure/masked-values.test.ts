@@ -23,6 +23,7 @@ function committed(): RawElement {
   for (const line of [
     'node 1: alpha attributes ipmi_pwd=hunter1',
     'primitive db Dummy params token=hunter2 url="pg://app:hunter3@db/x"',
+    'location near db rule -inf: ipmi_pwd ne hunter7',
     'property repl_secret=hunter4',
     'alert chat /bin/chat to "https://example.com/hunter5" to "/var/log/chat" to "https://example.com/hunter6"',
   ])
