@@ -25,6 +25,11 @@ export const proveMessages: MessageTable = {
     meaning: 'The cluster would not accept this configuration, so nothing was simulated.',
     advice: 'Correct it. The file can have XML, or the statements of "crm configure".',
   },
+  'prove-cib-unreadable': {
+    what: 'There is no CIB to simulate. {reason}.',
+    meaning: 'Nothing was simulated.',
+    advice: 'Run the command as root on a node of the cluster, or name a readable file with --cib FILE.',
+  },
   'prove-no-resources': {
     what: 'There is no resource that could fail over in {source}.',
     meaning: 'Nothing was simulated.',

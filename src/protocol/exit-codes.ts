@@ -202,6 +202,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'prove-configuration-invalid': 'not-configured',
   'prove-not-crm-mode': 'not-configured',
   'prove-cib-invalid': 'not-configured',
+  'prove-cib-unreadable': 'no-input',
   'prove-no-resources': 'not-configured',
   'prove-nothing-starts': 'not-configured',
   'prove-no-pair': 'not-configured',

@@ -8,6 +8,7 @@ import { maskText } from '../core/base/secret.ts';
 import { differenceOf } from '../core/node/membership/configuration-difference.ts';
 import type { ProveAnswer, ProveQuestion } from '../protocol/prove-report.ts';
 import { loadCib } from './crm/load-cib.ts';
+import { untried } from './crm/not-simulated.ts';
 import { loadPair } from './load-pair.ts';
 import { withPeerCopy } from './peer-copy.ts';
 import { prove, traceSeed } from './prove.ts';
@@ -43,7 +44,15 @@ export async function proveDirectory(directory: string, question: ProveQuestion)
     onProgress,
     ...(crm && { remedies: crm.remedies }),
   });
-  const report = { directory, nodes: pair.names, onlyThere, protection, ...results, ...(crm && { cib: crm.summary }) };
+  const cibSummary = crm && { ...crm.summary, notSimulated: [...crm.summary.notSimulated, ...untried(pair, seeds)] };
+  const report = {
+    directory,
+    nodes: pair.names,
+    onlyThere,
+    protection,
+    ...results,
+    ...(cibSummary && { cib: cibSummary }),
+  };
   return success(masked(report, crm?.secrets));
 }
 

@@ -171,6 +171,17 @@ it.each([
   expect(JSON.stringify(answer)).not.toContain('planted-secret');
 });
 
+it('lets a resource die on whichever node it runs', async () => {
+  const spread = `${devices}${web}primitive mail service:postfix\ncolocation apart -100: mail web\n`;
+  const down = trialsOf(await load(spread), 'service-died', 2).flatMap(({ stillDown }) => stillDown);
+  expect(down.map(({ group }) => group)).toEqual(['mail']);
+});
+
+it('refuses a file that does not exist', async () => {
+  const answer = await ask('', { cib: access(join(root, 'missing.xml')) });
+  expect(answer).toMatchObject({ ok: false, problem: { code: 'prove-cib-unreadable' } });
+});
+
 it('refuses --cib in haresources mode', async () => {
   const answer = await ask(site, {}, { 'ha.cf': haCf, haresources: 'alpha httpd\n' });
   expect(answer).toMatchObject({ ok: false, problem: { code: 'prove-not-crm-mode' } });

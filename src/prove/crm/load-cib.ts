@@ -38,11 +38,16 @@ const refusal = (code: string, fields: Problem['fields']): Answer => ({
   findings: [],
 });
 
-/** Problem codes: prove-cib-invalid, prove-no-resources, prove-nothing-starts, and those of reading a CIB. */
+/** Problem codes: prove-cib-invalid, prove-no-resources, prove-nothing-starts, prove-cib-unreadable. */
 export async function loadCib(files: Views, access: CibAccess | undefined): Promise<Answer> {
   if (access === undefined) return refusal('prove-no-resources', { source: 'the files' });
   const reading = await access.read();
-  if (!reading.ok) return { ...reading, findings: [] };
+  if (!reading.ok && reading.problem.code === 'prove-cib-invalid') return { ...reading, findings: [] };
+  if (!reading.ok) {
+    // Many of these problems have the exit code 1, which for this command means that something ran twice.
+    const { what, advice } = describe(reading.problem);
+    return refusal('prove-cib-unreadable', { reason: `${what} ${advice}`.trim().replace(/\.$/, '') });
+  }
   const { source, xml } = reading.value;
   const secrets = secretsInXmlText(xml);
   const clause = (sentence: string): string => maskText(sentence, secrets).replace(/\.$/, '');

@@ -1,6 +1,8 @@
 /** Lists what `pairbeat prove` leaves out or guesses for a CIB, so that a clean report does not promise more than it has tested. */
 import type { RuleExpression } from '../../core/cib/model.ts';
 import { describe } from '../../messages/catalogue.ts';
+import { failuresFor } from '../failures.ts';
+import type { UserPair } from '../user-pair.ts';
 import { scoresOf } from './agent-attributes.ts';
 import type { BuiltPair } from './build-pair.ts';
 import { longestWaitMs } from './trial.ts';
@@ -57,6 +59,12 @@ export function notSimulated({ pair, prepared, cluster, views }: BuiltPair): str
       ({ resource, why }) => describe({ code: `crm-left-out-${why}`, fields: { resource } }).what,
     ),
   ];
+}
+
+/** Says so if there are too few trials for each resource to have its turn in each kind of failure. */
+export function untried(pair: UserPair, seeds: number): string[] {
+  const needed = failuresFor(pair).length * pair.setup.groups.length;
+  return seeds >= needed ? [] : [`Every kind of failure for every resource: that takes --seeds ${needed}.`];
 }
 
 const flattened = (expression: RuleExpression): RuleExpression[] =>

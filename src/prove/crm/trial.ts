@@ -54,15 +54,10 @@ export function runCrmTrial(pair: UserPair, seed: number, options: CrmTrialOptio
   run.boot(draw);
   const services = servicesOf(world);
   measure.begin(world, services);
-  const active = world.machines.find((machine) => runsOn(world, machine, services.keys[0] ?? '')) ?? world.machines[0];
-  const victims = pair.setup.groups.map(({ key }) => key).filter((key) => runsOn(world, active, key));
-  const turn = Math.floor((seed - 1) / kinds.length) % Math.max(1, victims.length);
+  const { active, victims } = targetsOf(world, services, Math.floor((seed - 1) / kinds.length));
   // The time of the failure is drawn, so that it falls anywhere in the keepalive cycle.
   const atMs = world.nowUs / 1000 + draw.between(0, 2 * setup.keepaliveMs);
-  const context = new FailureContext(pair, setup, atMs, active.name, [
-    ...victims.slice(turn),
-    ...victims.slice(0, turn),
-  ]);
+  const context = new FailureContext(pair, setup, atMs, active.name, victims);
   const failure = kind.draw(draw, context);
   timeline?.begin(failure.description, services);
   // The injector counts the time of a fault from now, and not from the beginning of the simulation.
@@ -87,6 +82,19 @@ export function runCrmTrial(pair: UserPair, seed: number, options: CrmTrialOptio
     setbacks: watch.setbacks(world, kind.name, services, measure),
     fault: run.fault,
   };
+}
+
+/**
+ * Returns the node at which a failure aims, and what runs there, beginning with the resource whose `turn` it is. If the
+ * resources are spread over both nodes, each node thus gets to be the active one.
+ */
+function targetsOf(world: World, { keys }: Services, turn: number) {
+  const running = world.setup.groups.map(({ key }) => key).filter((key) => runsAnywhere(world, key));
+  const first = turn % Math.max(1, running.length);
+  const inTurn = [...running.slice(first), ...running.slice(0, first)];
+  const usual = world.machines.find((machine) => runsOn(world, machine, keys[0] ?? '')) ?? world.machines[0];
+  const active = runsOn(world, usual, inTurn[0] ?? '') ? usual : usual.other;
+  return { active, victims: inTurn.filter((key) => runsOn(world, active, key)) };
 }
 
 /** Boots the pair without a failure. Returns the keys that run, and the reasons of those that should but do not. */
