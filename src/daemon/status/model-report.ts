@@ -9,7 +9,6 @@ import type { Engine } from '../../core/engine.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import { protectionOf } from '../../core/node/status/protection.ts';
 import { describe } from '../../messages/catalogue.ts';
-import { adviceWithoutRoleKeys, withoutRoleKeys } from '../../messages/role-names.ts';
 import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { Survival, VerdictReason } from '../../protocol/cluster-model.ts';
 import type { GroupReport, NodeReport, StatusReport } from '../../protocol/status.ts';
@@ -165,5 +164,5 @@ function mostSeriousFirst(reasons: readonly VerdictReason[]): VerdictReason[] {
 
 function reasonOf(state: VerdictReason['state'], problem: Problem): VerdictReason {
   const { what, advice } = describe(problem);
-  return { state, code: problem.code, text: withoutRoleKeys(what), advice: adviceWithoutRoleKeys(advice) };
+  return { state, code: problem.code, text: what, advice };
 }

@@ -3,11 +3,11 @@
  * the monitors of its groups, links on which it hears nothing, and whatever would keep it from starting a resource.
  */
 import type { Problem } from '../../core/base/result.ts';
+import { maskEmbeddedSecrets } from '../../core/base/secret.ts';
 import type { Engine } from '../../core/engine.ts';
 import { localProblems } from '../../core/node/status/condition.ts';
 import { transportView } from '../../core/transport/view.ts';
 import { describe } from '../../messages/catalogue.ts';
-import { withoutRoleKeys } from '../../messages/role-names.ts';
 import type { NodeTrouble } from './peer-troubles.ts';
 
 export interface OwnTroubleInputs {
@@ -47,5 +47,5 @@ export function ownTroubles({ engine, alarms, missingScripts, isPlannerSilent }:
 /** Only the first sentence is kept, without the reason, because an agent's output is not for every user. */
 function troubleOf(state: NodeTrouble['state'], { code, fields }: Problem): NodeTrouble {
   const { what } = describe({ code, fields: 'reason' in fields ? { ...fields, reason: 'see its status' } : fields });
-  return { state, code, text: withoutRoleKeys(what.split(/(?<=\.) /)[0]!) };
+  return { state, code, text: maskEmbeddedSecrets(what.split(/(?<=\.) /)[0]!) };
 }

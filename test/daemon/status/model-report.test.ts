@@ -3,6 +3,7 @@ import '../../differential/virtual/mocks.ts';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
+import { statusFor } from '../../../src/daemon/control/public-view.ts';
 import { OutlookCache } from '../../../src/daemon/crm/outlook-cache.ts';
 import { PlanService } from '../../../src/planner/plan-service.ts';
 import type { ClusterModel } from '../../../src/protocol/cluster-model.ts';
@@ -160,6 +161,11 @@ describe('crm mode', { timeout }, () => {
       await expectVerdict(pair, 'ok', true);
     }));
 
+  it('cannot fail over if only fence_kdump answers', () =>
+    withCib([device.replace('fence_strip', 'fence_kdump'), ...web], async (pair) => {
+      await expectVerdict(pair, 'degraded', false, /no fence device/);
+    }));
+
   it('is not ok without resources', () =>
     withCib([device], async (pair) => void (await expectVerdict(pair, 'degraded', true, /No resource/))));
 });
@@ -179,6 +185,13 @@ describe('haresources mode', { timeout }, () => {
       await pairbeat(pair, 'node1', 'unmanage', resources[0]!.key);
       await pair.pass(1000);
       await expectVerdict(pair, 'degraded', false, /is unmanaged/);
+    }));
+
+  it("shows other users no resource's arguments", () =>
+    withLine(async (pair) => {
+      const status = await statusOn(pair, 'node1');
+      expect(JSON.stringify(status.cluster)).toContain('Recorder::b');
+      expect(JSON.stringify(statusFor({ isOperator: false }, status))).not.toContain('Recorder::b');
     }));
 
   it('cannot fail over to a node that has lost a script', () =>

@@ -4,7 +4,7 @@
  * and the fail counts. A daemon of an earlier release sends no model.
  */
 import { infinity } from '../../../core/cib/values.ts';
-import { withoutRoleKeys } from '../../../messages/role-names.ts';
+import { withRoleNames } from '../../../messages/resource-names.ts';
 import type { ClusterResource } from '../../../protocol/cluster-model.ts';
 import type { GroupReport, NodeReport, StatusReport } from '../../../protocol/status.ts';
 import type { Terminal } from '../../common/terminal.ts';
@@ -41,7 +41,7 @@ export function resourcesText(terminal: Terminal, status: StatusReport): string 
 
 const indent = (depth: number): string => '  '.repeat(depth);
 
-const note = (terminal: Terminal, line: string): string => wrap(withoutRoleKeys(line), terminal.columns, '    ', '  ');
+const note = (terminal: Terminal, line: string): string => wrap(withRoleNames(line), terminal.columns, '    ', '  ');
 
 /** Returns the headings above a resource, outermost first. */
 function parentsOf(resource: ClusterResource | undefined): string[] {

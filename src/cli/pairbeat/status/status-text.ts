@@ -6,7 +6,6 @@
  * colours a text by its tone. `age` and `span` format durations.
  */
 import { instanceOf } from '../../../core/config/crm-configuration.ts';
-import { withoutRoleKeys } from '../../../messages/role-names.ts';
 import type { ClusterNode, Verdict } from '../../../protocol/cluster-model.ts';
 import type { NodeReport, Protection, StatusReport } from '../../../protocol/status.ts';
 import type { Terminal } from '../../common/terminal.ts';
@@ -95,8 +94,7 @@ function troubleText(terminal: Terminal, status: StatusReport): string {
   }
   if (status.peerWait !== undefined) add('doubtful', 'WAITING', status.peerWait.text);
   for (const alarm of status.alarms)
-    if (alarm.code !== alarmShownAsCondition)
-      add('bad', 'ALARM', `${withoutRoleKeys(alarm.text)} (${age(alarm.ageMs)} ago)`);
+    if (alarm.code !== alarmShownAsCondition) add('bad', 'ALARM', `${alarm.text} (${age(alarm.ageMs)} ago)`);
   const difference = differentConfiguration(status);
   if (difference !== undefined) add('doubtful', 'CONFIGURATION', difference);
   if (status.configurationDifference !== undefined) {
