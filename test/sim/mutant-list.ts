@@ -654,7 +654,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a pair is PROTECTED although the peer cannot fence',
     file: 'src/core/node/status/protection.ts',
-    find: "(theirs.ability === 'untold' ? undefined : fencingWeakness(theirs, peer, self))",
+    find: "(theirs.ability === 'untold' ? undefined : fencingWeakness(state, theirs, peer, self))",
     replace: 'undefined',
     test: 'test/core/node/fencing/pair-rule.test.ts',
   },

@@ -69,7 +69,9 @@ export const whatIf: Command = {
       actions.length === 0 ? 'Nothing would be started, stopped or moved.' : 'This would follow:',
       ...actions.map((action) => `  ${actionText(action)}`),
       ...(outages.length === 0 ? [] : ['Expected outage:', ...outages.map((line) => `  ${line}`)]),
-      ...(down.length === 0 ? [] : [`These resources would not run anywhere: ${down.join(', ')}.`]),
+      ...(down.length === 0
+        ? []
+        : [`These resources would not run anywhere: ${down.join(', ')}. Nobody would serve their clients.`]),
       ...reasons.map(({ sentence }) => `  ${sentence}`),
       ...[...advices].map((advice) => `  -> ${advice}`),
       ...(cluster.options.fencing || event !== 'node-down' ? [] : [noFencingWarning]),
