@@ -149,7 +149,15 @@ export class EventHistory {
 
   #note(level: LogLevel, { code, fields }: Problem, details: Pick<Noted, 'atMs' | 'failover'>): void {
     const name = subjectFields.find((field) => field in fields);
-    const subject = name === undefined ? {} : { subject: String(fields[name]).slice(0, subjectMax) };
+    // A caller is named with its process ID, which would make each command of a script a series of its own.
+    const subject =
+      name === undefined
+        ? {}
+        : {
+            subject: String(fields[name])
+              .replace(/ \(pid \d+\)/, '')
+              .slice(0, subjectMax),
+          };
     const noted = { level, code, fields, ...subject, ...details };
     if (this.#folding.admit(noted)) this.#enqueue(noted);
     else this.#checkFoldedLater();

@@ -38,6 +38,8 @@ interface SizedFile extends HistoryFile {
 
 /** The share is divided into this many files, so the removal of one costs a small part of the history. */
 const filesPerShare = 16;
+/** The daemon reads a file in one piece, so a larger share has more files instead of larger ones. */
+const fileBytesMax = 512 * 1024;
 /** Each daemon parses this many events at its start, and keeps as many in memory. */
 const recentMax = 1000;
 const retryMs = 5000;
@@ -45,9 +47,11 @@ const retryMs = 5000;
 export function openHistoryStore(directory: string, side: HistorySide, shareBytes: number): HistoryStore {
   // The step journal writes to the same directory, and reports the disk's errors.
   const writer = createSegmentWriter(() => {});
+  const fileBytes = Math.min(shareBytes / filesPerShare, fileBytesMax);
   createDirectory(directory);
   const files = listHistoryFiles(directory, side).map((file): SizedFile => ({ ...file, bytes: sizeOf(file.path) }));
-  const tail = files.slice(-2).map(({ path }) => contentOf(path));
+  // A much larger file is damaged, and reading it would delay the start.
+  const tail = files.slice(-2).map(({ path, bytes }) => (bytes > 2 * fileBytesMax ? '' : contentOf(path)));
   const recent = decodeHistoryLines(linesOf(tail.join('\n')).slice(-recentMax));
   // A power loss may have cut the last line short. A newline separates it from the next event.
   let isTorn = tail.at(-1)?.endsWith('\n') === false;
@@ -67,13 +71,12 @@ export function openHistoryStore(directory: string, side: HistorySide, shareByte
   };
   const prune = (): void => {
     // The newest file counts with the size that it will reach.
-    const fullBytes = (): number =>
-      files.slice(0, -1).reduce((sum, { bytes }) => sum + bytes, shareBytes / filesPerShare);
+    const fullBytes = (): number => files.slice(0, -1).reduce((sum, { bytes }) => sum + bytes, fileBytes);
     while (files.length > 1 && fullBytes() > shareBytes) unlink(files.shift()!.path).catch(() => {});
   };
   const fileFor = (id: number, bytes: number): SizedFile => {
     const newest = files.at(-1);
-    if (newest !== undefined && newest.bytes + bytes <= shareBytes / filesPerShare) return newest;
+    if (newest !== undefined && newest.bytes + bytes <= fileBytes) return newest;
     // A file whose first event was torn has the name that the repeated event would get.
     if (newest !== undefined && newest.firstId >= id) return newest;
     files.push({ firstId: id, path: historyPath(directory, side, id), bytes: 0 });

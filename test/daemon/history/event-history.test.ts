@@ -79,6 +79,19 @@ it('does not store each round of a restart loop for ever', async () => {
   expect((await stored()).length).toBeLessThan(30);
 });
 
+it('folds the commands of a script, although each has another process ID', async () => {
+  const history = open();
+  for (let pid = 1; pid <= 100; pid++)
+    history.logged('notice', {
+      code: 'moment-command',
+      fields: { who: `root (pid ${pid}) on oper.sock`, verb: 'cleanup' },
+    });
+  vi.advanceTimersByTime(120_000);
+  history.flushSync();
+  const events = await stored();
+  expect([events.length, occurrences(events)]).toEqual([21, 100]);
+});
+
 it('stays within its share, and removes the oldest events first', async () => {
   const store = openHistoryStore(directory, 'own', 64 * 1024);
   for (let id = 1; id <= 2000; id++) store.append(eventWith(id));
