@@ -34,6 +34,7 @@ const systemCommands = [
   ['hostname', 'hostname'],
   ['ps', 'procps'],
   ['ping', 'iputils-ping'],
+  ['openssl', 'openssl'],
 ];
 
 /** A BMC simulator, and the fence agents and scripts for real BMCs. */
