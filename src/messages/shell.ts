@@ -206,6 +206,11 @@ export const shellMessages: MessageTable = {
     advice:
       'Add this machine to its ha.cf ("crm cluster init -N {node} ..." there), or change the host name of this machine.',
   },
+  'address-edit-in-crm-mode': {
+    what: 'This pair runs in crm mode, and "pairbeat {command}" edits only haresources.',
+    meaning: 'Nothing was changed.',
+    advice: 'In crm mode an address is an IPaddr2 primitive. Add or delete it with "crm configure".',
+  },
   'crm-haresources-mode': {
     what: 'This pair runs in haresources mode, and "{command}" needs crm mode.',
     meaning: 'Nothing was changed.',

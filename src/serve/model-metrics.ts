@@ -37,6 +37,10 @@ export function modelFamilies(status: StatusReport): Family[] {
   ];
 }
 
+/** A daemon of an earlier release sends no model, so in crm mode too it gives only what haresources mode has. */
+const hasCibModel = ({ resourceManager, cluster }: StatusReport): boolean =>
+  resourceManager === 'crm' && cluster !== undefined;
+
 function verdictFamilies({ verdict, resources }: ClusterModel): Family[] {
   const wanted = resources.filter(({ shouldRun }) => shouldRun);
   return [
@@ -77,7 +81,7 @@ function statusRows(labels: Labels, states: Readonly<Record<string, boolean>>): 
 
 /** The states that are always false exist because dashboards expect the series. */
 function nodeStates(
-  { name, online, standby, maintenance }: ClusterNode,
+  { name, online, standby, maintenance, coordinator }: ClusterNode,
   status: StatusReport,
 ): Record<string, boolean> {
   // This is Heartbeat's status. `init` means that the node has not been heard yet.
@@ -91,18 +95,18 @@ function nodeStates(
     unclean: membership === 'dead',
     shutdown: false,
     expected_up: membership !== 'dead',
-    // Each node reports itself as the DC, so that a dashboard that filters by DC uses the node that it scrapes.
-    dc: name === status.node,
+    // Haresources mode has no DC. Each node then names itself, so that a dashboard that filters by DC finds a node.
+    dc: hasCibModel(status) ? coordinator === true : name === status.node,
   };
 }
 
 function resourceRows(resource: ClusterResource, { groups }: StatusReport): Row[] {
   const identity = { ...identityOf(resource), agent: resource.agent, managed: String(resource.managed) };
-  return Object.entries(resource.on).flatMap(([node, { state, role = 'started' }]) =>
+  return Object.entries(resource.on).flatMap(([node, { state, isActive = state === 'running', role = 'started' }]) =>
     statusRows(
-      { ...identity, node, role: state === 'running' ? role : 'stopped' },
+      { ...identity, node, role: isActive ? role : 'stopped' },
       {
-        active: state === 'running',
+        active: isActive,
         orphaned: false,
         // The model does not tell a failed stop, which blocks every start, from other failures.
         blocked: state === 'failed' && groups.find(({ key }) => key === resource.key)?.holdings[node] === 'stop-failed',
@@ -118,7 +122,7 @@ function failureSeries({ resources }: ClusterModel, status: StatusReport): (read
   const oneForEachKey = new Map(resources.map(({ key, on }) => [key, on]));
   return [...oneForEachKey].flatMap(([resource, on]) =>
     Object.entries(on)
-      .filter(([node]) => node === status.node || (status.resourceManager === 'crm' && status.cluster !== undefined))
+      .filter(([node]) => node === status.node || hasCibModel(status))
       .map(([node, there]) => [{ node, resource }, there] as const),
   );
 }

@@ -13,8 +13,7 @@ export interface Primary {
 /** `name` is a haresources line or one of its resources, or the ID of a primitive, a group or a clone. */
 export function primaryOf({ resources }: ClusterModel, node: string, name: string | undefined): Primary {
   const named = resources.filter((resource) => name === undefined || namesOf(resource).includes(name));
-  // A resource that is stopped on purpose runs on neither node, so it says nothing about which one is primary.
-  const inUse = named.filter(({ shouldRun, servingOn }) => shouldRun || servingOn.length > 0);
+  const inUse = named.filter(isInUse);
   // A plain clone runs on both nodes, so it counts only where there is nothing else to go by.
   const exclusive = inUse.filter(({ clone, promotable }) => clone === undefined || promotable);
   const deciding = exclusive.length > 0 ? exclusive : inUse;
@@ -23,6 +22,13 @@ export function primaryOf({ resources }: ClusterModel, node: string, name: strin
     primary: deciding.length > 0 && deciding.every((resource) => servedHere.has(primitiveOf(resource))),
     groups: [...new Set((deciding.length > 0 ? deciding : named).map(({ key }) => key))],
   };
+}
+
+/** A resource that is stopped or demoted on purpose says nothing about which node is primary. */
+function isInUse({ shouldRun, servingOn, promotable, on }: ClusterResource): boolean {
+  if (servingOn.length === 0) return shouldRun;
+  // A promotable clone serves without a promoted instance only if none is wanted.
+  return promotable === undefined || servingOn.some((node) => on[node]?.role === 'promoted');
 }
 
 const namesOf = (resource: ClusterResource): (string | undefined)[] => [

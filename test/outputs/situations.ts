@@ -76,15 +76,7 @@ export const situations: readonly Situation[] = [
   {
     name: 'the group is unmanaged',
     cause: (site) => site.pairbeat(`unmanage ${site.group}`),
-    only: 'crm',
     ...noFailover,
-  },
-  {
-    // In this mode the group still moves if its node dies.
-    name: 'the group is unmanaged',
-    only: 'haresources',
-    cause: (site) => site.pairbeat(`unmanage ${site.group}`),
-    ...degraded,
   },
   {
     name: 'a stop has failed',

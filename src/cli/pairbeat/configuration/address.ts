@@ -41,6 +41,10 @@ function addEditCommand(program: Command, session: Session, name: string, descri
   withCommonOptions(command).action(async (address: string, options: AddressOptions) => {
     const invocation = invocationOf(session, name, options);
     const { haDir, runDir } = directoriesOf(session, options);
+    // Crm mode ignores haresources, so an edit of a file that is left over would seem to work and change nothing.
+    const status = await ask(runDir, 'status', {});
+    if (status.ok && status.value.resourceManager === 'crm')
+      return session.finish(fail(invocation, { code: 'address-edit-in-crm-mode', fields: { command: name } }));
     const path = join(haDir, 'haresources');
     // A dry run first, so that an invalid edit is reported before the address is checked against this machine.
     const planned = editFile(path, (text) => edit(text, address, options.group), true);
