@@ -5,6 +5,7 @@
  */
 import { success } from '../core/base/result.ts';
 import { maskText } from '../core/base/secret.ts';
+import { withOwnSecrets } from '../core/config/masked-lines.ts';
 import { differenceOf } from '../core/node/membership/configuration-difference.ts';
 import type { ProveAnswer, ProveQuestion } from '../protocol/prove-report.ts';
 import { loadCib } from './crm/load-cib.ts';
@@ -33,8 +34,9 @@ export async function proveDirectory(directory: string, question: ProveQuestion)
   const { pair: own, protection } = crm ?? loaded.value;
   // `peer` is the configuration that the running peer has sent to the local daemon, and `onlyThere` has the lines that
   // only the peer has.
-  const onlyThere = peer === undefined ? [] : differenceOf(meaning, peer.meaning).onlyThere;
-  const pair = peer === undefined || onlyThere.length === 0 ? own : withPeerCopy(own, peer);
+  const copy = peer && { ...peer, meaning: withOwnSecrets(peer.meaning, meaning) };
+  const onlyThere = copy === undefined ? [] : differenceOf(meaning, copy.meaning).onlyThere;
+  const pair = copy === undefined || onlyThere.length === 0 ? own : withPeerCopy(own, copy);
   if (story !== undefined) return success(masked(traceSeed(pair, story), crm?.secrets));
   const seeds = question.seeds ?? (isCrm ? defaultSeeds.crm : defaultSeeds.haresources);
   const results = await prove(pair, {

@@ -130,7 +130,7 @@ export interface HaresourcesSource {
  * The part of the configuration that `loadLinks` returns. `digestLines` are the normalized settings that the nodes
  * compare.
  */
-export interface LinkPlan extends Pick<Configuration, 'nodes' | 'links' | 'udpport' | 'digestLines'> {
+export interface LinkPlan extends Pick<Configuration, 'nodes' | 'links' | 'udpport' | 'digest' | 'digestLines'> {
   readonly authentication?: Authentication;
 }
 

@@ -209,6 +209,7 @@ describe('pairbeat observe', () => {
         success({
           nodes: [],
           links,
+          digest: '',
           digestLines: [],
           udpport: 694,
           ...(authentication === undefined ? {} : { authentication }),

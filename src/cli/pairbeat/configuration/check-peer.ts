@@ -5,6 +5,7 @@
  */
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { withOwnSecrets } from '../../../core/config/masked-lines.ts';
 import { differenceOf } from '../../../core/node/membership/configuration-difference.ts';
 import type { Directories } from '../../../protocol/directories.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -45,7 +46,11 @@ async function compare(services: PairbeatServices, { haDir, runDir }: Directorie
   if (peer?.meaning === undefined) return failure('peer-configuration-unknown', { node });
   const files = await services.loadLinks(haDir);
   if (!files.ok) return files;
-  const { onlyHere, onlyThere } = differenceOf(files.value.digestLines, peer.meaning);
+  const { digest, digestLines } = files.value;
+  const visible = differenceOf(digestLines, withOwnSecrets(peer.meaning, digestLines));
+  // If only the digests differ, the difference is in one of the masked secrets, so all such lines are listed.
+  const isHidden = visible.onlyHere.length + visible.onlyThere.length === 0 && !digest.startsWith(peer.digest);
+  const { onlyHere, onlyThere } = isHidden ? differenceOf(digestLines, peer.meaning) : visible;
   // `omitted` counts differing lines that were left out of a shortened list. This list is complete.
   return success({ node, peer: peer.node, difference: { onlyHere, onlyThere, omitted: 0 } });
 }
