@@ -107,6 +107,12 @@ export const controlMessages = {
     meaning: 'This is a bug in Pairbeat, not an error in your configuration.',
     advice: 'Please report it with the log and the journal ("pairbeat report" collects both).',
   },
+  'reporting-fault': {
+    what: 'An internal error occurred while {report} was built: {error}.',
+    meaning: 'The resources are not affected.',
+    advice:
+      'This is a bug in Pairbeat. Please report it with the log and the journal ("pairbeat report" collects both).',
+  },
   'broken-invariant': {
     what: 'The daemon detected an inconsistent internal state and exits: {error}.',
     meaning: "The guardian stops this node's resources, and the peer takes over.",

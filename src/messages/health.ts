@@ -36,6 +36,10 @@ export const healthMessages = {
     what: '{group} has failed on {node} and has not recovered.',
     advice: '"crm explain {group}" shows what the cluster does about it.',
   },
+  'condition-more': {
+    what: 'Further reasons of the same kinds are not listed ({count}).',
+    advice: '"pairbeat status" shows the state of each resource.',
+  },
   'condition-unmanaged': {
     what: '{resources} would not be restarted after a failure: unmanaged or in maintenance.',
     advice: '"crm status" shows which setting applies.',

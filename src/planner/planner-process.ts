@@ -220,10 +220,17 @@ export class PlannerProcess {
     if (service === undefined || outline === undefined || question.configuration !== this.#digest)
       return this.#send({ type: 'assessed', id });
     const steps = outlookSteps({ question, isTwoNode, outline, decide: (asked) => service.decide(asked, nowS()) });
-    for (;;) {
-      await new Promise((resolve) => setTimeout(resolve, outlookPauseMs));
-      const step = steps.next();
-      if (step.done) return this.#send({ type: 'assessed', id, outlook: step.value });
+    try {
+      for (;;) {
+        await new Promise((resolve) => setTimeout(resolve, outlookPauseMs));
+        const step = steps.next();
+        if (step.done) return this.#send({ type: 'assessed', id, outlook: step.value });
+      }
+    } catch (error) {
+      // The daemon would put the same question to each new planner, so none would live to make the real plans. The
+      // request stays unanswered, so that it is repeated only after a pause.
+      const fields = { report: 'the forecast of a failover', error: String((error as Error).stack ?? error) };
+      this.#send({ type: 'problem', problem: { code: 'reporting-fault', fields } });
     }
   }
 

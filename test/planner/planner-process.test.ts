@@ -5,6 +5,7 @@ import { expect, it, onTestFinished, vi } from 'vitest';
 import { createPlainFiles } from '../../src/io/files/plain-files.ts';
 import { lastConfigured, saveLastConfigured } from '../../src/io/planner/last-configured.ts';
 import type { FromPlanner } from '../../src/io/planner/messages.ts';
+import { PlanService } from '../../src/planner/plan-service.ts';
 import { PlannerProcess } from '../../src/planner/planner-process.ts';
 import { ask, node } from './cluster.ts';
 
@@ -108,6 +109,19 @@ it('changes the parameters and the name of a call at the date of a rule, and pla
   const calls = configured().flatMap((sent) => Object.entries(sent.calls));
   expect(calls.map(([, call]) => call.parameters)).toEqual([{}, { fake: 'new' }]);
   expect(calls[0]![0]).not.toBe(calls[1]![0]);
+});
+
+it('survives an error in the forecast for the status', async () => {
+  const date = '<date_expression id="d" operation="gt" start="2031-01-01"/>';
+  const { planner, messages, configured } = await plannerWithRule('meta_attributes', date, 'name="a" value="b"');
+  vi.useRealTimers();
+  const decide = vi.spyOn(PlanService.prototype, 'decide').mockImplementation(() => {
+    throw new Error('a bug');
+  });
+  onTestFinished(() => decide.mockRestore());
+  const question = { ...ask(node('node1', {})), configuration: configured()[0]!.configuration.digest };
+  await planner.handle({ type: 'assess', question, isTwoNode: true });
+  expect(messages.at(-1)).toMatchObject({ type: 'problem', problem: { code: 'reporting-fault' } });
 });
 
 it('begins and ends a maintenance window of a date_spec', async () => {

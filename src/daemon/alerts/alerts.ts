@@ -12,6 +12,7 @@ import type { Disk } from '../../ports/disk.ts';
 import type { Log } from '../../ports/log.ts';
 import { type Alert, reportsProblem } from '../../protocol/alerts.ts';
 import type { ClusterModel } from '../../protocol/cluster-model.ts';
+import { guardedReport } from '../reporting-guard.ts';
 import { agentCall } from './agent-call.ts';
 import { attemptDelivery, type DeliveryParts, type MessageTarget, recipientKey } from './delivery.ts';
 import { Outbox } from './outbox.ts';
@@ -103,7 +104,7 @@ export function createAlerts(options: AlertsOptions): Alerts {
       stopWatching = watchVerdict({
         ...options,
         node: configuration().localNode,
-        model: () => (hasMessageTargets() ? options.model?.() : undefined),
+        model: guardedReport('the verdict', log, () => (hasMessageTargets() ? options.model?.() : undefined)),
         send: (alert) => dispatch(maskData(alert), Date.now()),
       });
     },

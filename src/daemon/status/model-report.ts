@@ -13,6 +13,7 @@ import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { Survival, VerdictReason } from '../../protocol/cluster-model.ts';
 import type { GroupReport, NodeReport, StatusReport } from '../../protocol/status.ts';
 import { presentTroubles } from './condition-report.ts';
+import { limitedReasons } from './limited-reasons.ts';
 import { alternativesOf, type ListedResource, modelNodes, modelResources } from './model-resources.ts';
 import { clauseOf, type NodeTrouble } from './peer-troubles.ts';
 import { obstacleToSurvival, type SurvivalFacts, unknownSurvival } from './survival.ts';
@@ -49,7 +50,7 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     ...(blockers.length > 0 ? [] : unmanagedOf(listed)).map((problem) => reasonOf('degraded', problem)),
     ...[...split, ...alarms].map((alarm) => reasonOf(outageAlarms.has(alarm.code) ? 'down' : 'degraded', alarm)),
   ];
-  const reasons = mostSeriousFirst([...found, ...nodeTroubles(inputs, found)]);
+  const reasons = limitedReasons(mostSeriousFirst([...found, ...nodeTroubles(inputs, found)]));
   const resources = listed.map((resource) => ({
     ...resource,
     survivesLossOf: Object.fromEntries(losses.get(resource)!.map((loss) => [loss.lost, survivalOf(resource, loss)])),

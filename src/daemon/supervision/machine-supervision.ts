@@ -21,6 +21,7 @@ import type { AgentHost, AgentHostHandlers } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import { createDaemonAlarms, type DaemonAlarm } from '../daemon-alarms.ts';
+import { guardedReport } from '../reporting-guard.ts';
 import type { RunRecord } from '../state/run-record.ts';
 import { applyPriority, type PriorityParts } from './priority.ts';
 import { createRespawnPrograms } from './respawn-programs.ts';
@@ -64,10 +65,11 @@ export function createMachineSupervision(
   const { configuration, engine, host, clock, journal, runRecord } = parts;
   const alarms = createDaemonAlarms(clock);
   const respawnPrograms = createRespawnPrograms(host, alarms);
+  const line = guardedReport('the status line', parts.log, () => statusLine(status()));
   const systemd = createSystemdNotifier({
     clock,
     keepaliveMs: configuration.timing.keepaliveMs,
-    status: () => statusLine(status()),
+    status: () => line() ?? 'UNKNOWN: the status cannot be built; see the log',
   });
   let watchdog: WatchdogView | undefined;
   return {
