@@ -129,7 +129,7 @@ export const protectionMessages: MessageTable = {
     advice: 'If this lasts for more than a few seconds, look for messages about the planner in the log.',
   },
   'survival-unmanaged': {
-    what: '{resource} is unmanaged, so it is neither monitored nor moved to {survivor}.',
+    what: '{resource} is unmanaged, so it is not monitored, and its failure would not move it to {survivor}.',
     advice: 'When you are done: "pairbeat manage {resource}".',
   },
   'survival-not-managed': {

@@ -55,11 +55,14 @@ function publicModel(status: StatusReport): Pick<StatusReport, 'cluster' | 'cond
   const changed = hidden
     .filter(([text, shown]) => text !== shown && text !== '')
     .sort(([a], [b]) => b.length - a.length);
-  const hide = (name: string, value: unknown): unknown =>
-    typeof value === 'string' && ['id', 'text', 'reason'].includes(name)
-      ? changed.reduce((rest, [text, shown]) => rest.replaceAll(text, shown), value)
-      : value;
-  return JSON.parse(JSON.stringify({ cluster, condition, protection }, hide));
+  const hide = (value: unknown, name = ''): unknown => {
+    if (Array.isArray(value)) return value.map((item) => hide(item));
+    if (typeof value === 'object' && value !== null)
+      return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, hide(part, key)]));
+    const isText = typeof value === 'string' && ['id', 'text', 'reason'].includes(name);
+    return isText ? changed.reduce((rest, [text, shown]) => rest.replaceAll(text, shown), value) : value;
+  };
+  return hide({ ...(cluster && { cluster }), ...(condition && { condition }), protection }) as StatusReport;
 }
 
 export function configurationFor({ isOperator }: Reader, complete: ConfigurationReport): ConfigurationReport {
