@@ -173,7 +173,7 @@ function localGroupProblem(
   );
   // Under `pairbeat unmanage`, the administrator may stop a resource on purpose. `written` is its configured text.
   if (dead !== undefined && group.unmanaged === undefined)
-    return state.crm === undefined
+    return !traitsOf(state).explainsIdleResources
       ? problemOf('down', 'condition-resource-dead', { node, resource: dead.written })
       : problemOf('down', 'condition-monitor-failed', { node });
   // `leftOut` are resources that a reload added, but that did not start.

@@ -138,8 +138,8 @@ function fencingWeakness(
   other: string,
 ): { readonly code: string; readonly fields: Record<string, string> } | undefined {
   if (ability === 'works') return undefined;
-  // In crm mode, devices belong in the CIB, so the advice differs.
-  if (ability === 'none' && options.crm !== undefined)
+  // If the CIB demands fencing, the device belongs there too, so the advice differs.
+  if (ability === 'none' && options.crm?.requiresFencing === true)
     return { code: 'protection-fence-none-in-cib', fields: { node, other } };
   return { code: `protection-fence-${ability}`, fields: { node, other, device } };
 }
