@@ -111,9 +111,10 @@ await runAsProcess((argv, terminal) =>
       return serve(options);
     },
     // `pairbeat prove`: tries failures on a simulated pair with the configuration in `directory`.
-    async prove(directory, question) {
+    async prove(directory, question, { files, ...cluster }) {
       const { proveDirectory } = await import('../prove/prove-directory.ts');
-      return proveDirectory(directory, question);
+      const { cibAccess } = await import('../cli/crm/configure/cib-access.ts');
+      return proveDirectory(directory, { ...question, cib: cibAccess(files, cluster) });
     },
     async sendToGanglia(options) {
       const { sendToGanglia } = await import('../serve/ganglia.ts');

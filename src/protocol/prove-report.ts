@@ -149,6 +149,13 @@ export interface ProveQuestion {
   readonly onProgress: (done: number, all: number) => void;
 }
 
+/** The files that `--cib` names. Without any, the other fields lead to the cluster's own CIB. */
+export interface CibChoice {
+  readonly files: readonly string[];
+  readonly environment: Readonly<Record<string, string | undefined>>;
+  readonly directories: { readonly runDir: string; readonly stateDir: string };
+}
+
 /** The simulation's access to the user's CIB. It is used only in crm mode. */
 export interface CibAccess {
   /** Whether the command line names a CIB, which is a mistake in haresources mode. */

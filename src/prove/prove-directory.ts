@@ -63,8 +63,13 @@ const quotingFields: ReadonlySet<string> = new Set(['why', 'advice', 'story', 't
 
 function masked<Value>(value: Value, secrets: readonly string[] | undefined): Value {
   if (secrets === undefined) return value;
-  const mask = (text: string): string => maskText(text, secrets);
-  return JSON.parse(JSON.stringify(value), (name, field: string | string[]) =>
-    !quotingFields.has(name) ? field : Array.isArray(field) ? field.map(mask) : mask(field),
-  ) as Value;
+  const visit = (part: unknown, isQuoting: boolean): unknown => {
+    if (typeof part === 'string') return isQuoting ? maskText(part, secrets) : part;
+    if (Array.isArray(part)) return part.map((item) => visit(item, isQuoting));
+    if (typeof part !== 'object' || part === null) return part;
+    return Object.fromEntries(
+      Object.entries(part).map(([name, field]) => [name, visit(field, quotingFields.has(name))]),
+    );
+  };
+  return visit(value, false) as Value;
 }

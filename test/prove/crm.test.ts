@@ -3,7 +3,7 @@ import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, describe, expect, it } from 'vitest';
-import { cibAccess } from '../../src/cli/pairbeat/prove/cib-access.ts';
+import { cibAccess } from '../../src/cli/crm/configure/cib-access.ts';
 import type { CibAccess, ProveQuestion } from '../../src/protocol/prove-report.ts';
 import { type LoadedCib, loadCib } from '../../src/prove/crm/load-cib.ts';
 import type { BadResult } from '../../src/prove/crm/remedies.ts';

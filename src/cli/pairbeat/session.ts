@@ -15,7 +15,7 @@ import type { Hashes } from '../../core/transport/auth/mac.ts';
 import { type Directories, directoriesFrom } from '../../protocol/directories.ts';
 import type { FenceProbeReport } from '../../protocol/fence-probe.ts';
 import type { LinkTestReport } from '../../protocol/link-test.ts';
-import type { ProveAnswer, ProveQuestion } from '../../protocol/prove-report.ts';
+import type { CibChoice, ProveAnswer, ProveQuestion } from '../../protocol/prove-report.ts';
 import type { Invocation } from '../common/report.ts';
 import type { Terminal } from '../common/terminal.ts';
 import type { SeenDatagram } from './observe/observation.ts';
@@ -94,7 +94,7 @@ export interface PairbeatServices {
    * For `prove`: simulates failures with the files in `directory`. Errors in the files are returned as findings, as
    * `check` prints them.
    */
-  prove(directory: string, options: ProveQuestion): Promise<ProveAnswer>;
+  prove(directory: string, options: ProveQuestion, cib: CibChoice): Promise<ProveAnswer>;
   /** For `gmetric`: returns the number of metrics sent. Problem codes: gmetric-missing, gmetric-failed. */
   sendToGanglia(options: {
     readonly runDir: string;

@@ -12,7 +12,6 @@ import type { PeerConfiguration, ProveReport, ProveStory } from '../../../protoc
 import { fail, succeed, warn } from '../../common/report.ts';
 import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
-import { cibAccess } from './cib-access.ts';
 import { proveText, storyText } from './prove-text.ts';
 
 interface Options extends CommonOptions {
@@ -51,17 +50,17 @@ export function addProve(program: Command, session: Session): void {
     const watched = terminal.interactive && !invocation.json;
     // For the node's own directory, the peer is simulated with the settings that it really runs with.
     const peer = argument === undefined ? await peerCopy(directoriesOf(session, options).runDir) : undefined;
-    const answer = await services.prove(directory, {
-      ...(peer === undefined ? {} : { peer }),
-      ...(options.seeds === undefined ? {} : { seeds: options.seeds }),
-      cib: cibAccess(options.cib, {
-        environment: terminal.environment,
-        directories: directoriesOf(session, options),
-      }),
-      ...(options.seed === undefined ? {} : { story: options.seed }),
-      signal: terminal.interrupted,
-      onProgress: watched ? progressLine(terminal.error) : () => {},
-    });
+    const answer = await services.prove(
+      directory,
+      {
+        ...(peer === undefined ? {} : { peer }),
+        ...(options.seeds === undefined ? {} : { seeds: options.seeds }),
+        ...(options.seed === undefined ? {} : { story: options.seed }),
+        signal: terminal.interrupted,
+        onProgress: watched ? progressLine(terminal.error) : () => {},
+      },
+      { files: options.cib, environment: terminal.environment, directories: directoriesOf(session, options) },
+    );
     if (watched) terminal.error(clearLine);
     if (!answer.ok) {
       // The findings are the errors in the configuration files, worded as by `pairbeat check`.

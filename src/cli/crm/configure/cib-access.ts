@@ -13,9 +13,9 @@ import { parseCib } from '../../../core/cib/xml.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { CibAccess } from '../../../protocol/prove-report.ts';
-import { load } from '../../crm/configure/load.ts';
-import { ConfigureSession } from '../../crm/configure/session.ts';
-import { configurationIn, emptyConfiguration } from '../../crm/configure/working-copy.ts';
+import { load } from './load.ts';
+import { ConfigureSession } from './session.ts';
+import { configurationIn, emptyConfiguration } from './working-copy.ts';
 
 type Reading = Awaited<ReturnType<CibAccess['read']>>;
 
