@@ -7,11 +7,19 @@
  * The coordinator is the node that runs the scheduler's plan (Pacemaker's DC). A plan's `situation` is the question that
  * it answers, as JSON and without the resource states.
  */
+import { type JsonParser, jsonParser } from '../../base/json.ts';
 import type { CrmQuestion, CrmTask } from '../crm-plan.ts';
 import type { NodeState } from '../state.ts';
 import type { CrmState } from './crm-state.ts';
 import { isDone } from './plan-runner.ts';
 import { questionFor, situationOf } from './question.ts';
+
+/** The text is the node machine's own, so only its outline is checked. */
+const parseSituation: JsonParser<Pick<CrmQuestion, 'nodes'>> = jsonParser({
+  type: 'object',
+  properties: { nodes: { type: 'array' } },
+  required: ['nodes'],
+});
 
 /** Updates the plan if the only change since it was made is that the peer has done its part and left, as planned. */
 export function continueAfterDeparture(state: NodeState, crm: CrmState): void {
@@ -22,7 +30,8 @@ export function continueAfterDeparture(state: NodeState, crm: CrmState): void {
   const hasDeparted = presence === 'left' || (presence === 'up' && report?.stage === 'left');
   if (!hasDeparted || plan?.tasks.some(({ task }) => task === 'notify') !== true) return;
   const { peer } = state.options;
-  const planned = (JSON.parse(plan.situation) as Pick<CrmQuestion, 'nodes'>).nodes.find(({ name }) => name === peer);
+  const situation = parseSituation(plan.situation);
+  const planned = situation.ok ? situation.value.nodes.find(({ name }) => name === peer) : undefined;
   if (planned?.state !== 'leaving' && planned?.state !== 'joining') return;
   // The last stop and the departure may be reported together. Any other task of the peer would never end.
   const isOver = (task: CrmTask, at: number): boolean =>
