@@ -10,7 +10,7 @@
 import { clones, groupMembers } from './configuration.ts';
 import type { Program, Scope } from './events.ts';
 
-export type Check = 'twice' | 'maintenance' | 'crash' | 'service' | 'idle';
+export type Check = 'twice' | 'maintenance' | 'crash' | 'service' | 'idle' | 'claim';
 
 export interface Violation {
   readonly check: Check;

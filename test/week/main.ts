@@ -17,6 +17,7 @@ interface Options {
   readonly first: number;
   readonly only?: RegExp;
   readonly bound: number;
+  readonly trialEvery: number;
   readonly package?: string;
   readonly keep?: string;
   readonly list?: true;
@@ -31,10 +32,11 @@ const options = new Command('npm run test:week --')
   .description('Applies operator actions and accidents to the installed package on two hosts with systemd. Needs root.')
   .option('--seed <number>', 'the seed from which the events are drawn', wholeNumber, 1)
   .option('--events <count>', 'how many events to run', wholeNumber, roundLength)
-  .addOption(new Option('--short', 'the short run of the whole test suite').implies(shortWeek))
+  .addOption(new Option('--short', 'the short run of the whole test suite').implies({ ...shortWeek, trialEvery: 3 }))
   .option('--first <number>', 'begin with this event of the seed', wholeNumber, 1)
   .option('--only <pattern>', 'skip events whose description does not match this regular expression', pattern)
   .option('--bound <seconds>', 'how long to wait for the service', wholeNumber, recoveryBound(timing) / 1000)
+  .option('--trial-every <count>', 'after every so many events, test "can fail over" by a power cut', wholeNumber, 1)
   .option('--package <file>', 'the Debian package to test (default: built from this checkout)')
   .option('--keep <folder>', 'keep the logs there (default: only after a violation, in /var/tmp)')
   .option('--list', 'print the events without running them')
@@ -106,7 +108,7 @@ async function runWeek(site: Site): Promise<number> {
   let isHealthy = outsideEvents.length === 0;
   for (const [number, event] of chosen) {
     if (!isHealthy) break;
-    const verdict = await runEvent(pair, number, event);
+    const verdict = await runEvent(pair, number, event, number % options.trialEvery === 0);
     verdicts.push(verdict);
     report(verdict);
     isHealthy = verdict.hasRecovered;
@@ -120,6 +122,8 @@ async function runWeek(site: Site): Promise<number> {
   const seconds = verdicts.reduce((sum, verdict) => sum + verdict.seconds, 0);
   const cutShort = verdicts.filter((verdict) => verdict.wasCutShort).length;
   say(`The events took ${seconds.toFixed(0)} s, and ${cutShort} of them were cut short.`);
+  const trials = verdicts.filter((verdict) => verdict.hasFailedOver).length;
+  say(`After ${trials} of them, a power cut confirmed that the pair could fail over.`);
   say(`${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
   if (options.json) {
     const summary = { seed: options.seed, package: site.packageFile, boundSeconds: options.bound, logs };

@@ -6,6 +6,7 @@ import { ask } from '../../src/client/connection.ts';
 import { projectRoot, within } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
+import { type Claim, claimOf, findFalseAlarm, findFalseClaim } from './claims.ts';
 import { type Committed, firstConfiguration, haCf, pairbeatConf } from './configuration.ts';
 import { type Counters, idleWindowMs, missingIdleness } from './idle.ts';
 import type { Check } from './judge.ts';
@@ -72,6 +73,12 @@ export class Pair {
     await this.until(() => this.missingMember());
     await this.until(() => this.attempt(site.hosts[0], load(firstConfiguration)));
     await this.settle();
+    // Otherwise a pair that always warns would pass every later check of its claims.
+    const findWarning = async (): Promise<string | undefined> => {
+      const worried = (await this.claims()).find(({ state, canFailOver }) => state !== 'ok' || !canFailOver);
+      return worried && `${worried.node} does not say OK for a new pair: ${worried.reasons.join('; ')}`;
+    };
+    await this.until(findWarning, () => 'claim');
   }
 
   /** Waits for a condition, and throws Overdue after the bound. */
@@ -109,6 +116,31 @@ export class Pair {
       if (members.length < 2) return `${host.name} has not joined its peer`;
     }
     return undefined;
+  }
+
+  /** Returns the verdict of each daemon that answers. */
+  async claims(): Promise<Claim[]> {
+    const alive = this.site.hosts.filter((host) => this.observer.view()[host.number - 1]!.isAlive);
+    const answers = await Promise.all(alive.map((host) => ask(host.path('/run/heartbeat'), 'status', {})));
+    return answers.flatMap((status) => (status.ok ? [claimOf(status.value)] : []));
+  }
+
+  /**
+   * Waits until no daemon claims more than the observer sees. A daemon needs a deadtime or a monitor to notice a fault,
+   * but a claim that is wrong lasts as long as the fault does.
+   */
+  expectHonestClaims(): Promise<void> {
+    const find = async (): Promise<string | undefined> =>
+      findFalseClaim(await this.claims(), this.observer.view(), await this.missingService());
+    return this.until(find, () => 'claim');
+  }
+
+  /** Waits until no daemon reports an outage. Call it when everything runs. */
+  expectNoAlarm(): Promise<void> {
+    return this.until(
+      async () => findFalseAlarm(await this.claims()),
+      () => 'claim',
+    );
   }
 
   /** Waits until everything runs and both nodes have been idle for a whole window. */

@@ -158,6 +158,7 @@ async function lose(scene: Scene, { loss, device, onSurvivor }: Of<'loss'>): Pro
   if (device === 'unreachable' || device === 'absent') {
     // The judge sees any takeover that does not wait for the fencing.
     await sleep(reactionTime(timing));
+    await pair.expectHonestClaims();
     if (device === 'absent' && loss === 'power-cut')
       await scene.expect(async () => (await pair.missingService(other)) && pair.attempt(other, confirmOff(target)));
     else await repairDevice();

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { within } from '../hosts/commands.ts';
 import { type Host, signal } from '../hosts/host.ts';
 import type { Handicap, ProcessFault, Program, Role } from './events.ts';
+import type { Check } from './judge.ts';
 import { processOf } from './observer.ts';
 import type { Command, Missing, Pair } from './pair.ts';
 import { serverOf } from './service.ts';
@@ -52,14 +53,15 @@ export class Scene {
    * Waits for a condition that must come true while the faults last. If an overload has struck a further node, the pair
    * may rightly have to wait for the repair. The event is then cut short, and only the recovery is judged.
    */
-  expect(missing: Missing): Promise<void> {
-    return this.pair.until(async () => {
+  expect(missing: Missing, check: Check = 'service'): Promise<void> {
+    const missingUnlessDisturbed = async (): Promise<string | undefined> => {
       const lacking = await missing();
       if (lacking === undefined || !this.#isDisturbed()) return lacking;
       this.#disturbedAtMs ??= performance.now();
       if (performance.now() - this.#disturbedAtMs > 2 * reactionTime(timing)) throw new Disturbed();
       return lacking;
-    });
+    };
+    return this.pair.until(missingUnlessDisturbed, () => check);
   }
 
   expectService(on?: Host): Promise<void> {

@@ -1,6 +1,7 @@
 /** Runs the events one after the other, and collects the verdict on each. */
 import type { WeekEvent } from './events.ts';
 import { describeEvent } from './events.ts';
+import { tryFailover } from './failover-trial.ts';
 import type { Violation } from './judge.ts';
 import { Overdue, type Pair } from './pair.ts';
 import { play } from './play.ts';
@@ -18,25 +19,29 @@ export interface Verdict {
   readonly refusals: readonly string[];
   /** An overload struck a further node, so only the recovery was judged. */
   readonly wasCutShort: boolean;
+  /** The pair said after the event that it could fail over, and a power cut has confirmed that. */
+  readonly hasFailedOver: boolean;
   /** If false, the run cannot go on. */
   readonly hasRecovered: boolean;
 }
 
 const attemptsMax = 3;
 
-export async function runEvent(pair: Pair, number: number, event: WeekEvent): Promise<Verdict> {
+/** `withTrial` adds a power cut after the event, if the pair then says that it can fail over. */
+export async function runEvent(pair: Pair, number: number, event: WeekEvent, withTrial: boolean): Promise<Verdict> {
   for (let attempt = 1; ; attempt++) {
-    const verdict = await attemptEvent(pair, number, event);
+    const verdict = await attemptEvent(pair, number, event, withTrial);
     const { violations, hasRecovered } = verdict;
     const isDoubtful = violations.length > 0 && violations.every((violation) => violation.needsRepeat);
     if (!isDoubtful || !hasRecovered || attempt === attemptsMax) return verdict;
   }
 }
 
-async function attemptEvent(pair: Pair, number: number, event: WeekEvent): Promise<Verdict> {
+async function attemptEvent(pair: Pair, number: number, event: WeekEvent, withTrial: boolean): Promise<Verdict> {
   const began = new Date();
   const overdue: Violation[] = [];
   let wasCutShort = false;
+  let hasFailedOver = false;
   const succeeds = async (stage: string, step: () => Promise<void>): Promise<boolean> => {
     try {
       await step();
@@ -51,8 +56,13 @@ async function attemptEvent(pair: Pair, number: number, event: WeekEvent): Promi
   const scene = new Scene(pair, event.target);
   pair.refusals = [];
   pair.observer.note(scene.target, `event ${number} ${began.toISOString()} ${describeEvent(event)}`);
-  await succeeds('During the event', () => play(scene, event));
+  await succeeds('During the event', async () => {
+    await play(scene, event);
+    await pair.expectHonestClaims();
+    if (withTrial) hasFailedOver = await tryFailover(scene);
+  });
   const hasRecovered = await succeeds('After the repair', () => scene.repair().then(() => pair.settle()));
+  if (hasRecovered) await succeeds('After the repair', () => pair.expectNoAlarm());
   const seen = new Map(pair.observer.takeViolations().map((violation) => [violation.text, violation]));
   return {
     number,
@@ -63,6 +73,7 @@ async function attemptEvent(pair: Pair, number: number, event: WeekEvent): Promi
     violations: [...seen.values(), ...overdue],
     refusals: pair.refusals,
     wasCutShort,
+    hasFailedOver,
     hasRecovered,
   };
 }
