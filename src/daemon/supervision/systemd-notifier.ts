@@ -30,8 +30,10 @@ export interface SystemdNotifierOptions {
 const statusIntervalUs = 1_000_000;
 /** With very many resources the status takes milliseconds. It may use one part in this many of the daemon's time. */
 const statusTimeShare = 500;
-/** A single slow call, on a busy machine, must not freeze the line for long. */
+/** However slow the status is, the line must not freeze for long. */
 const statusIntervalMaxUs = 30_000_000;
+/** The first call is slow because its code has not been compiled yet. It counts as taking no longer than this. */
+const firstStatusMaxUs = 10_000;
 
 export function createSystemdNotifier(options: SystemdNotifierOptions): SystemdNotifier {
   const { clock, keepaliveMs, status } = options;
@@ -42,6 +44,7 @@ export function createSystemdNotifier(options: SystemdNotifierOptions): SystemdN
   const hasReader = options.notify !== undefined || (process.env['NOTIFY_SOCKET'] ?? '') !== '';
   let statusDueUs = hasReader ? Number.NEGATIVE_INFINITY : Number.POSITIVE_INFINITY;
   let lastStatus = '';
+  let lastTookUs = firstStatusMaxUs;
   // If keepalives are too rare for systemd's timeout, systemd is asked to extend it to four keepalive intervals.
   const neededMs = 2 * keepaliveMs;
   const intervalMs = requestedMs === undefined ? undefined : Math.max(requestedMs, neededMs);
@@ -50,7 +53,10 @@ export function createSystemdNotifier(options: SystemdNotifierOptions): SystemdN
   const updateStatus = (): void => {
     const beganUs = clock.nowUs();
     const line = status();
-    const pauseUs = Math.min((clock.nowUs() - beganUs) * statusTimeShare, statusIntervalMaxUs);
+    const tookUs = clock.nowUs() - beganUs;
+    // On a busy machine any single call may be slow, so the faster of the last two decides.
+    const pauseUs = Math.min(Math.min(tookUs, lastTookUs) * statusTimeShare, statusIntervalMaxUs);
+    lastTookUs = tookUs;
     statusDueUs = Math.max(statusDueUs, beganUs + pauseUs);
     if (line !== lastStatus) notify(`STATUS=${maskEmbeddedSecrets(line)}`);
     lastStatus = line;

@@ -21,6 +21,9 @@ function scene(keepaliveMs: number, intervalMs: number | undefined, statusTakesU
   });
   return {
     said: sent,
+    statusTakes(microseconds: number) {
+      statusTakesUs = microseconds;
+    },
     keepaliveAt(milliseconds: number, text = status) {
       status = text;
       nowUs = milliseconds * 1000;
@@ -69,6 +72,18 @@ it('builds a slow status less often', () => {
   one.keepaliveAt(4900, 'two');
   one.keepaliveAt(5000, 'three');
   expect(one.said).toEqual(['STATUS=one', 'STATUS=three']);
+});
+
+it('does not freeze the line after one slow call, be it the first or a later one', () => {
+  const one = scene(100, undefined, 200_000);
+  one.keepaliveAt(0, 'one');
+  one.statusTakes(100);
+  one.keepaliveAt(5000, 'two');
+  one.statusTakes(200_000);
+  one.keepaliveAt(6000, 'three');
+  one.keepaliveAt(7000, 'four');
+  one.keepaliveAt(36_000, 'too early after two slow calls');
+  expect(one.said).toEqual(['STATUS=one', 'STATUS=two', 'STATUS=three', 'STATUS=four']);
 });
 
 it('builds the status only after the step that sent the keepalive', () => {
