@@ -333,3 +333,11 @@ it('shortens a long chain, and keeps its root cause', () => {
   expect(sentence).toMatch(/with r0 .*with r39 .*ready is not set/);
   expect(sentence.length).toBeLessThan(400);
 });
+
+it('adds up the stickiness of all members of a group, to the score that the sentence names', () => {
+  const lines = [...dummies('web'), 'group site vip web', 'location home site 50: alpha'];
+  const running = ['vip_start_0@alpha=0', 'web_start_0@alpha=0'];
+  const text = why([...lines, 'rsc_defaults resource-stickiness=100'], running, 'web');
+  expect(text).toContain('its score there is 250');
+  expect(text).toMatch(/alpha: \+50 by the location constraint home, \+200 because it runs there .*, together 250\./);
+});

@@ -13,6 +13,7 @@ import { about, accountOf, accountText } from '../../../core/scheduler/explain/a
 import { type Explanation, explain } from '../../../core/scheduler/explain/explain.ts';
 import { describeReason } from '../../../core/scheduler/explain/reason-texts.ts';
 import type { Decision, Reason, ScoreEntry } from '../../../core/scheduler/model.ts';
+import { primitivesOf } from '../../../core/scheduler/resource-queries.ts';
 
 export interface PlacementExplanation {
   readonly resource: string;
@@ -65,12 +66,12 @@ export const explanationText = ({ sentence, advice, nodes }: PlacementExplanatio
 const neutral = 'no score applies';
 
 function nodeScoreText(
-  { cluster }: Decision,
+  { cluster, placement }: Decision,
   { resource, nodes, scoreEntries: entries }: Explanation,
   name: string,
 ): string | undefined {
   // `closed` says why the node is unavailable, for example because it is offline or in standby.
-  const { closed: ineligibleReason, score } = nodes.find(({ node }) => node === name) ?? {};
+  const { closed: ineligibleReason, score: ownScore } = nodes.find(({ node }) => node === name) ?? {};
   const node = cluster.nodes.find((candidate) => candidate.name === name);
   if (ineligibleReason !== undefined)
     return ineligibleReason.startsWith(name) ? `${ineligibleReason}.` : `${name}: ${ineligibleReason}.`;
@@ -87,6 +88,10 @@ function nodeScoreText(
   const reasons = entriesHere.map(
     ({ score: entryScore, why }) => `${entryScore > 0 ? '+' : ''}${printScore(entryScore)} ${sourceOf(why)}`,
   );
+  // A group goes where its first member goes, and only that member's score includes the stickiness of the others.
+  const subject = cluster.resourceById.get(resource);
+  const [leader] = subject?.kind === 'group' ? primitivesOf(subject) : [];
+  const score = (leader && node && placement.scores.get(leader)?.get(node)) ?? ownScore;
   const sum = score === undefined || entriesHere.length === 1 ? '' : `, together ${printScore(score)}`;
   return `${name}: ${reasons.join(', ')}${sum}.`;
 }
@@ -110,13 +115,16 @@ function groupOf({ configuration }: Cib, id: string): string | undefined {
 
 /**
  * Keeps one entry per rule and constraint, because each member of a group may contribute the same one. An entry of
- * -INFINITY replaces an earlier one, because it alone decides the placement.
+ * -INFINITY replaces an earlier one, because it alone decides the placement. The stickiness of the members adds up.
  */
 function distinctEntries(entries: readonly ScoreEntry[]): readonly ScoreEntry[] {
   const seen = new Map<string, ScoreEntry>();
   for (const entry of entries) {
     const key = `${entry.why.rule} ${entry.why.by ?? ''}`;
-    if (!seen.has(key) || entry.score <= -infinity) seen.set(key, entry);
+    const earlier = seen.get(key);
+    if (earlier === undefined || entry.score <= -infinity) seen.set(key, entry);
+    else if (entry.why.rule === 'stickiness')
+      seen.set(key, { ...earlier, score: Math.min(earlier.score + entry.score, infinity) });
   }
   return [...seen.values()];
 }
