@@ -18,6 +18,7 @@ export const healthMessages = {
   },
   'condition-starting': { what: '{group} is not available yet: it is starting on {node}.' },
   'condition-stopping': { what: '{group} is not available: it is stopping on {node}.' },
+  'condition-checking': { what: '{group} is not known to be available: {node} is checking whether it runs there.' },
   'condition-stop-fails': {
     what: '{group} is down: it does not stop on {node} (attempt {attempts} of {attemptsMax} failed: {reason}).',
     meaning: 'The peer does not start it until the stop has succeeded.',

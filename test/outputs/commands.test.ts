@@ -1,7 +1,7 @@
 /** Tests the commands that operators use on a running pair, with the same steps in both modes. */
 import '../differential/virtual/mocks.ts';
 import { describe, expect, it } from 'vitest';
-import { pacemakerCommand, pairbeat } from '../differential/virtual/commands.ts';
+import { crm, pacemakerCommand, pairbeat } from '../differential/virtual/commands.ts';
 import { nodeNames } from '../differential/virtual/pair.ts';
 import { modes, withSite } from './site.ts';
 
@@ -103,6 +103,29 @@ describe('in crm mode', () => {
         expect(wait).toMatchObject({ code: 0 });
       },
     ));
+
+  it('crm doctor and the line for systemd say only once that a failover is impossible', () =>
+    withSite('crm', {}, async (site) => {
+      await site.crm('node standby node2');
+      await site.settle();
+      const { out } = await crm(site.pair, 'node1', ['doctor']);
+      expect(out).toMatch(/\[no-failover\]\n +If node1 fails, node2 does not serve/);
+      expect(
+        site.pair.services
+          .get('node1')!
+          .statusLine()
+          .match(/CANNOT FAIL OVER/g),
+      ).toHaveLength(1);
+    }));
+
+  it('check-health separates several reasons without stray full stops', () =>
+    withSite('crm', {}, async (site) => {
+      for (const node of nodeNames) site.breakResource(node, 'web');
+      await site.settle();
+      const { out } = await pairbeat(site.pair, 'node1', 'check-health');
+      expect(out).toMatch(/\w; CANNOT FAIL OVER/);
+      expect(out).not.toContain('.;');
+    }));
 
   it('crm doctor reports a red health attribute, transient or permanent', () =>
     withSite('crm', {}, async (site) => {

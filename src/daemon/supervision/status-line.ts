@@ -19,7 +19,7 @@ export function statusLine(fullStatus: StatusReport): string {
   const parts = [
     ...reasons.slice(0, 1).map((reason) => reason.replace(/\.$/, '')),
     nodes,
-    status.protection.state,
+    ...(reasons[0]?.startsWith(status.protection.state) ? [] : [status.protection.state]),
     `runs ${keys.length === 0 ? 'nothing' : keys.join(' ')}`,
   ];
   // A line break would begin another assignment in the message to systemd.

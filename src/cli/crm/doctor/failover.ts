@@ -15,7 +15,7 @@ export function failoverFindings({ cluster, resourceManager }: StatusReport): Fi
       id: 'no-failover',
       severity: 'error',
       about: [...keys].join(', '),
-      reason: `If ${name} fails, nothing takes over. ${reason}`,
+      reason: reason.startsWith(`If ${name} fails`) ? reason : `If ${name} fails, nothing takes over. ${reason}`,
       fix: resourceManager === 'crm' ? `crm what-if node-down ${name}` : 'pairbeat status',
     })),
   );

@@ -59,7 +59,8 @@ function resultOfStatus(status: StatusReport): [line: string, code: number] {
   const here = new Set(resources.filter(({ on }) => on[status.node]?.state === 'running').map(({ key }) => key)).size;
   const noun = status.resourceManager === 'crm' ? 'resources' : 'groups';
   const summary = `${online} of ${nodes.length} nodes online, ${here} of ${all} ${noun} here, ${status.protection.state}`;
-  const message = health.reasons.length === 0 ? summary : health.reasons.map(oneLine).join('; ');
+  const message =
+    health.reasons.length === 0 ? summary : health.reasons.map(oneLine).join('; ').replaceAll('.; ', '; ');
   // Performance data has the format 'label'=value;warning;critical;minimum;maximum.
   const data = [
     ['nodes_online', online, status.nodes.length],

@@ -18,7 +18,7 @@ import type { GroupState } from '../groups/group-state.ts';
 import { runsUnconfirmed } from '../groups/maintenance.ts';
 import { runningUnderName } from '../groups/renaming/identity.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
-import { isHeld } from '../ownership/ownership-state.ts';
+import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import { mayRunUnmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { traitsOf } from '../traits.ts';
@@ -69,7 +69,12 @@ export function conditionProblems(state: NodeState, knowledge = ownKnowledge(sta
 }
 
 /** The problems that only say that a group is not running, without any failure. */
-const absences: ReadonlySet<string> = new Set(['condition-nowhere', 'condition-starting', 'condition-stopping']);
+const absences: ReadonlySet<string> = new Set([
+  'condition-nowhere',
+  'condition-starting',
+  'condition-stopping',
+  'condition-checking',
+]);
 
 /** A group on which no client depends is no outage, and its mere absence is no problem. */
 function weighed(
@@ -118,12 +123,9 @@ function groupProblem(state: NodeState, group: GroupState, knowledge: GroupKnowl
   // A resource that was unmanaged has been found running, and the decision on it waits for the peer.
   if (group.probe?.wasUnmanaged === true && group.probe.running.length > 0 && state.peer.presence !== 'up')
     return problemOf('degraded', 'condition-found-waiting', { node: self, peer });
-  if (isHeld(ownership))
-    return problemOf('down', `condition-${ownership === 'starting' ? 'starting' : 'stopping'}`, { node: self });
+  if (isHeld(ownership)) return problemOf('down', transitionCode(ownership), { node: self });
   if (statement !== undefined && isHeld(statement.ownership))
-    return problemOf('down', `condition-${statement.ownership === 'starting' ? 'starting' : 'stopping'}`, {
-      node: peer,
-    });
+    return problemOf('down', transitionCode(statement.ownership), { node: peer });
   // The absent peer left this resource running as unmanaged, so it probably still serves there.
   if (mayRunUnmanagedAtPeer(state, group)) return problemOf('degraded', 'condition-left-running', { peer });
   // After a reload, the group's resources may still run in a group with another name.
@@ -137,6 +139,12 @@ function groupProblem(state: NodeState, group: GroupState, knowledge: GroupKnowl
   const nextStep = why === '' ? { node: self, other: peer } : { toCleanUp: key };
   const next = traitsOf(state).explainsIdleResources ? { toExplain: instanceOf(key) } : nextStep;
   return problemOf('down', 'condition-nowhere', { reason: why.replace(/\.$/, ''), ...next });
+}
+
+/** Returns the problem code for a group that a node holds without running it. `unknown` is the state during a probe. */
+function transitionCode(ownership: OwnershipState): string {
+  if (ownership === 'unknown') return 'condition-checking';
+  return ownership === 'starting' ? 'condition-starting' : 'condition-stopping';
 }
 
 /** Returns the problems of the groups that run on this node, which the peer cannot see. */

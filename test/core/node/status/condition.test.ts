@@ -52,6 +52,10 @@ describe('the condition', () => {
     expect(say(peer.peerReports({ vip: 'stopFailed' }))).toEqual(['down condition-stop-failed']);
   });
 
+  it('does not call a group that is being probed "stopping"', () => {
+    expect(say(LoneNode.settled({}, 'node2').peerReports({ vip: 'unknown' }))).toEqual(['down condition-checking']);
+  });
+
   it('gives one line with the reason for a resource of crm mode that runs nowhere, whatever role it should have', () => {
     const instance = { ...vip, key: groupKey('db') };
     const role = { ...vip, key: groupKey('db#promoted'), index: 1, roleOf: instance.key };
