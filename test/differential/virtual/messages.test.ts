@@ -23,6 +23,8 @@ it('lets a new pair wait quietly, and warns when its first resource cannot start
     await pair.start('node1', 'node2');
     await pair.pass(30_000);
     expect(pair.log).not.toMatch(/planner has ended/i);
+    for (const node of ['node1', 'node2'] as const)
+      expect((await pacemakerCommand(pair, node, 'crm_mon', '-1')).out).toMatch(/Current DC: node1 .* with quorum/);
     const { error } = await crm(pair, 'node1', ['-F', 'configure', 'primitive', 'web', recorder]);
     expect(error).toMatch(/WARNING: Fencing is enabled, but no fence device/);
     await pair.pass(2000);

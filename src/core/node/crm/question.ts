@@ -19,6 +19,7 @@
  * - The Promoted role of a clone instance is a group of its own, whose `roleOf` names the instance.
  */
 
+import { compareText } from '../../base/types.ts';
 import { type CrmFailure, type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } from '../crm-plan.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { runsUnconfirmed } from '../groups/maintenance.ts';
@@ -70,11 +71,13 @@ export function questionFor(state: NodeState, crm: CrmState, withResources = tru
 export function situationNow(state: NodeState): CrmQuestion | undefined {
   const { crm } = state;
   if (crm === undefined) return undefined;
-  const { coordinator } = crm;
   // Building a question updates `peerFailureSeenUs`, so a copy is used below: reading the status must not change the
   // state.
   const question = questionFor(state, { ...crm, peerFailureSeenUs: new Map(crm.peerFailureSeenUs) });
   const nodes = question.nodes.map((node) => ({ ...node, underWay: underWayOn(state, node.name) }));
+  // No coordinator is chosen before the first CIB. Scripts wait for one before they commit, so a member is shown.
+  const members = nodes.filter((node) => node.state === 'member').map(({ name }) => name);
+  const coordinator = crm.coordinator ?? (state.options.awaitsCib === true ? members.sort(compareText)[0] : undefined);
   return {
     id: 0,
     ...question,
