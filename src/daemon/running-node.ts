@@ -186,6 +186,7 @@ export class RunningNode {
       crm: parts.crm,
       places: { haDir: parts.directories.haDir, initDir: '/etc/init.d', ocfRoot: '/usr/lib/ocf' },
       nowUs: () => parts.clock.nowUs(),
+      log: parts.log,
     });
     this.#hostEvents = createAgentHostEvents((event) => this.#driver.feed({ to: 'node', event }), parts.clock);
     this.#networkEvents = createNetworkEvents({ ...parts, watch: parts.networkWatch, driver: this.#driver });

@@ -205,5 +205,14 @@ function stoppedResourcesOf(decision: Decision): CrmPlan['idle'] {
     .filter((primitive) => !isFenceDevice(primitive))
     .filter((primitive) => primitive.active.length === 0 || placement.assignments.get(primitive)?.node === undefined)
     .filter(({ id }) => !isStarted(id))
-    .map(({ id }) => ({ resource: id, why: explain(decision, id)?.sentence ?? '' }));
+    .map(({ id }) => ({ resource: id, why: reasonOf(decision, id) }));
+}
+
+/** The reason is only for display, so a bug in it must not cost the plan. Each new planner would meet it again. */
+function reasonOf(decision: Decision, id: string): string {
+  try {
+    return explain(decision, id)?.sentence ?? '';
+  } catch (error) {
+    return `The reason is unknown because of a bug in Pairbeat (${String(error)}).`;
+  }
 }

@@ -9,10 +9,19 @@ const spellingsMax = 4096;
 /** Output is cut to 200 characters or more, and the cut may go through a secret. */
 const cutLengthMin = 190;
 const visiblePartMin = 4;
+/**
+ * Up to this many spellings, a text is searched for each. An attribute that changes often leaves thousands, and every
+ * string of the journal is masked, so beyond it they are looked up by their first characters.
+ */
+const searchedMax = 32;
+/** No spelling is shorter. */
+const headLength = 3;
 
 export class KnownSecrets {
   readonly #spellings = new Set<string>();
   #longestFirst: readonly string[] = [];
+  /** The lengths of the spellings that begin with the same characters. */
+  readonly #lengthsByHead = new Map<string, Set<number>>();
 
   constructor(secrets: readonly string[] = []) {
     this.add(secrets);
@@ -25,17 +34,38 @@ export class KnownSecrets {
   add(secrets: readonly string[]): void {
     if (secrets.length === 0) return;
     const added = spellingsOf(secrets);
+    const hasNew = added.some((spelling) => !this.#spellings.has(spelling));
     for (const spelling of added) {
       this.#spellings.delete(spelling);
       this.#spellings.add(spelling);
     }
+    // Keepalives repeat the same attributes.
+    if (!hasNew) return;
     for (const oldest of this.#spellings)
       if (this.#spellings.size > added.length + spellingsMax) this.#spellings.delete(oldest);
-    this.#longestFirst = [...this.#spellings].sort((left, right) => right.length - left.length);
+    this.#longestFirst = [...this.#spellings].sort(byLengthDescending);
+    this.#lengthsByHead.clear();
+    for (const spelling of this.#spellings) {
+      const head = spelling.slice(0, headLength);
+      this.#lengthsByHead.set(head, (this.#lengthsByHead.get(head) ?? new Set<number>()).add(spelling.length));
+    }
   }
 
   mask(text: string): string {
-    return this.#longestFirst.reduce((shown, secret) => shown.replaceAll(secret, maskedValue), text);
+    const candidates = this.#spellings.size <= searchedMax ? this.#longestFirst : this.#spellingsIn(text);
+    return candidates.reduce((shown, secret) => shown.replaceAll(secret, maskedValue), text);
+  }
+
+  /** Returns the spellings that occur in the text, longest first. */
+  #spellingsIn(text: string): string[] {
+    const found = new Set<string>();
+    for (let at = 0; at + headLength <= text.length; at++) {
+      for (const length of this.#lengthsByHead.get(text.slice(at, at + headLength)) ?? []) {
+        const part = text.slice(at, at + length);
+        if (this.#spellings.has(part)) found.add(part);
+      }
+    }
+    return [...found].sort(byLengthDescending);
   }
 
   /** Masks a line that may have been cut before anybody looked for secrets, so that it ends in the first part of one. */
@@ -48,6 +78,8 @@ export class KnownSecrets {
     return start === body.length ? shown : `${body.slice(0, start)}${maskedValue}...`;
   }
 }
+
+const byLengthDescending = (left: string, right: string): number => right.length - left.length;
 
 /** Returns where the first part of the secret begins if the text ends in it, and otherwise the text's length. */
 function startOfPartAtEnd(text: string, secret: string): number {

@@ -150,7 +150,9 @@ function admit(
     });
   }
   const isRoot = socket.rights === 'admin' || credentials?.uid === 0 || credentials?.uid === operators.uid;
-  if (!isRoot && needed !== 'read' && areOperatorsReadOnly?.() === true) return failure('cib-read-only');
+  // The history needs an operator because it is confidential, but it changes nothing.
+  const isQuery = needed === 'read' || request.value.verb === 'history';
+  if (!isRoot && !isQuery && areOperatorsReadOnly?.() === true) return failure('cib-read-only');
   if (!isRoot && changesRootAttribute(request.value)) return failure('cib-root-needed');
   // `access` holds the `apiauth` rules of ha.cf, which name the users and groups that may run each client program.
   if (access === undefined) return request;

@@ -20,7 +20,9 @@ import { type HistoryPage, readHistoryPage } from '../../io/journal/history-file
 import { type HistoryStore, openHistoryStore } from '../../io/journal/history-store.ts';
 import { maskMessage } from '../../io/log/masked-message.ts';
 import { describe, describeLine } from '../../messages/catalogue.ts';
+import type { Log } from '../../ports/log.ts';
 import type { Driver } from '../driver/driver.ts';
+import { guardedReport } from '../reporting-guard.ts';
 import { createLostCommits, type LostCommits } from '../state/lost-commits.ts';
 import { HistoryExchange } from './exchange.ts';
 import { JournalWatcher } from './journal-watcher.ts';
@@ -33,6 +35,8 @@ export interface EventHistoryOptions {
   readonly nowUs: () => number;
   /** Masks the known secrets in the output of a program that a message quotes. */
   readonly maskOutput?: (line: string) => string;
+  /** Gets the internal errors of the history. By default, only the history itself records them. */
+  readonly log?: Log;
 }
 
 interface Noted extends Pick<HistoryEvent, 'atMs' | 'code' | 'subject' | 'folded' | 'failover'> {
@@ -67,10 +71,14 @@ export class EventHistory {
   #foldTimer: NodeJS.Timeout | undefined;
   #dropped = 0;
   readonly #openedUs: number;
+  /** Stores the first events of the queue. An exception costs only the event that has caused it. */
+  readonly #storeSome: () => void;
 
   constructor(options: EventHistoryOptions) {
     this.#options = options;
     this.#openedUs = options.nowUs();
+    const log: Log = options.log ?? { write: (level, message) => this.logged(level, message) };
+    this.#storeSome = guardedReport('the event history', log, () => this.#storeUnguarded());
     this.lostCommits = createLostCommits(options.nowUs);
     this.#own = openHistoryStore(options.directory, 'own', options.historyBytes);
     this.#copies = openHistoryStore(options.directory, 'peer', options.historyBytes);
@@ -190,8 +198,10 @@ export class EventHistory {
     }, delayMs).unref();
   }
 
-  #storeSome(): void {
-    for (const noted of this.#queue.splice(0, eventsPerTurn)) {
+  #storeUnguarded(): void {
+    for (let left = eventsPerTurn; left > 0; left--) {
+      const noted = this.#queue.shift();
+      if (noted === undefined) break;
       // The gap that a full disk has left is reported before the first event that fits again.
       const gap = { atMs: noted.atMs, code: 'history-gap', fields: { count: this.#dropped } };
       if (this.#dropped > 0 && this.#own.append(this.#eventOf({ ...gap, level: 'warning' }))) this.#dropped = 0;

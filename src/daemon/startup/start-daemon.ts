@@ -87,6 +87,8 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     historyBytes,
     maskOutput: secrets.maskOutput,
     nowUs: () => clock.nowUs(),
+    // The log is created below, because it passes its messages to the history.
+    log: { write: (level, message): void => log.write(level, message) },
   });
   const logger = createLogger({
     maskOutput: secrets.maskOutput,

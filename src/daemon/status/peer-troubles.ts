@@ -10,7 +10,9 @@ import { usPerMs } from '../../core/base/types.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { storeMessageType } from '../../core/transport/auth/store-messages.ts';
 import { type Message, textOf } from '../../core/transport/codec/message.ts';
+import type { Log } from '../../ports/log.ts';
 import type { Driver } from '../driver/driver.ts';
+import { guardedReport } from '../reporting-guard.ts';
 
 /** A trouble of one node, in words, because the other node may run a release that does not know its code. */
 export interface NodeTrouble {
@@ -29,6 +31,7 @@ export interface PeerTroublesParts {
   readonly driver: Pick<Driver, 'feed'>;
   readonly own: () => readonly NodeTrouble[];
   readonly nowUs: () => number;
+  readonly log: Log;
 }
 
 const fieldName = 'troubles';
@@ -67,7 +70,8 @@ export class PeerTroubles {
   }
 
   begin(): void {
-    this.#timer = setInterval(() => this.#send(), checkIntervalMs).unref();
+    const send = guardedReport('the list of troubles for the peer', this.#parts.log, () => this.#send());
+    this.#timer = setInterval(send, checkIntervalMs).unref();
   }
 
   close(): void {

@@ -7,6 +7,7 @@ import { usPerMs } from '../../core/base/types.ts';
 import type { Engine } from '../../core/engine.ts';
 import type { Message } from '../../core/transport/codec/message.ts';
 import type { AgentDirectories } from '../../io/agents/script-lookup.ts';
+import type { Log } from '../../ports/log.ts';
 import type { Outlook } from '../../ports/outlook.ts';
 import type { Driver } from '../driver/driver.ts';
 import { findMissingScripts } from './missing-scripts.ts';
@@ -20,6 +21,7 @@ export interface TroubleWatchParts {
   readonly crm: { readonly outlook: Outlook | undefined } | undefined;
   readonly places: AgentDirectories;
   readonly nowUs: () => number;
+  readonly log: Log;
 }
 
 export interface Troubles {

@@ -1,5 +1,5 @@
 /** The one definition of a secret, and the masking of values and free text. */
-import { expect, test } from 'vitest';
+import { expect, test, vi } from 'vitest';
 import { KnownSecrets } from '../../../src/core/base/known-secrets.ts';
 import { maskRecipient, maskText, maskValue, secretsInRecipient } from '../../../src/core/base/secret.ts';
 import { maskXmlText, secretsInXmlText } from '../../../src/core/cib/secret.ts';
@@ -40,4 +40,14 @@ test('secrets are found and masked in XML that does not parse', () => {
     `<nvpair value="******" name="pwd"/><nvpair name="ip" value="1"/><recipient value="******"`,
   );
   expect(secretsInXmlText(text)).toEqual(['a&b', 'https://x/y']);
+});
+
+test('among thousands of known secrets, a text is searched only for those that it contains', () => {
+  const secrets = new KnownSecrets(['xyz', ...Array.from({ length: 4000 }, (_, index) => `token-${index}`)]);
+  const searches = vi.spyOn(String.prototype, 'replaceAll');
+  const shown = secrets.mask('token-7 token-x atoken-3999b xyz');
+  const count = searches.mock.calls.length;
+  searches.mockRestore();
+  expect(shown).toBe('****** token-x a******b ******');
+  expect(count).toBeLessThan(10);
 });

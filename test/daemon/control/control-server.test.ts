@@ -210,6 +210,12 @@ describe('a request', () => {
     expect([...operator.asked, ...root.asked].map((request) => request.verb)).toEqual(['status', verb]);
   });
 
+  it('for the history is passed on while operators are read-only', async () => {
+    const daemon = await fake({}, { credentials: () => ({ pid: 1, uid: 4711 }), areOperatorsReadOnly: () => true });
+    await ask(daemon.runDir, 'history', {});
+    expect(daemon.asked.map((request) => request.verb)).toEqual(['history']);
+  });
+
   it('whose handler throws is answered, and the fault is reported', async () => {
     const daemon = await fake({ status: () => Promise.reject(new Error('broken')) });
     expect(await ask(daemon.runDir, 'status', {})).toMatchObject({ problem: { code: 'internal-fault' } });

@@ -183,3 +183,17 @@ it('copies a long backlog in bounded batches over a link that loses and repeats 
   copies.flushSync();
   expect(await stored(join(directory, 'b'))).toEqual(await stored(join(directory, 'a')));
 }, 60_000);
+
+it('survives an event whose text cannot be built, and stores the others', () => {
+  const history = open();
+  const broken = {
+    group: 'broken',
+    get reason(): string {
+      throw new Error('a bug');
+    },
+  };
+  history.logged('error', { code: 'group-start-failed', fields: broken });
+  stopped(history, 'web');
+  vi.advanceTimersByTime(1000);
+  expect(history.latest(10).map(({ code }) => code)).toEqual(['group-stopped', 'reporting-fault']);
+});

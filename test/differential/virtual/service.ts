@@ -193,7 +193,15 @@ export class Service {
       ...(history === undefined ? {} : historyPorts(history, engine, () => crm?.afterStep())),
     });
     history?.connect(engine, driver);
-    const watch: TroubleWatch = new TroubleWatch({ engine, driver, crm, nowUs, alarms: () => [], places: settings });
+    const watch: TroubleWatch = new TroubleWatch({
+      engine,
+      driver,
+      crm,
+      nowUs,
+      log,
+      alarms: () => [],
+      places: settings,
+    });
     this.requestStop = driver.requestStop;
     this.coordinator = () => engine.node.crm?.coordinator;
     this.#close = () => {

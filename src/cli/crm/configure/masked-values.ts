@@ -1,7 +1,7 @@
 /**
  * Keeps the stars that `show` prints for a secret from replacing that secret when the text is loaded again.
  * A secret is restored wherever it is clear which one is meant: by `keep-ids.ts` for the parts of an object, and here for
- * elements that have an ID. Any other stars are refused.
+ * elements that have an ID. Any other stars in the place of a secret are refused, also in a new object.
  */
 import { maskedValue } from '../../../core/base/secret.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -24,7 +24,20 @@ export function restoreMaskedValues(changed: RawElement, former: readonly RawEle
     refuseMaskedValues(old, result);
     return result;
   };
-  return restore(changed);
+  const restored = restore(changed);
+  const existing = new Set(former.flatMap(maskedIn).map(identityOf));
+  const added = maskedIn(restored).find((element) => !existing.has(identityOf(element)) && hidesSecret(element));
+  if (added !== undefined) throw new StatementError(refusalOf(added));
+  return restored;
+}
+
+const identityOf = ({ attributes: { id, name, value } }: RawElement): string => JSON.stringify([id, name, value]);
+
+/** Returns true if `show` could have printed these stars for a secret. Others, as in a banner, are ordinary text. */
+function hidesSecret(element: RawElement): boolean {
+  const { value = '' } = element.attributes;
+  const attributes = { ...element.attributes, value: value.replaceAll(maskedValue, 'some-long-secret') };
+  return isMaskedFormOf(value, { ...element, attributes });
 }
 
 /** Refuses a new definition in which stars are left, unless the existing object has these same stars. */
@@ -32,10 +45,12 @@ export function refuseMaskedValues(known: RawElement, created: RawElement): void
   const existing = new Set(maskedIn(known).map(({ attributes }) => attributes['value']));
   const left = maskedIn(created).find(({ attributes }) => !existing.has(attributes['value']));
   if (left === undefined) return;
-  const what = left.attributes['name'] ?? `a ${left.name}`;
-  throw new StatementError(
-    `${known.attributes['uname'] ?? known.attributes['id']}: the value of ${what} contains ${maskedValue}, which stands for a hidden secret. Write the real value; "show --reveal" prints it`,
-  );
+  throw new StatementError(`${known.attributes['uname'] ?? known.attributes['id']}: ${refusalOf(left)}`);
+}
+
+function refusalOf({ name, attributes }: RawElement): string {
+  const what = attributes['name'] ?? attributes['attribute'] ?? `a ${name}`;
+  return `the value of ${what} contains ${maskedValue}, which stands for a hidden secret. Write the real value; "show --reveal" prints it`;
 }
 
 const hasStars = ({ attributes }: RawElement): boolean => attributes['value']?.includes(maskedValue) === true;

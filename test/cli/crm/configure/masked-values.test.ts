@@ -50,3 +50,21 @@ test.each([
   const session = new ConfigureSession(committed(), { replacesExisting: true });
   expect(session.run(line).error?.message).toContain('stands for a hidden secret');
 });
+
+test.each([
+  'primitive copy Dummy params token="******"',
+  'primitive copy Dummy params url="pg://******@db/x"',
+  'primitive copy Dummy params options="username=a,password=******,ro"',
+  'location far db rule -inf: ipmi_pwd ne "******"',
+  'property other_secret="******"',
+  'alert copy /bin/chat to "******"',
+])('the stars of a new object are refused: %s', (line) => {
+  const session = new ConfigureSession(committed());
+  expect(session.run(line).error?.message).toContain('--reveal');
+  expect(session.isChanged).toBe(false);
+});
+
+test('stars that hide no secret are ordinary text', () => {
+  const session = new ConfigureSession(committed());
+  expect(session.run('primitive motd Dummy params banner="****** hello ******"').error).toBeUndefined();
+});
