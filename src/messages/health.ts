@@ -41,6 +41,10 @@ export const healthMessages = {
     what: 'Further reasons of the same kinds are not listed ({count}).',
     advice: '"pairbeat status" shows the state of each resource.',
   },
+  'condition-unchecked': {
+    what: 'The state of {resources} is not checked: no monitor runs, so "running" is only the last known state.',
+    advice: 'Check the service by hand before you end the maintenance or manage it again.',
+  },
   'condition-unmanaged': {
     what: '{resources} would not be restarted after a failure: unmanaged or in maintenance.',
     advice: '"crm status" shows which setting applies.',

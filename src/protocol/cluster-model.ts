@@ -43,6 +43,8 @@ export interface ClusterResource {
   readonly shouldRun: boolean;
   /** False if the cluster would neither restart nor move it: it is unmanaged, or in maintenance. */
   readonly managed: boolean;
+  /** Set in crm mode if it should run and counts as running, but is not managed and no monitor checks that. */
+  readonly unchecked?: true;
   /** The nodes on which it serves clients now. For a promotable clone, these are the nodes on which it is promoted. */
   readonly servingOn: readonly string[];
   /** Its state on each node, by node name. */

@@ -109,13 +109,24 @@ describe('in crm mode', () => {
       await site.crm('node standby node2');
       await site.settle();
       const { out } = await crm(site.pair, 'node1', ['doctor']);
-      expect(out).toMatch(/\[no-failover\]\n +If node1 fails, node2 does not serve/);
+      expect(out).toMatch(/\[no-failover\]\n +If node1 fails, node2 does not serve data, web: /);
+      expect(out.match(/in standby/g)).toHaveLength(1);
+      expect(out).toContain('crm node online node2');
       expect(
         site.pair.services
           .get('node1')!
           .statusLine()
           .match(/CANNOT FAIL OVER/g),
       ).toHaveLength(1);
+    }));
+
+  it('pairbeat status says that the state of a resource in maintenance is not checked', () =>
+    withSite('crm', {}, async (site) => {
+      await site.crm('resource maintenance web on');
+      await site.settle();
+      const { out } = await pairbeat(site.pair, 'node2', 'status');
+      expect(out).toContain('The state of web is not checked');
+      expect(out).toMatch(/web \(unmanaged\) +stopped +running \(not checked\)/);
     }));
 
   it('check-health separates several reasons without stray full stops', () =>

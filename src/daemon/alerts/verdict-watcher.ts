@@ -82,7 +82,11 @@ function verdictAlert(node: string, condition: Condition, verdict: Verdict): Ver
   const { state, canFailOver } = verdict;
   const reasons = verdict.reasons.slice(0, reasonsMax);
   const omitted = verdict.reasons.length - reasons.length;
-  const sentences = [...reasons.map(({ text }) => text), ...(omitted > 0 ? [`And ${omitted} more.`] : [])];
+  // Reasons often share their advice, which is then given only after the first of them.
+  const advised = reasons.map(({ text, advice }, index) =>
+    advice === '' || reasons.findIndex((other) => other.advice === advice) < index ? text : `${text} ${advice}`,
+  );
+  const sentences = [...advised, ...(omitted > 0 ? [`And ${omitted} more.`] : [])];
   const text = sentences.length === 0 ? headlines[condition] : `${headlines[condition]}: ${sentences.join(' ')}`;
   return { kind: 'verdict', node, condition, state, canFailOver, reasons, text };
 }

@@ -38,22 +38,28 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
   const { node } = engine;
   const listed = modelResources(node, groups, outline);
   const losses = lossesOf({ node, outline, outlook, troubles }, listed);
+  const problems = problemsOf(losses);
   // Failed starts and stops are left out here, because they count for each resource.
   const pair = protectionOf(node, []);
   const isPairReady = pair.state !== 'CANNOT FAIL OVER' && node.peer.presence === 'up';
-  const blockers = (isPairReady ? blockersOf(losses) : [pair]).map((problem) => reasonOf('degraded', problem));
+  const blockers = (isPairReady ? [...new Set(problems.values())] : [pair]).map((problem) =>
+    reasonOf('degraded', problem),
+  );
   const split =
     node.split === undefined ? [] : [{ code: 'split-record', fields: { groups: node.split.groups.join(' ') } }];
   const found = [
     ...presentTroubles({ ...inputs, resources: listed }).map(({ state, problem }) => reasonOf(state, problem)),
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),
     ...(blockers.length > 0 ? [] : unmanagedOf(listed)).map((problem) => reasonOf('degraded', problem)),
+    ...uncheckedOf(listed).map((problem) => reasonOf('degraded', problem)),
     ...[...split, ...alarms].map((alarm) => reasonOf(outageAlarms.has(alarm.code) ? 'down' : 'degraded', alarm)),
   ];
   const reasons = limitedReasons(mostSeriousFirst([...found, ...nodeTroubles(inputs, found)]));
   const resources = listed.map((resource) => ({
     ...resource,
-    survivesLossOf: Object.fromEntries(losses.get(resource)!.map((loss) => [loss.lost, survivalOf(resource, loss)])),
+    survivesLossOf: Object.fromEntries(
+      losses.get(resource)!.map((loss) => [loss.lost, survivalOf(problems.get(loss))]),
+    ),
   }));
   const { text, advice } = blockers[0] ?? reasonOf('degraded', pair);
   return {
@@ -113,30 +119,46 @@ function lossesOf(facts: SurvivalFacts, resources: readonly ListedResource[]): L
   return new Map(resources.map((one) => [one, one.shouldRun ? names.map((lost) => lossOf(one, lost)) : []]));
 }
 
-function survivalOf({ key }: ListedResource, { obstacle }: Loss): Survival {
+function survivalOf(obstacle: Problem | undefined): Survival {
   if (obstacle === undefined) return { answer: 'yes' };
-  const { text } = reasonOf('degraded', withResources(obstacle, [key]));
-  return { answer: obstacle === unknownSurvival ? 'unknown' : 'no', reason: text };
+  const { text } = reasonOf('degraded', obstacle);
+  return { answer: obstacle.code === unknownSurvival.code ? 'unknown' : 'no', reason: text };
 }
 
 /**
- * Returns one problem for each obstacle, naming all resources that it affects. Of a group only the first such member
- * counts, because the others follow from it. The loss of a node that serves a resource comes before that of an idle one.
+ * Returns the problem for each loss that is not survived. Losses with the same obstacle share one problem, which names
+ * all their resources. The members of a group share the obstacle of the first such member, because they follow from it.
+ * The loss of a node that serves a resource comes before that of an idle one.
  */
-function blockersOf(losses: Losses): Problem[] {
+function problemsOf(losses: Losses): ReadonlyMap<Loss, Problem> {
   const all = [...losses].flatMap(([resource, ofResource]) =>
-    ofResource.map((loss) => ({ ...loss, resource, rank: Number(!resource.servingOn.includes(loss.lost)) })),
+    ofResource.map((loss) => ({ loss, resource, rank: Number(!resource.servingOn.includes(loss.lost)) })),
   );
-  const seen = new Set<string>();
-  const merged = new Map<string, { readonly obstacle: Problem; readonly keys: Set<string> }>();
-  for (const { resource, lost, obstacle } of all.sort((left, right) => left.rank - right.rank)) {
-    const unit = `${resource.group ?? resource.key} ${lost}`;
-    if (obstacle === undefined || seen.has(unit)) continue;
-    seen.add(unit);
+  const firstOfUnit = new Map<string, Problem>();
+  const merged = new Map<string, { readonly obstacle: Problem; readonly keys: Set<string>; readonly of: Loss[] }>();
+  for (const { resource, loss } of all.sort((left, right) => left.rank - right.rank)) {
+    if (loss.obstacle === undefined) continue;
+    const unit = `${resource.group ?? resource.key} ${loss.lost}`;
+    const obstacle = firstOfUnit.get(unit) ?? loss.obstacle;
+    firstOfUnit.set(unit, obstacle);
     const text = JSON.stringify(obstacle);
-    merged.set(text, { obstacle, keys: (merged.get(text)?.keys ?? new Set<string>()).add(resource.key) });
+    const entry = merged.get(text) ?? { obstacle, keys: new Set<string>(), of: [] };
+    entry.keys.add(resource.key);
+    entry.of.push(loss);
+    merged.set(text, entry);
   }
-  return [...merged.values()].map(({ obstacle, keys }) => withResources(obstacle, [...keys]));
+  return new Map(
+    [...merged.values()].flatMap(({ obstacle, keys, of }) => {
+      const problem = withResources(obstacle, [...keys]);
+      return of.map((loss) => [loss, problem] as const);
+    }),
+  );
+}
+
+/** Without this reason, a reader would take the `running` of a resource in maintenance for a fact. */
+function uncheckedOf(resources: readonly ListedResource[]): Problem[] {
+  const keys = new Set(resources.filter(({ unchecked }) => unchecked).map(({ key }) => key));
+  return keys.size === 0 ? [] : [{ code: 'condition-unchecked', fields: { resources: namesOf([...keys]) } }];
 }
 
 /** An unmanaged clone that runs on both nodes would survive a loss, but nothing looks after it. */

@@ -119,6 +119,7 @@ function cibResource(resource: CrmResource, facts: CibFacts): ListedResource {
   const { group, clone } = outline?.resources[id] ?? {};
   const wanted = wantedRoleOf(node, outline, id);
   const on = nodes.map((there) => [there.name, stateOnNode(id, there, facts)] as const);
+  const managed = isManaged(resource, facts);
   const serving = on.filter(
     ([, { state, role }]) => state === 'running' && (wanted !== 'promoted' || role === 'promoted'),
   );
@@ -131,7 +132,10 @@ function cibResource(resource: CrmResource, facts: CibFacts): ListedResource {
     ...(reports.has(`${id}${promotedSuffix}`) ? { promotable: true } : {}),
     ...addressIn(resource.address ?? resource.watchedAddress ?? resource.clusterAddress),
     shouldRun: wanted !== 'stopped',
-    managed: isManaged(resource, facts),
+    managed,
+    ...(!managed && wanted !== 'stopped' && serving.length > 0 && !isMonitored(resource, facts)
+      ? { unchecked: true }
+      : {}),
     servingOn: serving.map(([name]) => name),
     on: Object.fromEntries(on),
   };
@@ -162,6 +166,14 @@ function isManaged({ id, isUnmanaged }: CrmResource, { node, reports }: CibFacts
   const { holdings = {}, unmanaged } = reports.get(id) ?? {};
   if (unmanaged !== undefined || (isUnmanaged === true && !onlyHere.includes(id))) return false;
   return nodes.every((name) => holdings[name] !== 'running');
+}
+
+/** Monitors go on under `is-managed=false`, but not in maintenance or after `pairbeat unmanage`. */
+function isMonitored({ id }: CrmResource, { node, reports }: CibFacts): boolean {
+  const { crm } = node.options;
+  const { holdings = {}, unmanaged } = reports.get(id) ?? {};
+  if (unmanaged !== undefined || crm?.maintenance?.nodes.some((name) => holdings[name] === 'running')) return false;
+  return [id, `${id}${promotedSuffix}`].some((key) => (crmResource(crm, key)?.monitors?.length ?? 0) > 0);
 }
 
 function stateOf(holding = 'unknown'): ResourceOnNode['state'] {

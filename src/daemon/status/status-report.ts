@@ -190,6 +190,7 @@ function nonDefaultWeightAndSite({ weight, site }: WeightAndSite): Partial<Weigh
 function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupReport {
   // The evidence is the reason why it was safe to start the group here.
   const { evidence } = group;
+  const lastFailure = group.lastFailure ?? failedStartOf(node, group);
   const because =
     evidence === undefined
       ? {}
@@ -215,10 +216,18 @@ function groupReport(node: NodeState, group: GroupState, nowUs: number): GroupRe
     },
     ...(node.peer.reportUs === 0 ? {} : { peerStatementMs: ms(nowUs - node.peer.reportUs) }),
     ...because,
-    ...(group.lastFailure === undefined ? {} : { lastFailure: group.lastFailure }),
+    ...(lastFailure === undefined ? {} : { lastFailure }),
     ...unmanagedReport(node, group),
     ...monitoringReport(node, group, nowUs),
   };
+}
+
+/** In crm mode the stop after a failed start clears `lastFailure`, but the failure counts until a cleanup. */
+function failedStartOf({ crm }: NodeState, { key }: GroupState): string | undefined {
+  const failure = crm?.failures.findLast(({ resource, task }) => resource === key && task === 'start');
+  // The exit code 0 marks a count that an administrator has set.
+  if (failure === undefined || failure.exitCode === 0) return undefined;
+  return `start of ${key}: failed (${failure.reason ?? `exit code ${failure.exitCode}`})`;
 }
 
 /** Returns the state of a group on the peer, or `unknown` if there is no current report from the peer. */

@@ -7,12 +7,12 @@ import { memoryDisk } from './alerts-fixture.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
-const reason = { code: 'test', text: 'web runs nowhere.', advice: '' };
+const reason = { code: 'test', text: 'web runs nowhere.', advice: 'Start it.' };
 const healthy: Verdict = { state: 'ok', canFailOver: true, reasons: [] };
 const down: Verdict = { state: 'down', canFailOver: false, reasons: [{ ...reason, state: 'down' }] };
 const unprotected: Verdict = { state: 'degraded', canFailOver: false, reasons: [] };
 const longMs = steadyMs + 6000;
-const downText = 'the cluster is down: web runs nowhere.';
+const downText = 'the cluster is down: web runs nowhere. Start it.';
 
 function watching(disk = memoryDisk()) {
   let model: ClusterModel | undefined;

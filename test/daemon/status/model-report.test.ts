@@ -79,7 +79,7 @@ describe('crm mode', { timeout }, () => {
     ['a standby', 'node standby node2', /node2 is in standby/],
     ['a node in maintenance', 'node maintenance node2', /node2 is in maintenance/],
     ['the active node in maintenance', 'node maintenance node1', /node1 is in maintenance/],
-    ['a ban', 'configure location pin site -inf: node2', /If node1 fails, node2 does not serve ip: .*pin/],
+    ['a ban', 'configure location pin site -inf: node2', /If node1 fails, node2 does not serve ip, web: .*pin/],
     ['a missing attribute', 'configure location net web rule -inf: not_defined up and #uname eq node2', /net/],
     ['an unmanaged resource', 'resource unmanage web', /web is unmanaged/],
     ['no promotion score', 'node status-attr node2 delete master-db', /does not serve db: .*promotion score/],
@@ -100,6 +100,8 @@ describe('crm mode', { timeout }, () => {
       async (pair) => {
         await expectVerdict(pair, 'degraded', false, /web.*node1/);
         expect((await pairbeat(pair, 'node2', 'status')).out).toContain('web: fail count INFINITY on node1');
+        expect((await pairbeat(pair, 'node1', 'status')).out).toContain('web: last failure here: start of ');
+        expect((await crm(pair, 'node1', ['doctor'])).out).toMatch(/Last\s+failure\s+on\s+node1:\s+start/);
         pair.shared.faults.clear();
         await shell(pair, 'resource cleanup web');
         await pair.pass(4000);

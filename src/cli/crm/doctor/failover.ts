@@ -10,13 +10,15 @@ import type { Finding } from './checked-configuration.ts';
 export function failoverFindings({ cluster, resourceManager }: StatusReport): Finding[] {
   const serving = cluster?.resources.filter(({ servingOn }) => servingOn.length > 0) ?? [];
   const online = cluster?.nodes.filter((node) => node.online) ?? [];
+  const adviceFor = (reason: string): string | undefined =>
+    cluster?.verdict.reasons.find(({ text, advice }) => text === reason && advice !== '')?.advice;
   return online.flatMap(({ name }) =>
     [...lostWith(name, serving)].map(([reason, keys]) => ({
       id: 'no-failover',
       severity: 'error',
       about: [...keys].join(', '),
       reason: reason.startsWith(`If ${name} fails`) ? reason : `If ${name} fails, nothing takes over. ${reason}`,
-      fix: resourceManager === 'crm' ? `crm what-if node-down ${name}` : 'pairbeat status',
+      fix: adviceFor(reason) ?? (resourceManager === 'crm' ? `crm what-if node-down ${name}` : 'pairbeat status'),
     })),
   );
 }

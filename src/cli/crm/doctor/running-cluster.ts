@@ -14,11 +14,14 @@ import { noFenceDeviceId } from './fencing.ts';
 
 /**
  * Adds the cluster's findings to those about the CIB. The finding that there is no fence device is dropped if ha.cf
- * defines one.
+ * defines one. That about a node in standby or maintenance is dropped if one of the cluster's gives the same command.
  */
 export function withClusterFindings(found: readonly Finding[], status: StatusReport): readonly Finding[] {
   const hasDevice = (status.fencing?.devices.length ?? 0) > 0;
-  return [...found.filter(({ id }) => !hasDevice || id !== noFenceDeviceId), ...clusterFindings(status)];
+  const current = clusterFindings(status);
+  const isRepeated = ({ id, fix }: Finding): boolean =>
+    id.startsWith('node-left-in-') && current.some((other) => other.fix.includes(`"${fix}"`));
+  return [...found.filter((one) => !(hasDevice && one.id === noFenceDeviceId) && !isRepeated(one)), ...current];
 }
 
 export function clusterFindings(status: StatusReport): readonly Finding[] {
@@ -88,9 +91,20 @@ export function clusterFindings(status: StatusReport): readonly Finding[] {
     );
   // `troubles` are the current failures that `pairbeat status` shows first.
   const known = new Set(found.map(({ id }) => id));
+  const failover = failoverFindings(status);
   for (const { code, text, advice, state } of condition?.troubles ?? [])
-    if (!known.has(code)) add(state === 'down' ? 'error' : 'warning', code, 'now', text, advice);
-  return [...found, ...failoverFindings(status), ...healthFindings(status)];
+    if (!known.has(code) && !failover.some(({ reason }) => reason.endsWith(text)))
+      add(state === 'down' ? 'error' : 'warning', code, 'now', text, advice);
+  return [...found, ...failover, ...healthFindings(status)].map((finding) => withLastFailure(finding, status));
+}
+
+/** Adds the agent's exit reason to a finding that advises a cleanup. The status has only this node's reasons. */
+function withLastFailure(finding: Finding, { groups, node }: StatusReport): Finding {
+  const { reason, fix } = finding;
+  const isAdvised = (key: string): boolean => fix.includes(`cleanup ${key}"`) || fix.includes(`explain ${key}"`);
+  const failure = groups.find(({ key }) => isAdvised(key))?.lastFailure?.replace(/\.$/, '');
+  if (failure === undefined || reason.includes(failure)) return finding;
+  return { ...finding, reason: `${reason} Last failure on ${node}: ${failure}.` };
 }
 
 /** The finding for a cluster whose daemon did not answer, so that the doctor does not report that all is well. */

@@ -108,6 +108,7 @@ function stateCell(
   // A report older than a few keepalives may no longer be true.
   const old = !node.self && ageMs !== undefined && ageMs > 3 * status.configuration.keepaliveMs + 1000;
   const label = withRole(status, group, node, state);
+  if (state === 'running' && model?.unchecked === true) return { text: `${label} (not checked)`, tone: 'doubtful' };
   const text = old && state !== 'unknown' ? `${label}, ${age(ageMs)} ago` : label;
   return { text, ...(tone === undefined ? {} : { tone: old ? 'doubtful' : tone }) };
 }
