@@ -21,7 +21,7 @@ import { obstaclesSince } from '../../core/transport/view.ts';
 import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { NodeReport } from '../../protocol/status.ts';
 import { alternativesOf, type ListedResource, wantedRoleOf } from './model-resources.ts';
-import { livePingNodesOf } from './survival.ts';
+import { hasLostPingNodes } from './survival.ts';
 
 export interface TroubleInputs {
   readonly engine: Pick<Engine, 'node' | 'transport'>;
@@ -43,7 +43,7 @@ export function presentTroubles(inputs: TroubleInputs): ConditionProblem[] {
     ...rejectedPacketTroubles(node, transport, nowUs),
     ...deadLinks(node, nodes),
     ...nodes
-      .filter(({ name }) => livePingNodesOf(node, name) === 0)
+      .filter(({ name }) => hasLostPingNodes(node, name))
       .map(({ name }) => degraded('condition-no-ping-node', { node: name })),
     ...(outline?.leftOut ?? []).map(({ resource, why }) => degraded(`crm-left-out-${why}`, { resource })),
     ...(resources.length === 0 && node.options.awaitsCib !== true ? [degraded('condition-no-resources', {})] : []),

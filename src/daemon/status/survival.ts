@@ -55,7 +55,7 @@ export function obstacleToSurvival(
     if (trouble !== undefined)
       return { code: 'survival-node-trouble', fields: { node: survivor, text: clauseOf(trouble) } };
     if (groups.some((group) => isServedOn(node, group, survivor) === false)) return because('survival-no-carrier');
-    if (livePingNodesOf(node, survivor) === 0) return because('survival-no-ping-node');
+    if (isAloneWithoutPingNodes(node, survivor)) return because('survival-no-ping-node');
   }
   if (node.crm === undefined) return undefined;
   const losses = outlook?.lostWith[lost];
@@ -85,6 +85,21 @@ function unmanagedObstacle(
 const isServedOn = (node: NodeState, group: GroupState, name: string): boolean | undefined =>
   name === node.options.self ? servedHere(node, group) : peerStatementOf(node, group)?.served;
 
+/**
+ * Returns whether the node has lost its ping nodes. Ping nodes that have never answered either node say nothing about
+ * the network, because some devices ignore pings.
+ */
+export function hasLostPingNodes(node: NodeState, name: string): boolean {
+  const hasAnyAnswered = node.reach.nodes.some(({ options, answered }) => options.listed && answered);
+  return isAloneWithoutPingNodes(node, name) || (hasAnyAnswered && livePingNodesOf(node, name) === 0);
+}
+
+/** If the other node reaches no ping node either, a failover makes nothing worse. */
+function isAloneWithoutPingNodes(node: NodeState, name: string): boolean {
+  const { self, peer } = node.options;
+  return livePingNodesOf(node, name) === 0 && (livePingNodesOf(node, name === self ? peer : self) ?? 0) > 0;
+}
+
 /** It is undefined if ha.cf names no ping node. */
-export const livePingNodesOf = (node: NodeState, name: string): number | undefined =>
+const livePingNodesOf = (node: NodeState, name: string): number | undefined =>
   name === node.options.self ? reachReport(node)?.live : peerReach(node);
