@@ -4,7 +4,7 @@
  */
 import { maskedValue, spellingsOf } from './secret.ts';
 
-/** Beyond this many earlier spellings, those that were added longest ago are forgotten. */
+/** Beyond this many earlier spellings, those that were added longest ago are forgotten, unless they are configured. */
 const spellingsMax = 4096;
 /** Output is cut to 200 characters or more, and the cut may go through a secret. */
 const cutLengthMin = 190;
@@ -19,6 +19,8 @@ const headLength = 3;
 
 export class KnownSecrets {
   readonly #spellings = new Set<string>();
+  /** The spellings of the secrets in the current version of each configuration. */
+  readonly #configured = { files: new Set<string>(), cib: new Set<string>() };
   #longestFirst: readonly string[] = [];
   /** The lengths of the spellings that begin with the same characters. */
   readonly #lengthsByHead = new Map<string, Set<number>>();
@@ -31,6 +33,12 @@ export class KnownSecrets {
     return this.#spellings.size === 0;
   }
 
+  /** Adds all secrets of a configuration. They are kept at least until its next version is added. */
+  addConfigured(source: 'files' | 'cib', secrets: readonly string[]): void {
+    this.#configured[source] = new Set(spellingsOf(secrets));
+    this.add(secrets);
+  }
+
   add(secrets: readonly string[]): void {
     if (secrets.length === 0) return;
     const added = spellingsOf(secrets);
@@ -41,8 +49,10 @@ export class KnownSecrets {
     }
     // Keepalives repeat the same attributes.
     if (!hasNew) return;
+    const { files, cib } = this.#configured;
+    const sizeMax = added.length + spellingsMax + files.size + cib.size;
     for (const oldest of this.#spellings)
-      if (this.#spellings.size > added.length + spellingsMax) this.#spellings.delete(oldest);
+      if (this.#spellings.size > sizeMax && !files.has(oldest) && !cib.has(oldest)) this.#spellings.delete(oldest);
     this.#longestFirst = [...this.#spellings].sort(byLengthDescending);
     this.#lengthsByHead.clear();
     for (const spelling of this.#spellings) {

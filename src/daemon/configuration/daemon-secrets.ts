@@ -19,13 +19,13 @@ export class DaemonSecrets {
 
   /** Call it before the configuration is put to use, at the start and at each reload. */
   learnConfiguration(configuration: Configuration): void {
-    this.#all.add(configuredSecrets(configuration));
-    this.inJournal.add(secretsInArguments(configuration));
+    this.#all.addConfigured('files', configuredSecrets(configuration));
+    this.inJournal.addConfigured('files', secretsInArguments(configuration));
   }
 
   /** Adds the secrets of the CIB, which the planner collects. */
   learn(secrets: readonly string[]): void {
-    this.#all.add(secrets);
+    this.#all.addConfigured('cib', secrets);
   }
 
   /** Call it before the event is recorded or logged. */

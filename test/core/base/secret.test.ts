@@ -51,3 +51,14 @@ test('among thousands of known secrets, a text is searched only for those that i
   expect(shown).toBe('****** token-x a******b ******');
   expect(count).toBeLessThan(10);
 });
+
+test('a configured secret is never forgotten, however many others come and go', () => {
+  const secrets = new KnownSecrets();
+  secrets.addConfigured('cib', ['former-password']);
+  secrets.addConfigured('cib', ['current-password']);
+  secrets.addConfigured('files', ['fence-password']);
+  expect(secrets.mask('former-password')).toBe('******');
+  secrets.add(Array.from({ length: 5000 }, (_, index) => `token-${index}`));
+  secrets.add(['one-more']);
+  expect(secrets.mask('current-password fence-password former-password')).toBe('****** ****** former-password');
+});
