@@ -11,6 +11,7 @@ import type { NonEmpty } from '../base/non-empty.ts';
 import type { GroupKey, LinkId, NodeName } from '../base/types.ts';
 import type { CrmConfiguration } from './crm-configuration.ts';
 import type { FencingConfiguration } from './fencing/fence-device.ts';
+import type { WitnessConfiguration } from './runtime/witness.ts';
 import type { Tuning } from './tuning.ts';
 
 export interface Configuration {
@@ -55,6 +56,8 @@ export interface Configuration {
   readonly clients: readonly ClientRule[];
   /** The device of the `watchdog` line. */
   readonly watchdog?: string;
+  /** Absent if pairbeat.conf has no `witness` line. */
+  readonly witness?: WitnessConfiguration;
   /** Absent if ha.cf has no `stonith` or `stonith_host` line. */
   readonly fencing?: FencingConfiguration;
   /** The settings of pairbeat.conf, which Heartbeat does not have. */

@@ -1,0 +1,25 @@
+/**
+ * What the lease machine asks of a witness, and what the witness answers. Both back ends (etcd and qnetd) implement
+ * these four requests. The machine sends a request only after the previous one has been answered or has timed out.
+ */
+import type { Problem } from '../base/result.ts';
+
+/**
+ * - `check` finds out whether the witness works, and takes no vote. It is sent by a node that must not compete.
+ * - `claim` takes the vote unless the peer has it. A node that has the vote repeats this request to confirm it.
+ * - `release` gives up this node's vote, and never the peer's. It is sent while the nodes are together, and creates the
+ *   pair's record if the witness keeps state and has none.
+ * - `seize` takes the vote even from the peer, where the witness allows that. An operator has confirmed that the peer
+ *   is off.
+ */
+export type WitnessRequest = 'check' | 'claim' | 'release' | 'seize';
+
+/**
+ * `holder` is the node that has the vote after the request. `self` promises that the peer did not have the vote at some
+ * moment between the request and the answer. A witness that keeps state promises more: the peer cannot claim it until
+ * this node sends `release`, and no earlier request that is still on its way can change that. `unrecorded` means that
+ * such a witness has no record of the pair, so nobody gets the vote.
+ */
+export type WitnessAnswer =
+  | { readonly ok: true; readonly holder: 'self' | 'peer' | 'nobody' | 'unrecorded' }
+  | { readonly ok: false; readonly problem: Problem };
