@@ -26,7 +26,7 @@ export interface Engine {
   readonly transport: TransportState;
   readonly node: NodeState;
   /** Observes every step of the node machine, for the journal. It must change nothing. */
-  witness?: StepObserver;
+  observer?: StepObserver;
 }
 
 export interface StepObserver {
@@ -73,13 +73,13 @@ export function runEngine(engine: Engine, first: EngineEvent, nowUs: Microsecond
   if (first.to === 'node' && hasStalled(engine.transport, nowUs)) {
     runEngine(engine, { to: 'transport', event: { type: 'timer', nowUs } }, nowUs, effects);
   }
-  const { node, transport, witness } = engine;
+  const { node, transport, observer } = engine;
   const queue: EngineEvent[] = [first];
-  // The node machine's latest step. `witness.after` is put off until the next one, or the end, so that writing the
+  // The node machine's latest step. `observer.after` is put off until the next one, or the end, so that writing the
   // journal does not delay the step's messages.
   let seen: { readonly event: NodeEvent; readonly produced: readonly NodeEffect[] } | undefined;
   const endStep = (): void => {
-    if (seen !== undefined) witness?.after(node, seen.event, seen.produced);
+    if (seen !== undefined) observer?.after(node, seen.event, seen.produced);
     seen = undefined;
   };
   try {
@@ -91,10 +91,10 @@ export function runEngine(engine: Engine, first: EngineEvent, nowUs: Microsecond
         continue;
       }
       endStep();
-      witness?.before(node, next.event);
+      observer?.before(node, next.event);
       const produced = stepNode(node, next.event);
       seen = { event: next.event, produced };
-      witness?.decided?.(next.event, produced);
+      observer?.decided?.(next.event, produced);
       fromNode(produced, queue, effects, nowUs);
     }
   } finally {

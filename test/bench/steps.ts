@@ -109,7 +109,7 @@ function daemon(node: string, groups: number): Daemon {
     sink: { append: (record) => void encodeLine(record), isSegmentDue: () => false, beginSegment: () => undefined },
     describeLine: () => '',
   });
-  engine.witness = recorder.witness;
+  engine.observer = recorder.observer;
   return { engine, recorder, inbox: [], running: new Set(), inARow: 0, alive: true };
 }
 

@@ -158,7 +158,7 @@ export function createFakeDaemon(node: 'node1' | 'node2', options: FakeDaemonOpt
     describeLine,
     onFault: (problem) => faults.push(problem),
   });
-  engine.witness = recorder.witness;
+  engine.observer = recorder.observer;
   const log: Log = { write: (_level, message) => void logged.push(message) };
   const saved = async (): Promise<Result<void>> => success(undefined);
   const terms = { deadtimeMs: 60_000, marginMs: 1000, realtime: false, realtimePriority: 1 };

@@ -101,7 +101,7 @@ function attach({ engine, machine }: Daemon, journal: JournalRecord[], segmentRe
       );
     },
   });
-  engine.witness = writer;
+  engine.observer = writer;
   return writer;
 }
 

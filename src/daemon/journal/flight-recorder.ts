@@ -27,7 +27,7 @@ import { newVerdicts } from './packet-verdicts.ts';
 
 export interface FlightRecorder extends DriverJournal {
   /** The observer that the engine calls at every step of the node machine. */
-  readonly witness: StepObserver;
+  readonly observer: StepObserver;
   /**
    * Returns a snapshot of the state. Each file of the journal (a segment) begins with one, so a replay can start there.
    */
@@ -141,7 +141,7 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
   return {
     milestone,
     // In each step the engine calls `before`, then `decided` with the resulting effects, and `after` at the end.
-    witness: {
+    observer: {
       before(state, event) {
         options.learnSecrets?.(event);
         guarded(() => steps.before(state, event));

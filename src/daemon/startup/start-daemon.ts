@@ -182,7 +182,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   journal.checkpoint(() => recorder.checkpoint());
   journal.beforeFlush(() => recorder.flush());
   // The core calls this observer at each step, so that the journal can be replayed.
-  engine.value.witness = recorder.witness;
+  engine.value.observer = recorder.observer;
   const attributes = openAttributeFiles(directories.runDir, engine.value.node.options, log);
   const processStartedUs = clock.nowUs() - Math.round(process.uptime() * usPerSecond);
   const node = new RunningNode({

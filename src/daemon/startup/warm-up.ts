@@ -205,6 +205,6 @@ function createScratchNode(configuration: Configuration, localNode: NodeName, ro
     sink: { append: (record) => void JSON.stringify(record), isSegmentDue: () => false, beginSegment: () => undefined },
     describeLine: () => '',
   });
-  engine.value.witness = recorder.witness;
+  engine.value.observer = recorder.observer;
   return { engine: engine.value, recorder, inbox: [], alive: true };
 }

@@ -37,9 +37,9 @@ function recorder(haresources?: string) {
   });
   /** Records a step of the node machine that has no effects. */
   const step = (event: NodeEvent): void => {
-    flight.witness.before(engine.node, event);
-    flight.witness.decided?.(event, []);
-    flight.witness.after(engine.node, event, []);
+    flight.observer.before(engine.node, event);
+    flight.observer.decided?.(event, []);
+    flight.observer.after(engine.node, event, []);
   };
   return { flight, engine, records, step, kinds: () => records.map(({ kind }) => kind) };
 }
@@ -229,11 +229,11 @@ describe('the journal', () => {
       { type: 'stopRequested', nowUs: second },
     ];
     for (const event of events) {
-      flight.witness.before(engine.node, event);
+      flight.observer.before(engine.node, event);
       const effects = stepNode(engine.node, event);
       // The disk was full, and now accepts records again.
       if (event.type === 'boot') records.push({ kind: 'checkpoint', us: 5, ...structuredClone(flight.checkpoint()) });
-      flight.witness.after(engine.node, event, effects);
+      flight.observer.after(engine.node, event, effects);
     }
     const replay = createReplay();
     for (const record of records) replay.take(record);
@@ -257,8 +257,8 @@ describe('the journal', () => {
     const { node } = engine;
     const event = { type: 'timer', nowUs: second } as const;
     node.handover = { reason: 'peer', scope: 'all', keys: [], requestId: undefined, startedUs: second, moving: false };
-    flight.witness.before(node, event);
-    flight.witness.after(node, event, [operation(1, 'start')] as never);
+    flight.observer.before(node, event);
+    flight.observer.after(node, event, [operation(1, 'start')] as never);
     flight.settled(second);
     expect(kinds()).not.toContain('digest');
     node.handover = undefined;
@@ -308,7 +308,7 @@ it('an error in the recorder ends only the recording of steps', () => {
       },
     },
   });
-  for (const nowUs of [1, 2]) flight.witness.before(engine.node, { type: 'timer', nowUs });
+  for (const nowUs of [1, 2]) flight.observer.before(engine.node, { type: 'timer', nowUs });
   expect(faults).toEqual([{ code: 'recorder-failed', fields: { error: 'Error: no room' } }]);
   flight.milestone({ kind: 'boot', us: 3, node: node1 });
   expect(records).toHaveLength(1);

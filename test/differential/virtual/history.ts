@@ -13,7 +13,7 @@ export function historyPorts(
 ): Pick<DriverPorts, 'journal' | 'historyMessage'> {
   const sink = history.watching({ append: () => undefined, isSegmentDue: () => false, beginSegment: () => undefined });
   const recorder = createFlightRecorder({ self: engine.node.options.self, engine, sink, describeLine });
-  engine.witness = recorder.witness;
+  engine.observer = recorder.observer;
   return {
     journal: afterSteps(recorder, () => {
       afterStep();

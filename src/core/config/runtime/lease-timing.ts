@@ -10,7 +10,9 @@
  * What ends a node's resources when its lease has ended and its processes do not: a watchdog device that resets the
  * machine, or the kernel's lifetime of addresses. With `none`, only the node's own daemon stops them.
  */
-export type Enforcement = { readonly kind: 'watchdog'; readonly timeoutMs: number } | { readonly kind: 'lifetime' | 'none' };
+export type Enforcement =
+  | { readonly kind: 'watchdog'; readonly timeoutMs: number }
+  | { readonly kind: 'lifetime' | 'none' };
 
 /** The kernel counts an address lifetime in whole seconds, so a shorter deadtime gives no shorter lease. */
 const shortestDeadtimeMs = 1000;
