@@ -22,6 +22,7 @@ import type { FenceDevice } from '../core/config/fencing/fence-device.ts';
 import type { StopOrderTable } from '../core/config/resources/stop-order.ts';
 import type { WatchdogView } from '../core/config/runtime/watchdog.ts';
 import type { TuningFor } from '../core/config/tuning.ts';
+import type { HostEnforcement, HostLease } from '../core/lease/host-lease.ts';
 import type {
   AddressConflict,
   GroupRenamed,
@@ -190,6 +191,11 @@ export interface AgentHost {
   rename(renamed: GroupRenamed): void;
   /** Sets the credentials with which the guardian reports to the peer. A host of an older release sends no reports. */
   setGuardianCredentials(credentials: GuardianCredentials): void;
+  /**
+   * Orders the host to enforce a lease, or with undefined to enforce none. The order outlives the daemon, and a host that
+   * replaces a lost one gets it before anything else. A host of an older release ignores it.
+   */
+  setLease(lease: HostLease | undefined): void;
   /** Reports that a keepalive was sent, whether or not it arrives. This moves the guardian's deadline. */
   keepaliveSent(sentUs: Microseconds): void;
   /**
@@ -221,6 +227,11 @@ export interface AgentHostHandlers {
   services?(services: readonly RespawnView[]): void;
   /** Called with the state of the watchdog device, or undefined if none is configured. */
   watchdog?(watchdog: WatchdogView | undefined): void;
+  /**
+   * Called after the first `setLease` on each connection, and after each change. A host of an older release never
+   * reports.
+   */
+  enforcement?(enforcement: HostEnforcement): void;
   /** Called with the exit code of `outdate`, or undefined if the command did not finish. */
   outdated?(id: number, exitCode: number | undefined): void;
   fenced?(result: FenceResult): void;

@@ -320,6 +320,7 @@ export function createFakeAgentHost(time: VirtualTime): FakeAgentHost {
             if (isCurrent() && entry.group === from)
               host.inventory.set(key, { ...entry, group, resource: resources[entry.index] ?? entry.resource });
         },
+        setLease: () => undefined,
         setGuardianCredentials: () => undefined,
         keep(operations) {
           if (!isCurrent()) return;

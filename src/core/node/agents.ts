@@ -11,6 +11,7 @@
 import type { GroupKey, Microseconds } from '../base/types.ts';
 import type { ResourceConfiguration } from '../config/configuration.ts';
 import type { StopOrderTable } from '../config/resources/stop-order.ts';
+import type { HostLease } from '../lease/host-lease.ts';
 
 /**
  * `status` is a probe or a monitor. `announce` tells the network again that an address is here, as by gratuitous ARP.
@@ -167,4 +168,6 @@ export interface HostHello {
   readonly lastBeatUs: Microseconds;
   /** The deadtime last advertised to the peer, as far as the guardian knows. It is 0 or absent if there was none. */
   readonly promisedDeadtimeMs?: number;
+  /** The lease that the host enforces, by the order of this daemon or an earlier one. */
+  readonly lease?: HostLease;
 }

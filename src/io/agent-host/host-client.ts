@@ -20,6 +20,7 @@ import { clusterAddressType } from '../../core/config/resources/cluster-address.
 import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
 import type { WatchdogSettings } from '../../core/config/runtime/watchdog.ts';
 import { type TuningFor, tuningFor } from '../../core/config/tuning.ts';
+import type { HostEnforcement } from '../../core/lease/host-lease.ts';
 import type {
   AgentHost,
   AgentHostHandlers,
@@ -42,6 +43,7 @@ import { connectHost } from './host-connect.ts';
 import { type HostConnection, openHostConnection } from './host-connection.ts';
 import { hostFiles } from './host-files.ts';
 import { builtHostEntry, killHost, recordedHost } from './host-launch.ts';
+import type { LeaseOrder } from './host-messages.ts';
 import { createPendingOperations } from './pending-operations.ts';
 
 export interface AgentHostOptions extends Partial<TuningFor<'agentHost'>> {
@@ -158,6 +160,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   /** The host that `replaceForMaintenance` has killed, so that it is killed only once. */
   let replaced: ProcessIdentity | undefined;
   let credentials: GuardianCredentials | undefined;
+  let leaseOrder: LeaseOrder | undefined;
   /** The callbacks that wait for the end of a hook, by hook number. */
   const hooks = new Map<number, () => void>();
   let hookNumber = 0;
@@ -190,14 +193,16 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
           hangFactor.value(),
           connectionHandlers(handlers),
           credentials,
+          leaseOrder,
         );
-        const [sentOptions, sentCredentials] = [options, credentials];
+        const [sentOptions, sentCredentials, sentLeaseOrder] = [options, credentials, leaseOrder];
         const hello = await opened.hello;
         if (typeof hello !== 'object') return hello;
         if (!opened.isOpen()) return 'closed';
         connection = opened;
         hostProcess = processRecord(hello.hostPid);
-        // The settings or the credentials may have changed while the daemon waited for a slow host.
+        // The lease, the settings or the credentials may have changed while the daemon waited for a slow host.
+        if (leaseOrder !== sentLeaseOrder) connection.send({ type: 'lease', ...leaseOrder });
         if (connected !== undefined && (options !== sentOptions || connected.guardianSettings !== guardianSettings))
           connection.send({
             type: 'settings',
@@ -229,6 +234,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     outdated: (id: number, exitCode: number | undefined) => handlers.outdated?.(id, exitCode),
     conflict: (conflict: Parameters<NonNullable<AgentHostHandlers['conflict']>>[0]) => handlers.conflict?.(conflict),
     watchdog: (view: Parameters<NonNullable<AgentHostHandlers['watchdog']>>[0]) => handlers.watchdog?.(view),
+    enforcement: (enforcement: HostEnforcement) => handlers.enforcement?.(enforcement),
     services: (views: Parameters<NonNullable<AgentHostHandlers['services']>>[0]) => handlers.services?.(views),
     log: (level: Parameters<Log['write']>[0], message: Parameters<Log['write']>[1]) =>
       options.log.write(level, message),
@@ -355,6 +361,10 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     setGuardianCredentials(newCredentials) {
       credentials = newCredentials;
       connection?.send({ type: 'credentials', credentials });
+    },
+    setLease(lease) {
+      leaseOrder = lease === undefined ? {} : { lease };
+      connection?.send({ type: 'lease', ...leaseOrder });
     },
     keepaliveSent(sentUs) {
       connection?.keepaliveSent(sentUs);

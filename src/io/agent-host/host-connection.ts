@@ -12,6 +12,7 @@ import type { Socket } from 'node:net';
 import type { Problem } from '../../core/base/result.ts';
 import type { Microseconds } from '../../core/base/types.ts';
 import type { WatchdogView } from '../../core/config/runtime/watchdog.ts';
+import type { HostEnforcement } from '../../core/lease/host-lease.ts';
 import type { RespawnView } from '../../core/respawn/program.ts';
 import type {
   AddressConflict,
@@ -27,7 +28,7 @@ import type { LogLevel } from '../../ports/log.ts';
 import type { HostSettings } from '../agents/host-settings.ts';
 import { type HangWatch, hangLimits, samplerOf, watchForHang } from '../system/hang-watch.ts';
 import { credentialsOf } from '../system/peer-credentials.ts';
-import { encodeLine, hostProtocolVersion, lineReader, type MessageToHost } from './host-messages.ts';
+import { encodeLine, hostProtocolVersion, type LeaseOrder, lineReader, type MessageToHost } from './host-messages.ts';
 import { parseMessageFromHost } from './host-schemas.ts';
 import { KeepaliveReporter } from './keepalive-reporter.ts';
 
@@ -44,6 +45,7 @@ export interface HostConnectionHandlers {
   hookEnded(number: number): void;
   services(services: readonly RespawnView[]): void;
   watchdog(watchdog: WatchdogView | undefined): void;
+  enforcement(enforcement: HostEnforcement): void;
   log(level: LogLevel, message: Problem): void;
   /** Writes the daemon's log to disk, because the machine is about to be reset. */
   syncLog(): Promise<void>;
@@ -95,6 +97,7 @@ export function openHostConnection(
   hangFactor: number,
   handlers: HostConnectionHandlers,
   credentials?: GuardianCredentials,
+  leaseOrder?: LeaseOrder,
 ): HostConnection {
   let greeted = false;
   let canFence = false;
@@ -185,6 +188,8 @@ export function openHostConnection(
         return handlers.services(message.services);
       case 'watchdog':
         return handlers.watchdog(message.watchdog);
+      case 'enforcement':
+        return handlers.enforcement(message.enforcement);
       case 'log':
         return handlers.log(message.level, message.message);
     }
@@ -202,6 +207,7 @@ export function openHostConnection(
     guardianSettings,
     settings,
     ...(credentials === undefined ? {} : { credentials }),
+    ...(leaseOrder === undefined ? {} : { leaseOrder }),
   });
 
   return {

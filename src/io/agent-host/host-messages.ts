@@ -14,6 +14,7 @@ import type { Problem } from '../../core/base/result.ts';
 import type { GroupKey } from '../../core/base/types.ts';
 import type { RespawnConfiguration } from '../../core/config/configuration.ts';
 import type { WatchdogView } from '../../core/config/runtime/watchdog.ts';
+import type { HostEnforcement, HostLease } from '../../core/lease/host-lease.ts';
 import type { RespawnView } from '../../core/respawn/program.ts';
 import type {
   AddressConflict,
@@ -40,6 +41,11 @@ export const hostProtocolVersion = 1;
 /** A longer line ends the connection. The largest real message is an inventory of some hundred entries. */
 export const maximumLineBytes = 4 << 20;
 
+/** The daemon's last `setLease`. Without `lease`, it has ordered that none is enforced. */
+export interface LeaseOrder {
+  readonly lease?: HostLease;
+}
+
 export type MessageToHost =
   | {
       readonly type: 'hello';
@@ -49,7 +55,11 @@ export type MessageToHost =
       readonly settings: HostSettings;
       /** Sent by a running daemon that has replaced a lost host. */
       readonly credentials?: GuardianCredentials;
+      /** Likewise. Without it, the order of an earlier daemon stays in force. */
+      readonly leaseOrder?: LeaseOrder;
     }
+  /** A host of an older release ignores this message. Others answer the first one with `enforcement`. */
+  | ({ readonly type: 'lease' } & LeaseOrder)
   /** The keys and links with which the guardian reports to the peer when the daemon is gone. */
   | { readonly type: 'credentials'; readonly credentials: GuardianCredentials }
   | { readonly type: 'run'; readonly operation: Operation }
@@ -116,6 +126,7 @@ export type MessageFromHost =
   | { readonly type: 'services'; readonly services: readonly RespawnView[] }
   /** The state of the watchdog device, which the host feeds. */
   | { readonly type: 'watchdog'; readonly watchdog?: WatchdogView }
+  | { readonly type: 'enforcement'; readonly enforcement: HostEnforcement }
   | { readonly type: 'log'; readonly level: LogLevel; readonly message: Problem }
   /**
    * The machine is about to be reset, and the daemon should write its log to disk. A daemon of an older release does

@@ -47,11 +47,15 @@ const hostSettings = objectWith(
  */
 const credentials = objectWith({ incarnation: string, authentication: anyObject, links: arrayOf(anyObject) });
 
+export const hostLeaseSchema = objectWith({ untilUs: number, limitsAddresses: boolean, exemptGroups: arrayOf(string) });
+const leaseOrder = objectWith({}, { lease: hostLeaseSchema });
+
 /** `state` is `running`, `stop-failed`, or `unknown` if a host died while it held the resource. */
 export const inventoryEntrySchema = objectWith({ group: string, index: number, resource, state: string });
 
 const toHostSchemas: Record<MessageToHost['type'], JSONSchema> = {
-  hello: objectWith({ version: number, guardianSettings, settings: hostSettings }, { credentials }),
+  hello: objectWith({ version: number, guardianSettings, settings: hostSettings }, { credentials, leaseOrder }),
+  lease: leaseOrder,
   credentials: objectWith({ credentials }),
   run: objectWith({ operation }),
   // Adds resources that already run to the inventory.
@@ -102,6 +106,7 @@ const fromHostSchemas: Record<MessageFromHost['type'], JSONSchema> = {
   conflict: objectWith({ conflict: objectWith({ group: string, resource, hardwareAddress: string }) }),
   services: objectWith({ services: arrayOf(anyObject) }),
   watchdog: objectWith({}, { watchdog: objectWith({ device: string, state: string }) }),
+  enforcement: objectWith({ enforcement: objectWith({ limitsAddresses: boolean }, { watchdogMs: number }) }),
   log: objectWith({ level: string, message: objectWith({ code: string, fields: anyObject }) }),
   // Asks the daemon to write its log to disk before a reset. The answer is `logSaved`.
   saveLog: anyObject,

@@ -147,6 +147,7 @@ export function virtualAgentHost(first: HostSettings, clock: Clock, strip: Strip
     setRespawnPrograms: ignored,
     retryRespawnPrograms: ignored,
     setGuardianCredentials: ignored,
+    setLease: ignored,
     keepaliveSent: ignored,
     dismiss: ignored,
   };

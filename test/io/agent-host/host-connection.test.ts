@@ -25,7 +25,7 @@ async function isTaken(settings: Partial<HostSettings>, abilities: object): Prom
   const handlers = {
     ...{ result: nothing, guardianActed: nothing, conflict: nothing, outdated: nothing, fenced: nothing, log: nothing },
     ...{ fenceDeviceProbed: nothing, hookEnded: nothing, services: nothing, watchdog: nothing, closed: nothing },
-    ...{ slow: nothing, hung: nothing },
+    ...{ slow: nothing, hung: nothing, enforcement: nothing },
     syncLog: async () => undefined,
   };
   const terms = { deadtimeMs: 60_000, marginMs: 100, realtime: false, realtimePriority: 1 };
