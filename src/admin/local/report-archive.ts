@@ -15,6 +15,7 @@ import type { Configuration } from '../../core/config/configuration.ts';
 import { readText } from '../../core/config/syntax/decode-text.ts';
 import { configuredSecrets } from '../../daemon/configuration/configured-secrets.ts';
 import { loadConfiguration } from '../../daemon/configuration/load-configuration.ts';
+import { witnessSecrets } from '../../daemon/configuration/witness-credentials.ts';
 import { productVersion } from '../../daemon/version.ts';
 import { exportJournal } from '../../io/journal/export.ts';
 import { readHistory } from '../../io/journal/history-files.ts';
@@ -126,6 +127,7 @@ async function secretsOf(configuration: Configuration | undefined, directories: 
       ? [...configurationFiles, 'authkeys'].flatMap(unparsed)
       : // The archive leaves the site, so every `env` value is masked, whatever its name.
         [...configuredSecrets(configuration), ...Object.values(configuration.environment)]),
+    ...witnessSecrets(join(directories.haDir, 'witness')),
     ...secretsInAttributeFiles(directories.runDir),
     ...(await secretsInJournal(join(directories.stateDir, 'journal'))),
   ];

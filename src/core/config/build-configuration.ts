@@ -63,6 +63,7 @@ export function buildConfiguration(
     respawnPrograms: haCf.respawnPrograms,
     clients: haCf.clients,
     ...(haCf.watchdog === undefined ? {} : { watchdog: haCf.watchdog }),
+    ...(tuning.witness === undefined ? {} : { witness: tuning.witness.configuration }),
     ...fencingOf(haCf, host),
     tuning: effectiveTuning(tuning),
     alerting: effectiveAlerting(tuning, host),

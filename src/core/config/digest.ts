@@ -9,6 +9,7 @@
 import { compareText } from '../base/types.ts';
 import type { Configuration } from './configuration.ts';
 import { defaultValueOf } from './parse/directive-value.ts';
+import { witnessLine } from './runtime/witness.ts';
 import { printTime } from './syntax/values.ts';
 import { settingDirectives, settingLine, type Tuning } from './tuning.ts';
 
@@ -33,6 +34,7 @@ export function digestLinesOf(configuration: Omit<Configuration, 'digest' | 'dig
       .map(({ name, kind, targets }) => `${kind} ${name} ${targets.map((target) => target.address).join(' ')}`)
       .sort(compareText),
     ...(configuration.fencing?.lines ?? []),
+    ...(configuration.witness === undefined ? [] : [witnessLine(configuration.witness)]),
     ...(configuration.resourceManager === 'crm' ? ['crm on'] : []),
     ...sharedSettingLines(configuration.tuning),
     ...configuration.groups.map(

@@ -2,8 +2,10 @@
  * The facts about the machine that the parsers need, such as its network devices, users and installed scripts. The core
  * performs no I/O, so the caller supplies them (`daemon/configuration/machine-facts.ts`).
  */
+
 import type { ResourceConfiguration } from './configuration.ts';
 import type { FenceFile } from './parse/fence-file.ts';
+import type { CredentialName } from './runtime/witness.ts';
 
 /**
  * When the files are checked for another node, most facts are unknown and are left out. The checks that depend on them
@@ -54,6 +56,17 @@ export interface HostFacts {
   /** Returns the paths at which a fence device of this type was not found, or undefined if it is installed. */
   readonly fenceProgramMissing?: (type: string) => { readonly places: string; readonly agent: boolean } | undefined;
   readonly fenceFile?: (path: string) => FenceFile;
+  /** Returns the credentials of the witness in this folder, or undefined if this user may not look into it. */
+  readonly witnessCredentials?: (folder: string) => readonly CredentialFile[] | undefined;
+}
+
+export interface CredentialFile {
+  readonly name: CredentialName;
+  readonly mode: number;
+  /** Why the content is unusable. */
+  readonly fault?: string;
+  /** The last day of a certificate. `daysLeft` is negative once it has expired. */
+  readonly expiry?: { readonly date: string; readonly daysLeft: number };
 }
 
 /** `any` lets every missing device be awaited, and a list only those that it names. */

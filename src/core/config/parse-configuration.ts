@@ -20,6 +20,7 @@ import { resourceManagerOf } from './check/resource-manager.ts';
 import { checkSerial } from './check/serial-speed.ts';
 import { checkServiceAddresses } from './check/service-addresses.ts';
 import { checkGuardianStopTime } from './check/timing.ts';
+import { checkWitness } from './check/witness.ts';
 import type { Authentication, Configuration } from './configuration.ts';
 import type { ConfigurationFile, Finding, Reporter } from './findings.ts';
 import { createReporter, hasErrors, sortFindings, wholeFile } from './findings.ts';
@@ -129,6 +130,7 @@ function parseTexts(texts: ConfigurationTexts, host: HostFacts, reporter: Report
   const groupConfigurations = groups.map(({ group }) => group);
   // A link or ping node must not use an address that moves between the nodes as a resource.
   checkServiceAddresses(haCf, groupConfigurations, reporter);
+  checkWitness(haCf, tuning, groupConfigurations, host, reporter);
   // A serial link must be fast enough for the keepalives, whose size depends on the groups and the signing method.
   if (authentication !== undefined) checkSerial(haCf, groupConfigurations, authentication, reporter);
 

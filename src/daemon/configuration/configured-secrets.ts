@@ -2,10 +2,12 @@
  * Collects the secrets in the files of /etc/ha.d, so that the daemon and `pairbeat report` can mask them in free text.
  * `core/base/secret.ts` defines what a secret is.
  */
+
 import { secretsInRecipient, secretsInSettings, secretsInValue } from '../../core/base/secret.ts';
 import type { AlertTarget, Configuration } from '../../core/config/configuration.ts';
 import { readOcfParameters } from '../../io/agents/ocf-parameters.ts';
 import { secretsOfDevice } from '../../io/fencing/device-output.ts';
+import { witnessSecrets } from './witness-credentials.ts';
 
 export function configuredSecrets(configuration: Configuration): readonly string[] {
   // A device may combine several (`parts`).
@@ -15,6 +17,7 @@ export function configuredSecrets(configuration: Configuration): readonly string
     ...devices.flatMap(secretsOfDevice),
     ...secretsInSettings(configuration.environment),
     ...configuration.alerting.targets.flatMap(secretsOfAlert),
+    ...(configuration.witness === undefined ? [] : witnessSecrets(configuration.witness.credentialsDirectory)),
     ...secretsInArguments(configuration),
     ...secretsInParameterFiles(configuration),
   ];

@@ -4,6 +4,7 @@
  * only local files and the kernel, and never queries a name server, which could block the daemon during a network
  * failure.
  */
+
 import { accessSync, constants, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
 import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
@@ -17,6 +18,7 @@ import { missingFenceProgram } from '../../io/fencing/find-device.ts';
 import { machineAddresses } from '../../io/netlink/machine-addresses.ts';
 import { readFenceFile } from './fence-file.ts';
 import { missingDependency } from './script-dependencies.ts';
+import { examineCredentials } from './witness-credentials.ts';
 
 type MachineFacts = Pick<
   HostFacts,
@@ -40,6 +42,7 @@ type MachineFacts = Pick<
   | 'haCfWritableByOthers'
   | 'fenceProgramMissing'
   | 'fenceFile'
+  | 'witnessCredentials'
 >;
 
 export function machineFacts(haDirectory: string): MachineFacts {
@@ -59,6 +62,7 @@ export function machineFacts(haDirectory: string): MachineFacts {
     fenceProgramMissing: (type) => missingFenceProgram(type, haDirectory),
     // Reads the parameter file that a `stonith` line of ha.cf names.
     fenceFile: readFenceFile,
+    witnessCredentials: examineCredentials,
     scriptExists: (type) => builtInAgentTypes.includes(type) || scriptOf(haDirectory, type) !== undefined,
     // The OCF agent or systemd unit that runs instead of a missing script.
     fallbackAgent: (resource) => installedFallbackFor(resource),

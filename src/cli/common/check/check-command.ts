@@ -11,12 +11,14 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Problem } from '../../../core/base/result.ts';
+import type { Configuration } from '../../../core/config/configuration.ts';
 import type { FencingConfiguration } from '../../../core/config/fencing/fence-device.ts';
 import { type Finding, hasErrors } from '../../../core/config/findings.ts';
 import { findingText } from '../../../core/config/messages/finding-texts.ts';
 import { heartbeatVerdictOf, pairbeatFindings } from '../../../core/config/messages/heartbeat-verdict.ts';
 import { configuredProtection } from '../../../core/config/messages/protection.ts';
 import { renderFinding } from '../../../core/config/messages/render-finding.ts';
+import { configuredFailoverMs } from '../../../core/config/messages/witness-protection.ts';
 import { type LoadedConfiguration, loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { directoriesFrom } from '../../../protocol/directories.ts';
@@ -130,6 +132,7 @@ function jsonAnswer(options: CheckOptions, loaded: LoadedConfiguration, code: nu
             autoFailback: configuration.autoFailback,
             groups: configuration.groups,
             ...fencingAnswer(configuration.fencing),
+            ...witnessAnswer(configuration),
             // `tuning` has Pairbeat's own settings with their defaults, and `parameters` the single-valued directives
             // of ha.cf. `digest` is a hash of the settings that both nodes must share.
             tuning: effectiveTuning(configuration),
@@ -153,6 +156,12 @@ function jsonAnswer(options: CheckOptions, loaded: LoadedConfiguration, code: nu
 function fencingAnswer(fencing: FencingConfiguration | undefined): object {
   if (fencing === undefined) return {};
   return { fencing: { lines: fencing.lines, devices: fencing.devices.map(({ name, type }) => ({ name, type })) } };
+}
+
+function witnessAnswer(configuration: Configuration): object {
+  const { witness } = configuration;
+  if (witness === undefined) return {};
+  return { witness: { ...witness, worstFailoverMs: configuredFailoverMs(configuration, witness) } };
 }
 
 function jsonFinding(finding: Finding): object {

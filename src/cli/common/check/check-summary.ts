@@ -12,9 +12,11 @@
 import type { Configuration, GroupConfiguration, LinkConfiguration } from '../../../core/config/configuration.ts';
 import type { FencingConfiguration } from '../../../core/config/fencing/fence-device.ts';
 import type { ConfiguredProtection } from '../../../core/config/messages/protection.ts';
+import { configuredFailoverMs } from '../../../core/config/messages/witness-protection.ts';
 import { clusterAddressPartOf } from '../../../core/config/resources/cluster-address.ts';
 import { guardianMarginMs } from '../../../core/config/runtime/guardian-margin.ts';
 import { watchdogTimeoutSeconds } from '../../../core/config/runtime/watchdog.ts';
+import type { WitnessConfiguration } from '../../../core/config/runtime/witness.ts';
 import type { Tuning } from '../../../core/config/tuning.ts';
 import { isEncryptionMethod } from '../../../core/transport/auth/mac.ts';
 import { wrap } from '../text.ts';
@@ -35,6 +37,7 @@ export function summarize(configuration: Configuration, protection: ConfiguredPr
   if (configuration.respawnPrograms.length > 0)
     rows.push(['programs', configuration.respawnPrograms.map(respawnText).join('\n')]);
   if (configuration.fencing !== undefined) rows.push(['fencing', fencingText(configuration, configuration.fencing)]);
+  if (configuration.witness !== undefined) rows.push(['witness', witnessText(configuration.witness)]);
   if (configuration.watchdog !== undefined) rows.push(['watchdog', watchdogText(configuration)]);
   // `weaknesses` are sentences that say why the keys in authkeys protect the packets poorly.
   if (authentication.weaknesses.length > 0) rows.push(['WEAK AUTH', authentication.weaknesses.join('\n')]);
@@ -50,7 +53,10 @@ export function summarize(configuration: Configuration, protection: ConfiguredPr
 }
 
 /** With `waitForAll`, a node that boots alone never takes over by itself, so no time is given for the boot. */
-function takeoverText({ timing, fencing, tuning }: Configuration): string {
+function takeoverText(configuration: Configuration): string {
+  const { timing, fencing, tuning, witness } = configuration;
+  if (witness !== undefined)
+    return `at most ${duration(configuredFailoverMs(configuration, witness))} after a node fails, with the vote of the witness`;
   const silence = `after ${duration(timing.deadtimeMs)} of silence`;
   const boot = `at boot after ${duration(timing.initdeadMs)}`;
   if (fencing === undefined) return `${silence}; ${boot}`;
@@ -170,21 +176,31 @@ function respawnText({ kind, user, file, args }: Configuration['respawnPrograms'
   return kind === 'failfast' ? `${program} (failfast: this machine reboots if it exits)` : program;
 }
 
-function fencingText({ tuning, localNode, nodes }: Configuration, { devices }: FencingConfiguration): string {
+function fencingText({ tuning, localNode, nodes, witness }: Configuration, { devices }: FencingConfiguration): string {
   if (devices.length === 0) return 'no device that this node can use';
   const peer = nodes.find((node) => node !== localNode) ?? 'the peer';
   const probed = tuning.fenceProbeIntervalMs === 0 ? 'never' : `every ${duration(tuning.fenceProbeIntervalMs)}`;
+  const race =
+    witness === undefined
+      ? `the node with fewer resources waits ${duration(tuning.fenceDelayMs)} before it fences`
+      : 'only the node with the vote of the witness fences';
   return [
     `${devices.map(({ name }) => name).join(', then ')}: ${tuning.fenceAction} ${peer}, each attempt at most ${duration(tuning.fenceTimeoutMs)}`,
-    `devices are checked ${probed}; the node with fewer resources waits ${duration(tuning.fenceDelayMs)} before it fences`,
+    `devices are checked ${probed}; ${race}`,
     tuning.waitForAll
       ? 'a node that boots alone waits for the peer or an operator (wait_for_all on)'
       : 'a node that boots alone fences the peer, then starts resources (wait_for_all off)',
   ].join('\n');
 }
 
-function watchdogText({ watchdog = '', timing }: Configuration): string {
+function witnessText({ kind, addresses, name }: WitnessConfiguration): string {
+  return `${kind} at ${addresses.join(', ')}; this pair is named ${name}`;
+}
+
+function watchdogText({ watchdog = '', timing, witness }: Configuration): string {
   const seconds = watchdogTimeoutSeconds(timing.deadtimeMs);
+  if (witness !== undefined)
+    return `${watchdog} resets this machine ${seconds} s after its lease has ended, unless its resources have stopped`;
   return `${watchdog} resets this machine after ${seconds} s without a keepalive\nthis does not replace fencing: the peer does not rely on it`;
 }
 

@@ -73,7 +73,11 @@ export function checkFencing(
   const [first] = fenceLines;
   if (first === undefined) {
     const fencingOptions = ['fence_action', 'fence_timeout', 'fence_delay', 'wait_for_all', 'fence_probe_interval'];
-    const written = fencingOptions.map((name) => tuning.scalars.get(name)).find((scalar) => scalar !== undefined);
+    // `wait_for_all` also applies to a witness, and `check/witness.ts` reports `fence_delay`.
+    const idle = fencingOptions.filter(
+      (name) => tuning.witness === undefined || !['fence_delay', 'wait_for_all'].includes(name),
+    );
+    const written = idle.map((name) => tuning.scalars.get(name)).find((scalar) => scalar !== undefined);
     // Without a device, these settings have no effect.
     if (written !== undefined) reporter.report('fence-options-idle', written.place);
     return;
@@ -81,7 +85,8 @@ export function checkFencing(
   checkHosts(haCf, host, reporter);
   checkDevices(haCf, tuning, host, reporter);
   checkSecrets(haCf, host, reporter);
-  checkRiskyOptions(tuning, reporter);
+  // With a witness, only the node that has the vote may fence.
+  if (tuning.witness === undefined) checkRiskyOptions(tuning, reporter);
 }
 
 function checkHosts({ fenceLines, nodes }: ParsedDirectives, host: HostFacts, reporter: Reporter): void {
@@ -139,7 +144,7 @@ function checkDeviceTimes({ type, parameters, place }: FenceLine, tuning: Parsed
   }
   const delayMs = numberValue(tuning, 'fence_delay');
   // One node waits for `fence_delay` so that the other fences first. That fails if the device takes longer.
-  if (delayMs > 0 && times.usualSeconds * 1000 >= delayMs) {
+  if (tuning.witness === undefined && delayMs > 0 && times.usualSeconds * 1000 >= delayMs) {
     const fields = { delay: printTime(delayMs), type, needed: times.usualSeconds, by: times.usualBy };
     reporter.report('fence-delay-short', written('fence_delay'), fields);
   }

@@ -10,7 +10,7 @@ export function checkPingNodes(haCf: ParsedDirectives, host: HostFacts, reporter
   for (const { place, targets } of haCf.pingPlaces) {
     for (const target of targets) {
       const address = target.address.split('%')[0]!;
-      const node = ownerOf(address, haCf, host);
+      const node = nodeWithAddress(address, haCf, host);
       if (node === host.nodeName) reporter.report('ping-is-this-node', place, { address });
       else if (node !== undefined) reporter.report('ping-is-the-other-node', place, { address, node });
     }
@@ -21,7 +21,11 @@ export function checkPingNodes(haCf: ParsedDirectives, host: HostFacts, reporter
  * Returns the cluster node that has this address, judging by loopback addresses, this machine's addresses, the links in
  * ha.cf and /etc/hosts.
  */
-function ownerOf(address: string, { nodes, links }: ParsedDirectives, host: HostFacts): string | undefined {
+export function nodeWithAddress(
+  address: string,
+  { nodes, links }: ParsedDirectives,
+  host: HostFacts,
+): string | undefined {
   if (/^127\.|^::1$/.test(address) || host.addresses?.includes(address)) return host.nodeName;
   const other = nodes.find(({ name }) => name !== host.nodeName)?.name;
   const isLinked = links.some(({ link }) => 'peerAddress' in link && link.peerAddress === address);

@@ -14,7 +14,7 @@ export function checkServiceAddresses(
   groups: readonly GroupConfiguration[],
   reporter: Reporter,
 ): void {
-  const serviceAddresses = new Set(groups.flatMap(({ resources }) => resources.flatMap(addressOf)));
+  const serviceAddresses = serviceAddressesOf(groups);
   for (const { link, place } of haCf.links) {
     const address = 'peerAddress' in link ? link.peerAddress : undefined;
     if (address !== undefined && serviceAddresses.has(address))
@@ -24,6 +24,10 @@ export function checkServiceAddresses(
     const target = targets.find(({ address }) => serviceAddresses.has(address));
     if (target !== undefined) reporter.report('ping-is-a-service-address', place, { address: target.address });
   }
+}
+
+export function serviceAddressesOf(groups: readonly GroupConfiguration[]): ReadonlySet<string> {
+  return new Set(groups.flatMap(({ resources }) => resources.flatMap(addressOf)));
 }
 
 function addressOf({ kind, type, args }: GroupConfiguration['resources'][number]): string[] {

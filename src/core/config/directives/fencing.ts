@@ -38,7 +38,7 @@ export const fencingDirectives = [
     usage: 'time',
     default: '2',
     summary:
-      'If the links fail while both nodes are alive, the node that runs fewer resources waits this long before its first fencing attempt, so that the nodes do not fence each other. Use the same value on both nodes.',
+      'If the links fail while both nodes are alive, the node that runs fewer resources waits this long before its first fencing attempt, so that the nodes do not fence each other. Use the same value on both nodes. It has no effect with a witness.',
   },
   {
     ...common,
@@ -70,5 +70,14 @@ export const fencingDirectives = [
     default: '3600',
     summary:
       'The interval at which each fence device is tested. With 0, a device is tested only at startup and when it is added.',
+  },
+  {
+    ...common,
+    name: 'witness',
+    shape: { kind: 'line' },
+    nodeLocal: false,
+    usage: 'qnetd host[:port] name=name | etcd url[,url...] name=name',
+    summary:
+      'A server outside the pair that picks the node that continues when the nodes lose contact. The name identifies the pair there, and no other pair may use it. The credentials are the files ca.pem, cert.pem, key.pem and user in the folder `witness` of the configuration directory. `pairbeat witness add` writes the line and the files on both nodes. docs/configure/witness.md.',
   },
 ] as const satisfies readonly Directive[];

@@ -7,6 +7,7 @@ import { maskRecipient } from '../../base/secret.ts';
 import type { AlertTarget, Configuration, LinkConfiguration } from '../configuration.ts';
 import type { Directive } from '../directives.ts';
 import { directives, isScalar } from '../directives.ts';
+import { witnessLine } from '../runtime/witness.ts';
 import { printTime } from '../syntax/values.ts';
 import { settingDirectives, settingLine } from '../tuning.ts';
 
@@ -99,9 +100,10 @@ export function describeLink(link: LinkConfiguration): string {
   }
 }
 
-function tuningLines({ tuning, alerting }: Configuration): string[] {
+function tuningLines({ tuning, alerting, witness }: Configuration): string[] {
   return [
     ...settingDirectives.map((directive) => settingLine(directive, tuning[directive.setting])),
+    ...(witness === undefined ? [] : [witnessLine(witness)]),
     `status_exit_code ${tuning.statusExitCode ?? 'condition'}`,
     `monitor_interval ${printTime(tuning.monitoring.intervalMs)}`,
     ...Object.entries(tuning.monitoring.intervalsMs).map(([of, ms]) => `monitor_interval_of ${of} ${printTime(ms)}`),

@@ -15,6 +15,7 @@ import { monitoringTexts } from './findings/monitoring.ts';
 import { pingTexts } from './findings/ping.ts';
 import { programTexts } from './findings/programs.ts';
 import { valueTexts } from './findings/values.ts';
+import { witnessTexts } from './findings/witness.ts';
 
 export interface FindingText {
   readonly severity: Severity;
@@ -38,6 +39,7 @@ const texts = {
   ...pingTexts,
   ...programTexts,
   ...fencingTexts,
+  ...witnessTexts,
   ...authkeysTexts,
   ...haresourcesTexts,
   ...monitoringTexts,

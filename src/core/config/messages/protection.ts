@@ -1,11 +1,14 @@
 /**
  * Judges from the configuration files how well a pair is protected against running a resource on both nodes, for
- * `pairbeat check`. PROTECTED means that a fence device confirms that the peer is off before its resources are started.
+ * `pairbeat check`. PROTECTED means that a fence device confirms that the peer is off before its resources are started,
+ * or that a witness picks the survivor and the other node's lease is enforced (`witness-protection.ts`).
  * UNPROTECTED means that silence alone causes a takeover. CANNOT FAIL OVER means that no automatic takeover is
  * possible.
  */
+
 import type { Configuration } from '../configuration.ts';
 import type { FencingConfiguration } from '../fencing/fence-device.ts';
+import { witnessProtection } from './witness-protection.ts';
 
 export interface ConfiguredProtection {
   readonly state: 'PROTECTED' | 'UNPROTECTED' | 'CANNOT FAIL OVER';
@@ -30,7 +33,11 @@ export function configuredProtection(configuration: Configuration, hasCib = fals
       advice: 'name the second machine on the node line of ha.cf on both nodes',
     };
   }
-  if (configuration.fencing !== undefined) return withFencing(configuration, configuration.fencing);
+  const { witness, fencing } = configuration;
+  const byWitness = witness === undefined ? undefined : witnessProtection(configuration, witness);
+  // A witness with enforcement needs no device. Without enforcement, the devices decide.
+  if (byWitness !== undefined && (byWitness.state === 'PROTECTED' || fencing === undefined)) return byWitness;
+  if (fencing !== undefined) return withFencing(configuration, fencing);
   // Several links over one device share its cable.
   const devices = [...new Set(configuration.links.map(({ device }) => device))];
   return {
@@ -39,8 +46,8 @@ export function configuredProtection(configuration: Configuration, hasCib = fals
       "no fence device: after deadtime of silence, the peer's groups are started without proof that the peer has stopped",
     advice:
       devices.length > 1
-        ? `add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md); links over ${devices.length} devices make a split brain unlikely if they use separate cables and switches`
-        : `add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md), and a link over another network; with only ${devices.join()}, one broken cable causes a split brain`,
+        ? `add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md) or a witness (pairbeat witness add); links over ${devices.length} devices make a split brain unlikely if they use separate cables and switches`
+        : `add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md) or a witness (pairbeat witness add), and a link over another network; with only ${devices.join()}, one broken cable causes a split brain`,
   };
 }
 

@@ -2,6 +2,7 @@
  * Handles the directives whose arguments belong together, such as `ucast`, `mcast`, `respawn`, `apiauth` and `stonith`.
  * It checks that the required arguments are present, and passes the line to the parser for that directive.
  */
+
 import { unsupportedMedia } from '../directives/links.ts';
 import type { Directive } from '../directives.ts';
 import type { Line, Word } from '../syntax/lexer.ts';
@@ -15,6 +16,7 @@ import { parseMonitorInterval } from './monitor-intervals.ts';
 import type { ParserContext } from './parsed-directives.ts';
 import { parsePingGroup } from './ping-line.ts';
 import { parseRespawnLine } from './respawn-line.ts';
+import { parseWitnessLine } from './witness-line.ts';
 
 export function parseLineDirective(
   context: ParserContext,
@@ -48,6 +50,7 @@ export function parseLineDirective(
   else if (directive.name === 'respawn' || directive.name === 'failfast') parseRespawnLine(context, directive, words);
   else if (directive.name === 'apiauth') parseApiauth(context, words);
   else if (directive.name === 'watchdog') parseWatchdog(context, words);
+  else if (directive.name === 'witness') parseWitnessLine(context, directive, line);
   else if (directive.name === 'monitor_interval_of') parseMonitorInterval(context, directive, words);
   else if (directive.name.startsWith('alert_')) parseAlert(context, directive, words);
   else if (directive.name.startsWith('stonith')) parseFenceLine(context, directive, words);

@@ -3,6 +3,7 @@
  * value of every single-valued directive, and the nodes, links and other lists in file order. It has no defaults yet.
  * The checks in `check/` and `build-configuration.ts` read it.
  */
+
 import type {
   AlertTarget,
   BuiltInProgramConfiguration,
@@ -14,6 +15,8 @@ import type {
 } from '../configuration.ts';
 import type { Place, Reporter } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';
+import type { WitnessConfiguration } from '../runtime/witness.ts';
+import type { WitnessAddress } from '../syntax/witness-address.ts';
 import type { FenceLine } from './fence-line.ts';
 
 export interface Scalar {
@@ -25,6 +28,12 @@ export interface Scalar {
 
 export interface NamedPlace {
   readonly name: string;
+  readonly place: Place;
+}
+
+export interface WitnessLine {
+  readonly configuration: WitnessConfiguration;
+  readonly addresses: readonly (WitnessAddress & { readonly place: Place })[];
   readonly place: Place;
 }
 
@@ -47,6 +56,7 @@ export interface ParsedDirectives {
   /** The `stonith` and `stonith_host` lines, including those for the peer. */
   readonly fenceLines: FenceLine[];
   watchdog: string | undefined;
+  witness: WitnessLine | undefined;
   /** The `monitor_interval_of` lines of pairbeat.conf. */
   readonly monitorIntervals: { readonly name: string; readonly intervalMs: number; readonly place: Place }[];
   /** The recipients from the `alert_*` lines of pairbeat.conf. */
@@ -80,6 +90,7 @@ export function emptyParsedDirectives(): ParsedDirectives {
     clients: [],
     fenceLines: [],
     watchdog: undefined,
+    witness: undefined,
     monitorIntervals: [],
     alerts: [],
     ownAddressLinks: 0,

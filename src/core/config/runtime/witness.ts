@@ -29,3 +29,12 @@ export interface WitnessSettings {
 export function witnessSettings({ kind, addresses, name }: WitnessConfiguration): WitnessSettings {
   return { id: `${kind} ${[...addresses].sort().join(',')} ${name}`, keepsState: kind === 'etcd' };
 }
+
+/** The files that the folder of the credentials may contain. */
+export const credentialNames = ['ca.pem', 'cert.pem', 'key.pem', 'user'] as const;
+export type CredentialName = (typeof credentialNames)[number];
+
+/** Returns the line of pairbeat.conf for this witness, in the form that the two nodes compare. */
+export function witnessLine({ kind, addresses, name }: Omit<WitnessConfiguration, 'credentialsDirectory'>): string {
+  return `witness ${kind} ${[...addresses].sort().join(',')} name=${name}`;
+}

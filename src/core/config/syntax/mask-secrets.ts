@@ -20,6 +20,7 @@ export function withoutSecrets(line: Line): Line {
   const source = sourceOf(line).slice(0, maxLineLength + 1);
   const match = beforeSecret.exec(source);
   if (match !== null) return { ...line, source: `${match[1]}${mask}` };
+  if (/^\s*witness\s/.test(source)) return { ...line, source: withoutWitnessPassword(source) };
   const [, name = '', rest = ''] = /^(\s*[^\s#]+)(.*)$/.exec(source) ?? [];
   const known =
     (line.file === 'ha.cf' || line.file === 'pairbeat.conf') && findDirective(line.file, name.trim()) !== undefined;
@@ -29,6 +30,12 @@ export function withoutSecrets(line: Line): Line {
     source: name + rest.replace(/#.*$/, '').replace(/[^\s,]+/g, (word) => (isPlain(word) ? word : mask)),
   };
 }
+
+/** A password does not belong in a `witness` line, but users put it before an `@` or after `password=`. */
+const withoutWitnessPassword = (source: string): string =>
+  source
+    .replace(/^(\s*witness\s+(?:(?:etcd|qnetd)\s+)?(?:\w+:\/\/)?).*@/i, `$1${mask}@`)
+    .replace(/\b((?:user|pass)\w*=)\S+/gi, `$1${mask}`);
 
 /** Returns true for numbers, times and booleans, which most directives take and which are unlikely to be passwords. */
 const isPlain = (word: string): boolean => /^(?:\d{1,6}(?:\.\d+)?(?:ms|us|s)?|on|off|yes|no|true|false)$/i.test(word);

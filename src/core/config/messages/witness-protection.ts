@@ -1,0 +1,40 @@
+/**
+ * Judges from the configuration files how well a witness protects a pair, and how long a failover can take, for
+ * `pairbeat check`. The witness picks the survivor. The pair is PROTECTED only if something also ends the resources of
+ * the other node: a watchdog, or the kernel if all resources are addresses.
+ */
+import type { Configuration } from '../configuration.ts';
+import { firstService } from '../resources/services.ts';
+import { type Enforcement, worstFailoverMs } from '../runtime/lease-timing.ts';
+import { watchdogTimeoutSeconds } from '../runtime/watchdog.ts';
+import { type WitnessConfiguration, witnessSettings } from '../runtime/witness.ts';
+
+/** Returns what would end this node's resources at the end of its lease. */
+export function configuredEnforcement({ groups, resourceManager, watchdog, timing }: Configuration): Enforcement {
+  if (resourceManager === 'haresources' && firstService(groups) === undefined) return { kind: 'lifetime' };
+  if (watchdog === undefined) return { kind: 'none' };
+  return { kind: 'watchdog', timeoutMs: watchdogTimeoutSeconds(timing.deadtimeMs) * 1000 };
+}
+
+/** Returns the longest time from the failure of a node until its peer begins to start the resources. */
+export function configuredFailoverMs(configuration: Configuration, witness: WitnessConfiguration): number {
+  const { keepsState } = witnessSettings(witness);
+  return worstFailoverMs(configuration.timing.deadtimeMs, configuredEnforcement(configuration), keepsState);
+}
+
+export function witnessProtection(
+  configuration: Configuration,
+  { kind }: WitnessConfiguration,
+): { readonly state: 'PROTECTED' | 'UNPROTECTED'; readonly reason: string; readonly advice: string } {
+  const enforcement = configuredEnforcement(configuration);
+  const picks = `the witness (${kind}) picks the node that continues`;
+  if (enforcement.kind === 'none')
+    return {
+      state: 'UNPROTECTED',
+      reason: `${picks}, but without a watchdog nothing stops a resource other than an address on a node that hangs`,
+      advice: 'add `watchdog /dev/watchdog` to ha.cf on both nodes, or a fence device (docs/configure/witness.md)',
+    };
+  const ends =
+    enforcement.kind === 'watchdog' ? 'the watchdog resets the other' : 'the kernel of the other removes its addresses';
+  return { state: 'PROTECTED', reason: `${picks}, and ${ends} before the takeover`, advice: 'nothing' };
+}
