@@ -91,7 +91,8 @@ describe('pairbeat check', () => {
     expect(code).toBe(6);
   });
 
-  const device = 'add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md)';
+  const device =
+    'add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md) or a witness (pairbeat witness add)';
   test.each([
     [
       ['bcast eth0'],
