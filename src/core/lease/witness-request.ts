@@ -19,7 +19,10 @@ export type WitnessRequest = 'check' | 'claim' | 'release' | 'seize';
  * moment between the request and the answer. A witness that keeps state promises more: the peer cannot claim it until
  * this node sends `release`, and no earlier request that is still on its way can change that. `unrecorded` means that
  * such a witness has no record of the pair, so nobody gets the vote.
+ *
+ * A witness without state sets `isUnbroken` with `self` if the previous answer was `self` too, and the peer cannot have
+ * had the vote in between. After a new connection, it cannot know that.
  */
 export type WitnessAnswer =
-  | { readonly ok: true; readonly holder: 'self' | 'peer' | 'nobody' | 'unrecorded' }
+  | { readonly ok: true; readonly holder: 'self' | 'peer' | 'nobody' | 'unrecorded'; readonly isUnbroken?: boolean }
   | { readonly ok: false; readonly problem: Problem };
