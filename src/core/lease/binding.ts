@@ -1,0 +1,69 @@
+/**
+ * Decides whether this node is bound to a lease, and which terms it announces. A node binds itself when the peer has
+ * the same witness. It is free again only when the peer has stored that it promises nothing. So a witness can be added
+ * or removed node by node, and the peer never relies on a lease that this node ignores.
+ */
+import type { Enforcement } from '../config/runtime/lease-timing.ts';
+import { emptyRecord } from './record.ts';
+import { extendLease, isOnDisk, type LeaseStep } from './state.ts';
+import { encodeTerms, type LeaseTerms } from './terms.ts';
+
+export function settleBinding(step: LeaseStep): void {
+  const { state, facts } = step;
+  // A release without leases relies on none, and promises nothing.
+  if (facts.peerIs === 'older') {
+    state.record = emptyRecord;
+    state.exchange.received = undefined;
+  }
+  const witness = commonWitness(step);
+  if (witness !== undefined && state.record.bound === undefined && facts.peerIs === 'up') {
+    state.record = { ...state.record, bound: { witness, deadtimeMs: facts.deadtimeMs } };
+    // The first lease needs no grant, because the peer's wait begins only when it receives the terms.
+    extendLease(step, state.nowUs);
+  }
+  const isBound = state.record.bound !== undefined && isOnDisk(state, ({ bound }) => bound !== undefined);
+  const { deadtimeMs } = facts;
+  announce(
+    step,
+    witness !== undefined && isBound ? { witness, deadtimeMs, enforcement: enforcementOf(step) } : undefined,
+  );
+}
+
+/** Returns the ID of the witness if both nodes have it. Until the peer is heard, the stored agreement counts. */
+function commonWitness({ state, facts }: LeaseStep): string | undefined {
+  const peerWitness = state.exchange.received?.witness ?? state.record.bound?.witness;
+  return facts.witness?.id === peerWitness ? peerWitness : undefined;
+}
+
+/** Returns the quickest enforcement that covers all resources. */
+function enforcementOf({ state: { hostEnforcement }, facts }: LeaseStep): Enforcement {
+  if (hostEnforcement?.limitsAddresses === true && facts.resources?.areAllAddresses === true)
+    return { kind: 'lifetime' };
+  const timeoutMs = hostEnforcement?.watchdogMs;
+  return timeoutMs === undefined ? { kind: 'none' } : { kind: 'watchdog', timeoutMs };
+}
+
+/** Sets the terms. Until the peer has stored them, it may have the old or the new ones, so this node keeps to both. */
+function announce({ state }: LeaseStep, terms: LeaseTerms | undefined): void {
+  const { exchange } = state;
+  if (encodeTerms(terms) === encodeTerms(exchange.terms)) return;
+  exchange.terms = terms;
+  exchange.termsSinceUs = state.nowUs;
+  exchange.areTermsAgreed = false;
+  const { bound } = state.record;
+  if (bound === undefined || terms === undefined) return;
+  const witness = terms.witness === bound.witness ? bound.witness : '';
+  state.record = { ...state.record, bound: { witness, deadtimeMs: Math.min(bound.deadtimeMs, terms.deadtimeMs) } };
+}
+
+/** Called when the peer has stored the current terms. */
+export function termsAgreed(step: LeaseStep): void {
+  const { state } = step;
+  const { terms } = state.exchange;
+  const { bound: _former, ...unbound } = state.record;
+  state.exchange.areTermsAgreed = true;
+  if (terms !== undefined)
+    state.record = { ...unbound, bound: { witness: terms.witness, deadtimeMs: terms.deadtimeMs } };
+  // There are also no terms while the binding is being written to disk, and that must not end it.
+  else if (commonWitness(step) === undefined) state.record = unbound;
+}

@@ -1,0 +1,52 @@
+/**
+ * Lets a node cede its vote to the peer, which then needs no witness to keep its lease or to take over. The standby
+ * does that while neither node reaches the witness, so that the active node survives the standby's failure. A node also
+ * does it when it leaves the cluster.
+ *
+ * A cession is a promise, on disk, neither to use the witness's vote nor to take over. It ends only when the peer has
+ * confirmed that it no longer relies on it.
+ */
+import type { LeaseMessage } from './message.ts';
+import { isOnDisk, type LeaseState, type LeaseStep } from './state.ts';
+import { isActiveNode, isTogether } from './turn.ts';
+
+/** Returns whether this node tells the peer that it may use this node's vote. */
+export function isOffering(state: LeaseState): boolean {
+  return state.record.hasCeded && state.cession.isOffered && isOnDisk(state, ({ hasCeded }) => hasCeded);
+}
+
+/** Offers or recalls the vote. While the nodes are apart, nothing changes: the peer may depend on the vote just then. */
+export function settleCession(step: LeaseStep): void {
+  const { state, facts } = step;
+  if (facts.peerIs !== 'up' || !isTogether(step)) return;
+  const isOffered = shouldCede(step);
+  if (isOffered === (state.record.hasCeded && state.cession.isOffered)) return;
+  state.cession = { isOffered, sinceUs: state.nowUs };
+  if (isOffered) state.record = { ...state.record, hasCeded: true };
+  const code = isOffered ? 'witness-vote-ceded' : 'witness-vote-recalled';
+  step.effects.push({ type: 'log', level: 'notice', message: { code, fields: { peer: facts.peer } } });
+}
+
+function shouldCede(step: LeaseStep): boolean {
+  const { state, facts } = step;
+  if (state.exchange.terms === undefined || facts.isPeerLeaving) return false;
+  if (facts.isLeaving) return facts.serves === 0;
+  const isWitnessLost = state.witness.problem !== undefined && state.exchange.received?.flags.includes('no-witness');
+  return isWitnessLost === true && !isActiveNode(step);
+}
+
+/** Takes or returns the peer's vote, and ends this node's cession if the peer has read the recall and returned it. */
+export function readCession({ state }: LeaseStep, { flags, echoUs }: LeaseMessage): void {
+  const { cession, record } = state;
+  const isReturned = !cession.isOffered && echoUs > cession.sinceUs && !flags.includes('holds-cession');
+  state.record = { ...record, holdsCession: flags.includes('cedes'), hasCeded: record.hasCeded && !isReturned };
+}
+
+/** Returns whether the peer could be given the only vote, and does not have it yet. */
+export function canCede(step: LeaseStep): boolean {
+  const { state, facts } = step;
+  if (state.exchange.terms === undefined || facts.peerIs !== 'up' || facts.isPeerLeaving || !isTogether(step))
+    return false;
+  const isTaken = isOffering(state) && state.exchange.received?.flags.includes('holds-cession') === true;
+  return !isTaken || state.record.holdsCession;
+}

@@ -1,0 +1,33 @@
+/**
+ * The part of the lease machine's state that survives the daemon, in `lease.json`. A node announces a promise only
+ * after it is on disk, so that a restart cannot break it.
+ */
+import type { LeaseTerms } from './terms.ts';
+
+export const leaseFile = 'lease.json';
+
+export interface LeaseRecord {
+  /**
+   * Present while this node is bound: it runs resources only under a lease, because the peer may rely on that. The
+   * values are those that the peer is known to have stored. `witness` is empty if that is in doubt.
+   */
+  readonly bound?: { readonly witness: string; readonly deadtimeMs: number };
+  /** The terms that the peer last announced. Without them, no vote permits a takeover. */
+  readonly peerTerms?: LeaseTerms;
+  /** The longest that a lease which this node has granted, and its enforcement, can still last. */
+  readonly promiseMs: number;
+  /** This node has ceded its vote. It neither asks the witness nor takes over until the peer has returned the vote. */
+  readonly hasCeded: boolean;
+  /** The peer has ceded its vote to this node. That counts only until this machine reboots. */
+  readonly holdsCession: boolean;
+}
+
+export const emptyRecord: LeaseRecord = { promiseMs: 0, hasCeded: false, holdsCession: false };
+
+export function isSameRecord(left: LeaseRecord, right: LeaseRecord): boolean {
+  return left === right || recordText(left) === recordText(right);
+}
+
+export function recordText({ bound, peerTerms, promiseMs, hasCeded, holdsCession }: LeaseRecord): string {
+  return JSON.stringify({ bound, peerTerms, promiseMs, hasCeded, holdsCession });
+}

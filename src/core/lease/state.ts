@@ -1,0 +1,162 @@
+/**
+ * The state of the lease machine (step.ts), and the small questions that several of its rules ask. Times are on the
+ * boot-time clock, which includes suspend.
+ */
+import type { Problem } from '../base/result.ts';
+import { type Microseconds, usPerMs } from '../base/types.ts';
+import { type LeaseTiming, leaseTiming } from '../config/runtime/lease-timing.ts';
+import type { LeaseEffect, LeaseFacts } from './events.ts';
+import type { HostEnforcement, HostLease } from './host-lease.ts';
+import type { LeaseMessage } from './message.ts';
+import { emptyRecord, type LeaseRecord } from './record.ts';
+import type { LeaseTerms } from './terms.ts';
+import type { LeaseView } from './view.ts';
+import type { WitnessAnswer, WitnessRequest } from './witness-request.ts';
+
+export interface LeaseState {
+  nowUs: Microseconds;
+  /** When the next `timer` event is due. */
+  deadlineUs: Microseconds | undefined;
+  /** The end of this node's lease. */
+  untilUs: Microseconds;
+  /** Until this time, a lease that this node has granted, or its enforcement, may still be running. */
+  promisedUntilUs: Microseconds;
+  /** The length of the lease that a planned restart needs, or 0. */
+  restartLeaseMs: number;
+  record: LeaseRecord;
+  readonly disk: DiskState;
+  readonly exchange: ExchangeState;
+  /** While `record.hasCeded`: whether this node offers its vote or recalls it, and since when. */
+  cession: { readonly isOffered: boolean; readonly sinceUs: Microseconds };
+  readonly witness: WitnessState;
+  hostEnforcement: HostEnforcement | undefined;
+  /** What the agent host and the node machine were last told. */
+  hostLease: HostLease | undefined;
+  hasOrderedHost: boolean;
+  view: LeaseView | undefined;
+}
+
+export interface DiskState {
+  stored: LeaseRecord;
+  /** The record that is being written. After a failed write, the disk may have it or the stored one. */
+  unconfirmed: LeaseRecord | undefined;
+  /** No write begins before this time. It is infinite while one is in progress. */
+  nextWriteUs: Microseconds;
+}
+
+export interface ExchangeState {
+  /** The terms that this node announces, and when they last changed. */
+  terms: LeaseTerms | undefined;
+  termsSinceUs: Microseconds;
+  /** The peer has stored these terms. */
+  areTermsAgreed: boolean;
+  /** The peer's newest message. */
+  received: (LeaseMessage & { readonly generation: number }) | undefined;
+  /** When this node sent the last request that the peer has granted, or 0. */
+  grantedUs: Microseconds;
+  number: number;
+  sentUs: Microseconds;
+  /** The content of the last message, so that a change is sent at once. */
+  sentStatement: string;
+}
+
+export interface Vote {
+  /** Since when this node is known to have had the vote without a break. */
+  readonly sinceUs: Microseconds;
+  /** When it sent the last request that confirmed the vote. */
+  readonly confirmedUs: Microseconds;
+  /** The peer may have had the vote until `sinceUs`, and with it a lease that this node did not grant. */
+  readonly isContested: boolean;
+  /** The vote holds without a confirmation, until this node releases it. */
+  readonly isLasting: boolean;
+}
+
+export interface WitnessState {
+  /** The ID of the witness to which the rest applies. */
+  id: string;
+  pending: { readonly id: number; readonly request: WitnessRequest; readonly askedUs: Microseconds } | undefined;
+  nextId: number;
+  last: { readonly request: WitnessRequest; readonly askedUs: Microseconds } | undefined;
+  /** Who had the vote according to the last answer, and how long that answer took. */
+  holder: Extract<WitnessAnswer, { ok: true }>['holder'] | undefined;
+  answerUs: Microseconds;
+  /** The number of requests in a row that have failed, and why the witness counts as unreachable. */
+  failures: number;
+  problem: { readonly cause: Problem; readonly sinceUs: Microseconds } | undefined;
+  vote: Vote | undefined;
+  /** When this node stopped using its last vote. */
+  droppedUs: Microseconds;
+  /** The peer has had the vote since the nodes were last together. */
+  wasOutvoted: boolean;
+}
+
+export const createWitnessState = (id: string, nextId: number): WitnessState => ({
+  id,
+  pending: undefined,
+  nextId,
+  last: undefined,
+  holder: undefined,
+  answerUs: 0,
+  failures: 0,
+  problem: undefined,
+  vote: undefined,
+  droppedUs: 0,
+  wasOutvoted: false,
+});
+
+export function createLease(): LeaseState {
+  return {
+    nowUs: 0,
+    deadlineUs: undefined,
+    untilUs: 0,
+    promisedUntilUs: 0,
+    restartLeaseMs: 0,
+    record: emptyRecord,
+    disk: { stored: emptyRecord, unconfirmed: undefined, nextWriteUs: 0 },
+    exchange: {
+      terms: undefined,
+      termsSinceUs: 0,
+      areTermsAgreed: false,
+      received: undefined,
+      grantedUs: 0,
+      number: 0,
+      sentUs: 0,
+      sentStatement: '',
+    },
+    cession: { isOffered: false, sinceUs: 0 },
+    witness: createWitnessState('', 1),
+    hostEnforcement: undefined,
+    hostLease: undefined,
+    hasOrderedHost: false,
+    view: undefined,
+  };
+}
+
+/** One step of the machine: its state, the facts, and the effects so far. */
+export interface LeaseStep {
+  readonly state: LeaseState;
+  readonly facts: LeaseFacts;
+  readonly effects: LeaseEffect[];
+}
+
+export const isLeaseValid = ({ nowUs, untilUs }: LeaseState): boolean => nowUs < untilUs;
+
+/** Returns the timeouts in force. A longer deadtime applies only once the peer has stored it. */
+export function timingOf({ state, facts }: LeaseStep): LeaseTiming {
+  return leaseTiming(Math.min(facts.deadtimeMs, state.record.bound?.deadtimeMs ?? facts.deadtimeMs));
+}
+
+/** Extends the lease to one lease length after `requestedUs`. */
+export function extendLease(step: LeaseStep, requestedUs: Microseconds): void {
+  step.state.untilUs = Math.max(step.state.untilUs, requestedUs + timingOf(step).leaseMs * usPerMs);
+}
+
+/** Returns whether the condition holds for every record that a restarted daemon could find on the disk. */
+export function isOnDisk({ disk }: LeaseState, condition: (record: LeaseRecord) => boolean): boolean {
+  return condition(disk.stored) && (disk.unconfirmed === undefined || condition(disk.unconfirmed));
+}
+
+/** Asks for a `timer` event at that time, unless it has passed. */
+export function wakeAt(state: LeaseState, atUs: Microseconds): void {
+  if (atUs > state.nowUs && atUs < (state.deadlineUs ?? Number.POSITIVE_INFINITY)) state.deadlineUs = atUs;
+}

@@ -1,0 +1,158 @@
+/**
+ * The entry point of the lease machine, which protects a pair with a witness. Such a node runs resources only under a
+ * lease. The peer renews it (exchange.ts), or else the witness's vote does (vote.ts), and the agent host has a watchdog
+ * or the kernel enforce its end. So the node with the vote can take over once the peer's lease has ended (takeover.ts).
+ *
+ * engine.ts calls `stepLease` with one event. It changes the state in place and returns effects. As in the node machine,
+ * the rules depend only on the state. The agent host is the separate process that runs resource agents.
+ */
+import { unreachable } from '../base/assert.ts';
+import { type Microseconds, usPerMs, usPerSecond } from '../base/types.ts';
+import { settleBinding } from './binding.ts';
+import { canCede, settleCession } from './cession.ts';
+import type { LeaseEffect, LeaseEvent, LeaseFacts } from './events.ts';
+import { receiveLeaseMessage, sendLeaseMessage } from './exchange.ts';
+import type { HostLease } from './host-lease.ts';
+import { emptyRecord, isSameRecord, type LeaseRecord, recordText } from './record.ts';
+import { isLeaseValid, type LeaseState, type LeaseStep, wakeAt } from './state.ts';
+import { extendLeaseAlone, hasVote, peerEndedBy, takeoverAbility } from './takeover.ts';
+import type { LeaseView } from './view.ts';
+import { askWitness, readAnswer, settleVote } from './vote.ts';
+
+const writeAgainUs = usPerSecond;
+
+export function stepLease(state: LeaseState, event: LeaseEvent, facts: LeaseFacts): LeaseEffect[] {
+  const step: LeaseStep = { state, facts, effects: [] };
+  state.nowUs = Math.max(state.nowUs, event.nowUs);
+  state.deadlineUs = undefined;
+  // The node machine must learn of the end of a lease, even if this very event begins a new one.
+  if (state.view?.isValid === true && !isLeaseValid(state)) publishView(step, { ...currentView(step), isValid: false });
+  const replies = applyEvent(step, event);
+  settleBinding(step);
+  settleCession(step);
+  settleVote(step);
+  askWitness(step);
+  const isBound = state.record.bound !== undefined;
+  if (isBound) extendLeaseAlone(step);
+  // The agent host gets the lease first, because it refuses starts without one.
+  orderHost(step, isBound ? hostLeaseOf(step) : undefined);
+  sendLeaseMessage(step, replies, isInUse(state, facts.witness !== undefined));
+  writeRecord(step);
+  publishView(step, isBound ? currentView(step) : undefined);
+  if (isBound) wakeAt(state, state.untilUs);
+  return step.effects;
+}
+
+/** Returns false for a pair without a witness. The machine then needs no events other than the peer's messages. */
+export function isInUse({ record }: LeaseState, hasWitness: boolean): boolean {
+  return hasWitness || record.bound !== undefined || record.hasCeded || record.peerTerms !== undefined;
+}
+
+/** Returns the view with which the node machine boots. */
+export function viewAtBoot(
+  record: LeaseRecord | undefined,
+  hostLease: HostLease | undefined,
+  nowUs: Microseconds,
+): LeaseView | undefined {
+  if (record?.bound === undefined) return undefined;
+  const isValid = nowUs < (hostLease?.untilUs ?? 0);
+  return { isValid, hasVote: false, canCede: false, ability: 'unasked', peerAbility: 'unbound' };
+}
+
+/** Returns how many replies the event asks for. */
+function applyEvent(step: LeaseStep, event: LeaseEvent): number {
+  const { state } = step;
+  switch (event.type) {
+    case 'message':
+      return receiveLeaseMessage(step, event.message);
+    case 'boot':
+      boot(step, event.record ?? emptyRecord, event.hostLease);
+      break;
+    case 'witnessAnswer':
+      readAnswer(step, event.id, event.answer);
+      break;
+    case 'hostEnforcement':
+      state.hostEnforcement = event.enforcement;
+      break;
+    case 'recordPersisted':
+      if (event.ok) Object.assign(state.disk, { stored: state.disk.unconfirmed, unconfirmed: undefined });
+      state.disk.nextWriteUs = state.nowUs + (event.ok ? 0 : writeAgainUs);
+      break;
+    case 'restartPlanned':
+      state.restartLeaseMs = event.leaseMs;
+      break;
+    case 'timer':
+      break;
+    default:
+      unreachable(event, 'stepLease');
+  }
+  return 0;
+}
+
+function boot(step: LeaseStep, record: LeaseRecord, hostLease: HostLease | undefined): void {
+  const { state } = step;
+  const { nowUs } = state;
+  state.record = record;
+  state.disk.stored = record;
+  // The previous daemon may have renewed the peer's lease until a moment ago.
+  state.promisedUntilUs = nowUs + record.promiseMs * usPerMs;
+  state.cession = { isOffered: record.hasCeded, sinceUs: nowUs };
+  state.exchange.termsSinceUs = nowUs;
+  state.hostLease = hostLease;
+  state.untilUs = hostLease?.untilUs ?? 0;
+  state.view = viewAtBoot(record, hostLease, nowUs);
+}
+
+function hostLeaseOf(step: LeaseStep): HostLease {
+  const { state, facts } = step;
+  const { untilUs, hostLease: before, exchange } = state;
+  const { resources } = facts;
+  const exempt = before?.exemptGroups ?? [];
+  if (resources === undefined)
+    return { untilUs, limitsAddresses: before?.limitsAddresses ?? false, exemptGroups: exempt };
+  // The peer may rely on the lifetimes until it has stored terms without them.
+  const wasPromised = !exchange.areTermsAgreed || exchange.terms?.enforcement.kind === 'lifetime';
+  const limitsAddresses = resources.areAllAddresses || (before?.limitsAddresses === true && wasPromised);
+  // An unmanaged group may outlive the lease only if the peer knows that, or is off.
+  const isSafe = resources.isKnownToPeer || (facts.peerIs !== 'up' && hasVote(step));
+  const wasExempt = new Set(exempt);
+  return { untilUs, limitsAddresses, exemptGroups: resources.unmanaged.filter((key) => isSafe || wasExempt.has(key)) };
+}
+
+function orderHost({ state, effects }: LeaseStep, lease: HostLease | undefined): void {
+  // A new daemon repeats the previous one's order, because the agent host reports its enforcement only then.
+  const isKnown = lease === undefined || state.hasOrderedHost;
+  if (isKnown && JSON.stringify(lease) === JSON.stringify(state.hostLease)) return;
+  state.hostLease = lease;
+  state.hasOrderedHost = true;
+  effects.push({ type: 'hostLease', lease });
+}
+
+/** Writes the record if it has changed. A failed write is repeated with the same content, until the disk is certain. */
+function writeRecord({ state, effects }: LeaseStep): void {
+  const { disk } = state;
+  if (disk.unconfirmed === undefined && isSameRecord(disk.stored, state.record)) return;
+  if (state.nowUs < disk.nextWriteUs) return wakeAt(state, disk.nextWriteUs);
+  disk.unconfirmed ??= state.record;
+  disk.nextWriteUs = Number.POSITIVE_INFINITY;
+  effects.push({ type: 'persistLease', content: recordText(disk.unconfirmed) });
+}
+
+function currentView(step: LeaseStep): LeaseView {
+  const { state } = step;
+  const endedBy = peerEndedBy(step);
+  return {
+    isValid: isLeaseValid(state),
+    hasVote: hasVote(step),
+    ...(endedBy === undefined ? {} : { peerEndedBy: endedBy }),
+    canCede: canCede(step),
+    ability: takeoverAbility(step),
+    peerAbility: state.exchange.received?.ability ?? 'unbound',
+  };
+}
+
+function publishView({ state, effects }: LeaseStep, view: LeaseView | undefined): void {
+  if (JSON.stringify(view) === JSON.stringify(state.view)) return;
+  state.view = view;
+  effects.push({ type: 'view', view });
+}

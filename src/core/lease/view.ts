@@ -1,0 +1,34 @@
+/**
+ * What the lease machine (step.ts) tells the node machine, which decides on fencing and resources. The view has no
+ * timestamps, so it changes only when a decision may change. Journals record it, so its names must stay.
+ */
+import type { Enforcement } from '../config/runtime/lease-timing.ts';
+
+export const takeoverAbilities = [
+  ...['watchdog', 'lifetime', 'none'],
+  ...['unbound', 'ceded', 'unasked', 'unreachable', 'outvoted', 'unrecorded'],
+] as const;
+
+/**
+ * Whether a node could take over if its peer failed now. If it could, this names the peer's enforcement. Otherwise:
+ * - `unbound`: the nodes have not agreed on a witness.
+ * - `ceded`: the node has ceded its vote to the peer.
+ * - `unasked`, `unreachable`: the witness has not answered yet, or does not answer.
+ * - `outvoted`: the peer has the vote.
+ * - `unrecorded`: the witness has no record of the pair.
+ */
+export type TakeoverAbility = (typeof takeoverAbilities)[number];
+
+/** The node machine has no view while the node is not bound to a lease. */
+export interface LeaseView {
+  /** Without a valid lease, the node starts nothing. When the lease ends, it releases everything. */
+  readonly isValid: boolean;
+  /** This node has the witness's vote, or the peer's. It may fence the peer, and the peer may not fence it. */
+  readonly hasVote: boolean;
+  /** Set once the peer's lease has ended and this enforcement has had its time. The peer cannot get another lease. */
+  readonly peerEndedBy?: Enforcement['kind'];
+  /** If this node left now, the peer would depend on the witness. A leaving node waits a moment while this is set. */
+  readonly canCede: boolean;
+  readonly ability: TakeoverAbility;
+  readonly peerAbility: TakeoverAbility;
+}

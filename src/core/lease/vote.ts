@@ -1,0 +1,142 @@
+/**
+ * Asks the witness, and keeps track of its vote. While the nodes are together, the witness is only polled, so its
+ * failure moves nothing. A node that has lost its peer claims the vote, and then repeats the claim to confirm it. When
+ * the peer renews its lease again, it stops using the vote, and then releases it.
+ */
+import type { Problem } from '../base/result.ts';
+import { type Microseconds, usPerMs, usPerSecond } from '../base/types.ts';
+import { createWitnessState, type LeaseStep, timingOf, type Vote, wakeAt } from './state.ts';
+import { claimTimeUs, isTogether } from './turn.ts';
+import type { WitnessAnswer, WitnessRequest } from './witness-request.ts';
+
+const pollUs = 2 * usPerSecond;
+/** The pause between the claims of a node without the vote: short while its lease depends on it, and then longer. */
+const urgentClaimUs = 100 * usPerMs;
+const waitingClaimUs = usPerSecond;
+/** The port enforces the timeout. This extra time covers an answer that gets lost. */
+const answerGraceUs = usPerSecond;
+/** One failed request may be due to a busy machine, so the witness counts as unreachable only after this many. */
+const failuresUntilUnreachable = 2;
+
+/** A request may take as long as the lease lasts after the deadtime. */
+const timeoutMsOf = (step: LeaseStep): number => 2 * timingOf(step).renewMs;
+
+/** Returns whether the peer is known to use the same witness, so that only one of the nodes can have its vote. */
+export function isWitnessAgreed({ state: { record }, facts: { witness } }: LeaseStep): boolean {
+  return witness !== undefined && record.bound?.witness === witness.id;
+}
+
+/** Stops using the vote when the nodes are together again, or when this node may no longer have one. */
+export function settleVote(step: LeaseStep): void {
+  const { state, facts } = step;
+  const id = facts.witness?.id ?? '';
+  if (id !== state.witness.id) Object.assign(state.witness, createWitnessState(id, state.witness.nextId));
+  const { witness } = state;
+  const together = isTogether(step);
+  if (together) witness.wasOutvoted = false;
+  if (witness.vote === undefined || (!together && !state.record.hasCeded && isWitnessAgreed(step))) return;
+  witness.vote = undefined;
+  witness.droppedUs = state.nowUs;
+}
+
+/** Sends the next request when it is due. */
+export function askWitness(step: LeaseStep): void {
+  const { state, facts } = step;
+  const { witness, nowUs } = state;
+  if (facts.witness === undefined) return;
+  const timeoutMs = timeoutMsOf(step);
+  const limitUs = (askedUs: Microseconds): Microseconds => askedUs + timeoutMs * usPerMs + answerGraceUs;
+  if (witness.pending !== undefined) {
+    if (nowUs < limitUs(witness.pending.askedUs)) return wakeAt(state, limitUs(witness.pending.askedUs));
+    readAnswer(step, witness.pending.id, { ok: false, problem: { code: 'witness-no-answer', fields: {} } });
+  }
+  wakeAt(state, claimTimeUs(step));
+  const request = nextRequest(step);
+  if (request === undefined) return;
+  const { last } = witness;
+  const dueUs = last?.request === request ? last.askedUs + intervalUs(step, request) : nowUs;
+  if (nowUs < dueUs) return wakeAt(state, dueUs);
+  witness.pending = { id: witness.nextId++, request, askedUs: nowUs };
+  step.effects.push({ type: 'askWitness', id: witness.pending.id, request, timeoutMs });
+  wakeAt(state, limitUs(nowUs));
+}
+
+function nextRequest(step: LeaseStep): WitnessRequest | undefined {
+  const { state, facts } = step;
+  if (!isWitnessAgreed(step)) return 'check';
+  if (isTogether(step)) {
+    // The peer must first have promised to wait for the lease that the vote has given this node.
+    return state.exchange.grantedUs > state.witness.droppedUs ? 'release' : undefined;
+  }
+  if (facts.peerConfirmedOffBy === 'operator') return state.witness.vote === undefined ? 'seize' : 'claim';
+  return mayCompete(step) ? 'claim' : 'check';
+}
+
+/**
+ * A node that has booted and not heard its peer first waits for it. Then only a witness with state can tell whether the
+ * peer has served alone in the meantime, and has newer data.
+ */
+function mayCompete({ state, facts }: LeaseStep): boolean {
+  if (state.record.hasCeded) return false;
+  // The first lease from a peer that has just been heard is a matter of milliseconds.
+  if (facts.peerIs === 'up' && state.nowUs >= state.untilUs && !facts.isUnheard) return false;
+  if (facts.hasSeenPeer || facts.peerConfirmedOffBy !== undefined || state.nowUs < state.untilUs) return true;
+  return facts.hasWaitedForPeer && (facts.witness?.keepsState === true || !facts.waitsForAll);
+}
+
+function intervalUs(step: LeaseStep, request: WitnessRequest): Microseconds {
+  const { state } = step;
+  const { witness } = state;
+  if (request === 'check' || request === 'release') return witness.failures === 1 ? urgentClaimUs : pollUs;
+  if (witness.vote !== undefined) return timingOf(step).renewMs * usPerMs;
+  return state.nowUs < state.untilUs && !state.record.holdsCession ? urgentClaimUs : waitingClaimUs;
+}
+
+export function readAnswer(step: LeaseStep, id: number, answer: WitnessAnswer): void {
+  const { state, facts } = step;
+  const { witness } = state;
+  const { pending, vote, wasOutvoted } = witness;
+  if (pending?.id !== id) return;
+  witness.pending = undefined;
+  witness.last = { request: pending.request, askedUs: pending.askedUs };
+  if (answer.ok) Object.assign(witness, { holder: answer.holder, answerUs: state.nowUs - pending.askedUs });
+  noteReachability(step, answer.ok ? undefined : answer.problem);
+  if (pending.request !== 'claim' && pending.request !== 'seize') return;
+  witness.vote = voteAfter(step, answer, pending.askedUs);
+  if (answer.ok && answer.holder === 'peer') witness.wasOutvoted = true;
+  const fields = { peer: facts.peer };
+  if (vote === undefined && witness.vote !== undefined) log(step, 'notice', { code: 'witness-vote-won', fields });
+  if (witness.wasOutvoted && !wasOutvoted) log(step, 'warning', { code: 'witness-vote-lost', fields });
+}
+
+function voteAfter({ state, facts }: LeaseStep, answer: WitnessAnswer, askedUs: Microseconds): Vote | undefined {
+  const { vote, wasOutvoted } = state.witness;
+  const isLasting = facts.witness?.keepsState === true;
+  // Nobody can claim a lasting vote from a witness that is down or has lost its records.
+  if (!answer.ok || answer.holder === 'unrecorded') return isLasting ? vote : undefined;
+  if (answer.holder !== 'self') return undefined;
+  if (vote !== undefined && (isLasting || answer.isUnbroken === true)) return { ...vote, confirmedUs: askedUs };
+  // A lasting vote that is free so soon was never the peer's. Later, the witness may have been restored from a backup.
+  const isContested = !isLasting || wasOutvoted || state.nowUs >= state.promisedUntilUs;
+  return { sinceUs: state.nowUs, confirmedUs: askedUs, isContested, isLasting };
+}
+
+function noteReachability(step: LeaseStep, cause: Problem | undefined): void {
+  const { witness } = step.state;
+  witness.failures = cause === undefined ? 0 : witness.failures + 1;
+  if (cause === undefined) {
+    if (witness.problem !== undefined) log(step, 'notice', { code: 'witness-reachable', fields: {} });
+    witness.problem = undefined;
+    return;
+  }
+  if (witness.failures < failuresUntilUnreachable) return;
+  if (witness.problem === undefined) {
+    log(step, 'error', { code: 'witness-unreachable', fields: { node: step.facts.self } });
+    log(step, 'error', cause);
+  }
+  witness.problem = { cause, sinceUs: witness.problem?.sinceUs ?? step.state.nowUs };
+}
+
+function log({ effects }: LeaseStep, level: 'notice' | 'warning' | 'error', message: Problem): void {
+  effects.push({ type: 'log', level, message });
+}
