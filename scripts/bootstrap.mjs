@@ -13,6 +13,7 @@
  *     --with-pacemaker      Pacemaker and Corosync
  *     --with-agents         the distribution's resource agents
  *     --with-ipmi           a BMC simulator and its fence agents
+ *     --with-witnesses      the servers that can be a witness: etcd and corosync-qnetd
  *     --with-hosts          the tools that build the test hosts' image and the package
  */
 import { spawn, spawnSync } from 'node:child_process';
@@ -60,6 +61,12 @@ export const stockAgents = [
   ['/usr/lib/ocf/resource.d/pacemaker/Dummy', 'pacemaker-resource-agents'],
 ];
 
+/** The servers that can be a witness. The tests start their own instances. */
+export const witnessCommands = [
+  ['etcd', 'etcd-server'],
+  ['corosync-qnetd', 'corosync-qnetd'],
+];
+
 /** Other cluster managers that a benchmark measures with `--peers`. */
 const peerCommands = [['keepalived', 'keepalived']];
 
@@ -73,6 +80,7 @@ export const hostsCommands = [
 const packageOptions = new Map([
   ['--with-hosts', hostsCommands],
   ['--with-agents', stockAgents],
+  ['--with-witnesses', witnessCommands],
   ['--with-ipmi', ipmiCommands],
   ['--with-pacemaker', pacemakerCommands],
   ['--with-crm-simulate', crmSimulateCommands],

@@ -16,6 +16,7 @@ import {
   hostsCommands,
   root,
   stockAgents,
+  witnessCommands,
 } from './bootstrap.mjs';
 import { withHeartbeat3 } from './lend-heartbeat3.mjs';
 
@@ -25,7 +26,7 @@ process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
 ensureDependencies();
 // With LAB=required no test may be skipped, including those that need Heartbeat 3.
 const isWhole = process.env.LAB === 'required';
-ensureSystemPackages(isWhole ? [...hostsCommands, ...stockAgents] : []);
+ensureSystemPackages(isWhole ? [...hostsCommands, ...stockAgents, ...witnessCommands] : []);
 if (isWhole) withHeartbeat3();
 ensureBuild();
 

@@ -42,6 +42,7 @@ import { shellMessages } from './shell.ts';
 import { simulateMessages } from './simulate.ts';
 import { storageMessages } from './storage.ts';
 import type { MessageTemplate } from './template.ts';
+import { witnessClientMessages } from './witness-client.ts';
 
 export interface Description {
   readonly what: string;
@@ -57,6 +58,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Protection states': protectionMessages,
   Fencing: fencingMessages,
   Quorum: quorumMessages,
+  'Reaching the witness': witnessClientMessages,
   'Links and packets': linkMessages,
   Keys: keyMessages,
   'Ping nodes, ipfail, pingd and dopd': pingMessages,

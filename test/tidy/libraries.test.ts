@@ -82,6 +82,7 @@ const childProcessUsers: Readonly<Record<string, string>> = {
   'src/io/planner/planner.ts': 'the planner as a co-process',
   'src/io/process/agent-process.ts': 'agents need their own process group',
   'src/io/process/spawn-as-user.ts': 'the fork must happen while the thread has another identity',
+  'src/io/witness/connection.ts': 'the witness client as a co-process',
 };
 
 describe('child processes', () => {

@@ -1,0 +1,41 @@
+/**
+ * The main loop of the witness client, the process in which a back end runs for the daemon (`connection.ts`). It reads
+ * requests from standard input and writes the answers to standard output. It exits at the end of its input, that is,
+ * when the daemon ends in any way.
+ */
+import { createInterface } from 'node:readline';
+import { failure } from '../../core/base/result.ts';
+import type { Witness } from '../../ports/witness.ts';
+import { encodeLine, monotonicMs, parseToClient } from './messages.ts';
+import { openWitness } from './open-witness.ts';
+
+export function runWitnessClient(): void {
+  let witness: Witness | undefined;
+  let address = '';
+  // A signal to the daemon's process group must not end the client, because the daemon needs its lease while it stops
+  // the resources.
+  for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP']) process.on(signal, () => undefined);
+  process.stdout.on('error', () => process.exit(0));
+  const input = createInterface({ input: process.stdin });
+  input.on('close', () => process.exit(0));
+  input.on('line', async (line) => {
+    const parsed = parseToClient(line);
+    if (!parsed.ok) return refuse(parsed.problem.reason);
+    const message = parsed.value;
+    if (message.type === 'open') {
+      witness?.close();
+      witness = openWitness(message.configuration, message.identity);
+      address = message.configuration.addresses.join(', ');
+      return;
+    }
+    if (witness === undefined) return refuse('no witness has been named');
+    const leftMs = Math.floor(message.deadlineMs - monotonicMs());
+    const answer = leftMs > 0 ? await witness.ask(message.request, leftMs) : failure('witness-timeout', { address });
+    process.stdout.write(encodeLine({ id: message.id, answer }));
+  });
+}
+
+function refuse(reason: string): never {
+  process.stderr.write(`witness-client: Invalid request (${reason}). This program is started by heartbeat.\n`);
+  process.exit(2);
+}
