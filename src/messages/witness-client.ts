@@ -13,7 +13,7 @@ export const witnessClientMessages: MessageTable = {
     what: 'The host name of the witness at {address} cannot be resolved.',
     advice: 'Check its spelling. An IP address or an entry in /etc/hosts also works while DNS is down.',
   },
-  'witness-unreachable': {
+  'witness-connection-failed': {
     what: 'The connection to the witness at {address} failed ({reason}).',
     advice: 'Check the route and the firewalls, and whether the server expects TLS.',
   },

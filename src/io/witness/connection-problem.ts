@@ -18,5 +18,5 @@ function classify({ code = '', message }: NodeJS.ErrnoException, address: string
   const alert = rejectionAlerts.exec(message)?.[1];
   if (alert !== undefined) return failure('witness-certificate-rejected', { address, reason: alert });
   if (untrustedCodes.test(code)) return failure('witness-certificate-untrusted', { address, reason: message });
-  return failure('witness-unreachable', { address, reason: message || code });
+  return failure('witness-connection-failed', { address, reason: message || code });
 }

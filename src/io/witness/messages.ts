@@ -67,7 +67,11 @@ export const parseFromClient: JsonParser<FromClient> = jsonParser({
       anyOf: [
         {
           type: 'object',
-          properties: { ok: { const: true }, holder: { enum: ['self', 'peer', 'nobody', 'unrecorded'] } },
+          properties: {
+            ok: { const: true },
+            holder: { enum: ['self', 'peer', 'nobody', 'unrecorded'] },
+            isUnbroken: { type: 'boolean' },
+          },
           required: ['ok', 'holder'],
         },
         {

@@ -19,7 +19,7 @@ export interface Cluster {
 const nextMemberDelayMsMax = 100;
 const warmTimeoutMs = 5000;
 /** The problems of a member that is merely down, from the least telling. Any other problem is reported before these. */
-const outageCodes = ['witness-timeout', 'witness-unreachable', 'witness-refused'];
+const outageCodes = ['witness-timeout', 'witness-connection-failed', 'witness-refused'];
 
 export function openCluster({ addresses, credentialsDirectory }: WitnessConfiguration): Cluster {
   /** The member that answered last comes first. */
