@@ -32,6 +32,7 @@ import { pingMessages } from './ping.ts';
 import { plainText } from './plain-text.ts';
 import { protectionMessages } from './protection.ts';
 import { proveMessages } from './prove.ts';
+import { qnetdMessages } from './qnetd.ts';
 import { quorumMessages } from './quorum.ts';
 import { reconfigurationMessages } from './reconfiguration.ts';
 import { withoutRepeatedName, withRoleNames } from './resource-names.ts';
@@ -59,6 +60,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   Fencing: fencingMessages,
   Quorum: quorumMessages,
   'Reaching the witness': witnessClientMessages,
+  'A qnetd witness': qnetdMessages,
   'Links and packets': linkMessages,
   Keys: keyMessages,
   'Ping nodes, ipfail, pingd and dopd': pingMessages,

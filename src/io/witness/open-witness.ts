@@ -2,16 +2,16 @@
  * Opens the back end that the configuration names, in the calling process. The witness client and commands use it. The
  * daemon uses `connection.ts` instead.
  */
-import { failure } from '../../core/base/result.ts';
 import type { WitnessConfiguration } from '../../core/config/runtime/witness.ts';
 import type { Witness, WitnessIdentity } from '../../ports/witness.ts';
 import { openEtcd } from './etcd/etcd-witness.ts';
+import { openQnetd } from './qnetd/qnetd-witness.ts';
 
 export function openWitness(configuration: WitnessConfiguration, identity: WitnessIdentity): Witness {
   switch (configuration.kind) {
     case 'etcd':
       return openEtcd(configuration, identity);
     case 'qnetd':
-      return { ask: async () => failure('witness-closed'), close: () => undefined };
+      return openQnetd(configuration, identity);
   }
 }
