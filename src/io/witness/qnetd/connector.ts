@@ -109,7 +109,7 @@ export class Connector {
     try {
       connection = new Connection(address);
     } catch (error) {
-      return failure('witness-unreachable', { address, reason: (error as Error).message });
+      return failure('witness-connection-failed', { address, reason: (error as Error).message });
     }
     this.#connections.add(connection);
     void connection.ended.then(() => this.#connections.delete(connection));

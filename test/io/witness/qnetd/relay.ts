@@ -1,0 +1,44 @@
+/** A TCP relay on loopback between one node and qnetd, with which a test cuts or slows that node's connections. */
+import { once } from 'node:events';
+import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+
+export interface Relay {
+  readonly address: string;
+  /** The present connections pass nothing more, not even their end. To the server, the node is frozen or has no power. */
+  silence(): void;
+  /** Like `silence`, but the node learns that its connections have ended. */
+  resetClients(): void;
+  close(): void;
+}
+
+export async function startRelay(target: { host: string; port: number }, delayMs = 0): Promise<Relay> {
+  const links: { client: Socket; server: Socket; isSilent: boolean }[] = [];
+  const listener = createServer({ noDelay: true }, (client) => {
+    const link = { client, server: connect({ host: target.host, port: target.port, noDelay: true }), isSilent: false };
+    links.push(link);
+    const pass = (action: () => void): void => void setTimeout(() => link.isSilent || action(), delayMs);
+    const forward = (from: Socket, to: Socket): void => {
+      from.on('data', (bytes) => pass(() => to.write(bytes)));
+      from.on('close', () => pass(() => to.end()));
+      from.on('error', () => undefined);
+    };
+    forward(client, link.server);
+    forward(link.server, client);
+  }).listen(0, '127.0.0.1');
+  await once(listener, 'listening');
+  const silence = (): void => {
+    for (const link of links) link.isSilent = true;
+  };
+  return {
+    address: `127.0.0.1:${(listener.address() as AddressInfo).port}`,
+    silence,
+    resetClients() {
+      silence();
+      for (const { client } of links) client.destroy();
+    },
+    close() {
+      listener.close();
+      for (const { client, server } of links) for (const socket of [client, server]) socket.destroy();
+    },
+  };
+}
