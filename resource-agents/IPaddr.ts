@@ -107,7 +107,7 @@ async function stop(context: AgentContext): Promise<AgentResult> {
  * Parses the parameters for a stop. An invalid netmask or device must not prevent the removal, so it falls back to the
  * address alone.
  */
-function requestToRelease(parameters: AgentContext['parameters']): Result<AddressRequest> {
+export function requestToRelease(parameters: AgentContext['parameters']): Result<AddressRequest> {
   const request = requestFromParameters(parameters);
   return request.ok ? request : requestFromParameters({ ip: parameters['ip'] ?? parameters['ipv6addr'] ?? '' });
 }
@@ -212,11 +212,11 @@ async function findPlacement(context: AgentContext): Promise<Result<Found>> {
  * Returns the places where this node has the address. A copy on the loopback serves a load balancer, so it counts only
  * if the loopback is the configured device.
  */
-function heldAddresses(
+export function heldAddresses<Address extends NetworkAddress>(
   request: Pick<AddressRequest, 'address' | 'nic'>,
   links: readonly NetworkLink[],
-  addresses: readonly NetworkAddress[],
-): NetworkAddress[] {
+  addresses: readonly Address[],
+): Address[] {
   const loopbacks = new Set(
     links.filter((link) => link.loopback && link.name !== request.nic).map((link) => link.index),
   );

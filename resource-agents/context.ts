@@ -43,6 +43,8 @@ export interface NetworkAddress {
   readonly noPrefixRoute?: boolean;
   /** The IPv6 preferred lifetime: how long the kernel may choose this address as a source. The default is forever. */
   readonly preferredSeconds?: number;
+  /** The time after which the kernel removes an address that is being added. The default is never. */
+  readonly validSeconds?: number;
 }
 
 export interface NetworkRoute {

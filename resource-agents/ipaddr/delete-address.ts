@@ -10,7 +10,7 @@ import { isInSubnet, textOfAddress } from './address-text.ts';
  * `promote_secondaries` is set, and a secondary address may belong to another resource.
  */
 export async function deleteKeepingOthers(
-  context: AgentContext,
+  context: Pick<AgentContext, 'net' | 'log'>,
   address: NetworkAddress,
   before: readonly NetworkAddress[],
 ): Promise<Result<'deleted' | 'absent'>> {

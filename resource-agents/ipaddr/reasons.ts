@@ -32,6 +32,7 @@ const reasons: Readonly<Record<string, (fields: Fields) => string>> = {
     `${nic} has no connected network that contains ${ip}, so no netmask could be chosen. ${syntaxAdvice(`${ip}`, `${nic}`)}`,
   'address-in-use': ({ ip, nic, hardware }) =>
     `${ip} is already in use: ${hardware} answers for it on ${nic}. Remove it from that machine, or use another address.`,
+  'lease-ended-for-address': ({ ip }) => `${ip} was not added, because the lease of this node ends within a second.`,
   'netlink-refused': ({ what, reason }) => `The kernel refused to ${what}: ${reason}.`,
 };
 

@@ -18,6 +18,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Problem } from '../core/base/result.ts';
 import type { StopOrderTable } from '../core/config/resources/stop-order.ts';
 import type { WatchdogView } from '../core/config/runtime/watchdog.ts';
+import type { HostLease } from '../core/lease/host-lease.ts';
 import { type HostFiles, hostFiles, isLockIntact, lockWithin } from '../io/agent-host/host-files.ts';
 import { hostProtocolVersion, type MessageFromHost, type MessageToHost } from '../io/agent-host/host-messages.ts';
 import { type InventoryRecord, openInventoryFile } from '../io/agent-host/inventory-file.ts';
@@ -28,6 +29,7 @@ import { type HostSettings, initialHostSettings } from '../io/agents/host-settin
 import { inventoryKey } from '../io/agents/inventory-key.ts';
 import { runtimeUnitDirectory } from '../io/agents/unit-drop-in.ts';
 import { readPlainFile, replacePlainFile } from '../io/files/plain-file.ts';
+import { promoteSecondaries } from '../io/netlink/address-lifetimes.ts';
 import { listenToNetwork } from '../io/netlink/listen.ts';
 import { createNetworkTools, nativeNetwork } from '../io/netlink/network-tools.ts';
 import { processRecord } from '../io/process/process-identity.ts';
@@ -53,6 +55,10 @@ import { createHostPriority } from './host-priority.ts';
 import { createCallStore, storedStopOrder } from './inventory/call-store.ts';
 import { createInventory } from './inventory/inventory.ts';
 import { type InheritedInventory, takeOverFromPredecessor } from './inventory/predecessor.ts';
+import { AddressLimiter } from './lease/address-limiter.ts';
+import { createHeldAddresses } from './lease/held-addresses.ts';
+import { LeaseEnforcer } from './lease/lease-enforcer.ts';
+import { createLeaseRecord, readLeaseRecord } from './lease/lease-record.ts';
 import { createFailfast } from './respawn/failfast.ts';
 import { createRespawnRecord } from './respawn/respawn-record.ts';
 import { createRespawnRunner } from './respawn/respawn-runner.ts';
@@ -116,7 +122,10 @@ function serve(
     if (!isInventoryFileBroken) log('error', { code: 'host-inventory-unwritable', fields: { reason } });
     isInventoryFileBroken = true;
   });
-  const inventory = createInventory(inventoryFile, predecessor.entries, () => networkRefresher.inventoryChanged());
+  const inventory = createInventory(inventoryFile, predecessor.entries, () => {
+    networkRefresher.inventoryChanged();
+    limiter.inventoryChanged();
+  });
   // Completes a daemon's settings with the agents and parameters (`calls`) of resources that still run here but are no
   // longer configured, so that they can be stopped.
   const withFormerCalls = createCallStore(files.calls, inventory.entries, (reason) =>
@@ -124,7 +133,7 @@ function serve(
   );
   const net = createNetworkTools({ cached: true });
   const builtIn = createBuiltInRunner({
-    net,
+    net: { ...net, addAddress: (address) => limiter.addAddress(address) },
     nowUs: clock.nowUs,
     haDir: () => settings?.haDir ?? '',
     settings: () => settings ?? initialHostSettings,
@@ -147,6 +156,7 @@ function serve(
     clock,
     inventory,
     builtIn,
+    admit: (operation) => enforcer.admit(operation),
     tokenPrefix: `${process.pid}.${startTime()}`,
     settings: () => ({ ...(settings ?? initialHostSettings), runtimeUnitDir }),
   });
@@ -157,6 +167,37 @@ function serve(
     log,
     changed: (view) => sessions.current()?.send(watchdogMessage(view)),
   });
+  const limiter: AddressLimiter = new AddressLimiter({
+    net,
+    timers: eventLoopTimers,
+    nowUs: clock.nowUs,
+    held: createHeldAddresses(inventory.entries, () => settings ?? initialHostSettings),
+    hasServed: () => enforcer.hasServed,
+    exclusive: builtIn.exclusive,
+    promoteSecondaries,
+    log,
+    passed: () => enforcer.reportChanges(),
+  });
+  const enforcer: LeaseEnforcer = new LeaseEnforcer(
+    {
+      clock,
+      timers: eventLoopTimers,
+      watchdog,
+      addresses: limiter,
+      activeGroups: () => [...inventory.entries().map(({ group }) => group), ...executor.changingGroups()],
+      report: (enforcement) => sessions.current()?.send({ type: 'enforcement', enforcement }),
+    },
+    { lease: readLeaseRecord(files.lease), hasResources: !inventory.isEmpty(), isInventoryLost: predecessor.lost },
+  );
+  const recordLease = createLeaseRecord(files.lease, (reason) =>
+    log('error', { code: 'host-inventory-unwritable', fields: { reason } }),
+  );
+  // The record of a predecessor that held nothing is obsolete.
+  recordLease(enforcer.lease);
+  const orderLease = (lease: HostLease | undefined): void => {
+    recordLease(lease);
+    enforcer.order(lease);
+  };
   const fencer = createHostFencer(files, () => settings ?? initialHostSettings, clock, log);
   const failfast = createFailfast({
     requestLogSync() {
@@ -185,7 +226,10 @@ function serve(
     respawnRunner.stopAll(() => {
       if (isNeeded()) return;
       rmSync(files.socket, { force: true });
-      void Promise.race([builtIn.end(), delay(finalTasksTimeoutMs)]).then(() => endProcess(0));
+      if (!enforcer.hostExits()) recordLease(undefined);
+      // The lock is free once the last order has been applied, which may have made addresses permanent.
+      const finalTasks = Promise.all([builtIn.end(), builtIn.exclusive(async () => undefined)]);
+      void Promise.race([finalTasks, delay(finalTasksTimeoutMs)]).then(() => endProcess(0));
     });
   /**
    * Exits after the last hooks, which announce the shutdown, have run. If a new daemon connects meanwhile, the host
@@ -239,7 +283,7 @@ function serve(
     log,
     acted: (remaining) => sessions.current()?.send({ type: 'guardianActed', inventory: remaining }),
     releaseFailed: () => watchdog.stopFeeding(),
-    onlyUnmanagedLeft: () => watchdog.release(),
+    onlyUnmanagedLeft: () => enforcer.onlyUnmanagedLeft(),
     // Fencing attempts are cancelled, because the daemon that wanted them is dead or hangs.
     deadlinePassed: () => fencer.endAll(),
     nothingLeft: () => exitUnless(() => sessions.current() !== undefined),
@@ -282,10 +326,15 @@ function serve(
         // Built-in agents learn the addresses of the peer and the ping nodes from the credentials.
         networkRefresher.setCredentials(message.credentials);
         priority.apply(message.guardianSettings);
-        answerHello(session, message.guardianSettings, message.settings.stopOrder);
+        enforcer.daemonConnected();
+        answerHello(session, message.guardianSettings, message.settings.stopOrder, message.leaseOrder ?? enforcer);
         session.send({ type: 'services', services: respawnRunner.views() });
         watchdog.configureFromNextKeepalive(settings.watchdog);
+        if (message.leaseOrder !== undefined) orderLease(message.leaseOrder.lease);
         session.send(watchdogMessage(watchdog.view()));
+        break;
+      case 'lease':
+        orderLease(message.lease);
         break;
       case 'settings':
         settings = withFormerCalls(message.settings);
@@ -343,7 +392,7 @@ function serve(
         break;
       case 'beat':
         guardian.keepaliveSent(message.sentUs);
-        watchdog.keepaliveSent();
+        enforcer.keepaliveSent();
         break;
       // The daemon checks that this process still responds. This has nothing to do with ping nodes.
       case 'ping':
@@ -362,12 +411,12 @@ function serve(
         fencer.endAll();
         // With `keep`, the daemon restarts in place, and the resources keep running.
         if (message.keep) {
-          watchdog.extendForRestart(plannedRestartSeconds);
+          enforcer.restartBegins(plannedRestartSeconds);
           break;
         }
         // While a managed resource is held, the guardian and the watchdog must stay.
         if (!inventory.entries().every((entry) => isLeftRunning(entry, settings?.stopOrder))) break;
-        watchdog.release();
+        enforcer.daemonLeft();
         // The daemon has given up before it began to send. The guardian still reports the end of the previous daemon,
         // and then ends this process.
         if (sender.isForPredecessor()) break;
@@ -380,11 +429,21 @@ function serve(
    * each keepalive. `hello` must be called before the old memory is closed, because it reads the previous daemon's last
    * keepalive from there.
    */
-  const answerHello = (session: Session, guardianSettings: GuardianSettings, order: StopOrderTable = {}): void => {
+  const answerHello = (
+    session: Session,
+    guardianSettings: GuardianSettings,
+    order: StopOrderTable | undefined,
+    { lease }: { readonly lease?: HostLease | undefined },
+  ): void => {
     // Hosts of older releases lack these: running fence devices, querying the peer's power state, crm mode, and leaving
     // unmanaged resources running.
     const capabilities = { fences: true, power: true, crm: true, maintenance: true } as const;
-    const answer = { type: 'hello', version: hostProtocolVersion, hello: hello(order), ...capabilities } as const;
+    const answer = {
+      type: 'hello',
+      version: hostProtocolVersion,
+      hello: hello(order ?? {}, lease),
+      ...capabilities,
+    } as const;
     keepaliveTimestamp?.close();
     keepaliveTimestamp = createKeepaliveTimestamp();
     guardian.daemonConnected(guardianSettings.deadtimeMs, guardianSettings.marginMs);
@@ -393,7 +452,7 @@ function serve(
     session.send(keepaliveTimestamp === undefined ? answer : { ...answer, beats: keepaliveTimestamp.location });
   };
   let hasHadDaemon = false;
-  const hello = (order: StopOrderTable) => {
+  const hello = (order: StopOrderTable, lease: HostLease | undefined) => {
     // Tells the daemon that an earlier daemon has used this host.
     const adopted = hasHadDaemon;
     hasHadDaemon = true;
@@ -411,6 +470,7 @@ function serve(
       lastBeatUs: guardian.lastKeepaliveUs(),
       // The deadtime that was last announced to the peer.
       promisedDeadtimeMs: guardian.promisedDeadtimeMs(),
+      ...(lease === undefined ? {} : { lease }),
     };
   };
 

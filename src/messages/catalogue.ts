@@ -24,6 +24,7 @@ import { healthMessages } from './health.ts';
 import { importMessages } from './import.ts';
 import { journalMessages } from './journal.ts';
 import { keyMessages } from './keys.ts';
+import { leaseEnforcementMessages } from './lease-enforcement.ts';
 import { linkMessages } from './links.ts';
 import { maintenanceMessages } from './maintenance.ts';
 import { monitoringMessages } from './monitoring.ts';
@@ -67,6 +68,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Node attributes': attributeMessages,
   'Resources and agents': agentMessages,
   'Writing resource agents': agentTestMessages,
+  'Address lifetimes': leaseEnforcementMessages,
   'Respawn programs, watchdog and log': respawnMessages,
   Monitoring: monitoringMessages,
   Alerts: alertMessages,

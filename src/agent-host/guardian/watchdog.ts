@@ -8,6 +8,8 @@
  * machine is reset after the device's timeout, even if the guardian has stopped the resources. After a failed stop by
  * the guardian, the device is never fed again.
  *
+ * In a pair with a witness, `lease/lease-enforcer.ts` decides instead when the device is fed.
+ *
  * The status shows the device as `waiting` (for the first keepalive), `armed`, `unavailable`, or `condemned` (no longer
  * fed, so the reset is coming).
  */
@@ -35,6 +37,18 @@ export interface Watchdog {
   configureFromNextKeepalive(settings: WatchdogSettings | undefined): void;
   /** Feeds the device, and opens it first if necessary. */
   keepaliveSent(): void;
+  /**
+   * Like `keepaliveSent`, under a lease order. New settings that disarm the device or lengthen its timeout wait for
+   * `mayWeaken`, because the peer counts on the timeout that it knows.
+   */
+  feedUnderLease(mayWeaken: boolean): void;
+  /** Feeds an open device, and changes nothing else. */
+  feedIfArmed(): void;
+  /**
+   * Returns the time within which the device resets the machine, both now and under the settings that wait. Undefined if
+   * there is no such time, or it is unknown.
+   */
+  promisedMs(): number | undefined;
   /**
    * Stops feeding the device for good, so that it resets the machine. It is called when the guardian could not stop a
    * resource.
@@ -68,8 +82,8 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
   let writeErrorLogged = false;
   /** The device has the longer timeout of `extendForRestart`. */
   let isExtended = false;
-  /** The settings that wait for the next keepalive. */
-  let deferred: { readonly wanted: WatchdogSettings | undefined } | undefined;
+  /** The settings that wait for the next keepalive. `reopens`: the open device has not taken their timeout as it is. */
+  let deferred: { readonly wanted: WatchdogSettings | undefined; readonly reopens?: true } | undefined;
 
   const setView = (next: WatchdogView | undefined): void => {
     view = next;
@@ -122,6 +136,45 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
     ...(armed?.timeoutSeconds === undefined ? {} : { seconds: armed.timeoutSeconds }),
   });
 
+  const feed = (): void => {
+    const fed = device?.feed();
+    if (fed === undefined || fed.ok) {
+      writeErrorLogged = false;
+      return;
+    }
+    if (!writeErrorLogged) system.log('error', fed.problem);
+    writeErrorLogged = true;
+  };
+
+  /** Returns the waiting settings, if the device can stay armed while they are applied. */
+  const deferredInPlace = (): WatchdogSettings | undefined =>
+    deferred?.reopens === undefined && deferred?.wanted?.device === settings?.device ? deferred?.wanted : undefined;
+
+  const promisedSeconds = (): number | undefined => {
+    const seconds = view?.timeoutSeconds;
+    if (device === undefined || isExtended || seconds === undefined) return undefined;
+    if (deferred === undefined || isFeedingStopped) return seconds;
+    const wanted = deferredInPlace()?.timeoutSeconds;
+    if (wanted === undefined) return undefined;
+    return wanted === settings?.timeoutSeconds ? seconds : Math.max(seconds, wanted);
+  };
+
+  const applyUnderLease = (wanted: WatchdogSettings | undefined, mayWeaken: boolean): void => {
+    if (device === undefined) return watchdog.configure(wanted);
+    const [next, promised, seconds] = [deferredInPlace(), promisedSeconds(), view?.timeoutSeconds];
+    if (next !== undefined && next.timeoutSeconds === settings?.timeoutSeconds) return watchdog.configure(next);
+    if (next === undefined || promised === undefined || seconds === undefined)
+      return mayWeaken ? watchdog.configure(wanted) : undefined;
+    if (promised > seconds && !mayWeaken) return;
+    const set = device.setTimeoutSeconds(next.timeoutSeconds);
+    if (set.ok && set.value <= promised && set.value * 1000 >= keepalivesInTimeout * next.keepaliveMs) {
+      [settings, deferred] = [next, undefined];
+      return setView({ device: next.device, state: 'armed', timeoutSeconds: set.value });
+    }
+    if (set.ok) device.setTimeoutSeconds(seconds);
+    deferred = { wanted, reopens: true };
+  };
+
   const watchdog: Watchdog = {
     configureFromNextKeepalive(wanted) {
       if (device === undefined) watchdog.configure(wanted);
@@ -145,13 +198,23 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
       if (deferred !== undefined) watchdog.configure(deferred.wanted);
       if (settings === undefined || isFeedingStopped) return;
       if (device === undefined) open(settings);
-      const fed = device?.feed();
-      if (fed === undefined || fed.ok) {
-        writeErrorLogged = false;
-        return;
-      }
-      if (!writeErrorLogged) system.log('error', fed.problem);
-      writeErrorLogged = true;
+      feed();
+    },
+    feedUnderLease(mayWeaken) {
+      if (isFeedingStopped) return;
+      // The restart began before there was an order.
+      if (isExtended && settings !== undefined)
+        isExtended = device?.setTimeoutSeconds(settings.timeoutSeconds).ok === false;
+      if (deferred !== undefined) applyUnderLease(deferred.wanted, mayWeaken);
+      if (settings !== undefined && device === undefined) open(settings);
+      feed();
+    },
+    feedIfArmed() {
+      if (!isFeedingStopped) feed();
+    },
+    promisedMs() {
+      const seconds = promisedSeconds();
+      return seconds === undefined ? undefined : seconds * 1000;
     },
     stopFeeding() {
       if (device === undefined || isFeedingStopped) return;

@@ -18,6 +18,7 @@
 import { ocf } from '../../../resource-agents/context.ts';
 import type { GroupKey } from '../../core/base/types.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
+import { leaseEndedReason } from '../../core/lease/host-lease.ts';
 import { isNotRunningResult } from '../../core/node/agents.ts';
 import { isRole, usesFallbackAgent } from '../../io/agents/built-in/lookup.ts';
 import type { BuiltInResult, BuiltInRunner } from '../../io/agents/built-in/runner.ts';
@@ -43,6 +44,8 @@ export interface ExecutorSystem {
    * tokens unique across hosts.
    */
   readonly tokenPrefix: string;
+  /** Called immediately before an operation runs, also after a wait. Returns the reason why it must not. */
+  admit?(operation: Operation): string | undefined;
   /** After this time a running process gives up its slot, so that it no longer delays others. */
   readonly longAfterMs?: number;
 }
@@ -60,6 +63,8 @@ export interface Executor {
   isBusy(): boolean;
   /** Returns the groups that have a waiting or running operation. */
   busyGroups(): ReadonlySet<GroupKey>;
+  /** Like `busyGroups`, without the operations that neither start nor stop anything, such as probes. */
+  changingGroups(): ReadonlySet<GroupKey>;
 }
 
 interface WaitingOperation {
@@ -119,7 +124,9 @@ export function createExecutor(system: ExecutorSystem): Executor {
   const runQueue = async (queue: ResourceQueue, key: string): Promise<void> => {
     if (queue.current !== undefined) return;
     for (let next = queue.waiting.shift(); next !== undefined; next = queue.waiting.shift()) {
-      await perform(queue, next);
+      const refusal = system.admit?.(next.operation);
+      if (refusal === undefined) await perform(queue, next);
+      else next.answer(refusedResult(system.clock, next.operation, refusal));
     }
     queues.delete(key);
   };
@@ -215,8 +222,8 @@ export function createExecutor(system: ExecutorSystem): Executor {
     const releaseSlot = await slots.acquire(canWait);
     try {
       if (current.superseded) return { outcome: 'failed', reason: 'superseded', gone: false } as const;
-      if (current.cancelled !== undefined)
-        return { ...notRunResult(operation, current.cancelled), gone: !current.heldBefore };
+      const refusal = current.cancelled ?? system.admit?.(operation);
+      if (refusal !== undefined) return { ...notRunResult(operation, refusal), gone: !current.heldBefore };
       // A script's "stopped" after a failed stop is trusted only if that script has reported "running" before.
       const statusSeenRunning = system.inventory.statusSeenRunning(operation);
       const started = (pid: number): void => {
@@ -301,14 +308,18 @@ export function createExecutor(system: ExecutorSystem): Executor {
 
     isBusy: () => queues.size > 0,
 
-    busyGroups() {
-      const groups = new Set<GroupKey>();
-      for (const { current, waiting } of queues.values())
-        for (const { operation } of current === undefined ? waiting : [current, ...waiting])
-          groups.add(operation.group);
-      return groups;
-    },
+    busyGroups: () => groupsWith(() => true),
+
+    changingGroups: () => groupsWith(({ action }) => !['status', 'announce', 'notify'].includes(action)),
   };
+
+  function groupsWith(counts: (operation: Operation) => boolean): Set<GroupKey> {
+    const groups = new Set<GroupKey>();
+    for (const { current, waiting } of queues.values())
+      for (const { operation } of current === undefined ? waiting : [current, ...waiting])
+        if (counts(operation)) groups.add(operation.group);
+    return groups;
+  }
 
   async function releaseOne(queue: ResourceQueue, operation: Operation, onResult: ResultCallback): Promise<void> {
     const startedUs = system.clock.nowUs();
@@ -346,11 +357,12 @@ function refusedResult(clock: Clock, operation: Operation, reason: string): Oper
 }
 
 /**
- * Returns the result of an operation that did not run. One that the guardian ended is `unknown`, so that it does not
- * count as a failure of the resource.
+ * Returns the result of an operation that did not run. One that the guardian or the end of the lease prevented is
+ * `unknown`, so that it does not count as a failure of the resource.
  */
 function notRunResult(operation: Operation, reason: string): Pick<OperationResult, 'outcome' | 'reason'> {
-  return { outcome: operation.action === 'status' || reason === cancelledByGuardian ? 'unknown' : 'failed', reason };
+  const isBlameless = reason === cancelledByGuardian || reason === leaseEndedReason;
+  return { outcome: operation.action === 'status' || isBlameless ? 'unknown' : 'failed', reason };
 }
 
 /** Turns an exception into the failure of this one operation, so that the others go on, above all address releases. */

@@ -22,3 +22,6 @@ export interface HostEnforcement {
   /** Every address that is not exempt has a lifetime that ends with the lease, and so will every new one. */
   readonly limitsAddresses: boolean;
 }
+
+/** The reason in the result of a start that the agent host has refused. Its outcome is `unknown`, but nothing was run. */
+export const leaseEndedReason = 'not started, because the lease of this node has ended';

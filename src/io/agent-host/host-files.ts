@@ -27,6 +27,8 @@ export interface HostFiles {
   readonly services: string;
   /** The ID of the last daemon run that the guardian reported as over. No host starts a resource for that run. */
   readonly ended: string;
+  /** Exists while the host is under a lease order. */
+  readonly lease: string;
   /** The host's own log file. */
   readonly log: string;
 }
@@ -40,6 +42,7 @@ export function hostFiles(runDir: string): HostFiles {
     calls: join(runDir, 'host-calls.json'),
     services: join(runDir, 'host-services.json'),
     ended: join(runDir, 'host.ended'),
+    lease: join(runDir, 'host-lease.json'),
     log: join(runDir, 'guardian.log'),
   };
 }

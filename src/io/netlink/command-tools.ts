@@ -20,6 +20,7 @@ import { bytesOfAddress, textOfAddress } from '../../../resource-agents/ipaddr/a
 import { jsonParser } from '../../core/base/json.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { intBytes, linux, littleEndian } from '../system/libc.ts';
+import { type AddressLifetimes, type ListedAddress, retainedFlags } from './address-lifetimes.ts';
 import { isSourceRoute, isSpared, markedRoute, sourceRouteMark } from './messages.ts';
 
 const environment = { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LANG: 'C' };
@@ -30,13 +31,31 @@ const timeoutMs = 10_000;
  */
 export type RunCommand = (command: string, args: readonly string[], input?: string) => Promise<Result<string>>;
 
-export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
-  const deviceIndexes = async (): Promise<Map<string, number>> => {
-    const links = await listLinks(run);
-    return new Map(links.ok ? links.value.map((link) => [link.name, link.index]) : []);
+export function createCommandTools(run: RunCommand = runCommand): NetworkTools & AddressLifetimes {
+  let lastLinks: readonly NetworkLink[] = [];
+  const links = async (): Promise<Result<readonly NetworkLink[]>> => {
+    const listed = await listLinks(run);
+    if (listed.ok) lastLinks = listed.value;
+    return listed;
   };
+  const deviceIndexes = async (): Promise<Map<string, number>> => {
+    const listed = await links();
+    return new Map(listed.ok ? listed.value.map((link) => [link.name, link.index]) : []);
+  };
+  /** A lifetime counts from the command that sets it, so that command must not wait for a list of the devices. */
+  const deviceName = async (index: number, isUrgent: boolean): Promise<string> =>
+    (isUrgent ? lastLinks.find((link) => link.index === index)?.name : undefined) ??
+    [...(await deviceIndexes())].find(([, other]) => other === index)?.[0] ??
+    '';
   return {
-    links: () => listLinks(run),
+    links,
+    listLifetimes: () => runIpJson(run, ['-json', 'address', 'show'], (items) => items.flatMap(listedAddressesOf)),
+    async setLifetime(address, validSeconds) {
+      const marked = markedAddress(address, await deviceName(address.index, true));
+      const changed = await run('ip', ['address', 'change', ...marked, ...retainedArguments(address, validSeconds)]);
+      if (!changed.ok) return /Cannot find device/.test(reasonOf(changed)) ? success('absent') : changed;
+      return success((await run('ip', ['address', 'delete', ...marked])).ok ? 'absent' : 'set');
+    },
     addresses: () => runIpJson(run, ['-json', 'address', 'show'], (items) => items.flatMap(addressesOf)),
     async routes(family, table) {
       const indexes = await deviceIndexes();
@@ -129,16 +148,44 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools {
   }
 
   async function addressArguments(action: 'add' | 'delete', address: NetworkAddress): Promise<string[]> {
-    const device = [...(await deviceIndexes())].find(([, index]) => index === address.index)?.[0] ?? '';
+    const device = await deviceName(address.index, address.validSeconds !== undefined);
     const args = ['address', action, `${textOfAddress(address.address)}/${address.prefixLength}`, 'dev', device];
     if (action === 'delete') return args;
     if (address.broadcast !== undefined) args.push('broadcast', textOfAddress(address.broadcast));
     if (address.label !== undefined) args.push('label', address.label);
     if (address.noPrefixRoute === true) args.push('noprefixroute');
-    if (address.preferredSeconds !== undefined) args.push('preferred_lft', `${address.preferredSeconds}`);
+    if (address.validSeconds !== undefined) args.push(...lifetimeArguments(address, address.validSeconds));
+    else if (address.preferredSeconds !== undefined) args.push('preferred_lft', `${address.preferredSeconds}`);
     // Duplicate address detection would delay an IPv6 address by a second.
     return address.family === 'ipv6' ? [...args, 'nodad'] : args;
   }
+}
+
+/**
+ * Names an address for `ip address change`, which creates one that has been removed meanwhile. Only such a new address
+ * gets the mark, a label for IPv4 and another prefix length for IPv6, and only a marked address matches a deletion with
+ * the same arguments.
+ */
+function markedAddress({ family, address, prefixLength, peer, label }: ListedAddress, device: string): string[] {
+  const length = family === 'ipv4' ? prefixLength : prefixLength === 128 ? 127 : 128;
+  const ends = [address, ...(peer === undefined ? [] : [peer])].map(textOfAddress).join(' peer ');
+  const mark = [':~', ':^'].map((end) => device.slice(0, 13) + end).find((text) => text !== label)!;
+  return [...`${ends}/${length}`.split(' '), 'dev', device, ...(family === 'ipv4' ? ['label', mark] : [])];
+}
+
+function retainedArguments(address: ListedAddress, validSeconds: number | undefined): string[] {
+  const flags = Object.entries(retainedFlags).filter(([, flag]) => (address.flags & flag) !== 0);
+  return [
+    ...lifetimeArguments(address, validSeconds),
+    ...(address.metric === undefined ? [] : ['metric', `${address.metric}`]),
+    ...(address.noPrefixRoute === true ? ['noprefixroute'] : []),
+    ...(address.family === 'ipv6' ? flags.map(([name]) => name) : []),
+  ];
+}
+
+function lifetimeArguments({ preferredSeconds = Infinity }: NetworkAddress, validSeconds = Infinity): string[] {
+  const text = (seconds: number): string => (seconds === Infinity ? 'forever' : `${seconds}`);
+  return ['valid_lft', text(validSeconds), 'preferred_lft', text(Math.min(preferredSeconds, validSeconds))];
 }
 
 type Json = Readonly<Record<string, unknown>>;
@@ -198,6 +245,22 @@ function addressesOf(item: Json): NetworkAddress[] {
         ...(broadcast === undefined ? {} : { broadcast }),
       },
     ];
+  });
+}
+
+function listedAddressesOf(item: Json): ListedAddress[] {
+  const infos = Array.isArray(item['addr_info']) ? (item['addr_info'] as Json[]) : [];
+  return infos.flatMap((info) => {
+    const peer = bytesOfAddress(String(info['address'] ?? ''));
+    return addressesOf({ ...item, addr_info: [info] }).map((address) => ({
+      ...address,
+      expires: info['dynamic'] === true,
+      flags: Object.entries(retainedFlags).reduce((all, [name, flag]) => (info[name] === true ? all | flag : all), 0),
+      ...(info['noprefixroute'] === true ? { noPrefixRoute: true } : {}),
+      ...(info['deprecated'] === true ? { preferredSeconds: 0 } : {}),
+      ...(typeof info['metric'] === 'number' ? { metric: info['metric'] } : {}),
+      ...(peer === undefined ? {} : { peer }),
+    }));
   });
 }
 

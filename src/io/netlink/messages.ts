@@ -6,6 +6,7 @@
 import { getSystemErrorName } from 'node:util';
 import type { AddressFamily, NetworkAddress, NetworkLink, NetworkRoute } from '../../../resource-agents/context.ts';
 import { linux, littleEndian } from '../system/libc.ts';
+import { type ListedAddress, retainedFlags } from './address-lifetimes.ts';
 
 export const messageType = {
   error: 2,
@@ -40,13 +41,24 @@ const IFA_F_SECONDARY = 1;
 const IFA_F_NODAD = 2;
 /** This flag fits only into the IFA_FLAGS attribute, because the flags in the fixed body have eight bits. */
 const IFA_F_NOPREFIXROUTE = 0x200;
+const IFA_F_DEPRECATED = 0x20;
+const IFA_F_MCAUTOJOIN = 0x400;
 const forever = 0xffff_ffff;
 const RT_TABLE_MAIN = 254;
 const RTN_UNICAST = 1;
 /** The routing protocol that `ip route add` uses by default. */
 const RTPROT_BOOT = 3;
 
-const addressAttribute = { address: 1, local: 2, label: 3, broadcast: 4, lifetime: 6, flags: 8 } as const;
+const addressAttribute = {
+  address: 1,
+  local: 2,
+  label: 3,
+  broadcast: 4,
+  lifetime: 6,
+  flags: 8,
+  metric: 9,
+  protocol: 11,
+} as const;
 const linkAttribute = { address: 1, name: 3 } as const;
 const routeAttribute = {
   destination: 1,
@@ -152,8 +164,8 @@ export function encodeAddress(address: NetworkAddress): Uint8Array {
   fixed[2] = flags;
   if (address.noPrefixRoute === true)
     attributes.push(encodeAttribute(addressAttribute.flags, encodeNumber(flags | IFA_F_NOPREFIXROUTE)));
-  if (address.preferredSeconds !== undefined)
-    attributes.push(encodeAttribute(addressAttribute.lifetime, encodeLifetime(address.preferredSeconds)));
+  if (address.preferredSeconds !== undefined || address.validSeconds !== undefined)
+    attributes.push(encodeLifetime(address.preferredSeconds, address.validSeconds));
   viewOf(fixed).setUint32(4, address.index, littleEndian);
   return concatenate([fixed, ...attributes]);
 }
@@ -181,12 +193,62 @@ export function decodeAddress(body: Uint8Array): NetworkAddress | undefined {
   };
 }
 
+export function decodeListedAddress(body: Uint8Array): ListedAddress | undefined {
+  const address = decodeAddress(body);
+  if (address === undefined) return undefined;
+  const attributes = decodeAttributes(body.subarray(8));
+  const flags = number(attributes.get(addressAttribute.flags)) ?? body[2] ?? 0;
+  const metric = number(attributes.get(addressAttribute.metric));
+  const protocol = attributes.get(addressAttribute.protocol)?.[0];
+  const peer = attributes.get(addressAttribute.address);
+  return {
+    ...address,
+    expires: (number(attributes.get(addressAttribute.lifetime)?.subarray(4)) ?? forever) !== forever,
+    flags: flags & (retainedFlags.nodad | retainedFlags.home | retainedFlags.mngtmpaddr),
+    ...((flags & IFA_F_DEPRECATED) === 0 ? {} : { preferredSeconds: 0 }),
+    ...(metric === undefined ? {} : { metric }),
+    ...(protocol === undefined ? {} : { protocol }),
+    ...(peer === undefined || Buffer.compare(peer, address.address) === 0 ? {} : { peer: peer.slice() }),
+  };
+}
+
+/**
+ * Encodes the request that replaces the lifetime of an address. The kernel would create a missing address. With
+ * `mustExist` it cannot, because the request has a fault that only a creation checks: an IPv4 address is to be joined as
+ * a multicast group, and an IPv6 address has an impossible prefix length.
+ */
+export function encodeLifetimeChange(
+  address: ListedAddress,
+  validSeconds: number | undefined,
+  mustExist: boolean,
+): Uint8Array {
+  const { family, metric, protocol } = address;
+  const fixed = new Uint8Array(8);
+  fixed[0] = familyNumber(family);
+  fixed[1] = mustExist && family === 'ipv6' ? 0xff : address.prefixLength;
+  viewOf(fixed).setUint32(4, address.index, littleEndian);
+  const flags =
+    address.flags |
+    (address.noPrefixRoute === true ? IFA_F_NOPREFIXROUTE : 0) |
+    (mustExist && family === 'ipv4' ? IFA_F_MCAUTOJOIN : 0);
+  return concatenate([
+    fixed,
+    encodeAttribute(addressAttribute.local, address.address),
+    encodeAttribute(addressAttribute.address, address.peer ?? address.address),
+    encodeAttribute(addressAttribute.flags, encodeNumber(flags)),
+    encodeLifetime(address.preferredSeconds, validSeconds),
+    ...(metric === undefined ? [] : [encodeAttribute(addressAttribute.metric, encodeNumber(metric))]),
+    ...(protocol === undefined ? [] : [encodeAttribute(addressAttribute.protocol, Uint8Array.of(protocol))]),
+  ]);
+}
+
 /**
  * Encodes `struct ifa_cacheinfo`: the preferred and valid lifetimes in seconds, and two timestamps that the kernel
  * sets.
  */
-function encodeLifetime(preferredSeconds: number): Uint8Array {
-  return concatenate([encodeNumber(preferredSeconds), encodeNumber(forever), new Uint8Array(8)]);
+function encodeLifetime(preferredSeconds = forever, validSeconds = forever): Uint8Array {
+  const lifetimes = [Math.min(preferredSeconds, validSeconds), validSeconds].map(encodeNumber);
+  return encodeAttribute(addressAttribute.lifetime, concatenate([...lifetimes, new Uint8Array(8)]));
 }
 
 /** The fixed body is `struct ifinfomsg`, with the hardware type at offset 2, the index at 4 and the flags at 8. */

@@ -6,6 +6,7 @@
 import type { NetworkTools } from '../../../resource-agents/context.ts';
 import { openPacketSockets, type PacketSockets } from '../raw-socket/packet-socket.ts';
 import { libc } from '../system/libc.ts';
+import type { AddressLifetimes } from './address-lifetimes.ts';
 import { cacheTables, type Tables } from './cached-tables.ts';
 import { createCommandTools } from './command-tools.ts';
 import { openRouteSocket, type RouteSocket } from './route-socket.ts';
@@ -23,7 +24,7 @@ export function nativeNetwork(): boolean {
  * `cached` caches the kernel's lists of devices, addresses and routes. It suits a process that makes many
  * time-critical calls.
  */
-export function createNetworkTools({ cached = false } = {}): NetworkTools {
+export function createNetworkTools({ cached = false } = {}): NetworkTools & AddressLifetimes {
   const system = libc();
   if (system === undefined) return createCommandTools();
   const routes = openRouteSocket(system);
@@ -42,8 +43,10 @@ function nativeTools(
   routes: RouteSocket,
   packets: PacketSockets | undefined,
   commands: NetworkTools,
-): NetworkTools {
+): NetworkTools & AddressLifetimes {
   return {
+    listLifetimes: routes.listLifetimes,
+    setLifetime: routes.setLifetime,
     links: () => tables.links(),
     addresses: () => tables.addresses(),
     // `undefined` sets no limit on the number of routes.

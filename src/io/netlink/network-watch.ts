@@ -9,6 +9,7 @@ import { failure, type Result, success } from '../../core/base/result.ts';
 import type { DeviceRoute, NetworkView } from '../../core/network/view.ts';
 import type { NetworkWatch } from '../../ports/network-watch.ts';
 import { type Libc, libc } from '../system/libc.ts';
+import { decodeAddress, decodeMessages, messageType } from './messages.ts';
 import { type Subscription, subscribeToNetwork } from './notifications.ts';
 import { openRouteSocket, type RouteSocket } from './route-socket.ts';
 
@@ -36,6 +37,7 @@ export function createNetworkWatch(options: NetworkWatchOptions = {}): NetworkWa
   let pending: NodeJS.Timeout | undefined;
   /** `text` is the last reported view as JSON, so that an unchanged one is not reported again. */
   let lastRead = { text: '', atMs: 0, tookMs: 0 };
+  let lastView: NetworkView | undefined;
   let onChanged: ((view: NetworkView) => void) | undefined;
 
   function readView(): Result<NetworkView> {
@@ -43,6 +45,7 @@ export function createNetworkWatch(options: NetworkWatchOptions = {}): NetworkWa
     const view = reader === undefined ? readFallback(options) : reader.read();
     const atMs = performance.now();
     lastRead = { ...lastRead, atMs, tookMs: atMs - beganMs };
+    lastView = view.ok ? view.value : undefined;
     return view;
   }
 
@@ -66,10 +69,11 @@ export function createNetworkWatch(options: NetworkWatchOptions = {}): NetworkWa
     onChanged(view.value);
   }
 
-  function scheduleRead(): void {
+  function scheduleRead(notification?: Uint8Array): void {
     // Notifications work, so polling is not needed.
     clearInterval(interval);
     if (pending !== undefined || onChanged === undefined) return;
+    if (notification !== undefined && lastView !== undefined && repeatsAddresses(notification, lastView)) return;
     const pauseMs = Math.max(minimumPauseMs, lastRead.tookMs / shareOfTime);
     pending = setTimeout(readAndNotify, Math.max(minimumPauseMs, lastRead.atMs + pauseMs - performance.now()));
     pending.unref();
@@ -99,6 +103,21 @@ export function createNetworkWatch(options: NetworkWatchOptions = {}): NetworkWa
       reader = undefined;
     },
   };
+}
+
+/** Recognizes the renewal of a lifetime, which a pair with a witness causes several times a second. */
+function repeatsAddresses(notification: Uint8Array, view: NetworkView): boolean {
+  const messages = decodeMessages(notification);
+  const isKnown = ({ type, body }: (typeof messages)[number]): boolean => {
+    const named = type === messageType.newAddress ? decodeAddress(body) : undefined;
+    if (named === undefined) return false;
+    const text = textOfAddress(named.address);
+    return view.addresses.some(
+      ({ index, address, prefixLength }) =>
+        index === named.index && address === text && prefixLength === named.prefixLength,
+    );
+  };
+  return messages.length > 0 && messages.every(isKnown);
 }
 
 function readFallback({ readWithoutNetlink }: NetworkWatchOptions): Result<NetworkView> {

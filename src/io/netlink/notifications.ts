@@ -1,8 +1,7 @@
 /**
  * Subscribes to the kernel's netlink notifications about devices, addresses, routes and packet filter rules, through
- * the event loop. The content of a notification is ignored. The subscriber reads the current state itself, so a lost
- * notification does no harm. `openNotificationSocket` instead returns a bare socket, for a caller that needs the
- * content.
+ * the event loop. The subscriber reads the current state itself, so a lost notification does no harm.
+ * `openNotificationSocket` instead returns a bare socket, for a caller that reads it when it wants to.
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -13,6 +12,9 @@ import { encodeDumpBody, encodeRequest, messageType, requestFlag } from './messa
 export interface Subscription {
   close(): void;
 }
+
+/** `notification` is absent if notifications were lost. */
+type OnChange = (notification?: Uint8Array) => void;
 
 /** The RTMGRP_* multicast groups of rtnetlink(7). */
 const groups = { link: 1, address4: 0x10, route4: 0x40, address6: 0x100, route6: 0x400 } as const;
@@ -26,7 +28,7 @@ const packetFilterGroup = 1 << 6;
  * Asks the kernel for its devices right after subscribing, so that a first call of `onChange` shows the caller that
  * notifications work. `withRoutes` is false on a router, whose routing tables are too large to read after each change.
  */
-export function subscribeToNetwork(system: Libc, withRoutes: boolean, onChange: () => void): Result<Subscription> {
+export function subscribeToNetwork(system: Libc, withRoutes: boolean, onChange: OnChange): Result<Subscription> {
   const opened = openGroups(system, NETLINK_ROUTE, wantedGroups(withRoutes), onChange);
   if (!opened.ok) return opened;
   // The kernel's answer to this request causes that first call. The 1 is its sequence number, which is never checked.
@@ -65,7 +67,7 @@ function openGroups(
   system: Libc,
   protocol: number,
   wanted: number,
-  onChange: () => void,
+  onChange: OnChange,
 ): Result<Subscription & { readonly fd: number }> {
   const opened = openSocket(system, protocol, wanted);
   if (!opened.ok) return opened;
@@ -76,7 +78,7 @@ function openGroups(
   const { watcher, watchedFd } = watched.value;
   watcher.on('message', onChange);
   // ENOBUFS means that notifications were lost. Any other error is also a reason to read the state again.
-  watcher.on('error', onChange);
+  watcher.on('error', () => onChange());
   return success({ fd: watchedFd, close: () => void watcher.close() });
 }
 

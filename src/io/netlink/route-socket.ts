@@ -9,6 +9,7 @@ import type { AddressFamily, NetworkAddress, NetworkLink, NetworkRoute } from '.
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { NetworkDevice } from '../../core/network/view.ts';
 import { intBytes, type Libc, linux } from '../system/libc.ts';
+import type { ListedAddress } from './address-lifetimes.ts';
 import { decodeDevice } from './device-message.ts';
 import * as messages from './messages.ts';
 
@@ -48,6 +49,9 @@ export interface RouteSocket {
   addAddress(address: NetworkAddress): Result<'added' | 'present'>;
   deleteAddress(address: NetworkAddress): Result<'deleted' | 'absent'>;
   setLinkUp(index: number): Result<void>;
+  /** This and the next method behave as those of `AddressLifetimes`. */
+  listLifetimes(): Result<readonly ListedAddress[]>;
+  setLifetime(address: ListedAddress, validSeconds: number | undefined): Result<'set' | 'absent'>;
   close(): void;
 }
 
@@ -78,7 +82,32 @@ export function openRouteSocket(system: Libc): Result<RouteSocket> {
     return error === undefined ? success('deleted') : refused(what, error);
   }
 
+  const listLifetimes = (): Result<readonly ListedAddress[]> =>
+    dump(socket, messageType.getAddress, messageType.newAddress, undefined, messages.decodeListedAddress);
+
+  function setLifetime(address: ListedAddress, validSeconds: number | undefined): Result<'set' | 'absent'> {
+    const replace = (mustExist: boolean): string | undefined => {
+      const body = messages.encodeLifetimeChange(address, validSeconds, mustExist);
+      return requestWithAck(socket, messageType.newAddress, requestFlag.replace, body);
+    };
+    if (replace(true) === undefined) return success('set');
+    const listed = listLifetimes();
+    if (!listed.ok) return listed;
+    const exists = listed.value.some(
+      (other) =>
+        other.index === address.index &&
+        other.prefixLength === address.prefixLength &&
+        Buffer.compare(other.address, address.address) === 0,
+    );
+    if (!exists) return success('absent');
+    // This kernel may check the deliberate fault of the first request for an existing address too.
+    const error = replace(false);
+    return error === undefined ? success('set') : refused('set the lifetime of an address', error);
+  }
+
   return success({
+    listLifetimes,
+    setLifetime,
     links: () => dump(socket, messageType.getLink, messageType.newLink, undefined, messages.decodeLink),
     devices: () => dump(socket, messageType.getLink, messageType.newLink, undefined, decodeDevice),
     addresses: () => dump(socket, messageType.getAddress, messageType.newAddress, undefined, messages.decodeAddress),

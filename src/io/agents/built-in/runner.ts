@@ -90,6 +90,8 @@ export interface BuiltInRunner {
   wantsRefresh(entry: Pick<InventoryEntry, 'resource'>): boolean;
   /** Lets the agent adapt to a change of the network. A start or stop that arrives meanwhile cancels it. */
   refresh(entry: InventoryEntry): Promise<void>;
+  /** Runs work under the lock that the agents hold while they change addresses. */
+  readonly exclusive: AgentContext['exclusive'];
   /** Runs the agents' exit tasks, before this process exits normally. */
   end(): Promise<void>;
 }
@@ -136,6 +138,7 @@ export function createBuiltInRunner(system: BuiltInRunnerSystem): BuiltInRunner 
       return changed.every((name) => parameters.some((parameter) => parameter.name === name && parameter.reloadable));
     },
     cancel,
+    exclusive: shared.exclusive,
     async run(operation, urgent = false) {
       const agent = builtInAgentFor(operation.resource, lookupSettings());
       const parameters = agent === undefined ? undefined : parametersOf(operation.resource, agent, lookupSettings());
