@@ -1,15 +1,21 @@
 /**
- * Connects the core's two state machines: the transport (packets and liveness) and the node machine (membership and
- * resources). It feeds one event in, passes the resulting messages between the machines in order, and returns the
+ * Connects the core's state machines: the transport (packets and liveness), the node machine (membership and resources),
+ * and the lease machine, which is idle in a pair without a witness. It feeds one event in, passes the resulting messages between the machines in order, and returns the
  * effects that need the outside world. The daemon's driver and the simulator both run this code.
  *
- * A stall means that the daemon did not run for longer than the deadtime. Both machines are pure: they take events and
+ * A stall means that the daemon did not run for longer than the deadtime. The machines are pure: they take events and
  * return effects. The driver is the loop that executes those effects.
  */
+
 import { assert } from './base/assert.ts';
 import type { Microseconds } from './base/types.ts';
+import type { LeaseEffect, LeaseEvent, LeaseFacts } from './lease/events.ts';
+import { isLeaseMessage, leaseCapability } from './lease/message.ts';
+import type { LeaseState } from './lease/state.ts';
+import { isInUse, stepLease } from './lease/step.ts';
 import type { NodeEffect } from './node/effects.ts';
 import type { NodeEvent } from './node/events.ts';
+import { leaseFacts } from './node/lease-facts.ts';
 import { isOfPeer } from './node/membership/membership.ts';
 import { pingDeadline } from './node/ping/ping-nodes.ts';
 import type { NodeState } from './node/state.ts';
@@ -25,6 +31,7 @@ import type { TransportState } from './transport/state.ts';
 export interface Engine {
   readonly transport: TransportState;
   readonly node: NodeState;
+  readonly lease: LeaseState;
   /** Observes every step of the node machine, for the journal. It must change nothing. */
   observer?: StepObserver;
 }
@@ -39,12 +46,14 @@ export interface StepObserver {
 
 export type EngineEvent =
   | { readonly to: 'transport'; readonly event: TransportEvent }
-  | { readonly to: 'node'; readonly event: NodeEvent };
+  | { readonly to: 'node'; readonly event: NodeEvent }
+  | { readonly to: 'lease'; readonly event: LeaseEvent };
 
 /** The effects that the driver executes. */
 export type EngineEffect =
   | Exclude<TransportEffect, { type: 'toNode' }>
   | Exclude<NodeEffect, { type: 'send' } | { type: 'advertise' }>
+  | Exclude<LeaseEffect, { type: 'send' } | { type: 'view' }>
   /** A message from the peer's configuration store for the local one. It bypasses the node machine and its journal. */
   | { readonly type: 'storeMessage'; readonly message: Message }
   /** A message from the peer's event history, which bypasses them too. */
@@ -70,9 +79,15 @@ export interface EffectSink {
  */
 export function runEngine(engine: Engine, first: EngineEvent, nowUs: Microseconds, effects: EffectSink): void {
   // After a stall, the transport must report it before the node machine acts on its outdated state.
-  if (first.to === 'node' && hasStalled(engine.transport, nowUs)) {
-    runEngine(engine, { to: 'transport', event: { type: 'timer', nowUs } }, nowUs, effects);
-  }
+  if (first.to !== 'transport' && hasStalled(engine.transport, nowUs))
+    runQueue(engine, { to: 'transport', event: { type: 'timer', nowUs } }, nowUs, effects);
+  // The same holds for the end of the lease.
+  if (engine.lease.view?.isValid === true && nowUs >= engine.lease.untilUs)
+    runQueue(engine, { to: 'lease', event: { type: 'timer', nowUs } }, nowUs, effects);
+  runQueue(engine, first, nowUs, effects);
+}
+
+function runQueue(engine: Engine, first: EngineEvent, nowUs: Microseconds, effects: EffectSink): void {
   const { node, transport, observer } = engine;
   const queue: EngineEvent[] = [first];
   // The node machine's latest step. `observer.after` is put off until the next one, or the end, so that writing the
@@ -90,12 +105,17 @@ export function runEngine(engine: Engine, first: EngineEvent, nowUs: Microsecond
         fromTransport(engine, stepTransport(transport, next.event), queue, effects);
         continue;
       }
+      if (next.to === 'lease') {
+        fromLease(stepLease(engine.lease, next.event, factsForLease(engine)), queue, effects, nowUs);
+        continue;
+      }
       endStep();
       observer?.before(node, next.event);
       const produced = stepNode(node, next.event);
       seen = { event: next.event, produced };
       observer?.decided?.(next.event, produced);
       fromNode(produced, queue, effects, nowUs);
+      informLease(engine, next.event, queue);
     }
   } finally {
     // The step itself has completed, even if one of its effects threw.
@@ -103,19 +123,21 @@ export function runEngine(engine: Engine, first: EngineEvent, nowUs: Microsecond
   }
 }
 
-/** Returns when the next `timer` event is due for either machine. */
+/** Returns when the next `timer` event is due for any machine. */
 export function engineDeadline(engine: Engine): Microseconds | undefined {
-  const transport = transportDeadline(engine.transport);
-  const node = nodeDeadline(engine.node);
-  if (transport === undefined || node === undefined) return transport ?? node;
-  return Math.min(transport, node);
+  return earlier(earlier(transportDeadline(engine.transport), nodeDeadline(engine.node)), engine.lease.deadlineUs);
+}
+
+function earlier(left: Microseconds | undefined, right: Microseconds | undefined): Microseconds | undefined {
+  return left === undefined || right === undefined ? (left ?? right) : Math.min(left, right);
 }
 
 /**
- * Returns whether the deadline needs sub-millisecond precision. Keepalives and pings do not. The detection of silence
+ * Returns whether the deadline needs sub-millisecond precision. Keepalives, pings and leases do not. The detection of silence
  * does, because any delay adds to the outage.
  */
 export function isUrgent(engine: Engine, deadlineUs: Microseconds): boolean {
+  if (deadlineUs === engine.lease.deadlineUs) return false;
   // `reach.nodes` is the state of the ping nodes, and `pingDeadline` is their next timer.
   return deadlineUs < engine.transport.nextKeepaliveUs && deadlineUs !== pingDeadline(engine.node.reach.nodes);
 }
@@ -138,10 +160,44 @@ export function runTimers(engine: Engine, nowUs: Microseconds, effects: EffectSi
   const node = nodeDeadline(engine.node);
   if (node !== undefined && node <= nowUs)
     runEngine(engine, { to: 'node', event: { type: 'timer', nowUs } }, nowUs, effects);
+  const lease = engine.lease.deadlineUs;
+  if (lease !== undefined && lease <= nowUs)
+    runEngine(engine, { to: 'lease', event: { type: 'timer', nowUs } }, nowUs, effects);
+}
+
+function factsForLease({ node, transport }: Engine): LeaseFacts {
+  return leaseFacts(node, transport.peer?.capabilities.split(',').includes(leaseCapability) === true);
+}
+
+/** Lets the lease machine follow a step of the node machine, unless that was the repetition of an idle keepalive. */
+function informLease({ node, lease }: Engine, event: NodeEvent, queue: EngineEvent[]): void {
+  const { nowUs } = event;
+  if (event.type === 'boot')
+    queue.push({
+      to: 'lease',
+      event: { type: 'boot', nowUs, record: event.leaseRecord, hostLease: event.hello.lease },
+    });
+  else if (node.idle === undefined && isInUse(lease, node.options.witness !== undefined))
+    queue.push({ to: 'lease', event: { type: 'timer', nowUs } });
+}
+
+function fromLease(
+  produced: readonly LeaseEffect[],
+  queue: EngineEvent[],
+  effects: EffectSink,
+  nowUs: Microseconds,
+): void {
+  for (const effect of produced) {
+    if (effect.type === 'send')
+      queue.push({ to: 'transport', event: { type: 'send', nowUs, message: effect.message } });
+    else if (effect.type === 'view')
+      queue.push({ to: 'node', event: { type: 'lease', nowUs, ...(effect.view && { view: effect.view }) } });
+    else effects.push(effect);
+  }
 }
 
 /**
- * Routes the transport's effects. A message for the configuration store or the history is passed on only if the peer is
+ * Routes the transport's effects. A message for the lease machine, the configuration store or the history is passed on only if the peer is
  * up and the message is from its current run (`isOfPeer`). Otherwise it is dropped.
  */
 function fromTransport(
@@ -158,12 +214,15 @@ function fromTransport(
     const { event } = effect;
     const type = event.type === 'message' ? bypassOf(event.message) : undefined;
     if (event.type !== 'message' || type === undefined) queue.push({ to: 'node', event });
-    else if (isOfPeer(node, event)) effects.push({ type, message: event.message });
+    else if (!isOfPeer(node, event)) continue;
+    else if (type !== 'leaseMessage') effects.push({ type, message: event.message });
+    else queue.push({ to: 'lease', event: { type: 'message', nowUs: event.nowUs, message: event.message } });
   }
 }
 
 /** Returns the effect that carries a message past the node machine, or undefined if the message is for that machine. */
-function bypassOf(message: Message): 'storeMessage' | 'historyMessage' | undefined {
+function bypassOf(message: Message): 'storeMessage' | 'historyMessage' | 'leaseMessage' | undefined {
+  if (isLeaseMessage(message)) return 'leaseMessage';
   if (isStoreMessage(message)) return 'storeMessage';
   return isHistoryMessage(message) ? 'historyMessage' : undefined;
 }

@@ -1,5 +1,5 @@
 /**
- * Creates the engine, which is the pure core with its two state machines (transport and node), from the configuration
+ * Creates the engine, which is the pure core with its state machines (transport, node and lease), from the configuration
  * and this node's identity. It also converts the configuration into the settings of each machine, which a reload sends
  * to the running engine.
  *
@@ -10,8 +10,11 @@ import { isDeepStrictEqual } from 'node:util';
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { Configuration } from '../core/config/configuration.ts';
 import type { FenceDevice } from '../core/config/fencing/fence-device.ts';
+import { witnessSettings } from '../core/config/runtime/witness.ts';
 import { tuningFor } from '../core/config/tuning.ts';
 import type { Engine } from '../core/engine.ts';
+import { leaseCapability } from '../core/lease/message.ts';
+import { createLease } from '../core/lease/state.ts';
 import type { FencingSettings } from '../core/node/fencing/settings.ts';
 import { configurationCapability } from '../core/node/membership/configuration-difference.ts';
 import { reachOptions } from '../core/node/ping/reach-options.ts';
@@ -66,6 +69,7 @@ export function createEngine(configuration: Configuration, inputs: EngineInputs)
       guardianCapability,
       partsCapability,
       historyCapability,
+      leaseCapability,
     ],
     wallSeconds: inputs.wallSeconds,
     loadAverage: inputs.loadAverage,
@@ -79,7 +83,7 @@ export function createEngine(configuration: Configuration, inputs: EngineInputs)
     },
     inputs.generation,
   );
-  return success({ transport, node });
+  return success({ transport, node, lease: createLease() });
 }
 
 /** Returns the transport's settings that a reload can change. */
@@ -125,6 +129,7 @@ export function nodeSettings(configuration: Configuration, before?: readonly Fen
     // The ping nodes, and the rules that compare the connectivity of the two nodes.
     reach: reachOptions(configuration),
     fencing: fencingSettings(configuration, before),
+    witness: configuration.witness && witnessSettings(configuration.witness),
     // With `two_node on`, the default, one node alone has quorum.
     ...(tuning.twoNode ? {} : { isTwoNode: false }),
     crm: configuration.crm,
@@ -138,12 +143,14 @@ export function nodeSettings(configuration: Configuration, before?: readonly Fen
  * stay out of the core.
  */
 function fencingSettings(
-  { fencing, tuning, crm }: Configuration,
+  { fencing, tuning, crm, witness }: Configuration,
   before: readonly FenceDevice[] | undefined,
 ): FencingSettings | undefined {
-  // If the CIB requires fencing, silence never permits a takeover, even without a device.
-  if (fencing === undefined && crm?.requiresFencing !== true) return undefined;
+  // If the CIB requires fencing or the pair has a witness, silence never permits a takeover, even without a device.
+  const isRequested = fencing !== undefined || crm?.requiresFencing === true;
+  if (!isRequested && witness === undefined) return undefined;
   return {
+    ...(isRequested ? {} : { isWitnessOnly: true }),
     devices: (fencing?.devices ?? []).map((device) => {
       const { name, type, timeoutMs } = device;
       const isNew = before !== undefined && !before.some((known) => isDeepStrictEqual(known, device));

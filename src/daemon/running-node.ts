@@ -8,6 +8,7 @@
  * process that runs resource agents. It outlives the daemon, and its guardian stops the resources if the daemon dies or
  * hangs.
  */
+
 import { join } from 'node:path';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import type { Configuration } from '../core/config/configuration.ts';
@@ -22,6 +23,7 @@ import { endProcess } from '../io/system/end-process.ts';
 import { readLoadAverage } from '../io/system/load.ts';
 import { notifyServiceManager, withoutStartTimeout } from '../io/system/notify.ts';
 import { peerCredentials } from '../io/system/peer-credentials.ts';
+import { connectWitness } from '../io/witness/connection.ts';
 import type { AgentHost, AgentHostHandlers, HostHello } from '../ports/agents.ts';
 import type { Clock } from '../ports/clock.ts';
 import type { Network } from '../ports/network.ts';
@@ -64,6 +66,7 @@ import { buildStatus, configurationReport } from './status/status-report.ts';
 import { TroubleWatch } from './status/trouble-watch.ts';
 import { createMachineSupervision, type MachineSupervision } from './supervision/machine-supervision.ts';
 import { productVersion } from './version.ts';
+import { WitnessLink } from './witness-link.ts';
 
 export interface NodeParts {
   /** The same object as `live.configuration`. A reload changes its properties, so they must not be copied. */
@@ -114,6 +117,7 @@ export class RunningNode {
   /** Carries out reloads and restarts in place. */
   readonly #change: ConfigurationChange;
   readonly #networkEvents: NetworkEvents;
+  readonly #witness: WitnessLink;
   #control: ControlServer | undefined;
   #closeFifo = (): void => {};
   #hostPid = 0;
@@ -149,8 +153,13 @@ export class RunningNode {
       model: () => this.#status().cluster,
     });
     const alerts = new AlertWatcher(parts.engine, deferredAlerts(this.#alerts.send, parts.log));
+    this.#witness = new WitnessLink(
+      () => parts.configuration.witness,
+      (witness) => connectWitness(witness, { self, peer }, { onExit: (problem) => parts.log.write('error', problem) }),
+    );
     this.#driver = createDriver(parts.engine, {
       ...parts,
+      witness: this.#witness,
       // Alerts, the debug log and crm mode observe the core by wrapping the recorder that writes the journal.
       journal: afterSteps(alerts.wrapJournal(withDebugTrace(parts.recorder, parts.log)), () => {
         parts.crm?.afterStep();
@@ -188,7 +197,7 @@ export class RunningNode {
       nowUs: () => parts.clock.nowUs(),
       log: parts.log,
     });
-    this.#hostEvents = createAgentHostEvents((event) => this.#driver.feed({ to: 'node', event }), parts.clock);
+    this.#hostEvents = createAgentHostEvents((event) => this.#driver.feed(event), parts.clock);
     this.#networkEvents = createNetworkEvents({ ...parts, watch: parts.networkWatch, driver: this.#driver });
     this.#change = createConfigurationChange({
       ...parts,
@@ -220,6 +229,7 @@ export class RunningNode {
     const opened = await this.#openLinks();
     if (!opened.ok) return this.#abortStart(opened, connecting);
     this.#openPing();
+    this.#witness.update();
     const served = await this.#openControlSockets();
     if (!served.ok) return this.#abortStart(served, connecting);
     this.#control = served.value;
@@ -266,7 +276,11 @@ export class RunningNode {
    */
   #feedChange(event: EngineEvent): void {
     this.#driver.feed(event);
-    if (event.event.type === 'reconfigure') setImmediate(() => this.#networkEvents.reevaluate());
+    if (event.event.type !== 'reconfigure') return;
+    setImmediate(() => {
+      this.#networkEvents.reevaluate();
+      this.#witness.update();
+    });
   }
 
   async #openLinks(): Promise<Result<void>> {
@@ -309,6 +323,7 @@ export class RunningNode {
     this.#driver.close();
     this.#parts.network.close();
     this.#parts.ping.close();
+    this.#witness.close();
     await this.#control?.close();
     await connecting;
     // With `true`, the agent host would stay for the next daemon even without resources.
@@ -451,6 +466,7 @@ export class RunningNode {
     this.#troubleWatch.close();
     this.#closeFifo();
     this.#parts.ping.close();
+    this.#witness.close();
     void Promise.resolve(this.#control?.close()).finally(() => setImmediate(() => this.#end(code)));
   }
 

@@ -6,6 +6,7 @@
  * everywhere. The texts are in the other files of this folder, one file per area. A code without a text, which an older
  * command can receive from a newer daemon, is shown with its raw fields.
  */
+
 import type { Problem } from '../core/base/result.ts';
 import { promotedSuffix } from '../core/config/crm-configuration.ts';
 import { administrationMessages } from './administration.ts';
@@ -44,6 +45,7 @@ import { shellMessages } from './shell.ts';
 import { simulateMessages } from './simulate.ts';
 import { storageMessages } from './storage.ts';
 import type { MessageTemplate } from './template.ts';
+import { witnessMessages } from './witness.ts';
 import { witnessClientMessages } from './witness-client.ts';
 
 export interface Description {
@@ -60,6 +62,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Protection states': protectionMessages,
   Fencing: fencingMessages,
   Quorum: quorumMessages,
+  'Witness and lease': witnessMessages,
   'Reaching the witness': witnessClientMessages,
   'A qnetd witness': qnetdMessages,
   'Links and packets': linkMessages,

@@ -98,6 +98,7 @@ const groups: MessageTable = {
         peerShutDown: 'the peer has shut down cleanly',
         guardianStopped: "the peer's daemon has exited, and its guardian has stopped it there",
         peerFenced: 'a fence device has confirmed that the peer is off',
+        leaseEnded: "this node has the witness's vote, and the peer's lease has ended",
         unprotected: 'the peer is silent; it was not fenced and may still run it (UNPROTECTED)',
         operator: 'an operator confirmed that it does not run on the peer',
         shared: 'it may run on both nodes at once',

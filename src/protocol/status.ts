@@ -6,9 +6,11 @@
  * an older release. Information from the peer carries its age, and an unknown state is reported as unknown (invariant
  * S20, the status is honest). In crm mode each entry of `groups` is one resource instance.
  */
+
 import type { FailoverReport } from '../core/journal/waterfall.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { RespawnReport, WatchdogReport } from './supervision-report.ts';
+import type { WitnessReport } from './witness-status.ts';
 
 export type { FailoverReport };
 
@@ -57,6 +59,8 @@ export interface StatusReport {
   readonly fencing?: FencingReport;
   /** Whether this node has quorum, and why. */
   readonly quorum?: QuorumReport;
+  /** Present if this node has a witness. */
+  readonly witness?: WitnessReport;
   /** Present while this node waits for a peer that it has not seen. */
   readonly peerWait?: PeerWaitReport;
   /** The watchdog device. It is absent if ha.cf has no `watchdog` line. */

@@ -4,7 +4,7 @@
  * or removed node by node, and the peer never relies on a lease that this node ignores.
  */
 import type { Enforcement } from '../config/runtime/lease-timing.ts';
-import { emptyRecord } from './record.ts';
+import { emptyRecord, type LeaseRecord } from './record.ts';
 import { extendLease, isOnDisk, type LeaseStep } from './state.ts';
 import { encodeTerms, type LeaseTerms } from './terms.ts';
 
@@ -21,6 +21,9 @@ export function settleBinding(step: LeaseStep): void {
     // The first lease needs no grant, because the peer's wait begins only when it receives the terms.
     extendLease(step, state.nowUs);
   }
+  // An absent peer relies on no lease if it has ceded its vote, or is off.
+  const isPeerHarmless = state.record.holdsCession || facts.peerConfirmedOffBy === 'operator';
+  if (witness === undefined && facts.peerIs !== 'up' && isPeerHarmless) state.record = withoutBinding(state.record);
   const isBound = state.record.bound !== undefined && isOnDisk(state, ({ bound }) => bound !== undefined);
   const { deadtimeMs } = facts;
   announce(
@@ -60,10 +63,12 @@ function announce({ state }: LeaseStep, terms: LeaseTerms | undefined): void {
 export function termsAgreed(step: LeaseStep): void {
   const { state } = step;
   const { terms } = state.exchange;
-  const { bound: _former, ...unbound } = state.record;
+  const unbound = withoutBinding(state.record);
   state.exchange.areTermsAgreed = true;
   if (terms !== undefined)
     state.record = { ...unbound, bound: { witness: terms.witness, deadtimeMs: terms.deadtimeMs } };
   // There are also no terms while the binding is being written to disk, and that must not end it.
   else if (commonWitness(step) === undefined) state.record = unbound;
 }
+
+const withoutBinding = ({ bound: _bound, ...record }: LeaseRecord): LeaseRecord => record;

@@ -31,14 +31,14 @@ function shouldCede(step: LeaseStep): boolean {
   const { state, facts } = step;
   if (state.exchange.terms === undefined || facts.isPeerLeaving) return false;
   if (facts.isLeaving) return facts.serves === 0;
-  const isWitnessLost = state.witness.problem !== undefined && state.exchange.received?.flags.includes('no-witness');
+  const isWitnessLost = state.witness.problem !== undefined && state.exchange.received?.flags.includes('noWitness');
   return isWitnessLost === true && !isActiveNode(step);
 }
 
 /** Takes or returns the peer's vote, and ends this node's cession if the peer has read the recall and returned it. */
 export function readCession({ state }: LeaseStep, { flags, echoUs }: LeaseMessage): void {
   const { cession, record } = state;
-  const isReturned = !cession.isOffered && echoUs > cession.sinceUs && !flags.includes('holds-cession');
+  const isReturned = !cession.isOffered && echoUs > cession.sinceUs && !flags.includes('holdsCession');
   state.record = { ...record, holdsCession: flags.includes('cedes'), hasCeded: record.hasCeded && !isReturned };
 }
 
@@ -47,6 +47,6 @@ export function canCede(step: LeaseStep): boolean {
   const { state, facts } = step;
   if (state.exchange.terms === undefined || facts.peerIs !== 'up' || facts.isPeerLeaving || !isTogether(step))
     return false;
-  const isTaken = isOffering(state) && state.exchange.received?.flags.includes('holds-cession') === true;
+  const isTaken = isOffering(state) && state.exchange.received?.flags.includes('holdsCession') === true;
   return !isTaken || state.record.holdsCession;
 }

@@ -14,8 +14,7 @@ import type { WitnessAnswer, WitnessRequest } from './witness-request.ts';
 
 export type LeaseEvent = {
   readonly nowUs: Microseconds;
-} & /** The first event. `hostLease` is the previous daemon's last order to the agent host. */
-(
+} /** The first event. `hostLease` is the previous daemon's last order to the agent host. */ & (
   | { readonly type: 'boot'; readonly record: LeaseRecord | undefined; readonly hostLease: HostLease | undefined }
   /** The deadline of the machine has passed, or the facts may have changed. */
   | { readonly type: 'timer' }
@@ -54,8 +53,6 @@ export interface LeaseFacts {
   /** The number of the peer's current run of its daemon. */
   readonly peerGeneration: number;
   readonly isPeerLeaving: boolean;
-  /** The peer is heard, but reports that it does not receive this node's packets. */
-  readonly isUnheard: boolean;
   /** Who has confirmed that the peer is off. */
   readonly peerConfirmedOffBy: 'device' | 'operator' | undefined;
   /** A daemon of this boot has heard the peer. */

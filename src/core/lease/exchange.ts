@@ -32,7 +32,7 @@ export function receiveLeaseMessage(step: LeaseStep, encoded: Message): number {
   if (message === undefined) return 0;
   const { received } = exchange;
   if (received?.generation === facts.peerGeneration && message.number <= received.number) return 0;
-  exchange.received = { ...message, generation: facts.peerGeneration };
+  exchange.received = { ...message, generation: facts.peerGeneration, atUs: state.nowUs };
   promise(step, message.terms);
   readGrant(step, message);
   readCession(step, message);
@@ -53,8 +53,12 @@ function promise({ state, facts }: LeaseStep, terms: LeaseTerms | undefined): vo
 function readGrant(step: LeaseStep, { echoUs, flags }: LeaseMessage): void {
   const { state } = step;
   const { exchange } = state;
-  // A lease that was lengthened for a restart would outlast the peer's promise.
-  state.untilUs = Math.min(state.untilUs, state.nowUs + timingOf(step).leaseMs * usPerMs);
+  const longestUs = state.nowUs + timingOf(step).leaseMs * usPerMs;
+  // A lease that a vote has lengthened for a restart would outlast the peer's promise.
+  if (state.untilUs > longestUs) {
+    state.untilUs = longestUs;
+    state.witness.droppedUs = state.nowUs;
+  }
   if (echoUs === 0 || echoUs > exchange.sentUs) return;
   if (flags.includes('stored') && echoUs > exchange.termsSinceUs) termsAgreed(step);
   exchange.grantedUs = Math.max(exchange.grantedUs, echoUs);
@@ -94,8 +98,8 @@ function ownStatement(step: LeaseStep): LeaseStatement {
   if (isOnDisk(state, (stored) => encodeTerms(stored.peerTerms) === peerTerms && stored.promiseMs >= waitMs))
     flags.push('stored');
   if (isOffering(state)) flags.push('cedes');
-  if (record.holdsCession || !isOnDisk(state, (stored) => !stored.holdsCession)) flags.push('holds-cession');
-  if (state.witness.problem !== undefined) flags.push('no-witness');
+  if (record.holdsCession || !isOnDisk(state, (stored) => !stored.holdsCession)) flags.push('holdsCession');
+  if (state.witness.problem !== undefined) flags.push('noWitness');
   const { terms } = state.exchange;
   return { witness: facts.witness?.id ?? '', terms, serves: facts.serves, ability: takeoverAbility(step), flags };
 }

@@ -12,12 +12,12 @@ import { type TakeoverAbility, takeoverAbilities } from './view.ts';
 export const leaseCapability = 'lease';
 const messageType = 'pblease';
 
-const flags = ['stored', 'cedes', 'holds-cession', 'no-witness'] as const;
+const flags = ['stored', 'cedes', 'holdsCession', 'noWitness'] as const;
 /**
  * - `stored`: the terms of the echoed message are on the sender's disk.
  * - `cedes`: the sender has ceded its vote to the receiver.
- * - `holds-cession`: the sender may still be using the receiver's vote.
- * - `no-witness`: the sender cannot reach the witness.
+ * - `holdsCession`: the sender may still be using the receiver's vote.
+ * - `noWitness`: the sender cannot reach the witness.
  */
 export type LeaseFlag = (typeof flags)[number];
 

@@ -14,6 +14,7 @@ import type { LeaseView } from './view.ts';
 import type { WitnessAnswer, WitnessRequest } from './witness-request.ts';
 
 export interface LeaseState {
+  isBooted: boolean;
   nowUs: Microseconds;
   /** When the next `timer` event is due. */
   deadlineUs: Microseconds | undefined;
@@ -51,7 +52,7 @@ export interface ExchangeState {
   /** The peer has stored these terms. */
   areTermsAgreed: boolean;
   /** The peer's newest message. */
-  received: (LeaseMessage & { readonly generation: number }) | undefined;
+  received: (LeaseMessage & { readonly generation: number; readonly atUs: Microseconds }) | undefined;
   /** When this node sent the last request that the peer has granted, or 0. */
   grantedUs: Microseconds;
   number: number;
@@ -106,6 +107,7 @@ export const createWitnessState = (id: string, nextId: number): WitnessState => 
 
 export function createLease(): LeaseState {
   return {
+    isBooted: false,
     nowUs: 0,
     deadlineUs: undefined,
     untilUs: 0,

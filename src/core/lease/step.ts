@@ -22,6 +22,8 @@ import { askWitness, readAnswer, settleVote } from './vote.ts';
 const writeAgainUs = usPerSecond;
 
 export function stepLease(state: LeaseState, event: LeaseEvent, facts: LeaseFacts): LeaseEffect[] {
+  state.isBooted ||= event.type === 'boot';
+  if (!state.isBooted) return [];
   const step: LeaseStep = { state, facts, effects: [] };
   state.nowUs = Math.max(state.nowUs, event.nowUs);
   state.deadlineUs = undefined;

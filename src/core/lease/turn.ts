@@ -5,6 +5,9 @@
 import { compareText, type Microseconds, usPerMs } from '../base/types.ts';
 import { type LeaseStep, timingOf } from './state.ts';
 
+/** The link works in only one direction if the peer's messages still arrive this many intervals after its last grant. */
+const oneWayIntervals = 1.25;
+
 /** Returns whether this node serves more than its peer. Between equals, the lower name counts as the active node. */
 export function isActiveNode({ state, facts }: LeaseStep): boolean {
   const peerServes = state.exchange.received?.serves ?? 0;
@@ -14,11 +17,14 @@ export function isActiveNode({ state, facts }: LeaseStep): boolean {
 /** Returns when this node asks the witness, unless the peer renews its lease before. */
 export function claimTimeUs(step: LeaseStep): Microseconds {
   const { state, facts } = step;
-  const { first, second, last } = timingOf(step).claimAfterMs;
+  const { claimAfterMs, renewMs } = timingOf(step);
+  const { first, second, last } = claimAfterMs;
+  const { received, grantedUs } = state.exchange;
   // A node cannot take over from a peer that it still hears. So it lets the peer win, which can take over from it.
-  const blocksPeer = facts.isUnheard && (state.exchange.received?.serves ?? 0) > 0;
+  const blocksPeer =
+    received !== undefined && received.serves > 0 && received.atUs > grantedUs + oneWayIntervals * renewMs * usPerMs;
   const regularMs = isActiveNode(step) ? first : second;
-  return state.exchange.grantedUs + (facts.isCutOff || blocksPeer ? last : regularMs) * usPerMs;
+  return grantedUs + (facts.isCutOff || blocksPeer ? last : regularMs) * usPerMs;
 }
 
 /** Returns whether the peer has renewed this node's lease so recently that the witness is not needed. */

@@ -5,7 +5,7 @@
  */
 import type { Problem } from '../base/result.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../base/types.ts';
-import { createWitnessState, type LeaseStep, timingOf, type Vote, wakeAt } from './state.ts';
+import { createWitnessState, isLeaseValid, type LeaseStep, timingOf, type Vote, wakeAt } from './state.ts';
 import { claimTimeUs, isTogether } from './turn.ts';
 import type { WitnessAnswer, WitnessRequest } from './witness-request.ts';
 
@@ -16,7 +16,7 @@ const waitingClaimUs = usPerSecond;
 /** The port enforces the timeout. This extra time covers an answer that gets lost. */
 const answerGraceUs = usPerSecond;
 /** One failed request may be due to a busy machine, so the witness counts as unreachable only after this many. */
-const failuresUntilUnreachable = 2;
+const failuresUntilUnreachable = 3;
 
 /** A request may take as long as the lease lasts after the deadtime. */
 const timeoutMsOf = (step: LeaseStep): number => 2 * timingOf(step).renewMs;
@@ -78,18 +78,19 @@ function nextRequest(step: LeaseStep): WitnessRequest | undefined {
  */
 function mayCompete({ state, facts }: LeaseStep): boolean {
   if (state.record.hasCeded) return false;
-  // The first lease from a peer that has just been heard is a matter of milliseconds.
-  if (facts.peerIs === 'up' && state.nowUs >= state.untilUs && !facts.isUnheard) return false;
-  if (facts.hasSeenPeer || facts.peerConfirmedOffBy !== undefined || state.nowUs < state.untilUs) return true;
+  // A node without a lease has nothing to keep, and cannot take over from a peer that it hears.
+  if (facts.peerIs === 'up' && !isLeaseValid(state)) return false;
+  if (facts.hasSeenPeer || facts.peerConfirmedOffBy !== undefined || isLeaseValid(state)) return true;
   return facts.hasWaitedForPeer && (facts.witness?.keepsState === true || !facts.waitsForAll);
 }
 
 function intervalUs(step: LeaseStep, request: WitnessRequest): Microseconds {
   const { state } = step;
   const { witness } = state;
-  if (request === 'check' || request === 'release') return witness.failures === 1 ? urgentClaimUs : pollUs;
+  if (request === 'check' || request === 'release')
+    return witness.failures > 0 && witness.problem === undefined ? urgentClaimUs : pollUs;
   if (witness.vote !== undefined) return timingOf(step).renewMs * usPerMs;
-  return state.nowUs < state.untilUs && !state.record.holdsCession ? urgentClaimUs : waitingClaimUs;
+  return isLeaseValid(state) && !state.record.holdsCession ? urgentClaimUs : waitingClaimUs;
 }
 
 export function readAnswer(step: LeaseStep, id: number, answer: WitnessAnswer): void {
@@ -125,13 +126,13 @@ function noteReachability(step: LeaseStep, cause: Problem | undefined): void {
   const { witness } = step.state;
   witness.failures = cause === undefined ? 0 : witness.failures + 1;
   if (cause === undefined) {
-    if (witness.problem !== undefined) log(step, 'notice', { code: 'witness-reachable', fields: {} });
+    if (witness.problem !== undefined) log(step, 'notice', { code: 'witness-back', fields: {} });
     witness.problem = undefined;
     return;
   }
   if (witness.failures < failuresUntilUnreachable) return;
   if (witness.problem === undefined) {
-    log(step, 'error', { code: 'witness-unreachable', fields: { node: step.facts.self } });
+    log(step, 'error', { code: 'witness-lost', fields: { node: step.facts.self } });
     log(step, 'error', cause);
   }
   witness.problem = { cause, sinceUs: witness.problem?.sinceUs ?? step.state.nowUs };

@@ -13,6 +13,8 @@
  */
 
 import type { Microseconds } from '../base/types.ts';
+import type { LeaseRecord } from '../lease/record.ts';
+import type { LeaseView } from '../lease/view.ts';
 import type { NetworkReachability } from '../network/reachability.ts';
 import type { Message } from '../transport/codec/message.ts';
 import type { PeerEvent } from '../transport/events.ts';
@@ -63,6 +65,8 @@ export type NodeEvent =
       readonly fencedPeer?: FenceProof;
       /** Whether the pair required fencing when the peer was last heard, even in an earlier boot. */
       readonly fencingRule?: FencingRule;
+      /** What earlier daemons have promised the peer about leases, and the peer has promised them. */
+      readonly leaseRecord?: LeaseRecord;
       /** The peer as the previous daemon of this boot knew it, and how that daemon ended. */
       readonly peerContact?: PeerContact;
       readonly predecessor?: Predecessor;
@@ -80,6 +84,8 @@ export type NodeEvent =
   | { readonly type: 'timer'; readonly nowUs: Microseconds }
   /** The transport's events about the peer, such as its messages, its first keepalive and its silence. */
   | PeerEvent
+  /** From the lease machine, in a pair with a witness. Without a view, this node is no longer bound to a lease. */
+  | { readonly type: 'lease'; readonly nowUs: Microseconds; readonly view?: LeaseView }
   // From the operating system:
   /**
    * The machine's addresses on all devices, including service addresses, and the port on which the peer can reach it.

@@ -8,7 +8,9 @@
  * its daemon dies or hangs. The peer's report is fresh if it was written for the current run of this daemon, and
  * received since the last silence. A node holds a group that runs or may run there.
  */
+
 import type { Microseconds } from '../base/types.ts';
+import type { Enforcement } from '../config/runtime/lease-timing.ts';
 import type { FenceAction } from './fencing/settings.ts';
 import type { StateLetter } from './ownership/state-letters.ts';
 
@@ -40,6 +42,16 @@ export type StartEvidence =
       readonly verified: boolean;
       readonly peerGeneration: number;
       readonly requestedUs: Microseconds;
+      readonly confirmedUs: Microseconds;
+    }
+  /**
+   * This node has the witness's vote, the peer's lease has ended, and the peer's watchdog or the lifetime of its
+   * addresses has had the time to act.
+   */
+  | {
+      readonly kind: 'leaseEnded';
+      readonly enforcement: 'watchdog' | 'lifetime';
+      readonly peerGeneration: number;
       readonly confirmedUs: Microseconds;
     }
   /**
@@ -82,6 +94,7 @@ export type FirstEvidence =
   | 'peerShutDown'
   | 'guardianStopped'
   | 'peerFenced'
+  | 'leaseEnded'
   | 'unprotected'
   | 'operator'
   | 'shared'
@@ -92,11 +105,18 @@ export type FirstEvidence =
  * A confirmation that the peer is off. It permits starting the peer's groups until a newer incarnation of the peer is
  * heard.
  */
-export interface FenceProof {
-  readonly by: 'device' | 'operator';
-  /** The name of the device or of the administrator. The action is `word` for a manual confirmation. */
+export type FenceProof = ProofDetails &
+  (
+    | { readonly by: 'device'; readonly action: FenceAction }
+    /** `word` is the stored name of a manual confirmation. */
+    | { readonly by: 'operator'; readonly action: 'word' }
+    /** The peer's lease has ended, and the action is what enforced that. The machine itself may still be running. */
+    | { readonly by: 'witness'; readonly action: Enforcement['kind'] }
+  );
+
+interface ProofDetails {
+  /** The name of the device or of the administrator. */
   readonly name: string;
-  readonly action: FenceAction | 'word';
   /** The device's status query returned OFF afterwards. */
   readonly verified: boolean;
   /** The generation of the fenced incarnation. It is 0 if the peer was never heard. */

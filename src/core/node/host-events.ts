@@ -18,6 +18,7 @@
 
 import type { Problem } from '../base/result.ts';
 import { usPerMs } from '../base/types.ts';
+import { viewAtBoot } from '../lease/step.ts';
 import type { AddressConflict, HostHello, InventoryEntry, OperationResult } from './agents.ts';
 import { endAlarm, raiseAlarm } from './alarms.ts';
 import { adoptAttributes } from './attributes/attributes.ts';
@@ -62,6 +63,8 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   state.generation = event.generation;
   state.bootUs = event.nowUs;
   state.hostReady = true;
+  const lease = viewAtBoot(event.leaseRecord, event.hello.lease, event.nowUs);
+  if (lease !== undefined) state.lease = lease;
   // Until this wait ends, the peer's silence permits no start.
   waitForPeer(state, state.options.initdeadMs);
   // Resources in the inventory that are no longer configured are added to the groups, or they would never be stopped.
@@ -132,6 +135,8 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
  */
 function wasGuarded(state: NodeState, hello: HostHello): boolean {
   const { nowUs, options } = state;
+  // The peer may also have taken over because the lease has ended.
+  if (state.lease?.isValid === false) return false;
   return !hello.guardianActed && hello.lastBeatUs > 0 && nowUs - hello.lastBeatUs <= options.deadtimeMs * usPerMs;
 }
 
@@ -322,6 +327,17 @@ export function declaredDead(state: NodeState): void {
   releaseAndRejoin(state, { code: 'declared-dead-by-peer', fields: { peer: state.options.peer } });
 }
 
+/** Takes the lease machine's new view. Once the lease has ended, the peer may take over, as after a stall. */
+export function leaseChanged(state: NodeState, { view }: EventOf<'lease'>): void {
+  const hasEnded = view?.isValid === false && state.lease?.isValid !== false;
+  state.lease = view;
+  if (hasEnded && stageOf(state) !== 'left') leaseEnded(state);
+}
+
+function leaseEnded(state: NodeState): void {
+  releaseAndRejoin(state, { code: 'lease-ended', fields: { peer: state.options.peer } });
+}
+
 /**
  * The peer's fence device has wrongly confirmed that this node is off, so the peer may have started our groups.
  * Releases them and rejoins. Returns false if this node is already paused or leaving.
@@ -329,6 +345,11 @@ export function declaredDead(state: NodeState): void {
 export function fencedAlive(state: NodeState): boolean {
   const stage = stageOf(state);
   if (stage !== 'member' && stage !== 'joining') return false;
+  // An incarnation that never got a lease is ended by the witness's vote, and no device is to blame.
+  if (state.lease?.isValid === false) {
+    leaseEnded(state);
+    return true;
+  }
   const problem = { code: 'fenced-but-alive', fields: { peer: state.options.peer } };
   // Keepalives carry this to the peer, which thereby learns that its device cannot be trusted.
   state.fencing.survivedGeneration = state.generation;

@@ -30,6 +30,8 @@ const lingerMs: readonly number[] = [15, 40];
 /** A Heartbeat 3 peer gets `shutdone` only once. The daemon waits this long for a retransmission request. */
 const lingerWithHeartbeat3Ms: readonly number[] = [1000];
 const lastLinger = 'linger last';
+/** The longest wait for the peer to take this node's vote. A slow disk must not hold up a shutdown. */
+const cedingLimitMs = 1000;
 
 /**
  * Handles SIGTERM: moves the node to the stage `leaving`, and records the time from which the journal measures the
@@ -61,6 +63,7 @@ export function settleLeaving(state: NodeState, manager: Manager): void {
     if (held.every((group) => group.ownership === 'stopFailed')) refuseToLeave(state, held[0]?.configuration.key ?? '');
     return;
   }
+  if (isCedingVote(state)) return;
   state.membership = advance<undefined, typeof membershipMachine>(membershipMachine, state.membership, {
     type: 'emptied',
   }).snapshot;
@@ -76,6 +79,15 @@ export function settleLeaving(state: NodeState, manager: Manager): void {
     const name = index + 1 === pausesMs.length ? lastLinger : `linger ${index}`;
     arm(state.timers, name, state.nowUs + afterMs * usPerMs);
   }
+}
+
+/** With a witness, waits a moment until the peer has this node's vote, so that it needs no witness afterwards. */
+function isCedingVote(state: NodeState): boolean {
+  if (state.lease?.canCede !== true) return false;
+  state.cedingUntilUs ??= state.nowUs + cedingLimitMs * usPerMs;
+  if (state.nowUs >= state.cedingUntilUs) return false;
+  arm(state.timers, 'ceding', state.cedingUntilUs);
+  return true;
 }
 
 /**

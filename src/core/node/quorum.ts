@@ -2,7 +2,7 @@
  * Derives whether this node has quorum, for the scheduler, the `#quorum` attribute and `pairbeat quorum`. Each node has
  * one vote. With `two_node` (the default), one node alone has quorum and fencing prevents a split brain. If fencing is
  * configured, a node that starts alone has no quorum until it has seen the peer or knows it to be off (`wait_for_all`).
- * Without `two_node`, both nodes are needed.
+ * Without `two_node`, both nodes are needed. With a witness, a node that is alone has quorum as long as it has a lease.
  */
 import { isHeld } from './ownership/ownership-state.ts';
 import { type NodeState, needsProof } from './state.ts';
@@ -11,9 +11,15 @@ export interface QuorumView {
   readonly isQuorate: boolean;
   /**
    * The reason: both nodes are present, one is enough (`alone`), this node still `waits` to see its peer, or one vote
-   * of two is a `minority`.
+   * of two is a `minority`. With a witness, a node that is alone has a lease (`witness`) or has none.
    */
-  readonly code: 'quorum-both' | 'quorum-alone' | 'quorum-waits' | 'quorum-minority';
+  readonly code:
+    | 'quorum-both'
+    | 'quorum-alone'
+    | 'quorum-waits'
+    | 'quorum-minority'
+    | 'quorum-witness'
+    | 'quorum-no-lease';
   readonly isPeerHere: boolean;
   readonly isTwoNode: boolean;
   readonly waitsForAll: boolean;
@@ -29,6 +35,8 @@ export function quorumOf(state: NodeState): QuorumView {
   const waitsForAll = isTwoNode && needsProof(state) && options.fencing?.waitForAll !== false;
   const view = { isPeerHere, isTwoNode, waitsForAll };
   if (isPeerHere) return { ...view, isQuorate: true, code: 'quorum-both' };
+  if (state.lease?.isValid === true) return { ...view, isQuorate: true, code: 'quorum-witness' };
+  if (state.lease !== undefined) return { ...view, isQuorate: false, code: 'quorum-no-lease' };
   if (!isTwoNode) return { ...view, isQuorate: false, code: 'quorum-minority' };
   if (waitsForAll && isStillWaiting(state)) return { ...view, isQuorate: false, code: 'quorum-waits' };
   return { ...view, isQuorate: true, code: 'quorum-alone' };

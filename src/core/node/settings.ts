@@ -11,6 +11,7 @@ import type { NodeName } from '../base/types.ts';
 import type { GroupConfiguration } from '../config/configuration.ts';
 import type { CrmConfiguration } from '../config/crm-configuration.ts';
 import type { MonitoringOptions } from '../config/resources/monitoring.ts';
+import type { WitnessSettings } from '../config/runtime/witness.ts';
 import type { TuningFor } from '../config/tuning.ts';
 import type { FencingSettings } from './fencing/settings.ts';
 import type { ReachOptions } from './ping/reach-state.ts';
@@ -53,6 +54,7 @@ export interface NodeSettings extends Partial<TuningFor<'node'>> {
   readonly reach: ReachOptions;
   /** `undefined` if fencing is not configured. The peer's silence alone then permits a takeover. */
   readonly fencing?: FencingSettings | undefined;
+  readonly witness?: WitnessSettings | undefined;
   /** Crm mode: false if one node alone has no quorum. */
   readonly isTwoNode?: boolean;
   /** Crm mode with a CIB. Each resource is one entry of `groups`, and the planner decides where it runs. */

@@ -19,6 +19,7 @@ import { createTimers, type Timers } from '../base/timers.ts';
 import { type Microseconds, usPerMs } from '../base/types.ts';
 import type { ResourceConfiguration } from '../config/configuration.ts';
 import type { StopOrderTable } from '../config/resources/stop-order.ts';
+import type { LeaseView } from '../lease/view.ts';
 import type { Field } from '../transport/codec/message.ts';
 import { type AttributeStore, createAttributes } from './attributes/attributes-state.ts';
 import { type ClientQueries, createClientQueries } from './clients/client-queries-state.ts';
@@ -134,6 +135,10 @@ export interface NodeState {
   /** The open requests to mark a DRBD resource as outdated. */
   readonly dopd: DopdState;
   readonly fencing: FencingState;
+  /** Present while this node runs resources only under a lease, because the pair has a witness. */
+  lease?: LeaseView | undefined;
+  /** While this node leaves: until when it waits for the peer to take its vote. */
+  cedingUntilUs?: Microseconds;
   /** Present only in crm mode. */
   readonly crm?: CrmState;
   /** This machine's addresses. Absent until they have been read, and in journals of older releases. */

@@ -53,6 +53,7 @@ import {
   handleStall,
   hostLost,
   hostReady,
+  leaseChanged,
   operationResult,
   rejoined,
   settlePaused,
@@ -192,6 +193,8 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       return refusedPeer(state, event);
     case 'refusedHere':
       return refusedHere(state, event);
+    case 'lease':
+      return leaseChanged(state, event);
     case 'ownAddresses':
       return noteOwnAddresses(state, event);
     case 'operationResult':

@@ -8,6 +8,7 @@
  * resources if the daemon dies or hangs. Its greeting (`hello`) lists the resources that already run. The node machine
  * is the daemon's pure state machine for membership, fencing and resources.
  */
+import type { EngineEvent } from '../../core/engine.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
 import type { AgentHostHandlers } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -18,15 +19,22 @@ export interface AgentHostEvents {
   begin(): void;
 }
 
-export function createAgentHostEvents(feed: (event: NodeEvent) => void, clock: Pick<Clock, 'nowUs'>): AgentHostEvents {
-  let waiting: (() => NodeEvent)[] | undefined = [];
+export function createAgentHostEvents(
+  feed: (event: EngineEvent) => void,
+  clock: Pick<Clock, 'nowUs'>,
+): AgentHostEvents {
+  let waiting: (() => EngineEvent)[] | undefined = [];
   /** An event is created only when it is delivered, so that its timestamp is not older than the boot. */
-  const deliver = (event: () => NodeEvent): void => {
+  const deliverTo = (event: () => EngineEvent): void => {
     if (waiting === undefined) feed(event());
     else waiting.push(event);
   };
+  const deliver = (event: () => NodeEvent): void => deliverTo(() => ({ to: 'node', event: event() }));
   return {
     handlers: {
+      // How the agent host enforces the lease of a pair with a witness.
+      enforcement: (enforcement) =>
+        deliverTo(() => ({ to: 'lease', event: { type: 'hostEnforcement', nowUs: clock.nowUs(), enforcement } })),
       // `isFollowed`: more results have arrived, so the node may put off its decisions until the last.
       result: (result, isFollowed) =>
         deliver(() => ({

@@ -7,6 +7,7 @@
  * separate process that runs resource agents and outlives the daemon. A generation is the increasing number of one run
  * of a daemon (an incarnation).
  */
+import type { LeaseRecord } from '../../core/lease/record.ts';
 import type { NetworkReachability } from '../../core/network/reachability.ts';
 import type { AttributeChange } from '../../core/node/attributes/attributes-state.ts';
 import type { OwnFailure } from '../../core/node/crm/crm-state.ts';
@@ -46,6 +47,8 @@ export interface PersistedState {
   readonly fencingRule: FencingRule | undefined;
   /** Whether the previous daemon knew the peer's state, or had lost the peer and had not fenced it yet. */
   readonly peerContact?: PeerContact | undefined;
+  /** What the nodes of a pair with a witness have promised each other. */
+  readonly leaseRecord?: LeaseRecord | undefined;
   /** How the previous daemon ended: by a crash, a stop or a restart. */
   readonly predecessor?: Predecessor | undefined;
   /** The transient node attributes that an earlier daemon of this boot left. */
@@ -80,6 +83,7 @@ export function bootEvent({ nowUs, generation, hello, persisted, network }: Boot
     ...(fencedPeer === undefined ? {} : { fencedPeer }),
     ...(persisted.fencingRule === undefined ? {} : { fencingRule: persisted.fencingRule }),
     ...(persisted.peerContact === undefined ? {} : { peerContact: persisted.peerContact }),
+    ...(persisted.leaseRecord === undefined ? {} : { leaseRecord: persisted.leaseRecord }),
     ...(persisted.predecessor === undefined ? {} : { predecessor: persisted.predecessor }),
     ...(persisted.attributes === undefined || persisted.attributes.length === 0
       ? {}

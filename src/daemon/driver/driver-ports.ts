@@ -7,6 +7,7 @@
  * stops the resources if the daemon dies or hangs. The planner is the process in crm mode that stores the CIB and runs
  * the scheduler. A generation is the increasing number of one run of a daemon.
  */
+
 import type { Result } from '../../core/base/result.ts';
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';
@@ -19,6 +20,7 @@ import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Network } from '../../ports/network.ts';
 import type { Ping } from '../../ports/ping.ts';
+import type { Witness } from '../../ports/witness.ts';
 
 export interface DriverPorts {
   readonly clock: Clock;
@@ -26,6 +28,8 @@ export interface DriverPorts {
   readonly host: AgentHost;
   /** Sends ICMP echo requests to the ping nodes of ha.cf. */
   readonly ping: Pick<Ping, 'send'>;
+  /** Needed only in a pair with a witness. */
+  readonly witness?: Pick<Witness, 'ask'>;
   readonly log: Log;
   readonly records: DurableRecords;
   readonly journal: DriverJournal;

@@ -7,8 +7,10 @@
  * (packets and keepalives) and the node machine (membership, fencing and resources). The agent host is the separate
  * process that runs resource agents. A generation is the increasing number of one run of a daemon (an incarnation).
  */
+
 import { success } from '../../core/base/result.ts';
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
+import { leaseFile } from '../../core/lease/record.ts';
 import { sendToAgentHost } from './agent-host-effects.ts';
 import type { DeferredEffects } from './deferred-effects.ts';
 import type { DriverPorts } from './driver-ports.ts';
@@ -59,6 +61,11 @@ export class EffectExecutor {
         return ports.historyMessage?.(effect.message);
       case 'ping':
         return ports.ping.send(effect.targets);
+      // These two recur several times a second, so they are not recorded.
+      case 'hostLease':
+        return ports.host.setLease(effect.lease);
+      case 'askWitness':
+        return void this.#askWitness(effect).catch(this.#parts.fail);
       // The agent host takes each keepalive as a sign that this daemon still works.
       case 'keepaliveSent':
         ports.host.keepaliveSent(effect.sentUs);
@@ -120,8 +127,24 @@ export class EffectExecutor {
     }
   }
 
-  #executeDiskEffect(effect: EffectOf<'persistPeerGeneration' | 'persist' | 'rejoin'>): Promise<void> {
+  async #askWitness({ id, request, timeoutMs }: EffectOf<'askWitness'>): Promise<void> {
+    const { ports, feed } = this.#parts;
+    const answer = await ports.witness?.ask(request, timeoutMs);
+    if (answer !== undefined)
+      feed({ to: 'lease', event: { type: 'witnessAnswer', nowUs: ports.clock.nowUs(), id, answer } });
+  }
+
+  async #persistLease({ content }: EffectOf<'persistLease'>): Promise<void> {
+    const { ports, feed } = this.#parts;
+    const saved = await ports.records.save(leaseFile, content);
+    if (!saved.ok) ports.log.write('error', saved.problem);
+    feed({ to: 'lease', event: { type: 'recordPersisted', nowUs: ports.clock.nowUs(), ok: saved.ok } });
+  }
+
+  #executeDiskEffect(effect: EffectOf<'persistPeerGeneration' | 'persist' | 'persistLease' | 'rejoin'>): Promise<void> {
     switch (effect.type) {
+      case 'persistLease':
+        return this.#persistLease(effect);
       case 'persistPeerGeneration':
         return this.#persistPeerGeneration(effect);
       case 'persist':

@@ -162,6 +162,8 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
       // Events of the node machine are recorded with their step. `environment` (wall clock and load average) and
       // `socketsDrained` (all waiting packets have been read) are routine, and are left out.
       if (to === 'node' || event.type === 'environment' || event.type === 'socketsDrained') return;
+      // The witness answers every few seconds. The node machine's steps record what follows from that.
+      if (event.type === 'witnessAnswer') return;
       // A `send` from outside the node machine is a message of the configuration store, which is large and
       // confidential.
       if (event.type === 'send') return;

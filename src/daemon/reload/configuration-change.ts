@@ -119,6 +119,8 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
       advertise,
       setGuardianDeadtime: (deadtimeMs) =>
         parts.host.reconfigure({ guardianSettings: guardianSettingsOf(configuration, deadtimeMs) }),
+      lengthenLease: (leaseMs) =>
+        driver.feed({ to: 'lease', event: { type: 'restartPlanned', nowUs: clock.nowUs(), leaseMs } }),
       pause: (milliseconds) => new Promise((resolve) => setTimeout(resolve, milliseconds)),
     });
     if (!ready.ok) return ready;

@@ -4,10 +4,11 @@
  * short for a restart, the daemon first announces a longer one and waits until the peer has acknowledged it.
  *
  * The guardian, a part of the agent host, stops the resources if the new daemon sends no keepalive within the deadtime
- * minus a margin.
+ * minus a margin. In a pair with a witness, the leases of both nodes must outlast the restart too.
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';
+import { usPerMs } from '../../core/base/types.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import { guardianMarginMs } from '../../core/config/runtime/guardian-margin.ts';
 import type { Engine } from '../../core/engine.ts';
@@ -22,6 +23,8 @@ export interface RestartParts {
   readonly advertise: (deadtimeMs: number) => void;
   /** Changes the deadtime only for the guardian, from the next keepalive on. It is used when there is no peer. */
   readonly setGuardianDeadtime: (deadtimeMs: number) => void;
+  /** Asks for a lease of this length while there is no peer. 0 withdraws that. */
+  readonly lengthenLease: (leaseMs: number) => void;
   readonly pause: (milliseconds: number) => Promise<void>;
 }
 
@@ -40,8 +43,8 @@ const timeoutMs = 15_000;
 
 /**
  * Resolves with success when the daemon may exit. Problem codes: restart-busy (an operation or handover is in
- * progress), restart-not-covered (the peer did not acknowledge the longer deadtime), and restart-alone-too-short
- * (`initdead` leaves too little time).
+ * progress), restart-not-covered (the peer did not acknowledge the longer deadtime), restart-alone-too-short
+ * (`initdead` leaves too little time), and restart-lease-too-short (the witness gives no lease that is long enough).
  */
 export async function prepareRestart(parts: RestartParts): Promise<Result<void>> {
   const { engine, pause } = parts;
@@ -73,10 +76,16 @@ async function prepareAlone(parts: RestartParts): Promise<Result<void>> {
   const extendedDeadtimeMs = Math.min(deadtimeMs + extraMs, initdeadMs);
   if (leftAfterMargin(parts, extendedDeadtimeMs) < neededAloneMs)
     return failure('restart-alone-too-short', { initdeadMs });
+  parts.lengthenLease(extendedDeadtimeMs);
+  if (!holdsNothing(parts.engine) && leaseLeftMs(parts.engine) < neededAloneMs) {
+    parts.lengthenLease(0);
+    return failure('restart-lease-too-short', {});
+  }
   parts.setGuardianDeadtime(extendedDeadtimeMs);
   if ((await waitForKeepalive(parts.engine, parts.pause)) && isIdle(parts.engine) && isAlone(parts.engine))
     return success(undefined);
   parts.setGuardianDeadtime(deadtimeMs);
+  parts.lengthenLease(0);
   return failure('restart-busy', {});
 }
 
@@ -97,9 +106,19 @@ function waitForKeepalive({ transport }: Engine, pause: RestartParts['pause']): 
  * restart.
  */
 function hasTimeToRestart(parts: RestartParts): boolean {
-  const { node, transport } = parts.engine;
-  const holdsNothing = node.groups.every((group) => group.ownership === 'stopped');
-  return holdsNothing || leftAfterMargin(parts, transport.ownDeadtime.deadtimeMs) >= neededMs;
+  const { engine } = parts;
+  const { node, transport, lease } = engine;
+  // The peer gets its lease from this daemon, whether or not resources run here.
+  const { peerTerms } = lease.disk.stored;
+  if (node.peer.presence === 'up' && peerTerms !== undefined && peerTerms.deadtimeMs < neededMs) return false;
+  if (holdsNothing(engine)) return true;
+  return Math.min(leftAfterMargin(parts, transport.ownDeadtime.deadtimeMs), leaseLeftMs(engine)) >= neededMs;
+}
+
+const holdsNothing = ({ node }: Engine): boolean => node.groups.every((group) => group.ownership === 'stopped');
+
+function leaseLeftMs({ node, lease }: Engine): number {
+  return node.lease === undefined ? Number.POSITIVE_INFINITY : (lease.untilUs - lease.nowUs) / usPerMs;
 }
 
 /**

@@ -9,7 +9,9 @@
  * A group is a line of haresources, or one resource or promoted role in crm mode. A generation is the increasing number
  * of one run of a daemon (an incarnation).
  */
+
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
+import type { LeaseRecord } from '../../core/lease/record.ts';
 import type { OwnFailure } from '../../core/node/crm/crm-state.ts';
 import type { FenceProof } from '../../core/node/evidence.ts';
 import type { FencingRule } from '../../core/node/fencing/fencing-report.ts';
@@ -130,6 +132,10 @@ export const parseFencedPeer: JsonParser<WrittenInBoot & { readonly fenced?: Fen
         { properties: { by: { const: 'device' }, action: { enum: ['reset', 'off'] } }, required: ['by', 'action'] },
         // `word` is the stored name of a manual confirmation.
         { properties: { by: { const: 'operator' }, action: { const: 'word' } }, required: ['by', 'action'] },
+        {
+          properties: { by: { const: 'witness' }, action: { enum: ['watchdog', 'lifetime', 'none'] } },
+          required: ['by', 'action'],
+        },
       ],
     },
   },
@@ -143,4 +149,35 @@ export const parseFencingRule: JsonParser<FencingRule> = jsonParser({
   type: 'object',
   properties: { needsProof: { type: 'boolean' }, liars: texts },
   required: ['needsProof', 'liars'],
+});
+
+/** Parses what the nodes of a pair with a witness have promised each other (core/lease/record.ts). */
+export const parseLease: JsonParser<WrittenInBoot & LeaseRecord> = jsonParser({
+  type: 'object',
+  properties: {
+    bound: {
+      type: 'object',
+      properties: { witness: text, deadtimeMs: safeInteger },
+      required: ['witness', 'deadtimeMs'],
+    },
+    peerTerms: {
+      type: 'object',
+      properties: {
+        witness: text,
+        deadtimeMs: safeInteger,
+        enforcement: {
+          type: 'object',
+          anyOf: [
+            { properties: { kind: { const: 'watchdog' }, timeoutMs: safeInteger }, required: ['kind', 'timeoutMs'] },
+            { properties: { kind: { enum: ['lifetime', 'none'] } }, required: ['kind'] },
+          ],
+        },
+      },
+      required: ['witness', 'deadtimeMs', 'enforcement'],
+    },
+    promiseMs: safeInteger,
+    hasCeded: { type: 'boolean' },
+    holdsCession: { type: 'boolean' },
+  },
+  required: ['promiseMs', 'hasCeded', 'holdsCession'],
 });

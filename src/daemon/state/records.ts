@@ -10,11 +10,13 @@
  * haresources, or one resource or promoted role in crm mode. A generation is the increasing number of one run of a
  * daemon (an incarnation). In `fencingRule`, `liars` are the fence devices that reported a running peer as off.
  */
+
 import { readFileSync } from 'node:fs';
 import { assert } from '../../core/base/assert.ts';
 import type { JsonParser } from '../../core/base/json.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { type NodeName, nodeName } from '../../core/base/types.ts';
+import { type LeaseRecord, leaseFile } from '../../core/lease/record.ts';
 import type { AttributeChange } from '../../core/node/attributes/attributes-state.ts';
 import type { OwnFailure } from '../../core/node/crm/crm-state.ts';
 import type { FenceProof } from '../../core/node/evidence.ts';
@@ -34,6 +36,7 @@ import {
   parseFencedPeer,
   parseFencingRule,
   parseGroups,
+  parseLease,
   parseObject,
   parsePeers,
   parseUnmanaged,
@@ -64,6 +67,7 @@ const peersMax = 32;
  *  - `fencedPeer`: the confirmation, from this boot, that the peer is off.
  *  - `fencingRule`: whether a takeover requires fencing.
  *  - `peerContact`: the last contact with the peer in this boot.
+ *  - `leaseRecord`: what the nodes of a pair with a witness have promised each other.
  */
 export interface StoredRecords {
   readonly persistedPeers: readonly PersistedPeer[];
@@ -77,6 +81,7 @@ export interface StoredRecords {
   readonly fencedPeer: FenceProof | undefined;
   readonly fencingRule: FencingRule | undefined;
   readonly peerContact: PeerContact | undefined;
+  readonly leaseRecord?: LeaseRecord;
 }
 
 export interface Records extends DurableRecords, StoredRecords {
@@ -145,6 +150,8 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
   if (!fenced.ok) return fenced;
   const rule = parseRecord(fencingRuleFile, yield fencingRuleFile, parseFencingRule);
   if (!rule.ok) return rule;
+  const lease = parseRecord(leaseFile, yield leaseFile, parseLease);
+  if (!lease.ok) return lease;
   /** Returns the groups of a record only if it was written in this boot. */
   const ofThisBoot = (record: GroupsRecord | undefined): readonly string[] =>
     record?.bootId === bootId ? record.groups : [];
@@ -173,6 +180,10 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
     fencedPeer: fenced.value?.bootId === bootId ? stillOff(fenced.value.fenced, persistedPeers) : undefined,
     // `needsProof` survives a reboot, so that removing the devices while the peer is silent permits no takeover.
     fencingRule: rule.value && { needsProof: rule.value.needsProof, liars: rule.value.liars },
+    // After a reboot, an operator may have told the peer that this node is off, so the peer's vote no longer counts.
+    ...(lease.value && {
+      leaseRecord: { ...lease.value, holdsCession: lease.value.holdsCession && lease.value.bootId === bootId },
+    }),
     // This tells a restarted daemon how long the peer has been silent, so that it need not wait the whole `initdead`.
     peerContact: peerContactIn(yield peerContactFile, bootId, persistedPeers),
   });

@@ -37,6 +37,7 @@ import { peerWaitReport } from './peer-wait-report.ts';
 import { quorumReport } from './quorum-report.ts';
 import { processGroupsIn, slowOperationReport } from './slow-operation-report.ts';
 import type { Troubles } from './trouble-watch.ts';
+import { witnessReport } from './witness-report.ts';
 
 export interface StatusInputs {
   readonly engine: Engine;
@@ -65,6 +66,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
   const { outline, outlook } = inputs.crm ?? {};
   const nodes = nodeReports(inputs);
   const alarms = [...node.alarms.values(), ...(inputs.supervision?.alarms ?? [])];
+  const witness = witnessReport(engine, configuration.witness, nowUs);
   const groups = node.groups.map((group) => ({
     ...groupReport(node, group, nowUs),
     ...idleReport(node, group, outlook),
@@ -110,6 +112,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     weakAuthentication: engine.transport.authentication.weaknesses,
     ...fencingReport(node, nowUs),
     quorum: quorumReport(node),
+    ...(witness && { witness }),
     // Present while a newly started node has not seen its peer. It says what will happen next.
     ...peerWaitReport(node, nowUs),
     ...supervisionReport(inputs.supervision),

@@ -9,6 +9,8 @@
 
 import type { CrmConfiguration } from '../../core/config/crm-configuration.ts';
 import type { Engine } from '../../core/engine.ts';
+import { leaseCapability } from '../../core/lease/message.ts';
+import { createLease } from '../../core/lease/state.ts';
 import type { FencingSettings } from '../../core/node/fencing/settings.ts';
 import type { NodeSettings } from '../../core/node/settings.ts';
 import { guardianCapability } from '../../core/transport/liveness/guardian-report.ts';
@@ -37,7 +39,7 @@ export function createEngine(machine: Machine, generation: number): Engine {
     entropy: `entropy of ${machine.name}, life ${++machine.daemonStarts}`,
     // The present release announces that it reads the reports of a guardian (which stops the resources of a dead
     // daemon), and messages that are split into parts.
-    capabilities: machine.version === 'present' ? [guardianCapability, partsCapability] : [],
+    capabilities: machine.version === 'present' ? [guardianCapability, partsCapability, leaseCapability] : [],
     wallSeconds: 1_700_000_000,
     loadAverage: '0.00 0.00 0.00 1/1 1',
   });
@@ -50,7 +52,7 @@ export function createEngine(machine: Machine, generation: number): Engine {
     },
     generation,
   );
-  return { transport, node };
+  return { transport, node, lease: createLease() };
 }
 
 /**

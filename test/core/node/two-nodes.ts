@@ -12,6 +12,7 @@ import {
   stepEngine,
   stepTimers,
 } from '../../../src/core/engine.ts';
+import { createLease } from '../../../src/core/lease/state.ts';
 import type { HostHello, InventoryEntry, Operation, OperationOutcome } from '../../../src/core/node/agents.ts';
 import type { NodeCommand, NodeEvent } from '../../../src/core/node/events.ts';
 import type { FenceProof } from '../../../src/core/node/evidence.ts';
@@ -202,7 +203,7 @@ export class TwoNodes {
     const timing = { keepaliveMs, deadtimeMs, warntimeMs: 200, initdeadMs, deadpingMs: deadtimeMs };
     const transport = createTransport(optionsFor(name, { generation, persistedPeers: peers, timing, entropy }));
     return {
-      engine: { transport, node: createNode(options, generation) },
+      engine: { transport, node: createNode(options, generation), lease: createLease() },
       generation,
       alive: false,
       running: new Set(),

@@ -5,7 +5,7 @@ import { emptyHello } from '../../core/node/lone-node.ts';
 it("queues the agent host's reports until the boot, and then delivers them in order with the current time", () => {
   const reported: unknown[] = [];
   let nowUs = 1;
-  const news = createAgentHostEvents((event) => reported.push(event), { nowUs: () => nowUs });
+  const news = createAgentHostEvents(({ event }) => reported.push(event), { nowUs: () => nowUs });
   news.handlers.guardianActed([]);
   news.handlers.lost('the agent host ended');
   expect(reported).toEqual([]);

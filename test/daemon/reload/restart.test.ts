@@ -16,6 +16,7 @@ async function restartAlone(initdeadMs: number) {
     engine,
     configuration: () => ({ ...configuration, timing: { ...timing, initdeadMs } }),
     advertise: () => expect.unreachable('nobody would hear it'),
+    lengthenLease: () => undefined,
     setGuardianDeadtime: (deadtimeMs) => promised.push(deadtimeMs),
     pause() {
       engine.transport.lastKeepaliveUs += 1000;

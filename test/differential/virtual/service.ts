@@ -253,7 +253,7 @@ export class Service {
       linkRecovered: ignored,
     });
     const feed = (event: NodeEvent): void => driver.feed({ to: 'node', event });
-    const events = createAgentHostEvents(feed, clock);
+    const events = createAgentHostEvents((event) => driver.feed(event), clock);
     const fencing = prober.handlers(feed, clock);
     const hello = await host.connect(guardianSettingsOf(configuration), { ...events.handlers, ...fencing });
     driver.boot(hello, { ...records, firstStart });

@@ -71,17 +71,26 @@ export function confirmOff(
  * Returns why the confirmation cannot be accepted or is not needed. `unrecorded` is a proof that is not on disk yet.
  */
 function checkConfirmation(state: NodeState, node: string, isGone: ConfirmationActions['isGone']): Problem | undefined {
-  const { peer, options, fencing } = state;
+  const { peer, options } = state;
   const fields = { peer: options.peer, node };
   if (node !== options.peer) return { code: 'confirm-off-not-the-peer', fields };
   if (peer.presence === 'up') return { code: 'confirm-off-peer-is-there', fields };
   const stage = stageOf(state);
   if (stage !== 'member' && stage !== 'joining') return { code: 'not-a-member', fields: { stage } };
-  const isProven = fencing.proof !== undefined || fencing.unrecorded !== undefined;
   // A peer that has shut down cleanly needs no confirmation, unless it left unmanaged resources running. In that case
   // `isGone` is true.
-  if ((peer.presence === 'left' && !isGone(state)) || isProven) return { code: 'confirm-off-not-needed', fields };
+  if ((peer.presence === 'left' && !isGone(state)) || isProven(state))
+    return { code: 'confirm-off-not-needed', fields };
   return isGone(state) ? undefined : { code: 'confirm-off-peer-is-there', fields };
+}
+
+/**
+ * Returns whether a confirmation would add nothing. With a witness it always does: this node then keeps its lease
+ * without the vote, and may start what the peer left unmanaged.
+ */
+function isProven({ fencing, lease }: NodeState): boolean {
+  const proof = fencing.proof ?? fencing.unrecorded;
+  return proof !== undefined && (proof.by === 'operator' || lease === undefined);
 }
 
 /**
@@ -92,7 +101,7 @@ export function settleConfirmation(state: NodeState, actions: ConfirmationAction
   const { fencing, options, nowUs } = state;
   const { confirmation } = fencing;
   if (confirmation === undefined) return;
-  if (fencing.proof !== undefined || fencing.unrecorded !== undefined) return answer(state, undefined);
+  if (isProven(state)) return answer(state, undefined);
   const refused = checkConfirmation(state, options.peer, actions.isGone);
   if (refused !== undefined) return answer(state, refused);
   if (confirmation.attemptsBeforeInsisting !== undefined)

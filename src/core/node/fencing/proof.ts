@@ -30,6 +30,11 @@ export function takeProof(state: NodeState, proof: FenceProof): void {
   const { peer } = state.options;
   const { by, name, action, verified, peerGeneration } = proof;
   if (by === 'operator') return;
+  if (by === 'witness') {
+    const message = { code: 'peer-lease-ended', fields: { peer, enforcement: action } };
+    state.effects.push({ type: 'log', level: action === 'none' ? 'warning' : 'notice', message });
+    return;
+  }
   state.fencing.lastFenced = { device: name, generation: peerGeneration };
   const fields = { peer, device: name, action, verified };
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'peer-fenced', fields } });
@@ -44,8 +49,9 @@ export function useProof(state: NodeState, proof: FenceProof): void {
   state.fencing.unrecorded = undefined;
   forgetPeerReports(state);
   // Fencing also ends the resources that the peer failed to stop, which lifts S9 (a failed stop blocks every start).
-  for (const group of state.groups) group.stopFailedAtPeer = false;
-  noteUnmanaged(state, []);
+  if (proof.action !== 'none') for (const group of state.groups) group.stopFailedAtPeer = false;
+  // Unmanaged resources outlive a lease.
+  if (proof.by !== 'witness') noteUnmanaged(state, []);
 }
 
 /**
@@ -68,7 +74,7 @@ export function adoptProof(state: NodeState, proof: FenceProof | undefined, with
     fencing.phase = advance<undefined, typeof fenceRequestMachine>(fenceRequestMachine, fencing.phase, event).snapshot;
   fencing.proof = proof;
   // A peer that is off runs nothing, so the list of unmanaged resources that it left running is emptied.
-  noteUnmanaged(state, []);
+  if (proof.by !== 'witness') noteUnmanaged(state, []);
 }
 
 /**
@@ -76,7 +82,7 @@ export function adoptProof(state: NodeState, proof: FenceProof | undefined, with
  */
 export function fencedGeneration({ fencing }: NodeState): number {
   const proof = fencing.proof ?? fencing.unrecorded;
-  return proof?.by === 'device' ? proof.peerGeneration : 0;
+  return proof === undefined || proof.by === 'operator' ? 0 : proof.peerGeneration;
 }
 
 /**
@@ -93,6 +99,8 @@ export function isOfFencedIncarnation(state: NodeState, generation: number, uuid
 export function heardFencedPeer(state: NodeState): void {
   if (hasAlarm(state, 'fenced-peer-heard')) return;
   const { proof, unrecorded } = state.fencing;
+  // A peer whose lease has ended need not be off. It is releasing its resources, and then rejoins.
+  if ((proof ?? unrecorded)?.by === 'witness') return;
   const problem = {
     code: 'fenced-peer-heard',
     fields: { peer: state.options.peer, device: (proof ?? unrecorded)?.name ?? '' },

@@ -12,6 +12,8 @@ import type { TuningFor } from '../../config/tuning.ts';
 export interface FencingSettings extends Partial<TuningFor<'fencing'>> {
   /** The devices in configured order. If empty, fencing is configured but this node has no device for its peer. */
   readonly devices: readonly FenceDeviceSettings[];
+  /** Neither a device nor the CIB asks for fencing. These settings exist only because the pair has a witness. */
+  readonly isWitnessOnly?: true;
   readonly action: FenceAction;
   /** A device that has not replied within this time has failed. */
   readonly timeoutMs: number;

@@ -37,6 +37,7 @@ import { takeProof, useProof } from './proof.ts';
 import { type FenceRequestEvent, fenceRequestMachine } from './request-machine.ts';
 import type { FenceOutcome } from './settings.ts';
 import { fencesUnheardPeer, offWhileJoining } from './unheard-peer.ts';
+import { isLeftToWitness, proofByWitness } from './witness.ts';
 
 /** The number of past attempts that are kept for display. */
 const historyMax = 32;
@@ -64,6 +65,7 @@ export function settleFencing(state: NodeState): void {
   noteSparedPeer(state, isSpared && needsProof(state));
   if (!isTarget(state)) return resetFencing(state);
   if (isSpared) return giveUpRequest(state, phase);
+  if (phase !== 'recording' && phase !== 'confirmed' && acceptLeaseEnd(state)) return;
   if (phase === 'idle') settleIdle(state);
   else if (!isInCluster(state)) giveUpRequest(state, phase);
   else if (phase === 'waiting') settleWaiting(state);
@@ -110,6 +112,8 @@ function acceptConfirmation(
   reason: string | undefined,
 ): void {
   const { fencing, options, nowUs } = state;
+  // With a witness, the confirmation replaces another proof, because only an operator can stand in for the vote.
+  if ((fencing.proof ?? fencing.unrecorded) !== undefined) resetFencing(state);
   const details = { ...(device === undefined ? {} : { device }), ...(reason === undefined ? {} : { reason }) };
   const message = { code: 'operator-confirmed-off', fields: { peer: options.peer, who, ...details } };
   state.effects.push({ type: 'log', level: 'warning', message });
@@ -123,6 +127,15 @@ function acceptConfirmation(
     confirmedUs: nowUs,
   });
   step(state, { type: 'operatorConfirmed' });
+}
+
+/** Takes the end of the peer's lease as the proof, if it has ended. An order to fence the peer is still carried out. */
+function acceptLeaseEnd(state: NodeState): boolean {
+  const proof = isInCluster(state) && state.fencing.ordered === undefined ? proofByWitness(state) : undefined;
+  if (proof === undefined || !isPeerGone(state)) return false;
+  record(state, proof);
+  step(state, { type: 'operatorConfirmed' });
+  return true;
 }
 
 /** Makes an attempt at once, regardless of the back-off, because an administrator insists. */
@@ -176,9 +189,11 @@ function settleIdle(state: NodeState): void {
   if (isIdle && fencing.ordered === undefined) return;
   if (stageOf(state) === 'joining') return settleJoining(state);
   if (stageOf(state) !== 'member') return;
+  if (isLeftToWitness(state)) return;
   // When both nodes try to fence each other, one delays its first attempt, so that the other survives. By default that
-  // is the node with fewer resources.
-  if (mayFence(state)) return begin(state, isFencingDemanded(state) ? 0 : delayBeforeFirstAttemptMs(state));
+  // is the node with fewer resources. With a witness, only one node has got this far.
+  const isRace = !isFencingDemanded(state) && state.lease === undefined;
+  if (mayFence(state)) return begin(state, isRace ? delayBeforeFirstAttemptMs(state) : 0);
   // This node may not fence the peer, so it waits for it. Meanwhile `pollPower` asks the devices now and then for the
   // peer's power state, and `power` holds the last reply.
   const off = state.fencing.power;
@@ -248,6 +263,7 @@ function settleWaiting(state: NodeState): void {
   // A request that may not fence ends here, unless an administrator is insisting: repeating a `confirm-off` although a
   // device reports the peer as ON.
   if (!mayFence(state) && fencing.confirmation?.attemptsBeforeInsisting === undefined) return resetFencing(state);
+  if (isLeftToWitness(state)) return resetFencing(state);
   // The trusted devices are those that are not disabled after a false confirmation.
   if (options.fencing === undefined || trustedDevices(state).length === 0) return withoutDevice(state);
   endAlarm(state, 'fencing-no-device');

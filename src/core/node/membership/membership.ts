@@ -180,7 +180,9 @@ export function settleMembership(state: NodeState): void {
   // A confirmation that the peer is off, by an administrator or a device, ends the wait.
   const { proof } = state.fencing;
   if (proof !== undefined && proof.confirmedUs >= state.waitingSinceUs) return join(state);
-  const known = peer.presence === 'up' ? peer.fresh && peer.report !== undefined : peer.presence !== 'never' || waited;
+  // With a witness, a peer that is up also grants the first lease.
+  const isReady = peer.fresh && peer.report !== undefined && state.lease?.isValid !== false;
+  const known = peer.presence === 'up' ? isReady : peer.presence !== 'never' || waited;
   if (known) join(state);
 }
 

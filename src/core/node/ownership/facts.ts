@@ -36,7 +36,8 @@ export function factsFor(state: NodeState, record: OwnershipRecord, isPromised =
   const { peer, options } = state;
   return {
     // Only a full member starts anything, and only while the process that runs its agents is connected (`hostReady`).
-    mayAct: stageOf(state) === 'member' && state.hostReady && !isPromised,
+    // In a pair with a witness, it also needs a lease.
+    mayAct: stageOf(state) === 'member' && state.hostReady && !isPromised && state.lease?.isValid !== false,
     ownState: record.ownership,
     // The version of our report that withdrew the last offer. The peer's report counts only once its `ack` has reached
     // it.

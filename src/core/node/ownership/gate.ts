@@ -39,7 +39,8 @@ import { encodeOwnership } from './state-letters.ts';
 /** The facts from which the gate decides on one group. `factsFor` (facts.ts) collects them. */
 export interface OwnershipFacts {
   /**
-   * Whether this node may start anything: it is a member, can run agents, and has not promised the group to the peer.
+   * Whether this node may start anything: it is a member, can run agents, has not promised the group to the peer, and
+   * has a lease if the pair has a witness.
    */
   readonly mayAct: boolean;
   readonly ownState: OwnershipState;
@@ -115,7 +116,10 @@ export function evidenceFor(facts: OwnershipFacts): Result<StartEvidence> {
   if (facts.peer.isStalePeerAlive === true && facts.peer.presence !== 'up')
     return failure('start-refused-peer-refused');
   // An unmanaged resource survives the end of the peer's daemon, so only proof that the machine is off will do.
-  if (facts.peer.mayRunUnmanaged === true) return fromProof(facts) ?? failure('start-refused-unmanaged-at-peer');
+  if (facts.peer.mayRunUnmanaged === true) {
+    const confirmed = facts.peer.proof?.by === 'witness' ? undefined : fromProof(facts);
+    return confirmed ?? failure('start-refused-unmanaged-at-peer');
+  }
   switch (facts.peer.presence) {
     case 'up':
       return fromReport(facts);
@@ -169,17 +173,25 @@ export function evidenceForArrival({ mayAct, ownState, peer }: OwnershipFacts): 
   return success({ kind: 'migration', peerGeneration: peer.generation, reportVersion: peer.reportVersion });
 }
 
+/** A confirmation applies to one incarnation. If this process has never seen the peer, that is the last one on record. */
+function currentProof({ proof, presence, generation }: PeerFacts): FenceProof | undefined {
+  return presence === 'silent' && proof?.peerGeneration !== generation ? undefined : proof;
+}
+
 /**
- * Returns evidence if a fence device or an administrator has confirmed that the peer is off, and otherwise `undefined`.
+ * Returns evidence if a fence device or an administrator has confirmed that the peer is off, or the end of its lease was
+ * enforced. Otherwise returns `undefined`.
  */
 function fromProof({ peer }: OwnershipFacts): Result<StartEvidence> | undefined {
-  const { proof } = peer;
+  const proof = currentProof(peer);
   if (proof === undefined) return undefined;
-  // A confirmation applies to one incarnation. If this process has never seen the peer, that is the last one on record.
-  if (peer.presence === 'silent' && proof.peerGeneration !== peer.generation) return undefined;
+  if (proof.by === 'witness') {
+    const { action: enforcement, peerGeneration, confirmedUs } = proof;
+    return enforcement === 'none'
+      ? undefined
+      : success({ kind: 'leaseEnded', enforcement, peerGeneration, confirmedUs });
+  }
   if (proof.by === 'operator') return success({ kind: 'operator', who: proof.name });
-  // `word` is the action of an administrator's confirmation, which was handled above.
-  assert(proof.action !== 'word', "S8 (only confirmed fencing counts): a device's confirmation names its action");
   // `verified` means that the device's status query returned OFF after the action.
   const { action, verified, peerGeneration, requestedUs, confirmedUs } = proof;
   return success({
@@ -215,7 +227,9 @@ function fromGuardian({ peer }: OwnershipFacts): Result<StartEvidence> | undefin
 function withoutProof(facts: OwnershipFacts, peerSeen: boolean): Result<StartEvidence> {
   const { peer } = facts;
   if (!peerSeen && !peer.initdeadPassed) return failure('start-refused-peer-not-seen');
-  if (peer.fencingRequired) return failure('start-refused-peer-not-fenced');
+  // The peer's lease has ended without enforcement. Only a pair that has no other fencing gets such a proof.
+  const isUnenforced = currentProof(peer)?.by === 'witness';
+  if (peer.fencingRequired && !isUnenforced) return failure('start-refused-peer-not-fenced');
   return blockedByFailedStop(facts) ?? success(unprotected(peer, peerSeen));
 }
 

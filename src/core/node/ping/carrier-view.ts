@@ -48,12 +48,13 @@ const reachabilityByKey = derived(byKey<GroupReachability>);
 
 /**
  * Returns whether a start must wait because this node is, or just was, cut off. That applies if its evidence rests on
- * the peer's silence, without fencing (`unprotected`) or with it (`peerFenced`): the fault is probably here. After the
+ * the peer's silence, without fencing (`unprotected`) or with it (`peerFenced`, `leaseEnded`): the fault is probably here. After the
  * carrier returns, the peer gets `initdead` to be heard, as after a boot. The evidence is the reason why the peer
  * cannot be running the group.
  */
 export function isTooCutOffFor(state: NodeState, { kind }: StartEvidence): boolean {
   const { cutOffUs } = state.carrier;
-  if (cutOffUs === undefined || (kind !== 'unprotected' && kind !== 'peerFenced')) return false;
+  if (cutOffUs === undefined || (kind !== 'unprotected' && kind !== 'peerFenced' && kind !== 'leaseEnded'))
+    return false;
   return isCutOff(state) || state.nowUs < cutOffUs + state.options.initdeadMs * usPerMs;
 }

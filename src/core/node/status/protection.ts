@@ -7,6 +7,7 @@
  * `works`, `unasked` (not probed yet), `failing`, `lied` (it confirmed falsely), `none` (no device for its peer),
  * `unconfigured`, or `untold` (the peer does not report it).
  */
+
 import type { Problem } from '../../base/result.ts';
 import { hasAlarm } from '../alarms.ts';
 import type { FencingReport, PeerFencingReport } from '../fencing/fencing-report.ts';
@@ -16,6 +17,7 @@ import { hasPowerAgain } from '../fencing/power.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
+import { waitForWitness, witnessVerdict } from './witness-protection.ts';
 
 export interface ProtectionView {
   readonly state: 'PROTECTED' | 'UNPROTECTED' | 'CANNOT FAIL OVER';
@@ -46,7 +48,7 @@ export function protectionOf(state: NodeState, groups: readonly GroupState[] = s
   if (away !== undefined) return cannot(away.code, { node: away.node });
   const refused = findGroupIn(state, groups, 'startFailed');
   if (refused !== undefined) return cannot('protection-start-failed', refused);
-  return fencingOfPair(state, cannot);
+  return witnessOfPair(state, cannot) ?? fencingOfPair(state, cannot);
 }
 
 /** Returns why `survivor` would take nothing over if the other node were lost now. */
@@ -54,7 +56,9 @@ export function takeoverObstacle(state: NodeState, survivor: string): Problem | 
   const pair = protectionOf(state, []);
   if (state.peer.presence !== 'up') return pair;
   if (pair.state !== 'CANNOT FAIL OVER') return undefined;
-  if (!pair.code.startsWith('protection-fence-')) return pair;
+  if (!/^protection-(fence|witness)-/.test(pair.code)) return pair;
+  const verdict = witnessVerdict(state, survivor) ?? 'needsDevice';
+  if (verdict !== 'needsDevice') return typeof verdict === 'string' ? undefined : verdict;
   // Fencing can work in one direction only.
   const { self, peer } = state.options;
   if (survivor === self) return fencingWeakness(state, ownFencingReport(state), self, peer);
@@ -109,6 +113,21 @@ function notMember(state: NodeState): { readonly code: string; readonly node: st
   return { code: stage === 'paused' ? 'protection-paused' : 'protection-joining', node };
 }
 
+/** Judges a pair with a witness. Returns `undefined` without one, or if both nodes also need their fence devices. */
+function witnessOfPair(state: NodeState, cannot: Cannot): ProtectionView | undefined {
+  const { self, peer } = state.options;
+  const [ours, theirs] = [witnessVerdict(state, self), witnessVerdict(state, peer)];
+  // A cession explains more than the unreachable witness that caused it.
+  const obstacles = [ours, theirs].filter((verdict) => typeof verdict === 'object');
+  const obstacle = obstacles.find(({ code }) => code === 'protection-witness-ceded') ?? obstacles[0];
+  if (obstacle !== undefined) return cannot(obstacle.code, obstacle.fields as Record<string, string>);
+  if (ours === undefined || ours === 'needsDevice' || theirs === 'needsDevice') return undefined;
+  if (ours === 'enforced' && theirs === 'enforced')
+    return { state: 'PROTECTED', code: 'protection-witness', fields: { peer, self } };
+  const other = ours === 'enforced' ? self : peer;
+  return { state: 'UNPROTECTED', code: 'protection-witness-unenforced', fields: { peer, self, other } };
+}
+
 /** Judges the fencing of the pair. Each node must be able to fence the other, and must report that. */
 function fencingOfPair(state: NodeState, cannot: Cannot): ProtectionView {
   const { self, peer } = state.options;
@@ -151,6 +170,11 @@ function fencingWeakness(
 function protectionWithoutPeer(state: NodeState, cannot: Cannot): ProtectionView {
   const { peer, options, fencing } = state;
   const { proof } = fencing;
+  const { lease } = state;
+  const isSettled = proof !== undefined && lease?.isValid === true;
+  const waiting = lease === undefined || isSettled ? undefined : waitForWitness(state, lease);
+  if (waiting !== undefined) return cannot(waiting);
+  if (proof?.by === 'witness') return tookOver(state) ?? cannot('protection-alone-survivor');
   // The peer was confirmed off, but a device has since reported power.
   if (hasPowerAgain(state)) return cannot('protection-peer-has-power', { device: fencing.power?.device ?? '' });
   // The device has power-cycled the peer, so it is expected to rejoin by itself.

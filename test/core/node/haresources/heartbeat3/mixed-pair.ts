@@ -13,6 +13,7 @@ import {
   stepEngine,
   stepTimers,
 } from '../../../../../src/core/engine.ts';
+import { createLease } from '../../../../../src/core/lease/state.ts';
 import type { NodeCommand } from '../../../../../src/core/node/events.ts';
 import { createNode } from '../../../../../src/core/node/state.ts';
 import { encodePacket, openPacket } from '../../../../../src/core/transport/auth/packet.ts';
@@ -66,7 +67,7 @@ export class MixedPair {
     const generation = ++this.generations.pairbeat;
     const persistedPeers = [...this.peersOnDisk.pairbeat.values()];
     const transport = createTransport(optionsFor('node1', { generation, timing, persistedPeers, seed: generation }));
-    this.engine = { transport, node: createNode(options, generation) };
+    this.engine = { transport, node: createNode(options, generation), lease: createLease() };
     const { nowUs } = this;
     this.tell('pairbeat boots');
     this.give({ to: 'node', event: { type: 'boot', nowUs, generation, hello: emptyHello, stickyStopFailures: [] } });

@@ -1,0 +1,60 @@
+/**
+ * Collects from the node machine's state the facts that the lease machine (core/lease) needs. The engine calls it for
+ * each step of that machine, so the facts cannot be stale.
+ */
+import { firstService } from '../config/resources/services.ts';
+import type { LeaseFacts } from '../lease/events.ts';
+import type { GroupState } from './groups/group-state.ts';
+import { staysRunning } from './groups/maintenance.ts';
+import { isHeld } from './ownership/ownership-state.ts';
+import { isCutOff, servedHere } from './ping/carrier-view.ts';
+import { reachReport } from './ping/reach.ts';
+import { type NodeState, stageOf, waitsUntilUs } from './state.ts';
+
+/** `hasPeerLeases` says whether the peer's release answers lease messages. */
+export function leaseFacts(state: NodeState, hasPeerLeases: boolean): LeaseFacts {
+  const { options, peer, fencing } = state;
+  const served = state.groups.filter(
+    (group) => isHeld(group.ownership) && !group.isShared && !staysRunning(state, group),
+  );
+  const proof = fencing.proof?.by;
+  return {
+    self: options.self,
+    peer: options.peer,
+    witness: options.witness,
+    deadtimeMs: Math.max(options.deadtimeMs, peer.deadtimeMs),
+    peerIs: peerPresence(state, hasPeerLeases),
+    peerGeneration: peer.generation,
+    isPeerLeaving: peer.report?.stage === 'leaving' || peer.report?.stage === 'left',
+    peerConfirmedOffBy: proof === 'witness' ? undefined : proof,
+    hasSeenPeer: fencing.peerSeen || fencing.inherited !== undefined,
+    hasWaitedForPeer: state.nowUs >= waitsUntilUs(state),
+    waitsForAll: options.fencing?.waitForAll !== false,
+    isLeaving: stageOf(state) === 'leaving' || stageOf(state) === 'left',
+    serves: served.length,
+    isCutOff: hasLostClients(state, served),
+    ...(options.awaitsCib === true ? {} : { resources: resourceFacts(state) }),
+  };
+}
+
+function peerPresence({ peer }: NodeState, hasPeerLeases: boolean): LeaseFacts['peerIs'] {
+  if (peer.presence === 'up') return hasPeerLeases ? 'up' : 'older';
+  // `certain` means that the report of the peer's guardian, which acts when its daemon has died, cannot be a replay.
+  return peer.presence === 'left' || peer.guardian?.certain === true ? 'ended' : 'absent';
+}
+
+/** Returns whether this node has lost its carrier, or all of the ping nodes while the peer last reached some. */
+function hasLostClients(state: NodeState, served: readonly GroupState[]): boolean {
+  if (isCutOff(state) || served.some((group) => servedHere(state, group) === false)) return true;
+  return reachReport(state)?.live === 0 && (state.peer.report?.pings?.live ?? 0) > 0;
+}
+
+function resourceFacts(state: NodeState): NonNullable<LeaseFacts['resources']> {
+  const { peer, groups } = state;
+  const exclusive = groups.filter(({ isShared }) => !isShared).map(({ configuration }) => configuration);
+  return {
+    areAllAddresses: firstService(exclusive) === undefined,
+    unmanaged: groups.filter((group) => staysRunning(state, group)).map(({ key }) => key),
+    isKnownToPeer: peer.presence === 'up' && peer.report?.ack === state.reportVersion,
+  };
+}

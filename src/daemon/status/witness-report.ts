@@ -1,0 +1,60 @@
+/**
+ * Builds the `witness` section of the status from the state of the lease machine (core/lease).
+ */
+import { type Microseconds, usPerMs } from '../../core/base/types.ts';
+import { worstFailoverMs } from '../../core/config/runtime/lease-timing.ts';
+import type { WitnessConfiguration } from '../../core/config/runtime/witness.ts';
+import type { Engine } from '../../core/engine.ts';
+import type { LeaseState } from '../../core/lease/state.ts';
+import type { LeaseTerms } from '../../core/lease/terms.ts';
+import { describeLine } from '../../messages/catalogue.ts';
+import type { WitnessNodeReport, WitnessReport } from '../../protocol/witness-status.ts';
+
+/** Returns `undefined` for a node that has no witness and is not bound to one. */
+export function witnessReport(
+  engine: Engine,
+  configuration: WitnessConfiguration | undefined,
+  nowUs: Microseconds,
+): WitnessReport | undefined {
+  const { lease, node } = engine;
+  const { record, witness, exchange } = lease;
+  if (configuration === undefined && record.bound === undefined && record.peerTerms === undefined) return undefined;
+  const { self, peer } = node.options;
+  const reachable = witness.problem === undefined && witness.holder === undefined ? undefined : !witness.problem;
+  const peerFlags = node.peer.presence === 'up' ? exchange.received?.flags : undefined;
+  const holder = witness.holder === 'peer' ? peer : witness.vote && self;
+  const cededBy = record.hasCeded ? self : record.holdsCession ? peer : undefined;
+  return {
+    ...(configuration && { kind: configuration.kind, addresses: configuration.addresses, name: configuration.name }),
+    ...(reachable === undefined ? {} : { reachable }),
+    ...answerOf(lease, nowUs),
+    ...(holder === undefined ? {} : { voteHolder: holder }),
+    ...(cededBy === undefined ? {} : { cededBy }),
+    ...(record.bound && { leaseLeftMs: Math.max(0, Math.floor((lease.untilUs - nowUs) / usPerMs)) }),
+    nodes: [
+      nodeReport(engine, self, record.bound && (exchange.terms ?? 'ending'), reachable),
+      nodeReport(engine, peer, record.peerTerms, peerFlags && !peerFlags.includes('noWitness')),
+    ],
+  };
+}
+
+function answerOf({ witness }: LeaseState, nowUs: Microseconds): Pick<WitnessReport, 'problem' | 'answerMs'> {
+  if (witness.problem === undefined)
+    return witness.holder === undefined ? {} : { answerMs: witness.answerUs / usPerMs };
+  const { cause, sinceUs } = witness.problem;
+  return { problem: { code: cause.code, text: describeLine(cause), forMs: Math.floor((nowUs - sinceUs) / usPerMs) } };
+}
+
+/** `ending` stands for a node that has withdrawn its terms, and is bound until the peer has confirmed that. */
+function nodeReport(
+  { node }: Engine,
+  name: string,
+  terms: LeaseTerms | 'ending' | undefined,
+  reachesWitness: boolean | undefined,
+): WitnessNodeReport {
+  const report = { name, bound: terms !== undefined, ...(reachesWitness === undefined ? {} : { reachesWitness }) };
+  if (terms === undefined || terms === 'ending') return report;
+  const { keepsState = false, minimumWaitMs = 0 } = node.options.witness ?? {};
+  const failoverMs = Math.max(worstFailoverMs(terms.deadtimeMs, terms.enforcement, keepsState), minimumWaitMs);
+  return { ...report, enforcement: terms.enforcement.kind, failoverMs };
+}

@@ -1,0 +1,41 @@
+/**
+ * The daemon's link to the witness that the configuration names at the moment. It starts the client process, and
+ * replaces it when a reload names another witness.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import type { WitnessConfiguration } from '../core/config/runtime/witness.ts';
+import type { WitnessAnswer, WitnessRequest } from '../core/lease/witness-request.ts';
+import type { Witness } from '../ports/witness.ts';
+
+export class WitnessLink implements Witness {
+  readonly #configured: () => WitnessConfiguration | undefined;
+  readonly #connect: (configuration: WitnessConfiguration) => Witness;
+  #current: { readonly configuration: WitnessConfiguration; readonly client: Witness } | undefined;
+
+  constructor(
+    configured: () => WitnessConfiguration | undefined,
+    connect: (configuration: WitnessConfiguration) => Witness,
+  ) {
+    this.#configured = configured;
+    this.#connect = connect;
+  }
+
+  /** Follows the configuration. An unchanged witness keeps its client, because qnetd's vote ends with the connection. */
+  update(): void {
+    const configuration = this.#configured();
+    if (isDeepStrictEqual(configuration, this.#current?.configuration)) return;
+    this.close();
+    if (configuration !== undefined) this.#current = { configuration, client: this.#connect(configuration) };
+  }
+
+  async ask(request: WitnessRequest, timeoutMs: number): Promise<WitnessAnswer> {
+    this.update();
+    const client = this.#current?.client;
+    return client?.ask(request, timeoutMs) ?? { ok: false, problem: { code: 'witness-no-answer', fields: {} } };
+  }
+
+  close(): void {
+    this.#current?.client.close();
+    this.#current = undefined;
+  }
+}

@@ -1,0 +1,123 @@
+/**
+ * Message texts about the witness's vote and the lease: the log lines of the lease machine, and the reasons for the
+ * protection state of a pair with a witness. Each key is a problem code; `catalogue.ts` fills in the placeholders.
+ */
+import type { MessageTable } from './template.ts';
+
+const checkWitness = 'Run "pairbeat witness status" on {node}, and repair the witness or the network path to it.';
+const confirmOff = 'If {peer} is off and will stay off, run "pairbeat confirm-off {peer} --yes".';
+
+export const witnessMessages: MessageTable = {
+  'witness-lost': {
+    what: '{node} cannot reach the witness.',
+    meaning: 'Nothing moves while the nodes hear each other. But {node} could not take over if its peer failed now.',
+    advice: checkWitness,
+  },
+  'witness-back': { what: 'The witness answers again.' },
+  'witness-no-answer': { what: 'The process that talks to the witness did not answer in time.' },
+  'witness-vote-won': { what: "{peer} no longer renews this node's lease, and this node has the witness's vote." },
+  'witness-vote-lost': {
+    what: "{peer} has the witness's vote.",
+    meaning: 'This node runs no resources until it hears {peer} again.',
+    advice: 'Repair the links between the nodes, or start {peer}.',
+  },
+  'witness-vote-ceded': {
+    what: 'This node has ceded its vote to {peer}, which now continues without the witness if this node is lost.',
+  },
+  'witness-vote-recalled': { what: 'This node takes back the vote that it had ceded to {peer}.' },
+  'lease-ended': {
+    what: "This node's lease has ended, because neither {peer} nor the witness renewed it.",
+    meaning: '{peer} may take over now, so this node releases its addresses and stops its resources.',
+    advice: 'Check the links between the nodes, and run "pairbeat witness status".',
+  },
+  'peer-lease-ended': {
+    what: 'The lease of {peer} has ended, and {enforcement}.',
+    values: {
+      enforcement: {
+        watchdog: 'its watchdog has reset it unless it had stopped its resources',
+        lifetime: 'its kernel has removed its addresses',
+        none: 'nothing guarantees that it has stopped its resources (UNPROTECTED)',
+      },
+    },
+  },
+  'restart-lease-too-short': {
+    what: "The daemon was not restarted, because this node is alone and the witness's lease would end during the restart.",
+    meaning: 'The resources keep running.',
+    advice: 'Restart it when the peer is back, or after "pairbeat confirm-off" if the peer is off.',
+  },
+  'evidence-leaseEnded': { what: "This node had the witness's vote, and the lease of {peer} had ended." },
+  'quorum-witness': { what: '{self} is alone, and keeps quorum as long as its lease is renewed.' },
+  'quorum-no-lease': {
+    what: "{self} is alone and does not have the witness's vote, so it runs no resources.",
+    advice: 'Start {peer}, or repair the links to it. "pairbeat witness status" shows who has the vote.',
+  },
+  'protection-witness': {
+    what: "If the nodes lose contact, only the one with the witness's vote continues, and it waits until the other's resources have ended.",
+    advice: '',
+  },
+  'protection-witness-unenforced': {
+    what: 'The witness picks the node that continues, but nothing ends the resources of {other} if it hangs, so they could run on both nodes.',
+    advice: 'Add a watchdog device or a fence device for {other} (docs/configure/witness.md).',
+  },
+  'protection-witness-no-enforcement': {
+    what: 'The configuration demands fencing, but {other} has no working watchdog and {node} has no fence device for it, so {node} would not take over.',
+    advice: 'Add a watchdog device or a fence device for {other} (docs/configure/witness.md).',
+  },
+  'protection-witness-unbound': {
+    what: 'The nodes have not agreed on a witness, so {node} would not take over if {other} failed.',
+    advice:
+      'Give both nodes this release and the same "witness" line in pairbeat.conf, then run "pairbeat reload" on both.',
+  },
+  'protection-witness-ceded': {
+    what: '{node} has ceded its vote to {other} while the witness is unreachable. {other} would survive the loss of {node}, but {node} would not take over.',
+    advice: checkWitness,
+  },
+  'protection-witness-unasked': {
+    what: '{node} has not had an answer from the witness yet.',
+    advice: 'Look again in a few seconds.',
+  },
+  'protection-witness-unreachable': {
+    what: '{node} cannot reach the witness. If {other} failed now, {node} would stop its resources and take nothing over.',
+    advice: checkWitness,
+  },
+  'protection-witness-outvoted': {
+    what: 'The witness still names {other} as the last survivor, so {node} would not take over if {other} failed.',
+    advice: 'This ends a few seconds after {other} has reached the witness. Run "pairbeat witness status" on {other}.',
+  },
+  'protection-witness-unrecorded': {
+    what: 'The witness has no record of this pair, so it would give its vote to neither node.',
+    advice: 'The nodes create the record within seconds. If this lasts, run "pairbeat witness status" on both.',
+  },
+  'protection-alone-asking': {
+    what: "{peer} is not heard, and {self} does not have the witness's vote. After a boot, a node asks for it when initdead has passed, and asks corosync-qnetd only after it has seen its peer.",
+    advice: `Start {peer}, or repair the links to it. ${confirmOff}`,
+  },
+  'protection-alone-ceded': {
+    what: '{peer} is not heard, and {self} had ceded its vote to it. {peer} may be serving, or have newer data, so {self} waits.',
+    advice: `Start {peer}, or repair the links to it. ${confirmOff}`,
+  },
+  'protection-alone-unreachable': {
+    what: '{self} reaches neither {peer} nor the witness, so it runs no resources once its lease has ended.',
+    advice: `Repair the network of {self}, or the witness. ${confirmOff}`,
+  },
+  'protection-alone-outvoted': {
+    what: '{peer} is not heard, and the witness names it as the survivor. {peer} may be serving, or have newer data, so {self} waits.',
+    advice: `Start {peer}, or repair the links to it. ${confirmOff} Changes that only {peer} has are then lost.`,
+  },
+  'protection-alone-unrecorded': {
+    what: '{peer} is not heard, and the witness has lost its record of this pair. It cannot tell which node may serve, so {self} waits.',
+    advice: `Start {peer}, or repair the links to it. ${confirmOff}`,
+  },
+  'protection-alone-waiting': {
+    what: "{peer} is not heard. {self} has the witness's vote, and takes over when the lease of {peer} has ended.",
+    advice: 'Wait. "pairbeat witness status" shows how long that takes.',
+  },
+  'protection-alone-unenforced': {
+    what: "{peer} is not heard. {self} has the witness's vote, but nothing shows that the resources of {peer} have ended.",
+    advice: `Start {peer}, or repair the links to it. ${confirmOff}`,
+  },
+  'protection-alone-survivor': {
+    what: "{self} serves alone with the witness's vote, because the lease of {peer} has ended.",
+    advice: 'Start {peer}, or repair the links to it.',
+  },
+};

@@ -1,0 +1,37 @@
+/**
+ * The `witness` section of the status, which `pairbeat witness status` prints. A node with a witness runs resources
+ * only under a lease, which the peer or the witness's vote renews.
+ */
+
+export interface WitnessReport {
+  /** These three are absent while a node without a `witness` line is still bound. */
+  readonly kind?: 'etcd' | 'qnetd';
+  readonly addresses?: readonly string[];
+  readonly name?: string;
+  /** Whether this node reaches the witness. It is absent until the first answer. */
+  readonly reachable?: boolean;
+  /** Why it does not, and for how long. */
+  readonly problem?: { readonly code: string; readonly text: string; readonly forMs: number };
+  /** The time that the last answer took. */
+  readonly answerMs?: number;
+  /** The node that has the witness's vote, as far as this node knows. */
+  readonly voteHolder?: string;
+  /** The node that has ceded its own vote to the other. */
+  readonly cededBy?: string;
+  /** How long this node's lease lasts without a renewal. It is absent if the node is not bound. */
+  readonly leaseLeftMs?: number;
+  /** This node first, then the peer. */
+  readonly nodes: readonly WitnessNodeReport[];
+}
+
+export interface WitnessNodeReport {
+  readonly name: string;
+  /** The node runs resources only under a lease, and the other node knows that. */
+  readonly bound: boolean;
+  /** Absent if that is unknown. */
+  readonly reachesWitness?: boolean;
+  /** What ends the node's resources when its lease ends. This and the next are present if it is bound. */
+  readonly enforcement?: 'watchdog' | 'lifetime' | 'none';
+  /** The longest time from the failure of this node until the other begins to start its resources. */
+  readonly failoverMs?: number;
+}
