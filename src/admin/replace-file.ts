@@ -19,7 +19,7 @@ import { dirname } from 'node:path';
 import { failure, type Result, success } from '../core/base/result.ts';
 
 /** Writes a temporary file and renames it over `path`. Fails with `file-not-writable`. */
-export function replaceFile(path: string, text: string, mode: number): Result<void> {
+export function replaceFile(path: string, text: string | Uint8Array, mode: number): Result<void> {
   const temporary = `${path}.${process.pid}.new`;
   try {
     rmSync(temporary, { force: true });

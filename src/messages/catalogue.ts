@@ -47,6 +47,7 @@ import { storageMessages } from './storage.ts';
 import type { MessageTemplate } from './template.ts';
 import { witnessMessages } from './witness.ts';
 import { witnessClientMessages } from './witness-client.ts';
+import { witnessSetupMessages } from './witness-setup.ts';
 
 export interface Description {
   readonly what: string;
@@ -63,6 +64,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   Fencing: fencingMessages,
   Quorum: quorumMessages,
   'Witness and lease': witnessMessages,
+  'Setting up a witness': witnessSetupMessages,
   'Reaching the witness': witnessClientMessages,
   'A qnetd witness': qnetdMessages,
   'Links and packets': linkMessages,

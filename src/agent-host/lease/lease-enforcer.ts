@@ -9,8 +9,8 @@
  * The simulator can run this code too, so it uses no promises, and no timers other than those of its system.
  */
 import type { GroupKey } from '../../core/base/types.ts';
+import { canKernelEnd } from '../../core/config/resources/services.ts';
 import { type HostEnforcement, type HostLease, leaseEndedReason } from '../../core/lease/host-lease.ts';
-import { canKernelEnd } from '../../core/lease/leased-address.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { GuardianTimers } from '../guardian/guardian-timers.ts';

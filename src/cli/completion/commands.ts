@@ -91,6 +91,7 @@ function pairbeatCompletion(program: Command): CompletedCommand {
   const subcommands = program.commands.map((command, index) => ({
     ...names[index]!,
     words: [
+      ...(command.name() === 'witness' ? plain('add status remove qnetd etcd') : []),
       ...command.options.flatMap(({ long, description }) => (long ? [{ word: long, meaning: description }] : [])),
       { word: '--help' },
     ],

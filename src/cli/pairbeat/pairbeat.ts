@@ -25,6 +25,7 @@ const commands: readonly (readonly [names: readonly string[], load: () => Promis
   [['quorum'], async () => (await import('./status/quorum.ts')).addQuorum],
   [['fence-status'], async () => (await import('./operate/fence-status.ts')).addFenceStatus],
   [['confirm-off'], async () => (await import('./operate/confirm-off.ts')).addConfirmOff],
+  [['witness'], async () => (await import('./witness/witness.ts')).addWitnessCommand],
   [['unmanage', 'manage'], async () => (await import('./operate/manage.ts')).addManage],
   [['acknowledge-split'], async () => (await import('./operate/cleanup.ts')).addAcknowledgeSplit],
   [['keygen'], async () => (await import('./keys/keygen-command.ts')).addKeygen],

@@ -36,6 +36,7 @@ export interface PairbeatServices {
   check(
     options: {
       directory?: string;
+      runDir?: string;
       asHeartbeat: boolean;
       json: boolean;
       columns?: number;

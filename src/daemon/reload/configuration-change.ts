@@ -27,7 +27,7 @@ import type { Driver } from '../driver/driver.ts';
 import { nodeSettings, transportSettings } from '../engine-factory.ts';
 import type { Hooks } from '../hooks/hooks.ts';
 import type { RunRecord } from '../state/run-record.ts';
-import { findObstacle } from './obstacles.ts';
+import { dropsWitnessTooEarly, findObstacle } from './obstacles.ts';
 import { type ReloadOptions, type ReloadParts, reload } from './reload.ts';
 import { prepareRestart } from './restart.ts';
 import { createStartCheck } from './start-check.ts';
@@ -110,6 +110,8 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
     const errors = loaded.findings.filter(({ severity }) => severity === 'error').length;
     if (loaded.configuration === undefined || hasErrors(loaded.findings))
       return failure('reload-refused', { who, errors });
+    if (dropsWitnessTooEarly(parts.engine.node, parts.engine.lease.record, configuration, loaded.configuration))
+      return failure('reload-drops-witness', { who, peer: parts.engine.node.options.peer });
     // An obstacle is a resource that cannot start here, such as an address on a missing device.
     const obstacle = await findObstacle(parts.engine.node, loaded.configuration.groups, whyCannotStart);
     if (obstacle !== undefined) return failure('reload-cannot-start', { who, ...obstacle });

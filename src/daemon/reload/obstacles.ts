@@ -3,8 +3,13 @@
  * name or a missing device would stop running resources in favour of one that cannot start, so the whole request is
  * refused. Resources that are already configured are not checked, and keep running even if their script has
  * disappeared.
+ *
+ * It also checks that the node does not give up a witness on which its peer may rely.
  */
-import type { GroupConfiguration, ResourceConfiguration } from '../../core/config/configuration.ts';
+
+import type { Configuration, GroupConfiguration, ResourceConfiguration } from '../../core/config/configuration.ts';
+import { witnessLine } from '../../core/config/runtime/witness.ts';
+import type { LeaseRecord } from '../../core/lease/record.ts';
 import { sameResource } from '../../core/node/groups/change.ts';
 import { resourceId } from '../../core/node/groups/resource-lists.ts';
 import type { NodeState } from '../../core/node/state.ts';
@@ -42,4 +47,21 @@ export async function findObstacle(
       if (reason !== undefined) return { group: key, resource: resource.written, reason };
     }
   return undefined;
+}
+
+/**
+ * Returns whether `after` removes or changes the witness while the peer may be running out of contact. Such a peer could
+ * take the vote at the former witness, and start what this node runs.
+ */
+export function dropsWitnessTooEarly(
+  { peer, fencing }: Pick<NodeState, 'peer' | 'fencing'>,
+  record: Pick<LeaseRecord, 'bound' | 'holdsCession'>,
+  { witness: before }: Pick<Configuration, 'witness'>,
+  { witness: after }: Pick<Configuration, 'witness'>,
+): boolean {
+  if (before === undefined || (after !== undefined && witnessLine(after) === witnessLine(before))) return false;
+  if (peer.presence === 'up' || fencing.proof?.by === 'operator') return false;
+  // A peer that has left or was fenced may boot again and ask the witness, unless it has ceded its vote.
+  const isGone = peer.presence === 'left' || fencing.proof !== undefined;
+  return !isGone || (record.bound !== undefined && !record.holdsCession);
 }

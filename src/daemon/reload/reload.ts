@@ -27,7 +27,7 @@ import type { Driver } from '../driver/driver.ts';
 import { nodeSettings, transportSettings } from '../engine-factory.ts';
 import type { ChangeKeysOptions } from './change-keys.ts';
 import { groupPlan } from './group-plan.ts';
-import { findObstacle, type StartCheck } from './obstacles.ts';
+import { dropsWitnessTooEarly, findObstacle, type StartCheck } from './obstacles.ts';
 import { previewStarts } from './preview-starts.ts';
 
 export interface ReloadParts {
@@ -53,7 +53,7 @@ export interface ReloadOptions {
   readonly dryRun?: boolean;
 }
 
-/** Problem codes: reload-refused, reload-cuts-links, reload-empties, reload-cannot-start, and those of `changeKeys`. */
+/** Problem codes: reload-refused, reload-cuts-links, reload-empties, reload-drops-witness, reload-cannot-start, and those of `changeKeys`. */
 export async function reload(parts: ReloadParts, options: ReloadOptions): Promise<Result<ReloadReport>> {
   const { live, log } = parts;
   const loaded = await parts.load();
@@ -71,6 +71,12 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
   // This is probably a truncated file, and would stop all resources without the peer taking them over.
   if (before.groups.length > 0 && after.groups.length === 0)
     return refuse(parts, options, failure('reload-empties', { who: options.who, groups: before.groups.length }));
+  if (dropsWitnessTooEarly(parts.engine.node, parts.engine.lease.record, before, after))
+    return refuse(
+      parts,
+      options,
+      failure('reload-drops-witness', { who: options.who, peer: parts.engine.node.options.peer }),
+    );
   // An obstacle is a new resource that could not start here, such as a misspelt script.
   const obstacle = await findObstacle(parts.engine.node, after.groups, parts.whyCannotStart);
   if (obstacle !== undefined)

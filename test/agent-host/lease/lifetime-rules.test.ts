@@ -2,7 +2,7 @@
 import fc from 'fast-check';
 import { expect, it } from 'vitest';
 import { lifetimeSeconds, lifetimeStep, nextStepUs } from '../../../src/agent-host/lease/lifetime-rules.ts';
-import { canKernelEnd } from '../../../src/core/lease/leased-address.ts';
+import { canKernelEnd } from '../../../src/core/config/resources/services.ts';
 
 it('a lifetime is the remaining lease plus the tolerance, rounded down', () => {
   const remainingMs = [-5000, 899, 900, 1899, 1900];

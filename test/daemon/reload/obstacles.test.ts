@@ -3,7 +3,8 @@
 import { expect, it } from 'vitest';
 import { nonEmpty } from '../../../src/core/base/non-empty.ts';
 import type { ResourceConfiguration } from '../../../src/core/config/configuration.ts';
-import { findObstacle } from '../../../src/daemon/reload/obstacles.ts';
+import type { FenceProof } from '../../../src/core/node/evidence.ts';
+import { dropsWitnessTooEarly, findObstacle } from '../../../src/daemon/reload/obstacles.ts';
 import { LoneNode, resourceOf, vip, web } from '../../core/node/lone-node.ts';
 
 const never = ({ written }: ResourceConfiguration): Promise<string> => Promise.resolve(`no ${written} here`);
@@ -42,3 +43,34 @@ it('passes on whether a configured group accounts for the address', async () => 
     ['10.0.0.9', false],
   ]);
 });
+
+it.each([
+  ['up', undefined, false, false],
+  ['left', undefined, true, false],
+  ['left', undefined, false, true],
+  ['silent', 'operator', false, false],
+  ['silent', 'device', false, true],
+  ['silent', undefined, false, true],
+  ['never', undefined, false, true],
+] as const)(
+  'with a peer that is %s (off by %s, ceded: %s), dropping the witness is refused: %s',
+  (presence, by, holdsCession, refused) => {
+    const { state } = LoneNode.settled();
+    state.peer.presence = presence;
+    const proof = {
+      name: '',
+      action: 'off',
+      verified: false,
+      peerGeneration: 1,
+      requestedUs: 0,
+      confirmedUs: 0,
+    } as const;
+    state.fencing.proof = by && ({ ...proof, by } as FenceProof);
+    const record = { bound: { witness: 'id', deadtimeMs: 1000 }, holdsCession };
+    const witness = { kind: 'qnetd', addresses: ['a:5403'], name: 'web', credentialsDirectory: '' } as const;
+    expect(dropsWitnessTooEarly(state, record, { witness }, {})).toBe(refused);
+    expect(dropsWitnessTooEarly(state, record, { witness }, { witness: { ...witness, name: 'other' } })).toBe(refused);
+    expect(dropsWitnessTooEarly(state, record, { witness }, { witness: { ...witness } })).toBe(false);
+    expect(dropsWitnessTooEarly(state, record, {}, { witness })).toBe(false);
+  },
+);

@@ -20,6 +20,7 @@ import { configuredProtection } from '../../../core/config/messages/protection.t
 import { renderFinding } from '../../../core/config/messages/render-finding.ts';
 import { configuredFailoverMs } from '../../../core/config/messages/witness-protection.ts';
 import { type LoadedConfiguration, loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
+import type { WithLastCib } from '../../../daemon/crm/last-cib.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { directoriesFrom } from '../../../protocol/directories.ts';
 import { lsb } from '../../../protocol/exit-codes.ts';
@@ -29,6 +30,8 @@ import { effectiveTuning, summarize } from './check-summary.ts';
 export interface CheckOptions {
   /** The configuration directory. Default: `PAIRBEAT_HA_DIR`, or else /etc/ha.d. */
   readonly directory?: string;
+  /** The run directory of the daemon. Default: `PAIRBEAT_RUN_DIR`, or else /run/heartbeat. */
+  readonly runDir?: string;
   /** Judges the files as Heartbeat 3.0.6 would. */
   readonly asHeartbeat: boolean;
   readonly json: boolean;
@@ -46,15 +49,33 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
   const refused = options.asHeartbeat ? !heartbeatVerdictOf(loaded.findings).loads : hasErrors(loaded.findings);
   // Valid files also give 6 if the running daemon would refuse to reload them.
   const code = refused || options.refusal !== undefined ? lsb.notConfigured : lsb.ok;
-  if (options.json) write(`${JSON.stringify(jsonAnswer(options, loaded, code), undefined, 2)}\n`);
+  const cib = await cibForWitness(loaded, options);
+  const judged = cib?.configuration ?? loaded.configuration;
+  if (options.json) write(`${JSON.stringify(jsonAnswer(options, loaded, judged, code), undefined, 2)}\n`);
   else {
     const columns = options.columns ?? 80;
     write(wrapLines(options.asHeartbeat ? heartbeatText(loaded) : pairbeatText(loaded, options), columns));
-    if (!options.asHeartbeat && loaded.configuration !== undefined)
-      write(`\n${summarize(loaded.configuration, configuredProtection(loaded.configuration, hasCib()), columns)}`);
+    if (!options.asHeartbeat && judged !== undefined) {
+      if (cib?.hasFenceDelay) write(wrapLines(idleDelayNote, columns));
+      write(`\n${summarize(judged, configuredProtection(judged, hasCib()), columns)}`);
+    }
   }
   return code;
 }
+
+/** In crm mode, the protection by a witness depends on the resources and fence devices of the CIB. */
+async function cibForWitness(
+  { configuration }: LoadedConfiguration,
+  { node, runDir }: CheckOptions,
+): Promise<WithLastCib | undefined> {
+  if (configuration?.witness === undefined || configuration.resourceManager !== 'crm' || node !== undefined)
+    return undefined;
+  const { withLastCib } = await import('../../../daemon/crm/last-cib.ts');
+  return withLastCib(configuration, directoriesFrom({ runDir }, process.env).runDir);
+}
+
+const idleDelayNote =
+  'Note: priority-fencing-delay, pcmk_delay_base and pcmk_delay_max in the CIB have no effect with a witness, because only the node that has the vote may fence.\n';
 
 /**
  * Returns true if this node has a stored CIB, so that crm mode has resources to run. `configuredProtection` uses this
@@ -111,7 +132,13 @@ function countText(findings: readonly Finding[]): string {
     .join(', ');
 }
 
-function jsonAnswer(options: CheckOptions, loaded: LoadedConfiguration, code: number): object {
+/** `judged` is the configuration with what is known of the CIB. */
+function jsonAnswer(
+  options: CheckOptions,
+  loaded: LoadedConfiguration,
+  judged: Configuration | undefined,
+  code: number,
+): object {
   const verdict = heartbeatVerdictOf(loaded.findings);
   const { configuration } = loaded;
   const status = code === 0 ? 'OK' : 'Not configured';
@@ -132,7 +159,7 @@ function jsonAnswer(options: CheckOptions, loaded: LoadedConfiguration, code: nu
             autoFailback: configuration.autoFailback,
             groups: configuration.groups,
             ...fencingAnswer(configuration.fencing),
-            ...witnessAnswer(configuration),
+            ...witnessAnswer(judged ?? configuration),
             // `tuning` has Pairbeat's own settings with their defaults, and `parameters` the single-valued directives
             // of ha.cf. `digest` is a hash of the settings that both nodes must share.
             tuning: effectiveTuning(configuration),
@@ -140,7 +167,7 @@ function jsonAnswer(options: CheckOptions, loaded: LoadedConfiguration, code: nu
             digest: configuration.digest,
           },
           weakAuthentication: configuration.authentication.weaknesses,
-          protection: configuredProtection(configuration, hasCib()),
+          protection: configuredProtection(judged ?? configuration, hasCib()),
         }),
     ...(options.refusal === undefined
       ? {}

@@ -56,6 +56,7 @@ export function addCheck(program: Command, session: Session): void {
       columns: session.terminal.columns,
       ...(directory === undefined ? {} : { directory }),
       ...(options.node === undefined ? {} : { node: options.node }),
+      ...(options.runDir === undefined ? {} : { runDir }),
       ...(refusal === undefined ? {} : { refusal }),
     };
     session.finish(await session.services.check(wanted, (text) => session.terminal.out(text)));
@@ -64,11 +65,13 @@ export function addCheck(program: Command, session: Session): void {
 
 /**
  * Returns the problem if the daemon that runs with this directory would refuse a reload because a resource cannot
- * start. Only root may ask that.
+ * start, or because the witness must stay. Only root may ask that.
  */
 async function refusedReload(haDir: string, runDir: string): Promise<Problem | undefined> {
   const status = await ask(runDir, 'status', {}, { timeoutMs: answerTimeoutMs });
   if (!status.ok || resolve(status.value.configuration.directory) !== resolve(haDir)) return undefined;
   const answer = await ask(runDir, 'reload', { dryRun: true }, { timeoutMs: answerTimeoutMs });
-  return !answer.ok && answer.problem.code === 'reload-cannot-start' ? answer.problem : undefined;
+  return !answer.ok && ['reload-cannot-start', 'reload-drops-witness'].includes(answer.problem.code)
+    ? answer.problem
+    : undefined;
 }

@@ -3,13 +3,12 @@
  * uploaded as `FILE.new`, the old one is saved as `FILE.before`, and the new one is moved into place. The peer then
  * runs `pairbeat check` and reloads. If either fails, the old files are restored.
  *
- * Differences never show keys or fence passwords. ssh runs with the administrator's own configuration, and never
- * prompts.
+ * Differences never show keys or fence passwords.
  */
 
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { execa } from 'execa';
+import { lastLines, ssh } from '../../../admin/ssh.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { sourceOf } from '../../../core/config/syntax/lexer.ts';
@@ -128,49 +127,9 @@ async function readRemote(target: Target, name: string): Promise<Result<string |
   return success(read.value.code === 44 ? undefined : read.value.stdout);
 }
 
-interface Answer {
-  readonly code: number;
-  readonly stdout: string;
-  /** Standard output and standard error together. */
-  readonly output: string;
-}
-
-const answerTimeoutMs = 60_000;
-const outputMax = 1 << 20;
-
-/**
- * Runs a shell command on the peer. The caller must quote its paths. An exit code outside `allowed` is a failure, and
- * so is ssh's own 255.
- */
-async function ssh(
-  target: Target,
-  command: string,
-  input = '',
-  allowed: readonly number[] | 'any' = [0],
-): Promise<Result<Answer>> {
-  const { host } = target;
-  const result = await execa('ssh', ['-o', 'BatchMode=yes', '-o', 'ConnectTimeout=10', '--', host, command], {
-    input,
-    all: true,
-    stripFinalNewline: false,
-    maxBuffer: outputMax,
-    timeout: answerTimeoutMs,
-    reject: false,
-  });
-  const { exitCode: code, stdout, all: output = '' } = result;
-  if (code !== undefined && code !== 255 && (allowed === 'any' || allowed.includes(code)))
-    return success({ code, stdout, output });
-  return failure('ssh-failed', {
-    host,
-    reason: lastLines(output) || result.originalMessage || `exit ${code ?? result.signal}`,
-  });
-}
-
-const lastLines = (text: string): string => text.trim().split('\n').slice(-3).join(' / ').slice(0, 400);
-
-/** Masks the passwords of fence devices, as `pairbeat check` does. */
+/** Masks passwords, such as those of fence devices, as `pairbeat check` does. */
 function masked(name: FileName, line: string): string {
-  if (name !== 'ha.cf') return line;
+  if (name !== 'ha.cf' && name !== 'pairbeat.conf') return line;
   // The first two characters are the `+ ` or `- ` of the difference. `withoutSecrets` stores a masked copy in a line of
   // the configuration parser, and `sourceOf` returns that copy. The line number does not matter here.
   return line.slice(0, 2) + sourceOf(withoutSecrets({ file: name, number: 1, text: line.slice(2) }));

@@ -9,9 +9,15 @@ import { type Enforcement, worstFailoverMs } from '../runtime/lease-timing.ts';
 import { watchdogTimeoutSeconds } from '../runtime/watchdog.ts';
 import { type WitnessConfiguration, witnessSettings } from '../runtime/witness.ts';
 
+const knowsResources = ({ resourceManager, crm }: Configuration): boolean =>
+  resourceManager === 'haresources' || crm !== undefined;
+
 /** Returns what would end this node's resources at the end of its lease. */
-export function configuredEnforcement({ groups, resourceManager, watchdog, timing }: Configuration): Enforcement {
-  if (resourceManager === 'haresources' && firstService(groups) === undefined) return { kind: 'lifetime' };
+export function configuredEnforcement(configuration: Configuration): Enforcement {
+  const { groups, watchdog, timing } = configuration;
+  // A clone instance may run on both nodes, so nothing has to end it.
+  const exclusive = groups.filter(({ isShared }) => !isShared);
+  if (knowsResources(configuration) && firstService(exclusive) === undefined) return { kind: 'lifetime' };
   if (watchdog === undefined) return { kind: 'none' };
   return { kind: 'watchdog', timeoutMs: watchdogTimeoutSeconds(timing.deadtimeMs) * 1000 };
 }
@@ -31,7 +37,7 @@ export function witnessProtection(
   if (enforcement.kind === 'none')
     return {
       state: 'UNPROTECTED',
-      reason: `${picks}, but without a watchdog nothing stops a resource other than an address on a node that hangs`,
+      reason: `${picks}, but without a watchdog nothing stops a resource other than an address on a node that hangs${knowsResources(configuration) ? '' : ' (the resources of the CIB were not examined: see "pairbeat status")'}`,
       advice: 'add `watchdog /dev/watchdog` to ha.cf on both nodes, or a fence device (docs/configure/witness.md)',
     };
   const ends =

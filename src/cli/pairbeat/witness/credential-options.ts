@@ -1,0 +1,69 @@
+/**
+ * Reads the files and the password that the options of `pairbeat witness add` name. A password comes from a file or a
+ * prompt, because other users can see a command line.
+ */
+import { readFileSync } from 'node:fs';
+import { createInterface } from 'node:readline/promises';
+import { Writable } from 'node:stream';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { CredentialName } from '../../../core/config/runtime/witness.ts';
+import { readText } from '../../../core/config/syntax/decode-text.ts';
+import type { Terminal } from '../../common/terminal.ts';
+
+export interface CredentialFlags {
+  readonly ca?: string;
+  readonly cert?: string;
+  readonly key?: string;
+  readonly user?: string;
+  readonly passwordFile?: string;
+}
+
+type Contents = { [Name in CredentialName]?: Uint8Array };
+
+export async function readCredentialOptions(flags: CredentialFlags, terminal: Terminal): Promise<Result<Contents>> {
+  const contents: Contents = {};
+  for (const option of ['ca', 'cert', 'key'] as const) {
+    const path = flags[option];
+    if (path === undefined) continue;
+    const bytes = readFile(path);
+    if (!bytes.ok) return bytes;
+    contents[`${option}.pem`] = bytes.value;
+  }
+  const { user, passwordFile } = flags;
+  if (user === undefined)
+    return passwordFile === undefined ? success(contents) : usage('--password-file needs --user.');
+  if (!/^[^\s:]+$/.test(user))
+    return usage('--user takes only the name. Give the password at the prompt, or with --password-file.');
+  const typed =
+    passwordFile === undefined ? await prompt(`Password of ${user} in etcd: `, terminal) : readFile(passwordFile);
+  if (!typed.ok) return typed;
+  const [password = ''] = readText(typed.value).split(/\r?\n/);
+  if (password === '') return usage('The password is empty.');
+  return success({ ...contents, user: Buffer.from(`${user}:${password}\n`) });
+}
+
+const usage = (reason: string): Result<never> => failure('usage', { reason });
+
+function readFile(path: string): Result<Uint8Array> {
+  try {
+    return success(readFileSync(path === '-' ? 0 : path));
+  } catch (error) {
+    return failure('witness-file-unreadable', { path, error: (error as NodeJS.ErrnoException).code ?? String(error) });
+  }
+}
+
+async function prompt(question: string, terminal: Terminal): Promise<Result<Uint8Array>> {
+  if (!process.stdin.isTTY) return usage('Without a terminal, --user needs --password-file.');
+  // readline turns the terminal's echo off, and its own echo is discarded.
+  const output = new Writable({ write: (_chunk, _encoding, done) => done() });
+  const lines = createInterface({ input: process.stdin, output, terminal: true });
+  terminal.error(question);
+  try {
+    return success(Buffer.from(await lines.question('')));
+  } catch {
+    return failure('witness-interrupted');
+  } finally {
+    lines.close();
+    terminal.error('\n');
+  }
+}

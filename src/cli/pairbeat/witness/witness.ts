@@ -1,0 +1,208 @@
+/**
+ * `pairbeat witness add`, `status` and `remove`: the options and the output. src/admin/local/witness does the work on
+ * both nodes, and is imported only when it is needed, because it loads the parsers and the clients of the witness.
+ *
+ * The hidden action `step` is what `add` and `remove` run on the peer over ssh.
+ */
+import { text } from 'node:stream/consumers';
+import type { Command } from 'commander';
+import type { NodeProblem, PairOptions } from '../../../admin/local/witness/pair-change.ts';
+import type { WitnessChoice } from '../../../admin/local/witness/steps.ts';
+import { isWitnessInEffect } from '../../../admin/witness-state.ts';
+import { ask } from '../../../client/connection.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
+import { shellQuote } from '../../common/shell-quote.ts';
+import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
+import { type CredentialFlags, readCredentialOptions } from './credential-options.ts';
+import { protectionText, witnessStatusText } from './witness-text.ts';
+
+interface WitnessFlags extends CommonOptions, CredentialFlags {
+  readonly name?: string;
+  readonly watchdog?: string;
+  readonly ssh?: string;
+  readonly peer?: string;
+  readonly local?: boolean;
+}
+
+interface Call {
+  readonly invocation: Invocation;
+  readonly flags: WitnessFlags;
+  readonly pair: PairOptions;
+}
+
+const pairFlags = ['peer', 'local'];
+const addFlags = [...pairFlags, 'name', 'watchdog', 'ca', 'cert', 'key'];
+/** The options that each form accepts, besides the common ones. */
+const flagsOf: Readonly<Record<string, readonly string[]>> = {
+  'add qnetd': [...addFlags, 'ssh'],
+  'add etcd': [...addFlags, 'user', 'passwordFile'],
+  remove: pairFlags,
+  status: [],
+  step: [],
+};
+
+export function addWitnessCommand(program: Command, session: Session): void {
+  const command = program
+    .command('witness')
+    .argument('[action...]', '"add qnetd HOST[:PORT]", "add etcd URL...", "status" (the default) or "remove"')
+    .description('add, show or remove the witness, a third machine that picks the survivor of a split')
+    .option('--name <name>', "the pair's name at the witness (default: the node names and a random suffix)")
+    .option('--watchdog <device>', 'also set up this watchdog device, which resources other than addresses need')
+    .option('--ca <file>', "the authority that signed the server's certificate")
+    .option('--cert <file>', 'the client certificate (default for qnetd: have the server sign one, over ssh)')
+    .option('--key <file>', 'the key of the client certificate')
+    .option('--user <name>', 'etcd: log in as this user, and ask for the password')
+    .option('--password-file <file>', 'etcd: read the password from this file, or - for standard input')
+    .option('--ssh <login>', "qnetd: USER@HOST for ssh to the server's machine (default: its host)")
+    .option('--peer <host>', "the peer's host name for ssh (default: its node name)")
+    .option('--local', 'change only this node, and print the command for the peer');
+  withCommonOptions(command).action(async ([action = 'status', ...server]: string[], flags: WitnessFlags) => {
+    const invocation = invocationOf(session, `witness ${action}`, flags);
+    const [kind = '', ...addresses] = server;
+    const form = [action, kind.toLowerCase()].join(' ').trim();
+    const reason = misuseOf(form, addresses, flags, command);
+    if (reason !== undefined)
+      return session.finish(fail(invocationOf(session, 'witness', flags), { code: 'usage', fields: { reason } }));
+    const { terminal } = session;
+    const pair: PairOptions = {
+      runDir: directoriesOf(session, flags).runDir,
+      isLocal: flags.local === true,
+      peerHost: flags.peer,
+      interrupted: terminal.interrupted,
+      progress: (line) => (invocation.json ? undefined : terminal.out(`${line}\n`)),
+      warn: (line) => warn(invocation, line),
+    };
+    const call = { invocation, flags, pair };
+    if (form === 'status') session.finish(await showStatus(call));
+    else if (form === 'remove') session.finish(await remove(call));
+    else if (form === 'step') session.finish(await step(call));
+    else session.finish(await add(call, form === 'add etcd' ? 'etcd' : 'qnetd', addresses));
+  });
+}
+
+function misuseOf(
+  form: string,
+  addresses: readonly string[],
+  flags: WitnessFlags,
+  command: Command,
+): string | undefined {
+  if (!Object.hasOwn(flagsOf, form) || form.startsWith('add') !== addresses.length > 0)
+    return 'The forms are "witness add qnetd HOST", "witness add etcd URL...", "witness status" and "witness remove".';
+  const accepted = [...flagsOf[form]!, 'json', 'haDir', 'runDir'];
+  const surplus = command.options.find(
+    (option) => option.attributeName() in flags && !accepted.includes(option.attributeName()),
+  );
+  if (surplus !== undefined) return `${surplus.long} does not apply to "witness ${form}".`;
+  if (flags.local && flags.peer !== undefined) return '--peer and --local exclude each other.';
+  if (flags.watchdog !== undefined && !/^\/[^\s#]+$/.test(flags.watchdog))
+    return '--watchdog takes a path, such as /dev/watchdog.';
+  return undefined;
+}
+
+async function add(
+  { invocation, flags, pair }: Call,
+  kind: WitnessChoice['kind'],
+  addresses: string[],
+): Promise<number> {
+  const given = await readCredentialOptions(flags, invocation.terminal);
+  if (!given.ok) return fail(invocation, given.problem);
+  const { addWitness } = await import('../../../admin/local/witness/add.ts');
+  const localCommand = (witness: WitnessChoice): string => localAddCommand(witness, flags);
+  const { name, watchdog, ssh: qnetdLogin } = flags;
+  const added = await addWitness({
+    ...pair,
+    kind,
+    addresses,
+    name,
+    watchdog,
+    qnetdLogin,
+    given: given.value,
+    localCommand,
+  });
+  if (!added.ok) return failOnNode(invocation, added.problem);
+  const { witness, status } = added.value;
+  if (status !== undefined)
+    return succeed(
+      invocation,
+      { witness: status.witness, protection: status.protection },
+      () => `Both nodes use the witness.\n${protectionText(status, invocation.terminal.columns)}`,
+    );
+  const files = [flags.ca, flags.cert, flags.key, flags.passwordFile].filter(
+    (file) => file !== undefined && file !== '-',
+  );
+  const copy = files.length === 0 ? '' : `Copy these files to the peer: ${files.join(' ')}\n`;
+  const onTheOtherNode = localCommand(witness);
+  return succeed(
+    invocation,
+    { witness, onTheOtherNode },
+    () => `The witness has no effect until the peer has it too.\n${copy}Now run on the peer: ${onTheOtherNode}\n`,
+  );
+}
+
+function localAddCommand({ kind, addresses, name }: WitnessChoice, flags: WitnessFlags): string {
+  const { watchdog, ca, cert, key, user, passwordFile, ssh } = flags;
+  const options = Object.entries({ name, watchdog, ca, cert, key, user, 'password-file': passwordFile, ssh }).flatMap(
+    ([option, value]) => (value === undefined ? [] : [`--${option}`, value]),
+  );
+  const words = ['pairbeat', 'witness', 'add', kind, ...addresses, ...options, '--local'];
+  return words.map((word) => (/^[\w@:./-]+$/.test(word) ? word : shellQuote(word))).join(' ');
+}
+
+async function remove({ invocation, pair }: Call): Promise<number> {
+  const { localRemoveCommand, removeWitness } = await import('../../../admin/local/witness/remove.ts');
+  const removed = await removeWitness(pair);
+  if (!removed.ok) return failOnNode(invocation, removed.problem);
+  const { nodes, remaining, status } = removed.value;
+  const next = remaining === undefined ? {} : { onTheOtherNode: localRemoveCommand };
+  return succeed(invocation, { removedFrom: nodes, protection: status.protection, ...next }, () => {
+    if (nodes.length === 0) return 'There is no witness to remove.\n';
+    const rest =
+      remaining === undefined
+        ? protectionText(status, invocation.terminal.columns)
+        : `When ${remaining} is online, run there: ${localRemoveCommand}\n`;
+    return `The witness has been removed from ${nodes.join(' and ')}.\n${rest}`;
+  });
+}
+
+async function showStatus({ invocation, pair }: Call): Promise<number> {
+  const status = await ask(pair.runDir, 'status', {});
+  if (!status.ok) return fail(invocation, status.problem);
+  const { witness, protection } = status.value;
+  if (witness === undefined) return fail(invocation, { code: 'witness-not-configured', fields: {} });
+  const code = isWitnessInEffect(status.value) ? exitCodes.ok : exitCodes.degraded;
+  return succeed(
+    invocation,
+    { witness, protection },
+    () => witnessStatusText(status.value, witness, invocation.terminal.columns),
+    code,
+  );
+}
+
+async function step({ invocation, pair }: Call): Promise<number> {
+  const { localNode } = await import('../../../admin/local/witness/local-node.ts');
+  const { answerStep } = await import('../../../admin/local/witness/remote-node.ts');
+  const answer = await answerStep(localNode(pair.runDir), process.stdin.isTTY ? '' : await text(process.stdin));
+  if (!answer.ok) return fail(invocation, answer.problem);
+  invocation.terminal.out(answer.value);
+  return exitCodes.ok;
+}
+
+const outcomes = {
+  none: 'Nothing was changed.',
+  complete: 'All changes have been undone.',
+  incomplete:
+    'Not all changes could be undone. Compare the nodes with "pairbeat check --peer", and run the command again.',
+} as const;
+
+/** Prints the problem with the node on which it happened, and what became of the files. */
+function failOnNode(invocation: Invocation, { code, fields, node, rollback }: NodeProblem): number {
+  const details = { ...fields, ...(node === undefined ? {} : { onNode: node }), rollback: rollback ?? 'none' };
+  if (invocation.json) return fail(invocation, { code, fields: details });
+  const request = node === undefined ? invocation.request : `${invocation.request}, on ${node}`;
+  const exitCode = fail({ ...invocation, request }, { code, fields });
+  // The command is not wrapped, so that it can be copied.
+  if (code === 'witness-no-ssh') invocation.terminal.error(`     ${fields['command']}\n`);
+  invocation.terminal.error(`${outcomes[rollback ?? 'none']}\n`);
+  return exitCode;
+}

@@ -1,0 +1,103 @@
+/**
+ * Message texts of `pairbeat witness`, and of a reload that changes the witness. Each key is a problem code;
+ * `catalogue.ts` fills in the placeholders.
+ */
+import type { MessageTable } from './template.ts';
+
+export const witnessSetupMessages: MessageTable = {
+  'witness-not-configured': {
+    what: 'This node has no witness.',
+    advice: 'Add one with "pairbeat witness add qnetd HOST" or "pairbeat witness add etcd URL".',
+  },
+  'witness-address-invalid': {
+    what: '"{address}" is not a valid address.',
+    advice: '{kind}',
+    values: {
+      kind: {
+        qnetd: 'Give one host, with an optional port, such as 192.0.2.9 or arbiter:5403.',
+        etcd: 'Give the client URL of each member, without a path, such as https://192.0.2.9:2379.',
+      },
+    },
+  },
+  'witness-address-has-user': {
+    what: 'The address of a witness must not contain a user or a password.',
+    advice: 'Use {kind}.',
+    values: { kind: { qnetd: '--ssh USER@HOST', etcd: '--user NAME, which asks for the password' } },
+  },
+  'witness-address-loopback': {
+    what: '{address} is a loopback address, which leads to a different server on each node.',
+    meaning: 'Both nodes could get a vote.',
+    advice: 'Run the witness on a third machine, and give its address.',
+  },
+  'witness-file-unreadable': {
+    what: '{path} cannot be read: {error}.',
+    advice: 'Check the path and its permissions.',
+    values: { error: { ENOENT: 'there is no such file', EACCES: 'permission denied', EISDIR: 'it is a directory' } },
+  },
+  'witness-option-file': {
+    what: '{file} cannot be used for the witness: {reason}.',
+    advice: 'Give a valid one, and run the command again.',
+    values: {
+      file: {
+        'ca.pem': 'The certificate authority (--ca)',
+        'cert.pem': 'The client certificate (--cert)',
+        'key.pem': 'The key (--key)',
+        user: 'The user with its password (--user)',
+      },
+    },
+  },
+  'witness-peer-down': {
+    what: '{peer} is not online.',
+    meaning: 'Both nodes must test the witness and agree on it.',
+    advice: 'Start the peer, wait until "pairbeat status" shows it, and run the command again.',
+  },
+  'witness-peer-too-old': {
+    what: '{peer} runs a release that cannot use a witness.',
+    advice: 'Upgrade Pairbeat there (docs/operate/upgrade.md), and run the command again.',
+  },
+  'witness-daemon-too-old': {
+    what: 'The running daemon of {node} is from a release that cannot use a witness.',
+    advice: 'Run "heartbeat -R" there, which keeps the resources running. Then run the command again.',
+  },
+  'witness-no-ssh': {
+    what: 'The peer could not be reached over ssh as {host}: {reason}.',
+    advice:
+      'Make "ssh -o BatchMode=yes {host} true" work without a prompt, or name another host with --peer. Or run the following command on this node and then on the peer.',
+  },
+  'witness-wrong-peer': {
+    what: 'The host {host} is not the peer {peer} of this node. It calls itself {node}.',
+    advice: "Give the peer's host name or address with --peer.",
+  },
+  'witness-unapplied-edit': {
+    what: 'The files of {node} have an edit that the daemon has not applied: {line}.',
+    meaning: 'Changing the witness would apply it too.',
+    advice: 'See "pairbeat reload --dry-run" there. Apply or undo the edit, and run the command again.',
+  },
+  'witness-files-changed': {
+    what: 'Somebody else has changed the files in {directory} meanwhile.',
+    advice: 'Check "pairbeat witness status", and run the command again on one node only.',
+  },
+  'witness-watchdog-missing': {
+    what: '{device} is not a usable watchdog device[: {reason}].',
+    advice: 'Load its driver (softdog if the machine has no watchdog), and stop any other program that uses it.',
+  },
+  'witness-restart-timeout': {
+    what: 'The daemon was restarted to open the watchdog, and has not rejoined its peer in time.',
+    advice: 'Look at "pairbeat status" and the log.',
+  },
+  'witness-not-bound': {
+    what: 'The daemons did not begin to use the witness in time[: {reason}].',
+    advice: 'Look for the cause in the logs of both nodes.',
+  },
+  'witness-still-bound': {
+    what: 'The node is still bound to its lease, because the peer has not confirmed the removal of the witness.',
+    advice: 'Check the links with "pairbeat status", and run the command again.',
+  },
+  'witness-interrupted': { what: 'The command was interrupted.' },
+  'reload-drops-witness': {
+    what: 'The reload requested by {who} was refused: it removes or changes the witness while {peer} is neither online nor confirmed off by an operator.',
+    meaning: '{peer} may be running, and relies on this node to obey the witness.',
+    advice:
+      'Bring {peer} back, or see that it is powered off and run "pairbeat confirm-off {peer} --yes". Then try again.',
+  },
+};
