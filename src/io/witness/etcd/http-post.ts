@@ -78,5 +78,7 @@ function transportFailure(error: NodeJS.ErrnoException, address: string): Result
   if (error.code?.startsWith('HPE_')) return failure('witness-not-etcd', { address, reason: 'it does not speak HTTP' });
   if (/wrong version number|packet length too long/.test(error.message))
     return failure('witness-not-etcd', { address, reason: 'it does not speak TLS' });
+  if (error.code === 'ECONNRESET' && address.startsWith('http:'))
+    return failure('witness-connection-failed', { address, reason: 'the server closed it, and may expect https' });
   return { ok: false, problem: connectionProblem(error, address) };
 }

@@ -59,7 +59,10 @@ export function openMember(address: string, credentialsDirectory: string): Membe
     const response = await httpPost({ address, path: call.path, body: call.body, token, agent, deadlineMs });
     // A request that `close` has interrupted may have been repeated on a new connection.
     if (isClosed) agent.destroy();
-    return response.ok ? interpretResponse(call, response.value, address) : response;
+    const result = response.ok ? interpretResponse(call, response.value, address) : response;
+    // With client certificates, etcd treats a request without a token as one of a user who has no rights.
+    const lacksToken = token === undefined && !result.ok && result.problem.code === 'witness-no-permission';
+    return lacksToken ? failure('witness-login-needed', { address }) : result;
   };
 
   const logIn = async (used: Session): Promise<Result<string | undefined>> => {

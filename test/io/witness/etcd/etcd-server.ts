@@ -95,7 +95,9 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> 
     const address = member?.address ?? '';
     const root = { name: 'root', password: 'root secret' };
     const login = hasUsers ? await post<{ token: string }>(address, 'auth/authenticate', root) : undefined;
-    return post(address, path, body, login?.token);
+    const response = await post<never>(address, path, body, login?.token);
+    if (path === 'auth/enable' || path === 'auth/disable') hasUsers = path === 'auth/enable';
+    return response;
   };
   const addUsers = async (): Promise<void> => {
     for (const name of ['root', 'pair']) {
@@ -107,7 +109,6 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> 
     const perm = { permType: 'READWRITE', key: base64('/pairbeat/'), range_end: base64('/pairbeat0') };
     await call('auth/role/grant', { name: 'pair', perm });
     await call('auth/enable', {});
-    hasUsers = true;
   };
   const start = async (): Promise<void> => {
     for (const member of members) member.start();
