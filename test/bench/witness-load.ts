@@ -47,6 +47,12 @@ interface Split {
   wonAfterMs?: number;
 }
 
+interface Win {
+  /** 0 for the node that serves, which asks first. */
+  readonly turn: number;
+  readonly ms: number;
+}
+
 interface SimulatedNode {
   readonly witness: Witness;
   split: Split | undefined;
@@ -102,8 +108,8 @@ async function startNode(name: string, self: string, peer: string): Promise<Simu
   return node;
 }
 
-/** Splits the pairs and reunites them. Returns, for each pair, the times after which its nodes won the vote. */
-async function splitPairs(pairs: readonly (readonly SimulatedNode[])[], secondAfterMs: number): Promise<number[][]> {
+/** Splits the pairs and reunites them. Returns, for each pair, the nodes that won the vote. */
+async function splitPairs(pairs: readonly (readonly SimulatedNode[])[], secondAfterMs: number): Promise<Win[][]> {
   const startMs = performance.now();
   for (const pair of pairs)
     pair.forEach((node, turn) => {
@@ -111,7 +117,9 @@ async function splitPairs(pairs: readonly (readonly SimulatedNode[])[], secondAf
       schedule(node);
     });
   await sleep(splitMs);
-  const wins = pairs.map((pair) => pair.flatMap(({ split }) => split?.wonAfterMs ?? []));
+  const wins = pairs.map((pair) =>
+    pair.flatMap(({ split }, turn) => (split?.wonAfterMs === undefined ? [] : [{ turn, ms: split.wonAfterMs }])),
+  );
   for (const node of pairs.flat()) {
     node.split = undefined;
     schedule(node);
@@ -152,7 +160,7 @@ try {
   await measure('together', () => sleep(options.seconds * 1000));
   const splitting = pairs.slice(0, options.split);
   for (const [kind, secondAfterMs] of Object.entries(kinds)) {
-    const wins: number[][] = [];
+    const wins: Win[][] = [];
     for (let turn = 0; turn < options.rounds; turn++) {
       wins.push(...(await measure(kind, () => splitPairs(splitting, secondAfterMs))));
       const limitMs = performance.now() + 60_000;
@@ -161,11 +169,13 @@ try {
         await sleep(100);
       }
     }
-    const times = wins.filter((pair) => pair.length === 1).flat();
+    const winners = wins.filter((pair) => pair.length === 1).flat();
+    const times = winners.map(({ ms }) => ms);
+    const serving = winners.filter(({ turn }) => turn === 0).length;
     undecided += wins.length - times.length;
     const { medianMs, maxMs } = summarize(times);
     const late = times.filter((ms) => ms > budgetMs).length;
-    decisions.push([kind, `${times.length} of ${wins.length}`, `${medianMs}`, `${maxMs}`, `${late}`]);
+    decisions.push([kind, `${times.length} of ${wins.length}`, `${serving}`, `${medianMs}`, `${maxMs}`, `${late}`]);
   }
 } finally {
   await etcd.close();
@@ -178,5 +188,10 @@ const loadRows = [...loads].map(([phase, { requests, failures, cpuMs, ms, reside
 console.log(`${options.pairs} pairs, of which ${options.split} split, ${options.secure ? 'with' : 'without'} TLS\n`);
 console.log(formatTable(['phase', 'requests/s', 'failed', 'etcd CPU, % of a core', 'etcd memory, MiB'], loadRows));
 console.log('\nFrom the first claim until the winner has the vote:\n');
-console.log(formatTable(['phase', 'one winner', 'median, ms', 'maximum, ms', `over ${budgetMs} ms`], decisions));
+console.log(
+  formatTable(
+    ['phase', 'one winner', 'serving node won', 'median, ms', 'maximum, ms', `over ${budgetMs} ms`],
+    decisions,
+  ),
+);
 process.exit(undecided === 0 ? 0 : 1);

@@ -26,7 +26,9 @@ function connect(configuration: WitnessConfiguration, options: WitnessConnection
 /** Returns the process IDs of the clients that this process has started. */
 function clients(): number[] {
   const children = readFileSync(`/proc/${process.pid}/task/${process.pid}/children`, 'latin1').match(/\d+/g) ?? [];
-  return children.filter((pid) => readFileSync(`/proc/${pid}/cmdline`, 'latin1').includes('witness-client')).map(Number);
+  return children
+    .filter((pid) => readFileSync(`/proc/${pid}/cmdline`, 'latin1').includes('witness-client'))
+    .map(Number);
 }
 
 async function signalClient(signal: NodeJS.Signals): Promise<void> {

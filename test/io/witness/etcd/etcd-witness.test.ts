@@ -78,16 +78,19 @@ describe.skipIf(skipsEtcd)('the etcd back end', () => {
     ['claim', 'a new process'],
     ['check', 'a new process'],
     ['seize', 'the same process'],
-  ] as const)('keeps the vote that a %s of %s confirms, when an earlier release arrives late', async (request, asker) => {
-    const pair = newPair();
-    const proxy = await startProxy(pair);
-    const alpha = open(proxy.configuration);
-    await holderAfter(alpha, 'seize');
-    const deliver = await proxy.delay(alpha, 'release');
-    expect(await holderAfter(asker === 'a new process' ? open(pair) : alpha, request)).toBe('self');
-    await deliver();
-    expect(await holderAfter(open(pair, 'beta', 'alpha'), 'claim')).toBe('peer');
-  });
+  ] as const)(
+    'keeps the vote that a %s of %s confirms, when an earlier release arrives late',
+    async (request, asker) => {
+      const pair = newPair();
+      const proxy = await startProxy(pair);
+      const alpha = open(proxy.configuration);
+      await holderAfter(alpha, 'seize');
+      const deliver = await proxy.delay(alpha, 'release');
+      expect(await holderAfter(asker === 'a new process' ? open(pair) : alpha, request)).toBe('self');
+      await deliver();
+      expect(await holderAfter(open(pair, 'beta', 'alpha'), 'claim')).toBe('peer');
+    },
+  );
 
   it.each([
     ['claim', 'release', 'nobody'],
@@ -173,24 +176,27 @@ describe.skipIf(skipsEtcd)('the etcd back end', () => {
       });
     });
 
-    it.each(['freeze', 'stop'] as const)('claims within a short timeout after a %s of its first member', async (how) => {
-      const leader = await cluster.leader();
-      const members = [...cluster.members.filter((member) => member !== leader), leader];
-      const pair = { ...cluster.configurationFor(how), addresses: members.map(({ address }) => address) };
-      await holderAfter(open(pair), 'release');
-      await members[0]?.[how]();
-      onTestFinished(() => {
-        cluster.thaw();
-        return cluster.start();
-      });
-      // Each attempt is by a new client, which begins with the failed member.
-      await soon(async () => expect(await open(pair).ask('claim', 250)).toEqual({ ok: true, holder: 'self' }));
-      await soon(async () =>
-        expect(await inspectEtcd(pair, alphaNode, 500)).toMatchObject({
-          value: { failedMembers: [{ fields: { address: pair.addresses[0] } }] },
-        }),
-      );
-    });
+    it.each(['freeze', 'stop'] as const)(
+      'claims within a short timeout after a %s of its first member',
+      async (how) => {
+        const leader = await cluster.leader();
+        const members = [...cluster.members.filter((member) => member !== leader), leader];
+        const pair = { ...cluster.configurationFor(how), addresses: members.map(({ address }) => address) };
+        await holderAfter(open(pair), 'release');
+        await members[0]?.[how]();
+        onTestFinished(() => {
+          cluster.thaw();
+          return cluster.start();
+        });
+        // Each attempt is by a new client, which begins with the failed member.
+        await soon(async () => expect(await open(pair).ask('claim', 250)).toEqual({ ok: true, holder: 'self' }));
+        await soon(async () =>
+          expect(await inspectEtcd(pair, alphaNode, 500)).toMatchObject({
+            value: { failedMembers: [{ fields: { address: pair.addresses[0] } }] },
+          }),
+        );
+      },
+    );
 
     it('confirms no vote through a member that has lost its quorum, and says so', async () => {
       const alpha = open(cluster.configurationFor('minority'));
