@@ -125,7 +125,7 @@ export async function startQnetd(options: QnetdOptions = {}): Promise<QnetdServe
     },
     async start() {
       const settings = `nss_db_dir=${directory},lock_file=${join(directory, 'lock')},local_socket_file=${socket}`;
-      const words = ['-f', '-4', '-l', host, '-p', String(port), '-s', options.tls ?? 'req', '-S', settings];
+      const words = ['-f', '-l', host, '-p', String(port), '-s', options.tls ?? 'req', '-S', settings];
       child = spawn('corosync-qnetd', words, { stdio: ['ignore', 'ignore', 'pipe'] });
       child.stderr?.on('data', (text) => {
         log += text;

@@ -170,7 +170,8 @@ describe.skipIf(skipsQnetd)("qnetd's vote", () => {
         const answer = await node.ask(requests[count % requests.length] as WitnessRequest, count % 7 === 0 ? 1 : 500);
         if (answer.ok && answer.holder === 'self') {
           confirmations.push([askedMs, performance.now()]);
-          if (answer.isUnbroken) tenures.at(-1)?.splice(1, 1, askedMs);
+          const tenure = tenures.at(-1);
+          if (answer.isUnbroken && tenure !== undefined) tenure[1] = askedMs;
           else tenures.push([performance.now(), 0]);
         }
         await sleep(count % 3);
@@ -189,6 +190,7 @@ describe.skipIf(skipsQnetd)("qnetd's vote", () => {
       requests.filter(([asked = 0, answered = 0]) =>
         periods.some(([from = 0, to = 0]) => from <= asked && answered <= to),
       );
+    for (const { tenures } of [ofAlpha, ofBeta]) expect(tenures.some(([from = 0, to = 0]) => from < to)).toBe(true);
     expect(within(ofAlpha.confirmations, ofBeta.tenures)).toEqual([]);
     expect(within(ofBeta.confirmations, ofAlpha.tenures)).toEqual([]);
   });
