@@ -11,6 +11,7 @@ export const leaseEnforcementMessages = {
     advice: 'Check with "ip address" whether the address exists, and whether another program changes it.',
   },
   'address-ended-with-lease': { what: '{ip} was removed, because it would have outlasted the lease of this node.' },
+  'lease-ended-for-address': { what: '{ip} was not added, because the lease of this node ends within a second.' },
   'secondaries-unprotected': {
     what: 'promote_secondaries could not be set for {device}: {reason}.',
     meaning: 'If a service address expires there, the kernel may remove other addresses of its subnet too.',
