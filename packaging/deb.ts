@@ -156,6 +156,7 @@ function addDebianFolder(version: string): void {
     ['pairbeat-serve', '/usr/bin/pairbeat'],
   ] as const)
     writeFileSync(join(debian, `pairbeat.${unit}.service`), unitFor(unit, program));
+  copyFileSync(join(product, 'systemd/pairbeat-sbd.service'), join(debian, 'pairbeat.pairbeat-sbd.service'));
 }
 
 function unitFor(unit: string, program: string): string {

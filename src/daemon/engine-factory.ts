@@ -6,16 +6,19 @@
  * The transport handles packets and keepalives, and the node machine handles membership, fencing and resources.
  */
 
+import { createHmac, randomBytes } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { Configuration } from '../core/config/configuration.ts';
 import type { FenceDevice } from '../core/config/fencing/fence-device.ts';
+import { isHeuristic } from '../core/config/fencing/no-proof.ts';
+import { isStorageDevice } from '../core/config/fencing/storage-fencing.ts';
 import { witnessSettings } from '../core/config/runtime/witness.ts';
 import { tuningFor } from '../core/config/tuning.ts';
 import type { Engine } from '../core/engine.ts';
 import { leaseCapability } from '../core/lease/message.ts';
 import { createLease } from '../core/lease/state.ts';
-import type { FencingSettings } from '../core/node/fencing/settings.ts';
+import type { FencingSettings, OwnDeviceSettings } from '../core/node/fencing/settings.ts';
 import { configurationCapability } from '../core/node/membership/configuration-difference.ts';
 import { reachOptions } from '../core/node/ping/reach-options.ts';
 import type { NodeSettings } from '../core/node/settings.ts';
@@ -154,8 +157,18 @@ function fencingSettings(
     devices: (fencing?.devices ?? []).map((device) => {
       const { name, type, timeoutMs } = device;
       const isNew = before !== undefined && !before.some((known) => isDeepStrictEqual(known, device));
-      return { name, type, ...(isNew ? { isNew } : {}), ...(timeoutMs === undefined ? {} : { timeoutMs }) };
+      const cutsOnlyStorage = (device.parts ?? [device]).every(
+        (part) => isStorageDevice(part) || isHeuristic(part.type),
+      );
+      return {
+        name,
+        type,
+        ...(cutsOnlyStorage ? { cutsOnlyStorage } : {}),
+        ...(isNew ? { isNew } : {}),
+        ...(timeoutMs === undefined ? {} : { timeoutMs }),
+      };
     }),
+    ...(fencing?.ownDevices === undefined ? {} : { ownDevices: fencing.ownDevices.map(ownDeviceSettings) }),
     action: tuning.fenceAction,
     timeoutMs: tuning.fenceTimeoutMs,
     // So that the nodes do not power each other off, the one that runs fewer groups waits `delayMs` before it fences.
@@ -164,5 +177,20 @@ function fencingSettings(
     ...(tuning.fenceFixedDelayMs === undefined ? {} : { fixedDelayMs: tuning.fenceFixedDelayMs }),
     ...tuningFor('fencing', tuning),
     probeIntervalMs: tuning.fenceProbeIntervalMs,
+  };
+}
+
+/** The journal records a device's version. This key keeps it from confirming a guess of the device's password. */
+const versionKey = randomBytes(32);
+
+function ownDeviceSettings(device: FenceDevice): OwnDeviceSettings {
+  const { name, type, parameters } = device;
+  const isStorage = isStorageDevice(device);
+  const definition = JSON.stringify([type, parameters, isStorage]);
+  return {
+    name,
+    type,
+    isStorage,
+    version: createHmac('sha256', versionKey).update(definition).digest('hex').slice(0, 16),
   };
 }

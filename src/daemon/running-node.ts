@@ -46,6 +46,7 @@ import { openScriptFifo } from './control/script-messages.ts';
 import type { CrmMode } from './crm/crm-mode.ts';
 import { afterSteps } from './crm/store-link.ts';
 import { type AgentHostEvents, createAgentHostEvents } from './driver/agent-host-events.ts';
+import { createDiskFencing, type DiskFencing } from './driver/disk-fencing.ts';
 import { createDriver, type Driver } from './driver/driver.ts';
 import type { DriverPorts } from './driver/driver-ports.ts';
 import { createNetworkEvents, type NetworkEvents } from './driver/network-events.ts';
@@ -114,6 +115,8 @@ export class RunningNode {
   readonly #supervision: MachineSupervision;
   readonly #troubleWatch: TroubleWatch;
   readonly #fenceProber: FenceProber;
+  /** Observes the `sbd` daemon, and unfences this node. */
+  readonly #diskFencing: DiskFencing;
   /** Carries out reloads and restarts in place. */
   readonly #change: ConfigurationChange;
   readonly #networkEvents: NetworkEvents;
@@ -138,6 +141,11 @@ export class RunningNode {
     this.#supervision = createMachineSupervision(parts, () => this.#status());
     const { self, peer } = parts.engine.node.options;
     this.#fenceProber = createFenceProber(parts.configuration, peer, parts.host);
+    this.#diskFencing = createDiskFencing({
+      ...parts,
+      node: () => parts.engine.node,
+      feed: (event) => this.#driver.feed({ to: 'node', event }),
+    });
     this.#hostCache = createHostCache({
       stateDir: parts.directories.stateDir,
       nodes: [self, peer],
@@ -166,6 +174,7 @@ export class RunningNode {
         parts.history.afterStep();
       }),
       loadAverage: () => readLoadAverage(),
+      unfence: (effect) => this.#diskFencing.unfence(effect),
       // The guardian needs the deadtime that the peer applies to this node, and the identity under which it reports to
       // the peer if this daemon dies.
       ownDeadtime: (deadtimeMs) =>
@@ -259,6 +268,7 @@ export class RunningNode {
     this.#hostEvents.begin();
     this.#parts.crm?.connect({ ...this.#parts, driver: this.#driver });
     this.#troubleWatch.begin();
+    this.#diskFencing.open();
     this.#openScriptFifo();
     void this.#alerts.open();
     if (this.#stopAsked) void this.#startStop.run('pre-stop').then(() => this.#driver.requestStop());
@@ -464,6 +474,7 @@ export class RunningNode {
     this.#networkEvents.close();
     this.#parts.crm?.close();
     this.#troubleWatch.close();
+    this.#diskFencing.close();
     this.#closeFifo();
     this.#parts.ping.close();
     this.#witness.close();

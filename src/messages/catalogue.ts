@@ -20,6 +20,7 @@ import { configurationMessages } from './configuration.ts';
 import { configurationStoreMessages } from './configuration-store.ts';
 import { controlMessages } from './control.ts';
 import { crmMessages } from './crm.ts';
+import { diskFencingMessages } from './disk-fencing.ts';
 import { fencingMessages } from './fencing.ts';
 import { healthMessages } from './health.ts';
 import { importMessages } from './import.ts';
@@ -62,6 +63,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Nodes and failover': nodeMessages,
   'Protection states': protectionMessages,
   Fencing: fencingMessages,
+  'SBD and storage fencing': diskFencingMessages,
   Quorum: quorumMessages,
   'Witness and lease': witnessMessages,
   'Setting up a witness': witnessSetupMessages,

@@ -20,6 +20,7 @@ import {
   servesPeer,
 } from '../core/config/fencing/fence-device.ts';
 import { isHeuristic, noProofReason } from '../core/config/fencing/no-proof.ts';
+import { mayNeedUnfencing } from '../core/config/fencing/storage-fencing.ts';
 import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import { operationsOf, readOperations } from '../core/scheduler/cluster-state/operations.ts';
 import { resolveRule } from '../core/scheduler/cluster-state/rules.ts';
@@ -62,10 +63,32 @@ export function prepareFencing(cibReader: CibReader, cluster: ClusterState, self
   const localDevices = peer === undefined ? [] : devicesFor(cibReader, cluster, usable, { self, peer });
   const peerDevices = peer === undefined ? [] : devicesFor(cibReader, cluster, usable, { self: peer, peer: self });
   const devices = localDevices.map(({ device }) => device);
+  const ownDevices = peer === undefined ? [] : ownDevicesOf(cibReader, cluster, usable, { self, peer });
   return {
-    fencing: { devices, peerCanFence: peerDevices.length > 0, ...settingsOf(cibReader, localDevices, peerDevices) },
+    fencing: {
+      devices,
+      ...(ownDevices.length === 0 ? {} : { ownDevices }),
+      peerCanFence: peerDevices.length > 0,
+      ...settingsOf(cibReader, localDevices, peerDevices),
+    },
     leftOut,
   };
+}
+
+/**
+ * Returns the devices with which this node may have to unfence itself: those that the peer could use against it, with
+ * the parameters that apply here. A ban does not matter, because a device is usually banned from its own target.
+ */
+function ownDevicesOf(
+  cibReader: CibReader,
+  cluster: ClusterState,
+  primitives: readonly Primitive[],
+  { self, peer }: Pair,
+): FenceDevice[] {
+  return primitives
+    .flatMap((primitive) => usableDeviceFor(cibReader, cluster, primitive, { self: peer, peer: self }, self) ?? [])
+    .map(({ device }) => device)
+    .filter(mayNeedUnfencing);
 }
 
 const unusedTexts = {
@@ -187,11 +210,13 @@ function levelsFor(cibReader: CibReader, target: string): FencingLevel[] {
     .sort((left, other) => Number(left.index) - Number(other.index));
 }
 
+/** `runsOn` is the node that runs the agent. */
 function usableDeviceFor(
   cibReader: CibReader,
   cluster: ClusterState,
   primitive: Primitive,
   pair: Pair,
+  runsOn = pair.self,
 ): UsableDevice | undefined {
   const template = templateOf(cibReader.cib, primitive);
   const agent = agentOf(primitive, template);
@@ -200,7 +225,7 @@ function usableDeviceFor(
   const node = cluster.nodes.find(({ name }) => name === pair.self);
   if (kind === undefined || isSwitchedOff(cibReader, cluster, primitive.id, node)) return undefined;
   // Rules select parameters by the attributes of the node that uses the device.
-  const attributes = node?.attributes ?? new Map([['#uname', pair.self]]);
+  const attributes = cluster.nodes.find(({ name }) => name === runsOn)?.attributes ?? new Map([['#uname', runsOn]]);
   const sets = [...primitive.params, ...(template?.params ?? [])];
   const values = Object.fromEntries(cibReader.pairs(sets, { attributes }));
   const parameters: FenceParameters = { form: 'named', values };
@@ -214,6 +239,8 @@ function usableDeviceFor(
   const monitor = readOperations(operations, cibReader, agent).find(
     ({ name, enabled, intervalMs }) => name === 'monitor' && enabled && intervalMs > 0,
   );
+  const provides =
+    cibReader.pairs([...primitive.meta, ...(template?.meta ?? [])]).get('provides') ?? values['provides'];
   return {
     device: {
       name: primitive.id,
@@ -222,6 +249,7 @@ function usableDeviceFor(
       parameters,
       pair: { self, peer },
       ...(timeoutMs === undefined ? {} : { timeoutMs }),
+      ...(provides?.toLowerCase() === 'unfencing' ? { providesUnfencing: true as const } : {}),
     },
     delayMs: delayFor(values['pcmk_delay_base'], peer),
     delayMaxMs: parseDurationMs(values['pcmk_delay_max']) ?? 0,

@@ -4,6 +4,7 @@
  * the scheduler, and returns a `CrmPlan`: the tasks to execute, the nodes to fence, and why the remaining resources
  * stay stopped. The planner creates a new service for each configuration.
  */
+
 import type { Cib, Primitive } from '../core/cib/model.ts';
 import type { CrmLimits, CrmPlan, CrmQuestion } from '../core/node/crm-plan.ts';
 import { fenceActionOf } from '../core/scheduler/actions/fencing.ts';
@@ -20,6 +21,7 @@ import { notificationsOf } from './notifications.ts';
 import { isFenceDevice, tasksOf } from './plan-tasks.ts';
 import { primitiveFor } from './resource-keys.ts';
 import { primitivesById, withStatus } from './status-section.ts';
+import { withUnfencingBans } from './unfencing.ts';
 import { primitiveIdOfKey, withoutUnmanagedOrphans, withUnmanaged } from './unmanaged.ts';
 
 export class PlanService {
@@ -74,7 +76,7 @@ export class PlanService {
     // The scheduler would stop an unmanaged resource that is no longer configured as an orphan, so `visible` hides it.
     const visible = withoutUnmanagedOrphans(question, configured, unmanagedIds);
     const allUnmanagedIds = new Set([...unmanagedIds, ...this.#failedStopsInContainers(question)]);
-    return { cib: withUnmanaged(configured, allUnmanagedIds), visible };
+    return { cib: withUnfencingBans(withUnmanaged(configured, allUnmanagedIds), question), visible };
   }
 
   decide(question: CrmQuestion, nowS: number): Decision {

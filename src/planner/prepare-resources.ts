@@ -169,6 +169,7 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
     ...(within.length === 0 ? {} : { within }),
     ...(failureTimeoutMs === undefined ? {} : { failureTimeoutMs }),
     ...(skipsProbe ? { skipsProbe } : {}),
+    ...(/^(nothing|quorum|fencing)$/i.test(meta.get('requires') ?? '') ? { skipsUnfencing: true as const } : {}),
     ...(!isManaged || node.isInMaintenance ? { isUnmanaged: true as const } : {}),
   };
   const targetRole = meta.get('target-role')?.toLowerCase() ?? '';

@@ -47,6 +47,8 @@ export interface ConfiguredFencing {
    * The devices that this node can use against the peer, in the order in which they are tried. They include passwords.
    */
   readonly devices: readonly FenceDevice[];
+  /** The devices that act on this node and may fence storage, so that it must unfence itself with them. */
+  readonly ownDevices?: readonly FenceDevice[];
   /** Whether the peer has a device that it can use against this node. */
   readonly peerCanFence: boolean;
   readonly action?: FenceAction;

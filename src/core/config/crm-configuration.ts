@@ -57,6 +57,8 @@ export interface CrmResource {
   readonly stoppedMonitor?: CrmMonitor;
   /** Present if `resource-discovery` forbids looking for the resource on this node. */
   readonly skipsProbe?: true;
+  /** Present if `requires` is set to anything but `unfencing`, so that the resource does not wait for the unfencing. */
+  readonly skipsUnfencing?: true;
   /** The age at which a failure expires. If absent, a failure counts until a cleanup. */
   readonly failureTimeoutMs?: number;
 }

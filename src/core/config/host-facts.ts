@@ -4,6 +4,7 @@
  */
 
 import type { ResourceConfiguration } from './configuration.ts';
+import type { SbdHeader, SbdSettings } from './fencing/sbd.ts';
 import type { FenceFile } from './parse/fence-file.ts';
 import type { CredentialName } from './runtime/witness.ts';
 
@@ -56,6 +57,9 @@ export interface HostFacts {
   /** Returns the paths at which a fence device of this type was not found, or undefined if it is installed. */
   readonly fenceProgramMissing?: (type: string) => { readonly places: string; readonly agent: boolean } | undefined;
   readonly fenceFile?: (path: string) => FenceFile;
+  readonly sbdSettings?: () => SbdSettings;
+  /** Reads the header of an SBD disk. Only `pairbeat check` does, because a disk that hangs would block the daemon. */
+  readonly sbdHeader?: (disk: string) => SbdHeader | undefined;
   /** Returns the credentials of the witness in this folder, or undefined if this user may not look into it. */
   readonly witnessCredentials?: (folder: string) => readonly CredentialFile[] | undefined;
 }

@@ -61,6 +61,8 @@ export interface CrmNode {
   readonly called?: Readonly<Record<string, string>>;
   /** The resources to treat as unmanaged there: under `pairbeat unmanage`, or left running by an absent node. */
   readonly unmanaged?: readonly string[];
+  /** The resources that are stopped there and cannot start, because the node's unfencing has failed. */
+  readonly notUnfencedFor?: readonly string[];
   /** The resources under `shutdown-lock` for that node, with the age of each lock in milliseconds. */
   readonly awaited?: Readonly<Record<string, number>>;
   /**

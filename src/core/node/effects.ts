@@ -23,6 +23,7 @@ import type { GroupRenamed, Operation } from './agents.ts';
 import type { CrmQuestion } from './crm-plan.ts';
 import type { StartEvidence } from './evidence.ts';
 import type { FenceAction } from './fencing/settings.ts';
+import type { UnfenceAction } from './fencing/unfencing-state.ts';
 import type { FailoverRecord } from './milestones.ts';
 
 export type NodeEffect =
@@ -92,6 +93,14 @@ export type NodeEffect =
       readonly target: NodeName;
       readonly timeoutMs: number;
       readonly power?: true;
+    }
+  /** Runs a fence agent on behalf of this node itself, for storage fencing. `unfenceResult` follows. */
+  | {
+      readonly type: 'unfence';
+      readonly id: number;
+      readonly device: string;
+      readonly action: UnfenceAction;
+      readonly timeoutMs: number;
     }
   /** Crm mode: requests a plan from the planner. `planned` follows, unless the planner is lost. */
   | { readonly type: 'ask'; readonly question: CrmQuestion }

@@ -25,7 +25,9 @@ import type { CrmPlan } from './crm-plan.ts';
 import type { FenceProof } from './evidence.ts';
 import type { FencingRule } from './fencing/fencing-report.ts';
 import type { PeerContact, Predecessor } from './fencing/predecessor-state.ts';
+import type { SbdObservation } from './fencing/sbd-state.ts';
 import type { FenceAction, FenceOutcome, FencePower } from './fencing/settings.ts';
+import type { UnfenceOutcome } from './fencing/unfencing-state.ts';
 import type { StandbyScope, UnmanagedGroup } from './groups/command-types.ts';
 import type { UnmanagedAtPeer } from './ownership/report-state.ts';
 import type { NodeSettings } from './settings.ts';
@@ -139,6 +141,17 @@ export type NodeEvent =
       readonly detail: string;
       /** Present only if the power state was queried. */
       readonly power?: FencePower;
+    }
+  /** The state of this machine's `sbd` daemon or of the disks of its SBD devices has changed. */
+  | { readonly type: 'sbdObserved'; readonly nowUs: Microseconds; readonly observation: SbdObservation }
+  /** The result of an `unfence` effect. */
+  | {
+      readonly type: 'unfenceResult';
+      readonly nowUs: Microseconds;
+      readonly id: number;
+      readonly device: string;
+      readonly outcome: UnfenceOutcome;
+      readonly detail: string;
     }
   /** A ping node has replied to a `ping` effect of this process. */
   | { readonly type: 'pingAnswer'; readonly nowUs: Microseconds; readonly address: string }

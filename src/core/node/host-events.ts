@@ -29,6 +29,8 @@ import { probeFenceDevices } from './fencing/devices.ts';
 import { adoptRule } from './fencing/pair-rule.ts';
 import { inheritPeer } from './fencing/predecessor.ts';
 import { adoptProof } from './fencing/proof.ts';
+import { noteFencedFromStorage, ownDevicesChanged, staysFenced } from './fencing/unfencing.ts';
+import { ownStorageDevices } from './fencing/unfencing-state.ts';
 import { resetFencing } from './fencing/workflow.ts';
 import { armPeriodicAnnounce, releaseAddresses } from './groups/addresses.ts';
 import { endBackOff } from './groups/back-off.ts';
@@ -65,6 +67,8 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   state.hostReady = true;
   const lease = viewAtBoot(event.leaseRecord, event.hello.lease, event.nowUs);
   if (lease !== undefined) state.lease = lease;
+  // Probes wait for the unfencing, so its devices must be known first.
+  ownDevicesChanged(state);
   // Until this wait ends, the peer's silence permits no start.
   waitForPeer(state, state.options.initdeadMs);
   // Resources in the inventory that are no longer configured are added to the groups, or they would never be stopped.
@@ -301,7 +305,7 @@ export function settlePaused(state: NodeState): void {
   // A group that is being probed is unmanaged and keeps running, so it is not waited for.
   const isStopping = ({ ownership, probe: found }: GroupState): boolean =>
     isHeld(ownership) && ownership !== 'stopFailed' && found === undefined;
-  if (state.groups.some(isStopping)) return;
+  if (state.groups.some(isStopping) || staysFenced(state)) return;
   state.rejoinAsked = true;
   state.effects.push({ type: 'rejoin' });
 }
@@ -353,9 +357,31 @@ export function fencedAlive(state: NodeState): boolean {
   const problem = { code: 'fenced-but-alive', fields: { peer: state.options.peer } };
   // Keepalives carry this to the peer, which thereby learns that its device cannot be trusted.
   state.fencing.survivedGeneration = state.generation;
-  raiseAlarm(state, problem);
-  releaseAndRejoin(state, problem);
+  // The peer knows whether it has used a storage device, which leaves its target running.
+  if (ownStorageDevices(state).length > 0) fencedFromStorage(state);
+  else {
+    raiseAlarm(state, problem);
+    releaseAndRejoin(state, problem);
+  }
   return true;
+}
+
+/** This node has lost its access to the shared storage, so the peer may have started our groups. */
+export function fencedFromStorage(state: NodeState): void {
+  const problem = { code: 'fenced-from-storage', fields: { peer: state.options.peer } };
+  noteFencedFromStorage(state);
+  raiseAlarm(state, problem);
+  releaseIfInCluster(state, problem);
+}
+
+/** This node's `sbd` daemon has ended, and the peer may still believe that a message on the disks resets this node. */
+export function sbdEndedUnannounced(state: NodeState): void {
+  releaseIfInCluster(state, { code: 'sbd-ended-unannounced', fields: { peer: state.options.peer } });
+}
+
+/** A node that is paused or leaving is stopping its resources already. */
+function releaseIfInCluster(state: NodeState, problem: Problem): void {
+  if (stageOf(state) === 'member' || stageOf(state) === 'joining') releaseAndRejoin(state, problem);
 }
 
 /** Releases the resources after a stall. `gapMs` is its length, or `undefined` if the guardian detected it. */

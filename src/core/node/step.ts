@@ -31,6 +31,8 @@ import { fenceDeviceProbed, fenceDevicesChanged, probeFenceDevices } from './fen
 import { keepRule, recordRule } from './fencing/pair-rule.ts';
 import { recordContact } from './fencing/predecessor.ts';
 import { heardFencedPeer, isOfFencedIncarnation, recordProof } from './fencing/proof.ts';
+import { noteSbdObservation, settleSbd } from './fencing/sbd.ts';
+import { ownDevicesChanged, settleUnfencing, unfenceResult } from './fencing/unfencing.ts';
 import { fenceRecordWritten, fenceResult, settleFencing } from './fencing/workflow.ts';
 import { announceAddresses, armPeriodicAnnounce } from './groups/addresses.ts';
 import { findGroup } from './groups/find-group.ts';
@@ -49,6 +51,7 @@ import { handoverTimer, settleHeartbeat3Peer, settleHeartbeat3Split } from './he
 import {
   addressConflict,
   boot,
+  fencedFromStorage,
   guardianActed,
   handleStall,
   hostLost,
@@ -56,6 +59,7 @@ import {
   leaseChanged,
   operationResult,
   rejoined,
+  sbdEndedUnannounced,
   settlePaused,
 } from './host-events.ts';
 import { handleWhileIdle, updateIdleState } from './idle.ts';
@@ -217,6 +221,11 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       return fenceResult(state, event);
     case 'fenceDeviceProbed':
       return fenceDeviceProbed(state, event);
+    case 'sbdObserved':
+      return noteSbdObservation(state, event.observation);
+    case 'unfenceResult':
+      if (unfenceResult(state, event)) fencedFromStorage(state);
+      return;
     case 'pingAnswer':
       return pingNodeAnswered(state, event);
     case 'planned':
@@ -238,6 +247,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       // A reload must not lift the requirement to fence a peer that is silent.
       keepRule(state);
       reconfigure(state, event.settings);
+      ownDevicesChanged(state);
       manager.reconfigured(state);
       cancelRemovedMonitors(state, before);
       // A resource that is no longer unmanaged may have been started or stopped by hand, so it is probed.
@@ -262,7 +272,9 @@ function settle(state: NodeState, manager: Manager): void {
     settleRefusal(state);
     settleMembership(state);
     settleGuardian(state);
+    if (settleSbd(state)) sbdEndedUnannounced(state);
     settleFencing(state);
+    settleUnfencing(state);
     settleResources(state);
     settleGroups(state, manager);
     settleMonitoring(state);

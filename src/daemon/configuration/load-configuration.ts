@@ -3,11 +3,13 @@
  * the parser in `core/config`. The daemon uses it at startup and at a reload, and so do commands such as `pairbeat
  * check`. It changes nothing.
  */
+
 import { createHash } from 'node:crypto';
 import { constants } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
+import type { SbdHeader } from '../../core/config/fencing/sbd.ts';
 import type { AuthkeysFile, AwaitedDevices } from '../../core/config/host-facts.ts';
 import type {
   ConfigurationTexts,
@@ -28,6 +30,8 @@ export interface LoadOptions {
   readonly isCopy?: boolean;
   /** Network devices of heartbeat links whose absence is not an error, because they may still appear. Default: none. */
   readonly awaitedDevices?: AwaitedDevices;
+  /** The headers of this machine's SBD disks, by path, if the caller has read them. */
+  readonly sbdHeaders?: ReadonlyMap<string, SbdHeader>;
 }
 
 export interface LoadedConfiguration extends ParsedConfiguration {
@@ -59,6 +63,7 @@ export async function loadConfiguration(
     awaitedDevices: options.awaitedDevices ?? [],
     sha256: (text) => createHash('sha256').update(text).digest('hex'),
     ...(authkeys.file === undefined || options.isCopy === true ? {} : { authkeysFile: authkeys.file }),
+    sbdHeader: (disk) => options.sbdHeaders?.get(disk),
     ...(options.node === undefined ? machineFacts(directory) : {}),
   });
   return { ...parsed, directory, node };

@@ -15,6 +15,7 @@ import { addressRefusal } from '../../io/agents/address-check.ts';
 import { installedFallbackFor, missingOcfAgent, parameterFaults } from '../../io/agents/parameter-check.ts';
 import { shebangFault } from '../../io/agents/shebang.ts';
 import { missingFenceProgram } from '../../io/fencing/find-device.ts';
+import { readSbdSettings } from '../../io/fencing/sbd-settings.ts';
 import { machineAddresses } from '../../io/netlink/machine-addresses.ts';
 import { readFenceFile } from './fence-file.ts';
 import { missingDependency } from './script-dependencies.ts';
@@ -43,6 +44,7 @@ type MachineFacts = Pick<
   | 'fenceProgramMissing'
   | 'fenceFile'
   | 'witnessCredentials'
+  | 'sbdSettings'
 >;
 
 export function machineFacts(haDirectory: string): MachineFacts {
@@ -63,6 +65,7 @@ export function machineFacts(haDirectory: string): MachineFacts {
     // Reads the parameter file that a `stonith` line of ha.cf names.
     fenceFile: readFenceFile,
     witnessCredentials: examineCredentials,
+    sbdSettings: readSbdSettings,
     scriptExists: (type) => builtInAgentTypes.includes(type) || scriptOf(haDirectory, type) !== undefined,
     // The OCF agent or systemd unit that runs instead of a missing script.
     fallbackAgent: (resource) => installedFallbackFor(resource),

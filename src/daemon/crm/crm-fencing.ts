@@ -15,6 +15,8 @@ export function withFencing(configuration: Configuration, cluster: ConfiguredFen
   const files = configuration.files ?? { fencing: configuration.fencing, tuning: configuration.tuning };
   const { tuning, fencing } = files;
   const devices = [...cluster.devices, ...(fencing?.devices ?? []).map(withUniqueName(cluster.devices))];
+  const clusterOwn = cluster.ownDevices ?? [];
+  const ownDevices = [...clusterOwn, ...(fencing?.ownDevices ?? []).map(withUniqueName(clusterOwn))];
   const { fencing: _, ...rest } = configuration;
   // Fencing counts as configured even if only the peer has a device, with which it can fence this node
   // (`peerCanFence`). `lines` are the fencing lines of ha.cf, which the nodes compare.
@@ -23,7 +25,16 @@ export function withFencing(configuration: Configuration, cluster: ConfiguredFen
   return {
     ...rest,
     files,
-    ...(isConfigured ? { fencing: { devices, lines: fencing?.lines ?? [], peerCanFence } } : {}),
+    ...(isConfigured
+      ? {
+          fencing: {
+            devices,
+            ...(ownDevices.length === 0 ? {} : { ownDevices }),
+            lines: fencing?.lines ?? [],
+            peerCanFence,
+          },
+        }
+      : {}),
     tuning: {
       ...configuration.tuning,
       fenceAction: cluster.action ?? tuning.fenceAction,

@@ -11,7 +11,7 @@
 import type { Result } from '../../core/base/result.ts';
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';
-import type { AttributeValue, ClusterEvent } from '../../core/node/effects.ts';
+import type { AttributeValue, ClusterEvent, NodeEffect } from '../../core/node/effects.ts';
 import type { FailoverRecord } from '../../core/node/milestones.ts';
 import type { Message } from '../../core/transport/codec/message.ts';
 import type { GuardianIdentity } from '../../core/transport/liveness/guardian-state.ts';
@@ -39,6 +39,8 @@ export interface DriverPorts {
   readonly clusterEvent: (event: ClusterEvent) => void;
   /** Reports a changed node attribute, for scripts and alerts. */
   readonly attributeChanged?: ((attribute: AttributeValue) => void) | undefined;
+  /** Runs a fence agent on behalf of this node itself, for storage fencing. */
+  readonly unfence?: (effect: Extract<NodeEffect, { type: 'unfence' }>) => void;
   /** Crm mode: requests a plan from the planner. */
   readonly ask?: (question: CrmQuestion) => void;
   /** Crm mode: delivers a message from the peer's configuration store to the local one. */

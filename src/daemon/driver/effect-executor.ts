@@ -51,6 +51,9 @@ export class EffectExecutor {
       case 'ask':
         this.record(effect);
         return ports.ask?.(effect.question);
+      case 'unfence':
+        this.record(effect);
+        return ports.unfence?.(effect);
       // A node attribute has changed. It is not recorded in the journal, because such changes can be frequent.
       case 'attribute':
         return ports.attributeChanged?.(effect);

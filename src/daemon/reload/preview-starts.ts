@@ -88,6 +88,8 @@ function answerTo(effect: NodeEffect, nowUs: Microseconds): NodeEvent | undefine
       const power = effect.power === true ? { power: 'off' as const } : {};
       return { type: 'fenceDeviceProbed', nowUs, device: effect.device, ok: true, detail: '', ...power };
     }
+    case 'unfence':
+      return { type: 'unfenceResult', nowUs, id: effect.id, device: effect.device, outcome: 'open', detail: '' };
     // The node machine waits for the confirmation that a state file has been written.
     case 'persist':
       return { type: 'recordPersisted', nowUs, recordId: effect.recordId, ok: true };

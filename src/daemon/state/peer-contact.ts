@@ -29,6 +29,7 @@ const parsePeerContact = jsonParser({
         generation: nonNegativeInteger,
         deadtimeMs: nonNegativeInteger,
         atUs: nonNegativeInteger,
+        sbd: { type: 'string' },
       },
       required: ['kind', 'writerUs', 'generation', 'deadtimeMs'],
     },
@@ -48,9 +49,10 @@ export function peerContactIn(
   if (!read.ok || read.value === undefined) return undefined;
   const record = parsePeerContact(new TextDecoder().decode(read.value));
   if (!record.ok || record.value.bootId !== thisBoot) return undefined;
-  const { kind, writerUs, generation, deadtimeMs, atUs } = record.value.contact;
+  const { kind, writerUs, generation, deadtimeMs, atUs, sbd } = record.value.contact;
   // `peers` comes from a separate file, in which the daemon stores the generation that it has accepted from the peer.
   if (generation < (peers.at(-1)?.generation ?? 0)) return undefined;
-  if (kind === 'known') return { kind, writerUs, generation, deadtimeMs };
-  return atUs === undefined ? undefined : { kind, writerUs, generation, deadtimeMs, atUs };
+  const incarnation = { writerUs, generation, deadtimeMs, ...(sbd === undefined ? {} : { sbd }) };
+  if (kind === 'known') return { kind, ...incarnation };
+  return atUs === undefined ? undefined : { kind, ...incarnation, atUs };
 }

@@ -11,6 +11,7 @@
 import { usPerMs } from '../../core/base/types.ts';
 import { fencePhaseOf, healthOf } from '../../core/node/fencing/fencing-state.ts';
 import { hasPowerAgain } from '../../core/node/fencing/power.ts';
+import { cutsOnlyStorage } from '../../core/node/fencing/unfencing-state.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { describeLine } from '../../messages/catalogue.ts';
 import type { FencingReport } from '../../protocol/status.ts';
@@ -88,6 +89,8 @@ function currentActivityText(node: NodeState): string | undefined {
     return describeLine({ code: 'fencing-now-power', fields: { peer, device: fencing.power?.device ?? '' } });
   if (proof?.by === 'operator')
     return describeLine({ code: 'fencing-now-operator', fields: { peer, who: proof.name } });
+  if (proof !== undefined && cutsOnlyStorage(node, proof.name))
+    return describeLine({ code: 'peer-cut-off', fields: { peer, device: proof.name } });
   if (proof?.action === 'reset')
     return describeLine({ code: 'fencing-now-reset', fields: { peer, device: proof.name } });
   // `verified` means that the device reported the power as off when it was queried afterwards.

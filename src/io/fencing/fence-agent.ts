@@ -11,12 +11,15 @@
  * The agent's own `reboot` replaces these steps if it has no `off`, if its method is `cycle` (except over IPMI), or if
  * `pcmk_reboot_action` names an action. That result is never `verified` either.
  *
+ * A device that fences storage is only ever switched off, because its target must unfence itself (unfence.ts).
+ *
  * A `FenceRun` runs the programs of one attempt under a common timeout, and kills them if it is cancelled.
  */
 import { setTimeout as delay } from 'node:timers/promises';
 import { nodeName } from '../../core/base/types.ts';
 import { type FenceDevice, hostCheckOf, outletsIn, plugOf } from '../../core/config/fencing/fence-device.ts';
-import { noProofTexts } from '../../core/config/fencing/no-proof.ts';
+import { sbdDisksOf, usesSbd } from '../../core/config/fencing/sbd.ts';
+import { isStorageDevice } from '../../core/config/fencing/storage-fencing.ts';
 import type { ProcessResult } from '../process/agent-process.ts';
 import {
   describeResult,
@@ -27,8 +30,9 @@ import {
   unconfirmedReport,
 } from './fence-report.ts';
 import type { FenceRun } from './fence-run.ts';
+import { readSbdSettings } from './sbd-settings.ts';
 
-const statusIsOff = 2;
+export const statusIsOff = 2;
 /** The pause between two status queries while the device still reports ON. */
 const statusPollMs = 500;
 /** If the device still reports ON after this many queries, the power-off has failed. */
@@ -81,9 +85,11 @@ export function createFenceAgent(device: FenceDevice, file: string, isOneOfSever
     return actions.has('reboot') && (parameterOf(device, 'method') ?? method)?.toLowerCase() === 'cycle';
   }
 
-  async function fence(run: FenceRun, action: 'reset' | 'off', target: string): Promise<FenceReport> {
+  const isStorage = ({ fabric }: Capabilities): boolean => fabric || isStorageDevice(device);
+
+  async function fence(run: FenceRun, requested: 'reset' | 'off', target: string): Promise<FenceReport> {
     const capabilities = await capabilitiesOf(file, run);
-    if (capabilities.fabric) return refused(noProof);
+    const action = isStorage(capabilities) ? 'off' : requested;
     const canPowerOff = capabilities.actions.has('off');
     if (!canPowerOff && action === 'off') return refused('the fence agent has no "off" action');
     const verb = !canPowerOff || (action === 'reset' && rebootsByItself(capabilities)) ? 'reboot' : 'off';
@@ -113,8 +119,8 @@ export function createFenceAgent(device: FenceDevice, file: string, isOneOfSever
   /** Queries whether the target has power. An agent without `status` is only probed. */
   async function power(run: FenceRun, target: string): Promise<ProbeReport> {
     const capabilities = await capabilitiesOf(file, run);
-    if (capabilities.fabric) return { ok: false, detail: noProof };
-    if (!capabilities.actions.has('status')) return probe(run, target);
+    // A node without access to the storage may well be running, and be about to unfence itself.
+    if (isStorage(capabilities) || !capabilities.actions.has('status')) return probe(run, target);
     const end = await callAgent(run, 'status', target, capabilities);
     const code = exitCodeOf(end);
     const state = code === 0 ? 'on' : code === statusIsOff ? 'off' : 'unknown';
@@ -124,7 +130,6 @@ export function createFenceAgent(device: FenceDevice, file: string, isOneOfSever
   /** Checks that the device answers and knows the target, without switching anything. */
   async function probe(run: FenceRun, target: string): Promise<ProbeReport> {
     const capabilities = await capabilitiesOf(file, run);
-    if (capabilities.fabric) return { ok: false, detail: noProof };
     const check = hostCheckOf(device.parameters);
     const asksStatus = check === 'status' && capabilities.actions.has('status');
     const verb = capabilities.actions.has('monitor') && !asksStatus ? 'monitor' : 'status';
@@ -141,7 +146,9 @@ export function createFenceAgent(device: FenceDevice, file: string, isOneOfSever
   }
 
   async function switchOn(run: FenceRun, target: string): Promise<ProbeReport> {
-    const end = await callAgent(run, 'on', target, await capabilitiesOf(file, run));
+    const capabilities = await capabilitiesOf(file, run);
+    if (isStorage(capabilities)) return { ok: false, detail: 'a node unfences itself, when it rejoins the cluster' };
+    const end = await callAgent(run, 'on', target, capabilities);
     return { ok: exitCodeOf(end) === 0, detail: describeResult(device, 'on', end) };
   }
 
@@ -160,8 +167,12 @@ export async function askFenceAgent(
   return run.call({ file, args: [], input: inputOf(device, action, target, plug) });
 }
 
-/** The reason for refusing a fabric device: it does not prove that the target has stopped its resources. */
-const noProof = `${noProofTexts.fabric}: no proof; use a device that cuts its power`;
+/** Returns whether the device fences storage, by its configuration or by its agent's metadata. */
+export const cutsStorage = async (device: FenceDevice, file: string, run: FenceRun): Promise<boolean> =>
+  isStorageDevice(device) || (await capabilitiesOf(file, run)).fabric;
+
+export const hasAction = async (file: string, run: FenceRun, action: string): Promise<boolean> =>
+  (await capabilitiesOf(file, run)).actions.has(action);
 
 const refused = (detail: string): FenceReport => ({ outcome: 'failed', verified: false, detail });
 
@@ -194,7 +205,7 @@ function parameterOf({ parameters }: FenceDevice, name: string): string | undefi
 }
 
 /** Configured parameters that are not passed to the agent, because the cluster interprets or sets them. */
-const notForAgents = /^(pcmk_|action$|nodename$)/;
+const notForAgents = /^(pcmk_|action$|nodename$|provides$)/;
 
 /**
  * Builds the agent's standard input. `pcmk_host_argument` overrides the name of the outlet parameter, and
@@ -210,7 +221,7 @@ function inputOf(device: FenceDevice, verb: string, target: string, defaultPlug:
   // Without a configured outlet, the target's node name selects it.
   const defaultOutlet = outlet === undefined && plug !== undefined ? { [plug]: target } : {};
   const mapped = outlet !== undefined && plug !== undefined ? { [plug]: outlet } : {};
-  const lines = { ...defaultOutlet, ...values, ...mapped, nodename: target, action };
+  const lines = { ...defaultOutlet, ...values, ...defaultDisks(device), ...mapped, nodename: target, action };
   return (
     Object.entries(lines)
       // `action` and `nodename` pass, because the values set above have replaced any configured ones.
@@ -218,6 +229,12 @@ function inputOf(device: FenceDevice, verb: string, target: string, defaultPlug:
       .map(([name, value]) => `${name}=${value}\n`)
       .join('')
   );
+}
+
+/** Under Pacemaker, `fence_sbd` without `devices` inherits the disks of the `sbd` daemon's settings. */
+function defaultDisks(device: FenceDevice): { readonly devices?: string } {
+  const disks = usesSbd(device.type) && sbdDisksOf(device).length === 0 ? readSbdSettings().disks : [];
+  return disks.length === 0 ? {} : { devices: disks.join(',') };
 }
 
 /** Returns the target's outlet from the host map, or else from the `plug` or `port` parameter. */

@@ -29,7 +29,7 @@ import { createFenceAgent } from './fence-agent.ts';
 import { createFenceLevel } from './fence-level.ts';
 import { describeResult, exitCodeOf, type FenceAdapter, type FenceReport, type ProbeReport } from './fence-report.ts';
 import { createFenceRun, type FenceEnvironment, type FenceRun, fenceMarker, installTools } from './fence-run.ts';
-import { findFenceProgram } from './find-device.ts';
+import { findFenceProgram, notInstalled } from './find-device.ts';
 import { type Heuristic, withHeuristics } from './heuristic.ts';
 import { createStonithPlugin } from './stonith-plugin.ts';
 
@@ -154,7 +154,7 @@ export function createFencer(system: FencerSystem): Fencer {
   }
 
   function adapterFor(device: FenceDevice, target: NodeName, isOneOfSeveral = false): DeviceWithAdapter | string {
-    // Some types of device, such as fabric fencing, do not prove that the target has stopped.
+    // Some types of device, such as `ssh`, do not prove that the target has stopped.
     const reason = noProofReason(device.type);
     if (reason !== undefined) return noProofText(reason);
     // A device whose outlet is this node's own would switch off the wrong machine.
@@ -309,8 +309,6 @@ export function createFencer(system: FencerSystem): Fencer {
     },
   };
 }
-
-const notInstalled = 'its program is not installed, or is writable by other users';
 
 const noProofText = (reason: NoProofReason): string =>
   `${noProofTexts[reason]}: no proof; use a device that cuts its power`;

@@ -12,6 +12,8 @@ const pluginDirectories = ['/usr/lib/stonith/plugins', '/usr/lib64/stonith/plugi
 /** The cluster-glue command that loads a plugin. */
 export const stonithCommand = '/usr/sbin/stonith';
 
+export const notInstalled = 'its program is not installed, or is writable by other users';
+
 /** Returns the executable to run, or undefined if there is none. For a plugin, this is the `stonith` command. */
 export function findFenceProgram(type: string, haDir: string): string | undefined {
   const kind = fenceKindOf(type);

@@ -20,6 +20,7 @@ import { configuredProtection } from '../../../core/config/messages/protection.t
 import { renderFinding } from '../../../core/config/messages/render-finding.ts';
 import { configuredFailoverMs } from '../../../core/config/messages/witness-protection.ts';
 import { type LoadedConfiguration, loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
+import { loadWithSbdHeaders } from '../../../daemon/configuration/with-sbd-headers.ts';
 import type { WithLastCib } from '../../../daemon/crm/last-cib.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { directoriesFrom } from '../../../protocol/directories.ts';
@@ -45,7 +46,10 @@ export interface CheckOptions {
 
 export async function runCheck(options: CheckOptions, write: (text: string) => void): Promise<number> {
   const { haDir } = directoriesFrom({ haDir: options.directory }, process.env);
-  const loaded = await loadConfiguration({ haDir }, options.node === undefined ? {} : { node: options.node });
+  const loaded =
+    options.node === undefined
+      ? await loadWithSbdHeaders(haDir)
+      : await loadConfiguration({ haDir }, { node: options.node });
   const refused = options.asHeartbeat ? !heartbeatVerdictOf(loaded.findings).loads : hasErrors(loaded.findings);
   // Valid files also give 6 if the running daemon would refuse to reload them.
   const code = refused || options.refusal !== undefined ? lsb.notConfigured : lsb.ok;

@@ -14,6 +14,7 @@ import { compareText, type NodeName, nodeName } from '../../base/types.ts';
 import { deviceTimes } from '../fencing/device-times.ts';
 import { type FenceDevice, type FencingConfiguration, fenceKindOf, servesPeer } from '../fencing/fence-device.ts';
 import { noProofReason, noProofTexts } from '../fencing/no-proof.ts';
+import { isStorageDevice, mayNeedUnfencing, servesSelf } from '../fencing/storage-fencing.ts';
 import { type Place, type Reporter, wholeFile } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';
 import { numberValue } from '../parse/directive-value.ts';
@@ -21,6 +22,7 @@ import type { FenceLine } from '../parse/fence-line.ts';
 import type { ParsedDirectives } from '../parse/parsed-directives.ts';
 import { nearestWord } from '../syntax/nearest.ts';
 import { printTime } from '../syntax/values.ts';
+import { checkSbd } from './sbd.ts';
 
 /** Returns the fencing part of the configuration, which is empty if ha.cf has no `stonith` or `stonith_host` line. */
 export function fencingOf(haCf: ParsedDirectives, host: HostFacts): { readonly fencing?: FencingConfiguration } {
@@ -29,16 +31,32 @@ export function fencingOf(haCf: ParsedDirectives, host: HostFacts): { readonly f
   const self = nodeName(host.nodeName);
   const peer = peerOf(haCf, host);
   const usable = haCf.fenceLines.filter((line) => isUsable(line, self, peer));
+  const ownDevices = devicesOf(unfencingLines(haCf, self, peer), self, peer);
+  const peerCanFence = peer !== undefined && haCf.fenceLines.some((line) => letsPeerFence(line, self, peer));
+  const devices = devicesOf(usable, self, peer);
+  return { fencing: { devices, ...(ownDevices.length === 0 ? {} : { ownDevices }), lines, peerCanFence } };
+}
+
+/** Returns the lines with which this node may have to unfence itself. */
+const unfencingLines = ({ fenceLines }: ParsedDirectives, self: NodeName, peer: NodeName | undefined): FenceLine[] =>
+  fenceLines.filter(
+    ({ type, parameters }) =>
+      parameters !== undefined &&
+      peer !== undefined &&
+      mayNeedUnfencing({ type }) &&
+      servesSelf(parameters, self, peer),
+  );
+
+function devicesOf(lines: readonly FenceLine[], self: NodeName, peer: NodeName | undefined): FenceDevice[] {
   const devices: FenceDevice[] = [];
-  for (const { type, parameters } of usable) {
+  for (const { type, parameters } of lines) {
     const kind = fenceKindOf(type);
     if (kind === undefined || parameters === undefined || peer === undefined) continue;
     const same = devices.filter((device) => device.type === type).length;
     const name = same === 0 ? type : `${type}-${same + 1}`;
     devices.push({ name, type, kind, parameters, pair: { self, peer } });
   }
-  const peerCanFence = peer !== undefined && haCf.fenceLines.some((line) => letsPeerFence(line, self, peer));
-  return { fencing: { devices, lines, peerCanFence } };
+  return devices;
 }
 
 /** Returns true if the peer could fence this node with this line, assuming that it has the same ha.cf. */
@@ -71,6 +89,7 @@ export function checkFencing(
 ): void {
   const { fenceLines } = haCf;
   const [first] = fenceLines;
+  checkSbd(haCf, tuning, host, reporter);
   if (first === undefined) {
     const fencingOptions = ['fence_action', 'fence_timeout', 'fence_delay', 'wait_for_all', 'fence_probe_interval'];
     // `wait_for_all` also applies to a witness, and `check/witness.ts` reports `fence_delay`.
@@ -130,6 +149,9 @@ function checkDevices(haCf: ParsedDirectives, tuning: ParsedDirectives, host: Ho
       reporter.report('fence-parameters-named', line.place, { type: line.type });
     checkDeviceTimes(line, tuning, reporter);
   }
+  const storage = usable.find(isStorageDevice);
+  if (storage !== undefined && !unfencingLines(haCf, self, peer).some(isStorageDevice))
+    reporter.report('fence-no-unfencing', storage.place, { type: storage.type, node: self });
 }
 
 function checkDeviceTimes({ type, parameters, place }: FenceLine, tuning: ParsedDirectives, reporter: Reporter): void {

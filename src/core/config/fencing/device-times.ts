@@ -64,6 +64,9 @@ const agentDefaults: Readonly<Record<string, Partial<Record<Timing, number>>>> =
   fence_wti: { login_timeout: 10 },
 };
 
+/** Returns whether the agent is one of those above, none of which fences storage. */
+export const isKnownPowerAgent = (program: string): boolean => Object.hasOwn(agentDefaults, program);
+
 /** Returns undefined for a device that is not a fence agent, because its times are unknown. */
 export function deviceTimes(type: string, parameters: FenceParameters | undefined): DeviceTimes | undefined {
   if (fenceKindOf(type) !== 'agent' || parameters?.form !== 'named') return undefined;

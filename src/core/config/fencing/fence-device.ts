@@ -27,6 +27,8 @@ export interface FenceDevice {
   readonly timeoutMs?: number;
   /** Devices that act as one, such as two power strips. The peer is fenced only when each of them confirms it. */
   readonly parts?: readonly FenceDevice[];
+  /** `provides=unfencing` in the CIB: the device fences storage, whatever its agent declares. */
+  readonly providesUnfencing?: true;
 }
 
 /**
@@ -40,6 +42,8 @@ export type FenceParameters =
 export interface FencingConfiguration {
   /** The devices with which this node can fence its peer, in the order of the file. The list may be empty. */
   readonly devices: readonly FenceDevice[];
+  /** The devices that act on this node and may fence storage, so that it must unfence itself with them. */
+  readonly ownDevices?: readonly FenceDevice[];
   /** All fencing lines of ha.cf without their parameters. They are part of the configuration digest. */
   readonly lines: readonly string[];
   /** True if the same lines give the peer a device with which it can fence this node. */

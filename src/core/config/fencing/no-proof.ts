@@ -1,8 +1,8 @@
 /**
  * Lists the fence device types whose success does not prove that the peer is off: it may still be running with its
  * addresses and disks. The configuration check warns about such a device and leaves it out, so no takeover ever relies
- * on it. The types here are recognised by name. In addition, the process that runs the agents detects fabric fencing
- * from an agent's metadata.
+ * on it. The types are recognised by name. Devices that cut off the storage are used, by rules of their own
+ * (storage-fencing.ts).
  */
 import { fenceKindOf, fenceProgramOf } from './fence-device.ts';
 
@@ -12,7 +12,7 @@ export const noProofTexts = {
   pretends: 'it reports success without doing anything',
   probes: 'it only tests the network from this node, and powers nothing off',
   asks: 'it asks the peer to reboot itself, and reports success if the peer is unreachable',
-  fabric: 'it cuts off storage or network, while the peer keeps running with its addresses',
+  fabric: 'it cuts off a network, while the peer keeps running with its disks',
 } as const;
 
 /** The agents of the fence-agents package, by file name. */
@@ -20,12 +20,7 @@ const agents: Readonly<Record<string, NoProofReason>> = {
   fence_dummy: 'pretends',
   fence_watchdog: 'pretends',
   fence_crosslink: 'probes',
-  fence_scsi: 'fabric',
-  fence_mpath: 'fabric',
-  fence_brocade: 'fabric',
-  fence_cisco_mds: 'fabric',
   fence_ifmib: 'fabric',
-  fence_sanbox2: 'fabric',
   fence_compute: 'fabric',
   fence_evacuate: 'fabric',
   fence_aws_vpc_net: 'fabric',

@@ -9,6 +9,9 @@
 import type { Configuration } from '../configuration.ts';
 import type { FencingConfiguration } from '../fencing/fence-device.ts';
 import { witnessProtection } from './witness-protection.ts';
+import { usesSbd } from '../fencing/sbd.ts';
+import { isStorageDevice } from '../fencing/storage-fencing.ts';
+import { addressTypes } from '../parse/resource.ts';
 
 export interface ConfiguredProtection {
   readonly state: 'PROTECTED' | 'UNPROTECTED' | 'CANNOT FAIL OVER';
@@ -52,7 +55,7 @@ export function configuredProtection(configuration: Configuration, hasCib = fals
 }
 
 function withFencing(
-  { localNode, nodes }: Configuration,
+  { localNode, nodes, groups }: Configuration,
   { devices, peerCanFence }: FencingConfiguration,
 ): ConfiguredProtection {
   const peer = nodes.find((node) => node !== localNode) ?? '';
@@ -68,6 +71,22 @@ function withFencing(
       state: 'CANNOT FAIL OVER',
       reason: `ha.cf names no fence device with which ${peer} can fence ${localNode}: if ${localNode} falls silent, its groups wait for an operator (\`pairbeat confirm-off ${localNode}\`)`,
       advice: `add a stonith_host line for ${peer} to ha.cf, with the device of ${localNode} (docs/configure/fencing.md)`,
+    };
+  }
+  const storage = devices.find(isStorageDevice);
+  if (storage !== undefined) {
+    const hasAddress = groups.some(({ resources }) => resources.some(({ type }) => addressTypes.includes(type)));
+    return {
+      state: hasAddress ? 'UNPROTECTED' : 'PROTECTED',
+      reason: `${storage.name} cuts ${peer} off from the shared storage before its groups are started, but ${peer} keeps its addresses until it notices`,
+      advice: hasAddress ? 'use a device that cuts the power, or SBD (docs/configure/fencing.md)' : 'nothing',
+    };
+  }
+  if (devices.every(({ type }) => usesSbd(type))) {
+    return {
+      state: 'PROTECTED',
+      reason: `fenced by ${devices[0]!.name}, but only while the sbd daemon runs on both nodes`,
+      advice: 'run "systemctl enable --now pairbeat-sbd" on both nodes; "pairbeat status" shows whether it works',
     };
   }
   const names = devices.map(({ name }) => name).join(', then ');

@@ -21,13 +21,14 @@
 
 import { compareText } from '../../base/types.ts';
 import { type CrmFailure, type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } from '../crm-plan.ts';
+import { failedUnfencing, failedUnfencingAtPeer, requiresUnfencing } from '../fencing/unfencing-state.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { runsUnconfirmed } from '../groups/maintenance.ts';
 import { isReloading, needsRestart } from '../groups/reload-parameters.ts';
 import { formerAgentNames } from '../groups/renaming/identity.ts';
 import { competingPeerStatement } from '../groups/split-brain.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
-import type { OwnershipState } from '../ownership/ownership-state.ts';
+import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import { guardianHasStoppedAll, guardianVerdict } from '../ownership/peer-guardian.ts';
 import { isUnmanagedOnPeer, mayRunUnmanagedAtPeer, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { quorumOf } from '../quorum.ts';
@@ -192,7 +193,21 @@ function ownNode(state: NodeState, crm: CrmState, withResources: boolean): CrmNo
     ),
     ...awaitedAt(state, crm, state.options.self),
     ...noCarrierAt(crm, state.options.self),
+    ...(failedUnfencing(state) === undefined ? {} : notUnfencedField(state, ({ ownership }) => ownership)),
   };
+}
+
+/** A resource that already runs on that node may stay. So a promoted role is not listed, as its instance would stop. */
+function notUnfencedField(
+  state: NodeState,
+  ownershipOf: (group: GroupState) => OwnershipState | undefined,
+): Pick<CrmNode, 'notUnfencedFor'> {
+  const isBarred = (group: GroupState): boolean =>
+    group.wanted !== undefined &&
+    group.configuration.roleOf === undefined &&
+    !isHeld(ownershipOf(group) ?? 'stopped') &&
+    requiresUnfencing(state, group.key);
+  return { notUnfencedFor: state.groups.filter(isBarred).map(({ key }) => key) };
 }
 
 const resourcesHere = (state: NodeState): CrmNode['resources'] =>
@@ -230,6 +245,9 @@ function peerNode(state: NodeState, crm: CrmState, withResources: boolean): CrmN
     ...unmanagedFieldOfPeer(state),
     ...awaitedAt(state, crm, state.options.peer),
     ...noCarrierAt(crm, state.options.peer),
+    ...(failedUnfencingAtPeer(state) === undefined
+      ? {}
+      : notUnfencedField(state, (group) => peerOwnership(state, group))),
   };
 }
 

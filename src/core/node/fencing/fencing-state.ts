@@ -12,7 +12,9 @@ import type { FenceProof } from '../evidence.ts';
 import type { PeerFencingReport } from './fencing-report.ts';
 import { noContact, type PeerContact } from './predecessor-state.ts';
 import { fenceRequestMachine } from './request-machine.ts';
+import type { SbdState } from './sbd-state.ts';
 import type { FenceAction, FenceOutcome, FencePower } from './settings.ts';
+import type { UnfencingState } from './unfencing-state.ts';
 
 export interface FenceAttempt {
   readonly id: number;
@@ -137,6 +139,10 @@ export interface FencingState {
    * peer stops using that device.
    */
   survivedGeneration: number;
+  /** Present once either node has had an SBD device. */
+  sbd?: SbdState;
+  /** Present once either node has had a device that may fence storage. */
+  unfencing?: UnfencingState;
 }
 
 export interface DeviceHealth {

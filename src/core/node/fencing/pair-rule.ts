@@ -18,6 +18,9 @@ import { distrustDevice, distrustedDevices } from './devices.ts';
 import type { FencingReport, FencingRule, PeerFencingReport } from './fencing-report.ts';
 import { abilities } from './fencing-report.ts';
 import { healthOf } from './fencing-state.ts';
+import { readSbdFields, sbdFields, sbdObstacleOf } from './sbd.ts';
+import { readUnfencingField, unfencingFields } from './unfencing.ts';
+import { cutsOnlyStorage } from './unfencing-state.ts';
 
 /**
  * Describes the best device. `unasked`: not probed yet. `lied`: it confirmed a fencing that did not happen. `none`:
@@ -31,7 +34,12 @@ export function ownFencingReport(state: NodeState): FencingReport {
   if (settings === undefined) return { ...report, ability: 'unconfigured' };
   // fence_kdump confirms only a node whose kernel has crashed, and never one that has lost power or hangs.
   const general = settings.devices.filter(({ type }) => !/(^|\+)fence_kdump($|\+)/.test(type));
-  const health = general.map(({ name }) => ({ name, ...healthOf(state.fencing, name) }));
+  const health = general.map(({ name }) => ({
+    name,
+    ...healthOf(state.fencing, name),
+    // An SBD device answers even if no daemon would read its messages.
+    ...(sbdObstacleOf(state, name) === undefined ? {} : { state: 'failing' }),
+  }));
   for (const [deviceState, ability] of [
     ['ok', 'works'],
     ['unknown', 'unasked'],
@@ -51,8 +59,10 @@ export function ownFencingReport(state: NodeState): FencingReport {
 export function fencingFields(state: NodeState): Field[] {
   const { survivedGeneration } = state.fencing;
   const survived = survivedGeneration === 0 ? [] : [{ name: 'pbalive', value: survivedGeneration.toString(16) }];
-  return [{ name: 'pbprot', value: ruleText(state) }, ...survived];
+  return [{ name: 'pbprot', value: ruleText(state) }, ...survived, ...diskFencingFields(state)];
 }
+
+const diskFencingFields = (state: NodeState): Field[] => [...sbdFields(state), ...unfencingFields(state)];
 
 /**
  * Returns the value of `pbprot`: `silence` if silence permits a takeover, or `proof ABILITY AGE DEVICE`, with the age
@@ -68,7 +78,8 @@ function ruleText(state: NodeState): string {
 /** Returns the report without the growing age of the device's last reply, to detect whether it has changed. */
 export function fencingReportKey(state: NodeState): string {
   const { needsProof: proof, ability, device, repliedUs } = ownFencingReport(state);
-  return `${proof} ${ability} ${device} ${repliedUs} ${state.fencing.survivedGeneration}`;
+  const onDisks = diskFencingFields(state).map(({ name, value }) => ` ${name}=${value}`);
+  return `${proof} ${ability} ${device} ${repliedUs} ${state.fencing.survivedGeneration}${onDisks.join('')}`;
 }
 
 /** Reads the fencing report from a status of the peer's current incarnation. */
@@ -77,6 +88,8 @@ export function readFencingReport(state: NodeState, status: Message): void {
   // The peer is heard, which ends a wait for it that was carried across a reload.
   fencing.waitsOn = false;
   readSurvivedGeneration(state, status);
+  readSbdFields(state, status);
+  readUnfencingField(state, status);
   const text = textOf(status, 'pbprot');
   if (text !== fencing.peerReportText || fencing.peerReport === undefined) {
     fencing.peerReportText = text;
@@ -99,7 +112,8 @@ function readSurvivedGeneration(state: NodeState, status: Message): void {
   const lived = textOf(status, 'pbalive');
   if (lastFenced === undefined || lived === undefined || Number.parseInt(lived, 16) !== lastFenced.generation) return;
   state.fencing.lastFenced = undefined;
-  distrustDevice(state, lastFenced.device);
+  // A storage device never claimed that the peer was off.
+  if (!cutsOnlyStorage(state, lastFenced.device)) distrustDevice(state, lastFenced.device);
 }
 
 const isFenceLine = (line: string): boolean => /^stonith(_host)? /.test(line);

@@ -10,7 +10,9 @@ import { arm } from '../../base/timers.ts';
 import { usPerSecond } from '../../base/types.ts';
 import type { NodeState } from '../state.ts';
 import { healthOf } from './fencing-state.ts';
+import { isSbdDevice, sbdObstacleOf } from './sbd.ts';
 import type { FencePower } from './settings.ts';
+import { cutsOnlyStorage, hasStorageAccess } from './unfencing-state.ts';
 
 /** The interval between polls while this node waits for the peer. It doubles from the first value to the longest. */
 const pollFirstUs = 2 * usPerSecond;
@@ -22,11 +24,19 @@ const timer = 'fencing look';
 
 /**
  * Returns the usable devices. One that confirmed the fencing of a peer that was in fact alive (`lied`) is excluded
- * until the administrator runs a cleanup.
+ * until the administrator runs a cleanup. An SBD device needs the peer's `sbd` daemon, and a storage device needs this
+ * node's own access to the storage.
  */
 export function trustedDevices(state: NodeState): string[] {
   const devices = state.options.fencing?.devices ?? [];
-  return devices.map(({ name }) => name).filter((name) => healthOf(state.fencing, name).state !== 'lied');
+  return devices
+    .map(({ name }) => name)
+    .filter(
+      (name) =>
+        healthOf(state.fencing, name).state !== 'lied' &&
+        sbdObstacleOf(state, name) === undefined &&
+        (hasStorageAccess(state) || !cutsOnlyStorage(state, name)),
+    );
 }
 
 /** Asks every usable device for the peer's power state. Each reply reaches `powerAnswered`. */
@@ -66,9 +76,11 @@ export function hasPowerAgain({ fencing }: NodeState): boolean {
 }
 
 /** Stores a device's reply as the last known power state, and as its answer to a `confirm-off` in progress. */
-export function powerAnswered(state: NodeState, device: string, is: FencePower): void {
+export function powerAnswered(state: NodeState, device: string, answer: FencePower): void {
   const { fencing } = state;
   if (!trustedDevices(state).includes(device)) return;
+  // The status of these devices is that of a slot on a disk or of a reservation, and says nothing about the power.
+  const is = isSbdDevice(state, device) || cutsOnlyStorage(state, device) ? 'unknown' : answer;
   fencing.confirmation?.answers?.set(device, is);
   if (is !== 'unknown') fencing.power = { is, device, repliedUs: state.nowUs };
 }

@@ -11,6 +11,8 @@ interface PeerIncarnation {
   readonly writerUs: Microseconds;
   readonly generation: number;
   readonly deadtimeMs: number;
+  /** What the peer last announced of its `sbd` daemon. */
+  readonly sbd?: string;
 }
 
 /** A peer that the daemon would fence. There is no such record of a peer that has left, or that was never heard. */

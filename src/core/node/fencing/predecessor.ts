@@ -19,6 +19,7 @@ import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { type NodeState, needsProof, waitsUntilUs } from '../state.ts';
 import { noContact, type PeerContact, type Predecessor, peerContactFile } from './predecessor-state.ts';
+import { lastSbdAnnouncement } from './sbd.ts';
 
 /**
  * A pending fencing expires this long after its last attempt. After that an operator may have told the peer to take
@@ -98,7 +99,13 @@ function contactOf(state: NodeState): PeerContact | undefined {
   if (!needsProof(state) || peer.presence === 'left') return undefined;
   const { inherited } = fencing;
   const deadtimeMs = inherited?.deadtimeMs ?? peer.deadtimeMs;
-  const incarnation = { writerUs: state.bootUs, generation: lastPeerGeneration(state), deadtimeMs };
+  const sbd = lastSbdAnnouncement(state);
+  const incarnation = {
+    writerUs: state.bootUs,
+    generation: lastPeerGeneration(state),
+    deadtimeMs,
+    ...(sbd === undefined ? {} : { sbd }),
+  };
   if (peer.presence === 'up') return isLeaving(state) ? undefined : { kind: 'known', ...incarnation };
   // Such a peer must not be fenced: its guardian is stopping its resources, or it is alive but rejected for an outdated
   // generation.

@@ -20,6 +20,7 @@ import { noteUnmanaged } from '../ownership/unmanaged-at-peer.ts';
 import type { NodeState } from '../state.ts';
 import { noProof } from './fencing-state.ts';
 import { fenceRequestMachine } from './request-machine.ts';
+import { cutsOnlyStorage } from './unfencing-state.ts';
 
 /**
  * Logs a device's confirmation and remembers whom it fenced. The proof is not usable until it has been written to disk.
@@ -37,7 +38,10 @@ export function takeProof(state: NodeState, proof: FenceProof): void {
   }
   state.fencing.lastFenced = { device: name, generation: peerGeneration };
   const fields = { peer, device: name, action, verified };
-  state.effects.push({ type: 'log', level: 'notice', message: { code: 'peer-fenced', fields } });
+  const message = cutsOnlyStorage(state, name)
+    ? { code: 'peer-cut-off', fields: { peer, device: name } }
+    : { code: 'peer-fenced', fields };
+  state.effects.push({ type: 'log', level: 'notice', message });
 }
 
 /**
@@ -101,6 +105,8 @@ export function heardFencedPeer(state: NodeState): void {
   const { proof, unrecorded } = state.fencing;
   // A peer whose lease has ended need not be off. It is releasing its resources, and then rejoins.
   if ((proof ?? unrecorded)?.by === 'witness') return;
+  // A peer that was only cut off from the storage is expected to run.
+  if (cutsOnlyStorage(state, (proof ?? unrecorded)?.name ?? '')) return;
   const problem = {
     code: 'fenced-peer-heard',
     fields: { peer: state.options.peer, device: (proof ?? unrecorded)?.name ?? '' },

@@ -14,6 +14,8 @@ export interface FencingSettings extends Partial<TuningFor<'fencing'>> {
   readonly devices: readonly FenceDeviceSettings[];
   /** Neither a device nor the CIB asks for fencing. These settings exist only because the pair has a witness. */
   readonly isWitnessOnly?: true;
+  /** The devices that act on this node and may fence storage, so that it must unfence itself with them. */
+  readonly ownDevices?: readonly OwnDeviceSettings[];
   readonly action: FenceAction;
   /** A device that has not replied within this time has failed. */
   readonly timeoutMs: number;
@@ -42,6 +44,17 @@ export interface FenceDeviceSettings {
   readonly isNew?: boolean;
   /** If absent, the common timeout applies. */
   readonly timeoutMs?: number;
+  /** The configuration shows that the device leaves its target running, without access to the shared storage. */
+  readonly cutsOnlyStorage?: true;
+}
+
+export interface OwnDeviceSettings {
+  readonly name: string;
+  readonly type: string;
+  /** The configuration shows that the device fences storage. Otherwise its agent's metadata decide. */
+  readonly isStorage: boolean;
+  /** Changes with the device's parameters. */
+  readonly version: string;
 }
 
 export type FenceAction = 'reset' | 'off';

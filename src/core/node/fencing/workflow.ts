@@ -35,7 +35,9 @@ import { delayBeforeFirstAttemptMs } from './precedence.ts';
 import { lastPeerGeneration } from './predecessor.ts';
 import { takeProof, useProof } from './proof.ts';
 import { type FenceRequestEvent, fenceRequestMachine } from './request-machine.ts';
+import { isSbdDevice, sbdObstacleOf } from './sbd.ts';
 import type { FenceOutcome } from './settings.ts';
+import { cutsOnlyStorage } from './unfencing-state.ts';
 import { fencesUnheardPeer, offWhileJoining } from './unheard-peer.ts';
 import { isLeftToWitness, proofByWitness } from './witness.ts';
 
@@ -101,7 +103,11 @@ export function fenceResult(state: NodeState, event: EventOf<'fenceResult'>): vo
   if (state.fencing.heldUpUs !== undefined) wakeAt(state, Math.max(state.nowUs, state.fencing.heldUpUs));
   const isCurrent = attempt.requestId === state.fencing.requestId && fencePhaseOf(state.fencing) === 'attempting';
   if (!isCurrent) return logLate(state, event.outcome, event.detail);
-  attemptEnded(state, attempt, event.outcome, event.verified, event.detail);
+  // A live peer may have announced the end of its `sbd` daemon during the attempt.
+  if (sbdObstacleOf(state, attempt.device) !== undefined)
+    return attemptEnded(state, attempt, 'failed', false, 'the sbd daemon of the peer is no longer known to run');
+  // The status of an SBD device only repeats the message that it has written.
+  attemptEnded(state, attempt, event.outcome, event.verified && !isSbdDevice(state, attempt.device), event.detail);
 }
 
 /** Accepts a manual confirmation, whose action is recorded as `word`. `device` is set if a device has verified it. */
@@ -299,7 +305,7 @@ function startAttempt(state: NodeState): void {
     'S6: only a peer that is lost, reports a failed stop, or is named in an order may be fenced',
   );
   const name = devices[fencing.attempts % devices.length]!;
-  const action = fencing.ordered?.action ?? settings.action;
+  const action = cutsOnlyStorage(state, name) ? 'off' : (fencing.ordered?.action ?? settings.action);
   const timeoutMs = settings.devices.find((device) => device.name === name)?.timeoutMs ?? settings.timeoutMs;
   const id = fencing.nextAttemptId++;
   fencing.attempts++;

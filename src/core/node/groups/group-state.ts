@@ -44,6 +44,8 @@ export interface Probe {
   keepsHere: boolean;
   /** Whether another machine answers for the group's address. */
   conflict: boolean;
+  /** Set while no agent has been asked yet, because this node must first unfence itself. */
+  awaitsUnfencing?: true;
   /** Set if a stop had failed. The group then counts as stopped only if its agents clearly report that. */
   readonly followsFailedStop?: true;
   /**

@@ -50,6 +50,7 @@ import { crmResource } from '../../config/crm-configuration.ts';
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
 import { type InventoryEntry, isNotRunningResult, type Operation, type OperationResult } from '../agents.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
+import { defersProbe } from '../fencing/unfencing-state.ts';
 import { factsFor, peerStatementOf } from '../ownership/facts.ts';
 import { effectiveOwner, evidenceForFound } from '../ownership/gate.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
@@ -112,7 +113,10 @@ export function startProbe(
   // With `resource-discovery`, the probe finds nothing without asking the agent. That does not hold for a resource that
   // this node has started, or that an administrator was free to start: it could end up on both nodes.
   if (crmResource(state.options.crm, group.key)?.skipsProbe === true && entries.length === 0 && !wasUnmanaged) return;
-  requestStatus(state, group, group.configuration.resources.keys());
+  // An agent may need the shared storage even to probe. But what this node has started, and an address, are looked at now.
+  const mayWait = entries.length === 0 && !wasUnmanaged && !group.configuration.resources.some(isAddress);
+  if (mayWait && defersProbe(state, group.key)) group.probe.awaitsUnfencing = true;
+  else requestStatus(state, group, group.configuration.resources.keys());
 }
 
 /** Probes a group whose stop failed, to find out whether another stop is needed. */
@@ -133,7 +137,7 @@ export function probeIfNew(state: NodeState, group: GroupState): void {
 /** Repeats all open probes for a new agent host, because the previous one never answered them. */
 export function repeatProbes(state: NodeState): void {
   for (const group of state.groups) {
-    if (group.probe === undefined) continue;
+    if (group.probe === undefined || group.probe.awaitsUnfencing === true) continue;
     for (const { id } of group.probe.pending) state.probes.delete(id);
     group.probe = { ...group.probe, pending: [], running: [], isReported: false };
     requestStatus(state, group, group.configuration.resources.keys());
@@ -171,7 +175,7 @@ export function handleProbeResult(state: NodeState, result: OperationResult): bo
 export function probeResultOf(group: GroupState): ProbeResult | undefined {
   const { probe, configuration } = group;
   if (probe === undefined) return group.ownership === 'stopping' ? group.releasedProbeResult : undefined;
-  if (!probe.isReported && probe.pending.length > 0) return 'probing';
+  if (probe.awaitsUnfencing === true || (!probe.isReported && probe.pending.length > 0)) return 'probing';
   if (probe.running.length === 0) return 'nothing';
   return hasAddress(probe, configuration.resources) ? 'address' : 'service';
 }
@@ -182,6 +186,13 @@ export function probeResultOf(group: GroupState): ProbeResult | undefined {
  */
 export function settleProbe(state: NodeState, group: GroupState, mayStop: boolean): void {
   const { probe } = group;
+  if (probe?.awaitsUnfencing === true) {
+    if (!state.hostReady || defersProbe(state, group.key)) return;
+    // The wait for the peer's report begins only now.
+    const { awaitsUnfencing: _, ...begun } = probe;
+    group.probe = { ...begun, sinceUs: state.nowUs };
+    return requestStatus(state, group, group.configuration.resources.keys());
+  }
   if (probe === undefined || !state.hostReady || (probe.pending.length > 0 && !probe.isReported)) return;
   if (probe.running.length === 0) return settleNothingFound(state, group, mayStop);
   // The stop had failed and the resource is still there, so the stop is repeated.

@@ -9,6 +9,7 @@
 
 import { setOf } from '../../base/derived.ts';
 import { arm } from '../../base/timers.ts';
+import { isPeerAwaitingUnfencing } from '../fencing/unfencing-state.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { carrierStableUs, failbackDelayUs } from '../ping/delays.ts';
 import { livePingNodes } from '../ping/ping-nodes.ts';
@@ -21,7 +22,7 @@ import { isHeartbeat3Peer, isOwnerOf, type NodeState } from '../state.ts';
  */
 export function mayFailBack(state: NodeState): boolean {
   const { reach, options } = state;
-  if (!carrierAllowsFailback(state) || isStillStoppedThere(state)) return false;
+  if (!carrierAllowsFailback(state) || isStillStoppedThere(state) || isPeerAwaitingUnfencing(state)) return false;
   if (!options.reach.ipfail) return true;
   const theirs = peerReach(state);
   // The peer's count of ping nodes is not known at present, so it is no reason to wait.

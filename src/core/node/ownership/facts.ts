@@ -18,6 +18,7 @@
  */
 
 import { byKey, derived } from '../../base/derived.ts';
+import { awaitsUnfencing } from '../fencing/unfencing-state.ts';
 import { createHeartbeat3Peer } from '../heartbeat3-state.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { digestDigits } from './crm-report.ts';
@@ -36,8 +37,13 @@ export function factsFor(state: NodeState, record: OwnershipRecord, isPromised =
   const { peer, options } = state;
   return {
     // Only a full member starts anything, and only while the process that runs its agents is connected (`hostReady`).
-    // In a pair with a witness, it also needs a lease.
-    mayAct: stageOf(state) === 'member' && state.hostReady && !isPromised && state.lease?.isValid !== false,
+    // In a pair with a witness, it also needs a lease. With storage fencing, it must also have unfenced itself.
+    mayAct:
+      stageOf(state) === 'member' &&
+      state.hostReady &&
+      !isPromised &&
+      state.lease?.isValid !== false &&
+      !awaitsUnfencing(state, record.key),
     ownState: record.ownership,
     // The version of our report that withdrew the last offer. The peer's report counts only once its `ack` has reached
     // it.

@@ -14,9 +14,11 @@ import type { FencingReport, PeerFencingReport } from '../fencing/fencing-report
 import { fencePhaseOf } from '../fencing/fencing-state.ts';
 import { ownFencingReport } from '../fencing/pair-rule.ts';
 import { hasPowerAgain } from '../fencing/power.ts';
+import { cutsOnlyStorage } from '../fencing/unfencing-state.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
+import { sbdWeakness, storageProtection, unfencingWeakness } from './disk-fencing.ts';
 import { waitForWitness, witnessVerdict } from './witness-protection.ts';
 
 export interface ProtectionView {
@@ -146,19 +148,21 @@ function fencingOfPair(state: NodeState, cannot: Cannot): ProtectionView {
   // This node can fence the peer, but nothing shows that the peer could fence this node.
   if (theirs.ability === 'untold')
     return { state: 'UNPROTECTED', code: 'protection-peer-untold', fields: { peer, self } };
-  return { state: 'PROTECTED', code: 'protection-fenced', fields: { peer, self } };
+  return storageProtection(state) ?? { state: 'PROTECTED', code: 'protection-fenced', fields: { peer, self } };
 }
 
 /** Returns why `node` could not fence `other` now, or `undefined` if it could. */
 function fencingWeakness(
-  { options }: NodeState,
+  state: NodeState,
   { ability, device }: FencingReport,
   node: string,
   other: string,
 ): { readonly code: string; readonly fields: Record<string, string> } | undefined {
+  const onDisks = unfencingWeakness(state, node) ?? sbdWeakness(state, device, node, other);
+  if (onDisks !== undefined) return onDisks;
   if (ability === 'works') return undefined;
   // If the CIB demands fencing, the device belongs there too, so the advice differs.
-  if (ability === 'none' && options.crm?.requiresFencing === true)
+  if (ability === 'none' && state.options.crm?.requiresFencing === true)
     return { code: 'protection-fence-none-in-cib', fields: { node, other } };
   return { code: `protection-fence-${ability}`, fields: { node, other, device } };
 }
@@ -177,6 +181,8 @@ function protectionWithoutPeer(state: NodeState, cannot: Cannot): ProtectionView
   if (proof?.by === 'witness') return tookOver(state) ?? cannot('protection-alone-survivor');
   // The peer was confirmed off, but a device has since reported power.
   if (hasPowerAgain(state)) return cannot('protection-peer-has-power', { device: fencing.power?.device ?? '' });
+  if (proof?.by === 'device' && cutsOnlyStorage(state, proof.name))
+    return cannot('protection-peer-cut-off', { device: proof.name });
   // The device has power-cycled the peer, so it is expected to rejoin by itself.
   if (proof?.action === 'reset') return cannot('protection-peer-was-reset', { device: proof.name });
   if (proof !== undefined) return cannot('protection-peer-fenced');

@@ -147,6 +147,26 @@ export const fencingTexts = {
         alone ? "Configure a device that cuts the peer's power." : 'Remove the line.'
       }${agent ? '' : ' Heartbeat trusts this device.'}`,
   },
+  'fence-no-unfencing': {
+    severity: 'warning',
+    heartbeat: 'ignores',
+    problem: ({ type, node }) => `no ${type} line acts on ${node} itself, so ${node} cannot get access to the storage`,
+    advice: ({ type, node }) =>
+      `If each node has its own key or port, write one line for each: stonith_host * ${type} key=KEY pcmk_host_list=${node} ...`,
+  },
+  'sbd-watchdog-shared': {
+    severity: 'warning',
+    heartbeat: 'ignores',
+    problem: ({ device }) => `the sbd daemon also uses ${device}, and only one program can open a watchdog`,
+    advice: () => 'Remove this line, or give sbd another watchdog with SBD_WATCHDOG_DEV in its settings.',
+  },
+  'sbd-timeout-short': {
+    severity: 'warning',
+    heartbeat: 'ignores',
+    problem: ({ timeout, type, msgwait }) =>
+      `fence_timeout ${timeout} is not above the msgwait of the disks of ${type} (${msgwait} s), so every attempt would time out`,
+    advice: () => 'Set fence_timeout to at least 1.2 times msgwait.',
+  },
   'fence-timeout-short': {
     severity: 'warning',
     heartbeat: 'ignores',

@@ -1,0 +1,32 @@
+/**
+ * Warns about settings that keep SBD from working: a watchdog that both Pairbeat and the `sbd` daemon want, and a fence
+ * timeout that ends every attempt before it can succeed. The daemon's settings and the disks' headers come from the
+ * facts about this machine.
+ */
+import { isSameWatchdog, sbdDisksOf, usesSbd } from '../fencing/sbd.ts';
+import type { Reporter } from '../findings.ts';
+import type { HostFacts } from '../host-facts.ts';
+import { numberValue } from '../parse/directive-value.ts';
+import type { ParsedDirectives } from '../parse/parsed-directives.ts';
+import { printTime } from '../syntax/values.ts';
+
+export function checkSbd(haCf: ParsedDirectives, tuning: ParsedDirectives, host: HostFacts, reporter: Reporter): void {
+  const lines = haCf.fenceLines.filter(({ type }) => usesSbd(type));
+  if (lines.length === 0 && haCf.watchdog === undefined) return;
+  const settings = host.sbdSettings?.();
+  if (settings === undefined) return;
+  // Disks in the daemon's settings also reveal a device that is defined in the CIB.
+  const isUsed = lines.length > 0 || settings.disks.length > 0;
+  if (isUsed && haCf.watchdog !== undefined && isSameWatchdog(haCf.watchdog, settings.watchdog))
+    reporter.report('sbd-watchdog-shared', haCf.firstPlaces.get('watchdog')!, { device: haCf.watchdog });
+  const timeoutMs = numberValue(tuning, 'fence_timeout');
+  for (const { type, parameters, place } of lines) {
+    if (parameters === undefined) continue;
+    const named = sbdDisksOf({ type, parameters });
+    const disks = named.length > 0 ? named : settings.disks;
+    const msgwait = Math.max(0, ...disks.map((disk) => host.sbdHeader?.(disk)?.msgwaitSeconds ?? 0));
+    if (timeoutMs > msgwait * 1000) continue;
+    const fields = { timeout: printTime(timeoutMs), type, msgwait };
+    reporter.report('sbd-timeout-short', tuning.scalars.get('fence_timeout')?.place ?? place, fields);
+  }
+}

@@ -1,0 +1,75 @@
+/**
+ * Connects the node machine, the daemon's pure logic, to the two kinds of fencing that need something of this machine
+ * itself. For SBD, it reports the state of the `sbd` daemon whenever that changes. For storage fencing, it carries out
+ * the `unfence` effects. A pair without such devices runs no program here and reads no file.
+ */
+import { isDeepStrictEqual } from 'node:util';
+import type { Configuration } from '../../core/config/configuration.ts';
+import type { NodeEffect } from '../../core/node/effects.ts';
+import type { NodeEvent } from '../../core/node/events.ts';
+import { needsSbd } from '../../core/node/fencing/sbd.ts';
+import type { NodeState } from '../../core/node/state.ts';
+import { createFenceRun } from '../../io/fencing/fence-run.ts';
+import { SbdObserver, sbdCommand } from '../../io/fencing/sbd-observer.ts';
+import { readSbdSettings } from '../../io/fencing/sbd-settings.ts';
+import { runOnOwnDevice, type UnfenceReport } from '../../io/fencing/unfence.ts';
+import type { Clock } from '../../ports/clock.ts';
+
+const observeIntervalMs = 1000;
+
+export interface DiskFencingParts {
+  /** The live configuration, which a reload updates in place. */
+  readonly configuration: Pick<Configuration, 'fencing' | 'directory' | 'localNode'>;
+  readonly node: () => NodeState;
+  readonly feed: (event: NodeEvent) => void;
+  readonly clock: Pick<Clock, 'nowUs'>;
+}
+
+export interface DiskFencing {
+  /** Begins to observe. Called once the node has booted. */
+  open(): void;
+  unfence(effect: Extract<NodeEffect, { type: 'unfence' }>): void;
+  close(): void;
+}
+
+export function createDiskFencing({ configuration, node, feed, clock }: DiskFencingParts): DiskFencing {
+  const nowMs = (): number => clock.nowUs() / 1000;
+  // These programs need none of the helper tools of cluster-glue scripts.
+  const environment = { toolsDir: '/usr/sbin', marker: `own node ${process.pid}`, nowMs };
+  const observer = new SbdObserver({
+    node: configuration.localNode,
+    command: sbdCommand(environment),
+    defaultDisks: () => readSbdSettings().disks,
+    nowMs,
+  });
+  let timer: NodeJS.Timeout | undefined;
+  let isClosed = false;
+
+  async function observe(): Promise<void> {
+    if (needsSbd(node())) {
+      const observation = await observer.observe(configuration.fencing?.devices ?? []);
+      if (!isClosed && !isDeepStrictEqual(observation, node().fencing.sbd?.own))
+        feed({ type: 'sbdObserved', nowUs: clock.nowUs(), observation });
+    }
+    if (!isClosed) timer = setTimeout(() => void observe(), observeIntervalMs).unref();
+  }
+
+  return {
+    open: () => void observe(),
+    unfence({ id, device: name, action, timeoutMs }) {
+      const device = configuration.fencing?.ownDevices?.find((candidate) => candidate.name === name);
+      // The node machine forgets a request when its device is removed.
+      if (device === undefined) return;
+      const run = createFenceRun(environment, timeoutMs);
+      void runOnOwnDevice(device, action, { run, node: configuration.localNode, haDir: configuration.directory })
+        .catch((error: unknown): UnfenceReport => ({ outcome: 'failed', detail: String(error).slice(0, 200) }))
+        .then((report) => {
+          if (!isClosed) feed({ type: 'unfenceResult', nowUs: clock.nowUs(), id, device: name, ...report });
+        });
+    },
+    close() {
+      isClosed = true;
+      clearTimeout(timer);
+    },
+  };
+}
