@@ -67,6 +67,22 @@ export const diskFencingMessages: MessageTable = {
     what: 'The msgwait on the disks of {device} is not above their watchdog timeout, so it may report success while {other} still runs.',
     advice: 'Stop both nodes, and initialise the disks with a msgwait of twice the watchdog timeout.',
   },
+  'crm-watchdog-no-witness': {
+    what: '{option}={value} needs a running node with a witness: two nodes cannot self-fence safely on their own.',
+    meaning:
+      'Nothing was committed. In a split, either both nodes would reset themselves, or each would take over from a peer that still runs.',
+    advice:
+      'Add "watchdog /dev/watchdog" to ha.cf and run "pairbeat witness add", then commit again. Or leave the option out, and configure a fence device.',
+  },
+  'crm-watchdog-no-device': {
+    what: '{option}={value} relies on a watchdog, but ha.cf has no watchdog line.',
+    meaning: 'Nothing was committed. Nothing would reset a node that hangs.',
+    advice: 'Add "watchdog /dev/watchdog" to ha.cf and run "heartbeat -R" on both nodes, then commit again.',
+  },
+  'crm-watchdog-timeout-short': {
+    what: '{option}={value} has no effect: a takeover waits {seconds} s, until the watchdog of the lost node has surely fired.',
+    advice: 'To take over sooner, lower deadtime in ha.cf.',
+  },
   unfenced: { what: '{device} has given {node} access to the shared storage.' },
   'unfencing-failed': {
     what: '{device} could not give {node} access to the shared storage[: {detail}].',

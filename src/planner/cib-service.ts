@@ -21,15 +21,16 @@ import { emptyCibText } from '../core/cib/empty.ts';
 import type { Cib, RawElement } from '../core/cib/model.ts';
 import type { LoadedVersion } from '../core/cib/store/load.ts';
 import { activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
-
 import { versionText } from '../core/cib/store/version.ts';
 import { checkUnsafeAdditions } from '../core/cib/unsupported-settings.ts';
-import { cibToTree, parseCib, printCib } from '../core/cib/xml.ts';
+import { checkWatchdogOptions, reliesOnWatchdog } from '../core/cib/watchdog-options.ts';
+import { cibFromTree, cibToTree, parseCib, printCib } from '../core/cib/xml.ts';
 import type { CrmQuestion } from '../core/node/crm-plan.ts';
 import type { ConfigurationStore } from '../io/files/configuration-store.ts';
 import type { CibCommit, CibQuestion, CibRead } from '../protocol/cib-messages.ts';
 import { withNodes } from './cib-nodes.ts';
 import { committedText, readDocument } from './configuration-file.ts';
+import { hasFenceDevices } from './fence-devices.ts';
 import { checkOperatorChange } from './operator-change.ts';
 import { operatorView } from './operator-view.ts';
 
@@ -172,11 +173,15 @@ export class CibService {
     if (!user.isRoot && this.#isReadOnly()) return readOnly;
     const read = readDocument(question.text);
     if (!read.ok) return read;
+    // This comes before the checks against the active version, which may change while the daemon is asked.
+    const situation = reliesOnWatchdog(read.value) ? await this.#options.situation() : undefined;
     const permitted = user.isRoot ? read : this.#checkOperatorChange(read.value);
     if (!permitted.ok) return permitted;
     const isBasedOnActive = question.base === this.#baseFor(user);
     const safe = checkUnsafeAdditions(() => this.#storedTree(), cibToTree(permitted.value));
     if (!safe.ok) return safe;
+    const watchdog = this.#checkWatchdogOptions(permitted.value, situation);
+    if (!watchdog.ok) return watchdog;
     // A commit that needs confirmation also needs a version to roll back to, and an empty store has none yet.
     const isFirst = isBasedOnActive && question.confirmWithinMs !== undefined && this.#active === undefined;
     const before = isFirst ? await this.#commitBaseline(question, user) : undefined;
@@ -194,7 +199,7 @@ export class CibService {
     };
     const committed = await commit(candidate);
     if (!committed.ok) return committed;
-    const done = commitOf(committed.value);
+    const done = { ...(watchdog.value === undefined ? {} : { notice: watchdog.value }), ...commitOf(committed.value) };
     const unconfirmed = this.#active?.entry.unconfirmed;
     if (unconfirmed === undefined || question.confirmWithinMs !== undefined) return success(done);
     // That a rollback is still pending matters more than any other notice.
@@ -216,6 +221,17 @@ export class CibService {
     if (!found.ok) return found;
     const document = typeof found.value === 'string' ? found.value : committedText(found.value);
     return commit({ document, parent: '', who: name, when: now(), tool, adopts: condition === 'foreign' });
+  }
+
+  #checkWatchdogOptions(cib: Cib, situation: CrmQuestion | undefined): Result<Problem | undefined> {
+    if (!reliesOnWatchdog(cib)) return success(undefined);
+    const tree = this.#storedTree();
+    const stored = tree === undefined ? undefined : cibFromTree(tree);
+    const witness = situation?.witness;
+    // If the daemon can fence without a witness and without a device of the CIB, ha.cf has one.
+    const hasDeviceInFiles =
+      situation?.canFence === true && witness === undefined && !(stored && hasFenceDevices(stored));
+    return checkWatchdogOptions(stored, cib, { witness, hasDevice: hasFenceDevices(cib) || hasDeviceInFiles });
   }
 
   /** Returns the document that `read` shows, or undefined if there is none or it cannot be parsed. */

@@ -145,6 +145,8 @@ function settingsOf(
   };
 }
 
+export const hasFenceDevices = (cib: Cib): boolean => fencePrimitives(cib).length > 0;
+
 /**
  * Returns all `stonith` primitives, including those in groups and clones. A device can be used wherever it is placed.
  */

@@ -10,6 +10,7 @@
 
 import type { Cib } from '../core/cib/model.ts';
 import { parseBoolean } from '../core/cib/values.ts';
+import { watchdogTimeoutMs } from '../core/cib/watchdog-options.ts';
 import type { CrmConfiguration, CrmResource } from '../core/config/crm-configuration.ts';
 import { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import { withInheritedParameters } from '../core/scheduler/cluster-state/inherited-parameters.ts';
@@ -69,6 +70,7 @@ export function prepareConfiguration(
   // `onlyHere` lists the resources that are unmanaged only because this node is in maintenance.
   const maintenance = { isClusterWide, nodes: maintenanceNodes, ...(isInMaintenance ? { onlyHere: managedKeys } : {}) };
   const properties = cibReader.pairs(upgraded.configuration.properties);
+  const minimumWaitMs = watchdogTimeoutMs(cibReader.clusterOptionReader.raw('stonith-watchdog-timeout'));
   if (cluster.recheckAtS !== undefined) cibReader.recheck(cluster.recheckAtS);
   const { recheckAtS } = cibReader;
   return {
@@ -80,6 +82,7 @@ export function prepareConfiguration(
       isStartFailureFatal: parseBoolean(properties.get('start-failure-is-fatal')) ?? true,
       stopOrder: stopRulesOf(cluster, resources),
       noQuorumPolicy: options.noQuorumPolicy,
+      ...(minimumWaitMs > 0 ? { minimumWaitMs } : {}),
       // `keepsRemoved`: a resource that is deleted from the CIB keeps running (`stop-orphan-resources=false`).
       ...(options.stopRemovedResources && !isInMaintenance ? {} : { keepsRemoved: true }),
       ...(isClusterWide || maintenanceNodes.length > 0 ? { maintenance } : {}),

@@ -17,7 +17,11 @@ import {
 } from '../core/node/crm-plan.ts';
 import { attributesUnderCurrentNames } from '../core/node/groups/renaming/attribute-names.ts';
 import { noCarrierAttribute } from '../core/scheduler/cluster-state/carrier.ts';
-import { formerNodeAttribute, passiveDevicesAttribute } from '../core/scheduler/cluster-state/nodes.ts';
+import {
+  formerNodeAttribute,
+  passiveDevicesAttribute,
+  witnessAttribute,
+} from '../core/scheduler/cluster-state/nodes.ts';
 import { StatusEditor } from '../core/scheduler/simulation/status-editor.ts';
 import { isProbeFailure, recordHistory, type StatusOptions, timestampOf } from './resource-history.ts';
 import { isRole } from './resource-keys.ts';
@@ -51,7 +55,8 @@ export function withStatus(configured: Cib, question: CrmQuestion, options: Stat
   // `called` maps a renamed resource to the former name that its running agent still uses in attribute names.
   const called = Object.assign({}, ...question.nodes.map((node) => node.called)) as Readonly<Record<string, string>>;
   const states = [...question.nodes, ...formerNodes(configured, question)].flatMap(
-    (node) => stateOf(configured, node, options.nowS, called) ?? [],
+    (node) =>
+      stateOf(configured, question.witness === undefined ? node : withWitness(node), options.nowS, called) ?? [],
   );
   // No ticket counts as granted. A stored grant would never expire, even after another site had been given the ticket.
   const status = new StatusEditor({ ...configured, attributes, status: { nodes: states, tickets: [] } }, options.nowS);
@@ -82,6 +87,12 @@ function formerNodes({ configuration }: Cib, { nodes }: CrmQuestion): CrmNode[] 
       attributes: { [formerNodeAttribute]: 'true' },
     }));
 }
+
+/** Tells the tools' scheduler that resources can run and fail over without a fence device. */
+const withWitness = (node: CrmNode): CrmNode => ({
+  ...node,
+  attributes: { ...node.attributes, [witnessAttribute]: 'true' },
+});
 
 function agentIn(
   primitives: ReadonlyMap<string, Primitive>,

@@ -82,10 +82,7 @@ function entry(option: OptionDefinition): string[] {
 }
 
 function markedDescription({ mark, description, status }: OptionDefinition): string {
-  if (mark.kind === 'honoured') {
-    const { value, consequence } = mark.unsupportedValue ?? {};
-    return `**Honoured.** ${description}${value === undefined ? '' : ` The value ${value} is unsupported. ${consequence}`}`;
-  }
+  if (mark.kind === 'honoured') return `**Honoured.** ${description}`;
   const inPacemaker = status === 'gone' ? 'Pacemaker has removed it.' : `In Pacemaker: ${description}`;
   if (mark.kind === 'not-needed') return `**Not needed here.** ${mark.reason} ${inPacemaker}`;
   const exception = mark.except === undefined ? '' : `, except for the value ${mark.except}`;

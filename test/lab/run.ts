@@ -2,6 +2,7 @@
  * The entry point of `npm run test:lab [-- PART OF A NAME ...]`. It runs the lab tests in one set of namespaces, which
  * disappears afterwards. `--short` runs only the basic tests of takeover, handover and recovery in both modes.
  */
+
 import { addressTests } from './agents/address.lab.test.ts';
 import { clusterAddressTests } from './agents/clusterip.lab.test.ts';
 import { sourceAddressTests } from './agents/source-address.lab.test.ts';
@@ -37,6 +38,7 @@ import { scriptTests } from './scripts.lab.test.ts';
 import { secretTests } from './secrets.lab.test.ts';
 import { selfTests } from './self.lab.test.ts';
 import { serviceTests } from './services.lab.test.ts';
+import { storageFencingTests } from './storage-fencing.lab.test.ts';
 import { takeoverTests } from './takeover.lab.test.ts';
 
 const args = process.argv.slice(2);
@@ -73,6 +75,7 @@ const allTests = [
   ...cloneTests,
   ...cloneKindTests,
   ...crmFencingTests,
+  ...storageFencingTests,
   ...configurationTests,
   ...chaosTests,
   ...recorderTests,

@@ -93,11 +93,11 @@ describe('in crm mode', () => {
   it('crm_mon shows a fence device that is not used as stopped, and the cluster still becomes idle', () =>
     withSite(
       'crm',
-      { more: ['primitive disk stonith:fence_scsi params pcmk_host_list="node1 node2"'] },
+      { more: ['primitive disk stonith:fence_ifmib params pcmk_host_list="node1 node2"'] },
       async (site) => {
         const { out } = await pacemakerCommand(site.pair, 'node1', 'crm_mon', '-1', '-r');
         expect(out).toMatch(/strip\s+\(stonith:fence_strip\):\s+Started/);
-        expect(out).toMatch(/disk\s+\(stonith:fence_scsi\):\s+Stopped/);
+        expect(out).toMatch(/disk\s+\(stonith:fence_ifmib\):\s+Stopped/);
         expect(out).toContain('Pairbeat does not use this device');
         const wait = await pacemakerCommand(site.pair, 'node1', 'crm_resource', '--wait', '--timeout', '5s');
         expect(wait).toMatchObject({ code: 0 });

@@ -113,12 +113,12 @@ describe('an option that is unsafe to ignore', () => {
     );
 
   it.each([
-    ['remote-node', withGuest],
-    ['stonith-watchdog-timeout', withProperty('stonith-watchdog-timeout', '10s')],
-  ])('opens, runs and stays editable if release 0373321f has stored %s', async (name, withOption) => {
+    ['remote-node', withGuest, 'crm-option-unsafe'],
+    ['stonith-watchdog-timeout', withProperty('stonith-watchdog-timeout', '10s'), 'crm-watchdog-no-witness'],
+  ])('opens, runs and stays editable if release 0373321f has stored %s', async (name, withOption, code) => {
     const before = await withDatabase();
     expect(await commit(withOption(before.text), before.base)).toMatchObject({
-      problem: { code: 'crm-option-unsafe' },
+      problem: { code },
     });
     // That release passed such a document to the store unchecked.
     const document = committedText(valueIn(readDocument(withOption(before.text))));

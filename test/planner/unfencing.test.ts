@@ -1,4 +1,4 @@
-/** Tests that `requires=unfencing`, which Pairbeat does not carry out, acts as `requires=fencing`. */
+/** Tests that plans leave the unfencing to the daemons, and avoid a node on which it has failed. */
 import { expect, it } from 'vitest';
 import { decide } from '../../src/core/scheduler/simulate.ts';
 import { PlanService } from '../../src/planner/plan-service.ts';
@@ -31,4 +31,13 @@ it('shows the tools no unfencing to wait for', () => {
   const question = { ...ask(node('node1', idle), node('node2', idle)), canFence: true };
   const shown = new PlanService(cib, environment).withStatus(cib, question, nowS);
   expect(decide(shown, environment).transition.map(({ task }) => task)).not.toContain('fence');
+});
+
+it('starts nothing on a node whose unfencing has failed', () => {
+  const question = {
+    ...ask(node('node1', idle, { notUnfencedFor: ['disk', 'web'] }), node('node2', idle)),
+    canFence: true,
+  };
+  const { tasks } = new PlanService(cibWith('unfencing'), environment).answer(question, nowS);
+  expect(tasks.map(({ task, node: at }) => `${task} ${at}`)).toEqual(['start node2', 'start node2']);
 });

@@ -51,6 +51,10 @@ const otherHyphenatedWords = new Set(
     a-z
     acknowledge-split
     pairbeat-serve
+    no-watchdog
+    no-slot
+    other-disks
+    msgwait-short
     aes-256-gcm
     agent-host
     chacha20-poly1305

@@ -47,8 +47,9 @@ const unsupportedCommands: Readonly<Record<string, Reason>> = {
     instead: 'To run resources together, see "crm help colocation" and "crm help order".',
   },
   sbd: {
-    why: 'Pairbeat feeds the watchdog itself and does not use SBD',
-    instead: 'Name the device in ha.cf: "watchdog /dev/watchdog". "pairbeat status" shows whether it is armed.',
+    why: 'SBD is set up with its own command and settings file',
+    instead:
+      'With a shared disk, set SBD_DEVICE in /etc/default/sbd and run "systemctl enable --now pairbeat-sbd". Without one, add "watchdog /dev/watchdog" to ha.cf and run "pairbeat witness add".',
   },
   'configure upgrade': {
     why: 'Pairbeat reads every schema version without conversion',

@@ -70,8 +70,6 @@ const isFenceParameters = (set: RawElement, { name, attributes }: RawElement): b
 
 function unsupportedMarkOf(option: OptionDefinition, value: string): Unsupported | undefined {
   const { mark } = option;
-  if (mark.kind === 'honoured' && mark.unsupportedValue?.value === canonicalValue(option, value))
-    return { kind: 'unsupported', consequence: mark.unsupportedValue.consequence };
   // In Pacemaker, an empty value and `#default` mean that the option is not set.
   if (mark.kind !== 'unsupported' || value === '' || value === '#default') return undefined;
   return mark.except !== undefined && meaningOf(option, value) === meaningOf(option, mark.except) ? undefined : mark;

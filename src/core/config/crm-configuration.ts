@@ -90,6 +90,8 @@ export interface CrmConfiguration {
    * the agents stops the resources by itself.
    */
   readonly stopOrder?: StopOrderTable;
+  /** A positive `stonith-watchdog-timeout`: the shortest wait before a takeover that relies on the witness. */
+  readonly minimumWaitMs?: number;
   /** The value of `no-quorum-policy`. */
   readonly noQuorumPolicy?: string;
   /** Present with `stop-orphan-resources=false`: resources that were removed from the CIB keep running. */

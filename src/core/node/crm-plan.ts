@@ -4,6 +4,7 @@
  * planner has the CIB and decides placement, but only the ownership gate permits a start. Journals record these types,
  * so a renamed property needs an entry in `serialized-names.ts`.
  */
+import type { WitnessFacts } from '../cib/watchdog-options.ts';
 
 /** The state of a resource on a node, as far as it is known. */
 export type CrmPresence =
@@ -79,8 +80,10 @@ export interface CrmQuestion {
   /** The digest of the configuration that the question refers to. */
   readonly configuration: string;
   readonly quorum: boolean;
-  /** Whether a fence device is configured. */
+  /** Whether a fence device or a witness is configured. */
   readonly canFence: boolean;
+  /** Present if this node has a witness. Only a situation for tools has it. */
+  readonly witness?: WitnessFacts;
   readonly nodes: readonly CrmNode[];
 }
 

@@ -21,8 +21,9 @@ import { usPerMs } from '../base/types.ts';
 import { viewAtBoot } from '../lease/step.ts';
 import type { AddressConflict, HostHello, InventoryEntry, OperationResult } from './agents.ts';
 import { endAlarm, raiseAlarm } from './alarms.ts';
-import { adoptAttributes } from './attributes/attributes.ts';
-import { adoptFailures } from './crm/failures.ts';
+import { adoptAttributes, changeAttribute } from './attributes/attributes.ts';
+import { fencingAttribute } from './attributes/attributes-state.ts';
+import { adoptFailures, clearCrmFailures } from './crm/failures.ts';
 import { handleNotifyResult } from './crm/notifications.ts';
 import type { NodeEvent } from './events.ts';
 import { probeFenceDevices } from './fencing/devices.ts';
@@ -370,6 +371,9 @@ export function fencedAlive(state: NodeState): boolean {
 export function fencedFromStorage(state: NodeState): void {
   const problem = { code: 'fenced-from-storage', fields: { peer: state.options.peer } };
   noteFencedFromStorage(state);
+  // As after a reset, the reasons for the fencing are gone. Otherwise it would be repeated when this node returns.
+  clearCrmFailures(state);
+  if (state.attributes.own.has(fencingAttribute)) changeAttribute(state, { name: fencingAttribute });
   raiseAlarm(state, problem);
   releaseIfInCluster(state, problem);
 }

@@ -32,7 +32,7 @@ import { keepRule, recordRule } from './fencing/pair-rule.ts';
 import { recordContact } from './fencing/predecessor.ts';
 import { heardFencedPeer, isOfFencedIncarnation, recordProof } from './fencing/proof.ts';
 import { noteSbdObservation, settleSbd } from './fencing/sbd.ts';
-import { ownDevicesChanged, settleUnfencing, unfenceResult } from './fencing/unfencing.ts';
+import { ownDevicesChanged, settleUnfencing, silenceOfCutOffPeer, unfenceResult } from './fencing/unfencing.ts';
 import { fenceRecordWritten, fenceResult, settleFencing } from './fencing/workflow.ts';
 import { announceAddresses, armPeriodicAnnounce } from './groups/addresses.ts';
 import { findGroup } from './groups/find-group.ts';
@@ -272,9 +272,8 @@ function settle(state: NodeState, manager: Manager): void {
     settleRefusal(state);
     settleMembership(state);
     settleGuardian(state);
-    if (settleSbd(state)) sbdEndedUnannounced(state);
     settleFencing(state);
-    settleUnfencing(state);
+    settleDiskFencing(state);
     settleResources(state);
     settleGroups(state, manager);
     settleMonitoring(state);
@@ -290,6 +289,14 @@ function settle(state: NodeState, manager: Manager): void {
     settleUnmanaged(state);
     if (outlineOf(state, manager) === before) return;
   }
+}
+
+/** Applies the rules of SBD and of storage fencing, both of which can leave a fenced node running. */
+function settleDiskFencing(state: NodeState): void {
+  if (settleSbd(state)) sbdEndedUnannounced(state);
+  settleUnfencing(state);
+  const silence = silenceOfCutOffPeer(state);
+  if (silence !== undefined && peerSilent(state, silence)) handlePeerGone(state);
 }
 
 /** Summarizes the decisions on which other rules depend. If the summary changes, another round follows. */

@@ -22,6 +22,8 @@ import type {
 } from '../../core/config/configuration.ts';
 import { type CrmConfiguration, type CrmResource, promotedRole } from '../../core/config/crm-configuration.ts';
 import { clusterAddressType } from '../../core/config/resources/cluster-address.ts';
+import { leaseTiming, takeoverWaitMs } from '../../core/config/runtime/lease-timing.ts';
+import { watchdogTimeoutSeconds } from '../../core/config/runtime/watchdog.ts';
 import type { Engine } from '../../core/engine.ts';
 import type { PermanentChange } from '../../core/node/clients/script-messages.ts';
 import { isQuiet, situationNow } from '../../core/node/crm/question.ts';
@@ -166,7 +168,7 @@ export class CrmMode {
           if (!this.#failoverPlans.acceptPlan(plan)) this.#feedNode({ type: 'planned', nowUs: nowUs(), plan });
         },
         assessed: (id, outlook) => this.#outlooks.accept(id, outlook),
-        situation: () => this.#situation(),
+        situation: () => this.#situationForTools(),
         // The planner has committed these queued attributes, or has rejected them for good.
         attributesSettled: (ids) => {
           pendingAttributes.settle(ids);
@@ -227,6 +229,17 @@ export class CrmMode {
 
   #situation(): CrmQuestion | undefined {
     return this.#running === undefined ? undefined : situationNow(this.#running.engine.node);
+  }
+
+  /** Adds the witness, on which it depends whether a CIB needs a fence device and may rely on a watchdog. */
+  #situationForTools(): CrmQuestion | undefined {
+    const situation = this.#situation();
+    const configuration = this.#running?.live.configuration;
+    if (situation === undefined || configuration?.witness === undefined) return situation;
+    const { deadtimeMs } = configuration.timing;
+    const watchdog = { kind: 'watchdog', timeoutMs: 1000 * watchdogTimeoutSeconds(deadtimeMs) } as const;
+    const waitMs = takeoverWaitMs(watchdog, leaseTiming(deadtimeMs).leaseMs);
+    return { ...situation, witness: { hasWatchdog: configuration.watchdog !== undefined, waitMs } };
   }
 
   #feedNode(event: NodeEvent): void {

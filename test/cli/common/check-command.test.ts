@@ -63,7 +63,7 @@ describe('pairbeat check', () => {
     const haCf = readFileSync(join(directory, 'ha.cf'), 'utf8');
     const lines = 'stonith_host * null node1 node2\nstonith_host * ssh node1 node2\n';
     writeFiles({
-      'ha.cf': `${haCf}${lines}stonith_host * fence_heuristics_ping ping_targets=10.0.0.1\nstonith_host * fence_scsi key=1\n`,
+      'ha.cf': `${haCf}${lines}stonith_host * fence_heuristics_ping ping_targets=10.0.0.1\nstonith_host * fence_ifmib ip=a\n`,
     });
     const [text, code] = await check();
     expectGolden(golden('check-no-proof.txt'), text);

@@ -127,6 +127,13 @@ const clusterCases: Record<string, Case> = {
   'stonith-enabled': ['true', startOf, startsHere, ''],
   'stonith-action': ['off', (option) => fencingOf({}, option).action, undefined, 'off'],
   'stonith-timeout': ['90s', (option) => fencingOf({}, option).timeoutMs, undefined, 90_000],
+  'stonith-watchdog-timeout': [
+    '90s',
+    (option) => prepared(cibOf('', option)).configuration.minimumWaitMs,
+    undefined,
+    90_000,
+  ],
+  'have-watchdog': ['true', (option) => startOf({ ...fenced, ...option }), '', startsHere],
   'startup-fencing': [
     'false',
     (option) => planOf(cibOf(dummy('a'), { ...fenced, ...option }), withPeer(away('never'))).fence,
@@ -205,6 +212,14 @@ const resourceCases: Record<string, Case> = {
   maintenance: ['true', (option) => firstResource(dummy('a', meta(option) + monitored)).monitors?.length, 1, undefined],
   'resource-stickiness': ['100', withMeta(onNode1(['a']), prefer('a', 'node2')), moves, ''],
   requires: ['nothing', withMeta({ ...withPeer(away('gone')), quorum: false }), '', startsHere],
+  provides: [
+    'unfencing',
+    (option) =>
+      prepared(cibOf(`<primitive id="f" class="stonith" type="fence_apc">${meta(option)}</primitive>`)).fencing
+        .ownDevices?.[0]?.providesUnfencing,
+    undefined,
+    true,
+  ],
   'migration-threshold': ['1', withMeta(onNode1(['a'], failed('a'))), '', moves],
   'failure-timeout': ['30s', (option) => firstResource(dummy('a', meta(option))).failureTimeoutMs, undefined, 30_000],
   'multiple-active': [

@@ -17,7 +17,7 @@ it.each<[string, string, boolean]>([
   ['transition-delay', '#default', false],
   ['enable-acl', 'Yes', true],
   ['enable-acl', 'off', false],
-  ['fencing-watchdog-timeout', '-1', true],
+  ['fencing-watchdog-timeout', '-1', false],
   ['default-action-timeout', '60s', true],
   ['election-timeout', '1min', false],
   ['batch-limit', '1', false],
@@ -27,7 +27,7 @@ it.each<[string, string, boolean]>([
 
 it('finds meta attributes, single values, and the attributes of operations and fence devices', () => {
   expect(found(dummy('a', pair('meta_attributes', 'remote-port', '1')))).toEqual(['remote-port a']);
-  expect(found(dummy('a', pair('meta_attributes', 'requires', 'Unfencing')))).toEqual(['requires a']);
+  expect(found(dummy('a', pair('meta_attributes', 'requires', 'Unfencing')))).toEqual([]);
   expect(found(dummy('a', pair('meta_attributes', 'requires', 'fencing')))).toEqual([]);
   const operation = '<operations><op id="o" name="start" interval="0" requires="nothing"/></operations>';
   expect(found(dummy('a', operation))).toEqual(['requires a']);
@@ -46,18 +46,14 @@ it.each([
 });
 
 it('is only a warning of validation, even if it is unsafe', () => {
-  expect(validateCib(cibOf('', { 'stonith-watchdog-timeout': '10s' }))).toMatchObject([
+  expect(validateCib(cibOf(dummy('a', pair('meta_attributes', 'remote-node', 'guest'))))).toMatchObject([
     { severity: 'warning', code: 'cib-option-unsupported', againstSchema: false },
   ]);
 });
 
 it.each<[Record<string, string>, Record<string, string>, boolean]>([
-  [{}, { 'stonith-watchdog-timeout': '10s' }, false],
-  [{}, { 'stonith-watchdog-timeout': '0' }, true],
   [{}, { 'transition-delay': '5s' }, true],
   [{ 'enable-acl': 'false' }, { 'enable-acl': 'true' }, true],
-  [{ 'stonith-watchdog-timeout': '0' }, { 'stonith-watchdog-timeout': '10s' }, false],
-  [{ 'stonith-watchdog-timeout': '10s' }, { 'fencing-watchdog-timeout': '20s' }, true],
 ])('a change from %o to %o is permitted: %s', (before, after, isPermitted) => {
   expect(checkUnsafeAdditions(() => cibToTree(cibOf('', before)), cibToTree(cibOf('', after))).ok).toBe(isPermitted);
 });

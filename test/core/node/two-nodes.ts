@@ -18,6 +18,7 @@ import type { NodeCommand, NodeEvent } from '../../../src/core/node/events.ts';
 import type { FenceProof } from '../../../src/core/node/evidence.ts';
 import type { FencingRule } from '../../../src/core/node/fencing/fencing-report.ts';
 import type { FencePower } from '../../../src/core/node/fencing/settings.ts';
+import type { UnfenceAction, UnfenceOutcome } from '../../../src/core/node/fencing/unfencing-state.ts';
 import type { NodeOptions } from '../../../src/core/node/settings.ts';
 import { createNode } from '../../../src/core/node/state.ts';
 import type { PersistedPeer } from '../../../src/core/transport/settings.ts';
@@ -65,6 +66,8 @@ export class TwoNodes {
    * that.
    */
   device: (node: Name, effect: FenceEffect) => DeviceDeed = () => ({ kills: true, says: 'confirmed', afterMs: 20 });
+  /** The answer of a device that acts on the asking node itself, for storage fencing. */
+  ownDevice: (node: Name, action: UnfenceAction) => UnfenceOutcome = () => 'failed';
   /** Whether a device replies to that node's probe. */
   answers: (node: Name, device: string) => boolean = () => true;
   /** The true power state of a machine, which may be on although its daemon is dead. */
@@ -303,6 +306,15 @@ export class TwoNodes {
             detail: '',
           },
         }));
+      }
+      case 'unfence': {
+        const result = {
+          id: effect.id,
+          device: effect.device,
+          outcome: this.ownDevice(name, effect.action),
+          detail: '',
+        };
+        return answer(5, () => ({ to: 'node', event: { type: 'unfenceResult', nowUs: this.nowUs, ...result } }));
       }
       case 'endFence':
         this.cancelledAttempts.add(`${name} ${effect.attempt}`);

@@ -5,7 +5,7 @@
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { readMetadata } from '../../../src/io/fencing/fence-agent.ts';
 import { soon } from '../../soon.ts';
-import { agentHead, type FenceBench, openFenceBench } from './bench.ts';
+import { agentHead, type FenceBench, openFenceBench, target } from './bench.ts';
 
 let bench: FenceBench;
 beforeEach(() => {
@@ -140,6 +140,18 @@ describe('a fence agent', () => {
     ['fence_a', 'fabric_fencing=\\"1\\"'],
     ['fence_scsi', ''],
     ['fence_mpath', 'automatic=\\"0\\"'],
+  ])('%s with %s fences storage, so it is only switched off, and reports no power', async (type, attribute) => {
+    const head = agentHead(all).replace('name=\\"$name\\"/>', `name=\\"$name\\" ${attribute}/>`);
+    bench.device(type, 'method=cycle', `${head}[ $action = status ] && exit 2; exit 0`);
+    expect(await bench.fence('reset')).toMatchObject({ outcome: 'confirmed', verified: true });
+    const probe = { device: type, target, timeoutMs: 60_000 };
+    expect(await bench.fencer.probe({ ...probe, switchOn: true })).toMatchObject({ ok: false });
+    expect(await bench.fencer.probe({ ...probe, power: true })).toMatchObject({ ok: true, power: 'unknown' });
+    expect(bench.lines('actions')).toEqual(['off', 'status', 'monitor']);
+  });
+
+  test.each([
+    ['fence_ifmib', 'automatic=\\"1\\"'],
     ['fence_dummy', ''],
     ['fence_heuristics_ping', ''],
   ])(

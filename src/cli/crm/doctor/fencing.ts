@@ -4,7 +4,9 @@
  * They find settings with which a resource can run on both nodes, or on neither, after a node or link fails. Each rule
  * returns findings with a reason and a command that fixes the problem; doctor.ts runs them.
  */
+
 import { parseBoolean, parseDurationMs } from '../../../core/cib/values.ts';
+import { hasWitness } from '../../../core/scheduler/cluster-state/nodes.ts';
 import {
   type CheckedConfiguration,
   type CheckedPrimitive,
@@ -37,13 +39,15 @@ export const noFenceDeviceId = 'fencing-without-device';
 
 const noDevice: DoctorRule = (checked) => {
   const { primitives } = checked;
-  if (!hasFencing(checked) || devicesIn(checked).length > 0 || primitives.length === 0) return [];
+  if (!hasFencing(checked) || devicesIn(checked).length > 0 || primitives.length === 0 || hasWitness(checked.cib))
+    return [];
   return [
     {
       id: noFenceDeviceId,
       severity: 'error',
       about: 'stonith-enabled',
-      reason: 'Fencing is enabled but there is no fence device. No resource starts unless ha.cf defines one.',
+      reason:
+        'Fencing is enabled but there is no fence device. No resource starts unless ha.cf defines one, or the pair has a witness.',
       fix: configureDevice,
     },
   ];

@@ -2,9 +2,11 @@
  * Finds out after a commit whether resources will not start because fencing is enabled and there is no fence device. A
  * new pair is in that state, and its first resource would otherwise stay stopped without a word.
  */
+
 import { md5 } from '../../../admin/preview/prepare-simulation.ts';
 import { ask } from '../../../client/connection.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import { hasWitness } from '../../../core/scheduler/cluster-state/nodes.ts';
 import { readClusterState } from '../../../core/scheduler/cluster-state/read-cluster-state.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { ShellContext } from '../context/shell-context.ts';
@@ -12,7 +14,7 @@ import type { ShellContext } from '../context/shell-context.ts';
 /** Returns the warning if the commit from `before` to `after` has put another resource into that state. */
 export async function missingFenceDevice(context: ShellContext, before: Cib, after: Cib): Promise<string | undefined> {
   const waiting = waitingForDevice(after);
-  if (waiting.length === 0) return undefined;
+  if (waiting.length === 0 || hasWitness(before)) return undefined;
   const known = new Set(waitingForDevice(before));
   if (waiting.every((id) => known.has(id))) return undefined;
   // The devices of ha.cf are not in the CIB.

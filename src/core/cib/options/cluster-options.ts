@@ -89,14 +89,12 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'stonith-watchdog-timeout',
-    mark: unsupported(
-      'A watchdog never counts as proof that a lost node is off, so a pair that relies on one has no fencing. Configure a fence device that cuts the power.',
-      { except: '0', isUnsafe: true },
-    ),
+    mark: honoured,
     newName: 'fencing-watchdog-timeout',
     type: 'duration',
     default: '0',
-    description: 'The time after which a lost node with a watchdog is assumed to be down. 0 disables this.',
+    description:
+      'The shortest wait before a takeover that relies on the watchdog of the lost node. It cannot shorten the wait that follows from the deadtime, which 0 and negative values select. A commit that sets another value than 0 is refused unless the node has a witness and a watchdog line.',
   },
   {
     name: 'fence-reaction',
@@ -151,14 +149,12 @@ export const clusterOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'have-watchdog',
-    mark: unsupported(
-      'A watchdog never counts as proof that a lost node is off, so a takeover still needs a fence device.',
-      { except: 'false' },
-    ),
+    mark: honoured,
     type: 'boolean',
     default: 'false',
     status: 'informative',
-    description: 'Whether the nodes use a watchdog.',
+    description:
+      'Whether the nodes use a watchdog, so that resources start without a fence device. If there is no such device, a commit that sets it is refused unless the node has a witness and a watchdog line.',
   },
   {
     name: 'cluster-delay',

@@ -34,13 +34,10 @@ export interface OptionDefinition {
  * What Pairbeat does with an option. An honoured one has its effect, which test/core/cib/honoured-options.test.ts
  * proves. One that is not needed is accepted silently. An unsupported one causes a warning (unsupported-settings.ts).
  */
-export type Mark = Honoured | { readonly kind: 'not-needed'; readonly reason: string } | Unsupported;
-
-interface Honoured {
-  readonly kind: 'honoured';
-  /** One value of a choice that is unsupported, although the others work. */
-  readonly unsupportedValue?: { readonly value: string; readonly consequence: string };
-}
+export type Mark =
+  | { readonly kind: 'honoured' }
+  | { readonly kind: 'not-needed'; readonly reason: string }
+  | Unsupported;
 
 export interface Unsupported {
   readonly kind: 'unsupported';
@@ -53,11 +50,6 @@ export interface Unsupported {
 }
 
 export const honoured: Mark = { kind: 'honoured' };
-
-export const honouredExcept = (value: string, consequence: string): Mark => ({
-  kind: 'honoured',
-  unsupportedValue: { value, consequence },
-});
 
 export const notNeeded = (reason: string): Mark => ({ kind: 'not-needed', reason });
 

@@ -6,7 +6,7 @@
  *
  * `since` is the Pacemaker version that introduced the option. The status `gone` means that Pacemaker has removed it.
  */
-import { honoured, honouredExcept, notNeeded, type OptionDefinition, unsupported } from './option.ts';
+import { honoured, notNeeded, type OptionDefinition, unsupported } from './option.ts';
 
 export const resourceOptions: readonly OptionDefinition[] = [
   {
@@ -58,11 +58,11 @@ export const resourceOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'requires',
-    mark: honouredExcept('unfencing', 'It is read as fencing, and no node is unfenced.'),
+    mark: honoured,
     type: 'choice',
     values: ['nothing', 'quorum', 'fencing', 'unfencing'],
     description:
-      'The condition for starting the resource. Default: fencing; quorum for fence devices, and if fencing is disabled.',
+      'The condition for starting the resource. Default: unfencing if a device fences storage, and otherwise fencing; quorum for fence devices, and if fencing is disabled.',
   },
   {
     name: 'migration-threshold',
@@ -147,9 +147,10 @@ export const resourceOptions: readonly OptionDefinition[] = [
   },
   {
     name: 'provides',
-    mark: unsupported('Pairbeat does not unfence nodes.'),
+    mark: honoured,
     type: 'text',
-    description: 'With the value unfencing, the fence device must switch a node on before that may run resources.',
+    description:
+      'With the value unfencing, the fence device cuts off storage, and each node unfences itself with it before it runs resources.',
   },
   {
     name: 'description',

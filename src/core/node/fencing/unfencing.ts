@@ -9,6 +9,7 @@
  * While the peer is silent, the node asks its devices whether it still has access. That is how the loser of a split
  * learns that it must release its addresses, which no storage device can take from it.
  */
+
 import { arm } from '../../base/timers.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import { type Field, type Message, textOf } from '../../transport/codec/message.ts';
@@ -16,6 +17,7 @@ import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
+import { fenceDevicesChanged } from './devices.ts';
 import {
   cutsOnlyStorage,
   failedUnfencing,
@@ -132,12 +134,39 @@ function noteUnfencing(state: NodeState, name: string, device: OwnDevice, failur
   const fields = { device: name, node: state.options.self };
   if (failure === undefined) {
     endAlarm(state, 'unfencing-failed', name);
+    probeFailingAgain(state);
     state.effects.push({ type: 'log', level: 'notice', message: { code: 'unfenced', fields } });
   } else if (!isRepeated) {
     const problem = { code: 'unfencing-failed', fields: { ...fields, detail: failure } };
     raiseAlarm(state, problem, name);
     state.effects.push({ type: 'log', level: 'error', message: problem });
   }
+}
+
+/** A storage device may have failed only because this node had no access. */
+function probeFailingAgain(state: NodeState): void {
+  const { devices } = state.fencing;
+  const failing = [...devices].filter(([name, health]) => health.state === 'failing' && cutsOnlyStorage(state, name));
+  for (const [name] of failing) devices.delete(name);
+  if (failing.length > 0) fenceDevicesChanged(state);
+}
+
+/**
+ * Returns the event that declares the peer silent, once a deadtime has passed since it was cut off from the storage. It
+ * keeps sending keepalives while it cannot stop a resource, but those of a fenced incarnation do not count.
+ */
+export function silenceOfCutOffPeer(state: NodeState): Extract<NodeEvent, { type: 'peerSilent' }> | undefined {
+  const { peer, fencing, nowUs, options } = state;
+  const { proof } = fencing;
+  if (proof?.by !== 'device' || peer.presence !== 'up' || !cutsOnlyStorage(state, proof.name)) return undefined;
+  const { deadtimeMs } = options;
+  const dueUs = proof.confirmedUs + deadtimeMs * usPerMs;
+  if (nowUs < dueUs) {
+    arm(state.timers, 'peer cut off', dueUs);
+    return undefined;
+  }
+  const { lastHeardUs, linkViewVersion } = peer;
+  return { type: 'peerSilent', nowUs, node: options.peer, lastHeardUs, deadtimeMs, linkViewVersion };
 }
 
 /** Records that this node has lost its access. The caller releases the resources. */

@@ -3,7 +3,7 @@
  * attributes, capacity, health and fail counts. An unclean node has disappeared unexpectedly and may still run
  * resources, so it must be fenced. Remote nodes are left out.
  */
-import type { NodeDefinition, NodeState } from '../../cib/model.ts';
+import type { Cib, NodeDefinition, NodeState } from '../../cib/model.ts';
 import { addScores, compareVersions, infinity, parseBoolean, parseInteger, parseScore } from '../../cib/values.ts';
 import type { ClusterOptions, Node, Reason, Resource } from '../model.ts';
 import { type CibReader, type Mutable, reason } from './cib-reader.ts';
@@ -221,3 +221,11 @@ export function markForFencing(node: NodeDraft, why: Reason): void {
   node.fence ??= why;
   node.unclean = true;
 }
+
+/** The transient attribute by which a running pair shows that it has a witness, which replaces a fence device. */
+export const witnessAttribute = '#has-witness';
+
+export const hasWitness = ({ status }: Cib): boolean =>
+  status.nodes.some(({ transientAttributes }) =>
+    transientAttributes.some(({ pairs }) => pairs.some(({ name }) => name === witnessAttribute)),
+  );

@@ -253,6 +253,18 @@ describe('the findings about fence devices', () => {
     });
   });
 
+  test.each([
+    ['fence_scsi devices=/dev/a', [undefined]],
+    ['fence_mpath key=1 pcmk_host_list=node1\nstonith_host * fence_mpath key=2 pcmk_host_list=node2', ['1']],
+    ['fence_mpath key=2', undefined],
+  ])('with %s, this node unfences itself with the keys %j', (lines, keys) => {
+    const parsed = parseAdded(`stonith_host * ${lines}\n`);
+    const own = devicesOf(parsed)?.ownDevices;
+    expect(own?.map(({ parameters }) => parameters.form === 'named' && parameters.values['key'])).toEqual(keys);
+    expect(spots(parsed).includes('ha.cf:7:16 fence-no-unfencing')).toBe(keys === undefined);
+    expect(configuredProtection(parsed.configuration!).reason).toContain('keeps its addresses');
+  });
+
   describe('a device whose success proves nothing', () => {
     const types = [
       'null node1 node2',
@@ -263,8 +275,6 @@ describe('the findings about fence devices', () => {
       'fence_heuristics_ping ping_targets=10.0.0.1',
       'rhcs/heuristics_ping ping_targets=10.0.0.1',
       'fence_crosslink crosscableip=10.0.0.1',
-      'fence_scsi key=1',
-      'fence_mpath key=1',
       'fence_ifmib ip=a',
     ];
 
