@@ -10,6 +10,8 @@ import type { Host } from './host.ts';
 import { type LabTest, type LabTestContext, labTest } from './runner.ts';
 import { openScene } from './scene.ts';
 
+const networks = ['eth0', 'eth1'];
+
 const agent = (disk: string): string => `#!/bin/sh
 while IFS== read -r name value; do case $name in action) action=$value ;; plug) plug=$value ;; esac; done
 self=$(uname -n)
@@ -17,7 +19,7 @@ case $action in on | off) echo "$self $action $plug" >>${disk}/calls ;; esac
 case $action in
 metadata) echo '<parameter name="plug"/><action name="on" on_target="1" automatic="1"/><action name="off"/><action name="status"/><action name="monitor"/>' ;;
 on) [ ! -e ${disk}/broken-$self ] && : >${disk}/$plug ;;
-off) [ -e ${disk}/$self ] && rm -f ${disk}/$plug ;;
+off) [ -e ${disk}/$self ] && [ ! -e ${disk}/loses-$self ] && rm -f ${disk}/$plug ;;
 status) [ -e ${disk}/$plug ] || exit 2 ;;
 esac
 `;
@@ -29,7 +31,7 @@ const withStorageDevice = (text: string): string =>
 
 async function openStorage(context: LabTestContext, mode: 'haresources' | 'crm', broken?: string) {
   const extra = [mode === 'crm' ? 'crm respawn' : 'stonith_host * fence_disk devices=/dev/shared'];
-  const scene = await openScene(context, { start: false, links: ['bcast eth0'], extra });
+  const scene = await openScene(context, { start: false, links: networks.map((device) => `bcast ${device}`), extra });
   const disk = join(scene.node1.storage, 'disk');
   mkdirSync(disk);
   if (broken !== undefined) writeFileSync(join(disk, `broken-${broken}`), '');
@@ -58,14 +60,14 @@ export const storageFencingTests: readonly LabTest[] = [
         const { home, other } = await homeOf(scene);
         await protectionIs(other, 'protects the shared storage');
         expectEqual(calls().sort(), ['node1 on node1', 'node2 on node2'], 'the first calls');
-        // The standby node wins the split, because the active one has already lost its access.
-        await home.cut({ device: 'eth0' });
-        rmSync(join(disk, home.name));
+        // The standby node wins the split, because the attempts of the active one fail.
+        writeFileSync(join(disk, `loses-${home.name}`), '');
+        for (const device of networks) await home.cut({ device });
         await probe.steady({ owner: other.name });
         await eventually('the fenced node stops its service', () => !pair.httpdRuns(home), Boolean);
         await protectionIs(home, 'has not been seen');
         expectEqual(existsSync(join(disk, home.name)), false, 'the fenced node has access while it is alone');
-        await home.heal({ device: 'eth0' });
+        for (const device of networks) await home.heal({ device });
         await protectionIs(other, 'protects the shared storage');
         await eventually(
           'it is unfenced',
