@@ -333,6 +333,9 @@ function serve(
         if (message.leaseOrder !== undefined) orderLease(message.leaseOrder.lease);
         session.send(watchdogMessage(watchdog.view()));
         break;
+      case 'resetByWatchdog':
+        watchdog.stopFeeding('watchdog-reset-requested');
+        break;
       case 'lease':
         orderLease(message.lease);
         break;

@@ -112,6 +112,7 @@ export function transportSettings(configuration: Configuration): TransportSettin
  */
 export function nodeSettings(configuration: Configuration, before?: readonly FenceDevice[]): NodeSettings {
   const { timing, tuning } = configuration;
+  const minimumWaitMs = configuration.crm?.minimumWaitMs;
   return {
     groups: configuration.groups,
     deadtimeMs: timing.deadtimeMs,
@@ -132,7 +133,10 @@ export function nodeSettings(configuration: Configuration, before?: readonly Fen
     // The ping nodes, and the rules that compare the connectivity of the two nodes.
     reach: reachOptions(configuration),
     fencing: fencingSettings(configuration, before),
-    witness: configuration.witness && witnessSettings(configuration.witness),
+    witness: configuration.witness && {
+      ...witnessSettings(configuration.witness),
+      ...(minimumWaitMs === undefined ? {} : { minimumWaitMs }),
+    },
     // With `two_node on`, the default, one node alone has quorum.
     ...(tuning.twoNode ? {} : { isTwoNode: false }),
     crm: configuration.crm,

@@ -83,6 +83,21 @@ export const diskFencingMessages: MessageTable = {
     what: '{option}={value} has no effect: a takeover waits {seconds} s, until the watchdog of the lost node has surely fired.',
     advice: 'To take over sooner, lower deadtime in ha.cf.',
   },
+  'fencing-by-watchdog': {
+    what: '{peer} must be fenced and there is no fence device, so it is asked to reset itself with its watchdog.',
+    meaning: 'Its resources start here once it has fallen silent and its lease has ended.',
+  },
+  'fencing-no-watchdog': {
+    what: '{peer} must be fenced, but there is no fence device, and a reset by its watchdog could not be relied on.',
+    meaning:
+      'Either {peer} has no armed watchdog, or this node would not get the vote of the witness. Its resources stay blocked.',
+    advice:
+      'Run "pairbeat witness status". Or stop the failed resource on {peer} by hand, and run "crm resource cleanup".',
+  },
+  'watchdog-reset-requested': {
+    what: 'The peer is fencing this node, so the watchdog {device} is no longer fed.',
+    meaning: 'The watchdog resets this machine[ within {seconds} s].',
+  },
   unfenced: { what: '{device} has given {node} access to the shared storage.' },
   'unfencing-failed': {
     what: '{device} could not give {node} access to the shared storage[: {detail}].',

@@ -116,6 +116,6 @@ export const respawnMessages = {
       'ENOENT means that the driver is not loaded (modprobe softdog). EBUSY means that another program uses the device (systemd with RuntimeWatchdogSec).',
   },
   'watchdog-will-reset': {
-    what: 'The watchdog {subject} is about to reset this machine, because a resource could not be stopped.',
+    what: 'The watchdog {subject} is about to reset this machine, because a resource could not be stopped or the peer has asked for it.',
   },
 } as const satisfies MessageTable;

@@ -196,6 +196,8 @@ export interface AgentHost {
    * replaces a lost one gets it before anything else. A host of an older release ignores it.
    */
   setLease(lease: HostLease | undefined): void;
+  /** Stops feeding the watchdog for good, because the peer has asked this node to reset itself. */
+  resetByWatchdog?(): void;
   /** Reports that a keepalive was sent, whether or not it arrives. This moves the guardian's deadline. */
   keepaliveSent(sentUs: Microseconds): void;
   /**

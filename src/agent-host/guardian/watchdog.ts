@@ -51,9 +51,9 @@ export interface Watchdog {
   promisedMs(): number | undefined;
   /**
    * Stops feeding the device for good, so that it resets the machine. It is called when the guardian could not stop a
-   * resource.
+   * resource, or when the peer asks for the reset. `code` names the log message.
    */
-  stopFeeding(): void;
+  stopFeeding(code?: 'watchdog-condemned' | 'watchdog-reset-requested'): void;
   /**
    * Extends the timeout by `seconds` for a planned restart of the daemon, during which the resources keep running. A
    * device that does not accept the longer timeout is disarmed until the next keepalive; the guardian still watches
@@ -216,12 +216,12 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
       const seconds = promisedSeconds();
       return seconds === undefined ? undefined : seconds * 1000;
     },
-    stopFeeding() {
+    stopFeeding(code = 'watchdog-condemned') {
       if (device === undefined || isFeedingStopped) return;
       isFeedingStopped = true;
       const seconds = view?.timeoutSeconds;
       system.log('critical', {
-        code: 'watchdog-condemned',
+        code,
         fields: { device: settings?.device ?? '', ...(seconds === undefined ? {} : { seconds }) },
       });
       if (view !== undefined) setView({ ...view, state: 'condemned' });

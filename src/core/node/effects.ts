@@ -94,6 +94,8 @@ export type NodeEffect =
       readonly timeoutMs: number;
       readonly power?: true;
     }
+  /** Has the agent host stop feeding the watchdog for good, so that it resets this machine. */
+  | { readonly type: 'resetByWatchdog' }
   /** Runs a fence agent on behalf of this node itself, for storage fencing. `unfenceResult` follows. */
   | {
       readonly type: 'unfence';

@@ -7,6 +7,7 @@
  * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A manager holds the
  * rules of one mode, haresources or crm. Hooks are the administrator's scripts that run on cluster events.
  */
+
 import { type Message, textOf } from '../transport/codec/message.ts';
 import {
   receiveAttributeAcknowledgement,
@@ -22,6 +23,7 @@ import type { NodeEvent } from './events.ts';
 import { receiveFenceRequest } from './fencing/order.ts';
 import { readFencingReport } from './fencing/pair-rule.ts';
 import { heardFencedPeer, isOfFencedIncarnation, namesUsAsFenced } from './fencing/proof.ts';
+import { receiveResetRequest } from './fencing/self-reset.ts';
 import { handlePeerGone } from './groups/settle.ts';
 import { handoverMessage, readHeartbeat3Message, receiveTakeoverRequest } from './heartbeat-protocol.ts';
 import { fencedAlive } from './host-events.ts';
@@ -64,6 +66,8 @@ const handlers = new Map<string, MessageHandler>([
   ['pbattrset', receiveChangeRequest],
   // The peer asks to be fenced, or says why it could not fence this node.
   ['pbfence', receiveFenceRequest],
+  // The peer has no fence device, and asks this node to reset itself.
+  ['pbreset', receiveResetRequest],
 ]);
 
 /**
@@ -77,6 +81,7 @@ const privateTypes: ReadonlySet<string> = new Set([
   'pbattrsheard',
   'pbattrset',
   'pbfence',
+  'pbreset',
   'pbfailures',
   'pbcleanup',
 ]);

@@ -51,6 +51,9 @@ export class EffectExecutor {
       case 'ask':
         this.record(effect);
         return ports.ask?.(effect.question);
+      case 'resetByWatchdog':
+        this.record(effect);
+        return ports.host.resetByWatchdog?.();
       case 'unfence':
         this.record(effect);
         return ports.unfence?.(effect);

@@ -362,6 +362,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
       credentials = newCredentials;
       connection?.send({ type: 'credentials', credentials });
     },
+    resetByWatchdog: () => connection?.send({ type: 'resetByWatchdog' }),
     setLease(lease) {
       leaseOrder = lease === undefined ? {} : { lease };
       connection?.send({ type: 'lease', ...leaseOrder });

@@ -60,6 +60,8 @@ export type MessageToHost =
     }
   /** A host of an older release ignores this message. Others answer the first one with `enforcement`. */
   | ({ readonly type: 'lease' } & LeaseOrder)
+  /** Stops feeding the watchdog for good. A host of an older release ignores this message. */
+  | { readonly type: 'resetByWatchdog' }
   /** The keys and links with which the guardian reports to the peer when the daemon is gone. */
   | { readonly type: 'credentials'; readonly credentials: GuardianCredentials }
   | { readonly type: 'run'; readonly operation: Operation }

@@ -56,6 +56,7 @@ export const inventoryEntrySchema = objectWith({ group: string, index: number, r
 const toHostSchemas: Record<MessageToHost['type'], JSONSchema> = {
   hello: objectWith({ version: number, guardianSettings, settings: hostSettings }, { credentials, leaseOrder }),
   lease: leaseOrder,
+  resetByWatchdog: objectWith({}),
   credentials: objectWith({ credentials }),
   run: objectWith({ operation }),
   // Adds resources that already run to the inventory.

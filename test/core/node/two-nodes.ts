@@ -307,6 +307,8 @@ export class TwoNodes {
           },
         }));
       }
+      case 'resetByWatchdog':
+        return this.tellStory(name, 'stops feeding its watchdog');
       case 'unfence': {
         const result = {
           id: effect.id,

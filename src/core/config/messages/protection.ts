@@ -8,10 +8,10 @@
 
 import type { Configuration } from '../configuration.ts';
 import type { FencingConfiguration } from '../fencing/fence-device.ts';
-import { witnessProtection } from './witness-protection.ts';
 import { usesSbd } from '../fencing/sbd.ts';
 import { isStorageDevice } from '../fencing/storage-fencing.ts';
 import { addressTypes } from '../parse/resource.ts';
+import { witnessProtection } from './witness-protection.ts';
 
 export interface ConfiguredProtection {
   readonly state: 'PROTECTED' | 'UNPROTECTED' | 'CANNOT FAIL OVER';

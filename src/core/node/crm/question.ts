@@ -60,7 +60,8 @@ export function questionFor(state: NodeState, crm: CrmState, withResources = tru
   return {
     configuration: state.options.crm?.digest ?? '',
     quorum: quorumOf(state).isQuorate,
-    canFence: state.options.fencing !== undefined && state.options.fencing.devices.length > 0,
+    // With a witness, the gate decides whether the end of the peer's lease is proof enough.
+    canFence: (state.options.fencing?.devices.length ?? 0) > 0 || state.options.witness !== undefined,
     nodes: [ownNode(state, crm, withResources), peerNode(state, crm, withResources)],
   };
 }

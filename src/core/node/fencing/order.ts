@@ -7,12 +7,14 @@
  * attempts), `attempting`, `recording` (the success is being written to disk) or `confirmed`. The trusted devices are
  * those that have never confirmed falsely. An incarnation is one run of a daemon.
  */
+
 import type { Problem } from '../../base/result.ts';
 import { type Message, messageOf, textOf } from '../../transport/codec/message.ts';
 import { replyToCommand } from '../manager.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { fencePhaseOf } from './fencing-state.ts';
 import { trustedDevices } from './power.ts';
+import { canResetByWatchdog, isResetOverdue } from './self-reset.ts';
 import type { FenceAction } from './settings.ts';
 
 const messageType = 'pbfence';
@@ -35,7 +37,7 @@ export function orderFencing(
   if (node !== options.peer)
     return refuse({ code: 'node-unknown', fields: { node, nodes: `${options.self} ${options.peer}` } });
   if (stageOf(state) !== 'member') return refuse({ code: 'not-a-member', fields: { stage: stageOf(state) } });
-  if (options.fencing === undefined || trustedDevices(state).length === 0)
+  if (options.fencing === undefined || (trustedDevices(state).length === 0 && !canResetByWatchdog(state)))
     return refuse({ code: 'fence-order-no-device', fields: { node } });
   if (fencing.ordered !== undefined) return refuse({ code: 'fence-order-under-way', fields: { node } });
   // The running request may have made attempts already. Only later ones count toward the order, which fails once each
@@ -64,9 +66,14 @@ export function settleOrder(state: NodeState): void {
     return;
   }
   if (stageOf(state) !== 'member') return endOrder(state, { code: 'not-a-member', fields: { stage: stageOf(state) } });
-  // The last trusted device may have been removed since the order, so the number of devices counts as at least 1.
-  const isRoundOver =
-    phase === 'waiting' && fencing.attempts - ordered.before >= Math.max(1, trustedDevices(state).length);
+  if (phase === 'waiting' && trustedDevices(state).length === 0) {
+    if (state.lease !== undefined && !isResetOverdue(state)) return;
+    const detail =
+      fencing.lastFailure ??
+      (state.lease === undefined ? 'no device is usable' : 'no reset by its watchdog was confirmed');
+    return endOrder(state, { code: 'fence-order-failed', fields: { node: options.peer, detail } });
+  }
+  const isRoundOver = phase === 'waiting' && fencing.attempts - ordered.before >= trustedDevices(state).length;
   if (!isRoundOver) return;
   const fields = { node: options.peer, detail: fencing.lastFailure ?? '' };
   endOrder(state, { code: 'fence-order-failed', fields });
@@ -104,13 +111,14 @@ export function receiveFenceRequest(state: NodeState, message: Message): void {
 
 /**
  * Asks the peer to fence this node. The peer must be up, and must report a device that `works` or has not been probed
- * yet (`unasked`).
+ * yet (`unasked`), or that it can rely on this node's watchdog.
  */
 function askPeer(state: NodeState, action: FenceAction, requestId: number | undefined, who: string): void {
   const { options, peer, fencing } = state;
   const fields = { node: options.self, peer: options.peer };
   const peerAbility = fencing.peerReport?.ability;
-  if (peer.presence !== 'up' || (peerAbility !== 'works' && peerAbility !== 'unasked'))
+  const canPeerFence = peerAbility === 'works' || peerAbility === 'unasked' || state.lease?.peerAbility === 'watchdog';
+  if (peer.presence !== 'up' || !canPeerFence)
     return reportOutcome(state, requestId, { code: 'fence-order-peer-cannot', fields });
   const message = messageOf(messageType, { action, who: `${who}@${options.self}` });
   state.effects.push({ type: 'send', message, dest: options.peer });

@@ -77,6 +77,16 @@ export function awaitsUnfencing(state: NodeState, key: string): boolean {
 }
 
 /**
+ * Returns whether the peer has only been cut off from the storage, and its lease has yet to end. A pair with a witness
+ * waits for that, because the peer keeps its addresses and services until then.
+ */
+export function awaitsEndOfLease(state: NodeState): boolean {
+  const { lease, fencing } = state;
+  if (lease === undefined || lease.peerEndedBy !== undefined || fencing.proof?.by !== 'device') return false;
+  return lease.ability !== 'none' && lease.ability !== 'unbound' && cutsOnlyStorage(state, fencing.proof.name);
+}
+
+/**
  * Returns whether the group's probe waits for the unfencing. After a failed unfencing it does not, because the peer
  * cannot start a group that this node has not probed.
  */

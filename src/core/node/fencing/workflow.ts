@@ -36,6 +36,7 @@ import { lastPeerGeneration } from './predecessor.ts';
 import { takeProof, useProof } from './proof.ts';
 import { type FenceRequestEvent, fenceRequestMachine } from './request-machine.ts';
 import { isSbdDevice, sbdObstacleOf } from './sbd.ts';
+import { askPeerToReset, canResetByWatchdog } from './self-reset.ts';
 import type { FenceOutcome } from './settings.ts';
 import { cutsOnlyStorage } from './unfencing-state.ts';
 import { fencesUnheardPeer, offWhileJoining } from './unheard-peer.ts';
@@ -91,6 +92,7 @@ export function resetFencing(state: NodeState): void {
   fencing.proof = undefined;
   endAlarm(state, 'fencing-failed');
   endAlarm(state, 'fencing-no-device');
+  endAlarm(state, 'fencing-no-watchdog');
   endAlarm(state, 'fenced-peer-heard');
 }
 
@@ -135,9 +137,10 @@ function acceptConfirmation(
   step(state, { type: 'operatorConfirmed' });
 }
 
-/** Takes the end of the peer's lease as the proof, if it has ended. An order to fence the peer is still carried out. */
+/** Takes the end of the peer's lease as the proof, if it has ended. A device still carries out an order to fence. */
 function acceptLeaseEnd(state: NodeState): boolean {
-  const proof = isInCluster(state) && state.fencing.ordered === undefined ? proofByWitness(state) : undefined;
+  const isOrderOpen = state.fencing.ordered !== undefined && trustedDevices(state).length > 0;
+  const proof = isInCluster(state) && !isOrderOpen ? proofByWitness(state) : undefined;
   if (proof === undefined || !isPeerGone(state)) return false;
   record(state, proof);
   step(state, { type: 'operatorConfirmed' });
@@ -288,8 +291,14 @@ function settleWaiting(state: NodeState): void {
 }
 
 function withoutDevice(state: NodeState): void {
-  if (hasAlarm(state, 'fencing-no-device')) return;
-  const problem = { code: 'fencing-no-device', fields: { peer: state.options.peer } };
+  // A peer that is in contact must be fenced because of a failure or an order, and can reset itself.
+  if (canResetByWatchdog(state)) {
+    endAlarm(state, 'fencing-no-watchdog');
+    return askPeerToReset(state);
+  }
+  const code = state.lease !== undefined && state.peer.presence === 'up' ? 'fencing-no-watchdog' : 'fencing-no-device';
+  if (hasAlarm(state, code)) return;
+  const problem = { code, fields: { peer: state.options.peer } };
   raiseAlarm(state, problem);
   state.effects.push({ type: 'log', level: 'critical', message: problem });
 }

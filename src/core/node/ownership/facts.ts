@@ -18,7 +18,7 @@
  */
 
 import { byKey, derived } from '../../base/derived.ts';
-import { awaitsUnfencing } from '../fencing/unfencing-state.ts';
+import { awaitsEndOfLease, awaitsUnfencing } from '../fencing/unfencing-state.ts';
 import { createHeartbeat3Peer } from '../heartbeat3-state.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { digestDigits } from './crm-report.ts';
@@ -43,7 +43,8 @@ export function factsFor(state: NodeState, record: OwnershipRecord, isPromised =
       state.hostReady &&
       !isPromised &&
       state.lease?.isValid !== false &&
-      !awaitsUnfencing(state, record.key),
+      !awaitsUnfencing(state, record.key) &&
+      !awaitsEndOfLease(state),
     ownState: record.ownership,
     // The version of our report that withdrew the last offer. The peer's report counts only once its `ack` has reached
     // it.

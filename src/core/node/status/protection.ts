@@ -50,6 +50,8 @@ export function protectionOf(state: NodeState, groups: readonly GroupState[] = s
   if (away !== undefined) return cannot(away.code, { node: away.node });
   const refused = findGroupIn(state, groups, 'startFailed');
   if (refused !== undefined) return cannot('protection-start-failed', refused);
+  const notUnfenced = unfencingWeakness(state, options.self) ?? unfencingWeakness(state, options.peer);
+  if (notUnfenced !== undefined) return cannot(notUnfenced.code, notUnfenced.fields);
   return witnessOfPair(state, cannot) ?? fencingOfPair(state, cannot);
 }
 
@@ -59,6 +61,8 @@ export function takeoverObstacle(state: NodeState, survivor: string): Problem | 
   if (state.peer.presence !== 'up') return pair;
   if (pair.state !== 'CANNOT FAIL OVER') return undefined;
   if (!/^protection-(fence|witness)-/.test(pair.code)) return pair;
+  const notUnfenced = unfencingWeakness(state, survivor);
+  if (notUnfenced !== undefined) return notUnfenced;
   const verdict = witnessVerdict(state, survivor) ?? 'needsDevice';
   if (verdict !== 'needsDevice') return typeof verdict === 'string' ? undefined : verdict;
   // Fencing can work in one direction only.
@@ -158,7 +162,7 @@ function fencingWeakness(
   node: string,
   other: string,
 ): { readonly code: string; readonly fields: Record<string, string> } | undefined {
-  const onDisks = unfencingWeakness(state, node) ?? sbdWeakness(state, device, node, other);
+  const onDisks = sbdWeakness(state, device, node, other);
   if (onDisks !== undefined) return onDisks;
   if (ability === 'works') return undefined;
   // If the CIB demands fencing, the device belongs there too, so the advice differs.

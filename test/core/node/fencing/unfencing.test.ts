@@ -156,6 +156,21 @@ describe('a node that was fenced and keeps running', () => {
     expect([pair.states, keys.size]).toEqual(['stopped stopped | running running', 2]);
   });
 
+  it('is taken over from only at the end of its lease, if the pair has a witness', () => {
+    const { pair, boot, keys } = storagePair();
+    const view = {
+      isValid: true,
+      hasVote: true,
+      canCede: false,
+      ability: 'watchdog',
+      peerAbility: 'outvoted',
+    } as const;
+    boot().crash('node1').sendEvent('node2', { type: 'lease', view }).run(3000);
+    expect([pair.members.node2.running.size, [...keys]]).toEqual([0, ['node2']]);
+    pair.sendEvent('node2', { type: 'lease', view: { ...view, peerEndedBy: 'watchdog' } }).run(100);
+    expect(pair.states).toContain('| running running');
+  });
+
   it('starts nothing if the nodes have cut each other off', () => {
     const { pair, boot } = storagePair({ groups: [vip, web], fencing: { ...settingsFor(), delayMs: 0 } });
     boot();
