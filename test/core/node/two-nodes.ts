@@ -12,6 +12,7 @@ import {
   stepEngine,
   stepTimers,
 } from '../../../src/core/engine.ts';
+import { leaseCapability } from '../../../src/core/lease/message.ts';
 import { createLease } from '../../../src/core/lease/state.ts';
 import type { HostHello, InventoryEntry, Operation, OperationOutcome } from '../../../src/core/node/agents.ts';
 import type { NodeCommand, NodeEvent } from '../../../src/core/node/events.ts';
@@ -43,7 +44,7 @@ interface Member {
   readonly log: string[];
 }
 
-export type Inheritance = Pick<Extract<NodeEvent, { type: 'boot' }>, 'peerContact' | 'predecessor'>;
+export type Inheritance = Pick<Extract<NodeEvent, { type: 'boot' }>, 'peerContact' | 'predecessor' | 'leaseRecord'>;
 
 export type FenceEffect = Extract<EngineEffect, { type: 'fence' }>;
 
@@ -204,7 +205,8 @@ export class TwoNodes {
     const options = nodeOptions(name, this.changes[name]);
     const { keepaliveMs, deadtimeMs, initdeadMs } = options;
     const timing = { keepaliveMs, deadtimeMs, warntimeMs: 200, initdeadMs, deadpingMs: deadtimeMs };
-    const transport = createTransport(optionsFor(name, { generation, persistedPeers: peers, timing, entropy }));
+    const usual = optionsFor(name, { generation, persistedPeers: peers, timing, entropy });
+    const transport = createTransport({ ...usual, capabilities: [...usual.capabilities, leaseCapability] });
     return {
       engine: { transport, node: createNode(options, generation), lease: createLease() },
       generation,
@@ -217,7 +219,7 @@ export class TwoNodes {
     };
   }
 
-  private bootNode(name: Name, hello: HostHello, fencedPeer?: FenceProof, more: Inheritance = {}): void {
+  protected bootNode(name: Name, hello: HostHello, fencedPeer?: FenceProof, more: Inheritance = {}): void {
     const { nowUs } = this;
     const { generation } = this.members[name];
     this.give(name, {
@@ -244,7 +246,7 @@ export class TwoNodes {
       : { fencingRule: JSON.parse(written.split(' ').slice(2).join(' ')) as FencingRule };
   }
 
-  private give(name: Name, event: EngineEvent): void {
+  protected give(name: Name, event: EngineEvent): void {
     const { engine, alive } = this.members[name];
     if (alive) this.carryOutAll(name, stepEngine(engine, event, this.nowUs));
   }
@@ -253,7 +255,7 @@ export class TwoNodes {
     for (const effect of effects) this.carryOut(name, effect);
   }
 
-  private carryOut(name: Name, effect: EngineEffect): void {
+  protected carryOut(name: Name, effect: EngineEffect): void {
     const member = this.members[name];
     const { engine } = member;
     /** Delivers a result only to this daemon, not to a later one. */
@@ -409,7 +411,7 @@ export class TwoNodes {
     this.timeline.push(`${this.nowUs / 1000} ${name} ${words}`);
   }
 
-  private plan(delayMs: number, act: () => void): void {
+  protected plan(delayMs: number, act: () => void): void {
     this.planned.push({ atUs: this.nowUs + ms(delayMs), order: this.order++, act });
   }
 }

@@ -1,0 +1,240 @@
+/** Tests the lease rules on two complete engines with a witness, under a virtual clock. */
+import { describe, expect, it } from 'vitest';
+import { vip, web } from '../node/lone-node.ts';
+import { address, noDevices, WitnessedPair, witnessOptions } from './witnessed-pair.ts';
+
+const confirmOff = (node: string) => ({ verb: 'confirmOff', node }) as const;
+
+/** Returns the milliseconds until node2 starts something. */
+function takeoverMs(pair: WitnessedPair, forMs = 20_000): number | undefined {
+  const sinceMs = pair.nowUs / 1000;
+  const start = pair.run(forMs).timeline.find((line) => line.includes('node2 start'));
+  return start === undefined ? undefined : Number.parseFloat(start) - sinceMs;
+}
+
+describe.each([
+  ['with state', true],
+  ['without state', false],
+])('a witness %s', (_name, keepsState) => {
+  const started = (changes = {}) => new WitnessedPair(keepsState, changes).start();
+
+  it('makes a pair of addresses PROTECTED', () => {
+    const pair = started();
+    expect(pair.states).toBe('running | stopped');
+    expect([pair.protection('node1'), pair.protection('node2')]).toEqual(Array(2).fill('PROTECTED protection-witness'));
+  });
+
+  it('lets the standby take over after a power cut, with the evidence that the lease has ended', () => {
+    const pair = started().powerOff('node1');
+    expect(takeoverMs(pair)).toBeLessThan(keepsState ? 2900 : 3900);
+    expect(pair.members.node2.engine.node.groups[0]!.evidence).toMatchObject({
+      kind: 'leaseEnded',
+      enforcement: 'lifetime',
+    });
+    expect(pair.protection('node2')).toBe('CANNOT FAIL OVER protection-alone-survivor');
+    expect(pair.powerOn('node1').run(5000).states).toBe('stopped | running');
+    expect(pair.protection('node1')).toBe('PROTECTED protection-witness');
+  });
+
+  it('starts nothing before the enforcement has ended the resources of a frozen node', () => {
+    const pair = started();
+    pair.members.node1.alive = false;
+    expect(takeoverMs(pair)).toBeDefined();
+    expect(pair.ranTwice).toEqual(new Set());
+  });
+
+  it.each([
+    ['a split', () => false],
+    ['the loss of its packets', (from: string) => from !== 'node2'],
+    ["the loss of the standby's packets", (from: string) => from !== 'node1'],
+  ])('keeps the active node running through %s', (_fault, network) => {
+    // node2 would lose a tie, so this also shows that the node that serves wins.
+    const pair = started({ groups: [{ ...address, owner: 'node2' }] });
+    pair.network = network;
+    pair.run(20_000).network = () => true;
+    expect(pair.run(10_000).operations.filter((line) => !line.includes('announce'))).toEqual([]);
+    expect(pair.protection('node2')).toBe('PROTECTED protection-witness');
+  });
+
+  it('moves the resources away from a node that reaches neither the peer nor the witness', () => {
+    const pair = started();
+    pair.network = () => false;
+    pair.reachesWitness = (node) => node === 'node2';
+    expect(pair.run(10_000).states).toBe('stopped | running');
+    expect(pair.ranTwice).toEqual(new Set());
+    expect(pair.members.node1.log).toContain('lease-ended');
+  });
+
+  it("gives everything to the node that cannot hear, if the other would leave its peer's resources stopped", () => {
+    const second = { ...web, resources: address.resources };
+    const pair = started({ groups: [address, second] });
+    pair.network = (from) => from !== 'node1';
+    expect(pair.run(10_000).states).toBe('stopped stopped | running running');
+    expect(pair.ranTwice).toEqual(new Set());
+  });
+
+  it('moves nothing when the witness fails, and the active node then survives the standby', () => {
+    const pair = started();
+    pair.reachesWitness = () => false;
+    expect(pair.run(10_000).protection('node1')).toBe('CANNOT FAIL OVER protection-witness-ceded');
+    expect(pair.powerOff('node2').run(20_000).operations).toEqual([]);
+  });
+
+  it('takes nothing over with a ceded vote, even after a reboot and with the witness back', () => {
+    const pair = started();
+    pair.reachesWitness = () => false;
+    pair.run(10_000).network = () => false;
+    pair.reachesWitness = (node) => node === 'node2';
+    expect(pair.run(10_000).powerOff('node2').powerOn('node2').run(20_000).states).toBe('running | stopped');
+    expect(pair.protection('node2')).toBe('CANNOT FAIL OVER protection-alone-ceded');
+  });
+
+  it('returns a ceded vote when the witness is back', () => {
+    const pair = started();
+    pair.reachesWitness = () => false;
+    pair.run(10_000).reachesWitness = () => true;
+    expect(takeoverMs(pair.run(5000).powerOff('node1'))).toBeDefined();
+  });
+
+  it('needs no witness after the peer has left cleanly', () => {
+    const pair = started();
+    pair.reachesWitness = () => false;
+    pair.sendEvent('node1', { type: 'stopRequested' });
+    expect(pair.run(20_000).operations).toEqual(['node1 stop vip#0', 'node2 start vip#0']);
+  });
+
+  it('keeps the resources through a quick restart of the daemon', () => {
+    const pair = started().restartDaemon('node1');
+    expect(pair.run(10_000).operations.filter((line) => !line.includes('announce'))).toEqual([]);
+    expect(pair.protection('node1')).toBe('PROTECTED protection-witness');
+  });
+
+  it("serves without the witness on an operator's confirmation", () => {
+    const pair = started();
+    pair.reachesWitness = () => false;
+    expect(takeoverMs(pair.powerOff('node1'))).toBeUndefined();
+    expect(pair.command('node2', confirmOff('node1')).run(20_000).operations).toEqual(['node2 start vip#0']);
+  });
+
+  it('is added and removed node by node without an interruption', () => {
+    const without = { witness: undefined, fencing: undefined };
+    const pair = started(without);
+    const { witness, fencing } = witnessOptions(keepsState);
+    pair.reconfigure('node1', { witness, fencing }).run(5000);
+    expect(pair.protection('node1')).toBe('CANNOT FAIL OVER protection-witness-unbound');
+    expect(pair.reconfigure('node2', { witness, fencing }).run(3000).protection('node1')).toBe(
+      'PROTECTED protection-witness',
+    );
+    pair.reconfigure('node2', without).run(5000).reconfigure('node1', without).run(5000);
+    expect(pair.protection('node1')).toBe('UNPROTECTED protection-none');
+    expect(pair.hostLeases).toEqual({ node1: undefined, node2: undefined });
+    expect(pair.operations).toEqual([]);
+  });
+
+  it('keeps its leases while a disk is full', () => {
+    const pair = started();
+    pair.isDiskFull = () => true;
+    for (const name of ['node1', 'node2'] as const) pair.reconfigure(name, { deadtimeMs: 5000, initdeadMs: 10_000 });
+    expect(pair.run(30_000).operations).toEqual([]);
+    // The longer lease does not apply, because the peer could not store it.
+    expect(pair.hostLeases.node1!.untilUs - pair.nowUs).toBeLessThanOrEqual(1_500_000);
+  });
+
+  describe('with a service', () => {
+    it('waits for the watchdog', () => {
+      const pair = new WitnessedPair(keepsState, { groups: [vip] });
+      pair.watchdogMs = 4000;
+      expect(pair.start().protection('node2')).toBe('PROTECTED protection-witness');
+      pair.members.node1.alive = false;
+      expect(takeoverMs(pair)).toBeGreaterThan(5500);
+      expect(pair.ranTwice).toEqual(new Set());
+    });
+
+    it('is UNPROTECTED without a watchdog, and marks its takeover as unfenced', () => {
+      const pair = started({ groups: [vip] });
+      expect(pair.protection('node2')).toBe('UNPROTECTED protection-witness-unenforced');
+      pair.powerOff('node1').run(10_000);
+      expect(pair.members.node2.engine.node.groups[0]).toMatchObject({ ownership: 'running', takenUnfenced: true });
+    });
+
+    it('takes nothing over without a watchdog if the configuration demands fencing', () => {
+      const { isWitnessOnly: _only, ...demanded } = noDevices;
+      const pair = started({ groups: [vip], fencing: demanded });
+      expect(pair.protection('node2')).toBe('CANNOT FAIL OVER protection-witness-no-enforcement');
+      expect(takeoverMs(pair.powerOff('node1'))).toBeUndefined();
+    });
+  });
+
+  describe('with fence devices', () => {
+    const { isWitnessOnly: _only, ...demanded } = noDevices;
+    const fencing = { ...demanded, devices: [{ name: 'pdu', type: 'pdu' }] };
+
+    it('lets only the node with the vote fence, without a delay', () => {
+      const pair = started({ fencing });
+      pair.device = () => ({ kills: true, says: 'confirmed', afterMs: 3000 });
+      pair.network = () => false;
+      expect(pair.run(1100).operations).toEqual(['node1 fence node2 with pdu']);
+      expect(pair.run(10_000).operations.filter((line) => line.startsWith('node2'))).toEqual([]);
+    });
+
+    it('takes over at the end of the lease if the device does not answer', () => {
+      const pair = started({ fencing });
+      pair.device = () => ({ kills: false, says: 'never', afterMs: 0 });
+      pair.answers = () => false;
+      expect(takeoverMs(pair.powerOff('node1'))).toBeLessThan(3900);
+    });
+  });
+});
+
+describe('a node that boots alone', () => {
+  const afterBlackout = (pair: WitnessedPair, name: 'node1' | 'node2') => {
+    pair.powerOff('node1').powerOff('node2').run(5000).powerOn(name).run(20_000);
+    return pair.members[name].running.size > 0 ? 'serves' : pair.protection(name);
+  };
+  const withSurvivor = () => new WitnessedPair(true).start().powerOff('node1').run(10_000);
+
+  it('serves if the nodes were last together', () => {
+    expect(afterBlackout(new WitnessedPair(true).start(), 'node2')).toBe('serves');
+  });
+
+  it('serves if it was the last survivor', () => {
+    expect(afterBlackout(withSurvivor(), 'node2')).toBe('serves');
+  });
+
+  it('waits if the peer was the last survivor, until an operator overrules that', () => {
+    const pair = withSurvivor();
+    expect(afterBlackout(pair, 'node1')).toBe('CANNOT FAIL OVER protection-alone-outvoted');
+    expect(pair.command('node1', confirmOff('node2')).run(1000).members.node1.running.size).toBe(1);
+    expect(pair.holder).toBe('node1');
+  });
+
+  it('waits if the witness has lost its record', () => {
+    const pair = withSurvivor();
+    pair.holder = 'unrecorded';
+    expect(afterBlackout(pair, 'node1')).toBe('CANNOT FAIL OVER protection-alone-unrecorded');
+  });
+
+  it('waits if the witness keeps no state', () => {
+    expect(afterBlackout(new WitnessedPair(false).start(), 'node2')).toBe('CANNOT FAIL OVER protection-alone-asking');
+  });
+});
+
+describe('a witness that fails during a split', () => {
+  it('leaves a lasting vote with its holder', () => {
+    const pair = new WitnessedPair(true).start();
+    pair.network = () => false;
+    pair.run(5000).reachesWitness = () => false;
+    pair.run(10_000).holder = 'unrecorded';
+    pair.reachesWitness = () => true;
+    expect(pair.run(20_000).operations).toEqual([]);
+  });
+
+  it("makes a node that wins after a restart wait for the former holder's lease", () => {
+    const pair = new WitnessedPair(false).start();
+    pair.network = () => false;
+    pair.run(10_000).holder = 'nobody';
+    pair.members.node1.alive = false;
+    expect(takeoverMs(pair)).toBeGreaterThan(2750);
+    expect(pair.ranTwice).toEqual(new Set());
+  });
+});

@@ -1,0 +1,30 @@
+/** Checks the rules of the lease in every order of events (lease-model.ts), and that each rule is needed. */
+import { describe, expect, it } from 'vitest';
+import { allRules, exploreLeases, type LeaseRules } from './lease-model.ts';
+
+const models = {
+  'a witness with state': { keepsState: true, hasCessions: false, delaysGrants: true, leaseTicks: 2 },
+  'a witness with state, and cessions': { keepsState: true, hasCessions: true, delaysGrants: false, leaseTicks: 2 },
+  'a witness without state': { keepsState: false, hasCessions: false, delaysGrants: false, leaseTicks: 3 },
+};
+
+describe('every order of renewals, votes, delays and ticks', { timeout: 300_000 }, () => {
+  it.each(Object.entries(models))('never runs the resource twice with %s', (_name, model) => {
+    const { counterexample, takeovers } = exploreLeases({ ...model, rules: allRules });
+    expect(counterexample).toBeUndefined();
+    expect(takeovers).toBeGreaterThan(0);
+  });
+
+  it.each<[keyof LeaseRules, keyof typeof models]>([
+    ['countsFromRequest', 'a witness with state'],
+    ['waitsForEnforcement', 'a witness with state'],
+    ['releasesAfterGrant', 'a witness with state'],
+    ['waitsOutContestedVote', 'a witness without state'],
+    ['confirmsContestedVote', 'a witness without state'],
+    ['cededUsesNoWitness', 'a witness with state, and cessions'],
+    ['awaitsReturn', 'a witness with state, and cessions'],
+  ])('runs it twice without the rule %s', (rule, model) => {
+    const { counterexample } = exploreLeases({ ...models[model], rules: { ...allRules, [rule]: false } });
+    expect(counterexample?.at(-1)).toMatch(/takes over$/);
+  });
+});
