@@ -41,6 +41,7 @@ export interface DiskState {
   stored: LeaseRecord;
   /** The record that is being written. After a failed write, the disk may have it or the stored one. */
   unconfirmed: LeaseRecord | undefined;
+  copiesWritten: number;
   /** No write begins before this time. It is infinite while one is in progress. */
   nextWriteUs: Microseconds;
 }
@@ -114,7 +115,7 @@ export function createLease(): LeaseState {
     promisedUntilUs: 0,
     restartLeaseMs: 0,
     record: emptyRecord,
-    disk: { stored: emptyRecord, unconfirmed: undefined, nextWriteUs: 0 },
+    disk: { stored: emptyRecord, unconfirmed: undefined, copiesWritten: 0, nextWriteUs: 0 },
     exchange: {
       terms: undefined,
       termsSinceUs: 0,

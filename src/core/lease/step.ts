@@ -6,20 +6,20 @@
  * engine.ts calls `stepLease` with one event. It changes the state in place and returns effects. As in the node machine,
  * the rules depend only on the state. The agent host is the separate process that runs resource agents.
  */
+
 import { unreachable } from '../base/assert.ts';
-import { type Microseconds, usPerMs, usPerSecond } from '../base/types.ts';
+import { type Microseconds, usPerMs } from '../base/types.ts';
 import { settleBinding } from './binding.ts';
 import { canCede, settleCession } from './cession.ts';
+import { recordWritten, writeRecord } from './disk.ts';
 import type { LeaseEffect, LeaseEvent, LeaseFacts } from './events.ts';
 import { receiveLeaseMessage, sendLeaseMessage } from './exchange.ts';
 import type { HostLease } from './host-lease.ts';
-import { emptyRecord, isSameRecord, type LeaseRecord, recordText } from './record.ts';
+import { emptyRecord, type LeaseRecord } from './record.ts';
 import { isLeaseValid, type LeaseState, type LeaseStep, wakeAt } from './state.ts';
 import { extendLeaseAlone, hasVote, peerEndedBy, takeoverAbility } from './takeover.ts';
 import type { LeaseView } from './view.ts';
 import { askWitness, readAnswer, settleVote } from './vote.ts';
-
-const writeAgainUs = usPerSecond;
 
 export function stepLease(state: LeaseState, event: LeaseEvent, facts: LeaseFacts): LeaseEffect[] {
   state.isBooted ||= event.type === 'boot';
@@ -77,8 +77,7 @@ function applyEvent(step: LeaseStep, event: LeaseEvent): number {
       state.hostEnforcement = event.enforcement;
       break;
     case 'recordPersisted':
-      if (event.ok) Object.assign(state.disk, { stored: state.disk.unconfirmed, unconfirmed: undefined });
-      state.disk.nextWriteUs = state.nowUs + (event.ok ? 0 : writeAgainUs);
+      recordWritten(state, event.ok);
       break;
     case 'restartPlanned':
       state.restartLeaseMs = event.leaseMs;
@@ -128,16 +127,6 @@ function orderHost({ state, effects }: LeaseStep, lease: HostLease | undefined):
   state.hostLease = lease;
   state.hasOrderedHost = true;
   effects.push({ type: 'hostLease', lease });
-}
-
-/** Writes the record if it has changed. A failed write is repeated with the same content, until the disk is certain. */
-function writeRecord({ state, effects }: LeaseStep): void {
-  const { disk } = state;
-  if (disk.unconfirmed === undefined && isSameRecord(disk.stored, state.record)) return;
-  if (state.nowUs < disk.nextWriteUs) return wakeAt(state, disk.nextWriteUs);
-  disk.unconfirmed ??= state.record;
-  disk.nextWriteUs = Number.POSITIVE_INFINITY;
-  effects.push({ type: 'persistLease', content: recordText(disk.unconfirmed) });
 }
 
 function currentView(step: LeaseStep): LeaseView {

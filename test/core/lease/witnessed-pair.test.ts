@@ -80,12 +80,14 @@ describe.each([
     expect(pair.powerOff('node2').run(20_000).operations).toEqual([]);
   });
 
-  it('takes nothing over with a ceded vote, even after a reboot and with the witness back', () => {
+  it('takes nothing over with a ceded vote, even after a reboot with a damaged file and with the witness back', () => {
     const pair = started();
     pair.reachesWitness = () => false;
     pair.run(10_000).network = () => false;
     pair.reachesWitness = (node) => node === 'node2';
-    expect(pair.run(10_000).powerOff('node2').powerOn('node2').run(20_000).states).toBe('running | stopped');
+    expect(pair.run(10_000).powerOff('node2').damageRecord('node2').powerOn('node2').run(20_000).states).toBe(
+      'running | stopped',
+    );
     expect(pair.protection('node2')).toBe('CANNOT FAIL OVER protection-alone-ceded');
   });
 

@@ -43,6 +43,7 @@ export class WitnessedPair extends TwoNodes {
   isDiskFull: (node: Name) => boolean = () => false;
   readonly hostLeases: Partial<Record<Name, HostLease | undefined>> = {};
   private readonly leaseRecords: Partial<Record<Name, LeaseRecord>> = {};
+  private readonly previousCopies: Partial<Record<Name, LeaseRecord | undefined>> = {};
   private readonly keepsState: boolean;
 
   constructor(keepsState: boolean, changes: Partial<NodeOptions> = {}) {
@@ -102,7 +103,7 @@ export class WitnessedPair extends TwoNodes {
       reply(answer.ok ? 2 : effect.timeoutMs, { type: 'witnessAnswer', id: effect.id, answer });
     } else if (effect.type === 'persistLease') {
       const ok = !this.isDiskFull(name);
-      if (ok) this.leaseRecords[name] = JSON.parse(effect.content);
+      if (ok) this.store(name, JSON.parse(effect.content));
       reply(this.diskMs, { type: 'recordPersisted', ok });
     } else if (effect.type === 'hostLease') {
       this.enforce(name, effect.lease);
@@ -110,6 +111,17 @@ export class WitnessedPair extends TwoNodes {
       const enforcement = { ...watchdog, limitsAddresses: effect.lease?.limitsAddresses === true };
       reply(1, { type: 'hostEnforcement', enforcement });
     } else super.carryOut(name, effect);
+  }
+
+  /** Replaces the node's record by its previous copy, as the daemon does with a damaged file. */
+  damageRecord(name: Name): this {
+    this.leaseRecords[name] = this.previousCopies[name]!;
+    return this;
+  }
+
+  private store(name: Name, record: LeaseRecord): void {
+    this.previousCopies[name] = this.leaseRecords[name];
+    this.leaseRecords[name] = record;
   }
 
   /** Ends the resources as late as the enforcement may. */
