@@ -9,12 +9,25 @@ import { fenceFailures } from './failures/fencing.ts';
 import { machineFailures } from './failures/machines.ts';
 import { networkFailures } from './failures/networks.ts';
 import { serviceFailures } from './failures/services.ts';
+import { witnessFailures } from './failures/witness.ts';
 import type { UserPair } from './user-pair.ts';
 
-const all: readonly FailureKind[] = [...networkFailures, ...machineFailures, ...serviceFailures, ...fenceFailures];
+const all: readonly FailureKind[] = [
+  ...networkFailures,
+  ...machineFailures,
+  ...serviceFailures,
+  ...fenceFailures,
+  ...witnessFailures,
+];
 
 /** In crm mode, each resource has its own settings, so its failures are aimed at one resource at a time. */
-const allOfCrm: readonly FailureKind[] = [...networkFailures, ...machineFailures, ...crmFailures, ...fenceFailures];
+const allOfCrm: readonly FailureKind[] = [
+  ...networkFailures,
+  ...machineFailures,
+  ...crmFailures,
+  ...fenceFailures,
+  ...witnessFailures,
+];
 
 export function failuresFor(pair: UserPair): readonly FailureKind[] {
   return (pair.crm === undefined ? all : allOfCrm).filter(({ applies }) => applies?.(pair) !== false);

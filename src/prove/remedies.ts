@@ -1,12 +1,14 @@
 /**
- * Proposes configuration changes for `pairbeat prove`: a second network or fence devices against split brain, and other
+ * Proposes configuration changes for `pairbeat prove`: a second network, fence devices or a witness against split brain, and other
  * timeouts against long outages. Each remedy has the lines to add and the resulting simulator setup. `prove.ts` tests
  * whether it helps before recommending it.
  */
+
 import { linkId } from '../core/base/types.ts';
+import { firstService } from '../core/config/resources/services.ts';
 import type { ConfigurationLine } from '../protocol/prove-report.ts';
 import type { Setup } from '../simulator/world/setup.ts';
-import { typicalFenceDevice, type UserPair } from './user-pair.ts';
+import { typicalFenceDevice, typicalWitness, type UserPair } from './user-pair.ts';
 
 export interface Remedy {
   readonly what: string;
@@ -16,7 +18,7 @@ export interface Remedy {
 
 /** Returns the remedies against running a resource on both nodes, the cheapest first. */
 export function preventionsFor(pair: UserPair): Remedy[] {
-  return [...secondNetwork(pair), ...fenceDevices(pair)];
+  return [...secondNetwork(pair), ...fenceDevices(pair), ...witnessRemedies(pair)];
 }
 
 function secondNetwork({ networks, setup }: UserPair): Remedy[] {
@@ -66,6 +68,29 @@ function fenceDevices({ names, setup }: UserPair): Remedy[] {
           ...typicalFenceDevice,
         },
       },
+    },
+  ];
+}
+
+/** Proposes a witness, or the watchdog that an existing one lacks. Only addresses end with a lease by themselves. */
+export function witnessRemedies({ setup }: UserPair): Remedy[] {
+  const needsWatchdog = firstService(setup.groups.filter(({ isShared }) => isShared !== true)) !== undefined;
+  const watchdogLines = needsWatchdog ? [{ file: 'ha.cf', line: 'watchdog /dev/watchdog' }] : [];
+  const { witness } = setup;
+  if (witness !== undefined) {
+    const what = 'a watchdog on each node, which resets a node that hangs without a lease (docs/configure/witness.md)';
+    const changed = { ...setup, witness: { ...witness, hasWatchdog: true } };
+    return needsWatchdog && !witness.hasWatchdog ? [{ what, lines: watchdogLines, setup: changed }] : [];
+  }
+  const parts = `a witness on a third machine${needsWatchdog ? ' and a watchdog on each node' : ''}`;
+  return [
+    {
+      what: `${parts}, so that only one node carries on when they lose contact (docs/configure/witness.md)`,
+      lines: [
+        { file: 'pairbeat.conf', line: 'witness etcd https://WITNESS:2379 name=NAME-OF-THIS-PAIR' },
+        ...watchdogLines,
+      ],
+      setup: { ...setup, witness: typicalWitness('etcd', needsWatchdog) },
     },
   ];
 }

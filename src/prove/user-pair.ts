@@ -11,6 +11,7 @@ import { guardianMarginMs } from '../core/config/runtime/guardian-margin.ts';
 import { isAddressResource } from '../core/network/view.ts';
 import type { FenceSetup } from '../simulator/world/fence-devices.ts';
 import { nodeNames, plainSetup, type Setup } from '../simulator/world/setup.ts';
+import type { WitnessSetup } from '../simulator/world/witness.ts';
 import type { CrmModel } from './crm-model.ts';
 
 /** One physical network, identified by its device. All its links fail together. */
@@ -72,6 +73,7 @@ export function userPair(views: readonly [Configuration, Configuration]): UserPa
       ipfail: first.builtInPrograms.some(({ kind }) => kind === 'ipfail'),
       messageFormat: first.messageFormat,
       fencing: fencingOf(views),
+      ...(first.witness && { witness: typicalWitness(first.witness.kind, first.watchdog !== undefined) }),
       ...typicalMachines,
     },
   };
@@ -86,6 +88,14 @@ const typicalMachines = {
   serviceActionUs: [500_000, 4_000_000],
   diskUs: [1000, 10_000],
 } as const;
+
+/** A witness in the same building. */
+export const typicalWitness = (kind: WitnessSetup['kind'], hasWatchdog: boolean): WitnessSetup => ({
+  kind,
+  hasWatchdog,
+  latencyUs: [500, 10_000],
+  bootUs: typicalFenceDevice.bootUs,
+});
 
 /** The time that a typical BMC takes to act, and a server to boot. */
 export const typicalFenceDevice = { latencyUs: [1_000_000, 3_000_000], bootUs: [40_000_000, 90_000_000] } as const;

@@ -165,17 +165,54 @@ export const coveragePoints = [
   'guardian released before the peer started',
 ] as const;
 
-export type CoveragePoint = (typeof coveragePoints)[number];
+/** The points that only a pair with a witness can reach. A trial is an ending of a run whose outcome is known. */
+export const witnessPoints = [
+  'witness request took effect after its timeout',
+  'witness unreachable',
+  'witness has no record',
+  'vote won',
+  'vote lost',
+  'vote ceded',
+  'vote recalled',
+  'fenced with the vote',
+  'own lease ended',
+  'freed from the lease',
+  'loser had stopped in time',
+  'start refused without a lease',
+  'address removed by the kernel',
+  'address made permanent',
+  'address added again after a short hang',
+  'watchdog missing',
+  'node reset by its watchdog',
+  'hung node reset by its watchdog',
+  'daemon restarted in place',
+  'start: leaseEnded by lifetime',
+  'start: leaseEnded by watchdog',
+  'start: lease ended without enforcement',
+  'double running (suspended machine)',
+  'trial: witness outage',
+  'trial: witness and then standby lost',
+  'trial: peer left and then witness lost',
+  'trial: split',
+  'trial: active node isolated',
+  'trial: node lost',
+  'trial: both off',
+  'trial: node returned alone and served',
+  'trial: node returned alone and waited',
+  'trial: restart in place',
+] as const;
+
+export type CoveragePoint = (typeof coveragePoints)[number] | (typeof witnessPoints)[number];
 
 export class CoverageCounters {
   readonly counts = new Map<CoveragePoint, number>(coveragePoints.map((name) => [name, 0]));
 
   count(name: CoveragePoint): void {
-    this.counts.set(name, this.counts.get(name)! + 1);
+    this.counts.set(name, (this.counts.get(name) ?? 0) + 1);
   }
 
   add(other: CoverageCounters): void {
-    for (const [name, count] of other.counts) this.counts.set(name, this.counts.get(name)! + count);
+    for (const [name, count] of other.counts) this.counts.set(name, (this.counts.get(name) ?? 0) + count);
   }
 
   /** Returns the points that no run has reached. */

@@ -115,6 +115,19 @@ describe('a bad result', () => {
     expect(trialsOf(good, kind, count).flatMap(resultsOf)).not.toContain(result);
   });
 
+  it('is prevented by a witness, which the pair then has among its failures', async () => {
+    const cib = `${vip}property stonith-enabled=false\n`;
+    const bad = await load(cib);
+    const { preventions } = await tryRemedies(bad.pair, bad.remedies, trialsOf(bad, 'long-split', 1), signal);
+    const line = expect.stringMatching(/^witness etcd /);
+    expect(preventions.map(({ lines }) => lines)).toContainEqual([{ file: 'pairbeat.conf', line }]);
+
+    const good = await load(cib, 'witness etcd http://192.168.1.9:2379 name=web\n');
+    expect(good.protection.state).toBe('PROTECTED');
+    for (const kind of ['long-split', 'witness-and-standby-lost', 'power-lost-unconfirmed'])
+      expect(trialsOf(good, kind, 1)).toMatchObject([{ twice: undefined, stillDown: [], fault: undefined }]);
+  });
+
   it('never gets a remedy that removes a protection', async () => {
     const guarded = `${devices}${web.trim()} on-fail=fence op stop on-fail=block\nlocation stale web rule -inf: defined behind\n`;
     const statements = async (cib: string, settings = '') =>

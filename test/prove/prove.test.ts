@@ -62,6 +62,8 @@ describe('without a fence device', () => {
       'ha.cf: stonith_host alpha fence_ipmilan ip=BMC-OF-beta username=USER password=PASSWORD lanplus=1',
       'ha.cf: stonith_host beta fence_ipmilan ip=BMC-OF-alpha username=USER password=PASSWORD lanplus=1',
       'pairbeat.conf: fence_delay 5',
+      'pairbeat.conf: witness etcd https://WITNESS:2379 name=NAME-OF-THIS-PAIR',
+      'ha.cf: watchdog /dev/watchdog',
     ]);
     expect(cures[0]).toMatchObject({
       stillTwice: 0,
@@ -86,7 +88,7 @@ describe('without a fence device', () => {
 
   it('tries nothing with devices that the pair does not have', () => {
     const { kinds } = plain;
-    expect(kinds.filter(({ kind }) => /fence|ping/.test(kind))).toEqual([]);
+    expect(kinds.filter(({ kind }) => /fence|ping|witness/.test(kind))).toEqual([]);
     expect(kinds.every(({ tried }) => tried > 0)).toBe(true);
   });
 });
@@ -97,6 +99,22 @@ describe('with a fence device for each node', () => {
     expect(report.kinds.map(({ kind }) => kind)).toContain('fence-device-lied');
     expect(report.ranTwice).toEqual([]);
     expect(report.faults).toEqual([]);
+  });
+});
+
+describe('with a witness', () => {
+  const settings = { 'pairbeat.conf': 'witness etcd http://192.168.1.9:2379 name=web\n' };
+
+  it('finds that a pair of addresses survives the failures of the witness, and runs nothing twice', async () => {
+    const haresources = 'alpha 192.168.1.100/24/eth0\n';
+    const { kinds } = await ask(files({ ...settings, haresources }), { seeds: 30 });
+    const of = (name: string) => kinds.find(({ kind }) => kind === name);
+    for (const name of ['witness-lost', 'witness-and-standby-lost'])
+      expect(of(name)).toMatchObject({ tried: 1, ranTwice: 0, stayedDown: 0, longestOutageSeconds: 0 });
+    for (const name of ['witness-split', 'power-lost-unconfirmed', 'processes-hung', 'processes-killed'])
+      expect(of(name)).toMatchObject({ ranTwice: 0, stayedDown: 0 });
+    expect(of('power-lost-unconfirmed')?.longestOutageSeconds).toBeGreaterThan(10);
+    expect(of('power-lost-unconfirmed')?.longestOutageSeconds).toBeLessThan(30);
   });
 });
 

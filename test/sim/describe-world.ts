@@ -30,6 +30,7 @@ function describeMachine(world: World, machine: Machine): string[] {
     `  transport: generation ${transport.generation} sequence ${transport.sequence} paused ${transport.paused}; peer ${peer?.heard} generation ${peer?.generation} ` +
       `accepted ${peer?.accepted} confirmation ${peer?.confirmationRequired} pending ${peer?.pending?.generation ?? '-'} missing ${peer?.window.missing.size}; refused ${refusals(transport.accounts.counters)}`,
     ...crmText(node),
+    ...(world.witness === undefined ? [] : [`  lease: ${JSON.stringify(daemon.engine.lease)}`]),
     ...node.groups.map(
       (group) =>
         `  ${group.configuration.key}@${group.configuration.owner}: ${ownershipOf(group)} ${group.snapshot.value}${group.takenUnfenced ? ' marked' : ''}, in flight ${group.inFlight?.action ?? '-'}, ` +

@@ -148,7 +148,7 @@ function restartsWhilePeerHangs(world: World): void {
   }
 }
 
-function notRunning(world: World, survivor: Machine): string[] {
+export function notRunning(world: World, survivor: Machine): string[] {
   return world.files.groups
     .filter(({ resources }) => resources.some(({ written }) => world.truth.find(survivor.index, written) === undefined))
     .map(({ key }) => {

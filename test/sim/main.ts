@@ -6,7 +6,8 @@
  *     npm run sim -- --seed S   [--trace | --trace-all] [--hashes] [--faults FILE|JSON] [--shrink]
  *     npm run sim -- --merge FILE FILE ...            add up the results that --save wrote
  *
- * `--crm` selects crm mode. Each seed is one deterministic run. The exit code is 1 after a violation, or if a batch of
+ * `--crm` selects crm mode, and `--witness` pairs with a witness.
+ * Each seed is one deterministic run. The exit code is 1 after a violation, or if a batch of
  * at least the standard size misses its coverage.
  */
 
@@ -14,11 +15,12 @@ import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { nodeHashes as realHashes } from '../../src/io/system/hashes.ts';
 import { type Extent, type ManyOptions, mergeFiles, runMany } from './batch.ts';
+import { witnessSeedsFrom } from './draw-witness.ts';
 import { lives } from './modes.ts';
 import { jsonReport, textReport } from './report.ts';
 import { runOne } from './single-seed.ts';
 import type { Totals } from './totals.ts';
-import { checksOf, standard } from './verdict.ts';
+import { checksOf, standardOf } from './verdict.ts';
 
 const { values, positionals } = parseArgs({
   allowPositionals: true,
@@ -26,6 +28,7 @@ const { values, positionals } = parseArgs({
     seeds: { type: 'string' },
     first: { type: 'string' },
     crm: { type: 'boolean', default: false },
+    witness: { type: 'boolean', default: false },
     minutes: { type: 'string' },
     hours: { type: 'string' },
     jobs: { type: 'string', default: String(availableParallelism()) },
@@ -46,8 +49,12 @@ const { values, positionals } = parseArgs({
 
 const manager = values.crm ? 'crm' : 'haresources';
 
+/** Moves a seed into the range of the pairs with a witness, if those were asked for. */
+const seedOf = (given: number): number =>
+  values.witness && given < witnessSeedsFrom ? given + witnessSeedsFrom : given;
+
 async function main(): Promise<number> {
-  if (values.seed !== undefined) return runOne(Number(values.seed), lives[manager], oneOptions());
+  if (values.seed !== undefined) return runOne(seedOf(Number(values.seed)), lives[manager], oneOptions());
   const totals = values.merge ? mergeFiles(positionals) : await runMany(manyOptions());
   return report(totals);
 }
@@ -61,7 +68,7 @@ function oneOptions() {
 function manyOptions(): ManyOptions {
   const { jobs, stop, save, resume } = values;
   const realMac = values['real-mac'];
-  const first = Number(values.first ?? lives[manager].firstSeed);
+  const first = seedOf(Number(values.first ?? lives[manager].firstSeed));
   return { first, manager, extent: extent(), jobs: Number(jobs), stop, save, resume, realMac };
 }
 
@@ -69,7 +76,7 @@ function extent(): Extent {
   const { minutes, hours } = values;
   if (minutes !== undefined) return { minutes: Number(minutes) };
   if (hours !== undefined) return { hours: Number(hours) };
-  return { seeds: Number(values.seeds ?? standard.seeds) };
+  return { seeds: Number(values.seeds ?? standardOf(values).seeds) };
 }
 
 function hashesOption() {
@@ -78,8 +85,8 @@ function hashesOption() {
 
 /** Prints the result. Each requirement counts as one test. */
 function report(totals: Totals): number {
-  const asked = values.crm ? { ...standard, spared: lives.crm.spared, wantsEveryState: false } : standard;
-  const checks = checksOf(totals, totals.seeds >= standard.seeds ? asked : undefined);
+  const asked = standardOf(values);
+  const checks = checksOf(totals, totals.seeds >= asked.seeds ? asked : undefined);
   if (!values.json) for (const line of textReport(totals)) console.log(line);
   for (const { problems } of checks) for (const line of problems) console.log(line);
   const failed = checks.filter(({ ok }) => !ok);

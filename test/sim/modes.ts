@@ -1,9 +1,8 @@
 /** Maps a seed to its simulation plan and its run function, for each of the two modes. */
-import type { FaultName } from '../../src/simulator/faults/kinds.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
 import { commitsPlan, runCommits } from './crm-commits.ts';
 import { maintenancePlan, runMaintenance } from './crm-maintenance.ts';
-import { crmPlan, everyFaultFrom, notInCrmMode, runCrm } from './crm-runs.ts';
+import { crmPlan, everyFaultFrom, runCrm } from './crm-runs.ts';
 import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
@@ -11,8 +10,6 @@ export interface ModeRuns {
   readonly firstSeed: number;
   readonly plan: (seed: number) => Plan;
   readonly run: (plan: Plan, options?: RunOptions) => Outcome;
-  /** The faults that do not apply in this mode. */
-  readonly spared: readonly FaultName[];
 }
 
 /** Only some runs use the real configuration stores, because they double the run time. */
@@ -32,12 +29,11 @@ function haresourcesPlan(seed: number): Plan {
 }
 
 export const lives = {
-  haresources: { firstSeed: 1, plan: haresourcesPlan, run: runPlan, spared: [] },
+  haresources: { firstSeed: 1, plan: haresourcesPlan, run: runPlan },
   crm: {
     firstSeed: everyFaultFrom,
     plan: (seed) => crmLife(seed).plan(seed),
     run: (plan, options) => crmLife(plan.seed).run(plan, options),
-    spared: notInCrmMode,
   },
 } satisfies Record<string, ModeRuns>;
 

@@ -6,7 +6,9 @@
  * `find` must occur exactly once in its file. It is matched by tokens, so formatting, comments and most renames do not
  * affect it (mutation/code-pattern.ts).
  */
+
 import { mutantsOfClones } from './mutants-of-clones.ts';
+import { mutantsOfWitness } from './mutants-of-witness.ts';
 
 export interface Mutant {
   readonly name: string;
@@ -16,6 +18,8 @@ export interface Mutant {
   readonly replace: string;
   /** The checker that must report the violation, if others would see only its consequences. */
   readonly by?: string;
+  /** Whether the seeds to try are those of pairs with a witness. */
+  readonly needsWitness?: true;
   /** The name of a scenario in test/scenarios whose trace must change. */
   readonly scenario?: string;
   /** The path of a unit or contract test that must fail. */
@@ -800,4 +804,5 @@ export const mutants: readonly Mutant[] = [
     test: 'test/core/transport/liveness/stale-incarnation.test.ts',
   },
   ...mutantsOfClones,
+  ...mutantsOfWitness,
 ];

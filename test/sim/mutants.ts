@@ -10,10 +10,12 @@
  *
  * The exit code is 1 if a mutant survives that must not.
  */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { witnessSeedsFrom } from './draw-witness.ts';
 import { mutants } from './mutant-list.ts';
 import { allStages, tryGenerated } from './mutation/generated.ts';
 import { describeHandMade, firstSeedsFile, firstSeedsOf, isCaught, tryHandMade } from './mutation/hand-made.ts';
@@ -49,7 +51,9 @@ async function handMade(): Promise<number> {
   });
   if (values.measure) writeFileSync(firstSeedsFile, `${JSON.stringify(firstSeedsOf(verdicts), undefined, 2)}\n`);
   const caught = verdicts.filter(isCaught).length;
-  const seeds = verdicts.flatMap((verdict) => (isCaught(verdict) ? (verdict.seeds ?? []) : []));
+  const seeds = verdicts
+    .flatMap((verdict) => (isCaught(verdict) ? (verdict.seeds ?? []) : []))
+    .map((seed) => seed % witnessSeedsFrom);
   const meanSeeds = mean(seeds) ?? 0;
   const tookS = (performance.now() - startedMs) / 1000;
   console.log(

@@ -2,6 +2,7 @@
  * Performs one simulation run: builds the pair, injects the faults, repairs everything, checks the recovery, and
  * returns the outcome.
  */
+
 import { stageOf } from '../../src/core/node/state.ts';
 import type { Hashes } from '../../src/core/transport/auth/mac.ts';
 import { allCheckers } from '../../src/simulator/checkers/all.ts';
@@ -21,6 +22,7 @@ import { digestOf } from './digest.ts';
 import { loseOneForGood } from './last-survivor.ts';
 import { previousCore } from './previous/release.ts';
 import { drawPlan } from './swarm.ts';
+import { runWitnessTrial } from './witness-trials.ts';
 
 export interface Outcome {
   readonly seed: number;
@@ -125,7 +127,8 @@ function recover(world: World, faults: Faults): void {
     for (const machine of world.machines) cleanUp(world, machine, undefined);
   }
   converge(world, false);
-  loseOneForGood(world);
+  if (world.witness === undefined) loseOneForGood(world);
+  else runWitnessTrial(world, () => converge(world, false));
 }
 
 /** Returns whether a resource has died unnoticed in crm mode. An action on it would fail and need another cleanup. */

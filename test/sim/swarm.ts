@@ -1,14 +1,17 @@
 /** Draws a simulation plan from a seed: the pair's setup, its boot order and its faults. */
+
 import { linkId } from '../../src/core/base/types.ts';
 import type { Plan } from '../../src/simulator/plan.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
 import { makeGroup, nodeNames, plainSetup, type ResourceKind, type Setup } from '../../src/simulator/world/setup.ts';
 import { drawFaults } from './draw-faults.ts';
 import { withFencing } from './draw-fencing.ts';
+import { withWitness, witnessSeedsFrom } from './draw-witness.ts';
 
 /** Seeds from this number on use realistic timing and only a few faults a minute. They are meant for long batches. */
 export const calmSeedsFrom = 10_000_000;
-const fastShare = (seed: number): number => (seed < calmSeedsFrom ? 0.25 : 0.03);
+const isCalm = (seed: number): boolean => seed % witnessSeedsFrom >= calmSeedsFrom;
+const fastShare = (seed: number): number => (isCalm(seed) ? 0.03 : 0.25);
 
 export function drawPlan(seed: number): Plan {
   const draw = new Draw(seed, 'swarm');
@@ -17,7 +20,10 @@ export function drawPlan(seed: number): Plan {
     new Draw(seed, 'monitoring'),
   );
   const fenced = withFencing(withMtu(plain, new Draw(seed, 'mtu')), new Draw(seed, 'fencing'));
-  const setup = withVersions(fenced, new Draw(seed, 'versions'));
+  const setup =
+    seed < witnessSeedsFrom
+      ? withVersions(fenced, new Draw(seed, 'versions'))
+      : withWitness(fenced, new Draw(seed, 'witness setup'));
   const faultsForMs = draw.between(180_000, 600_000);
   const { deadtimeMs } = setup;
   const boot = {
@@ -31,7 +37,7 @@ export function drawPlan(seed: number): Plan {
     mute: drawMute(setup, new Draw(seed, 'mute')),
     boot,
     faultsForMs,
-    ...drawFaults(seed, { setup, together }, faultsForMs, seed < calmSeedsFrom ? 1500 : 8000),
+    ...drawFaults(seed, { setup, together }, faultsForMs, isCalm(seed) ? 8000 : 1500),
   };
 }
 

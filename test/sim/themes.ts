@@ -32,6 +32,15 @@ export const themes: Readonly<Record<string, Theme>> = {
     kinds: ['fenceLines', 'fenceLines', 'cut', 'powerLoss', 'daemonKill', 'operatorConfirms'],
     everyDeadtimes: [2, 15],
   },
+  'witness trouble': {
+    kinds: ['cut', 'cut', 'oneWay', 'witnessCut', 'witnessRestart', 'witnessSlow', 'witnessFreeze', 'witnessWiped'],
+    everyDeadtimes: [1, 8],
+    lastDeadtimes: [0.5, 8],
+  },
+  'lost nodes and a lost witness': {
+    kinds: ['hang', 'bothKill', 'powerLoss', 'cut', 'witnessCut', 'witnessRestart', 'daemonRestart'],
+    everyDeadtimes: [2, 10],
+  },
   'outside trouble': { kinds: ['outsideCut', 'outsideCut', 'cut'], everyDeadtimes: [2, 12] },
   'failing agents': {
     kinds: ['startFailure', 'stopFailure', 'slowAgents', 'operator', 'hostKill'],

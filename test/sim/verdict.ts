@@ -3,8 +3,11 @@
  * reaches few situations proves little, and must not pass.
  */
 
-import { coveragePoints } from '../../src/simulator/coverage.ts';
+import { type CoveragePoint, coveragePoints, witnessPoints } from '../../src/simulator/coverage.ts';
+import { faultNames } from '../../src/simulator/faults/kinds.ts';
+import { witnessFaults } from '../../src/simulator/faults/witness.ts';
 import { emptyCells } from '../../src/simulator/matrix.ts';
+import { notInCrmMode } from './crm-runs.ts';
 import type { Totals } from './totals.ts';
 
 export interface Standard {
@@ -13,12 +16,18 @@ export interface Standard {
   readonly faultsMin: number;
   /** The faults that do not apply in this mode. */
   readonly spared?: readonly string[];
-  /** Whether every coverage point is required. Most of them apply only to haresources mode. */
-  readonly wantsEveryState?: boolean;
+  /** The coverage points that are required. The default is those of haresources mode without a witness. */
+  readonly points?: readonly CoveragePoint[];
 }
 
 /** The batch that `.ci/run` runs. */
-export const standard: Standard = { seeds: 900, hoursMin: 100, faultsMin: 5000 };
+export const standard: Standard = { seeds: 900, hoursMin: 100, faultsMin: 5000, spared: Object.keys(witnessFaults) };
+
+/** Returns the standard of a batch. One with a witness is smaller, so it is judged by the witness's points alone. */
+export function standardOf({ crm, witness }: { readonly crm: boolean; readonly witness: boolean }): Standard {
+  if (witness) return { seeds: 150, hoursMin: 15, faultsMin: 2000, spared: faultNames, points: witnessPoints };
+  return crm ? { ...standard, spared: [...standard.spared!, ...notInCrmMode], points: [] } : standard;
+}
 
 /** One in this many seeds is run twice. */
 export const repeatEvery = 75;
@@ -45,19 +54,19 @@ export function checksOf(totals: Totals, asked: Standard | undefined): Check[] {
   return asked === undefined ? always : [...always, ...coverage(totals, asked)];
 }
 
-function coverage(totals: Totals, { hoursMin, faultsMin, spared = [], wantsEveryState = true }: Standard): Check[] {
-  const never = coveragePoints.filter((name) => !(totals.sometimes[name]! > 0));
+function coverage(totals: Totals, { hoursMin, faultsMin, spared = [], points = coveragePoints }: Standard): Check[] {
+  const never = points.filter((name) => !(totals.sometimes[name]! > 0));
   const empty = emptyCells(
     Object.fromEntries(Object.entries(totals.matrix).filter(([kind]) => !spared.includes(kind))),
   );
   const hours = totals.simulatedUs / 3.6e9;
   const states = check(
-    `${never.length} of ${coveragePoints.length} states never reached`,
+    `${never.length} of ${points.length} states never reached`,
     never.length === 0,
     never.map((name) => `NEVER REACHED ${name}`),
   );
   return [
-    ...(wantsEveryState ? [states] : []),
+    ...(points.length > 0 ? [states] : []),
     check(
       `${empty.length} kinds of faults never struck in some phase`,
       empty.length === 0,

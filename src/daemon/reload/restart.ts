@@ -16,17 +16,26 @@ import { isHandingOver } from '../../core/node/groups/handover-phase.ts';
 import { isInTransition } from '../../core/node/ownership/ownership-state.ts';
 import { stageOf } from '../../core/node/state.ts';
 
-export interface RestartParts {
+interface StepParts {
   readonly engine: Engine;
-  readonly configuration: () => Configuration;
+  readonly configuration: () => {
+    readonly timing: Pick<Configuration['timing'], 'deadtimeMs' | 'initdeadMs'>;
+    readonly tuning: Pick<Configuration['tuning'], 'guardianMarginMs'>;
+  };
   /** Announces another deadtime to the peer. */
   readonly advertise: (deadtimeMs: number) => void;
   /** Changes the deadtime only for the guardian, from the next keepalive on. It is used when there is no peer. */
   readonly setGuardianDeadtime: (deadtimeMs: number) => void;
   /** Asks for a lease of this length while there is no peer. 0 withdraws that. */
   readonly lengthenLease: (leaseMs: number) => void;
+}
+
+export interface RestartParts extends StepParts {
   readonly pause: (milliseconds: number) => Promise<void>;
 }
+
+/** A procedure that yields the length of each pause in milliseconds. */
+type Steps<Value> = Generator<number, Value, void>;
 
 /** The time that a start takes on a slow and busy machine, with a generous margin. */
 const neededMs = 10_000;
@@ -47,17 +56,21 @@ const timeoutMs = 15_000;
  * (`initdead` leaves too little time), and restart-lease-too-short (the witness gives no lease that is long enough).
  */
 export async function prepareRestart(parts: RestartParts): Promise<Result<void>> {
-  const { engine, pause } = parts;
-  if (!(await waitUntil(() => isIdle(engine), pause))) return failure('restart-busy', {});
+  const steps = restartSteps(parts);
+  let next = steps.next();
+  for (; next.done !== true; next = steps.next()) await parts.pause(next.value);
+  return next.value;
+}
+
+/** The procedure of `prepareRestart`. The simulator runs it in simulated time. */
+export function* restartSteps(parts: StepParts): Steps<Result<void>> {
+  const { engine } = parts;
+  if (!(yield* waitUntil(() => isIdle(engine)))) return failure('restart-busy', {});
   if (hasTimeToRestart(parts)) return success(undefined);
   const { deadtimeMs } = parts.configuration().timing;
-  if (isAlone(engine)) return prepareAlone(parts);
+  if (isAlone(engine)) return yield* prepareAlone(parts);
   parts.advertise(deadtimeMs + extraMs);
-  if (
-    (await waitUntil(() => hasTimeToRestart(parts), pause)) &&
-    (await waitForKeepalive(engine, pause)) &&
-    isIdle(engine)
-  )
+  if ((yield* waitUntil(() => hasTimeToRestart(parts))) && (yield* waitForKeepalive(engine)) && isIdle(engine))
     return success(undefined);
   // The peer did not acknowledge in time, or an operation has begun meanwhile, so the extension is withdrawn.
   parts.advertise(deadtimeMs);
@@ -71,7 +84,7 @@ const isAlone = ({ node }: Engine): boolean => stageOf(node) === 'member' && nod
  * Prepares a restart while there is no peer to acknowledge a longer deadtime. A peer that boots meanwhile waits for
  * `initdead` before it starts anything, so the guardian may wait that long.
  */
-async function prepareAlone(parts: RestartParts): Promise<Result<void>> {
+function* prepareAlone(parts: StepParts): Steps<Result<void>> {
   const { deadtimeMs, initdeadMs } = parts.configuration().timing;
   const extendedDeadtimeMs = Math.min(deadtimeMs + extraMs, initdeadMs);
   if (leftAfterMargin(parts, extendedDeadtimeMs) < neededAloneMs)
@@ -82,7 +95,7 @@ async function prepareAlone(parts: RestartParts): Promise<Result<void>> {
     return failure('restart-lease-too-short', {});
   }
   parts.setGuardianDeadtime(extendedDeadtimeMs);
-  if ((await waitForKeepalive(parts.engine, parts.pause)) && isIdle(parts.engine) && isAlone(parts.engine))
+  if ((yield* waitForKeepalive(parts.engine)) && isIdle(parts.engine) && isAlone(parts.engine))
     return success(undefined);
   parts.setGuardianDeadtime(deadtimeMs);
   parts.lengthenLease(0);
@@ -90,22 +103,22 @@ async function prepareAlone(parts: RestartParts): Promise<Result<void>> {
 }
 
 /** Returns the time that the new daemon has before the guardian acts. A configured margin of 0 selects the default. */
-function leftAfterMargin({ configuration }: RestartParts, deadtimeMs: number): number {
+function leftAfterMargin({ configuration }: StepParts, deadtimeMs: number): number {
   const { guardianMarginMs: configured } = configuration().tuning;
   return deadtimeMs - (configured > 0 ? configured : guardianMarginMs(deadtimeMs));
 }
 
 /** Waits for the next keepalive, from which the guardian uses the longer deadtime. */
-function waitForKeepalive({ transport }: Engine, pause: RestartParts['pause']): Promise<boolean> {
+function waitForKeepalive({ transport }: Engine): Steps<boolean> {
   const { sequence, lastKeepaliveUs } = transport;
-  return waitUntil(() => transport.lastKeepaliveUs > lastKeepaliveUs && transport.sequence > sequence, pause);
+  return waitUntil(() => transport.lastKeepaliveUs > lastKeepaliveUs && transport.sequence > sequence);
 }
 
 /**
  * Returns true if this node runs nothing, or if the deadtime that the peer has acknowledged is long enough for a
  * restart.
  */
-function hasTimeToRestart(parts: RestartParts): boolean {
+function hasTimeToRestart(parts: StepParts): boolean {
   const { engine } = parts;
   const { node, transport, lease } = engine;
   // The peer gets its lease from this daemon, whether or not resources run here.
@@ -132,10 +145,10 @@ function isIdle({ node }: Engine): boolean {
   return areGroupsIdle && !isHandingOver(node) && (stageOf(node) === 'member' || stageOf(node) === 'joining');
 }
 
-async function waitUntil(condition: () => boolean, pause: RestartParts['pause']): Promise<boolean> {
+function* waitUntil(condition: () => boolean): Steps<boolean> {
   for (let waitedMs = 0; !condition(); waitedMs += pollMs) {
     if (waitedMs >= timeoutMs) return false;
-    await pause(pollMs);
+    yield pollMs;
   }
   return true;
 }

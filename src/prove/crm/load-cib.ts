@@ -3,10 +3,12 @@
  * nothing starts, as in a recipe that has no fence device yet, the trials use the change that makes it start, and the
  * report says so.
  */
+
 import { type Problem, success } from '../../core/base/result.ts';
 import { maskText } from '../../core/base/secret.ts';
 import { secretsInXmlText } from '../../core/cib/secret.ts';
 import { type ConfiguredProtection, configuredProtection } from '../../core/config/messages/protection.ts';
+import { configuredEnforcement } from '../../core/config/messages/witness-protection.ts';
 import { describe } from '../../messages/catalogue.ts';
 import { readDocument } from '../../planner/configuration-file.ts';
 import type { CibAccess, ProvedCib } from '../../protocol/prove-report.ts';
@@ -62,9 +64,15 @@ export async function loadCib(files: Views, access: CibAccess | undefined): Prom
   const { resources } = own.prepared.configuration;
   if (resources.length === 0) return refusal('prove-no-resources', { source });
   const withChanges = (remedies: readonly CrmRemedy[]): BuiltPair | undefined => {
-    const changedXml = access.changed(xml, statementsOf(remedies));
+    const statements = statementsOf(remedies);
+    const changedXml = statements.length === 0 ? xml : access.changed(xml, statements);
     const changed = changedXml === undefined ? undefined : readDocument(changedXml);
-    return changed?.ok === true ? buildPair(files, changed.value, nowS) : undefined;
+    if (changed?.ok !== true) return undefined;
+    const built = buildPair(files, changed.value, nowS);
+    const witness = remedies.find(({ inFiles }) => inFiles !== undefined)?.inFiles?.setup.witness;
+    return witness === undefined
+      ? built
+      : { ...built, pair: { ...built.pair, setup: { ...built.pair.setup, witness } } };
   };
 
   const { running, stopped } = tryBoot(own.pair);
@@ -103,6 +111,10 @@ export async function loadCib(files: Views, access: CibAccess | undefined): Prom
 
 function protectionOf({ views, cluster }: BuiltPair): ConfiguredProtection {
   const advice = 'add a stonith primitive for each node (docs/configure/fencing.md)';
+  const configured = configuredProtection(views[0], true);
+  // A witness whose lease is enforced needs no device, and any witness is better than a takeover on silence.
+  const isEnforced = configuredEnforcement(views[0]).kind !== 'none';
+  if (views[0].witness !== undefined && (isEnforced || !cluster.options.fencing)) return configured;
   if (!cluster.options.fencing)
     return {
       state: 'UNPROTECTED',
@@ -111,7 +123,7 @@ function protectionOf({ views, cluster }: BuiltPair): ConfiguredProtection {
       advice: `${advice}, and set stonith-enabled=true`,
     };
   const unarmed = views.find(({ fencing }) => (fencing?.devices.length ?? 0) === 0);
-  if (unarmed === undefined) return configuredProtection(views[0], true);
+  if (unarmed === undefined) return configured;
   return {
     state: 'CANNOT FAIL OVER',
     reason: `fencing is required, but ${unarmed.localNode} has no device with which to fence its peer`,

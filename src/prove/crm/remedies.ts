@@ -6,6 +6,7 @@
  * is handled, or deletes a location rule, with which agents keep a stale copy from being promoted. Quorum is ignored only
  * together with fencing.
  */
+
 import { idsOf } from '../../core/cib/edit.ts';
 import { newId } from '../../core/cib/ids.ts';
 import type { Clone, Group, NvSet, Primitive } from '../../core/cib/model.ts';
@@ -13,6 +14,7 @@ import { infinity, parseDurationMs, parseScore } from '../../core/cib/values.ts'
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import { primitivesById } from '../../planner/status-section.ts';
 import type { Setback } from '../../protocol/prove-report.ts';
+import { type Remedy, witnessRemedies } from '../remedies.ts';
 import type { UserPair } from '../user-pair.ts';
 import type { BuiltPair } from './build-pair.ts';
 import { isPing, unitOf } from './missing-constraints.ts';
@@ -23,6 +25,8 @@ export type BadResult = 'never-started' | 'ran-twice' | 'stayed-down' | Setback[
 export interface CrmRemedy {
   readonly what: string;
   readonly statements: readonly string[];
+  /** A witness or its watchdog, which the nodes' files configure instead of the CIB. */
+  readonly inFiles?: Remedy;
   /** The results that it may prevent. */
   readonly against: readonly BadResult[];
   /** If this is set, it is tried only for the kinds of failure whose names match. */
@@ -39,6 +43,7 @@ export function remediesFor(built: BuiltPair): CrmRemedy[] {
   const all = [
     management,
     fencing,
+    witness,
     quorum,
     secondDevices,
     fenceDelay,
@@ -51,7 +56,9 @@ export function remediesFor(built: BuiltPair): CrmRemedy[] {
     constraints,
     stickiness,
   ];
-  return all.flatMap((propose) => propose(built)).filter(({ statements }) => statements.length > 0);
+  return all
+    .flatMap((propose) => propose(built))
+    .filter(({ statements, inFiles }) => statements.length > 0 || inFiles !== undefined);
 }
 
 const primitiveOf = (key: string): string => instanceOf(key).replace(/:\d+$/, '');
@@ -109,6 +116,16 @@ const fencing = (built: BuiltPair): CrmRemedy[] => [
     against: ['never-started', 'ran-twice', 'stayed-down'],
   },
 ];
+
+const witness = ({ pair }: BuiltPair): CrmRemedy[] =>
+  witnessRemedies(pair).map((inFiles) => ({
+    what: inFiles.what,
+    statements: [],
+    inFiles,
+    against: ['ran-twice', 'stayed-down'],
+    // It decides only about a node that is lost.
+    kinds: /^(?!service-|start-|promote-|uplink)/,
+  }));
 
 function quorum(built: BuiltPair): CrmRemedy[] {
   if (built.views[0].tuning.twoNode || built.cluster.options.noQuorumPolicy === 'ignore') return [];

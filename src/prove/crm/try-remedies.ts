@@ -71,7 +71,8 @@ export const statementsOf = (remedies: readonly CrmRemedy[]): string[] => [
 
 export function describeRemedies(remedies: readonly CrmRemedy[]): { what: string; lines: ConfigurationLine[] } {
   const lines = statementsOf(remedies).map((line) => ({ file: 'crm configure', line }));
-  return { what: remedies.map(({ what }) => what).join('; and '), lines };
+  const inFiles = remedies.flatMap((remedy) => remedy.inFiles?.lines ?? []);
+  return { what: remedies.map(({ what }) => what).join('; and '), lines: [...lines, ...inFiles] };
 }
 
 /** Returns each remedy that helps alone, or else one combination from which none can be dropped. */
@@ -124,7 +125,10 @@ class Changes {
   }
 
   of(remedies: readonly CrmRemedy[]): Change {
-    const key = statementsOf(remedies).toSorted().join('\n');
+    const key = describeRemedies(remedies)
+      .lines.map(({ line }) => line)
+      .toSorted()
+      .join('\n');
     return this.#known.get(key) ?? this.#known.set(key, this.#create(remedies)).get(key)!;
   }
 }

@@ -7,6 +7,7 @@
 
 import type { Checker } from './checker.ts';
 import { createCoverageObserver } from './coverage-observer.ts';
+import { createLeaseChecker } from './lease.ts';
 import { createPingNodeChecker } from './ping-nodes.ts';
 import { createReferenceChecker } from './reference-checker.ts';
 import { createRetryChecker } from './retries.ts';
@@ -62,6 +63,7 @@ export function allCheckers(): readonly Checker[] {
     createTrafficChecker(),
     // The status claims no protection that is missing, and shows no running group as stopped.
     createHonestStatusChecker(),
+    createLeaseChecker(),
     createCoverageObserver(),
   ];
 }

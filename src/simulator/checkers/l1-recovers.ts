@@ -8,6 +8,7 @@
  */
 
 import { usPerMs } from '../../core/base/types.ts';
+import { leaseTiming, takeoverWaitMs } from '../../core/config/runtime/lease-timing.ts';
 import { isHandingOver } from '../../core/node/groups/handover-phase.ts';
 import { isHeld, isInTransition } from '../../core/node/ownership/ownership-state.ts';
 import type { NodeState } from '../../core/node/state.ts';
@@ -150,5 +151,15 @@ export function recoveryBoundUs({ setup, files, longestDeadtimeMs }: World): num
     setup.stopRetryMax * (setup.stopRetryDelayMs + setup.stopTimeoutMs);
   // The operations count twice, as a group may have to be tried on both nodes. The five deadtimes and the 12 seconds
   // are a margin for detection and for the exchange of reports, and not an exact sum.
-  return (setup.initdeadMs + 5 * longestDeadtimeMs + 2 * operationsMs + fencingMs(setup) + 12_000) * usPerMs;
+  const waitsMs = fencingMs(setup) + leaseMs(setup, longestDeadtimeMs);
+  return (setup.initdeadMs + 5 * longestDeadtimeMs + 2 * operationsMs + waitsMs + 12_000) * usPerMs;
+}
+
+/** Returns the longest wait for the end of a lease, and for the boot after a reset by the watchdog. */
+function leaseMs({ witness }: Setup, deadtimeMs: number): number {
+  if (witness === undefined) return 0;
+  return (
+    takeoverWaitMs({ kind: 'watchdog', timeoutMs: deadtimeMs + 1000 }, leaseTiming(deadtimeMs).leaseMs) +
+    witness.bootUs[1] / usPerMs
+  );
 }

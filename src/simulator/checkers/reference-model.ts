@@ -178,6 +178,8 @@ export class ReferenceModel {
     switch (evidence.kind) {
       case 'heldHere':
       case 'shared':
+      // The lease checker compares this evidence with the peer's real lease.
+      case 'leaseEnded':
         return undefined;
       case 'peerConfirmedStopped':
         return this.#refusedByReport(group, evidence);
@@ -191,6 +193,7 @@ export class ReferenceModel {
         if (this.#proven === undefined) return 'no device has confirmed';
         return this.#highestAccepted > this.#proven ? 'a newer incarnation was accepted since' : undefined;
       case 'unprotected':
+        if (engine.node.fencing.proof?.by === 'witness') return undefined;
         if (engine.node.options.fencing !== undefined || this.#pairIsFenced) return 'there are fence devices';
         return this.#hasLease(machine.clock(), engine.node.peer.generation) ? 'its lease still runs' : undefined;
     }

@@ -43,7 +43,12 @@ export function createSingleOwnerChecker(): Checker {
         );
         return;
       }
-      if (requirement.holds(world) && !world.machines.some((each) => world.fences.isFalselyConfirmedOff(each)))
+      // Only a suspension of the other machine makes such a start `unprotected`.
+      const wasSuspended = [instance, other].some(
+        ({ evidence, unprotected }) => evidence === 'leaseEnded' && unprotected,
+      );
+      if (wasSuspended) world.count('double running (suspended machine)');
+      else if (requirement.holds(world) && !world.machines.some((each) => world.fences.isFalselyConfirmedOff(each)))
         world.violate('S1', `${name} runs on both nodes, although one of them has fence devices that report correctly`);
       world.count(
         world.setup.fencing === undefined ? 'double running (unprotected)' : 'double running (false confirmation)',
@@ -77,7 +82,10 @@ class FencingRequirement {
 
   update(world: World): void {
     if (world.setup.fencing === undefined || !areBothMembers(world)) return;
-    const isFenced = world.machines.some(({ daemon }) => daemon?.engine.node.options.fencing !== undefined);
+    const isFenced = world.machines.some(({ daemon }) => {
+      const fencing = daemon?.engine.node.options.fencing;
+      return fencing !== undefined && fencing.isWitnessOnly !== true;
+    });
     this.#sinceUs = isFenced ? (this.#sinceUs ?? world.nowUs) : undefined;
     this.#agreedUs = world.nowUs;
   }

@@ -66,6 +66,9 @@ function check(world: World, daemon: Daemon, start: Start, evidence: StartEviden
     case 'peerFenced':
       world.count('start: peerFenced');
       return fenced(world, daemon, start, evidence);
+    case 'leaseEnded':
+      world.count(`start: leaseEnded by ${evidence.enforcement}`);
+      return leaseEnded(world, daemon, start);
     case 'operator':
       world.count('start: operator');
       // The operator has either confirmed that the peer is off, or cleaned up a stop that failed on the peer.
@@ -144,6 +147,11 @@ function stoppedByGuardian(world: World, daemon: Daemon, start: Start): void {
   }
 }
 
+/** Checks that the watchdog or the kernel has ended the group on the peer, unless a suspension has held them up. */
+function leaseEnded(world: World, daemon: Daemon, start: Start): void {
+  if (!daemon.machine.other.kernel.isDelayed) reallyOff(world, daemon, start);
+}
+
 /** Checks that a device confirmed this fence request, and that the confirmation is true. */
 function fenced(world: World, daemon: Daemon, start: Start, { confirmedUs }: Fenced): void {
   if (!world.fences.wasConfirmed(daemon.machine, confirmedUs))
@@ -169,6 +177,9 @@ function reallyOff(world: World, daemon: Daemon, start: Start): void {
  */
 function silent(world: World, daemon: Daemon, start: Start, peerSeen: boolean): void {
   const { node, transport } = daemon.engine;
+  // A pair with nothing but a witness may rely on the end of a lease that nothing enforces. `lease.ts` checks that end.
+  if (node.options.fencing?.isWitnessOnly === true && node.fencing.proof?.by === 'witness')
+    return world.count('start: lease ended without enforcement');
   // Invariant S8 forbids a takeover without fencing on a node that has fence devices.
   if (node.options.fencing !== undefined) return reportViolation(world, daemon, start, 'fencing is configured (S8)');
   if (transport.peer?.heard === 'up')

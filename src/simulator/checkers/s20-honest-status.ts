@@ -30,7 +30,9 @@ export function createHonestStatusChecker(): Checker {
         if (node.options.fencing === undefined || node.peer.presence !== 'up')
           world.violate('S20', `${machine.name}: reports PROTECTED ${why}`);
         const there = machine.other.daemon?.engine.node.options.fencing?.devices.length ?? 0;
-        if (there > 0 || !areBothMembers(world)) lacksSinceUs.delete(machine.index);
+        // `lease.ts` checks the protection by a witness.
+        const needsDevice = protectionOf(node).code !== 'protection-witness';
+        if (there > 0 || !needsDevice || !areBothMembers(world)) lacksSinceUs.delete(machine.index);
         else if (!lacksSinceUs.has(machine.index)) lacksSinceUs.set(machine.index, world.nowUs);
         const sinceUs = lacksSinceUs.get(machine.index) ?? world.nowUs;
         // Three deadtimes plus the longest packet delay of the run are enough for the peer's keepalives to bring the

@@ -40,7 +40,8 @@ export function createOneSurvivorChecker(): Checker {
       agreedUs = world.nowUs;
     },
     effect(world, { machine, engine }, effect) {
-      if (!isLog(effect, 'fencing-needed')) return;
+      // With a witness, the vote replaces the delay (`lease.ts`).
+      if (!isLog(effect, 'fencing-needed') || engine.node.lease !== undefined) return;
       const decision = { atUs: world.nowUs, delayMs: Number(effect.message.fields['delayMs']), states, agreedUs };
       decisions[machine.index] = decision;
       const theirs = decisions[1 - machine.index];

@@ -50,6 +50,8 @@ export function createWaitForAllChecker(): Checker {
       if (engine.node.options.fencing?.waitForAll !== true) return;
       const isStart = effect.type === 'operation' && effect.operation.action === 'start';
       if (!isStart && effect.type !== 'fence') return;
+      // The vote of a witness with state shows that the peer has not served alone since the nodes were together.
+      if (isStart && engine.node.lease?.hasVote === true && engine.node.options.witness?.keepsState === true) return;
       const { presence } = engine.node.peer;
       if (released.has(daemon) || presence === 'up' || presence === 'left') return;
       // `heldHere` means that the start is inside a group that already runs here, because an earlier daemon of this

@@ -67,7 +67,7 @@ export function createFailedStopChecker(): Checker {
 
 /**
  * Returns whether this evidence shows that the resource no longer runs on the peer: an operator's confirmation,
- * fencing, or a later successful stop by the peer's guardian. The S2 checker verifies that the evidence is true.
+ * fencing, the enforced end of its lease, or a later successful stop by the peer's guardian. The S2 checker verifies that the evidence is true.
  */
 const provesStoppedOnPeer = (evidence: string | undefined): boolean =>
-  ['operator', 'peerFenced', 'guardianStopped'].includes(evidence ?? '');
+  ['operator', 'peerFenced', 'guardianStopped', 'leaseEnded'].includes(evidence ?? '');

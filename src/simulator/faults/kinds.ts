@@ -12,6 +12,7 @@
  * `oneWay` cuts everything that one node sends. `failedStarts` makes the daemon fail during start-up, whereas
  * `startFailure` fails the start of a resource. `attributeChange` has an agent set a transient node attribute.
  */
+
 import { adversary, flapping, sizeLoss } from './adversary.ts';
 import { death, failingDisk, lyingStatus, slowAgents, slowDisk, startFailure, stopFailure } from './agents.ts';
 import { attributeChange } from './attributes.ts';
@@ -45,6 +46,7 @@ import {
 } from './nodes.ts';
 import { operator, reload, workByHand } from './operator.ts';
 import { upgrade } from './upgrade.ts';
+import { witnessFaults } from './witness.ts';
 
 const table = {
   loss,
@@ -90,6 +92,7 @@ const table = {
   keyRotation,
   wallJump,
   attributeChange,
+  ...witnessFaults,
 } satisfies Record<string, FaultKind>;
 
 export type FaultName = keyof typeof table;

@@ -8,7 +8,10 @@
  * draws a duration in multiples of the deadtime. `world.count` records that the run has reached a situation, for the
  * coverage statistics.
  */
+
+import { clockRateError } from '../../core/config/runtime/lease-timing.ts';
 import type { Machine } from '../world/machine.ts';
+import type { Setup } from '../world/setup.ts';
 import type { World } from '../world/world.ts';
 import { deadtimes, drawNodes, type FaultKind, type Repair, roundMs, toUs } from './fault.ts';
 
@@ -78,12 +81,16 @@ export const daemonStop = pause((machine) => {
   return () => daemon.continue();
 });
 
+/** With a witness, two clocks that drift in opposite directions must stay within the tolerance of the lease. */
+const largestDriftPpm = ({ witness }: Setup): number =>
+  witness === undefined ? 20_000 : (1e6 * clockRateError) / (2 + clockRateError);
+
 /** Makes a clock run fast or slow, from the drift of an ordinary clock up to that of a bad virtual machine. */
 export const clockDrift: FaultKind<OnNodes & { readonly ppm: number }> = {
   share: 1,
   draw: (draw, pair) => ({
     nodes: drawNodes(draw, pair),
-    ppm: Math.round(draw.logUniform(50, 20_000)) * draw.pick([-1, 1]),
+    ppm: Math.round(draw.logUniform(50, largestDriftPpm(pair.setup))) * draw.pick([-1, 1]),
     forMs: deadtimes(draw, pair, 3, 60),
   }),
   inject: (world, { nodes, ppm }) =>

@@ -24,8 +24,8 @@ export const upgrade: FaultKind<{
   readonly offMs: number;
 }> = {
   share: 1,
-  // The previous release refuses a configuration with fence devices.
-  applies: ({ fencing }: Setup) => fencing === undefined,
+  // The previous release refuses a configuration with fence devices or a witness.
+  applies: ({ fencing, witness }: Setup) => fencing === undefined && witness === undefined,
   draw: (draw, pair) => {
     const inPlace = draw.chance(0.5);
     return {

@@ -30,6 +30,7 @@ import { isRefused, migrate, roleCodeOf } from './clones.ts';
 import type { Daemon } from './daemon.ts';
 import { createSimulatedGuardian, guardianMarginOf } from './guardian.ts';
 import { guardianSenderSystemOf } from './guardian-sender.ts';
+import { HostLeasing } from './host-leasing.ts';
 import type { Machine } from './machine.ts';
 import type { ScheduledEvent } from './queue.ts';
 import { startedInstance } from './started-instance.ts';
@@ -68,6 +69,8 @@ export class AgentHost {
   reportedUs = Number.NEGATIVE_INFINITY;
   readonly inventory: Map<string, InventoryEntry>;
   readonly sender: GuardianSender;
+  /** Enforces the lease, in a pair with a witness. */
+  readonly leasing: HostLeasing | undefined;
   readonly #guardian: Guardian;
   readonly #machine: Machine;
   readonly #lanes = new Map<string, Lane>();
@@ -81,6 +84,7 @@ export class AgentHost {
     this.#machine = machine;
     this.inventory = new Map([...recorded].map(([key, entry]) => [key, leftBehind(entry)]));
     this.#stopOrder = machine.host?.stopOrder;
+    this.leasing = machine.world.witness && new HostLeasing(machine, this, machine.host?.leasing?.recorded);
     const leftRunning = (): Set<GroupKey> => groupsLeftRunning([...this.inventory.values()], this.stopOrder);
     this.sender = createGuardianSender({ ...this.#senderSystem(), leftRunning });
     this.#guardian = createSimulatedGuardian(machine, this, {
@@ -117,7 +121,10 @@ export class AgentHost {
     // `isLeftRunning` marks the unmanaged resources, which the guardian does not stop.
     const inventory = markLeftRunning([...this.inventory.values()], this.stopOrder);
     const stopOrder = inventory.some(({ isLeftRunning }) => isLeftRunning) ? this.stopOrder : undefined;
+    // A daemon repeats its last order in its greeting to a new host.
+    const { lease } = daemon.leaseOrder ?? this.leasing?.enforcer ?? {};
     const hello = {
+      ...(lease === undefined ? {} : { lease }),
       hostPid: 1,
       adopted,
       inventory,
@@ -130,6 +137,8 @@ export class AgentHost {
     };
     const { deadtimeMs } = daemon.engine.transport.ownDeadtime;
     this.#guardian.daemonConnected(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
+    this.leasing?.daemonConnected();
+    if (daemon.leaseOrder !== undefined) this.leasing?.order(lease);
     return hello;
   }
 
@@ -137,6 +146,7 @@ export class AgentHost {
   connectWithoutBoot(): void {
     const { deadtimeMs } = this.#machine.files;
     this.hasStartingDaemon = true;
+    this.leasing?.daemonConnected();
     this.sender.daemonConnected(undefined);
     this.#guardian.daemonConnected(deadtimeMs, guardianMarginOf(this.#machine, deadtimeMs));
   }
@@ -160,6 +170,7 @@ export class AgentHost {
     if (!this.alive) return;
     this.#machine.lastBeatUs = this.#machine.world.nowUs;
     this.#guardian.keepaliveSent(this.#machine.clock());
+    this.leasing?.enforcer.keepaliveSent();
   }
 
   /** Records that the daemon has acknowledged the guardian's action. */
@@ -214,6 +225,12 @@ export class AgentHost {
     }
   }
 
+  /** Ends the process in order. */
+  exit(): void {
+    if (this.alive) this.leasing?.hostExits();
+    this.kill();
+  }
+
   /** Simulates SIGKILL. An operation in flight may or may not have taken effect. */
   kill(): void {
     if (!this.alive) return;
@@ -262,6 +279,15 @@ export class AgentHost {
   isDoing(action: Operation['action']): boolean {
     for (const { current } of this.#lanes.values()) if (current?.operation.action === action) return true;
     return false;
+  }
+
+  /** Returns the groups for which an operation that changes their state is in flight or queued. */
+  changingGroups(): GroupKey[] {
+    return [...this.#lanes.values()]
+      .flatMap(({ current, waiting }) => (current === undefined ? waiting : [current, ...waiting]))
+      .flatMap(({ operation: { action, group } }) =>
+        ['status', 'announce', 'notify'].includes(action) ? [] : [group],
+      );
   }
 
   get busy(): boolean {
@@ -328,6 +354,7 @@ export class AgentHost {
     const machine = this.#machine;
     const { world } = machine;
     const { operation } = job;
+    if (this.leasing?.enforcer.admit(operation) !== undefined) return this.#refuse(lane, job);
     // This draws how long the agent takes, what it reports, and whether the resource really runs afterwards.
     const behaviour = machine.agents.behave(operation);
     if (operation.action === 'start') {
@@ -335,6 +362,7 @@ export class AgentHost {
       // A resource counts as running from the beginning of its start, unless the agent refuses the start outright.
       if (behaviour.isRefused !== true)
         world.truth.start(machine.index, startedInstance(machine, operation, job.evidence));
+      this.leasing?.added(operation);
     }
     const held = this.inventory.get(operation.resource.written);
     if (operation.action === 'stop' && held?.state === 'running') this.#setEntry(operation, 'unknown');
@@ -346,6 +374,15 @@ export class AgentHost {
         this.#next(lane);
       }),
     );
+  }
+
+  /** Ends a start for which the lease is too short. Nothing has run. */
+  #refuse(lane: Lane, job: Job): void {
+    const machine = this.#machine;
+    machine.world.count('start refused without a lease');
+    lane.current = undefined;
+    machine.world.schedule(100, () => machine.runUnlessFrozen(() => job.done('unknown')));
+    this.#next(lane);
   }
 
   #finish(job: Job, outcome: OperationOutcome, runsAfterwards: boolean): OperationOutcome {
@@ -380,8 +417,11 @@ export class AgentHost {
       const instance = startedInstance(this.#machine, operation, evidence);
       // Like the stock agents, the simulated one refuses to promote an instance that is stopped.
       if (isRefused(world.truth, node, operation)) return 'failed';
+      // An address whose lifetime has ended during a slow start cannot be added again without a lease.
+      if (this.leasing?.mayAdd(operation) === false) return 'failed';
       if (runsAfterwards) world.truth.start(node, instance);
       else world.truth.stop(node, written);
+      this.leasing?.added(operation);
       if (outcome === 'done') this.#setEntry(operation, 'running');
     }
     if (operation.action === 'stop') {

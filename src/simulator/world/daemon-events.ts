@@ -45,6 +45,7 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
     ...(written.fencedPeer === undefined ? {} : { fencedPeer: written.fencedPeer }),
     ...(written.fencingRule === undefined ? {} : { fencingRule: written.fencingRule }),
     ...(written.peerContact === undefined ? {} : { peerContact: written.peerContact }),
+    ...(written.leaseRecord === undefined ? {} : { leaseRecord: written.leaseRecord }),
     // `lastBooted` is the previous daemon since the machine was powered on, if there was one.
     ...(machine.lastBooted === undefined ? {} : { predecessor: predecessorOf(machine.lastBooted) }),
   };
@@ -54,7 +55,9 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
  * Describes how the previous daemon ended, as `src/daemon/state/run-record.ts` does. `followedUs` is the start of the
  * new daemon.
  */
-function predecessorOf({ machine, engine: { node } }: Daemon): Predecessor {
+function predecessorOf({ machine, engine: { node }, restart }: Daemon): Predecessor {
+  if (restart === 'done')
+    return { beganUs: node.bootUs, end: { kind: 'restart', atUs: node.nowUs }, followedUs: machine.clock() };
   // The stage `left` means that the daemon completed a clean shutdown.
   const end = stageOf(node) === 'left' ? { kind: 'stop' as const, atUs: node.nowUs } : { kind: 'crash' as const };
   return { beganUs: node.bootUs, end, followedUs: machine.clock() };

@@ -11,6 +11,8 @@
 
 import type { LinkId } from '../../core/base/types.ts';
 import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
+import type { HostLease } from '../../core/lease/host-lease.ts';
+import { leaseFile, leaseFileWrites } from '../../core/lease/record.ts';
 import type { NodeCommand } from '../../core/node/events.ts';
 import type { StoredRecords } from '../../daemon/state/records.ts';
 import type { GuardianCredentials, HostHello, InventoryEntry, OperationResult } from '../../ports/agents.ts';
@@ -34,7 +36,7 @@ import type { Core } from './versions.ts';
 
 /**
  * The input queues of the process. Order is kept within a queue but not between queues. `host` is the agent host,
- * `control` carries commands, and `outside` carries the replies of ping nodes.
+ * `control` carries commands, and `outside` carries the replies of ping nodes and of the witness.
  */
 export type Source = 'sockets' | 'host' | 'disk' | 'control' | 'outside';
 const everySource: readonly Source[] = ['sockets', 'host', 'disk', 'control'];
@@ -77,6 +79,10 @@ export class Daemon {
   model: ReferenceModel | undefined;
   /** Groups that an operator has cleaned up through this daemon. */
   readonly operatorCleaned = new Set<string>();
+  /** The last lease order to the agent host, once there has been one. */
+  leaseOrder: { readonly lease: HostLease | undefined } | undefined;
+  /** The progress of a `heartbeat -R`. */
+  restart: 'preparing' | 'done' | undefined;
   readonly #queues: Record<Source, (() => void)[]> = {
     sockets: [],
     host: [],
@@ -107,7 +113,7 @@ export class Daemon {
     const { deadtimeMs } = machine.files;
     const promisedMs = hello.promisedDeadtimeMs ?? 0;
     // The peer still applies the longer deadtime that was announced before the restart.
-    if (promisedMs > deadtimeMs) this.#reconfigure({ ...machine.files, deadtimeMs: promisedMs });
+    if (promisedMs > deadtimeMs) this.reconfigure({ ...machine.files, deadtimeMs: promisedMs });
     const { files, index, version } = machine;
     // The peer can send keepalives to this address when all configured links are down. The version is `present` for the
     // current release, and `previous` for the older one in upgrade runs.
@@ -118,7 +124,7 @@ export class Daemon {
     this.feed({ to: 'node', event: bootEvent(this, hello) });
     this.reportCarrier();
     this.feed({ to: 'transport', event: { type: 'start', nowUs: machine.clock() } });
-    if (promisedMs > deadtimeMs) this.#reconfigure(machine.files);
+    if (promisedMs > deadtimeMs) this.reconfigure(machine.files);
   }
 
   /** Reports the carrier of the client network to the core. The previous release does not watch the carrier. */
@@ -133,11 +139,11 @@ export class Daemon {
   reload(): void {
     this.deliver('control', () => {
       this.machine.world.trace(this.machine, 'command', () => `reload: ${describeFiles(this.machine.files)}`);
-      this.#reconfigure(this.machine.files);
+      this.reconfigure(this.machine.files);
     });
   }
 
-  #reconfigure(files: Setup): void {
+  reconfigure(files: Setup): void {
     const nowUs = this.machine.clock();
     const settings = { ...settingsOf(this.machine), deadtimeMs: files.deadtimeMs };
     this.feed({ to: 'transport', event: { type: 'reconfigure', nowUs, settings: transportSettings(files) } });
@@ -176,8 +182,9 @@ export class Daemon {
     const caughtUp = expectRelease(world, this);
     const timersFirst = pauseDraw.chance(0.6);
     if (timersFirst) this.#runTimers();
-    // Add the ping queue only if there are ping nodes, so that other runs keep their random sequence.
-    const sources = world.setup.pingNodes.length > 0 ? [...everySource, 'outside' as const] : everySource;
+    // Add that queue only if it is used, so that other runs keep their random sequence.
+    const hasOutside = world.setup.pingNodes.length > 0 || world.witness !== undefined;
+    const sources = hasOutside ? [...everySource, 'outside' as const] : everySource;
     for (const source of pauseDraw.shuffled(sources)) {
       const queue = this.#queues[source];
       while (queue.length > 0 && this.runs) queue.shift()!();
@@ -414,9 +421,35 @@ export class Daemon {
             }),
           ),
         );
+      case 'persistLease':
+        return this.#persistLease(effect.content, leaseFileWrites);
+      case 'hostLease':
+        this.leaseOrder = { lease: effect.lease };
+        return machine.host?.leasing?.order(effect.lease);
+      case 'askWitness':
+        return this.#askWitness(effect);
       case 'rejoin':
         return this.#rejoin(effect.atLeast);
     }
+  }
+
+  #persistLease(content: string, writes: number): void {
+    const { machine } = this;
+    machine.disk.save(leaseFile, content, (ok) =>
+      this.deliver('disk', () => {
+        if (ok && writes > 1) this.#persistLease(content, writes - 1);
+        else this.feed({ to: 'lease', event: { type: 'recordPersisted', nowUs: machine.clock(), ok } });
+      }),
+    );
+  }
+
+  #askWitness({ id, request, timeoutMs }: Extract<EngineEffect, { type: 'askWitness' }>): void {
+    const { machine } = this;
+    machine.world.witness?.ask(this, this.engine.node.options.witness?.id ?? '', request, timeoutMs, (answer) =>
+      this.deliver('outside', () =>
+        this.feed({ to: 'lease', event: { type: 'witnessAnswer', nowUs: machine.clock(), id, answer } }),
+      ),
+    );
   }
 
   #ping(address: string): void {

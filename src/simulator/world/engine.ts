@@ -20,6 +20,7 @@ import type { FenceLines } from './fence-devices.ts';
 import type { Machine } from './machine.ts';
 import { withMaintenance } from './maintenance.ts';
 import type { Setup } from './setup.ts';
+import { settingsOfWitness } from './witness.ts';
 
 export function createEngine(machine: Machine, generation: number): Engine {
   const { world } = machine;
@@ -106,7 +107,31 @@ function fencingSettings({ fencing }: Setup, lines: FenceLines): FencingSettings
 }
 
 /** Returns the node settings. In crm mode, a daemon may have to start before it has a CIB. */
-export function settingsOf({ name, index, files, fenceLines, isConfigured }: Machine): NodeSettings {
+export function settingsOf(machine: Machine): NodeSettings {
+  const settings = settingsWithoutWitness(machine);
+  const { witness } = machine.world.setup;
+  // The settings that `pairbeat prove` derives from a user's files may have a witness already.
+  if (witness === undefined || settings.witness !== undefined) return settings;
+  if (machine.witnessName === undefined) return { ...settings, witness: undefined };
+  const isWitnessOnly = settings.crm?.requiresFencing !== true;
+  return {
+    ...settings,
+    witness: settingsOfWitness(witness, machine.witnessName),
+    // With a witness, silence never permits a takeover, even without a device.
+    fencing: settings.fencing ?? { ...withoutDevices, ...(isWitnessOnly ? { isWitnessOnly } : {}) },
+  };
+}
+
+const withoutDevices: FencingSettings = {
+  devices: [],
+  action: 'reset',
+  timeoutMs: 60_000,
+  delayMs: 0,
+  waitForAll: true,
+  probeIntervalMs: 0,
+};
+
+function settingsWithoutWitness({ name, index, files, fenceLines, isConfigured }: Machine): NodeSettings {
   const { daemonSettings, keepaliveMs, deadtimeMs, initdeadMs } = files;
   if (daemonSettings !== undefined) return { ...daemonSettings[index]!, keepaliveMs, deadtimeMs, initdeadMs };
   const settings = nodeSettings(files, fenceLines);

@@ -89,11 +89,12 @@ export function createSimulatedGuardian(machine: Machine, host: AgentHost, opera
     acted(remaining) {
       unsent = remaining;
     },
-    // The real agent host reacts to a failed or late release. A simulated release always succeeds at once.
-    releaseFailed: () => undefined,
+    // Only a pair with a witness has a simulated watchdog.
+    releaseFailed: () => host.leasing?.watchdog.stopFeeding(),
+    onlyUnmanagedLeft: () => host.leasing?.enforcer.onlyUnmanagedLeft(),
     deadlinePassed: () => undefined,
     // Without a daemon and without resources, the agent host exits.
-    nothingLeft: () => host.kill(),
+    nothingLeft: () => host.exit(),
     // `hasStartingDaemon`: a daemon has connected that will fail before it sends a keepalive.
     isConnected: () => host.daemon !== undefined || host.hasStartingDaemon,
   });

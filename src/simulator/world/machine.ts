@@ -18,10 +18,12 @@ import { Daemon } from './daemon.ts';
 import { SimDisk } from './disk.ts';
 import { Draw } from './draw.ts';
 import { type FenceLines, firstFenceLines } from './fence-devices.ts';
+import { Kernel } from './kernel.ts';
 import { firstKeys } from './keys.ts';
 import { nodeNames, type Setup } from './setup.ts';
 import { type Streams, streamsOf } from './streams.ts';
 import type { Version } from './versions.ts';
+import { firstWitnessName } from './witness.ts';
 import type { World } from './world.ts';
 
 /** The delay after which the init system restarts a daemon that has failed. */
@@ -35,6 +37,7 @@ export class Machine {
   readonly streams: Streams;
   readonly disk: SimDisk;
   readonly agents: Agents;
+  readonly kernel: Kernel;
   /** The release that the next daemon on this machine runs. */
   version: Version;
   /** Checks that no datagram takes effect twice on this machine, in runs with an attacker. */
@@ -47,8 +50,12 @@ export class Machine {
   fenceLines: FenceLines;
   /** Whether the daemon has a CIB, in crm mode. It is always true in haresources mode. */
   isConfigured = true;
+  /** The pair's name in its `witness` line, if it has one. */
+  witnessName: string | undefined;
+  /** Without a power supply, nothing can power the machine on. */
+  hasPowerSupply = true;
   powered = false;
-  /** Whether the whole machine is frozen, like a suspended virtual machine. */
+  /** Whether no process runs: the machine is suspended like a virtual machine, or all of our processes hang. */
   frozen = false;
   daemon: Daemon | undefined;
   /** The last daemon of this boot that has finished booting. While a daemon boots, this is its predecessor. */
@@ -81,6 +88,8 @@ export class Machine {
     this.streams = streamsOf(world.seed, this.name);
     this.disk = new SimDisk(this);
     this.agents = new Agents(world, this.streams, index);
+    this.kernel = new Kernel(this);
+    this.witnessName = world.setup.witness && firstWitnessName;
     this.keys = firstKeys(world.macMethod);
   }
 
@@ -112,7 +121,7 @@ export class Machine {
 
   /** Powers the machine on and starts the daemon. */
   powerOn(): void {
-    if (this.powered) return;
+    if (this.powered || !this.hasPowerSupply) return;
     this.powered = true;
     this.frozen = false;
     this.boots++;
@@ -136,6 +145,7 @@ export class Machine {
     this.host?.kill();
     this.host = undefined;
     this.disk.powerLost();
+    this.kernel.powerLost();
     this.world.configurations?.powerLost(this);
     // The machine is now really off, so an earlier false confirmation no longer excuses anything.
     this.world.fences.wasOff(this);
@@ -155,8 +165,17 @@ export class Machine {
     this.daemon?.reload();
   }
 
+  /** Changes or removes its `witness` line. A running daemon reloads it at once. */
+  writeWitnessLine(name: string | undefined): void {
+    if (name === this.witnessName) return;
+    this.witnessName = name;
+    this.daemon?.reload();
+  }
+
   startDaemon(): void {
     if (!this.powered || this.daemon !== undefined) return;
+    // A daemon that started on a frozen machine would get a lease and feed the watchdog.
+    if (this.frozen && this.world.witness !== undefined) return this.runUnlessFrozen(() => this.startDaemon());
     const opened = this.disk.open();
     if (opened === undefined) return this.#startAgain();
     // In crm mode, the store of the CIB now loads the configuration from this machine's disk.
@@ -242,7 +261,8 @@ export class Machine {
     if (!keepHost) {
       // `sender` sends the guardian's reports to the peer.
       this.host.sender.stopSending();
-      this.host.kill();
+      if (this.host.alive) this.host.leasing?.enforcer.daemonLeft();
+      this.host.exit();
       // The inventory of unmanaged resources stays for the next agent host.
       if (this.host.inventory.size === 0) this.host = undefined;
     }
@@ -251,6 +271,13 @@ export class Machine {
   freeze(): void {
     if (!this.powered || this.frozen) return;
     this.world.trace(this, 'fault', () => 'machine frozen');
+    this.frozen = true;
+    this.kernel.suspend();
+  }
+
+  /** Freezes all of our processes, while the kernel and the watchdog keep running. */
+  hang(): void {
+    this.world.trace(this, 'fault', () => 'all processes hang');
     this.frozen = true;
   }
 
@@ -263,6 +290,7 @@ export class Machine {
     if (!this.frozen) return;
     this.world.trace(this, 'fault', () => 'machine runs on');
     this.frozen = false;
+    this.kernel.resume();
     this.thawedUs = this.world.nowUs;
     const waiting = this.pauseDraw.shuffled(this.#waiting);
     this.#waiting = [];

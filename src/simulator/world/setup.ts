@@ -12,6 +12,7 @@ import type { NodeSettings } from '../../core/node/settings.ts';
 import type { FenceSetup } from './fence-devices.ts';
 import type { NodeMaintenance } from './maintenance.ts';
 import type { Version } from './versions.ts';
+import type { WitnessSetup } from './witness.ts';
 
 export const nodeNames: readonly [NodeName, NodeName] = [nodeName('node1'), nodeName('node2')];
 
@@ -61,6 +62,8 @@ export interface Setup {
   readonly guardianMarginMs: number;
   /** The fence devices. If there are none, a node takes over without fencing. */
   readonly fencing: FenceSetup | undefined;
+  /** The witness and the watchdog, if the pair has a witness. */
+  readonly witness?: WitnessSetup;
   /** The release that each node runs at the start. */
   readonly versions: readonly [Version, Version];
   readonly messageFormat: 'classic' | 'netstring';

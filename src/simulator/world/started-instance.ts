@@ -35,6 +35,8 @@ export function isUnprotected(
 ): boolean {
   const { world, index, daemon } = machine;
   if (evidence?.kind === 'unprotected') return true;
+  // A suspended machine whose watchdog and kernel stand still is outside the promise of a witness.
+  if (evidence?.kind === 'leaseEnded') return machine.other.kernel.isDelayed;
   const isConfirmation = evidence?.kind === 'peerFenced' || evidence?.kind === 'operator';
   if (isConfirmation && world.fences.isFalselyConfirmedOff(machine.other)) return true;
   if (evidence?.kind !== 'heldHere') return false;
@@ -42,7 +44,9 @@ export function isUnprotected(
     evidence.first === 'unprotected' ||
     // Without fencing, a peer that is out of contact may have taken the group over meanwhile. With fence devices, a
     // silent peer never excuses an overlap.
-    (world.setup.fencing === undefined && daemon?.engine.node.peer.presence !== 'up') ||
+    (world.setup.fencing === undefined &&
+      daemon?.engine.node.lease === undefined &&
+      daemon?.engine.node.peer.presence !== 'up') ||
     world.truth.ofGroup(index, group).some(({ unprotected }) => unprotected) ||
     // The resource may have died as the only running part of its group. Its restart then inherits the flag from its
     // previous run (`last`).

@@ -30,6 +30,7 @@ import { EventQueue, type ScheduledEvent } from './queue.ts';
 import type { Setup } from './setup.ts';
 import { Truth } from './truth.ts';
 import { type Core, ownershipOf, presentCore, type Version } from './versions.ts';
+import { SimWitness } from './witness.ts';
 
 export interface Violation {
   readonly checker: string;
@@ -75,6 +76,7 @@ export class World {
   readonly network: SimNetwork;
   readonly truth = new Truth();
   readonly fences: FenceDevices;
+  readonly witness: SimWitness | undefined;
   readonly adversary: Adversary;
   readonly configurations: Configurations | undefined;
   /** Whether the reference model checks every start in this run. */
@@ -122,6 +124,7 @@ export class World {
     this.machines = [new Machine(this, 0), new Machine(this, 1)];
     this.network = new SimNetwork(this);
     this.fences = new FenceDevices(this);
+    this.witness = options.setup.witness && new SimWitness(this, options.setup.witness);
     this.adversary = new Adversary(this);
     this.#checkers = [...options.checkers];
     this.configurations = options.configurations?.(this);
@@ -130,6 +133,7 @@ export class World {
       for (const checker of this.#checkers) checker.started?.(this, node, instance);
     };
     this.truth.onStopped = (node, instance) => {
+      this.machines[node]!.kernel.setLifetime(instance.written, undefined);
       for (const checker of this.#checkers) checker.stopped?.(this, node, instance);
     };
   }
@@ -241,6 +245,11 @@ export class World {
     for (const checker of this.#checkers) checker.stopOrdered?.(this, machine, group);
   }
 
+  /** Tells the checkers that the watchdog is about to reset this machine. */
+  watchdogFires(machine: Machine): void {
+    for (const checker of this.#checkers) checker.watchdogFires?.(this, machine);
+  }
+
   violate(checker: string, text: string): void {
     if (this.violation !== undefined) return;
     this.violation = { checker, atUs: this.nowUs, text };
@@ -285,6 +294,7 @@ export class World {
         );
       } else if (effect.type === 'exit')
         this.trace(machine, 'exit', () => `${effect.code}${effect.keepHost ? ' keeping the host' : ''}`);
+      else if (effect.type === 'persistLease') this.trace(machine, 'do', () => `persist lease ${effect.content}`);
       else if (effect.type === 'persist') this.trace(machine, 'do', () => `persist ${effect.name} ${effect.content}`);
     }
     // The membership stage and one letter per group. `*` marks a group that was taken over without fencing.

@@ -2,8 +2,10 @@
  * Runs the hand-written mutants of `../mutant-list.ts`. A mutant that names a scenario or a test must be caught by it.
  * Every other mutant is run with simulator seeds until a checker reports a violation.
  */
+
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { witnessSeedsFrom } from '../draw-witness.ts';
 import type { Mutant } from '../mutant-list.ts';
 import { bundleWorker } from './bundle.ts';
 import { replaceCode } from './code-pattern.ts';
@@ -106,10 +108,11 @@ class RightVersion {
   }
 }
 
-function* seedsToTry({ name }: Mutant, { seedsMax, measure }: HandMadeOptions): Generator<number> {
+function* seedsToTry({ name, needsWitness }: Mutant, { seedsMax, measure }: HandMadeOptions): Generator<number> {
   const first = measure ? undefined : firstSeeds[name];
   if (first !== undefined) yield first;
-  for (let seed = 1; seed <= seedsMax; seed++) if (seed !== first) yield seed;
+  const from = needsWitness ? witnessSeedsFrom : 0;
+  for (let seed = from + 1; seed <= from + seedsMax; seed++) if (seed !== first) yield seed;
 }
 
 /** Returns the stored first seeds, updated with those of `verdicts`. */

@@ -1,0 +1,129 @@
+/**
+ * The simulator's checker for pairs with a witness, at every moment of a run. It verifies that:
+ * - a lease which a node declares ended has really ended, and its holder no longer means to run anything;
+ * - only a node that was given the vote fences a lost peer;
+ * - the watchdog does not reset a node that has stopped everything;
+ * - a pair that reports protection by its witness really has the enforcement for it.
+ *
+ * `s2-true-evidence.ts` compares each start with what runs on the peer. The rules that need a known sequence of faults
+ * are checked at the end of a run, in test/sim/witness-trials.ts.
+ */
+import { usPerMs } from '../../core/base/types.ts';
+import { staysRunning } from '../../core/node/groups/maintenance.ts';
+import { protectionOf } from '../../core/node/status/protection.ts';
+import type { CoveragePoint } from '../coverage.ts';
+import { isShared } from '../world/clones.ts';
+import type { Daemon } from '../world/daemon.ts';
+import type { Machine } from '../world/machine.ts';
+import type { World } from '../world/world.ts';
+import type { Checker } from './checker.ts';
+import { areBothMembers } from './contact.ts';
+
+const ofLogCode: Readonly<Record<string, CoveragePoint>> = {
+  'witness-vote-won': 'vote won',
+  'witness-vote-lost': 'vote lost',
+  'witness-vote-ceded': 'vote ceded',
+  'witness-vote-recalled': 'vote recalled',
+  'witness-lost': 'witness unreachable',
+  'lease-ended': 'own lease ended',
+};
+
+/** The agent host feeds the watchdog four times a second. */
+const feedWithinUs = 300_000;
+const stepsBetweenStatusChecks = 50;
+
+export function createLeaseChecker(): Checker {
+  /** The daemons whose last answer from the witness gave them the vote. */
+  const voted = new WeakSet<Daemon>();
+  /** For each machine, the last time at which a resource stopped there, or its daemon asked for an operation. */
+  const busyUs = [0, 0];
+  /** For each machine, since when its daemon has reported a protection that the peer lacks. */
+  const falseSinceUs: (number | undefined)[] = [undefined, undefined];
+  let steps = 0;
+  return {
+    effect(world, daemon, effect) {
+      if (effect.type === 'fence') checkFencing(world, daemon, voted.has(daemon));
+      if (effect.type === 'hostLease' && effect.lease === undefined) world.count('freed from the lease');
+      if (effect.type !== 'log') return;
+      const point = ofLogCode[effect.message.code];
+      if (point !== undefined) world.count(point);
+      if (effect.message.code === 'peer-lease-ended') checkLeaseHasEnded(world, daemon.machine);
+    },
+    stopped(world, node) {
+      busyUs[node] = world.nowUs;
+    },
+    stepped(world, daemon, event) {
+      if (event?.event.type === 'operationResult') busyUs[daemon.machine.index] = world.nowUs;
+      if (event?.event.type === 'witnessAnswer' && event.event.answer.ok) {
+        const { holder } = event.event.answer;
+        if (holder === 'unrecorded') world.count('witness has no record');
+        if (holder === 'self') voted.add(daemon);
+        else if (holder !== 'unrecorded') voted.delete(daemon);
+      }
+      if (world.witness === undefined || ++steps % stepsBetweenStatusChecks !== 0) return;
+      for (const machine of world.machines) {
+        const { index, name, other } = machine;
+        const unenforced = claimsProtection(world, machine) ? unenforcedOn(world, other) : undefined;
+        const sinceUs = unenforced === undefined ? undefined : (falseSinceUs[index] ?? world.nowUs);
+        falseSinceUs[index] = sinceUs;
+        // The news needs a lease message, which comes at least once per deadtime or second.
+        const limitUs = 3 * Math.max(1000, world.longestDeadtimeMs) * usPerMs + world.longestDelayUs;
+        if (sinceUs !== undefined && world.nowUs - sinceUs > limitUs)
+          world.violate('S20', `${name}: reports PROTECTED, but nothing would end ${unenforced} on ${other.name}`);
+      }
+    },
+    watchdogFires(world, machine) {
+      const { host, frozen, thawedUs, index } = machine;
+      world.count(frozen ? 'hung node reset by its watchdog' : 'node reset by its watchdog');
+      const leasing = host?.alive === true ? host.leasing : undefined;
+      if (leasing?.enforcer.lease === undefined || leasing.watchdog.view()?.state !== 'armed' || frozen) return;
+      const isIdle = host!.inventory.size === 0 && !host!.busy;
+      if (isIdle && world.nowUs - Math.max(busyUs[index]!, thawedUs) > feedWithinUs)
+        world.violate('watchdog', `${machine.name}: is reset although it has stopped everything`);
+    },
+  };
+}
+
+/** A false confirmation gives a node a lease that neither the peer nor the witness has granted. */
+function checkLeaseHasEnded(world: World, machine: Machine): void {
+  const { other, name } = machine;
+  if (world.machines.some((each) => world.fences.isFalselyConfirmedOff(each))) return;
+  const leftUs = (other.host?.leasing?.enforcer.lease?.untilUs ?? 0) - other.clock();
+  if (other.host?.alive === true && leftUs > 0)
+    world.violate('lease', `${name}: declares the lease of ${other.name} ended, which lasts another ${leftUs} us`);
+  if (other.daemon?.runs !== true) return;
+  const { node } = other.daemon.engine;
+  const kept = node.groups.find(
+    (group) => group.ownership === 'running' && !group.isShared && !staysRunning(node, group),
+  );
+  if (kept !== undefined)
+    world.violate(
+      'lease',
+      `${name}: declares the lease of ${other.name} ended, which has not begun to stop ${kept.key}`,
+    );
+  if ([...world.truth.all(other.index)].length === 0) world.count('loser had stopped in time');
+}
+
+function checkFencing(world: World, { machine, engine: { node, lease } }: Daemon, wasVoted: boolean): void {
+  const isOrdered = node.fencing.ordered !== undefined || node.fencing.confirmation !== undefined;
+  if (node.lease === undefined || node.peer.presence === 'up' || isOrdered) return;
+  world.count('fenced with the vote');
+  // The answer that wins the vote causes the fencing in the same step, before `wasVoted` shows it.
+  const isHolder = lease.witness.holder === 'self';
+  if (!wasVoted && !isHolder && !lease.record.holdsCession)
+    world.violate('S5', `${machine.name}: fences its peer without the vote`);
+}
+
+function claimsProtection(world: World, { daemon }: Machine): boolean {
+  return areBothMembers(world) && protectionOf(daemon!.engine.node).code === 'protection-witness';
+}
+
+/** Returns a managed resource on the machine that would outlive its lease if all of our processes hung. */
+function unenforcedOn(world: World, { index, kernel, daemon }: Machine): string | undefined {
+  if (kernel.isWatchdogArmed) return undefined;
+  const { node } = daemon!.engine;
+  const isManaged = (key: string): boolean => !node.groups.some((each) => each.key === key && staysRunning(node, each));
+  return [...world.truth.all(index)].find(
+    ({ written, group }) => !kernel.hasLifetime(written) && !isShared(world, group) && isManaged(group),
+  )?.written;
+}

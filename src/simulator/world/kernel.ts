@@ -1,0 +1,150 @@
+/**
+ * The two things on a simulated machine that end a lease without our processes: the watchdog device and the lifetimes
+ * of addresses. Both act as late as core/config/runtime/lease-timing.ts allows, and often exactly that late. Both stand
+ * still while the whole machine is suspended, which is outside the product's promise.
+ */
+import { failure, type Result, success } from '../../core/base/result.ts';
+import { usPerSecond } from '../../core/base/types.ts';
+import type { WatchdogDevice } from '../../io/system/watchdog-device.ts';
+import { Draw } from './draw.ts';
+import type { Machine } from './machine.ts';
+import type { ScheduledEvent } from './queue.ts';
+
+/** A countdown in world time. It is pushed back far more often than it fires, so its event is moved only when due. */
+interface Countdown {
+  dueUs: number;
+  /** The machine has been suspended since the countdown was last set. */
+  isDelayed: boolean;
+  event: ScheduledEvent | undefined;
+  readonly fire: () => void;
+}
+
+/** The key of the watchdog among the countdowns. The other keys are addresses. */
+const watchdogKey = '';
+
+export class Kernel {
+  /** Whether the watchdog's driver is missing, so that the device cannot be opened. */
+  isWatchdogMissing = false;
+  readonly #machine: Machine;
+  readonly #draw: Draw;
+  readonly #countdowns = new Map<string, Countdown>();
+  #watchdogSeconds = 60;
+  #suspendedUs: number | undefined;
+
+  constructor(machine: Machine) {
+    this.#machine = machine;
+    this.#draw = new Draw(machine.world.seed, `kernel of ${machine.name}`);
+  }
+
+  get isWatchdogArmed(): boolean {
+    return this.#countdowns.has(watchdogKey);
+  }
+
+  hasLifetime(written: string): boolean {
+    return this.#countdowns.has(written);
+  }
+
+  /** Whether a suspension of the machine keeps a watchdog or a lifetime from acting in time. */
+  get isDelayed(): boolean {
+    return [...this.#countdowns.values()].some(({ isDelayed }) => isDelayed);
+  }
+
+  /** Opening the device and setting its timeout feed it, as with a real driver. It stays armed if its process dies. */
+  openWatchdog(): Result<WatchdogDevice> {
+    if (this.isWatchdogMissing && !this.isWatchdogArmed) {
+      this.#machine.world.count('watchdog missing');
+      return failure('watchdog-unavailable', { reason: 'ENOENT' });
+    }
+    const feed = (): Result<void> => {
+      const timeoutUs = this.#watchdogSeconds * usPerSecond;
+      this.#set(watchdogKey, timeoutUs, timeoutUs / 10 + 500_000, () => this.#reset());
+      return success(undefined);
+    };
+    feed();
+    return success({
+      noWayOut: false,
+      feed,
+      timeoutSeconds: () => this.#watchdogSeconds,
+      setTimeoutSeconds: (seconds) => {
+        this.#watchdogSeconds = seconds;
+        feed();
+        return success(seconds);
+      },
+      release: () => this.#clear(watchdogKey),
+    });
+  }
+
+  /** Gives an address a lifetime, or makes it permanent. The kernel checks once a second, with a timer that is late. */
+  setLifetime(written: string, seconds: number | undefined): void {
+    if (seconds === undefined) return this.#clear(written);
+    const { world, index } = this.#machine;
+    this.#set(written, seconds * usPerSecond, usPerSecond + (seconds * usPerSecond) / 8, () => {
+      world.count('address removed by the kernel');
+      world.trace(this.#machine, 'kernel', () => `the lifetime of ${written} ends`);
+      world.truth.stop(index, written);
+    });
+  }
+
+  suspend(): void {
+    this.#suspendedUs ??= this.#machine.world.nowUs;
+    for (const countdown of this.#countdowns.values()) countdown.isDelayed = true;
+  }
+
+  resume(): void {
+    const sinceUs = this.#suspendedUs;
+    if (sinceUs === undefined) return;
+    this.#suspendedUs = undefined;
+    for (const [key, countdown] of this.#countdowns) {
+      countdown.dueUs += this.#machine.world.nowUs - sinceUs;
+      this.#watch(key, countdown);
+    }
+  }
+
+  powerLost(): void {
+    this.#suspendedUs = undefined;
+    for (const key of this.#countdowns.keys()) this.#clear(key);
+  }
+
+  #set(key: string, afterUs: number, latestByUs: number, fire: () => void): void {
+    const share = this.#draw.pick([0, 1, this.#draw.fraction()]);
+    const dueUs = this.#machine.world.nowUs + this.#machine.worldUsFor(afterUs + Math.floor(share * latestByUs));
+    const countdown = this.#countdowns.get(key) ?? { dueUs, isDelayed: false, event: undefined, fire };
+    countdown.dueUs = dueUs;
+    countdown.isDelayed = this.#suspendedUs !== undefined;
+    this.#countdowns.set(key, countdown);
+    this.#watch(key, countdown);
+  }
+
+  #watch(key: string, countdown: Countdown): void {
+    const { world } = this.#machine;
+    if (countdown.event !== undefined) {
+      if (countdown.event.atUs <= countdown.dueUs) return;
+      countdown.event.cancelled = true;
+    }
+    countdown.event = world.schedule(countdown.dueUs - world.nowUs, () => {
+      countdown.event = undefined;
+      if (this.#suspendedUs !== undefined) return;
+      if (world.nowUs < countdown.dueUs) return this.#watch(key, countdown);
+      this.#countdowns.delete(key);
+      countdown.fire();
+    });
+  }
+
+  #clear(key: string): void {
+    const event = this.#countdowns.get(key)?.event;
+    if (event !== undefined) event.cancelled = true;
+    this.#countdowns.delete(key);
+  }
+
+  #reset(): void {
+    const machine = this.#machine;
+    const { world, boots } = machine;
+    world.trace(machine, 'kernel', () => 'the watchdog resets the machine');
+    world.watchdogFires(machine);
+    machine.crash();
+    world.schedule(
+      this.#draw.between(...world.setup.witness!.bootUs),
+      () => machine.boots === boots && machine.powerOn(),
+    );
+  }
+}
