@@ -87,7 +87,8 @@ export class FailoverPlanCache {
 function withoutPeer(question: CrmQuestion | undefined, isTwoNode: boolean): CrmQuestion | undefined {
   const [own, peer] = question?.nodes ?? [];
   if (question === undefined || own === undefined || peer === undefined) return undefined;
-  if (!isIdle(own) || !isIdle(peer)) return undefined;
+  // The digest is empty until there is a CIB, and the planner answers no request without one.
+  if (question.configuration === '' || !isIdle(own) || !isIdle(peer)) return undefined;
   // `gone` describes a peer that is offline and needs no fencing, or no more of it.
   const gone: CrmNode = { name: peer.name, state: 'gone', resources: {}, failures: [], attributes: {} };
   return { ...question, quorum: isTwoNode, nodes: [own, gone] };

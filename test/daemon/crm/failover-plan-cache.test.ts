@@ -2,8 +2,9 @@
 import { beforeEach, expect, it } from 'vitest';
 import type { CrmPlan, CrmQuestion } from '../../../src/core/node/crm-plan.ts';
 import { FailoverPlanCache } from '../../../src/daemon/crm/failover-plan-cache.ts';
-import { ask, node } from '../../planner/cluster.ts';
+import { ask as askWithoutCib, node } from '../../planner/cluster.ts';
 
+const ask: typeof askWithoutCib = (...nodes) => ({ ...askWithoutCib(...nodes), configuration: 'digest' });
 let situation: CrmQuestion | undefined;
 let asked: CrmQuestion[];
 let nowMs: number;
@@ -31,6 +32,12 @@ it("returns the cached plan with the ID of the core's request", () => {
   expect(asked).toHaveLength(1);
   expect(cache.acceptPlan(plan)).toBe(true);
   expect(cache.cachedPlanFor(silence)).toEqual({ ...plan, id: 7 });
+});
+
+it('requests nothing before there is a CIB, because the planner would not answer and be killed for it', () => {
+  situation = { ...situation!, configuration: '' };
+  cache.refresh();
+  expect(asked).toEqual([]);
 });
 
 it('has no plan for a different situation', () => {
