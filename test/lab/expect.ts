@@ -34,12 +34,13 @@ export async function eventually<T>(
   question: () => Promise<T> | T,
   pleases: (answer: T) => boolean,
   timeoutMs = waitTimeoutMs,
+  pauseMs = 20,
 ): Promise<T> {
   const giveUpAt = performance.now() + timeoutMs;
   for (;;) {
     const answer = await question();
     if (pleases(answer)) return answer;
     expectTrue(performance.now() < giveUpAt, `${sentence}, within ${timeoutMs} ms`, answer);
-    await sleep(20);
+    await sleep(pauseMs);
   }
 }

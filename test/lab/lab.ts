@@ -54,6 +54,11 @@ export class Lab {
     return found;
   }
 
+  /** Returns the name of the bridge that connects this device of every machine. */
+  bridge(device: string): string {
+    return this.bridges[device]!;
+  }
+
   /** Returns the name of the host with this hardware address, or else the address. */
   nameOf(mac: string | undefined): string {
     if (mac === undefined) return 'nobody';

@@ -40,6 +40,7 @@ import { selfTests } from './self.lab.test.ts';
 import { serviceTests } from './services.lab.test.ts';
 import { storageFencingTests } from './storage-fencing.lab.test.ts';
 import { takeoverTests } from './takeover.lab.test.ts';
+import { selectedWitnessTests } from './witness/witness.lab.test.ts';
 
 const args = process.argv.slice(2);
 const wanted = args.filter((arg) => arg !== '--short');
@@ -80,6 +81,7 @@ const allTests = [
   ...chaosTests,
   ...recorderTests,
   ...secretTests,
+  ...selectedWitnessTests,
 ];
 const tests = (args.includes('--short') ? shortTests : allTests).filter(
   (test) => wanted.length === 0 || wanted.some((part) => test.name.includes(part)),

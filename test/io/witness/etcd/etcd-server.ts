@@ -13,6 +13,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { WitnessConfiguration } from '../../../../src/core/config/runtime/witness.ts';
+import { raiseStartPriority } from '../../../../src/io/system/start-priority.ts';
 import { httpPost } from '../../../../src/io/witness/etcd/http-post.ts';
 import type { WitnessServer } from '../witness-server.ts';
 import { type Authority, createAuthority } from './certificates.ts';
@@ -21,6 +22,10 @@ import { type Authority, createAuthority } from './certificates.ts';
 export const skipsEtcd = process.env['LAB'] !== 'required' && spawnSync('etcd', ['--version']).status !== 0;
 
 export interface EtcdOptions {
+  /** The local address on which it listens, instead of a loopback address. */
+  readonly host?: string;
+  /** Gives the server the highest nice priority, so that the load of the nodes does not reach it. */
+  readonly hasPriority?: boolean;
   readonly members?: number;
   /** TLS with client certificates, and a user who may use only the keys below /pairbeat/. */
   readonly isSecure?: boolean;
@@ -56,7 +61,7 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> 
   const { members: count = 1, isSecure = false, hasDefaults = false } = options;
   const directory = mkdtempSync(join(tmpdir(), 'pairbeat-etcd-'));
   // On an address of its own, no other program takes a port while the server is down.
-  const ip = `127.${randomInt(1, 255)}.${randomInt(256)}.${randomInt(1, 255)}`;
+  const ip = options.host ?? `127.${randomInt(1, 255)}.${randomInt(256)}.${randomInt(1, 255)}`;
   const ports = await freePorts(ip, 2 * count);
   const authority = createAuthority(directory);
   const own = authority.issue('/O=etcd', { ip });
@@ -65,7 +70,7 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> 
   const peerUrls = ports.slice(count).map((port) => `http://${ip}:${port}`);
   const members = peerUrls.map((peerUrl, index) => {
     const address = `${isSecure ? 'https' : 'http'}://${ip}:${ports[index]}`;
-    return memberProcess(address, [
+    return memberProcess(address, options.hasPriority === true, [
       `--name=m${index}`,
       `--data-dir=${join(directory, 'data', String(index))}`,
       `--listen-client-urls=${address}`,
@@ -164,14 +169,15 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> 
   };
 }
 
-function memberProcess(address: string, flags: readonly string[]): EtcdMember {
+function memberProcess(address: string, hasPriority: boolean, flags: readonly string[]): EtcdMember {
   let child: ChildProcess | undefined;
   return {
     address,
     pid: () => child?.pid ?? Number.NaN,
     start() {
       // The kernel ends the server if the test's process is killed.
-      child ??= spawn('setpriv', ['--pdeathsig', 'KILL', 'etcd', ...flags], { stdio: 'ignore' });
+      child ??= spawn('setpriv', ['--pdeathsig', 'KILL', 'etcd', ...flags], { stdio: 'ignore', detached: hasPriority });
+      if (hasPriority && child.pid !== undefined) raiseStartPriority(child.pid);
     },
     async stop() {
       if (child?.kill('SIGKILL')) await once(child, 'exit');

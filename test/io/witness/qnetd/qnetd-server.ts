@@ -7,15 +7,20 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
 import type { WitnessConfiguration } from '../../../../src/core/config/runtime/witness.ts';
+import { raiseStartPriority } from '../../../../src/io/system/start-priority.ts';
 import { makeCertificateRequest } from '../../../../src/io/witness/qnetd/certificate-request.ts';
-import { soon } from '../../../soon.ts';
 import type { WitnessServer } from '../witness-server.ts';
 
 /** With LAB=required, `npm test` installs the server, and its absence fails the tests. */
 export const skipsQnetd = process.env['LAB'] !== 'required' && !existsSync('/usr/bin/corosync-qnetd');
 
 export interface QnetdOptions {
+  /** The local address on which it listens, instead of a loopback address. */
+  readonly host?: string;
+  /** Gives the server the highest nice priority, so that the load of the nodes does not reach it. */
+  readonly hasPriority?: boolean;
   readonly tls?: 'req' | 'off';
   readonly commonName?: string;
   readonly isExpired?: boolean;
@@ -30,6 +35,19 @@ export interface QnetdServer extends WitnessServer {
   /** Returns the output of `corosync-qnetd-tool -l` for one cluster. */
   clients(name: string): string;
   log(): string;
+}
+
+/** Retries a check until it passes. The lab also starts this server, so it cannot use the function of vitest. */
+async function soon(check: () => unknown): Promise<void> {
+  const giveUpAt = performance.now() + 240_000;
+  for (;;) {
+    try {
+      return void (await check());
+    } catch (error) {
+      if (performance.now() > giveUpAt) throw error;
+      await sleep(10);
+    }
+  }
 }
 
 async function freePort(host: string): Promise<number> {
@@ -79,7 +97,7 @@ export async function startQnetd(options: QnetdOptions = {}): Promise<QnetdServe
   const ca = certutil(['-L', '-n', 'QNet CA', '-a']);
 
   // On an address of its own, no other program takes the port while the server is down.
-  const host = `127.${randomInt(1, 255)}.${randomInt(256)}.${randomInt(1, 255)}`;
+  const host = options.host ?? `127.${randomInt(1, 255)}.${randomInt(256)}.${randomInt(1, 255)}`;
   const port = await freePort(host);
   let child: ChildProcess | undefined;
   let log = '';
@@ -126,7 +144,8 @@ export async function startQnetd(options: QnetdOptions = {}): Promise<QnetdServe
     async start() {
       const settings = `nss_db_dir=${directory},lock_file=${join(directory, 'lock')},local_socket_file=${socket}`;
       const words = ['-f', '-l', host, '-p', String(port), '-s', options.tls ?? 'req', '-S', settings];
-      child = spawn('corosync-qnetd', words, { stdio: ['ignore', 'ignore', 'pipe'] });
+      child = spawn('corosync-qnetd', words, { stdio: ['ignore', 'ignore', 'pipe'], detached: options.hasPriority });
+      if (options.hasPriority && child.pid !== undefined) raiseStartPriority(child.pid);
       child.stderr?.on('data', (text) => {
         log += text;
       });
