@@ -175,6 +175,7 @@ if (process.argv[1] === fileURLToPath(import.meta.url)) {
   const withPeers = args.includes('--peers');
   if (file !== undefined) ensureSystemPackages(withPeers ? peerCommands : more);
   if (args.includes('--pacemaker')) ensureSystemPackages(pacemakerCommands);
+  if (args.some((arg) => /^--witness(=|$)/.test(arg))) ensureSystemPackages(witnessCommands);
   if (option === '--with-heartbeat3' || withPeers) withHeartbeat3();
   ensureBuild();
   if (file !== undefined) runProgram(file, args);

@@ -3,7 +3,7 @@
  * and watches the client. A contender object lives as long as its lab.
  */
 import type { Host } from '../lab/host.ts';
-import type { Lab } from '../lab/lab.ts';
+import type { Lab, LabOptions } from '../lab/lab.ts';
 
 /** The address that is moved, on the service network of the seed configuration. */
 export const sharedAddress = '192.168.1.100';
@@ -25,11 +25,17 @@ export interface Contender {
   readonly takeBack?: (lab: Lab) => Promise<void>;
   /** Resolves when both nodes have seen each other and are idle. */
   readonly settled: (lab: Lab) => Promise<void>;
+  /** Returns whether the host says PROTECTED. It is present if that is part of the result. */
+  readonly isProtected?: (host: Host) => Promise<boolean>;
+  /** Ends what the contender has started outside the hosts. */
+  readonly close?: () => Promise<void>;
 }
 
 export interface ContenderFactory {
   readonly name: string;
   /** Returns the reason why the product cannot run here, if any. */
   readonly unavailable: (timers: Timers) => string | undefined;
-  readonly create: (lab: Lab, timers: Timers) => Contender;
+  /** The hosts and networks, if those of the seed configuration are not enough. */
+  readonly labOptions?: LabOptions;
+  readonly create: (lab: Lab, timers: Timers) => Contender | Promise<Contender>;
 }

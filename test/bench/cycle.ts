@@ -21,6 +21,8 @@ export interface Sample {
   readonly strayed: boolean;
   /** The longest stall of the probe itself, despite its higher priority. */
   readonly stallMs: number;
+  /** Whether the survivor said PROTECTED just before a crash, if the contender tells. */
+  readonly wasProtected?: boolean | undefined;
 }
 
 export interface Standing {
@@ -58,8 +60,8 @@ export class Bench {
 
   /** Opens the benchmark. `restMs` is the pause between a start of the pair and the next event. */
   static async open(factory: ContenderFactory, timers: Timers, { restMs = 0, isWatched = true } = {}): Promise<Bench> {
-    const lab = await createLab();
-    const contender = factory.create(lab, timers);
+    const lab = await createLab(factory.labOptions);
+    const contender = await factory.create(lab, timers);
     const probe = await lab.probe(sharedAddress);
     const observer = isWatched ? await lab.observe(sharedAddress) : undefined;
     const bench = new Bench(lab, contender, timers, restMs, probe, observer);
@@ -84,19 +86,21 @@ export class Bench {
     return { moves: periods.length - 1, longestMs: round(outage.ms), stallMs };
   }
 
-  close(): Promise<void> {
-    return this.lab.close();
+  async close(): Promise<void> {
+    await this.contender.close?.();
+    await this.lab.close();
   }
 
   private async crashCycle(): Promise<Sample[]> {
     const node1 = this.lab.host('node1');
     await this.anyMoment();
+    const wasProtected = await this.contender.isProtected?.(this.lab.host('node2'));
     const atUs = node1.crash();
     await this.probe.steady({ owner: 'node2', timeoutMs: this.patienceMs() });
     const crash = await this.sample('crash', atUs);
     await sleep(this.timers.keepaliveMs * 2);
     await node1.boot();
-    return [crash, await this.failback()];
+    return [{ ...crash, wasProtected }, await this.failback()];
   }
 
   private async stopCycle(): Promise<Sample[]> {

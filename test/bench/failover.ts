@@ -4,7 +4,7 @@
  * them equally.
  */
 import { resolve } from 'node:path';
-import { Command } from 'commander';
+import { Command, Option } from 'commander';
 import { enterLab } from '../lab/enter.ts';
 import { loadAverage } from '../lab/probe.ts';
 import type { ContenderFactory, Timers } from './contender.ts';
@@ -14,6 +14,7 @@ import { keepalived } from './keepalived.ts';
 import { pacemaker } from './pacemaker.ts';
 import { pairbeat, pairbeatBuild } from './pairbeat.ts';
 import { pairbeatCrm, pairbeatCrmBuild } from './pairbeat-crm.ts';
+import { witnessContenders } from './pairbeat-witness.ts';
 import { formatTable, summarize } from './statistics.ts';
 
 interface Options {
@@ -27,6 +28,7 @@ interface Options {
   readonly peers?: boolean;
   readonly crm?: boolean;
   readonly pacemaker?: boolean;
+  readonly witness?: boolean;
   readonly json?: boolean;
 }
 
@@ -41,6 +43,8 @@ interface Row {
   readonly strayed: number;
   /** The longest stall of the machine in any of the runs. */
   readonly stallMs: number;
+  /** With a witness: the runs in which the survivor said PROTECTED just before the crash. */
+  readonly protectedRuns?: number;
 }
 
 const program = new Command('bench:failover')
@@ -54,6 +58,15 @@ const program = new Command('bench:failover')
   .option('--peers', 'measure heartbeat 3.0.6 and keepalived in the same run')
   .option('--crm', 'measure crm mode in the same run')
   .option('--pacemaker', 'measure Pacemaker and Corosync in the same run')
+  .addOption(
+    new Option(
+      '--witness',
+      'measure a pair with etcd and one with qnetd instead; by default a crash at 100/1000',
+    ).implies({
+      timers: ['100/1000'],
+      events: ['crash'],
+    }),
+  )
   .option('--only <product...>', 'only these products')
   .option('--json', 'one JSON document instead of a table');
 
@@ -88,13 +101,15 @@ async function measure(timers: Timers, options: Options): Promise<Row[]> {
 }
 
 function chosen(options: Options): ContenderFactory[] {
-  const { only, crm = false, peers = false, pacemaker: withPacemaker = false } = options;
+  const { only, crm = false, peers = false, pacemaker: withPacemaker = false, witness = false } = options;
   const hasBaseline = options.baseline !== undefined;
   const baselineBin = resolve(options.baseline ?? '', 'bin');
   const all: ReadonlyArray<readonly [ContenderFactory, boolean]> = [
-    [pairbeat, true],
+    [pairbeat, !witness],
     [pairbeatBuild('baseline', baselineBin), hasBaseline],
-    [pairbeatCrm, crm],
+    [pairbeatCrm, crm && !witness],
+    ...witnessContenders('haresources').map((factory) => [factory, witness] as const),
+    ...witnessContenders('crm').map((factory) => [factory, witness && crm] as const),
     [pairbeatCrmBuild('baseline-crm', baselineBin), hasBaseline && crm],
     [keepalived, peers],
     [heartbeat3, peers],
@@ -111,13 +126,28 @@ function rowsOf(bench: Bench, samples: readonly Sample[], timers: Timers): Row[]
     const outagesMs = counted.map((sample) => sample.outageMs);
     const strayed = own.length - counted.length;
     const stallMs = Math.max(...own.map((sample) => sample.stallMs));
+    const protection = counted.some(({ wasProtected }) => wasProtected !== undefined)
+      ? { protectedRuns: counted.filter(({ wasProtected }) => wasProtected).length }
+      : {};
     return counted.length === 0
       ? []
-      : [{ product: bench.contender.name, ...timers, event, outagesMs, doubleOwnerMs, strayed, stallMs }];
+      : [
+          {
+            product: bench.contender.name,
+            ...timers,
+            event,
+            outagesMs,
+            doubleOwnerMs,
+            strayed,
+            stallMs,
+            ...protection,
+          },
+        ];
   });
 }
 
 function printTable(rows: readonly Row[]): void {
+  const showsProtection = rows.some(({ protectedRuns }) => protectedRuns !== undefined);
   const cells = rows.map((row) => {
     const { runs, medianMs, minMs, maxMs } = summarize(row.outagesMs);
     const figures = [
@@ -129,6 +159,7 @@ function printTable(rows: readonly Row[]): void {
       row.doubleOwnerMs.toFixed(0),
       row.stallMs.toFixed(0),
       shareOfKeepalived(row, rows),
+      ...(showsProtection ? [row.protectedRuns ?? ''] : []),
     ];
     return [row.product, row.event, `${row.keepaliveMs}/${row.deadtimeMs}`, ...figures.map(String)];
   });
@@ -144,6 +175,7 @@ function printTable(rows: readonly Row[]): void {
     'two owners ms',
     'machine stall ms',
     'of keepalived',
+    ...(showsProtection ? ['runs PROTECTED before'] : []),
   ];
   console.log(formatTable(header, cells, 3));
 }

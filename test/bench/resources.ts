@@ -81,7 +81,7 @@ const pairbeat: Product = {
 const pacemaker: Product = {
   name: 'pacemaker',
   async start(lab) {
-    const contender = realPacemaker.create(lab, timers);
+    const contender = await realPacemaker.create(lab, timers);
     for (const host of lab.hosts) await contender.start(host);
     await contender.settled(lab);
   },
