@@ -1,10 +1,19 @@
 /** Tests how the events of `npm run test:week` are drawn. */
 import { expect, it } from 'vitest';
-import { drawEvents, roundLength, shortWeek } from './draw.ts';
-import { describeEvent, devices, handicaps, losses, programs, scopes, type WeekEvent } from './events.ts';
+import { drawEvents, roundLength, shortWeek, witnessRoundLength } from './draw.ts';
+import {
+  describeEvent,
+  devices,
+  handicaps,
+  losses,
+  programs,
+  scopes,
+  type WeekEvent,
+  witnessFaults,
+} from './events.ts';
 
-function draw(seed: number, count: number): WeekEvent[] {
-  const events = drawEvents(seed);
+function draw(seed: number, count: number, hasWitness = false): WeekEvent[] {
+  const events = drawEvents(seed, hasWitness);
   return Array.from({ length: count }, () => events.next().value);
 }
 
@@ -33,6 +42,13 @@ it('has the main kinds of events in the short run', () => {
     ...[/\(cluster\): split/, /\): (stop|restart) on the primary/],
   ];
   expect(wanted.filter((pattern) => !pattern.test(text))).toEqual([]);
+});
+
+it('has every fault of the witness in the first round, but only if the pair has one', () => {
+  const faultsIn = (events: WeekEvent[]) =>
+    new Set(events.flatMap((event) => (event.kind === 'witness' ? [event.fault] : [])));
+  expect(faultsIn(draw(1, witnessRoundLength, true))).toEqual(new Set(witnessFaults));
+  expect(faultsIn(draw(1, 500))).toEqual(new Set());
 });
 
 it('combines faults in a long week', () => {

@@ -17,6 +17,7 @@ import {
   scopes,
   type WeekEvent,
   type Work,
+  witnessFaults,
 } from './events.ts';
 import { timing } from './timing.ts';
 
@@ -82,16 +83,25 @@ const deck: readonly Card[] = [
   (random) => ({ kind: 'maintenance', scope: pick(random, scopes), work: 'stop', endsEarly: true }),
 ];
 
+const witnessDeck: readonly Card[] = [
+  ...deck,
+  ...[...witnessFaults, 'cut' as const].map(
+    (fault): Card =>
+      () => ({ kind: 'witness', fault }),
+  ),
+];
+
 export const roundLength: number = deck.length;
+export const witnessRoundLength: number = witnessDeck.length;
 
 /** The run of `--short`. Its seed has the main kinds of events early. */
 export const shortWeek = { seed: 445, events: 18 } as const;
 
 /** A longer week of the same seed begins with the same events. */
-export function* drawEvents(seed: number): Generator<WeekEvent, never> {
+export function* drawEvents(seed: number, hasWitness = false): Generator<WeekEvent, never> {
   const random = createRandom(seed);
   for (;;) {
-    const cards = [...deck];
+    const cards = [...(hasWitness ? witnessDeck : deck)];
     while (cards.length > 0) {
       const [card] = cards.splice(randomBetween(random, 0, cards.length - 1), 1);
       yield complete(random, card!(random));
@@ -110,7 +120,9 @@ function complete(random: RandomState, happening: Happening): WeekEvent {
   const isAccident = happening.kind === 'loss' || happening.kind === 'accident';
   // With a pulled cable and a second link lost, the event would be a split without a fence device.
   const isCable = happening.kind === 'accident' && happening.accident === 'pulled-cable';
-  const mayHaveHandicap = !(isCable && handicap.endsWith('eth1'));
+  // `witness add` and `remove` must write files.
+  const needsDisk = happening.kind === 'witness' && happening.fault === 'replace';
+  const mayHaveHandicap = !(isCable && handicap.endsWith('eth1')) && !(needsDisk && handicap === 'full-disk');
   return {
     ...happening,
     target,

@@ -29,7 +29,12 @@ export type Work = 'stop' | 'restart' | 'reboot' | 'split' | 'stop-by-hand' | Pr
 
 export type AgentAction = 'start' | 'stop' | 'promote' | 'demote';
 
+/** `cut` separates the witness from the target only. `replace` is `witness remove` and then `witness add`. */
+export const witnessFaults = ['restart', 'freeze', 'lose-state', 'cut', 'replace'] as const;
+export type WitnessFault = (typeof witnessFaults)[number];
+
 export type Happening =
+  | { readonly kind: 'witness'; readonly fault: WitnessFault }
   | { readonly kind: 'action'; readonly action: Action }
   | {
       readonly kind: 'loss';
@@ -78,6 +83,8 @@ export function describeEvent(event: WeekEvent): string {
 
 function describeHappening(event: Happening, where: string): string {
   switch (event.kind) {
+    case 'witness':
+      return `witness: ${event.fault}${event.fault === 'cut' || event.fault === 'replace' ? ` ${where}` : ''}`;
     case 'action':
       return `action: ${event.action} ${where}`;
     case 'loss':

@@ -4,12 +4,14 @@ import { resolve } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { enterHosts } from '../hosts/enter.ts';
 import type { Site } from '../hosts/site.ts';
-import { drawEvents, roundLength, shortWeek } from './draw.ts';
+import { type WitnessKind, witnessKinds } from '../lab/witness/server.ts';
+import { drawEvents, roundLength, shortWeek, witnessRoundLength } from './draw.ts';
 import { describeEvent, type WeekEvent } from './events.ts';
 import type { Violation } from './judge.ts';
 import { Overdue, Pair } from './pair.ts';
 import { recoveryBound, timing } from './timing.ts';
 import { runEvent, type Verdict } from './week.ts';
+import { startWeekWitness } from './witness.ts';
 
 interface Options {
   readonly seed: number;
@@ -18,6 +20,7 @@ interface Options {
   readonly only?: RegExp;
   readonly bound: number;
   readonly trialEvery: number;
+  readonly witness?: WitnessKind;
   readonly package?: string;
   readonly keep?: string;
   readonly list?: true;
@@ -33,6 +36,11 @@ const options = new Command('npm run test:week --')
   .option('--seed <number>', 'the seed from which the events are drawn', wholeNumber, 1)
   .option('--events <count>', 'how many events to run', wholeNumber, roundLength)
   .addOption(new Option('--short', 'the short run of the whole test suite').implies({ ...shortWeek, trialEvery: 3 }))
+  .addOption(
+    new Option('--witness <kind>', 'give the pair a witness, and add its faults to the events')
+      .choices(witnessKinds)
+      .implies({ events: witnessRoundLength }),
+  )
   .option('--first <number>', 'begin with this event of the seed', wholeNumber, 1)
   .option('--only <pattern>', 'skip events whose description does not match this regular expression', pattern)
   .option('--bound <seconds>', 'how long to wait for the service', wholeNumber, recoveryBound(timing) / 1000)
@@ -60,7 +68,7 @@ function pattern(text: string): RegExp {
 
 function chooseEvents(): Map<number, WeekEvent> {
   const chosen = new Map<number, WeekEvent>();
-  const events = drawEvents(options.seed);
+  const events = drawEvents(options.seed, options.witness !== undefined);
   for (let number = 1; chosen.size < options.events && number <= searchedEventsMax; number++) {
     const event = events.next().value;
     if (number >= options.first && (options.only?.test(describeEvent(event)) ?? true)) chosen.set(number, event);
@@ -102,7 +110,8 @@ async function runWeek(site: Site): Promise<number> {
   say(
     `Seed ${options.seed}, ${chosen.size} events, ${site.packageFile}. Service must return within ${options.bound} s.`,
   );
-  const pair = new Pair(site, options.bound * 1000);
+  const witness = options.witness && (await startWeekWitness(site, options.witness));
+  const pair = new Pair(site, options.bound * 1000, witness);
   const verdicts: Verdict[] = [];
   const outsideEvents = await judgeStage(pair, 'the start of the pair', () => pair.start());
   let isHealthy = outsideEvents.length === 0;
@@ -114,6 +123,7 @@ async function runWeek(site: Site): Promise<number> {
     isHealthy = verdict.hasRecovered;
   }
   if (isHealthy) outsideEvents.push(...(await judgeStage(pair, 'the end', () => pair.settle(lastIdleWindowMs))));
+  await witness?.server.close();
 
   const passed = verdicts.filter(({ violations }) => violations.length === 0).length;
   const failed = verdicts.length - passed + (outsideEvents.length > 0 ? 1 : 0);

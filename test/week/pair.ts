@@ -6,6 +6,7 @@ import { ask } from '../../src/client/connection.ts';
 import { projectRoot, within } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
+import type { WitnessServer } from '../io/witness/witness-server.ts';
 import { type Claim, claimOf, findFalseAlarm, findFalseClaim } from './claims.ts';
 import { type Committed, firstConfiguration, haCf, pairbeatConf } from './configuration.ts';
 import { type Counters, idleWindowMs, missingIdleness } from './idle.ts';
@@ -31,6 +32,15 @@ export interface Command {
   readonly input?: string;
 }
 
+export interface WeekWitness {
+  readonly server: WitnessServer;
+  /** The hosts have no ssh, so each command changes one node. */
+  readonly add: Command;
+  readonly remove: Command;
+  readonly cutFrom: (host: Host) => Promise<void>;
+  readonly reconnect: () => Promise<void>;
+}
+
 /** Copies of the log and of standard error go to /mnt/shared, which survives a full disk. systemd reports each exit. */
 const unitAdditions = `[Service]
 StandardError=append:/var/log/observed/stderr
@@ -48,9 +58,11 @@ export class Pair {
   /** Each failed attempt of a command that was then repeated. */
   refusals: string[] = [];
   readonly boundMs: number;
+  readonly witness: WeekWitness | undefined;
   readonly #poweredAtMs = new Map<Host, number>();
 
-  constructor(site: Site, boundMs: number) {
+  constructor(site: Site, boundMs: number, witness?: WeekWitness) {
+    this.witness = witness;
     this.site = site;
     this.boundMs = boundMs;
     this.observer = new Observer(site);
@@ -72,6 +84,8 @@ export class Pair {
     });
     await this.until(() => this.missingMember());
     await this.until(() => this.attempt(site.hosts[0], load(firstConfiguration)));
+    const { witness } = this;
+    if (witness !== undefined) for (const host of site.hosts) await this.until(() => this.attempt(host, witness.add));
     await this.settle();
     // Otherwise a pair that always warns would pass every later check of its claims.
     const findWarning = async (): Promise<string | undefined> => {
@@ -114,6 +128,19 @@ export class Pair {
       if (!status.ok) return `the daemon on ${host.name} does not answer`;
       const members = status.value.nodes.filter((node) => node.status === 'active');
       if (members.length < 2) return `${host.name} has not joined its peer`;
+    }
+    return undefined;
+  }
+
+  /** If the pair has a witness, asks the daemons whether they use it and reach it. */
+  async missingWitness(): Promise<string | undefined> {
+    if (this.witness === undefined) return undefined;
+    for (const host of this.site.hosts) {
+      const status = await ask(host.path('/run/heartbeat'), 'status', {});
+      const report = status.ok ? status.value.witness : undefined;
+      if (report?.nodes.every(({ bound }) => bound) !== true)
+        return `${host.name} does not say that both nodes use the witness`;
+      if (report.reachable !== true) return `${host.name} does not reach the witness`;
     }
     return undefined;
   }
@@ -167,7 +194,9 @@ export class Pair {
       const rest = state === undefined ? missingRest() : undefined;
       check = rest === undefined ? 'service' : 'idle';
       // The daemons are asked last, because the question costs them processor time.
-      return state ?? rest ?? (await this.missingService()) ?? (await this.missingMember());
+      return (
+        state ?? rest ?? (await this.missingService()) ?? (await this.missingMember()) ?? (await this.missingWitness())
+      );
     };
     await this.until(missingAnything, () => check);
   }

@@ -22,6 +22,8 @@ export async function play(scene: Scene, event: WeekEvent): Promise<void> {
   // Commands are typed on the target, unless its disk is full.
   const terminal = event.handicap === 'full-disk' ? scene.other : scene.target;
   switch (event.kind) {
+    case 'witness':
+      return troubleWitness(scene, event);
     case 'action':
       return act(scene, event.action, terminal, event.handicap === 'full-disk');
     case 'loss':
@@ -171,6 +173,32 @@ async function lose(scene: Scene, { loss, device, onSurvivor }: Of<'loss'>): Pro
   }
   await scene.expect(() => (loss !== 'hang' || scene.wentDown(target) ? undefined : `${target.name} is not fenced`));
   await scene.expectService();
+}
+
+/** No fault of the witness alone may move the service. */
+async function troubleWitness(scene: Scene, { fault }: Of<'witness'>): Promise<void> {
+  const { pair, target, other } = scene;
+  const { server, add, remove, cutFrom, reconnect } = pair.witness!;
+  if (fault === 'restart') await server.stop().then(server.start);
+  if (fault === 'lose-state') await server.wipe();
+  if (fault === 'freeze') {
+    scene.repairLater(server.thaw);
+    await server.freeze();
+  }
+  if (fault === 'cut') {
+    scene.repairLater(reconnect);
+    await cutFrom(target);
+  }
+  if (fault === 'replace') {
+    let isAdded = false;
+    scene.afterReturn(async () => {
+      if (!isAdded) for (const host of [target, other]) await pair.until(() => pair.attempt(host, add));
+    });
+    for (const command of [remove, add]) for (const host of [target, other]) await scene.type(host, command);
+    isAdded = true;
+  }
+  await sleep(timing.witnessNoticed);
+  await scene.expectService(scene.hostIn('primary'));
 }
 
 function confirmOff(host: Host): Command {

@@ -10,6 +10,8 @@ export const timing = {
   monitorInterval: 2000,
   operationTimeout: 6000,
   failureTimeout: 10_000,
+  /** A node needs one poll and three failed requests to notice that the witness is gone. This leaves some room. */
+  witnessNoticed: 10_000,
 } as const;
 
 export type Timing = { readonly [name in keyof typeof timing]: number };
