@@ -181,7 +181,6 @@ export const witnessPoints = [
   'start refused without a lease',
   'address removed by the kernel',
   'address made permanent',
-  'address added again after a short hang',
   'watchdog missing',
   'node reset by its watchdog',
   'hung node reset by its watchdog',

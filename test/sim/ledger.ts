@@ -453,4 +453,9 @@ export const ledger: readonly LedgerEntry[] = [
     test: 'test/core/node/crm/manager.test.ts',
     named: 'probes a resource that has run since before an earlier agent host died, and does not stop it (S10)',
   },
+  {
+    what: 'a fence attempt that the end of the lease had overtaken was not cancelled, and reset the peer after its return',
+    found: 'simulator',
+    seed: 100000023,
+  },
 ];

@@ -5,8 +5,6 @@
 import type { LeaseTerms } from './terms.ts';
 
 export const leaseFile = 'lease.json';
-/** A daemon reads the previous copy of a damaged file. So each record is written twice, or that copy could lack a promise. */
-export const leaseFileWrites = 2;
 
 export interface LeaseRecord {
   /**

@@ -10,7 +10,7 @@
 
 import { success } from '../../core/base/result.ts';
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
-import { leaseFile, leaseFileWrites } from '../../core/lease/record.ts';
+import { leaseFile } from '../../core/lease/record.ts';
 import { sendToAgentHost } from './agent-host-effects.ts';
 import type { DeferredEffects } from './deferred-effects.ts';
 import type { DriverPorts } from './driver-ports.ts';
@@ -142,9 +142,7 @@ export class EffectExecutor {
 
   async #persistLease({ content }: EffectOf<'persistLease'>): Promise<void> {
     const { ports, feed } = this.#parts;
-    let saved = await ports.records.save(leaseFile, content);
-    for (let writes = 1; saved.ok && writes < leaseFileWrites; writes++)
-      saved = await ports.records.save(leaseFile, content);
+    const saved = await ports.records.save(leaseFile, content);
     if (!saved.ok) ports.log.write('error', saved.problem);
     feed({ to: 'lease', event: { type: 'recordPersisted', nowUs: ports.clock.nowUs(), ok: saved.ok } });
   }

@@ -20,10 +20,12 @@ export function createHonestStatusChecker(): Checker {
   /** For each node, the time since which its peer has had no fence device. The node needs some time to learn that. */
   const lacksSinceUs = new Map<number, number>();
   return {
-    stepped(world, daemon) {
+    stepped(world, daemon, event) {
       if (++steps % every !== 0 || world.violation !== undefined) return;
       const { machine, engine } = daemon;
       const { node } = engine;
+      // A daemon learns the deadtime of a restart in place before it boots, and has no status yet.
+      if (event?.event.type === 'reconfigure' && machine.lastBooted !== daemon) return;
       // Only the present release is checked; a simulated node may also run the previous one.
       if (daemon.core === presentCore && protectionOf(node).state === 'PROTECTED') {
         const why = node.options.fencing === undefined ? 'without fence devices' : 'without contact to its peer';

@@ -65,18 +65,18 @@ function predecessorOf({ machine, engine: { node }, restart }: Daemon): Predeces
 
 /**
  * Builds the event that reports the carrier of the device that has the service addresses. `isOut` means that its cable
- * is unplugged. Only the carrier is simulated, so the event's other findings (`missing`, `cutOff`) are always empty.
+ * is unplugged. `missing` has only the addresses that have ended with a lease, and `cutOff` is always empty.
  */
 export function cableEvent(machine: Machine, isOut: boolean): NodeEvent {
   const crm = machine.files.daemonSettings?.[machine.index]?.crm;
   const withAddress = machine.files.groups.filter(
     ({ key, resources }) => resources.some(isAddressResource) || crmResource(crm, key)?.watchedAddress !== undefined,
   );
-  const groups = withAddress.map(({ key }) => ({
+  const groups = withAddress.map(({ key, resources }) => ({
     key,
     device: 'eth9',
     cable: isOut ? ('lost' as const) : ('connected' as const),
-    missing: [],
+    missing: resources.flatMap(({ written }, index) => (machine.kernel.missing.has(written) ? [index] : [])),
   }));
   return { type: 'network', nowUs: machine.clock(), reachability: { groups, cutOff: [] } };
 }

@@ -12,7 +12,7 @@
 import type { LinkId } from '../../core/base/types.ts';
 import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { HostLease } from '../../core/lease/host-lease.ts';
-import { leaseFile, leaseFileWrites } from '../../core/lease/record.ts';
+import { leaseFile } from '../../core/lease/record.ts';
 import type { NodeCommand } from '../../core/node/events.ts';
 import type { StoredRecords } from '../../daemon/state/records.ts';
 import type { GuardianCredentials, HostHello, InventoryEntry, OperationResult } from '../../ports/agents.ts';
@@ -130,7 +130,8 @@ export class Daemon {
   /** Reports the carrier of the client network to the core. The previous release does not watch the carrier. */
   reportCarrier(): void {
     const { machine } = this;
-    const isOut = machine.world.network.unplugged[machine.index];
+    // With a witness, the same event also names the addresses that have ended with a lease.
+    const isOut = machine.world.network.unplugged[machine.index] ?? (machine.world.witness && false);
     if (isOut !== undefined && machine.version === 'present')
       this.feed({ to: 'node', event: cableEvent(machine, isOut) });
   }
@@ -422,7 +423,11 @@ export class Daemon {
           ),
         );
       case 'persistLease':
-        return this.#persistLease(effect.content, leaseFileWrites);
+        return machine.disk.save(leaseFile, effect.content, (ok) =>
+          this.deliver('disk', () =>
+            this.feed({ to: 'lease', event: { type: 'recordPersisted', nowUs: machine.clock(), ok } }),
+          ),
+        );
       case 'hostLease':
         this.leaseOrder = { lease: effect.lease };
         return machine.host?.leasing?.order(effect.lease);
@@ -431,16 +436,6 @@ export class Daemon {
       case 'rejoin':
         return this.#rejoin(effect.atLeast);
     }
-  }
-
-  #persistLease(content: string, writes: number): void {
-    const { machine } = this;
-    machine.disk.save(leaseFile, content, (ok) =>
-      this.deliver('disk', () => {
-        if (ok && writes > 1) this.#persistLease(content, writes - 1);
-        else this.feed({ to: 'lease', event: { type: 'recordPersisted', nowUs: machine.clock(), ok } });
-      }),
-    );
   }
 
   #askWitness({ id, request, timeoutMs }: Extract<EngineEffect, { type: 'askWitness' }>): void {

@@ -106,7 +106,6 @@ export class HostLeasing {
     let nextUs = Number.POSITIVE_INFINITY;
     this.#areLimited = this.#lease?.limitsAddresses === true;
     for (const [written, entry] of this.#host.inventory) {
-      if (this.#hasRunOut(entry, nowUs)) this.#addAgain(written);
       if (!canKernelEnd(entry.resource) || world.truth.find(index, written) === undefined) continue;
       if (this.#isLimited(entry)) nextUs = Math.min(nextUs, this.#limit(written, this.#lease!.untilUs, nowUs));
       else if (kernel.hasLifetime(written)) {
@@ -119,28 +118,13 @@ export class HostLeasing {
       this.#cancelTimer = this.#after(Math.max(0, nextUs - nowUs) + 2000, () => this.#pass());
   }
 
-  /** Returns whether the kernel has removed a running address during a hang that the lease has outlasted. */
-  #hasRunOut(entry: InventoryEntry, nowUs: number): boolean {
-    const { world, index } = this.#machine;
-    const { written } = entry.resource;
-    const isGone =
-      (this.#endsUs.get(written) ?? Number.POSITIVE_INFINITY) <= nowUs && !world.truth.find(index, written);
-    return isGone && entry.state === 'running' && this.#isLimited(entry) && this.mayAdd(entry);
-  }
-
-  #addAgain(written: string): void {
-    const { world, index } = this.#machine;
-    world.count('address added again after a short hang');
-    world.truth.start(index, world.truth.last(index, written)!);
-  }
-
   /** Renews or removes one address, and returns when it needs its next step. */
   #limit(written: string, untilUs: number, nowUs: number): number {
-    const { world, index, kernel } = this.#machine;
+    const { kernel } = this.#machine;
     let endsUs = (kernel.hasLifetime(written) ? this.#endsUs.get(written) : undefined) ?? Number.POSITIVE_INFINITY;
     const step = lifetimeStep(endsUs, untilUs, nowUs);
     if (step === 'remove') {
-      if (this.enforcer.hasServed) world.truth.stop(index, written);
+      if (this.enforcer.hasServed) kernel.removeAddress(written);
       else this.#areLimited = false;
       return Number.POSITIVE_INFINITY;
     }

@@ -25,6 +25,8 @@ const watchdogKey = '';
 export class Kernel {
   /** Whether the watchdog's driver is missing, so that the device cannot be opened. */
   isWatchdogMissing = false;
+  /** The addresses that have ended with a lease, and have not been added since. */
+  readonly missing = new Set<string>();
   readonly #machine: Machine;
   readonly #draw: Draw;
   readonly #countdowns = new Map<string, Countdown>();
@@ -77,12 +79,28 @@ export class Kernel {
   /** Gives an address a lifetime, or makes it permanent. The kernel checks once a second, with a timer that is late. */
   setLifetime(written: string, seconds: number | undefined): void {
     if (seconds === undefined) return this.#clear(written);
-    const { world, index } = this.#machine;
+    const { world } = this.#machine;
     this.#set(written, seconds * usPerSecond, usPerSecond + (seconds * usPerSecond) / 8, () => {
       world.count('address removed by the kernel');
       world.trace(this.#machine, 'kernel', () => `the lifetime of ${written} ends`);
-      world.truth.stop(index, written);
+      this.removeAddress(written);
     });
+  }
+
+  /** Removes an address without an agent. The daemon learns of it from the kernel. */
+  removeAddress(written: string): void {
+    this.#machine.world.truth.stop(this.#machine.index, written);
+    this.missing.add(written);
+    this.#notify();
+  }
+
+  addressAdded(written: string): void {
+    if (this.missing.delete(written)) this.#notify();
+  }
+
+  #notify(): void {
+    const { world, daemon } = this.#machine;
+    world.schedule(100, () => daemon?.deliver('control', () => daemon.reportCarrier()));
   }
 
   suspend(): void {
@@ -101,6 +119,7 @@ export class Kernel {
   }
 
   powerLost(): void {
+    this.missing.clear();
     this.#suspendedUs = undefined;
     for (const key of this.#countdowns.keys()) this.#clear(key);
   }

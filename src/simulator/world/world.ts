@@ -130,6 +130,7 @@ export class World {
     this.configurations = options.configurations?.(this);
     if (this.configurations !== undefined) this.#checkers.push(this.configurations);
     this.truth.onStarted = (node, instance) => {
+      this.machines[node]!.kernel.addressAdded(instance.written);
       for (const checker of this.#checkers) checker.started?.(this, node, instance);
     };
     this.truth.onStopped = (node, instance) => {

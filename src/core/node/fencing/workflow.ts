@@ -86,7 +86,9 @@ export function resetFencing(state: NodeState): void {
   fencing.contradictedUs = undefined;
   const phase = fencePhaseOf(fencing);
   if (phase === 'idle') return;
-  if (phase === 'attempting') cancelAttempt(state);
+  // The end of the peer's lease may have overtaken an attempt that is still running.
+  const isOvertaken = state.lease !== undefined && fencing.attempt?.requestId === fencing.requestId;
+  if (phase === 'attempting' || (isOvertaken && state.nowUs < fencing.attempt!.limitUs)) cancelAttempt(state);
   step(state, { type: 'notNeeded' });
   fencing.unrecorded = undefined;
   fencing.proof = undefined;
