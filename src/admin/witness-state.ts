@@ -6,5 +6,6 @@ export const peerOf = ({ nodes }: StatusReport): NodeReport | undefined => nodes
 /** Returns whether both nodes are bound to a lease, and either would get the vote if the other failed now. */
 export function isWitnessInEffect({ witness }: StatusReport): boolean {
   if (witness === undefined || witness.cededBy !== undefined || witness.voteHolder !== undefined) return false;
-  return witness.nodes.every(({ bound, reachesWitness }) => bound && reachesWitness === true);
+  // A node that is giving up its lease is still bound, but no longer names an enforcement.
+  return witness.nodes.every(({ enforcement, reachesWitness }) => enforcement !== undefined && reachesWitness === true);
 }

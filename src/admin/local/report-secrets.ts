@@ -2,6 +2,7 @@
  * Finds the secrets that `pairbeat report` must mask, apart from those of the CIB (`report-cib.ts`). Logs and journals of
  * an older release can contain any of them.
  */
+
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import {
@@ -11,6 +12,7 @@ import {
   secretsInRecipient,
   secretsInValue,
 } from '../../core/base/secret.ts';
+import { withoutWitnessPassword } from '../../core/config/syntax/mask-secrets.ts';
 import { attributesInEvent } from '../../core/node/attributes/attributes-in-event.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
 import { nameOfFile } from '../../io/files/attribute-files.ts';
@@ -27,9 +29,12 @@ const labelled = /\b([\w-]{1,64})(:[ \t]+)(?=([^\s:"]+))\3(?!:)/g;
 
 /** Masks what looks like a secret. This also covers lines that the daemon ignores or cannot parse. */
 export const maskLikelySecrets = (text: string): string =>
-  maskEmbeddedSecrets(text.replace(secretLine, `$1${maskedValue}`)).replace(
-    labelled,
-    (whole, name: string, colon: string) => (isSecretName(name) ? name + colon + maskedValue : whole),
+  maskEmbeddedSecrets(
+    text
+      .replace(secretLine, `$1${maskedValue}`)
+      .replace(/\bwitness[ \t]+(?:etcd|qnetd)[ \t]+\S*:\S*@/gi, withoutWitnessPassword),
+  ).replace(labelled, (whole, name: string, colon: string) =>
+    isSecretName(name) ? name + colon + maskedValue : whole,
   );
 
 /**

@@ -86,3 +86,17 @@ test('without a daemon it has the CIB and its commits, and no secret of any vers
   expect(text).not.toMatch(/0ldest|f0rmer|pre5ent/);
   rmSync(root, { recursive: true });
 });
+
+test('has neither the key nor the password of the witness', async () => {
+  const root = temporaryDirectory();
+  const directories = { haDir: root, stateDir: root, runDir: root, logDir: root };
+  mkdirSync(join(root, 'witness'));
+  writeFileSync(join(root, 'witness/user'), 'pair:stored-Sekret\n');
+  writeFileSync(join(root, 'witness/key.pem'), 'key-Sekret\n');
+  writeFileSync(join(root, 'pairbeat.conf'), 'witness etcd https://pair:typed/Sekret@arbiter name=web\n');
+  const report = await collectReport({ directories, hours: 1, status: 'login with stored-Sekret failed', check: '' });
+  rmSync(root, { recursive: true });
+  const text = spawnSync('tar', ['-xzO'], { input: report.ok ? report.value.bytes : '', encoding: 'utf8' }).stdout;
+  expect(text).toContain('@arbiter name=web');
+  expect(text).not.toContain('Sekret');
+});

@@ -2,6 +2,7 @@
  * Decides which credentials `pairbeat witness add` installs on each node. Those that the options give come first. For
  * qnetd, a certificate is otherwise obtained from the server over ssh. Anything else is kept from the present files.
  */
+
 import { X509Certificate } from 'node:crypto';
 import { type Result, success } from '../../../core/base/result.ts';
 import type { CredentialName } from '../../../core/config/runtime/witness.ts';
@@ -11,6 +12,7 @@ import { checkCredentials, type QnetdCredentials } from '../../../io/witness/qne
 import { enrolOverSsh } from '../../../io/witness/qnetd/enrolment.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { PairOptions, SurveyedNode } from './pair-change.ts';
+import { testPort } from './server-access.ts';
 import type { WitnessChoice } from './steps.ts';
 import { type Credentials, credentialsIn } from './witness-files.ts';
 
@@ -38,7 +40,7 @@ export async function chooseCredentials(
   return success(() => ({ 'ca.pem': ca, 'cert.pem': cert, 'key.pem': key }));
 }
 
-/** Returns the node's credentials, unless they are meant for another server, which must not hand its password on. */
+/** Returns the node's credentials, unless they are meant for another server, whose password the new one must not receive. */
 function keptCredentials({ files, witness: former }: SurveyedNode, witness: WitnessChoice): Credentials | undefined {
   const credentials = credentialsIn(files);
   const isSameServer = former === undefined || former.addresses.some((address) => witness.addresses.includes(address));
@@ -54,6 +56,9 @@ async function qnetdCredentials(
   const { 'ca.pem': ca = '', 'cert.pem': cert = '', 'key.pem': key = '' } = { ...kept, ...given };
   const present = checkCredentials({ ca, cert, key }, name);
   if (Object.keys(given).length > 0) return present;
+  // A wrong address must not leave a signed certificate behind, or look like a fault of ssh.
+  const listening = await testPort(addresses[0] ?? '');
+  if (!listening.ok) return listening;
   const destination = qnetdLogin ?? readWitnessAddress('qnetd', addresses[0] ?? '')?.host ?? '';
   // The UUIDs of the nodes are the same from either node, and tell this pair from others with the same node names.
   const owner = here.status.nodes

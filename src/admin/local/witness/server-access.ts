@@ -2,11 +2,14 @@
  * Talks to the witness for `pairbeat witness`: it tests the server, and deletes the pair's record. The credentials are
  * not installed at that point, so the client reads them from a private temporary folder.
  */
+import { once } from 'node:events';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { connect } from 'node:net';
 import { tmpdir } from 'node:os';
 import { basename, join } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { credentialNames, type WitnessConfiguration } from '../../../core/config/runtime/witness.ts';
+import { connectionProblem } from '../../../io/witness/connection-problem.ts';
 import { forgetEtcd, inspectEtcd } from '../../../io/witness/etcd/administration.ts';
 import { openWitness } from '../../../io/witness/open-witness.ts';
 import { describe } from '../../../messages/catalogue.ts';
@@ -37,6 +40,22 @@ export function testWitness(
     if (failed !== undefined && !request.isOwnName) return { ok: false, problem: failed };
     return success({ warnings: failedMembers.map((problem) => describe(problem).what) });
   });
+}
+
+/** Finds out whether anything listens at a `HOST:PORT`, which needs no credentials. */
+export async function testPort(address: string): Promise<Result<void>> {
+  const colon = address.lastIndexOf(':');
+  const socket = connect(Number(address.slice(colon + 1)), address.slice(0, colon).replace(/^\[|\]$/g, ''));
+  const signal = AbortSignal.timeout(timeoutMs);
+  try {
+    await once(socket, 'connect', { signal });
+    return success(undefined);
+  } catch (error) {
+    if (signal.aborted) return failure('witness-timeout', { address });
+    return { ok: false, problem: connectionProblem(error as NodeJS.ErrnoException, address) };
+  } finally {
+    socket.destroy();
+  }
 }
 
 export async function forgetPair(access: WitnessAccess, identity: WitnessIdentity): Promise<Result<object>> {

@@ -4,12 +4,14 @@
  *
  * The hidden action `step` is what `add` and `remove` run on the peer over ssh.
  */
+
 import { text } from 'node:stream/consumers';
 import type { Command } from 'commander';
 import type { NodeProblem, PairOptions } from '../../../admin/local/witness/pair-change.ts';
 import type { WitnessChoice } from '../../../admin/local/witness/steps.ts';
 import { isWitnessInEffect } from '../../../admin/witness-state.ts';
 import { ask } from '../../../client/connection.ts';
+import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
@@ -203,6 +205,7 @@ function failOnNode(invocation: Invocation, { code, fields, node, rollback }: No
   const exitCode = fail({ ...invocation, request }, { code, fields });
   // The command is not wrapped, so that it can be copied.
   if (code === 'witness-no-ssh') invocation.terminal.error(`     ${fields['command']}\n`);
-  invocation.terminal.error(`${outcomes[rollback ?? 'none']}\n`);
+  const outcome = outcomes[rollback ?? 'none'];
+  if (!describe({ code, fields }).meaning.includes(outcome)) invocation.terminal.error(`${outcome}\n`);
   return exitCode;
 }

@@ -57,7 +57,7 @@ export const agentDirectives: readonly Directive[] = [
     nodeLocal: true,
     once: true,
     summary:
-      'A watchdog device that resets this machine if the daemon sends no keepalive for deadtime, rounded up to a second. The device is fed only after a keepalive has been sent, and no longer once a resource could not be released. A stop that releases all resources disarms it. If the device cannot be opened, the daemon logs an error, raises an alarm, starts anyway and keeps trying. A watchdog alone does not make a pair PROTECTED, because the peer does not rely on it.',
+      'A watchdog device that resets this machine if the daemon sends no keepalive for deadtime, rounded up to a second. The device is fed only after a keepalive has been sent, and no longer once a resource could not be released. A stop that releases all resources disarms it. If the device cannot be opened, the daemon logs an error, raises an alarm, starts anyway and keeps trying. A watchdog makes a pair PROTECTED only together with a witness. Without one, the peer does not rely on it.',
   },
   {
     ...common,

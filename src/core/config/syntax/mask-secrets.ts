@@ -32,7 +32,7 @@ export function withoutSecrets(line: Line): Line {
 }
 
 /** A password does not belong in a `witness` line, but users put it before an `@` or after `password=`. */
-const withoutWitnessPassword = (source: string): string =>
+export const withoutWitnessPassword = (source: string): string =>
   source
     .replace(/^(\s*witness\s+(?:(?:etcd|qnetd)\s+)?(?:\w+:\/\/)?).*@/i, `$1${mask}@`)
     .replace(/\b((?:user|pass)\w*=)\S+/gi, `$1${mask}`);

@@ -79,6 +79,10 @@ describe.skipIf(skipsEtcd)('pairbeat witness', { timeout: 120_000 }, () => {
     'witness-address-invalid': () => ({ addresses: ['192.0.2.999'] }),
     'witness-address-has-user': () => ({ addresses: ['https://pair:secret@127.0.0.1'] }),
     'witness-refused': () => ({ addresses: [etcd.members[0]!.address, etcd.members[0]!.address.replace(/\d+$/, '1')] }),
+    'witness-address-loopback': () => {
+      node1.device = 'eth0';
+      return {};
+    },
     'witness-wrong-password': () => ({ given: { ...given, user: Buffer.from('pair:wrong') } }),
     'witness-option-file': () => {
       const { cert, key } = etcd.authority.issue('/O=pairbeat', { days: -1 });
@@ -108,6 +112,11 @@ describe.skipIf(skipsEtcd)('pairbeat witness', { timeout: 120_000 }, () => {
     expect(await add(options)).toMatchObject({ ok: false, problem: { code } });
     expect(allFiles()).toEqual(before);
     expect([node1.active?.witness, node2.active?.witness]).toEqual([undefined, undefined]);
+  });
+
+  it('does not ask for a certificate of qnetd if nothing listens at its address', async () => {
+    const addresses = [`${new URL(etcd.members[0]!.address).hostname}:1`];
+    expect(await add({ kind: 'qnetd', addresses, given: {} })).toMatchObject({ problem: { code: 'witness-refused' } });
   });
 
   it('restores every byte on both nodes if the second daemon refuses the witness', async () => {

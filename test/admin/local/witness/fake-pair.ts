@@ -21,6 +21,7 @@ export class FakeNode {
   runDir = '';
   peer: FakeNode = this;
   peerStatus = 'active';
+  device = 'lo';
   restarts = 0;
   active: Configuration | undefined;
   /** If set, the daemon refuses a configuration with a witness, as an earlier release does. */
@@ -100,7 +101,7 @@ export class FakeNode {
     const onlyThere = other.filter((line) => !own.includes(line));
     const witness = this.active?.witness;
     const isBound = onlyHere.length === 0;
-    const links = [{ link: 'lo', device: 'lo', up: true }];
+    const links = [{ link: this.device, device: this.device, up: true }];
     return {
       ...healthy,
       node: this.name,
@@ -119,7 +120,12 @@ export class FakeNode {
         : {
             witness: {
               ...witness,
-              nodes: [this, this.peer].map(({ name }) => ({ name, bound: isBound, reachesWitness: true })),
+              nodes: [this, this.peer].map(({ name }) => ({
+                name,
+                bound: isBound,
+                ...(isBound ? { enforcement: 'lifetime' as const } : {}),
+                reachesWitness: true,
+              })),
             },
           }),
     };
