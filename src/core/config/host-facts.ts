@@ -4,6 +4,7 @@
  */
 
 import type { ResourceConfiguration } from './configuration.ts';
+import type { FenceDevice } from './fencing/fence-device.ts';
 import type { SbdHeader, SbdSettings } from './fencing/sbd.ts';
 import type { FenceFile } from './parse/fence-file.ts';
 import type { CredentialName } from './runtime/witness.ts';
@@ -58,6 +59,8 @@ export interface HostFacts {
   readonly fenceProgramMissing?: (type: string) => { readonly places: string; readonly agent: boolean } | undefined;
   readonly fenceFile?: (path: string) => FenceFile;
   readonly sbdSettings?: () => SbdSettings;
+  /** The SBD devices of the CIB, each with its timeout if the CIB sets one. Only `pairbeat check` knows them. */
+  readonly sbdDevicesInCib?: readonly FenceDevice[];
   /** Reads the header of an SBD disk. Only `pairbeat check` does, because a disk that hangs would block the daemon. */
   readonly sbdHeader?: (disk: string) => SbdHeader | undefined;
   /** Returns the credentials of the witness in this folder, or undefined if this user may not look into it. */

@@ -9,8 +9,7 @@ import { constants } from 'node:fs';
 import { open } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import type { SbdHeader } from '../../core/config/fencing/sbd.ts';
-import type { AuthkeysFile, AwaitedDevices } from '../../core/config/host-facts.ts';
+import type { AuthkeysFile, AwaitedDevices, HostFacts } from '../../core/config/host-facts.ts';
 import type {
   ConfigurationTexts,
   FileText,
@@ -30,8 +29,8 @@ export interface LoadOptions {
   readonly isCopy?: boolean;
   /** Network devices of heartbeat links whose absence is not an error, because they may still appear. Default: none. */
   readonly awaitedDevices?: AwaitedDevices;
-  /** The headers of this machine's SBD disks, by path, if the caller has read them. */
-  readonly sbdHeaders?: ReadonlyMap<string, SbdHeader>;
+  /** What only `pairbeat check` finds out about SBD. */
+  readonly sbd?: Pick<HostFacts, 'sbdHeader' | 'sbdDevicesInCib'>;
 }
 
 export interface LoadedConfiguration extends ParsedConfiguration {
@@ -63,7 +62,7 @@ export async function loadConfiguration(
     awaitedDevices: options.awaitedDevices ?? [],
     sha256: (text) => createHash('sha256').update(text).digest('hex'),
     ...(authkeys.file === undefined || options.isCopy === true ? {} : { authkeysFile: authkeys.file }),
-    sbdHeader: (disk) => options.sbdHeaders?.get(disk),
+    ...options.sbd,
     ...(options.node === undefined ? machineFacts(directory) : {}),
   });
   return { ...parsed, directory, node };

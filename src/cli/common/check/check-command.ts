@@ -45,10 +45,10 @@ export interface CheckOptions {
 }
 
 export async function runCheck(options: CheckOptions, write: (text: string) => void): Promise<number> {
-  const { haDir } = directoriesFrom({ haDir: options.directory }, process.env);
+  const { haDir, runDir } = directoriesFrom({ haDir: options.directory, runDir: options.runDir }, process.env);
   const loaded =
     options.node === undefined
-      ? await loadWithSbdHeaders(haDir)
+      ? await loadWithSbdHeaders(haDir, runDir)
       : await loadConfiguration({ haDir }, { node: options.node });
   const refused = options.asHeartbeat ? !heartbeatVerdictOf(loaded.findings).loads : hasErrors(loaded.findings);
   // Valid files also give 6 if the running daemon would refuse to reload them.

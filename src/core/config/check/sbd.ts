@@ -4,7 +4,7 @@
  * facts about this machine.
  */
 import { isSameWatchdog, sbdDisksOf, usesSbd } from '../fencing/sbd.ts';
-import type { Reporter } from '../findings.ts';
+import { type Reporter, wholeFile } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';
 import { numberValue } from '../parse/directive-value.ts';
 import type { ParsedDirectives } from '../parse/parsed-directives.ts';
@@ -12,21 +12,27 @@ import { printTime } from '../syntax/values.ts';
 
 export function checkSbd(haCf: ParsedDirectives, tuning: ParsedDirectives, host: HostFacts, reporter: Reporter): void {
   const lines = haCf.fenceLines.filter(({ type }) => usesSbd(type));
-  if (lines.length === 0 && haCf.watchdog === undefined) return;
+  const inCib = host.sbdDevicesInCib ?? [];
+  if (lines.length + inCib.length === 0 && haCf.watchdog === undefined) return;
   const settings = host.sbdSettings?.();
   if (settings === undefined) return;
-  // Disks in the daemon's settings also reveal a device that is defined in the CIB.
-  const isUsed = lines.length > 0 || settings.disks.length > 0;
+  // Disks in the daemon's settings reveal its use even if the CIB is not known.
+  const isUsed = lines.length + inCib.length > 0 || settings.disks.length > 0;
   if (isUsed && haCf.watchdog !== undefined && isSameWatchdog(haCf.watchdog, settings.watchdog))
     reporter.report('sbd-watchdog-shared', haCf.firstPlaces.get('watchdog')!, { device: haCf.watchdog });
-  const timeoutMs = numberValue(tuning, 'fence_timeout');
-  for (const { type, parameters, place } of lines) {
-    if (parameters === undefined) continue;
-    const named = sbdDisksOf({ type, parameters });
+  const written = tuning.scalars.get('fence_timeout')?.place;
+  const devices = [
+    ...lines.flatMap(({ type, parameters, place }) =>
+      parameters ? [{ type, parameters, place: written ?? place }] : [],
+    ),
+    ...inCib.map((device) => ({ ...device, place: wholeFile('ha.cf') })),
+  ];
+  for (const device of devices) {
+    const timeoutMs = ('timeoutMs' in device ? device.timeoutMs : undefined) ?? numberValue(tuning, 'fence_timeout');
+    const named = sbdDisksOf(device);
     const disks = named.length > 0 ? named : settings.disks;
     const msgwait = Math.max(0, ...disks.map((disk) => host.sbdHeader?.(disk)?.msgwaitSeconds ?? 0));
-    if (timeoutMs > msgwait * 1000) continue;
-    const fields = { timeout: printTime(timeoutMs), type, msgwait };
-    reporter.report('sbd-timeout-short', tuning.scalars.get('fence_timeout')?.place ?? place, fields);
+    if (timeoutMs <= msgwait * 1000)
+      reporter.report('sbd-timeout-short', device.place, { timeout: printTime(timeoutMs), type: device.type, msgwait });
   }
 }

@@ -1,10 +1,13 @@
 /** Tests the findings about SBD, and the reading of the `sbd` daemon's settings. */
+
 import { expect, it } from 'vitest';
+import type { FenceDevice } from '../../../../src/core/config/fencing/fence-device.ts';
 import { parseSbdSettings } from '../../../../src/core/config/fencing/sbd.ts';
 import { parseAdded } from '../parsing.ts';
 
-function findings(lines: string, settings: string, msgwaitSeconds = 10): string[] {
+function findings(lines: string, settings: string, msgwaitSeconds = 10, sbdDevicesInCib: FenceDevice[] = []): string[] {
   const host = {
+    sbdDevicesInCib,
     sbdSettings: () => parseSbdSettings(settings),
     sbdHeader: (disk: string) => (disk === '/dev/a' ? { uuid: 'a', watchdogSeconds: 5, msgwaitSeconds } : undefined),
   };
@@ -30,4 +33,13 @@ it('warns if the fence timeout is not above msgwait', () => {
   expect(findings('stonith_host * fence_sbd method=cycle\n', "SBD_DEVICE='/dev/b; /dev/a'", 60)).toEqual([
     'sbd-timeout-short',
   ]);
+});
+
+it.each([
+  [undefined, []],
+  [20_000, ['sbd-timeout-short']],
+])('judges a device of the CIB with the timeout %s', (timeoutMs, expected) => {
+  const parameters = { form: 'named', values: { devices: '/dev/a' } } as const;
+  const inCib = { name: 'd', type: 'fence_sbd', kind: 'agent', parameters, ...(timeoutMs && { timeoutMs }) } as const;
+  expect(findings('', '', 20, [inCib])).toEqual(expected);
 });

@@ -164,8 +164,8 @@ export const fencingTexts = {
     severity: 'warning',
     heartbeat: 'ignores',
     problem: ({ timeout, type, msgwait }) =>
-      `fence_timeout ${timeout} is not above the msgwait of the disks of ${type} (${msgwait} s), so every attempt would time out`,
-    advice: () => 'Set fence_timeout to at least 1.2 times msgwait.',
+      `the fence timeout, ${timeout}, is not above the msgwait of the disks of ${type} (${msgwait} s), so every attempt would time out`,
+    advice: () => 'Set fence_timeout (in the CIB: stonith-timeout) to at least 1.2 times msgwait.',
   },
   'fence-timeout-short': {
     severity: 'warning',
