@@ -2,10 +2,13 @@
  * Converts a user's files and CIB into a simulated pair, for `pairbeat prove`. The settings of each node come from the
  * code that the real planner and daemon use, so monitors, timeouts, stop orders and fence devices are those of the CIB.
  */
+
 import { mapNonEmpty } from '../../core/base/non-empty.ts';
 import type { Cib } from '../../core/cib/model.ts';
 import { parseDurationMs } from '../../core/cib/values.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
+import { usesSbd } from '../../core/config/fencing/sbd.ts';
+import type { FencingSettings } from '../../core/node/fencing/settings.ts';
 import type { NodeSettings } from '../../core/node/settings.ts';
 import { readClusterState } from '../../core/scheduler/cluster-state/read-cluster-state.ts';
 import type { ClusterState } from '../../core/scheduler/model.ts';
@@ -62,6 +65,7 @@ function simulatedSettings(view: Configuration, { names }: UserPair): NodeSettin
   const nodes = maintenance?.nodes.map((name) => simulatedName(name, names)) ?? [];
   return {
     ...settings,
+    fencing: settings.fencing && asPowerFencing(settings.fencing),
     crm: maintenance === undefined ? crm : { ...crm, maintenance: { ...maintenance, nodes } },
     // The simulator identifies a resource by `written`. For an address, that could differ between the nodes.
     groups: view.groups
@@ -71,6 +75,14 @@ function simulatedSettings(view: Configuration, { names }: UserPair): NodeSettin
         resources: mapNonEmpty(group.resources, (each) => ({ ...each, written: group.key })),
       })),
   };
+}
+
+/** The simulator has no shared disks, so an SBD or storage device is simulated as one that cuts the power. */
+function asPowerFencing({ ownDevices: _own, ...fencing }: FencingSettings): FencingSettings {
+  const devices = fencing.devices.map(({ cutsOnlyStorage: _storage, ...device }) =>
+    usesSbd(device.type) ? { ...device, type: 'simulated' } : device,
+  );
+  return { ...fencing, devices };
 }
 
 /** The defaults are those of `ocf:pacemaker:ping`. */

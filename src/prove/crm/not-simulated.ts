@@ -1,5 +1,8 @@
 /** Lists what `pairbeat prove` leaves out or guesses for a CIB, so that a clean report does not promise more than it has tested. */
+
 import type { RuleExpression } from '../../core/cib/model.ts';
+import { usesSbd } from '../../core/config/fencing/sbd.ts';
+import { isStorageDevice } from '../../core/config/fencing/storage-fencing.ts';
 import { describe } from '../../messages/catalogue.ts';
 import { failuresFor } from '../failures.ts';
 import type { UserPair } from '../user-pair.ts';
@@ -27,6 +30,12 @@ export function notSimulated({ pair, prepared, cluster, views }: BuiltPair): str
   );
   return [
     'No agent is run, so parameters and timeouts are not tested. A start or stop takes 0.5 to 4 s, and a fence device works unless the failure says otherwise.',
+    ...(views[0].fencing?.devices ?? [])
+      .filter((device) => usesSbd(device.type) || isStorageDevice(device))
+      .map(
+        ({ name }) =>
+          `${name} is simulated as a device that cuts the power, without shared disks, an sbd daemon or unfencing.`,
+      ),
     ...resources.flatMap(({ roleOf, agent }) =>
       roleOf === undefined
         ? []

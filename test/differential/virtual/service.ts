@@ -186,6 +186,14 @@ export class Service {
       loadAverage: () => '0.1',
       ownDeadtime: ignored,
       guardianIdentity: ignored,
+      // Every virtual fence device is a power strip.
+      unfence: ({ id, device }) =>
+        after(1, () =>
+          driver.feed({
+            to: 'node',
+            event: { type: 'unfenceResult', nowUs: clock.nowUs(), id, device, outcome: 'power', detail: '' },
+          }),
+        ),
       clusterEvent: ignored,
       ask: (question) => crm?.ask(question),
       storeMessage: (message) => void (watch.receive(message) || crm?.fromPeer(message)),

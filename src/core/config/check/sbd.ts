@@ -3,12 +3,15 @@
  * timeout that ends every attempt before it can succeed. The daemon's settings and the disks' headers come from the
  * facts about this machine.
  */
+import type { FenceDevice } from '../fencing/fence-device.ts';
 import { isSameWatchdog, sbdDisksOf, usesSbd } from '../fencing/sbd.ts';
-import { type Reporter, wholeFile } from '../findings.ts';
+import { type Place, type Reporter, wholeFile } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';
 import { numberValue } from '../parse/directive-value.ts';
 import type { ParsedDirectives } from '../parse/parsed-directives.ts';
 import { printTime } from '../syntax/values.ts';
+
+type PlacedDevice = Pick<FenceDevice, 'type' | 'parameters' | 'parts' | 'timeoutMs'> & { readonly place: Place };
 
 export function checkSbd(haCf: ParsedDirectives, tuning: ParsedDirectives, host: HostFacts, reporter: Reporter): void {
   const lines = haCf.fenceLines.filter(({ type }) => usesSbd(type));
@@ -21,14 +24,14 @@ export function checkSbd(haCf: ParsedDirectives, tuning: ParsedDirectives, host:
   if (isUsed && haCf.watchdog !== undefined && isSameWatchdog(haCf.watchdog, settings.watchdog))
     reporter.report('sbd-watchdog-shared', haCf.firstPlaces.get('watchdog')!, { device: haCf.watchdog });
   const written = tuning.scalars.get('fence_timeout')?.place;
-  const devices = [
+  const devices: PlacedDevice[] = [
     ...lines.flatMap(({ type, parameters, place }) =>
       parameters ? [{ type, parameters, place: written ?? place }] : [],
     ),
     ...inCib.map((device) => ({ ...device, place: wholeFile('ha.cf') })),
   ];
   for (const device of devices) {
-    const timeoutMs = ('timeoutMs' in device ? device.timeoutMs : undefined) ?? numberValue(tuning, 'fence_timeout');
+    const timeoutMs = device.timeoutMs ?? numberValue(tuning, 'fence_timeout');
     const named = sbdDisksOf(device);
     const disks = named.length > 0 ? named : settings.disks;
     const msgwait = Math.max(0, ...disks.map((disk) => host.sbdHeader?.(disk)?.msgwaitSeconds ?? 0));
