@@ -20,6 +20,7 @@ export function settleBinding(step: LeaseStep): void {
     state.record = { ...state.record, bound: { witness, deadtimeMs: facts.deadtimeMs } };
     // The first lease needs no grant, because the peer's wait begins only when it receives the terms.
     extendLease(step, state.nowUs);
+    state.exchange.grantedUs = state.nowUs;
   }
   // An absent peer relies on no lease if it has ceded its vote, or is off.
   const isPeerHarmless = state.record.holdsCession || facts.peerConfirmedOffBy === 'operator';

@@ -21,6 +21,7 @@ describe.each([
   it('makes a pair of addresses PROTECTED', () => {
     const pair = started();
     expect(pair.states).toBe('running | stopped');
+    expect([...pair.members.node1.log, ...pair.members.node2.log].join()).not.toContain('witness-vote');
     expect([pair.protection('node1'), pair.protection('node2')]).toEqual(Array(2).fill('PROTECTED protection-witness'));
   });
 
