@@ -97,6 +97,7 @@ function ownStatement(step: LeaseStep): LeaseStatement {
   const waitMs = record.peerTerms === undefined ? 0 : waitMsOf(record.peerTerms);
   if (isOnDisk(state, (stored) => encodeTerms(stored.peerTerms) === peerTerms && stored.promiseMs >= waitMs))
     flags.push('stored');
+  if (state.witness.vote !== undefined) flags.push('votes');
   if (isOffering(state)) flags.push('cedes');
   if (record.holdsCession || !isOnDisk(state, (stored) => !stored.holdsCession)) flags.push('holdsCession');
   if (state.witness.problem !== undefined) flags.push('noWitness');

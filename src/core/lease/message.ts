@@ -12,9 +12,10 @@ import { type TakeoverAbility, takeoverAbilities } from './view.ts';
 export const leaseCapability = 'lease';
 const messageType = 'pblease';
 
-const flags = ['stored', 'cedes', 'holdsCession', 'noWitness'] as const;
+const flags = ['stored', 'votes', 'cedes', 'holdsCession', 'noWitness'] as const;
 /**
  * - `stored`: the terms of the echoed message are on the sender's disk.
+ * - `votes`: the sender uses the witness's vote.
  * - `cedes`: the sender has ceded its vote to the receiver.
  * - `holdsCession`: the sender may still be using the receiver's vote.
  * - `noWitness`: the sender cannot reach the witness.

@@ -65,6 +65,8 @@ function nextRequest(step: LeaseStep): WitnessRequest | undefined {
   const { state, facts } = step;
   if (!isWitnessAgreed(step)) return 'check';
   if (isTogether(step)) {
+    // If the witness has lost the record of the peer's vote, a release would create one with a free vote.
+    if (state.exchange.received?.flags.includes('votes') === true) return 'check';
     // The peer must first have promised to wait for the lease that the vote has given this node.
     return state.exchange.grantedUs > state.witness.droppedUs ? 'release' : undefined;
   }

@@ -232,6 +232,21 @@ describe('a witness that fails during a split', () => {
     expect(pair.run(20_000).operations).toEqual([]);
   });
 
+  it('gets no new record while the holder of the lost one still uses its vote', () => {
+    const pair = new WitnessedPair(true).start();
+    pair.network = () => false;
+    pair.run(10_000).holder = 'unrecorded';
+    pair.reachesWitness = (node) => node === 'node2';
+    // The link returns just long enough for node2 to get a lease, and node1 to get none.
+    const { lease } = pair.members.node2.engine;
+    const firstRequest = lease.exchange.number + 1;
+    pair.network = (from) => from === 'node1' || lease.exchange.number <= firstRequest;
+    for (let waitedMs = 0; lease.view?.isValid !== true && waitedMs < 5000; waitedMs++) pair.run(1);
+    expect(lease.view?.isValid).toBe(true);
+    pair.network = () => false;
+    expect(pair.run(20_000).ranTwice).toEqual(new Set());
+  });
+
   it("makes a node that wins after a restart wait for the former holder's lease", () => {
     const pair = new WitnessedPair(false).start();
     pair.network = () => false;
