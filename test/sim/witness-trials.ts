@@ -77,6 +77,8 @@ function waitFor(world: World, isSo: () => boolean): boolean {
   return isSo();
 }
 
+const isEnforced = ({ daemon }: Machine): boolean => protectionOf(daemon!.engine.node).code === 'protection-witness';
+
 function cutLinks({ network }: World): void {
   for (const direction of network.paths) for (const path of direction) path.cut = true;
 }
@@ -84,11 +86,14 @@ function cutLinks({ network }: World): void {
 /** Nothing moves, and the status admits that the pair cannot fail over. */
 function witnessOutage(trial: Trial): void {
   const { world, draw } = trial;
+  const generationOf = ({ daemon }: Machine): number | undefined => daemon?.engine.node.generation;
+  const generations = world.machines.map(generationOf);
   if (draw.chance(0.5)) world.witness!.stop();
   else world.witness!.freeze();
   trial.wait(3);
   for (const machine of world.machines) {
     trial.expectUninterrupted(machine);
+    trial.expect(generationOf(machine) === generations[machine.index], `${machine.name} has lost its lease`);
     const state = machine.daemon && protectionOf(machine.daemon.engine.node).state;
     trial.expect(state === 'CANNOT FAIL OVER', `${machine.name} reports ${state} without its witness`);
   }
@@ -127,9 +132,11 @@ function split(trial: Trial): void {
   trial.expect(trial.exclusiveOn(active.other).length === 0, `${active.other.name} still serves`);
 }
 
-/** A node without any way to the witness loses the split, even if it serves. */
+/** A node without any way to the witness loses the split, even if it serves. With enforcement, even if it cannot stop. */
 function isolation(trial: Trial): void {
   const { world, active } = trial;
+  if (isEnforced(active) && trial.draw.chance(0.5))
+    for (const { group, index } of world.truth.all(active.index)) active.agents.broken.set(`${group}#${index}`, 'stop');
   cutLinks(world);
   world.witness!.lostRequests[active.index]!++;
   trial.expectServes(active.other);
@@ -140,8 +147,7 @@ function isolation(trial: Trial): void {
 function nodeLost(trial: Trial): void {
   const { world, draw } = trial;
   const lost = draw.pick(world.machines);
-  const isEnforced = protectionOf(lost.other.daemon!.engine.node).code === 'protection-witness';
-  for (let device = 0; isEnforced && device < (world.setup.fencing?.devices ?? 0); device++)
+  for (let device = 0; isEnforced(lost) && device < (world.setup.fencing?.devices ?? 0); device++)
     world.fences.unreachable.add(`fence${device}`);
   const how = draw.pick(['power', 'hang', 'kill'] as const);
   if (how === 'power') lost.crash();
