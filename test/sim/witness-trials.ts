@@ -3,6 +3,7 @@
  * whose outcome the rules of the witness determine. A trial's name is the checker in its violations.
  */
 
+import { unenforcedOn } from '../../src/simulator/checkers/lease.ts';
 import { usPerMs, usPerSecond } from '../../src/core/base/types.ts';
 import { ownFencingReport } from '../../src/core/node/fencing/pair-rule.ts';
 import { protectionOf } from '../../src/core/node/status/protection.ts';
@@ -248,6 +249,10 @@ export function runWitnessTrial(world: World, converge: () => void): void {
     world.violate('L1', `the pair cannot fail over after all repairs: ${codes.join(', ')}`);
   }
   converge();
+  for (const machine of world.violation === undefined ? world.machines.filter(isEnforced) : []) {
+    const left = unenforcedOn(world, machine.other);
+    if (left !== undefined) world.violate('S20', `${machine.name}: reports PROTECTED, but nothing would end ${left}`);
+  }
   if (world.violation !== undefined) return;
   const name = draw.pick(Object.keys(trials) as (keyof typeof trials)[]);
   world.trace(undefined, 'trial', () => name);

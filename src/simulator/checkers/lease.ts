@@ -119,7 +119,7 @@ function claimsProtection(world: World, { daemon }: Machine): boolean {
 }
 
 /** Returns a managed resource on the machine that would outlive its lease if all of our processes hung. */
-function unenforcedOn(world: World, { index, kernel, daemon }: Machine): string | undefined {
+export function unenforcedOn(world: World, { index, kernel, daemon }: Machine): string | undefined {
   if (kernel.isWatchdogArmed) return undefined;
   const { node } = daemon!.engine;
   const isManaged = (key: string): boolean => !node.groups.some((each) => each.key === key && staysRunning(node, each));
