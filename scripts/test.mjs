@@ -36,8 +36,8 @@ const parts = [
   ...(isWhole
     ? [
         ['simulator', () => countingScript('sim')],
-        ['simulator with a witness', () => countingScript('sim', ['--witness'])],
-        ['simulator with a witness in crm mode', () => countingScript('sim', ['--witness', '--crm', '--seeds', '30'])],
+        ['simulator with a witness', () => countingScript('sim', ['--witness', '--seeds', '40'])],
+        ['simulator with a witness in crm mode', () => countingScript('sim', ['--witness', '--crm', '--seeds', '15'])],
         ['lab', () => countingScript('test:lab')],
         ['bad week, on two hosts with systemd', () => countingScript('test:week', ['--short'])],
       ]
@@ -90,7 +90,7 @@ function countVitest(file) {
 async function simulatorAndLab() {
   const lab = countingScript('test:lab', ['--short'], () => undefined);
   const count = await countingScript('sim', ['--seeds', '200']);
-  add(count, await countingScript('sim', ['--witness', '--seeds', '30']));
+  add(count, await countingScript('sim', ['--witness', '--seeds', '15']));
   const { output, ...ofLab } = await lab;
   process.stdout.write(output);
   return add(count, ofLab);

@@ -431,6 +431,9 @@ export class Daemon {
       case 'hostLease':
         this.leaseOrder = { lease: effect.lease };
         return machine.host?.leasing?.order(effect.lease);
+      // The peer has no fence device, and has asked this node to reset itself.
+      case 'resetByWatchdog':
+        return machine.host?.leasing?.watchdog.stopFeeding();
       case 'askWitness':
         return this.#askWitness(effect);
       case 'rejoin':
