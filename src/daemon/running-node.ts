@@ -201,6 +201,8 @@ export class RunningNode {
       driver: this.#driver,
       alarms: () =>
         [...this.#supervision.report().alarms, ...parts.history.lostCommits.alarms()].map(({ problem }) => problem),
+      witness: () => parts.configuration.witness,
+      watchdog: () => this.#supervision.report().watchdog,
       crm: parts.crm,
       places: { haDir: parts.directories.haDir, initDir: '/etc/init.d', ocfRoot: '/usr/lib/ocf' },
       nowUs: () => parts.clock.nowUs(),

@@ -49,6 +49,7 @@ import type { MessageTemplate } from './template.ts';
 import { witnessMessages } from './witness.ts';
 import { witnessClientMessages } from './witness-client.ts';
 import { witnessSetupMessages } from './witness-setup.ts';
+import { witnessStatusMessages } from './witness-status.ts';
 
 export interface Description {
   readonly what: string;
@@ -67,6 +68,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   Quorum: quorumMessages,
   'Witness and lease': witnessMessages,
   'Setting up a witness': witnessSetupMessages,
+  'The witness in the status': witnessStatusMessages,
   'Reaching the witness': witnessClientMessages,
   'A qnetd witness': qnetdMessages,
   'Links and packets': linkMessages,

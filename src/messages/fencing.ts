@@ -65,8 +65,9 @@ export const fencingMessages: MessageTable = {
   },
   'fencing-not-configured': {
     what: 'There is no fence device in ha.cf.',
-    meaning: 'The pair is UNPROTECTED: a node takes over after the deadtime, without fencing.',
-    advice: 'docs/configure/fencing.md describes how to configure a device.',
+    meaning: 'Unless it has a witness, the pair is UNPROTECTED: a node takes over after the deadtime, without fencing.',
+    advice:
+      'docs/configure/fencing.md describes how to configure a device, and docs/configure/witness.md how to add a witness.',
   },
   'fence-status-configuration-invalid': {
     what: 'The configuration in {directory} has {errors} error(s), so the list of fence devices is not reliable.',
@@ -109,7 +110,7 @@ export const fencingMessages: MessageTable = {
   'waiting-for-peer': {
     what: '{peer} has not been seen since this node started, so no resource is started yet.',
     meaning:
-      'The peer may be running all resources. This node waits because fencing is configured and wait_for_all is on.',
+      'The peer may be running all resources. This node waits because fencing or a witness is configured and wait_for_all is on.',
     advice:
       'Start heartbeat on {peer}. If it is off and will stay off, run "pairbeat confirm-off {peer} --yes" on this node.',
   },

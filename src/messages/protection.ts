@@ -16,7 +16,7 @@ export const protectionMessages: MessageTable = {
   'protection-none': {
     what: 'Each node takes over after the deadtime without fencing, so a network failure can make resources run on both nodes.',
     advice:
-      'Configure a fence device (docs/configure/fencing.md). Without one, use two links that share no cable, switch or device.',
+      'Add a witness (docs/configure/witness.md) or a fence device (docs/configure/fencing.md). Without either, use two links that share no cable, switch or device.',
   },
   'protection-peer-untold': {
     what: '{self} can fence {peer}, but {peer} does not report whether it can fence {self} or would take over without fencing.',

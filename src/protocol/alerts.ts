@@ -5,7 +5,15 @@
  */
 import type { Verdict } from './cluster-model.ts';
 
-export type Alert = NodeAlert | FencingAlert | ResourceAlert | AttributeAlert | GroupAlert | AlarmAlert | VerdictAlert;
+export type Alert =
+  | NodeAlert
+  | FencingAlert
+  | ResourceAlert
+  | AttributeAlert
+  | GroupAlert
+  | AlarmAlert
+  | VerdictAlert
+  | WitnessAlert;
 
 interface Common {
   /** The node that the alert is about. */
@@ -73,6 +81,15 @@ export interface AlarmAlert extends Common {
   readonly isOver: boolean;
 }
 
+/**
+ * Reports what has become of a node that lost its peer, in a pair with a witness. Like an alarm, it goes only to mail
+ * and webhooks. The loss of the witness itself is the alarm `witness-lost`.
+ */
+export interface WitnessAlert extends Common {
+  readonly kind: 'witness';
+  readonly event: 'vote-won' | 'vote-lost' | 'lease-ended';
+}
+
 /** `unprotected` means that everything serves, but the cluster cannot fail over. */
 export const verdictConditions = ['healthy', 'degraded', 'unprotected', 'down'] as const;
 
@@ -99,6 +116,8 @@ export function reportsProblem(alert: Alert): boolean {
       return false;
     case 'alarm':
       return !alert.isOver;
+    case 'witness':
+      return alert.event !== 'vote-won';
     case 'verdict':
       return alert.condition !== 'healthy';
   }

@@ -16,7 +16,7 @@ export type { FailoverReport };
 
 /**
  * Whether the resources would safely survive the failure of a node right now. `PROTECTED` means a failover with
- * fencing, and `UNPROTECTED` one without, which risks a split brain.
+ * fencing or an enforced lease, and `UNPROTECTED` one without, which risks a split brain.
  */
 export type Protection = 'PROTECTED' | 'UNPROTECTED' | 'CANNOT FAIL OVER';
 
@@ -135,6 +135,8 @@ export interface FencingReport {
    * being written to disk. `confirmed` means that the peer is known to be off.
    */
   readonly request: 'idle' | 'waiting' | 'attempting' | 'recording' | 'confirmed';
+  /** What has confirmed that the peer runs nothing. `witness` means that its lease has ended. */
+  readonly confirmedBy?: 'device' | 'operator' | 'witness';
   /** The number of attempts of the current or the last request. */
   readonly attempts: number;
   readonly lastFailure?: string;
@@ -155,12 +157,22 @@ export interface FenceAttemptReport {
 
 export interface QuorumReport {
   readonly quorate: boolean;
-  /** The total votes of the online nodes. */
+  /** The votes that this node can count: those of the online nodes, of the witness, and one that was ceded to it. */
   readonly votes: number;
   readonly expected: number;
   readonly reason: string;
   /** `here` marks a node that is online. */
   readonly nodes: readonly { readonly name: string; readonly votes: number; readonly here: boolean }[];
+  /**
+   * The third vote, while this node is bound to a witness. `here` means that it counts for this node. `holder` has it
+   * while the nodes are apart, and `cededBy` has given its own vote to the other node.
+   */
+  readonly witness?: {
+    readonly votes: number;
+    readonly here: boolean;
+    readonly holder?: string;
+    readonly cededBy?: string;
+  };
   /** As in Corosync, `twoNode` lets one node alone have quorum, and `waitForAll` only after it has seen its peer. */
   readonly twoNode: boolean;
   readonly waitForAll: boolean;

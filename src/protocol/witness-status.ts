@@ -20,6 +20,10 @@ export interface WitnessReport {
   readonly cededBy?: string;
   /** How long this node's lease lasts without a renewal. It is absent if the node is not bound. */
   readonly leaseLeftMs?: number;
+  /** The node that would continue if the links failed now. It is absent if neither would, or the peer is not online. */
+  readonly splitSurvivor?: string;
+  /** When this node's client certificate or its authority expires, in ISO 8601. */
+  readonly certificateExpires?: string;
   /** This node first, then the peer. */
   readonly nodes: readonly WitnessNodeReport[];
 }
@@ -32,6 +36,30 @@ export interface WitnessNodeReport {
   readonly reachesWitness?: boolean;
   /** What ends the node's resources when its lease ends. This and the next are present if it is bound. */
   readonly enforcement?: 'watchdog' | 'lifetime' | 'none';
+  /** Why the enforcement is `none`. Only the node itself knows that. */
+  readonly whyUnenforced?: string;
   /** The longest time from the failure of this node until the other begins to start its resources. */
   readonly failoverMs?: number;
+}
+
+/** Returns whether the node would take over from its peer without a fence device, if it got the vote. */
+export const isPeerEnforced = ({ nodes }: WitnessReport, node: string): boolean =>
+  nodes.some(({ name, enforcement = 'none' }) => name !== node && enforcement !== 'none');
+
+/** Returns in a few words which nodes reach the witness and who has the deciding vote. */
+export function witnessSummary({ nodes, voteHolder, cededBy }: WitnessReport): string {
+  const namesWith = (reaches: boolean): string =>
+    nodes
+      .flatMap(({ name, reachesWitness }) => (reachesWitness === reaches ? [name] : []))
+      .sort()
+      .join(' and ');
+  const [reaching, failing] = [namesWith(true), namesWith(false)];
+  const parts = [
+    ...(failing === '' ? [] : [`UNREACHABLE from ${failing}`]),
+    ...(reaching === '' ? [] : [`reached by ${reaching}`]),
+    ...(voteHolder === undefined ? [] : [`${voteHolder} has its vote`]),
+    ...(cededBy === undefined ? [] : [`${cededBy} has ceded its own vote`]),
+    ...(nodes.every(({ bound }) => bound) ? [] : ['not in effect']),
+  ];
+  return parts.length === 0 ? 'no answer yet' : parts.join('; ');
 }

@@ -4,10 +4,12 @@
  * keep working. The `pairbeat_*` metrics are specific to Pairbeat. All are rebuilt for each scrape, so the series of a
  * removed resource disappear. Those of the verdict, the nodes and the resources are in model-metrics.ts.
  */
+
 import { Counter, Gauge, Registry } from 'prom-client';
 import type { NodeReport, StatusReport } from '../protocol/status.ts';
 import type { Family, Row } from './metric-family.ts';
 import { modelFamilies } from './model-metrics.ts';
+import { witnessFamilies } from './witness-metrics.ts';
 
 export async function metricsText(status: StatusReport | undefined, scrapeSeconds: number): Promise<string> {
   const registry = new Registry();
@@ -31,7 +33,8 @@ export async function metricsText(status: StatusReport | undefined, scrapeSecond
 /** Returns all metric families. Without a status, they show only that the daemon is down. */
 export function metricFamilies(status: StatusReport | undefined, scrapeSeconds: number): Family[] {
   const ofCluster = status === undefined ? [] : [...modelFamilies(status), ...membershipFamilies(status)];
-  return [...pairbeatFamilies(status, scrapeSeconds), ...ofCluster];
+  const ofWitness = status?.witness === undefined ? [] : witnessFamilies(status.witness);
+  return [...pairbeatFamilies(status, scrapeSeconds), ...ofCluster, ...ofWitness];
 }
 
 export const metricsType = Registry.PROMETHEUS_CONTENT_TYPE;
@@ -95,6 +98,9 @@ const countBy = (codes: readonly string[]): Row[] =>
 function membershipFamilies(status: StatusReport): Family[] {
   const { nodes, fencing } = status;
   const members = nodes.filter(isMember).length;
+  const withWitness = status.quorum?.witness === undefined ? undefined : status.quorum;
+  const isQuorate = withWitness?.quorate ?? nodes.some((node) => node.self && isMember(node));
+  const expected = withWitness?.expected ?? 2;
   return [
     {
       name: 'ha_cluster_pacemaker_node_attributes',
@@ -110,18 +116,18 @@ function membershipFamilies(status: StatusReport): Family[] {
     },
     {
       name: 'ha_cluster_corosync_quorate',
-      help: '1 while this node is a member; a pair needs no quorum.',
-      rows: [[{}, nodes.some((node) => node.self && isMember(node)) ? 1 : 0]],
+      help: '1 while this node is a member; with a witness, while it has quorum.',
+      rows: [[{}, Number(isQuorate)]],
     },
     {
       name: 'ha_cluster_corosync_quorum_votes',
       help: 'Votes of the two-node cluster.',
       rows: (
         [
-          ['expected_votes', 2],
-          ['highest_expected', 2],
-          ['total_votes', members],
-          ['quorum', 1],
+          ['expected_votes', expected],
+          ['highest_expected', expected],
+          ['total_votes', withWitness?.votes ?? members],
+          ['quorum', expected - 1],
         ] as const
       ).map(([type, votes]): Row => [{ type }, votes]),
     },

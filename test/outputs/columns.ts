@@ -43,9 +43,9 @@ export const columns: Readonly<Record<string, Column>> = {
       const { code, out } = await pairbeat(pair, node, 'status');
       return { code, begins: /^[A-Z]*/.exec(out)![0] };
     },
-    expected: ({ state, hasFencing = true }) =>
+    expected: ({ state, hasFencing = true, isProtected = hasFencing }) =>
       ({
-        ok: { code: 0, begins: hasFencing ? 'PROTECTED' : 'UNPROTECTED' },
+        ok: { code: 0, begins: isProtected ? 'PROTECTED' : 'UNPROTECTED' },
         degraded: { code: 190, begins: 'DEGRADED' },
         down: { code: 7, begins: 'DOWN' },
       })[state],
@@ -57,9 +57,9 @@ export const columns: Readonly<Record<string, Column>> = {
       const { state, canFailOver } = cluster.verdict;
       return { state, canFailOver, condition: condition.state, isProtected: protection.state === 'PROTECTED' };
     },
-    expected: ({ state, canFailOver, hasFencing = true }) => ({
+    expected: ({ state, canFailOver, hasFencing = true, isProtected = hasFencing }) => ({
       ...{ state, canFailOver, condition: state === 'ok' ? 'healthy' : state },
-      isProtected: canFailOver && hasFencing,
+      isProtected: canFailOver && isProtected,
     }),
   },
   'check-health': {

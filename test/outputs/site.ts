@@ -12,20 +12,30 @@ export type Mode = (typeof modes)[number];
 
 export interface SiteOptions {
   readonly hasFencing?: boolean;
+  readonly witness?: 'etcd' | 'qnetd';
+  /** By default, a pair with a witness has watchdogs. */
+  readonly hasWatchdog?: boolean;
+  /** Changes the machines before their services start. */
+  readonly prepare?: (pair: VirtualPair) => void;
   /** Further lines of the crm configuration. */
   readonly more?: readonly string[];
 }
 
 export const primitive = (id: string): string => `primitive ${id} ocf:test:Recorder op monitor interval=2s`;
 
-const timers = ['realtime off', 'keepalive 500ms', 'deadtime 2000ms', 'warntime 1500ms', 'initdead 4000ms'];
+const baseTimers = ['realtime off', 'keepalive 500ms', 'deadtime 2000ms', 'warntime 1500ms', 'initdead 4000ms'];
+
+const addresses = { etcd: 'https://witness.example:2379', qnetd: 'witness.example' };
 
 /** Long enough for a failover with fencing, and for the repeated attempts after a failure. */
 const settleMs = 20_000;
 
 export function withSite<Value>(mode: Mode, options: SiteOptions, use: (site: Site) => Promise<Value>): Promise<Value> {
-  const { hasFencing = true, more = [] } = options;
-  const pairbeatConf = 'fence_delay 1000ms\nfence_probe_interval 5\nalert_mail ops@example.com\n';
+  const { hasFencing = true, more = [], witness, hasWatchdog = witness !== undefined } = options;
+  const timers = [...baseTimers, ...(hasWatchdog ? ['watchdog /dev/watchdog'] : [])];
+  const arbitration =
+    witness === undefined ? 'fence_delay 1000ms' : `witness ${witness} ${addresses[witness]} name=site`;
+  const pairbeatConf = `${arbitration}\nfence_probe_interval 5\nalert_mail ops@example.com\n`;
   const texts =
     mode === 'crm'
       ? { timing: [...timers, 'crm respawn'].join('\n'), haresources: '', pairbeatConf, autoFailback: 'legacy' }
@@ -41,6 +51,7 @@ export function withSite<Value>(mode: Mode, options: SiteOptions, use: (site: Si
   ];
   return withVirtualPair(texts, async (pair) => {
     const site = new Site(mode, pair);
+    options.prepare?.(pair);
     await pair.start(...nodeNames);
     await pair.pass(5000);
     if (mode === 'crm') await site.crm('-F configure', `${configuration.join('\n')}\ncommit\n`);

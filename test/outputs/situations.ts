@@ -11,6 +11,8 @@ export interface Situation extends SiteOptions {
   readonly canFailOver: boolean;
   /** The node to which a load balancer should send clients. */
   readonly primary: NodeName | 'neither';
+  /** Whether a healthy pair is PROTECTED. By default it is if it has fence devices. */
+  readonly isProtected?: boolean;
   /** The resource that the reasons must name, in crm mode. */
   readonly names?: string;
 }
@@ -23,7 +25,7 @@ const onNode2 = { primary: 'node2' } as const;
 
 const nothing = (): void => undefined;
 const clone = [primitive('cache'), 'clone caches cache'];
-const promotable = [
+export const promotable = [
   `${primitive('db')} op monitor interval=1s role=Promoted`,
   'clone dbs db meta promotable=true promoted-max=1',
 ];
@@ -31,7 +33,88 @@ const promotable = [
 /** Puts a command of the crm shell into a row. */
 const crm = (line: string) => ({ only: 'crm', cause: (site: Site) => site.crm(line) }) as const;
 
+export const split = ({ pair }: Site): void => void pair.cutDevices.add('eth0').add('eth1');
+export const loseWitness = ({ pair }: Site): void => void pair.witness.cutOff.add('node1').add('node2');
+const cutFromWitness = (node: NodeName) => (site: Site) => site.pair.witness.cutOff.add(node);
+const cutPower = (node: NodeName) => (site: Site) => site.pair.cutPower(node);
+
+/** Lets the pair settle between the causes. */
+export const inTurn =
+  (...causes: Situation['cause'][]) =>
+  async (site: Site): Promise<void> => {
+    for (const cause of causes) {
+      await cause(site);
+      await site.settle();
+    }
+  };
+
+const etcd = { witness: 'etcd', hasFencing: false, isProtected: true } as const;
+const qnetd = { ...etcd, witness: 'qnetd' } as const;
+const stonithEnabled = { only: 'crm', more: ['property stonith-enabled=true'] } as const;
+
+const withWitness: readonly Situation[] = [
+  { name: 'it is healthy', ...etcd, cause: nothing, ...ok },
+  { name: 'there is no watchdog', ...etcd, hasWatchdog: false, isProtected: false, cause: nothing, ...ok },
+  { name: 'the witness is down', ...etcd, cause: loseWitness, ...noFailover },
+  {
+    name: 'the witness is back',
+    ...qnetd,
+    cause: inTurn(loseWitness, ({ pair }) => pair.witness.cutOff.clear()),
+    ...ok,
+  },
+  { name: 'the standby does not reach it', ...qnetd, cause: cutFromWitness('node2'), ...noFailover },
+  { name: 'the active node does not reach it', ...etcd, cause: cutFromWitness('node1'), ...noFailover },
+  {
+    name: 'the witness and then the standby fail',
+    ...qnetd,
+    cause: inTurn(loseWitness, cutPower('node2')),
+    ...noFailover,
+  },
+  {
+    name: 'the witness and then the active node fail',
+    ...etcd,
+    cause: inTurn(loseWitness, cutPower('node1')),
+    ...down,
+  },
+  { name: 'the active node is dead', ...etcd, cause: cutPower('node1'), ...noFailover, ...onNode2 },
+  { name: 'the active node is frozen', ...qnetd, cause: ({ pair }) => pair.freeze('node1'), ...noFailover, ...onNode2 },
+  { name: 'the active node is stopped', ...qnetd, cause: ({ pair }) => pair.stop('node1'), ...noFailover, ...onNode2 },
+  { name: 'a survivor loses etcd', ...etcd, cause: inTurn(cutPower('node2'), loseWitness), ...noFailover },
+  { name: 'a survivor loses qnetd', ...qnetd, cause: inTurn(cutPower('node2'), loseWitness), ...down },
+  { name: 'a split has healed', ...etcd, cause: inTurn(split, ({ pair }) => pair.cutDevices.clear()), ...ok },
+  {
+    name: 'the active node is dead, and so is its fence device',
+    witness: 'etcd',
+    cause: ({ pair }) => {
+      pair.fenceDevicesAnswer = false;
+      pair.cutPower('node1');
+    },
+    ...noFailover,
+    ...onNode2,
+  },
+  { name: 'fencing is demanded', ...etcd, ...stonithEnabled, cause: nothing, ...ok },
+  {
+    name: 'fencing is demanded and the active node is dead',
+    ...etcd,
+    ...stonithEnabled,
+    cause: cutPower('node1'),
+    ...noFailover,
+    ...onNode2,
+  },
+  {
+    name: 'the node with the promoted instance is dead',
+    ...qnetd,
+    only: 'crm',
+    more: promotable,
+    cause: cutPower('node1'),
+    ...noFailover,
+    ...onNode2,
+  },
+  { name: 'the cluster is in maintenance', ...etcd, ...crm('configure property maintenance-mode=true'), ...noFailover },
+];
+
 export const situations: readonly Situation[] = [
+  ...withWitness.map((situation) => ({ ...situation, name: `with a witness, ${situation.name}` })),
   { name: 'healthy', cause: nothing, ...ok },
   { name: 'no fencing', hasFencing: false, cause: nothing, ...ok },
   {

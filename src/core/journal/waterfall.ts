@@ -1,11 +1,12 @@
 /**
  * Computes the failover waterfall, which shows where the time of a takeover went, from the milestones in the journal,
  * the daemon's recording of its events. The recorder feeds it for `pairbeat status`, and `pairbeat timeline` uses it
- * too. There are six consecutive phases:
+ * too. The phases are consecutive:
  *
  *  detect    from the last keepalive until silence is declared (zero in a handover)
  *  decide    until the first fence attempt or start
  *  fence     until the fence device confirms (zero without fencing)
+ *  lease     until the lease of the peer has ended (listed only if the takeover waited for that, with a witness)
  *  stop      until the giving node has stopped the groups (only in a handover)
  *  start     until every started resource serves
  *  announce  until the last address is announced (zero if that happened during its start)
@@ -40,7 +41,7 @@ export interface FailoverReport {
   readonly totalMs: number;
 }
 
-export const phaseNames = ['detect', 'decide', 'fence', 'stop', 'start', 'announce'] as const;
+export const phaseNames = ['detect', 'decide', 'fence', 'lease', 'stop', 'start', 'announce'] as const;
 export type PhaseName = (typeof phaseNames)[number];
 
 /** One failover while its records are read. `observe` returns updated copies, which share the `starts` map. */
@@ -51,6 +52,7 @@ export interface Episode {
   readonly zeroUs: Microseconds;
   readonly silentUs?: Microseconds;
   readonly fence?: { readonly startedUs: Microseconds; readonly finishedUs: Microseconds };
+  readonly leaseEndedUs?: Microseconds;
   /** The time at which the giving node of a handover had stopped its groups. */
   readonly releasedUs?: Microseconds;
   readonly firstStartUs?: Microseconds;
@@ -86,7 +88,10 @@ export function observe(episodes: readonly Episode[], record: JournalRecord): re
   const opened = openedBy(record as FailoverRecord, episodes.at(-1));
   if (opened !== undefined) return [...episodes, opened].slice(-episodesMax);
   const current = episodes.at(-1);
-  if (current === undefined || record.us - current.lastUs > quietUs) return episodes;
+  if (current === undefined) return episodes;
+  // With a long deadtime, the wait for the lease is longer than the quiet time.
+  const isAwaited = record.kind === 'peerLeaseEnded' && !happened(current);
+  if (record.us - current.lastUs > quietUs && !isAwaited) return episodes;
   const next = continuedBy(current, record as FailoverRecord);
   return next === current ? episodes : [...episodes.slice(0, -1), next];
 }
@@ -166,6 +171,8 @@ function continuedBy(episode: Episode, record: FailoverRecord): Episode {
       const { startedUs, finishedUs, confirmed } = record;
       return confirmed ? { ...touched, fence: { startedUs, finishedUs } } : touched;
     }
+    case 'peerLeaseEnded':
+      return happened(episode) ? episode : { ...touched, leaseEndedUs: record.us };
     // This record marks a new configuration. If nothing was started since the boot, the boot's episode is over.
     case 'configured':
       return episode.kind === 'start' && episode.firstStartUs === undefined ? { ...episode, isOver: true } : episode;
@@ -209,9 +216,10 @@ function report(episode: Episode, nowUs: Microseconds): FailoverReport {
   const starts = [...episode.starts.values()];
   const ends = phaseEnds(episode, starts);
   const millisecondsAt = (us: Microseconds): number => (us - episode.zeroUs) / 1000;
-  const phases = phaseNames.map((name, position) => ({
+  const names = phaseNames.filter((name) => name !== 'lease' || episode.leaseEndedUs !== undefined);
+  const phases = names.map((name, position) => ({
     name,
-    startMs: millisecondsAt(position === 0 ? episode.zeroUs : ends[phaseNames[position - 1]!]),
+    startMs: millisecondsAt(position === 0 ? episode.zeroUs : ends[names[position - 1]!]),
     endMs: millisecondsAt(ends[name]),
   }));
   return {
@@ -227,16 +235,18 @@ function report(episode: Episode, nowUs: Microseconds): FailoverReport {
 
 /** Returns the end of each phase. None is earlier than the previous one, whatever the order of the records. */
 function phaseEnds(episode: Episode, starts: readonly Start[]): Readonly<Record<PhaseName, Microseconds>> {
-  const { zeroUs, silentUs, fence, releasedUs, firstStartUs } = episode;
+  const { zeroUs, silentUs, fence, leaseEndedUs, releasedUs, firstStartUs } = episode;
   const handover = episode.kind === 'standby' || episode.kind === 'stop';
   const detect = Math.max(zeroUs, silentUs ?? zeroUs);
-  const decided = handover ? zeroUs : (fence?.startedUs ?? firstStartUs ?? detect);
+  const actedUs = fence?.startedUs ?? (leaseEndedUs === undefined ? firstStartUs : detect);
+  const decided = handover ? zeroUs : (actedUs ?? detect);
   const decide = Math.max(detect, decided);
   const fenced = Math.max(decide, fence?.finishedUs ?? decide);
-  const stop = Math.max(fenced, handover ? (releasedUs ?? firstStartUs ?? fenced) : fenced);
+  const lease = Math.max(fenced, leaseEndedUs ?? fenced);
+  const stop = Math.max(lease, handover ? (releasedUs ?? firstStartUs ?? fenced) : fenced);
   const start = Math.max(stop, firstStartUs ?? stop, ...starts.map(servesUs));
   const announce = Math.max(start, ...starts.map(({ announcedUs }) => announcedUs ?? start));
-  return { detect, decide, fence: fenced, stop, start, announce };
+  return { detect, decide, fence: fenced, lease, stop, start, announce };
 }
 
 /**

@@ -6,7 +6,9 @@
  * resource's position in it. `announcedUs` is when an address was first announced to the network. The node machine is
  * the daemon's pure state machine.
  */
+
 import type { Microseconds, NodeName } from '../base/types.ts';
+import type { Enforcement } from '../config/runtime/lease-timing.ts';
 import type { OperationResult } from './agents.ts';
 import type { StartEvidence } from './evidence.ts';
 import type { FenceAction, FenceOutcome } from './fencing/settings.ts';
@@ -44,6 +46,14 @@ export type FailoverRecord =
        * one.
        */
       readonly attempt?: number;
+    }
+  /** The lease of the lost peer has ended, and its enforcement has had its time. The wait began at `startedUs`. */
+  | {
+      readonly kind: 'peerLeaseEnded';
+      readonly us: Microseconds;
+      readonly node: NodeName;
+      readonly startedUs: Microseconds;
+      readonly enforcement: Enforcement['kind'];
     }
   /**
    * A handover begins: on the giving node when it is requested, on the taking node when it learns of it. A handover is

@@ -67,7 +67,7 @@ function variablesOfKind({ alert, nodes }: AlertContext): Record<string, string>
         CRM_alert_attribute_value: alert.value,
         CRM_alert_nodeid: String(nodes.indexOf(alert.node) + 1),
       };
-    // The kinds `group`, `alarm` and `verdict` exist only in Pairbeat, and have just a description.
+    // The kinds `group`, `alarm`, `verdict` and `witness` exist only in Pairbeat, and have just a description.
     default:
       return { CRM_alert_desc: alert.text };
   }

@@ -1,6 +1,6 @@
 /**
  * Detects what administrators want to be alerted about: the peer joining or being lost, resource operations, fencing,
- * attribute changes and alarms. It wraps the driver's journal, the interface that records the daemon's activity, and so
+ * attribute changes, the witness's vote and alarms. It wraps the driver's journal, the interface that records the daemon's activity, and so
  * sees every event that enters the core and every effect that leaves it. It changes nothing, and `alerts.ts` sends the
  * alerts.
  *
@@ -13,10 +13,21 @@ import { maskValue } from '../../core/base/secret.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
 import { describe } from '../../messages/catalogue.ts';
-import type { Alert } from '../../protocol/alerts.ts';
+import type { Alert, WitnessAlert } from '../../protocol/alerts.ts';
 import type { DriverJournal, DriverPorts } from '../driver/driver-ports.ts';
 import { OperationAlerts } from './operation-alerts.ts';
 import { remember } from './pending.ts';
+
+interface Raised {
+  readonly problem: Problem;
+}
+
+/** By the code of the log message. */
+const witnessEvents: ReadonlyMap<string, WitnessAlert['event']> = new Map([
+  ['witness-vote-won', 'vote-won'],
+  ['witness-vote-lost', 'vote-lost'],
+  ['lease-ended', 'lease-ended'],
+]);
 
 export class AlertWatcher {
   readonly #engine: Engine;
@@ -106,7 +117,9 @@ export class AlertWatcher {
    */
   #onLog({ code, fields }: Problem): void {
     const { self: node } = this.#engine.node.options;
-    if (code === 'group-running' || code === 'group-restarted') {
+    const event = witnessEvents.get(code);
+    if (event !== undefined) this.#send({ kind: 'witness', node, event, text: describe({ code, fields }).what });
+    else if (code === 'group-running' || code === 'group-restarted') {
       // In crm mode, the promoted role of a resource is a group of its own.
       const key = String(fields['group']);
       const group = instanceOf(key);
@@ -137,7 +150,11 @@ export class AlertWatcher {
 
   /** Sends an alert for each alarm that the core has raised or cleared since the last call. */
   #compareAlarms(): void {
-    const { alarms, options } = this.#engine.node;
+    const { node, lease } = this.#engine;
+    const { options } = node;
+    const lost = lease.witness.problem && { problem: { code: 'witness-lost', fields: { node: options.self } } };
+    const alarms: ReadonlyMap<string, Raised> =
+      lost === undefined ? node.alarms : new Map<string, Raised>(node.alarms).set(lost.problem.code, lost);
     if (alarms.size === 0 && this.#alarms.size === 0) return;
     const send = (problem: Problem, isOver: boolean): void => {
       const { what, advice } = describe(problem);

@@ -20,6 +20,7 @@ export function statusFor({ isOperator }: Reader, complete: StatusReport): Statu
   if (isOperator) return status;
   // `configurationDifference` quotes the configuration lines in which the two nodes differ.
   const { configurationDifference: _files, ...visible } = status;
+  const { witness } = status;
   return {
     ...visible,
     ...publicModel(status),
@@ -39,6 +40,8 @@ export function statusFor({ isOperator }: Reader, complete: StatusReport): Statu
             },
           }),
     })),
+    // The witness's refusal may name its user, or a file with credentials.
+    ...(witness?.problem && { witness: { ...witness, problem: { ...witness.problem, text: withheld } } }),
     alarms: status.alarms.map((alarm) => ({ ...alarm, text: firstSentence(alarm.text) })),
   };
 }

@@ -44,6 +44,7 @@ export function fencingReport(node: NodeState, nowUs: number): { readonly fencin
       waitForAll: settings.waitForAll,
       // The phase of the current request: idle, waiting, attempting, recording (being written to disk) or confirmed.
       request: fencePhaseOf(node.fencing),
+      ...(node.fencing.proof && { confirmedBy: node.fencing.proof.by }),
       attempts: node.fencing.attempts,
       ...(node.fencing.lastFailure === undefined ? {} : { lastFailure: node.fencing.lastFailure }),
       ...(now === undefined ? {} : { now }),
@@ -87,6 +88,8 @@ function currentActivityText(node: NodeState): string | undefined {
   // A device reports power on a peer that was confirmed off and has not been heard since.
   if (hasPowerAgain(node))
     return describeLine({ code: 'fencing-now-power', fields: { peer, device: fencing.power?.device ?? '' } });
+  if (proof?.by === 'witness')
+    return describeLine({ code: 'peer-lease-ended', fields: { peer, enforcement: proof.action } });
   if (proof?.by === 'operator')
     return describeLine({ code: 'fencing-now-operator', fields: { peer, who: proof.name } });
   if (proof !== undefined && cutsOnlyStorage(node, proof.name))

@@ -52,6 +52,7 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),
     ...(blockers.length > 0 ? [] : unmanagedOf(listed)).map((problem) => reasonOf('degraded', problem)),
     ...uncheckedOf(listed).map((problem) => reasonOf('degraded', problem)),
+    ...(troubles?.witness?.warnings ?? []).map((problem) => reasonOf('degraded', problem)),
     ...[...split, ...alarms].map((alarm) => reasonOf(outageAlarms.has(alarm.code) ? 'down' : 'degraded', alarm)),
   ];
   const reasons = limitedReasons(mostSeriousFirst([...found, ...nodeTroubles(inputs, found)]));

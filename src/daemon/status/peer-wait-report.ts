@@ -17,19 +17,30 @@ export function peerWaitReport(node: NodeState, nowUs: Microseconds): Pick<Statu
   const isWaiting = node.peer.presence === 'never' && fencePhaseOf(node.fencing) === 'idle';
   // Only a node that is joining or has joined (`member`) waits. One that is shutting down does not.
   if (!isWaiting || (stage !== 'joining' && stage !== 'member')) return {};
-  const next = nextStep(node);
+  const step = stepWithWitness(node) ?? nextStep(node);
+  const hasTimeout = step !== 'wait' && step !== 'operator';
   // `waitsUntilUs` is the end of the time that the peer is given to appear. After it, the takeover or the fencing is
-  // due and the section disappears. Only the step `wait` has no end.
+  // due and the section disappears.
   const remainingMs = Math.round((waitsUntilUs(node) - nowUs) / usPerMs);
-  if (next !== 'wait' && remainingMs <= 0) return {};
+  if (hasTimeout && remainingMs <= 0) return {};
   const waitedMs = Math.round((nowUs - node.waitingSinceUs) / usPerMs);
   const fields = {
     peer: node.options.peer,
     waitedSeconds: Math.floor(waitedMs / 1000),
     remainingSeconds: Math.ceil(remainingMs / 1000),
   };
-  const text = describeLine({ code: `peer-wait-${next}`, fields });
-  return { peerWait: { next, waitedMs, ...(next === 'wait' ? {} : { remainingMs }), text } };
+  const text = describeLine({ code: `peer-wait-${step}`, fields });
+  const next = step === 'witness' || step === 'operator' ? 'wait' : step;
+  return { peerWait: { next, waitedMs, ...(hasTimeout ? { remainingMs } : {}), text } };
+}
+
+/** With a witness, the node asks for its vote if the witness can decide, and otherwise needs an operator. */
+function stepWithWitness({ options, lease, fencing }: NodeState): 'witness' | 'operator' | undefined {
+  if (options.witness === undefined) return undefined;
+  if (lease === undefined) return options.fencing?.devices.length === 0 ? 'operator' : undefined;
+  const hasSeenPeer = fencing.peerSeen || fencing.inherited !== undefined;
+  const canDecide = options.witness.keepsState || options.fencing?.waitForAll === false;
+  return canDecide || hasSeenPeer || lease.hasVote ? 'witness' : 'operator';
 }
 
 /** Returns what follows the wait. `needsProof` means that a takeover requires fencing or an operator's confirmation. */

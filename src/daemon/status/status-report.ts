@@ -65,8 +65,9 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
   const { node } = engine;
   const { outline, outlook } = inputs.crm ?? {};
   const nodes = nodeReports(inputs);
-  const alarms = [...node.alarms.values(), ...(inputs.supervision?.alarms ?? [])];
-  const witness = witnessReport(engine, configuration.witness, nowUs);
+  const witnessTroubles = inputs.troubles?.witness;
+  const alarms = [...node.alarms.values(), ...(inputs.supervision?.alarms ?? []), ...(witnessTroubles?.alarms ?? [])];
+  const witness = witnessReport(engine, configuration.witness, nowUs, witnessTroubles);
   const groups = node.groups.map((group) => ({
     ...groupReport(node, group, nowUs),
     ...idleReport(node, group, outlook),
@@ -111,7 +112,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     // The reasons why the keys in authkeys count as weak. The list is empty if they do not.
     weakAuthentication: engine.transport.authentication.weaknesses,
     ...fencingReport(node, nowUs),
-    quorum: quorumReport(node),
+    quorum: quorumReport(node, witness),
     ...(witness && { witness }),
     // Present while a newly started node has not seen its peer. It says what will happen next.
     ...peerWaitReport(node, nowUs),

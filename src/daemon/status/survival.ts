@@ -3,6 +3,7 @@
  * whether the other node, the survivor, may run it. This file adds what only the daemon knows, in both modes: whether
  * the survivor is there and can fence, failed starts and stops, unmanaged resources, and whether clients could reach it.
  */
+
 import type { Problem } from '../../core/base/result.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import { peerStatementOf } from '../../core/node/ownership/facts.ts';
@@ -10,6 +11,7 @@ import { servedHere } from '../../core/node/ping/carrier-view.ts';
 import { peerReach, reachReport } from '../../core/node/ping/reach.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { groupObstacle, takeoverObstacle } from '../../core/node/status/protection.ts';
+import { wouldKeepLease } from '../../core/node/status/witness-protection.ts';
 import type { Outline, Outlook } from '../../ports/outlook.ts';
 import { isSetToStandby, type ListedResource } from './model-resources.ts';
 import { clauseOf } from './peer-troubles.ts';
@@ -57,6 +59,9 @@ export function obstacleToSurvival(
     if (groups.some((group) => isServedOn(node, group, survivor) === false)) return because('survival-no-carrier');
     if (isAloneWithoutPingNodes(node, survivor)) return because('survival-no-ping-node');
   }
+  // With a witness, even a resource that runs on the survivor needs its vote. Only unmanaged ones of crm mode do not.
+  const needsLease = node.peer.presence === 'up' && (resource.managed || node.crm === undefined);
+  if (needsLease && !wouldKeepLease(node, survivor)) return because('survival-no-lease');
   if (node.crm === undefined) return undefined;
   const losses = outlook?.lostWith[lost];
   if (losses === undefined) return unknownSurvival;

@@ -2,6 +2,7 @@
  * Keeps the troubles of both nodes that the core does not know (own-troubles.ts), and exchanges them with the peer. The
  * status reads them from here.
  */
+
 import type { Problem } from '../../core/base/result.ts';
 import { usPerMs } from '../../core/base/types.ts';
 import type { Engine } from '../../core/engine.ts';
@@ -13,8 +14,9 @@ import type { Driver } from '../driver/driver.ts';
 import { findMissingScripts } from './missing-scripts.ts';
 import { ownTroubles } from './own-troubles.ts';
 import { type NodeTrouble, PeerTroubles } from './peer-troubles.ts';
+import { type WitnessTroubles, WitnessWatch, type WitnessWatchParts } from './witness-watch.ts';
 
-export interface TroubleWatchParts {
+export interface TroubleWatchParts extends WitnessWatchParts {
   readonly engine: Engine;
   readonly driver: Pick<Driver, 'feed'>;
   readonly alarms: () => readonly Problem[];
@@ -27,6 +29,7 @@ export interface TroubleWatchParts {
 export interface Troubles {
   readonly own: readonly NodeTrouble[];
   readonly peer: readonly NodeTrouble[];
+  readonly witness?: WitnessTroubles;
 }
 
 const scriptCheckIntervalMs = 10_000;
@@ -36,6 +39,7 @@ const plannerSilenceMs = 4000;
 export class TroubleWatch {
   readonly #parts: TroubleWatchParts;
   readonly #peer: PeerTroubles;
+  readonly #witness: WitnessWatch;
   #timer: NodeJS.Timeout | undefined;
   #isClosed = false;
   #missingScripts: ReadonlyMap<string, string> = new Map();
@@ -43,12 +47,14 @@ export class TroubleWatch {
 
   constructor(parts: TroubleWatchParts) {
     this.#parts = parts;
+    this.#witness = new WitnessWatch(parts);
     this.#peer = new PeerTroubles({ ...parts, own: () => this.#own() });
   }
 
   /** Called once the node has booted. */
   begin(): void {
     this.#peer.begin();
+    this.#witness.begin();
     if (this.#parts.crm === undefined) void this.#checkScripts();
   }
 
@@ -56,6 +62,7 @@ export class TroubleWatch {
     this.#isClosed = true;
     clearTimeout(this.#timer);
     this.#peer.close();
+    this.#witness.close();
   }
 
   /** Returns false if the peer's message is meant for the configuration store. */
@@ -64,7 +71,7 @@ export class TroubleWatch {
   }
 
   get troubles(): Troubles {
-    return { own: this.#own(), peer: this.#peer.list };
+    return { own: this.#own(), peer: this.#peer.list, witness: this.#witness.troubles() };
   }
 
   #own(): NodeTrouble[] {
@@ -72,7 +79,9 @@ export class TroubleWatch {
     const lacksOutlook = engine.node.options.crm !== undefined && crm?.outlook === undefined;
     this.#noOutlookSinceUs = lacksOutlook ? (this.#noOutlookSinceUs ?? nowUs()) : undefined;
     const isPlannerSilent = nowUs() - (this.#noOutlookSinceUs ?? nowUs()) > plannerSilenceMs * usPerMs;
-    return ownTroubles({ engine, alarms: alarms(), missingScripts: this.#missingScripts, isPlannerSilent });
+    // The lease messages already tell the peer whether this node reaches the witness.
+    const own = [...alarms(), ...this.#witness.troubles().warnings];
+    return ownTroubles({ engine, alarms: own, missingScripts: this.#missingScripts, isPlannerSilent });
   }
 
   async #checkScripts(): Promise<void> {

@@ -1,20 +1,26 @@
 /**
  * Builds the `witness` section of the status from the state of the lease machine (core/lease).
  */
+
 import { type Microseconds, usPerMs } from '../../core/base/types.ts';
 import { worstFailoverMs } from '../../core/config/runtime/lease-timing.ts';
 import type { WitnessConfiguration } from '../../core/config/runtime/witness.ts';
 import type { Engine } from '../../core/engine.ts';
 import type { LeaseState } from '../../core/lease/state.ts';
 import type { LeaseTerms } from '../../core/lease/terms.ts';
+import { isActiveNode } from '../../core/lease/turn.ts';
+import { leaseFacts } from '../../core/node/lease-facts.ts';
+import { wouldKeepLease } from '../../core/node/status/witness-protection.ts';
 import { describeLine } from '../../messages/catalogue.ts';
 import type { WitnessNodeReport, WitnessReport } from '../../protocol/witness-status.ts';
+import type { WitnessTroubles } from './witness-watch.ts';
 
 /** Returns `undefined` for a node that has no witness and is not bound to one. */
 export function witnessReport(
   engine: Engine,
   configuration: WitnessConfiguration | undefined,
   nowUs: Microseconds,
+  { whyUnenforced, certificateExpiry }: Partial<WitnessTroubles> = {},
 ): WitnessReport | undefined {
   const { lease, node } = engine;
   const { record, witness, exchange } = lease;
@@ -24,6 +30,7 @@ export function witnessReport(
   const peerFlags = node.peer.presence === 'up' ? exchange.received?.flags : undefined;
   const holder = witness.holder === 'peer' ? peer : witness.vote && self;
   const cededBy = record.hasCeded ? self : record.holdsCession ? peer : undefined;
+  const splitSurvivor = splitSurvivorOf(engine);
   return {
     ...(configuration && { kind: configuration.kind, addresses: configuration.addresses, name: configuration.name }),
     ...(reachable === undefined ? {} : { reachable }),
@@ -31,11 +38,25 @@ export function witnessReport(
     ...(holder === undefined ? {} : { voteHolder: holder }),
     ...(cededBy === undefined ? {} : { cededBy }),
     ...(record.bound && { leaseLeftMs: Math.max(0, Math.floor((lease.untilUs - nowUs) / usPerMs)) }),
+    ...(splitSurvivor === undefined ? {} : { splitSurvivor }),
+    ...(certificateExpiry && { certificateExpires: certificateExpiry.toISOString() }),
     nodes: [
-      nodeReport(engine, self, record.bound && (exchange.terms ?? 'ending'), reachable),
+      {
+        ...nodeReport(engine, self, record.bound && (exchange.terms ?? 'ending'), reachable),
+        ...(whyUnenforced && { whyUnenforced: describeLine(whyUnenforced) }),
+      },
       nodeReport(engine, peer, record.peerTerms, peerFlags && !peerFlags.includes('noWitness')),
     ],
   };
+}
+
+/** If both nodes could get the vote, the one that asks first gets it. */
+function splitSurvivorOf({ node, lease }: Engine): string | undefined {
+  if (node.peer.presence !== 'up' || node.lease === undefined) return undefined;
+  const { self, peer } = node.options;
+  const facts = leaseFacts(node, true);
+  const isFirst = isActiveNode({ state: lease, facts, effects: [] }) && !facts.isCutOff;
+  return (isFirst ? [self, peer] : [peer, self]).find((name) => wouldKeepLease(node, name));
 }
 
 function answerOf({ witness }: LeaseState, nowUs: Microseconds): Pick<WitnessReport, 'problem' | 'answerMs'> {

@@ -3,6 +3,7 @@
  * time is that of fake timers, so a result does not depend on the load of the real machine. Every resource uses the agent
  * `Recorder` (`ocf:test:Recorder`, or `OCF::Recorder::NAME` in haresources). A test file imports mocks.ts first.
  */
+
 import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -14,6 +15,8 @@ import type { NodeName } from '../story.ts';
 import { paceOf } from './pace.ts';
 import { Shared } from './recorder.ts';
 import { type Machine, Service } from './service.ts';
+import { VirtualWatchdog } from './watchdog.ts';
+import { VirtualWitness } from './witness.ts';
 
 export const nodeNames = ['node1', 'node2'] as const;
 
@@ -46,6 +49,9 @@ export class VirtualPair {
   readonly fenced = new Set<string>();
   /** Packets on these devices are lost. The links are on eth0 and eth1. */
   readonly cutDevices = new Set<string>();
+  readonly witness = new VirtualWitness();
+  /** The nodes that their watchdog has reset. They stay down until `start`. */
+  readonly reset = new Set<NodeName>();
   fenceDevicesAnswer = true;
   /** The logs of both daemons. */
   log = '';
@@ -62,6 +68,12 @@ export class VirtualPair {
     const machine = (name: NodeName, peer: NodeName): Machine => ({
       ...{ name, runDir: join(folder, name), ocfRoot: folder, cable, shared: this.shared },
       ...{ running: new Map(), files: new Map(), generation: 0, vary, texts, cutDevices: this.cutDevices },
+      witness: this.witness,
+      watchdog: new VirtualWatchdog(() => {
+        this.note(`${name}: reset by its watchdog`);
+        this.reset.add(name);
+        this.cutPower(name);
+      }),
       strip: {
         isOn: () => !this.withoutPower.has(peer),
         answers: () => this.fenceDevicesAnswer,
@@ -98,8 +110,14 @@ export class VirtualPair {
     return this.within(boundMs, () => !this.isUp(name));
   }
 
+  /** Ends the node's processes, and leaves its resources running. */
+  freeze(name: NodeName): void {
+    this.services.get(name)!.end();
+  }
+
   cutPower(name: NodeName): void {
-    const { running, files, runDir } = this.machines[name];
+    const { running, files, runDir, watchdog } = this.machines[name];
+    watchdog.disarm();
     this.withoutPower.add(name);
     this.services.get(name)!.end();
     running.clear();

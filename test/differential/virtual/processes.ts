@@ -1,8 +1,10 @@
 /**
- * The daemon's two helper processes, inside this one. The planner is the real one. The agent host is its real executor
- * and inventory, without a guardian. Messages to both are encoded and parsed as on a pipe, and take virtual time.
+ * The daemon's two helper processes, inside this one. The planner is the real one. The agent host is its real executor,
+ * inventory and enforcement of the lease, without a guardian. Messages to both are encoded and parsed as on a pipe, and take virtual time.
  */
+import { createWatchdog } from '../../../src/agent-host/guardian/watchdog.ts';
 import { createInventory } from '../../../src/agent-host/inventory/inventory.ts';
+import { LeaseEnforcer } from '../../../src/agent-host/lease/lease-enforcer.ts';
 import { createExecutor } from '../../../src/agent-host/runners/executor.ts';
 import { encodeLine, type MessageToHost } from '../../../src/io/agent-host/host-messages.ts';
 import { parseMessageToHost } from '../../../src/io/agent-host/host-schemas.ts';
@@ -17,6 +19,7 @@ import type { PlainFiles } from '../../../src/ports/plain-files.ts';
 import type { Planner, PlannerHandlers } from '../../../src/ports/planner.ts';
 import { nothingHeld } from '../../daemon/fake-daemon.ts';
 import type { Vary } from './pace.ts';
+import type { VirtualWatchdog } from './watchdog.ts';
 
 /** Runs a task later, unless the service has ended by then. */
 export type After = (ms: number, task: () => void) => void;
@@ -90,16 +93,60 @@ export interface Strip {
 /** No story uses a built-in agent. */
 const noBuiltInAgents = { serves: () => false, isAddress: () => false } as unknown as BuiltInRunner;
 
-export function virtualAgentHost(first: HostSettings, clock: Clock, strip: Strip, after: After): AgentHost {
+export interface HostSurroundings {
+  readonly strip: Strip;
+  readonly watchdog: VirtualWatchdog;
+  /** The agent host is from a release that knows no leases. */
+  hasOldHost?: boolean;
+}
+
+export function virtualAgentHost(
+  first: HostSettings,
+  clock: Clock,
+  machine: HostSurroundings,
+  after: After,
+): AgentHost {
+  const { strip } = machine;
+  const ignored = (): void => undefined;
   let sent = first;
   let settings = first;
   let handlers: AgentHostHandlers;
   let guardianSettings: GuardianSettings;
   const inventory = createInventory({ append: () => undefined }, []);
   const builtIn = noBuiltInAgents;
-  const executor = createExecutor({ clock, inventory, builtIn, tokenPrefix: 'virtual', settings: () => settings });
+  const executor = createExecutor({
+    clock,
+    inventory,
+    builtIn,
+    tokenPrefix: 'virtual',
+    settings: () => settings,
+    admit: (operation) => enforcer.admit(operation),
+  });
+  const watchdog = createWatchdog({
+    ...{ clock, log: ignored, open: machine.watchdog.open },
+    changed: (view) => after(hostPipeMs, () => handlers.watchdog?.(view)),
+  });
+  const enforcer: LeaseEnforcer = new LeaseEnforcer(
+    {
+      ...{ clock, watchdog },
+      timers: {
+        after(delayUs, run) {
+          let isCancelled = false;
+          after(delayUs / 1000, () => isCancelled || run());
+          return () => {
+            isCancelled = true;
+          };
+        },
+      },
+      addresses: { apply: (_lease, done) => done(), areLimited: () => true },
+      activeGroups: () => [...inventory.entries().map(({ group }) => group), ...executor.changingGroups()],
+      report: (enforcement) => after(hostPipeMs, () => handlers.enforcement?.(enforcement)),
+    },
+    { hasResources: false, isInventoryLost: false },
+  );
   const receive = (message: MessageToHost): void => {
     if (message.type === 'settings') settings = message.settings;
+    else if (message.type === 'lease') enforcer.order(message.lease);
     else if (message.type === 'keep') for (const operation of message.operations) inventory.keep(operation);
     else if (message.type === 'rename') inventory.rename(message.renamed);
     else if (message.type === 'order') inventory.reorder(message.group, message.resources);
@@ -110,13 +157,13 @@ export function virtualAgentHost(first: HostSettings, clock: Clock, strip: Strip
     const line = encodeLine(message);
     after(hostPipeMs, () => receive(valueIn(parseMessageToHost(line))));
   };
-  const ignored = (): void => undefined;
   const unexpected = (): never => {
     throw new Error('The virtual agent host has neither addresses nor DRBD.');
   };
   return {
     async connect(given, givenHandlers) {
       [guardianSettings, handlers] = [given, givenHandlers];
+      watchdog.configureFromNextKeepalive(settings.watchdog);
       return nothingHeld;
     },
     reconfigure({ guardianSettings: _, ...changes }) {
@@ -147,8 +194,8 @@ export function virtualAgentHost(first: HostSettings, clock: Clock, strip: Strip
     setRespawnPrograms: ignored,
     retryRespawnPrograms: ignored,
     setGuardianCredentials: ignored,
-    setLease: ignored,
-    keepaliveSent: ignored,
-    dismiss: ignored,
+    setLease: (lease) => void (machine.hasOldHost || send({ type: 'lease', ...(lease && { lease }) })),
+    keepaliveSent: () => enforcer.keepaliveSent(),
+    dismiss: () => enforcer.daemonLeft(),
   };
 }

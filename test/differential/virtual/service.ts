@@ -2,10 +2,12 @@
  * One run of the cluster service on a virtual machine. It wires the daemon's real parts together as `start-daemon.ts` and
  * `running-node.ts` do, in either mode, but without sockets, signals, hooks and a journal.
  */
+
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Result, success } from '../../../src/core/base/result.ts';
 import type { DatagramLink } from '../../../src/core/config/configuration.ts';
+import { type WatchdogView, watchdogTimeoutSeconds } from '../../../src/core/config/runtime/watchdog.ts';
 import { tuningFor } from '../../../src/core/config/tuning.ts';
 import type { NodeEvent } from '../../../src/core/node/events.ts';
 import { watchVerdict } from '../../../src/daemon/alerts/verdict-watcher.ts';
@@ -42,13 +44,14 @@ import type { NodeName } from '../story.ts';
 import { type Endpoints, endpoints } from './boundaries.ts';
 import { historyPorts } from './history.ts';
 import type { Vary } from './pace.ts';
-import { type After, type Strip, valueIn, virtualAgentHost, virtualPlanner } from './processes.ts';
+import { type After, type HostSurroundings, valueIn, virtualAgentHost, virtualPlanner } from './processes.ts';
 import { runRecorder, type Shared } from './recorder.ts';
+import type { VirtualWitness } from './witness.ts';
 
 /** Packets take time, so that the reports of the two nodes can cross. */
 const networkMs = 3;
 
-export interface Machine {
+export interface Machine extends HostSurroundings {
   readonly name: NodeName;
   readonly runDir: string;
   readonly ocfRoot: string;
@@ -59,7 +62,7 @@ export interface Machine {
   readonly cutDevices: ReadonlySet<string>;
   readonly shared: Shared;
   readonly vary: Vary;
-  readonly strip: Strip;
+  readonly witness: VirtualWitness;
   readonly running: Map<string, number>;
   /** The state directory. */
   readonly files: Map<string, Uint8Array>;
@@ -168,19 +171,30 @@ export class Service {
         if (!isCut) setTimeout(station.transmit, delayMs, link, Uint8Array.from(bytes));
       },
     };
+    const { deadtimeMs, keepaliveMs } = configuration.timing;
+    const watchdog = { device: '/dev/watchdog', timeoutSeconds: watchdogTimeoutSeconds(deadtimeMs), keepaliveMs };
+    let watchdogView: WatchdogView | undefined;
     const settings = {
       ...initialHostSettings,
       ...tuningFor('agentHost', configuration.tuning),
       ocfRoot,
+      ...(configuration.watchdog === undefined ? {} : { watchdog }),
       environment: { PAIRBEAT_RUN_DIR: runDir },
       ...(crm === undefined ? {} : { calls: crm.calls }),
     };
-    const host = virtualAgentHost(settings, clock, machine.strip, after);
+    const host = virtualAgentHost(settings, clock, machine, after);
     const ignored = (): void => undefined;
     const send = (alert: Alert): void => void this.alerts.push(alert);
     const journal = { event: ignored, effect: ignored, milestone: ignored, settled: () => crm?.afterStep() };
     const driver = createDriver(engine, {
       ...{ clock, log, network, host, records, fault },
+      witness: {
+        ask: (request, timeoutMs) =>
+          new Promise((resolve) => {
+            const asked = machine.witness.ask(configuration.witness!.kind, name, request, timeoutMs);
+            void asked.then((answer) => after(0, () => resolve(answer)));
+          }),
+      },
       ping: { send: ignored },
       journal: new AlertWatcher(engine, send).wrapJournal(journal),
       loadAverage: () => '0.1',
@@ -209,6 +223,8 @@ export class Service {
       log,
       alarms: () => [],
       places: settings,
+      witness: () => configuration.witness && { ...configuration.witness, credentialsDirectory: runDir },
+      watchdog: () => watchdogView,
     });
     this.requestStop = driver.requestStop;
     this.coordinator = () => engine.node.crm?.coordinator;
@@ -263,7 +279,13 @@ export class Service {
     const feed = (event: NodeEvent): void => driver.feed({ to: 'node', event });
     const events = createAgentHostEvents((event) => driver.feed(event), clock);
     const fencing = prober.handlers(feed, clock);
-    const hello = await host.connect(guardianSettingsOf(configuration), { ...events.handlers, ...fencing });
+    const hello = await host.connect(guardianSettingsOf(configuration), {
+      ...events.handlers,
+      ...fencing,
+      watchdog(view) {
+        watchdogView = view;
+      },
+    });
     driver.boot(hello, { ...records, firstStart });
     events.begin();
     crm?.connect({ driver, host, live, engine });

@@ -6,6 +6,8 @@
  * In the option table, options with the same `exclusive` label cannot be combined. A `Snapshot` has everything that the
  * status shows, and its `view` has the nodes and resources.
  */
+import { ask } from '../../../client/connection.ts';
+import { hasWitness } from '../../../core/scheduler/cluster-state/nodes.ts';
 import { lstatSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { readCluster } from '../../../admin/cluster-view.ts';
 import type { Result } from '../../../core/base/result.ts';
@@ -151,7 +153,11 @@ export async function readSnapshot(call: Call): Promise<Result<Snapshot>> {
   const cluster = source.ok ? await readCluster(source.value) : source;
   if (!cluster.ok) return cluster;
   const [node, resource] = [call.options.get('node'), call.options.get('resource')];
-  return { ok: true, value: filterSnapshot(snapshotOf(cluster.value), node, resource) };
+  const { cib, source: { isLive } } = cluster.value.tree;
+  // The CIB shows only that there is a witness. Its state comes from the daemon.
+  const status = isLive && hasWitness(cib) ? await ask(call.runDir, 'status', {}) : undefined;
+  const witness = status?.ok === true ? status.value.witness : undefined;
+  return { ok: true, value: { ...filterSnapshot(snapshotOf(cluster.value), node, resource), ...(witness && { witness }) } };
 }
 
 export function renderStatus(call: Call, format: Format, snapshot: Snapshot, shown: SelectedSections): string {
@@ -255,10 +261,11 @@ async function printSimpleStatus(call: Call): Promise<number> {
     );
     return 2;
   }
-  const { view, dc } = snapshot.value;
+  const { view, dc, witness } = snapshot.value;
   const online = view.nodes.filter((node) => node.online && !node.standby && !node.maintenance);
   const warnings = [
     ...(dc === undefined ? ['No DC'] : []),
+    ...(witness?.nodes.some(({ reachesWitness }) => reachesWitness === false) ? ['witness unreachable'] : []),
     ...view.nodes.flatMap((node) => {
       if (!node.online) return [`offline node: ${node.name}`];
       if (node.standby) return [`standby node: ${node.name}`];

@@ -3,6 +3,7 @@
  * status section. The text, XML and HTML renderers all work from it.
  */
 
+import type { WitnessReport } from '../../../protocol/witness-status.ts';
 import type { ClusterView } from '../../../admin/cluster-view.ts';
 import type { StatusView } from '../../../admin/status-view.ts';
 import type { Cib } from '../../../core/cib/model.ts';
@@ -21,6 +22,8 @@ export interface Snapshot {
   readonly stack: string;
   readonly dc: { readonly name: string; readonly id: string; readonly version: string | undefined } | undefined;
   readonly quorum: boolean;
+  /** Present if the running pair has a witness. */
+  readonly witness?: WitnessReport;
   /** The time at which this snapshot was made, formatted for output. */
   readonly updated: string;
   readonly lastChange: {

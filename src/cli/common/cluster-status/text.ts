@@ -7,6 +7,7 @@
  * resources.
  */
 
+import { witnessSummary } from '../../../protocol/witness-status.ts';
 import { type NodeView, type PrimitiveView, primitivesIn, type ResourceView } from '../../../admin/status-view.ts';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
 import { ctime } from '../pacemaker/operation-history.ts';
@@ -71,7 +72,7 @@ const counted = (count: number, noun: string): string => `${count} ${noun}${coun
 
 function writeSummary(
   outline: Outline,
-  { stack, dc, quorum, updated, lastChange, view, options, nodesConfigured }: Snapshot,
+  { stack, dc, quorum, witness, updated, lastChange, view, options, nodesConfigured }: Snapshot,
   show: TextOptions,
 ) {
   const { sections, detailed } = show;
@@ -85,6 +86,7 @@ function writeSummary(
           ? 'Current DC: NONE'
           : `Current DC: ${dc.name}${id} (version ${dc.version ?? 'unknown'}) - ${quorumText}`,
       );
+      if (witness !== undefined) outline.item(`Witness: ${witnessSummary(witness)}`);
     }
     if (sections.has('times')) {
       const { time, user, client, origin } = lastChange;

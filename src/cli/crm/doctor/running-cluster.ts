@@ -5,12 +5,14 @@
  * files, failing fence devices, current problems, and resources that could not fail over. The command adds them to the findings of doctor.ts when a daemon
  * answers.
  */
+
 import type { Problem } from '../../../core/base/result.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import type { Finding } from './checked-configuration.ts';
 import { failoverFindings, healthFindings } from './failover.ts';
 import { noFenceDeviceId } from './fencing.ts';
+import { withWitness } from './witness.ts';
 
 /**
  * Adds the cluster's findings to those about the CIB. The finding that there is no fence device is dropped if ha.cf
@@ -21,7 +23,8 @@ export function withClusterFindings(found: readonly Finding[], status: StatusRep
   const current = clusterFindings(status);
   const isRepeated = ({ id, fix }: Finding): boolean =>
     id.startsWith('node-left-in-') && current.some((other) => other.fix.includes(`"${fix}"`));
-  return [...found.filter((one) => !(hasDevice && one.id === noFenceDeviceId) && !isRepeated(one)), ...current];
+  const kept = found.filter((one) => !(hasDevice && one.id === noFenceDeviceId) && !isRepeated(one));
+  return [...withWitness(kept, status), ...current];
 }
 
 export function clusterFindings(status: StatusReport): readonly Finding[] {

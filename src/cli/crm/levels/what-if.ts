@@ -1,5 +1,5 @@
 /**
- * `crm what-if`, which shows how the cluster would react to an event: a failed node, link, ping target or resource, or
+ * `crm what-if`, which shows how the cluster would react to an event: a failed node, link, witness, ping target or resource, a split, or
  * a configuration change from a file. It runs the scheduler on a copy of the CIB with and without the event, and prints
  * the additional actions and the expected outages. Nothing is changed.
  *
@@ -16,7 +16,7 @@ import { actionsCausedBy, actionText, type Preview, previewCluster } from '../..
 import { locationsOf } from '../../../admin/resource-locations.ts';
 import { isOperationName, noSuchObject, primitivesWithin } from '../../../admin/resources.ts';
 import { ask } from '../../../client/connection.ts';
-import { failure, type Result } from '../../../core/base/result.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import type { Injection } from '../../../core/scheduler/simulation/inject.ts';
@@ -28,11 +28,13 @@ import { lineErrorText } from '../context/line-error-text.ts';
 import type { CibSnapshot } from '../context/shell-context.ts';
 import { explainPlacement } from '../preview/explanation.ts';
 import { outagesOf, outageText } from '../preview/outage.ts';
+import { nodeDownOutcome, type Outcome, splitOutcome, witnessDownOutcome } from '../preview/witness-outcome.ts';
 
 export const whatIf: Command = {
   keyword: 'what-if',
   aliases: ['whatif'],
-  usage: 'node-down NODE | link-down LINK | ping-lost ADDRESS | fail RESOURCE[:OPERATION] | apply FILE',
+  usage:
+    'node-down NODE | link-down LINK | split | witness-down | ping-lost ADDRESS | fail RESOURCE[:OPERATION] | apply FILE',
   summary: 'show what the cluster would do after an event, without changing anything',
   examples: ['what-if node-down alpha', 'what-if fail web', 'what-if apply new.crm'],
   run: async (call) => {
@@ -42,12 +44,19 @@ export const whatIf: Command = {
     const now = previewCluster(snapshot.value.cib);
     if (!now.ok) return call.refuse(now.problem);
     if (event === 'link-down') return linkDown(call, subject);
+    const outcome = await outcomeOf(call, event, subject);
+    if (!outcome.ok) return call.refuse(outcome.problem);
+    const { lostNode, lines: notes = [], down: stopped = [] } = outcome.value ?? {};
+    if (outcome.value !== undefined && lostNode === undefined) {
+      const lines = [...notes, ...nowhereLines(stopped)];
+      return call.answer({ event, subject, actions: [], outages: [], down: stopped, notes }, `${lines.join('\n')}\n`);
+    }
     // For a CIB without a status section (`assumesNodesUp`), the event happens to a cluster that has started all its
     // resources.
     const cib = now.value.assumesNodesUp ? now.value.simulation.applied.cib : snapshot.value.cib;
     const before = previewCluster(cib);
     if (!before.ok) return call.refuse(before.problem);
-    const after = await previewEvent(call, event, subject, { cib, root: snapshot.value.root });
+    const after = await previewEvent(call, event, lostNode ?? subject, { cib, root: snapshot.value.root });
     if (typeof after === 'number') return after;
     if (!after.ok) return call.refuse(after.problem);
     const actions = actionsCausedBy(before.value, after.value);
@@ -66,19 +75,41 @@ export const whatIf: Command = {
     const reasons = down.flatMap((id) => explainPlacement(after.value, id) ?? []);
     const advices = new Set(reasons.flatMap(({ advice }) => advice ?? []));
     const lines = [
+      ...notes,
       actions.length === 0 ? 'Nothing would be started, stopped or moved.' : 'This would follow:',
       ...actions.map((action) => `  ${actionText(action)}`),
       ...(outages.length === 0 ? [] : ['Expected outage:', ...outages.map((line) => `  ${line}`)]),
-      ...(down.length === 0
-        ? []
-        : [`These resources would not run anywhere: ${down.join(', ')}. Nobody would serve their clients.`]),
+      ...nowhereLines(down),
       ...reasons.map(({ sentence }) => `  ${sentence}`),
       ...[...advices].map((advice) => `  -> ${advice}`),
-      ...(cluster.options.fencing || event !== 'node-down' ? [] : [noFencingWarning]),
+      ...(cluster.options.fencing || event !== 'node-down' || outcome.value !== undefined ? [] : [noFencingWarning]),
     ];
-    return call.answer({ event, subject, actions, outages, down }, lines.map((line) => `${line}\n`).join(''));
+    return call.answer(
+      { event, subject, actions, outages, down, ...(notes.length === 0 ? {} : { notes }) },
+      lines.map((line) => `${line}\n`).join(''),
+    );
   },
 };
+
+const nowhereLines = (ids: readonly string[]): string[] =>
+  ids.length === 0
+    ? []
+    : [`These resources would not run anywhere: ${ids.join(', ')}. Nobody would serve their clients.`];
+
+/** Returns what the running daemon knows about the event, or undefined if only the scheduler matters. */
+async function outcomeOf({ context }: Call, event: string, subject: string): Promise<Result<Outcome | undefined>> {
+  if (!['node-down', 'split', 'witness-down'].includes(event)) return success(undefined);
+  const status =
+    context.file === undefined
+      ? await ask(context.system.directories.runDir, 'status', {})
+      : failure('what-if-needs-cluster', { event });
+  const witness = status.ok ? status.value.witness : undefined;
+  if (event === 'node-down')
+    return success(status.ok && witness ? nodeDownOutcome(status.value, witness, subject) : undefined);
+  if (!status.ok) return status;
+  if (event === 'split') return success(splitOutcome(status.value));
+  return witness === undefined ? failure('witness-not-configured') : success(witnessDownOutcome(status.value, witness));
+}
 
 const noFencingWarning =
   'Fencing is off: if the node is only cut off and not down, its resources run on both nodes until the link is back.';
@@ -95,6 +126,7 @@ async function previewEvent(
 ): Promise<Result<Preview> | number> {
   switch (event) {
     case 'node-down':
+    case 'split':
       return previewCluster(cib, { injections: [{ kind: 'node', node: subject, state: 'failed' }] });
     case 'ping-lost':
       return previewPingLoss(cib, subject);
@@ -115,7 +147,7 @@ async function linkDown(call: Call, link: string): Promise<number> {
   // A link can be named by its device, or by the name that the daemon's status gives it.
   if (links.length > 0 && !links.some((known) => known.device === link || known.link === link))
     return call.refuse({ code: 'crm-no-such-object', fields: { id: link, kind: 'link' } });
-  const text = `Nothing would be started, stopped or moved as long as another heartbeat link works: "crm link" shows them.\nIf ${link} is the last one, each node declares its peer dead: see "crm what-if node-down NODE".\n`;
+  const text = `Nothing would be started, stopped or moved as long as another heartbeat link works: "crm link" shows them.\nIf ${link} is the last one, each node declares its peer dead: see "crm what-if split".\n`;
   return call.answer({ event: 'link-down', subject: link, actions: [] }, text);
 }
 

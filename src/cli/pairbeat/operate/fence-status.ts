@@ -1,16 +1,20 @@
 /**
  * `pairbeat fence-status`: checks whether each fence device of this node could fence the peer, without changing its
  * power. The running daemon does the check, or this process if there is none. The exit code is 0 if at least one device
- * works.
+ * works. In a pair with a witness and no device, it is 0 if the witness protects the pair.
  */
+
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import type { Result } from '../../../core/base/result.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { FenceProbeReport } from '../../../protocol/fence-probe.ts';
+import type { StatusReport } from '../../../protocol/status.ts';
+import type { WitnessReport } from '../../../protocol/witness-status.ts';
+import { isPeerEnforced, witnessSummary } from '../../../protocol/witness-status.ts';
 import { fail, succeed } from '../../common/report.ts';
 import type { Terminal } from '../../common/terminal.ts';
-import { type Cell, table } from '../../common/text.ts';
+import { type Cell, table, wrap } from '../../common/text.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
 /** This is generous, because each device may take its `fence_timeout`, which only the daemon knows. */
@@ -21,6 +25,18 @@ export function addFenceStatus(program: Command, session: Session): void {
   withCommonOptions(command).action(async (options: CommonOptions) => {
     const invocation = invocationOf(session, 'fence-status', options);
     const report = await run(session, options);
+    const status = await ask(directoriesOf(session, options).runDir, 'status', {});
+    const hasNoDevice = report.ok
+      ? report.value.devices.length === 0
+      : report.problem.code === 'fencing-not-configured';
+    if (status.ok && status.value.witness !== undefined && (report.ok || hasNoDevice)) {
+      const { node, witness, protection } = status.value;
+      const peer = witness.nodes.find(({ name }) => name !== node)?.name ?? '';
+      const fencing = report.ok ? report.value : { node, peer, devices: [] };
+      const isGood = hasNoDevice ? protection.state === 'PROTECTED' : fencing.devices.some(({ ok }) => ok);
+      const text = (): string => textWithWitness(session.terminal, fencing, witness, protection);
+      return session.finish(succeed(invocation, { fencing, witness }, text, isGood ? exitCodes.ok : exitCodes.error));
+    }
     if (!report.ok) return session.finish(fail(invocation, report.problem));
     const works = report.value.devices.some(({ ok }) => ok);
     const text = (): string => fenceStatusText(session.terminal, report.value);
@@ -40,6 +56,35 @@ export function fenceStatusText(terminal: Terminal, report: FenceProbeReport): s
   const { node, peer, devices } = report;
   if (devices.length === 0)
     return `${node} has no device that can fence ${peer}. If ${peer} fails, a takeover\nneeds an operator. Run "pairbeat check" for the reason.\n`;
+  const works = devices.some(({ ok }) => ok);
+  const conclusion = works
+    ? `${node} could fence ${peer} now.`
+    : `${node} could NOT fence ${peer} now. If ${peer} fails, nothing is taken over.`;
+  return `${devicesTable(terminal, report)}${conclusion}\n${shortDelay(report)}`;
+}
+
+/** With a witness there is no fence race, and a takeover may need no device. */
+function textWithWitness(
+  terminal: Terminal,
+  report: FenceProbeReport,
+  witness: WitnessReport,
+  protection: StatusReport['protection'],
+): string {
+  const { node, peer, devices } = report;
+  const works = devices.some(({ ok }) => ok);
+  const ability = works ? `could fence ${peer} now` : `could NOT fence ${peer} now`;
+  const isReplaced = !works && isPeerEnforced(witness, node);
+  const lines = [
+    `${node} ${devices.length === 0 ? 'has no fence device' : ability}.`,
+    ...(isReplaced ? [`With the witness's vote, it takes over when the lease of ${peer} has ended.`] : []),
+    `Witness: ${witnessSummary(witness)}.`,
+    `${protection.state}: ${protection.reason}`,
+  ];
+  const text = lines.map((line) => wrap(line, terminal.columns, '  ', '')).join('');
+  return devices.length === 0 ? text : devicesTable(terminal, report) + text;
+}
+
+function devicesTable(terminal: Terminal, { devices }: FenceProbeReport): string {
   const head: Cell[] = ['Fence device', 'State', 'Response time', 'Response'].map((text) => ({
     text,
     tone: 'quiet' as const,
@@ -50,11 +95,7 @@ export function fenceStatusText(terminal: Terminal, report: FenceProbeReport): s
     { text: tookMs === undefined ? '-' : seconds(tookMs) },
     { text: detail === '' ? '-' : detail },
   ]);
-  const works = devices.some(({ ok }) => ok);
-  const conclusion = works
-    ? `${node} could fence ${peer} now.`
-    : `${node} could NOT fence ${peer} now. If ${peer} fails, nothing is taken over.`;
-  return `${table(terminal, [head, ...rows])}${conclusion}\n${shortDelay(report)}`;
+  return table(terminal, [head, ...rows]);
 }
 
 /**

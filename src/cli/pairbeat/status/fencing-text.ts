@@ -8,7 +8,7 @@ import { age, type Cell, table, wrap } from '../../common/text.ts';
 
 const stateTexts = { ok: 'works', failing: 'FAILS', unknown: 'not checked yet' } as const;
 
-export function fencingText(terminal: Terminal, { fencing }: StatusReport): string {
+export function fencingText(terminal: Terminal, { fencing, witness }: StatusReport): string {
   if (fencing === undefined) return '';
   const head: Cell[] = ['Fence device', 'Type', 'State', 'Asked'].map((text) => ({ text, tone: 'quiet' as const }));
   const rows = fencing.devices.map(({ name, type, state, ageMs }): Cell[] => [
@@ -17,8 +17,9 @@ export function fencingText(terminal: Terminal, { fencing }: StatusReport): stri
     { text: stateTexts[state], tone: state === 'ok' ? 'good' : state === 'failing' ? 'bad' : 'doubtful' },
     { text: ageMs === undefined ? '-' : `${age(ageMs)} ago` },
   ]);
-  const devices =
-    rows.length === 0 ? 'This node has no device that can fence the peer.\n' : table(terminal, [head, ...rows]);
+  // A pair with a witness needs no device. If it does after all, the top of the status says so.
+  const noDevice = witness === undefined ? 'This node has no device that can fence the peer.\n' : '';
+  const devices = rows.length === 0 ? noDevice : table(terminal, [head, ...rows]);
   const { peer } = fencing;
   const lastCheck = peer?.ageMs === undefined ? '' : `, last checked ${age(peer.ageMs)} ago`;
   // A problem with the peer's device already appears at the top of the status.

@@ -1,5 +1,5 @@
 /**
- * `pairbeat quorum`: prints whether this node has quorum, the votes of both nodes, and the settings that apply. Scripts
+ * `pairbeat quorum`: prints whether this node has quorum, the votes of both nodes and of the witness, and the settings that apply. Scripts
  * can use the exit code.
  */
 import type { Command } from 'commander';
@@ -32,18 +32,32 @@ export function addQuorum(program: Command, session: Session): void {
 
 /** `here` means that a node's vote is present. `twoNode` and `waitForAll` have the meanings of Corosync's options. */
 export function quorumText(terminal: Terminal, quorum: QuorumReport): string {
-  const { quorate, votes, expected, reason, nodes, twoNode, waitForAll, noQuorumPolicy } = quorum;
+  const { quorate, votes, expected, reason, nodes, twoNode, waitForAll, noQuorumPolicy, witness } = quorum;
   const label = quorate ? 'QUORATE' : 'NO QUORUM';
   const rows = nodes.map(({ name, votes: nodeVotes, here }): Cell[] => [
     { text: name },
     { text: `${nodeVotes} vote${nodeVotes === 1 ? '' : 's'}` },
     here ? { text: 'here', tone: 'good' } : { text: 'absent', tone: 'bad' },
+    ...(witness?.cededBy === name ? [{ text: 'ceded to the other node' }] : []),
   ]);
-  const rules = [
+  if (witness !== undefined) rows.push(witnessRow(witness));
+  const twoNodeRules = [
     `two_node ${twoNode ? 'on: a single node keeps quorum' : 'off: a single node has no majority'}`,
     ...(waitForAll ? ['wait_for_all on: a node that starts alone waits for the peer'] : []),
+  ];
+  const rules = [
+    ...(witness === undefined ? twoNodeRules : ['A single node needs the vote of the witness or of its peer.']),
     ...(noQuorumPolicy === undefined ? [] : [`no-quorum-policy ${noQuorumPolicy}`]),
   ];
   const head = wrap(`${label}: ${votes} of ${expected} votes. ${reason}`, terminal.columns, '');
   return `${head}${table(terminal, rows)}${rules.map((rule) => `${rule}\n`).join('')}`;
+}
+
+function witnessRow({ votes, here, holder }: NonNullable<QuorumReport['witness']>): Cell[] {
+  return [
+    { text: '(witness)' },
+    { text: `${votes} vote` },
+    here ? { text: 'here', tone: 'good' } : { text: 'absent', tone: 'bad' },
+    ...(holder === undefined ? [] : [{ text: `given to ${holder}` }]),
+  ];
 }

@@ -1,10 +1,11 @@
 /**
  * Formats the text of `pairbeat status`. Failures and whether the pair could fail over come first, then alarms, nodes,
- * links, resources and fencing. The text fits 80 columns, and an outdated report from the peer is shown with its age.
+ * links, resources, the witness and fencing. The text fits 80 columns, and an outdated report from the peer is shown with its age.
  *
  * `wrap(text, columns, indent, firstIndent)` breaks a paragraph into lines, and returns '' for an empty text. `paint`
  * colours a text by its tone. `age` and `span` format durations.
  */
+
 import { instanceOf } from '../../../core/config/crm-configuration.ts';
 import type { ClusterNode, Verdict } from '../../../protocol/cluster-model.ts';
 import type { NodeReport, Protection, StatusReport } from '../../../protocol/status.ts';
@@ -15,6 +16,7 @@ import { fencingText } from './fencing-text.ts';
 import { keysText } from './keys-text.ts';
 import { resourcesText } from './resources-text.ts';
 import { respawnAndWatchdogText } from './respawn-text.ts';
+import { witnessText } from './witness-text.ts';
 
 export function statusText(terminal: Terminal, status: StatusReport): string {
   return [
@@ -23,6 +25,7 @@ export function statusText(terminal: Terminal, status: StatusReport): string {
     nodesText(terminal, status) + keysText(terminal, status),
     pingNodesText(terminal, status),
     resourcesText(terminal, status),
+    witnessText(terminal, status),
     fencingText(terminal, status),
     respawnAndWatchdogText(terminal, status),
     failoverLine(terminal, status),

@@ -13,7 +13,7 @@ import { nodeWithAddress } from './ping-nodes.ts';
 import { serviceAddressesOf } from './service-addresses.ts';
 
 /** `check` warns this long before a certificate expires. */
-const expiryWarningDays = 30;
+export const expiryWarningDays = 30;
 
 /** `tuning` is the parsed pairbeat.conf, and `groups` come from haresources. */
 export function checkWitness(

@@ -10,6 +10,7 @@
  */
 
 import { type Microseconds, usPerMs } from '../../base/types.ts';
+import type { LeaseView } from '../../lease/view.ts';
 import type { HostHello, Operation, OperationResult } from '../../node/agents.ts';
 import type { NodeEffect } from '../../node/effects.ts';
 import type { NodeEvent } from '../../node/events.ts';
@@ -19,13 +20,13 @@ import { isStep, type JournalRecord, type SegmentRecord, type StepRecord } from 
 import { type Episode, observe } from '../waterfall.ts';
 import { type RunSpan, RunSpans } from './run-spans.ts';
 
-export type Phase = 'detect' | 'decide' | 'fence' | 'stop' | 'start' | 'announce' | '';
+export type Phase = 'detect' | 'decide' | 'fence' | 'lease' | 'stop' | 'start' | 'announce' | '';
 
 export interface Moment {
   readonly us: Microseconds;
   readonly node: string;
   readonly phase: Phase;
-  /** A `moment-...` code of the message catalogue. */
+  /** A code of the message catalogue, usually `moment-...`. */
   readonly code: string;
   readonly fields: Readonly<Record<string, string | number | boolean>>;
   /** For a start, the evidence that permitted it. */
@@ -77,6 +78,7 @@ export function createEpochReader(): EpochReader {
   let isDaemonRunning = false;
   /** True from a daemon's exit until the next one starts. It may still begin a segment in that time. */
   let hasExited = false;
+  let lease: LeaseView | undefined;
   let isCrmMode = false;
 
   /** Begins a new epoch if the segment, which is one file of the journal, belongs to another boot. */
@@ -174,6 +176,8 @@ export function createEpochReader(): EpochReader {
         // This ends the run of each resource that the event's inventory omits or lists as `unknown`.
         runSpans.guardian(event.inventory, us);
         return note(epoch, us, 'stop', 'moment-guardian-acted', {});
+      case 'lease':
+        return leaseChanged(epoch, event);
       case 'hostLost':
         return note(epoch, us, '', 'moment-host-lost', { reason: event.reason });
       case 'operationResult':
@@ -182,8 +186,15 @@ export function createEpochReader(): EpochReader {
     }
   }
 
+  function leaseChanged(epoch: MutableEpoch, { nowUs, view }: Extract<NodeEvent, { type: 'lease' }>): void {
+    if (view?.hasVote === true && lease?.hasVote === false) note(epoch, nowUs, 'decide', 'moment-has-vote', {});
+    if (view?.isValid === false && lease?.isValid === true) note(epoch, nowUs, 'lease', 'moment-lease-ended', {});
+    lease = view;
+  }
+
   function booted(epoch: MutableEpoch, us: Microseconds, generation: number, hello: HostHello): void {
     daemonGone(epoch);
+    lease = undefined;
     isDaemonRunning = true;
     hasExited = false;
     // `hello` is the agent host's greeting to a new daemon, with the resources that it has started. `written` is their
@@ -296,6 +307,11 @@ export function createEpochReader(): EpochReader {
         const fields = { peer, device, outcome, ...(detail === undefined || detail === '' ? {} : { detail }) };
         return note(epoch, us, 'fence', record.confirmed ? 'moment-fenced' : 'moment-fence-failed', fields);
       }
+      case 'peerLeaseEnded': {
+        const { node: peer, enforcement } = record;
+        if (record.startedUs < us) note(epoch, record.startedUs, 'lease', 'moment-awaits-lease', { peer });
+        return note(epoch, us, 'lease', 'peer-lease-ended', { peer, enforcement });
+      }
       case 'handoverRequested':
         return note(epoch, us, 'decide', 'moment-handover', {
           from: record.from,
@@ -312,9 +328,12 @@ export function createEpochReader(): EpochReader {
     if (record.kind === 'checkpoint') {
       last = { event: undefined };
       // A checkpoint is a copy of the whole state, and gives the names of the nodes.
-      const { node } = (record.state ?? {}) as { node?: { options?: { self?: string; peer?: string }; crm?: unknown } };
+      const { node } = (record.state ?? {}) as {
+        node?: { options?: { self?: string; peer?: string }; crm?: unknown; lease?: LeaseView };
+      };
       const names = node?.options;
       isCrmMode = node?.crm !== undefined;
+      lease = node?.lease;
       if (names?.self !== undefined) epoch.node = names.self;
       if (names?.peer !== undefined) epoch.peer = names.peer;
       // Step 0 is the start of a new daemon, so the previous one is gone.

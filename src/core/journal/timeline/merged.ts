@@ -128,7 +128,7 @@ function splitIntoIncidents(moments: readonly Placed[]): Placed[][] {
   return incidents;
 }
 
-/** Updates the set of things in progress: agent operations, the wait for the deadtime, and fencing. */
+/** Updates the set of things in progress: agent operations, the waits for the deadtime and a lease, and fencing. */
 function trackOperations(underWay: Set<string>, { node, code, fields }: Placed): void {
   const operation = `${node} ${String(fields['resource'] ?? '')}`;
   if (code === 'moment-starts' || code === 'moment-stops') underWay.add(operation);
@@ -136,6 +136,8 @@ function trackOperations(underWay: Set<string>, { node, code, fields }: Placed):
     underWay.delete(operation);
   else if (code === 'moment-last-heard') underWay.add(`${node} waits`);
   else if (code === 'moment-peer-silent') underWay.delete(`${node} waits`);
+  else if (code === 'moment-awaits-lease') underWay.add(`${node} awaits lease`);
+  else if (code === 'peer-lease-ended') underWay.delete(`${node} awaits lease`);
   else if (code === 'moment-fences') underWay.add(`${node} fences`);
   else if (code === 'moment-fenced' || code === 'moment-fence-failed') underWay.delete(`${node} fences`);
   else if (ends.has(code)) for (const each of [...underWay]) if (each.startsWith(`${node} `)) underWay.delete(each);
@@ -196,6 +198,7 @@ const causes: readonly { readonly code: string; readonly kind: Incident['kind'] 
   { code: 'moment-peer-silent', kind: 'crash' },
   { code: 'moment-fences', kind: 'crash' },
   { code: 'moment-own-pause', kind: 'pause' },
+  { code: 'moment-lease-ended', kind: 'split' },
   { code: 'moment-stop-requested', kind: 'stop' },
   { code: 'moment-handover', kind: 'handover' },
   { code: 'moment-boot', kind: 'start' },

@@ -12,6 +12,7 @@
  */
 
 import { advance } from '../../base/machine.ts';
+import { nodeName } from '../../base/types.ts';
 import { type Message, textOf } from '../../transport/codec/message.ts';
 import { hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { FenceProof } from '../evidence.ts';
@@ -34,6 +35,9 @@ export function takeProof(state: NodeState, proof: FenceProof): void {
   if (by === 'witness') {
     const message = { code: 'peer-lease-ended', fields: { peer, enforcement: action } };
     state.effects.push({ type: 'log', level: action === 'none' ? 'warning' : 'notice', message });
+    const times = { us: proof.confirmedUs, startedUs: proof.requestedUs };
+    const record = { kind: 'peerLeaseEnded', ...times, node: nodeName(peer), enforcement: action } as const;
+    state.effects.push({ type: 'record', record });
     return;
   }
   state.fencing.lastFenced = { device: name, generation: peerGeneration };

@@ -43,3 +43,9 @@ const lostVoteReasons: Partial<Record<TakeoverAbility, string>> = {
   outvoted: 'outvoted',
   unrecorded: 'unrecorded',
 };
+
+/** Returns whether `survivor` could keep what it runs if the other node were lost now. It can if it needs no lease. */
+export function wouldKeepLease({ lease, options }: NodeState, survivor: string): boolean {
+  const ability = survivor === options.self ? lease?.ability : lease?.peerAbility;
+  return ability === undefined || ability === 'unbound' || !(ability in lostVoteReasons);
+}

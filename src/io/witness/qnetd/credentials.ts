@@ -77,13 +77,9 @@ export function checkCredentials(files: Files, name: string, now: Date = new Dat
 const clockDifferenceMaxMs = 24 * 3600 * 1000;
 
 /** Returns the time at which `cert.pem` or the CA that signed it expires, or undefined if there is no certificate. */
-export function certificateExpiry(directory: string): Date | undefined {
-  const certificatesIn = (name: string): X509Certificate[] => {
-    const content = readFile(join(directory, name));
-    return content.ok ? parseCertificates(content.value) : [];
-  };
-  const [certificate] = certificatesIn('cert.pem');
-  return certificate && expiryOf(certificate, certificatesIn('ca.pem'));
+export function certificateExpiry(cert: Uint8Array, ca: Uint8Array): Date | undefined {
+  const [certificate] = parseCertificates(cert);
+  return certificate && expiryOf(certificate, parseCertificates(ca));
 }
 
 function expiryOf(certificate: X509Certificate, authorities: readonly X509Certificate[]): Date {

@@ -45,6 +45,11 @@ async function expectProblem(witness: Witness, code: string): Promise<void> {
   }
 }
 
+function expiryIn({ credentialsDirectory }: WitnessConfiguration): Date | undefined {
+  const read = (name: string): Buffer => readFileSync(join(credentialsDirectory, name));
+  return certificateExpiry(read('cert.pem'), read('ca.pem'));
+}
+
 describe.skipIf(skipsQnetd)('a qnetd witness', () => {
   let server: QnetdServer;
   beforeAll(async () => {
@@ -116,7 +121,7 @@ describe.skipIf(skipsQnetd)('a qnetd witness', () => {
     const configuration = server.configurationFor('old', { isExpired: true });
     const witness = open(configuration);
     await expectProblem(witness, 'qnetd-certificate-expired');
-    expect(certificateExpiry(configuration.credentialsDirectory)?.getTime()).toBeLessThan(Date.now());
+    expect(expiryIn(configuration)?.getTime()).toBeLessThan(Date.now());
     cpSync(server.configurationFor('old').credentialsDirectory, configuration.credentialsDirectory, {
       recursive: true,
     });
@@ -139,7 +144,7 @@ describe.skipIf(skipsQnetd)('a qnetd witness', () => {
     await expectProblem(witness, 'qnetd-key-wrong');
     writeFileSync(fileOf(configuration, 'cert.pem'), '');
     await expectProblem(witness, 'qnetd-not-a-certificate');
-    expect(certificateExpiry(configuration.credentialsDirectory)).toBeUndefined();
+    expect(expiryIn(configuration)).toBeUndefined();
     rmSync(fileOf(configuration, 'ca.pem'));
     await expectProblem(witness, 'qnetd-file-unreadable');
   });
