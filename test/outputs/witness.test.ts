@@ -84,8 +84,10 @@ describe.each(modes)('in %s mode, with a witness', (mode) => {
     return withSite(mode, { ...etcd, prepare }, async (site) => {
       await inTurn(({ pair }) => pair.freeze('node1'))(site);
       expect(site.pair.log).toMatch(/node1: reset by its watchdog[^]*node2: The lease of node1 has ended/);
-      const texts = await site.historyOf('node2');
-      expect(texts).toMatch(/has the witness's vote[^]*detect 2\d{3}\.\d ms, lease [45]\d{3}\.\d ms/);
+      const history = site.pair.services.get('node2')!.history!;
+      history.flushSync();
+      const texts = history.latest(50).map(({ text }) => text);
+      expect(texts.join('\n')).toMatch(/has the witness's vote[^]*detect 2\d{3}\.\d ms, lease [45]\d{3}\.\d ms/);
     });
   });
 
