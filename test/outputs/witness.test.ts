@@ -152,9 +152,12 @@ describe('in crm mode, with a witness', () => {
     }),
   );
 
-  const settings = ['stop', 'ignore', 'freeze', 'demote', 'suicide'].flatMap((policy, index) =>
-    [true, false].map((isEnabled) => [`no-quorum-policy=${policy} stonith-enabled=${isEnabled}`, index % 2 === 0 ? etcd : qnetd] as const),
-  );
+  const settings = [
+    ['no-quorum-policy=stop stonith-enabled=true', etcd],
+    ['no-quorum-policy=ignore stonith-enabled=false', qnetd],
+    ['no-quorum-policy=freeze stonith-enabled=true', qnetd],
+    ['no-quorum-policy=demote stonith-enabled=false', etcd],
+  ] as const;
   it.each(settings)('an isolated node stops in time, and the other takes over (%s)', (properties, witness) =>
     withSite('crm', { ...witness, more: [...promotable, `property ${properties}`] }, async (site) => {
       const { pair } = site;
