@@ -87,7 +87,8 @@ export interface AlarmAlert extends Common {
  */
 export interface WitnessAlert extends Common {
   readonly kind: 'witness';
-  readonly event: 'vote-won' | 'vote-lost' | 'lease-ended';
+  /** The node has won the vote, its peer has, or its lease has ended. */
+  readonly event: 'won' | 'outvoted' | 'expired';
 }
 
 /** `unprotected` means that everything serves, but the cluster cannot fail over. */
@@ -117,7 +118,7 @@ export function reportsProblem(alert: Alert): boolean {
     case 'alarm':
       return !alert.isOver;
     case 'witness':
-      return alert.event !== 'vote-won';
+      return alert.event !== 'won';
     case 'verdict':
       return alert.condition !== 'healthy';
   }

@@ -27,8 +27,8 @@ describe.each(modes)('in %s mode, with a witness', (mode) => {
       const status = await site.pairbeat('status');
       expect(status).toContain('Witness etcd https://witness.example:2379: reached by node1 and node2.');
       expect(status).not.toMatch(aboutDevices);
-      expect(await site.pairbeat('quorum')).toMatch(/^QUORATE: 3 of 3 votes[^]*\(witness\) +1 vote +here/);
-      expect(await site.pairbeat('fence-status')).toMatch(/takes over when the lease of node2 has ended[^]*PROTECTED/);
+      expect(await site.pairbeat('quorum')).toMatch(/^QUORATE: 3 of 3 votes[\s\S]*\(witness\) +1 vote +here/);
+      expect(await site.pairbeat('fence-status')).toMatch(/takes over when the lease of node2 has ended[\s\S]*PROTECTED/);
       const { body } = await get(site, 'node1', '/metrics');
       expect(body).toContain('pairbeat_witness_reachable{node="node2"} 1');
       expect(body).toContain('pairbeat_lease_enforced{node="node1"} 1');
@@ -69,12 +69,13 @@ describe.each(modes)('in %s mode, with a witness', (mode) => {
     withSite(mode, etcd, async (site) => {
       await inTurn(split)(site);
       expect([site.nodesRunning('web'), [...site.pair.reset]]).toEqual([['node1'], []]);
-      expect(await output(site, 'node1', 'quorum')).toMatch(/^QUORATE: 2 of 3 votes[^]*given to node1/);
-      expect(await output(site, 'node2', 'quorum')).toMatch(/^NO QUORUM: 1 of 3 votes[^]*given to node1/);
+      expect(await output(site, 'node1', 'quorum')).toMatch(/^QUORATE: 2 of 3 votes[\s\S]*given to node1/);
+      expect(await output(site, 'node2', 'quorum')).toMatch(/^NO QUORUM: 1 of 3 votes[\s\S]*given to node1/);
       expect(await output(site, 'node1', 'status')).not.toMatch(aboutDevices);
       expect(await output(site, 'node2', 'status')).toContain('the witness names it as the survivor');
-      const events = (node: NodeName) => alertsOf(site, node).flatMap((one) => (one.kind === 'witness' ? one.event : []));
-      expect([events('node1'), events('node2')]).toEqual([['vote-won'], ['vote-lost', 'lease-ended']]);
+      const events = (node: NodeName) =>
+        alertsOf(site, node).flatMap((one) => (one.kind === 'witness' ? one.event : []));
+      expect([events('node1'), events('node2')]).toEqual([['won'], ['outvoted', 'expired']]);
     }));
 
   it('the history shows the wait for the lease as a phase, and the frozen node is reset before it ends', () => {
@@ -83,19 +84,25 @@ describe.each(modes)('in %s mode, with a witness', (mode) => {
     };
     return withSite(mode, { ...etcd, prepare }, async (site) => {
       await inTurn(({ pair }) => pair.freeze('node1'))(site);
-      expect(site.pair.log).toMatch(/node1: reset by its watchdog[^]*node2: The lease of node1 has ended/);
+      expect(site.pair.log).toMatch(/node1: reset by its watchdog[\s\S]*node2: The lease of node1 has ended/);
       const history = site.pair.services.get('node2')!.history!;
       history.flushSync();
       const texts = history.latest(50).map(({ text }) => text);
-      expect(texts.join('\n')).toMatch(/has the witness's vote[^]*detect 2\d{3}\.\d ms, lease [45]\d{3}\.\d ms/);
+      expect(texts.join('\n')).toMatch(/has the witness's vote[\s\S]*detect 2\d{3}\.\d ms, lease [45]\d{3}\.\d ms/);
     });
   });
 
   it('status says why nothing enforces a lease', async () => {
     const cases = [
       [{ hasWatchdog: false }, 'node1 has no watchdog'],
-      [{ prepare: ({ machines }: VirtualPair) => void Object.assign(machines.node1.watchdog, { hasDriver: false }) }, 'The watchdog of node1 cannot be used'],
-      [{ prepare: ({ machines }: VirtualPair) => void Object.assign(machines.node1, { hasOldHost: true }) }, 'The agent host of node1 is from a release'],
+      [
+        { prepare: ({ machines }: VirtualPair) => void Object.assign(machines.node1.watchdog, { hasDriver: false }) },
+        'The watchdog of node1 cannot be used',
+      ],
+      [
+        { prepare: ({ machines }: VirtualPair) => void Object.assign(machines.node1, { hasOldHost: true }) },
+        'The agent host of node1 is from a release',
+      ],
     ] as const;
     for (const [options, why] of cases)
       await withSite(mode, { ...etcd, ...options }, async (site) => {
@@ -125,9 +132,9 @@ describe('in crm mode, with a witness', () => {
   it('what-if knows the vote and the lease', () =>
     withSite('crm', etcd, async (site) => {
       const nodeDown = await site.crm('what-if node-down node1');
-      expect(nodeDown).toMatch(/waits until the lease of node1 has ended, at most 6.9 s[^]*web .*node2/);
+      expect(nodeDown).toMatch(/waits until the lease of node1 has ended, at most 6.9 s[\s\S]*web .*node2/);
       expect(nodeDown).not.toContain('Fencing is off');
-      expect(await site.crm('what-if split')).toMatch(/^node1 would continue[^]*Nothing would be started/);
+      expect(await site.crm('what-if split')).toMatch(/^node1 would continue[\s\S]*Nothing would be started/);
       expect(await site.crm('what-if witness-down')).toContain('node2 would cede its vote');
       await inTurn(loseWitness)(site);
       expect(await site.crm('what-if node-down node1')).toContain('would not run anywhere: data, web');
@@ -141,7 +148,7 @@ describe('in crm mode, with a witness', () => {
       await inTurn(({ pair }) => pair.witness.cutOff.add('node1'))(site);
       expect(await crmMon('-s')).toBe('CLUSTER WARN: witness unreachable\n');
       await inTurn(({ pair }) => pair.cutPower('node1'))(site);
-      expect(await crmMon('-1')).toMatch(/partition with quorum[^]*node2 has its vote[^]*OFFLINE: \[ node1 \]/);
+      expect(await crmMon('-1')).toMatch(/partition with quorum[\s\S]*node2 has its vote[\s\S]*OFFLINE: \[ node1 \]/);
     }));
 
   it.each([true, false])('the doctor asks for a watchdog, and for no fence device (watchdog: %s)', (hasWatchdog) =>
@@ -182,7 +189,10 @@ describe('in crm mode, with a witness', () => {
       await inTurn(split)(site);
       expect([site.nodesRunning('web'), [...site.pair.reset]], site.pair.log).toEqual([['node1'], []]);
       site.pair.witness.cutOff.clear();
-      await inTurn(({ pair }) => pair.cutDevices.clear(), () => site.crm('configure property maintenance-mode=false'))(site);
+      await inTurn(
+        ({ pair }) => pair.cutDevices.clear(),
+        () => site.crm('configure property maintenance-mode=false'),
+      )(site);
       expect(site.nodesRunning('web')).toEqual(['node1']);
       await site.pairbeat('check-health');
     }));

@@ -24,9 +24,9 @@ interface Raised {
 
 /** By the code of the log message. */
 const witnessEvents: ReadonlyMap<string, WitnessAlert['event']> = new Map([
-  ['witness-vote-won', 'vote-won'],
-  ['witness-vote-lost', 'vote-lost'],
-  ['lease-ended', 'lease-ended'],
+  ['witness-vote-won', 'won'],
+  ['witness-vote-lost', 'outvoted'],
+  ['lease-ended', 'expired'],
 ]);
 
 export class AlertWatcher {

@@ -268,7 +268,7 @@ describe('failover waterfall', () => {
     fc.assert(
       fc.property(records, (given) => {
         for (const { phases, totalMs } of failovers(given, 0)) {
-          expect(phases.map(({ name }) => name)).toEqual(phaseNames);
+          expect(phases.map(({ name }) => name)).toEqual(phaseNames.filter((name) => name !== 'lease'));
           expect(phases[0]!.startMs).toBe(0);
           for (const [position, phase] of phases.entries()) {
             expect(phase.endMs).toBeGreaterThanOrEqual(phase.startMs);
@@ -323,3 +323,21 @@ function durations(report: FailoverReport): Record<string, number> {
     report.phases.map(({ name, startMs, endMs }) => [name, Math.round((endMs - startMs) * 1000) / 1000]),
   );
 }
+
+it.each([4, 90])('shows a wait of %d s for the lease of the peer as a phase of its own', (seconds) => {
+  const [node, silentUs, endedUs] = [nodeName('node2'), 1e6, (1 + seconds) * 1e6];
+  const evidence = { kind: 'leaseEnded', enforcement: 'watchdog', peerGeneration: 1, confirmedUs: endedUs } as const;
+  const [report] = failovers(
+    [
+      { kind: 'peerSilent', us: silentUs, node, lastHeardUs: 0 },
+      { kind: 'peerLeaseEnded', us: endedUs, node, startedUs: silentUs, enforcement: 'watchdog' },
+      { kind: 'start', us: endedUs, group: 'vip', index: 0, evidence },
+    ],
+    endedUs,
+  );
+  const lasting = report!.phases.filter(({ startMs, endMs }) => endMs > startMs);
+  expect(lasting).toEqual([
+    { name: 'detect', startMs: 0, endMs: 1000 },
+    { name: 'lease', startMs: 1000, endMs: endedUs / 1000 },
+  ]);
+});

@@ -14,7 +14,7 @@ export class VirtualWatchdog {
   }
 
   readonly open: WatchdogSystem['open'] = () => {
-    if (!this.hasDriver) return failure('watchdog-unavailable', { device: "/dev/watchdog", reason: "ENOENT" });
+    if (!this.hasDriver) return failure('watchdog-unavailable', { device: '/dev/watchdog', reason: 'ENOENT' });
     this.#feed();
     return success({
       noWayOut: false,

@@ -6,13 +6,14 @@
  * In the option table, options with the same `exclusive` label cannot be combined. A `Snapshot` has everything that the
  * status shows, and its `view` has the nodes and resources.
  */
-import { ask } from '../../../client/connection.ts';
-import { hasWitness } from '../../../core/scheduler/cluster-state/nodes.ts';
+
 import { lstatSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { readCluster } from '../../../admin/cluster-view.ts';
+import { ask } from '../../../client/connection.ts';
 import type { Result } from '../../../core/base/result.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
+import { hasWitness } from '../../../core/scheduler/cluster-state/nodes.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodeOf, exitCodes } from '../../../protocol/exit-codes.ts';
 import type { OptionTable } from '../options.ts';
@@ -153,11 +154,17 @@ export async function readSnapshot(call: Call): Promise<Result<Snapshot>> {
   const cluster = source.ok ? await readCluster(source.value) : source;
   if (!cluster.ok) return cluster;
   const [node, resource] = [call.options.get('node'), call.options.get('resource')];
-  const { cib, source: { isLive } } = cluster.value.tree;
+  const {
+    cib,
+    source: { isLive },
+  } = cluster.value.tree;
   // The CIB shows only that there is a witness. Its state comes from the daemon.
   const status = isLive && hasWitness(cib) ? await ask(call.runDir, 'status', {}) : undefined;
   const witness = status?.ok === true ? status.value.witness : undefined;
-  return { ok: true, value: { ...filterSnapshot(snapshotOf(cluster.value), node, resource), ...(witness && { witness }) } };
+  return {
+    ok: true,
+    value: { ...filterSnapshot(snapshotOf(cluster.value), node, resource), ...(witness && { witness }) },
+  };
 }
 
 export function renderStatus(call: Call, format: Format, snapshot: Snapshot, shown: SelectedSections): string {

@@ -3,12 +3,12 @@
  * status section. The text, XML and HTML renderers all work from it.
  */
 
-import type { WitnessReport } from '../../../protocol/witness-status.ts';
 import type { ClusterView } from '../../../admin/cluster-view.ts';
 import type { StatusView } from '../../../admin/status-view.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { infinity } from '../../../core/cib/values.ts';
 import type { ClusterState } from '../../../core/scheduler/model.ts';
+import type { WitnessReport } from '../../../protocol/witness-status.ts';
 import { pacemakerVersion } from '../pacemaker/command.ts';
 import { ctime } from '../pacemaker/operation-history.ts';
 import { type Failure, failuresIn, historiesIn, type NodeHistory } from './histories.ts';

@@ -7,9 +7,9 @@
  * resources.
  */
 
-import { witnessSummary } from '../../../protocol/witness-status.ts';
 import { type NodeView, type PrimitiveView, primitivesIn, type ResourceView } from '../../../admin/status-view.ts';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
+import { witnessSummary } from '../../../protocol/witness-status.ts';
 import { ctime } from '../pacemaker/operation-history.ts';
 import { Outline } from '../pacemaker/outline.ts';
 import { headingLabels, nodeStateText, primitiveText, writeNodes, writeResource } from '../pacemaker/status-text.ts';
