@@ -57,11 +57,13 @@ export const witnessMessages: MessageTable = {
   },
   'protection-witness-unenforced': {
     what: 'The witness picks the node that continues, but nothing ends the resources of {other} if it hangs, so they could run on both nodes.',
-    advice: 'Add a watchdog device or a fence device for {other} (docs/configure/witness.md).',
+    advice:
+      '"pairbeat status" on {other} shows why. Repair that, or add a watchdog or a fence device for {other} (docs/configure/witness.md).',
   },
   'protection-witness-no-enforcement': {
     what: 'The configuration demands fencing, but {other} has no working watchdog and {node} has no fence device for it, so {node} would not take over.',
-    advice: 'Add a watchdog device or a fence device for {other} (docs/configure/witness.md).',
+    advice:
+      '"pairbeat status" on {other} shows why. Repair that, or add a watchdog or a fence device for {other} (docs/configure/witness.md).',
   },
   'protection-witness-unbound': {
     what: 'The nodes have not agreed on a witness, so {node} would not take over if {other} failed.',

@@ -28,7 +28,9 @@ describe.each(modes)('in %s mode, with a witness', (mode) => {
       expect(status).toContain('Witness etcd https://witness.example:2379: reached by node1 and node2.');
       expect(status).not.toMatch(aboutDevices);
       expect(await site.pairbeat('quorum')).toMatch(/^QUORATE: 3 of 3 votes[\s\S]*\(witness\) +1 vote +here/);
-      expect(await site.pairbeat('fence-status')).toMatch(/takes over when the lease of node2 has ended[\s\S]*PROTECTED/);
+      expect(await site.pairbeat('fence-status')).toMatch(
+        /takes over when the lease of node2 has ended[\s\S]*PROTECTED/,
+      );
       const { body } = await get(site, 'node1', '/metrics');
       expect(body).toContain('pairbeat_witness_reachable{node="node2"} 1');
       expect(body).toContain('pairbeat_lease_enforced{node="node1"} 1');

@@ -55,7 +55,7 @@ export class Kernel {
   openWatchdog(): Result<WatchdogDevice> {
     if (this.isWatchdogMissing && !this.isWatchdogArmed) {
       this.#machine.world.count('watchdog missing');
-      return failure('watchdog-unavailable', { reason: 'ENOENT' });
+      return failure('watchdog-unavailable', { device: '/dev/watchdog', reason: 'ENOENT' });
     }
     const feed = (): Result<void> => {
       const timeoutUs = this.#watchdogSeconds * usPerSecond;
