@@ -41,7 +41,7 @@ export const witnessMessages: MessageTable = {
     },
   },
   'restart-lease-too-short': {
-    what: "The daemon was not restarted, because this node is alone and the witness's lease would end during the restart.",
+    what: "The daemon was not restarted, because this node is alone and its lease would end before the new daemon has the witness's vote.",
     meaning: 'The resources keep running.',
     advice: 'Restart it when the peer is back, or after "pairbeat confirm-off" if the peer is off.',
   },
@@ -117,6 +117,10 @@ export const witnessMessages: MessageTable = {
   'protection-alone-unenforced': {
     what: "{peer} is not heard. {self} has the witness's vote, but nothing shows that the resources of {peer} have ended.",
     advice: `Start {peer}, or repair the links to it. ${confirmOff}`,
+  },
+  'protection-alone-confirmed': {
+    what: '{peer} was confirmed to be off, but the witness does not know that yet. If {peer} started now and reached the witness but not {self}, it would run the resources too.',
+    advice: 'Keep {peer} off until {self} reaches the witness again, or until the links between the nodes work.',
   },
   'protection-alone-survivor': {
     what: "{self} serves alone with the witness's vote, because the lease of {peer} has ended.",

@@ -7,7 +7,7 @@
  * confirmed that it no longer relies on it.
  */
 import type { LeaseMessage } from './message.ts';
-import { isOnDisk, type LeaseState, type LeaseStep } from './state.ts';
+import { hasUnknownExemption, isOnDisk, type LeaseState, type LeaseStep } from './state.ts';
 import { isActiveNode, isTogether } from './turn.ts';
 
 /** Returns whether this node tells the peer that it may use this node's vote. */
@@ -15,9 +15,16 @@ export function isOffering(state: LeaseState): boolean {
   return state.record.hasCeded && state.cession.isOffered && isOnDisk(state, ({ hasCeded }) => hasCeded);
 }
 
+/** Returns whether this daemon, or the next one, may use the peer's vote. */
+export function mayHoldCession(state: LeaseState): boolean {
+  return state.record.holdsCession || !isOnDisk(state, ({ holdsCession }) => !holdsCession);
+}
+
 /** Offers or recalls the vote. While the nodes are apart, nothing changes: the peer may depend on the vote just then. */
 export function settleCession(step: LeaseStep): void {
   const { state, facts } = step;
+  // A peer that is off no longer holds the vote when it returns.
+  if (facts.peerConfirmedOffBy === 'operator') state.record = { ...state.record, hasCeded: false };
   if (facts.peerIs !== 'up' || !isTogether(step)) return;
   const isOffered = shouldCede(step);
   if (isOffered === (state.record.hasCeded && state.cession.isOffered)) return;
@@ -36,10 +43,12 @@ function shouldCede(step: LeaseStep): boolean {
 }
 
 /** Takes or returns the peer's vote, and ends this node's cession if the peer has read the recall and returned it. */
-export function readCession({ state }: LeaseStep, { flags, echoUs }: LeaseMessage): void {
+export function readCession(step: LeaseStep, { flags, echoUs }: LeaseMessage): void {
+  const { state } = step;
   const { cession, record } = state;
   const isReturned = !cession.isOffered && echoUs > cession.sinceUs && !flags.includes('holdsCession');
-  state.record = { ...record, holdsCession: flags.includes('cedes'), hasCeded: record.hasCeded && !isReturned };
+  const holdsCession = flags.includes('cedes') || (record.holdsCession && hasUnknownExemption(step));
+  state.record = { ...record, holdsCession, hasCeded: record.hasCeded && !isReturned };
 }
 
 /** Returns whether the peer could be given the only vote, and does not have it yet. */
@@ -48,5 +57,5 @@ export function canCede(step: LeaseStep): boolean {
   if (state.exchange.terms === undefined || facts.peerIs !== 'up' || facts.isPeerLeaving || !isTogether(step))
     return false;
   const isTaken = isOffering(state) && state.exchange.received?.flags.includes('holdsCession') === true;
-  return !isTaken || state.record.holdsCession;
+  return !isTaken || mayHoldCession(state);
 }

@@ -6,7 +6,7 @@
 import { compareText, usPerMs } from '../base/types.ts';
 import type { Message } from '../transport/codec/message.ts';
 import { termsAgreed } from './binding.ts';
-import { isOffering, readCession } from './cession.ts';
+import { isOffering, mayHoldCession, readCession } from './cession.ts';
 import {
   decodeLeaseMessage,
   encodeLeaseMessage,
@@ -99,7 +99,7 @@ function ownStatement(step: LeaseStep): LeaseStatement {
     flags.push('stored');
   if (state.witness.vote !== undefined) flags.push('votes');
   if (isOffering(state)) flags.push('cedes');
-  if (record.holdsCession || !isOnDisk(state, (stored) => !stored.holdsCession)) flags.push('holdsCession');
+  if (mayHoldCession(state)) flags.push('holdsCession');
   if (state.witness.problem !== undefined) flags.push('noWitness');
   const { terms } = state.exchange;
   return { witness: facts.witness?.id ?? '', terms, serves: facts.serves, ability: takeoverAbility(step), flags };

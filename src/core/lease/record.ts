@@ -18,7 +18,7 @@ export interface LeaseRecord {
   readonly promiseMs: number;
   /** This node has ceded its vote. It neither asks the witness nor takes over until the peer has returned the vote. */
   readonly hasCeded: boolean;
-  /** The peer has ceded its vote to this node. That counts only until this machine reboots. */
+  /** The peer has ceded its vote to this node. A new daemon uses it only if it inherits a valid lease. */
   readonly holdsCession: boolean;
 }
 

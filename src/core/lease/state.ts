@@ -159,6 +159,11 @@ export function isOnDisk({ disk }: LeaseState, condition: (record: LeaseRecord) 
   return condition(disk.stored) && (disk.unconfirmed === undefined || condition(disk.unconfirmed));
 }
 
+/** Returns whether a resource outlives this node's lease, and the peer may not know that yet. */
+export function hasUnknownExemption({ state, facts }: LeaseStep): boolean {
+  return (state.hostLease?.exemptGroups.length ?? 0) > 0 && facts.resources?.isKnownToPeer !== true;
+}
+
 /** Asks for a `timer` event at that time, unless it has passed. */
 export function wakeAt(state: LeaseState, atUs: Microseconds): void {
   if (atUs > state.nowUs && atUs < (state.deadlineUs ?? Number.POSITIVE_INFINITY)) state.deadlineUs = atUs;

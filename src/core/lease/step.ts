@@ -17,7 +17,7 @@ import { receiveLeaseMessage, sendLeaseMessage } from './exchange.ts';
 import type { HostLease } from './host-lease.ts';
 import { emptyRecord, type LeaseRecord } from './record.ts';
 import { isLeaseValid, type LeaseState, type LeaseStep, wakeAt } from './state.ts';
-import { extendLeaseAlone, hasVote, peerEndedBy, takeoverAbility } from './takeover.ts';
+import { extendLeaseAlone, hasLastingRight, hasVote, peerEndedBy, takeoverAbility } from './takeover.ts';
 import type { LeaseView } from './view.ts';
 import { askWitness, readAnswer, settleVote } from './vote.ts';
 
@@ -93,7 +93,8 @@ function applyEvent(step: LeaseStep, event: LeaseEvent): number {
 function boot(step: LeaseStep, record: LeaseRecord, hostLease: HostLease | undefined): void {
   const { state } = step;
   const { nowUs } = state;
-  state.record = record;
+  // After a break in this node's service, an operator may have told the peer that it is off.
+  state.record = { ...record, holdsCession: record.holdsCession && nowUs < (hostLease?.untilUs ?? 0) };
   state.disk.stored = record;
   // The previous daemon may have renewed the peer's lease until a moment ago.
   state.promisedUntilUs = nowUs + record.promiseMs * usPerMs;
@@ -114,8 +115,8 @@ function hostLeaseOf(step: LeaseStep): HostLease {
   // The peer may rely on the lifetimes until it has stored terms without them.
   const wasPromised = !exchange.areTermsAgreed || exchange.terms?.enforcement.kind === 'lifetime';
   const limitsAddresses = resources.areAllAddresses || (before?.limitsAddresses === true && wasPromised);
-  // An unmanaged group may outlive the lease only if the peer knows that, or is off.
-  const isSafe = resources.isKnownToPeer || (facts.peerIs !== 'up' && hasVote(step));
+  // An unmanaged group may outlive the lease only if the peer knows that, or cannot take over until it does.
+  const isSafe = resources.isKnownToPeer || (facts.peerIs !== 'up' && hasLastingRight(step));
   const wasExempt = new Set(exempt);
   return { untilUs, limitsAddresses, exemptGroups: resources.unmanaged.filter((key) => isSafe || wasExempt.has(key)) };
 }

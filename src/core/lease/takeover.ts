@@ -15,6 +15,11 @@ export function hasVote({ state: { record, witness } }: LeaseStep): boolean {
   return !record.hasCeded && (record.holdsCession || witness.vote !== undefined);
 }
 
+/** Returns whether this node may go on alone for any length of time, without asking the witness again. */
+export function hasLastingRight({ state: { record, witness }, facts }: LeaseStep): boolean {
+  return facts.peerConfirmedOffBy === 'operator' || record.holdsCession || witness.vote?.isLasting === true;
+}
+
 /** Returns the enforcement that has ended the peer's resources, or `undefined` if they may still run. */
 export function peerEndedBy(step: LeaseStep): Enforcement['kind'] | undefined {
   const { state } = step;
@@ -48,12 +53,11 @@ function enforcementOfPeer({ facts }: LeaseStep, { enforcement: { kind } }: Leas
 export function extendLeaseAlone(step: LeaseStep): void {
   const { state, facts } = step;
   const { vote } = state.witness;
-  const isConfirmed = facts.peerConfirmedOffBy === 'operator';
   // A vote keeps a lease going, but begins a new one only when the peer's resources have ended.
   const mayBegin = facts.peerConfirmedOffBy !== undefined || peerEndedBy(step) !== undefined;
   if (!isLeaseValid(state) && !mayBegin) return;
   if (vote !== undefined) extendLease(step, vote.confirmedUs);
-  if (!isConfirmed && !state.record.holdsCession && vote?.isLasting !== true) return;
+  if (!hasLastingRight(step)) return;
   // This right does not expire. The lease stays short all the same, so that it can end soon once the peer is back.
   const { leaseMs, renewMs } = timingOf(step);
   const lengthUs = Math.max(leaseMs, state.restartLeaseMs) * usPerMs;

@@ -5,7 +5,15 @@
  */
 import type { Problem } from '../base/result.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../base/types.ts';
-import { createWitnessState, isLeaseValid, type LeaseStep, timingOf, type Vote, wakeAt } from './state.ts';
+import {
+  createWitnessState,
+  hasUnknownExemption,
+  isLeaseValid,
+  type LeaseStep,
+  timingOf,
+  type Vote,
+  wakeAt,
+} from './state.ts';
 import { claimTimeUs, isTogether } from './turn.ts';
 import type { WitnessAnswer, WitnessRequest } from './witness-request.ts';
 
@@ -67,7 +75,8 @@ function nextRequest(step: LeaseStep): WitnessRequest | undefined {
   if (isTogether(step)) {
     // If the witness has lost the record of the peer's vote, a release would create one with a free vote.
     if (state.exchange.received?.flags.includes('votes') === true) return 'check';
-    // The peer must first have promised to wait for the lease that the vote has given this node.
+    // The peer must first have promised to wait for the lease that the vote has given this node, and know what outlives it.
+    if (hasUnknownExemption(step)) return 'check';
     return state.exchange.grantedUs > state.witness.droppedUs ? 'release' : undefined;
   }
   if (facts.peerConfirmedOffBy === 'operator') return state.witness.vote === undefined ? 'seize' : 'claim';

@@ -66,6 +66,7 @@ export async function prepareRestart(parts: RestartParts): Promise<Result<void>>
 export function* restartSteps(parts: StepParts): Steps<Result<void>> {
   const { engine } = parts;
   if (!(yield* waitUntil(() => isIdle(engine)))) return failure('restart-busy', {});
+  if (wouldLoseVote(engine)) return failure('restart-lease-too-short', {});
   if (hasTimeToRestart(parts)) return success(undefined);
   const { deadtimeMs } = parts.configuration().timing;
   if (isAlone(engine)) return yield* prepareAlone(parts);
@@ -75,6 +76,13 @@ export function* restartSteps(parts: StepParts): Steps<Result<void>> {
   // The peer did not acknowledge in time, or an operation has begun meanwhile, so the extension is withdrawn.
   parts.advertise(deadtimeMs);
   return failure('restart-not-covered', { deadtimeMs });
+}
+
+/** The witness's vote is not on disk. So the new daemon has to claim it again, which needs the witness. */
+function wouldLoseVote(engine: Engine): boolean {
+  const { witness, record } = engine.lease;
+  const needsVote = witness.vote !== undefined && !record.holdsCession && engine.node.fencing.proof?.by !== 'operator';
+  return needsVote && witness.problem !== undefined && !holdsNothing(engine);
 }
 
 /** Returns whether this node has finished joining (`member`) and its peer is not up. */

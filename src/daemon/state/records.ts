@@ -180,10 +180,7 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
     fencedPeer: fenced.value?.bootId === bootId ? stillOff(fenced.value.fenced, persistedPeers) : undefined,
     // `needsProof` survives a reboot, so that removing the devices while the peer is silent permits no takeover.
     fencingRule: rule.value && { needsProof: rule.value.needsProof, liars: rule.value.liars },
-    // After a reboot, an operator may have told the peer that this node is off, so the peer's vote no longer counts.
-    ...(lease.value && {
-      leaseRecord: { ...lease.value, holdsCession: lease.value.holdsCession && lease.value.bootId === bootId },
-    }),
+    ...(lease.value && { leaseRecord: lease.value }),
     // This tells a restarted daemon how long the peer has been silent, so that it need not wait the whole `initdead`.
     peerContact: peerContactIn(yield peerContactFile, bootId, persistedPeers),
   });

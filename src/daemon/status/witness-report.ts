@@ -68,7 +68,7 @@ function answerOf({ witness }: LeaseState, nowUs: Microseconds): Pick<WitnessRep
 
 /** `ending` stands for a node that has withdrawn its terms, and is bound until the peer has confirmed that. */
 function nodeReport(
-  { node }: Engine,
+  { node, lease }: Engine,
   name: string,
   terms: LeaseTerms | 'ending' | undefined,
   reachesWitness: boolean | undefined,
@@ -76,6 +76,12 @@ function nodeReport(
   const report = { name, bound: terms !== undefined, ...(reachesWitness === undefined ? {} : { reachesWitness }) };
   if (terms === undefined || terms === 'ending') return report;
   const { keepsState = false, minimumWaitMs = 0 } = node.options.witness ?? {};
-  const failoverMs = Math.max(worstFailoverMs(terms.deadtimeMs, terms.enforcement, keepsState), minimumWaitMs);
+  // After a restart in place, the peer's longer lease for that restart is still waited for.
+  const promisedMs = name === node.options.peer ? Math.floor((lease.promisedUntilUs - lease.nowUs) / usPerMs) : 0;
+  const failoverMs = Math.max(
+    worstFailoverMs(terms.deadtimeMs, terms.enforcement, keepsState),
+    minimumWaitMs,
+    promisedMs,
+  );
   return { ...report, enforcement: terms.enforcement.kind, failoverMs };
 }

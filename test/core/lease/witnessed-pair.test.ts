@@ -106,6 +106,25 @@ describe.each([
     expect(pair.run(20_000).operations).toEqual(['node1 stop vip#0', 'node2 start vip#0']);
   });
 
+  it("returns the standby's ceded vote before the active node leaves", () => {
+    const pair = started();
+    pair.reachesWitness = () => false;
+    pair.run(10_000).sendEvent('node1', { type: 'stopRequested' }).run(5000);
+    expect(pair.members.node2.engine.lease.record).toMatchObject({ hasCeded: false, holdsCession: true });
+  });
+
+  it("wins the vote once after an operator's confirmation, although it had ceded its own", () => {
+    const pair = started().sendEvent('node2', { type: 'stopRequested' }).run(5000).powerOff('node2').powerOff('node1');
+    pair.powerOn('node2').run(5000).command('node2', confirmOff('node1')).run(10_000);
+    expect(pair.members.node2.log.filter((code) => code === 'witness-vote-won')).toHaveLength(1);
+  });
+
+  it('does not use a ceded vote after it has been stopped, because an operator may have confirmed it off', () => {
+    const pair = started().sendEvent('node2', { type: 'stopRequested' }).run(5000);
+    pair.reachesWitness = () => false;
+    expect(pair.powerOff('node1').powerOn('node1').run(20_000).members.node1.running.size).toBe(0);
+  });
+
   it('keeps the resources through a quick restart of the daemon', () => {
     const pair = started().restartDaemon('node1');
     expect(pair.run(10_000).operations.filter((line) => !line.includes('announce'))).toEqual([]);
@@ -209,6 +228,15 @@ describe('a node that boots alone', () => {
     expect(afterBlackout(pair, 'node1')).toBe('CANNOT FAIL OVER protection-alone-outvoted');
     expect(pair.command('node1', confirmOff('node2')).run(1000).members.node1.running.size).toBe(1);
     expect(pair.holder).toBe('node1');
+  });
+
+  it('warns until the witness knows of a confirmation, because the peer could still win the vote', () => {
+    const pair = new WitnessedPair(true).start();
+    pair.reachesWitness = () => false;
+    pair.powerOff('node1').run(10_000).command('node2', confirmOff('node1')).run(5000);
+    expect(pair.protection('node2')).toBe('CANNOT FAIL OVER protection-alone-confirmed');
+    pair.reachesWitness = () => true;
+    expect(pair.run(5000).protection('node2')).toBe('CANNOT FAIL OVER protection-peer-fenced');
   });
 
   it('waits if the witness has lost its record', () => {

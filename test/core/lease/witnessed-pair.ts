@@ -66,8 +66,6 @@ export class WitnessedPair extends TwoNodes {
 
   powerOn(name: Name): this {
     const { generation, peers } = this.members[name];
-    const record = this.leaseRecords[name];
-    if (record !== undefined) this.leaseRecords[name] = { ...record, holdsCession: false };
     return this.restore(name, generation + 1, [...peers.values()]);
   }
 

@@ -182,6 +182,8 @@ function protectionWithoutPeer(state: NodeState, cannot: Cannot): ProtectionView
   const isSettled = proof !== undefined && lease?.isValid === true;
   const waiting = lease === undefined || isSettled ? undefined : waitForWitness(state, lease);
   if (waiting !== undefined) return cannot(waiting);
+  if (proof?.by === 'operator' && lease?.hasVote === false && options.witness?.keepsState === true)
+    return cannot('protection-alone-confirmed');
   if (proof?.by === 'witness') return tookOver(state) ?? cannot('protection-alone-survivor');
   // The peer was confirmed off, but a device has since reported power.
   if (hasPowerAgain(state)) return cannot('protection-peer-has-power', { device: fencing.power?.device ?? '' });

@@ -10,13 +10,17 @@ import type { WitnessConfiguration } from '../../../core/config/runtime/witness.
 import type { WitnessAnswer, WitnessRequest } from '../../../core/lease/witness-request.ts';
 import type { Witness, WitnessIdentity } from '../../../ports/witness.ts';
 import { openCluster } from './cluster.ts';
-import { type KeyState, readKey, swapKey } from './gateway.ts';
+import { type KeyState, probeKey, readKey, swapKey } from './gateway.ts';
 import { encodeRecord, nextStep, ownRecord, recordKey, type Step } from './record.ts';
 
 /** Well below the five minutes after which etcd forgets an unused token. */
 const warmIntervalMs = 30_000;
+/** A full etcd, or a user who may only read, still answers reads. So one in this many polls tests the right to write. */
+const pollsPerProbe = 5;
 /** A request needs a read and a write, and one more write each time that the peer was faster. */
 const roundTripsMax = 8;
+
+const isPoll = (request: WitnessRequest): boolean => request === 'check' || request === 'release';
 
 export function openEtcd(configuration: WitnessConfiguration, identity: WitnessIdentity): Witness {
   const key = recordKey(configuration.name);
@@ -26,6 +30,7 @@ export function openEtcd(configuration: WitnessConfiguration, identity: WitnessI
   let known: KeyState | undefined;
   /** A write of this node may still be on its way. At first that is one from an earlier process. */
   let mayBeOvertaken = true;
+  let pollsUntilProbe = 0;
   /** Resolves when all requests so far have ended. */
   let queue: Promise<unknown> = Promise.resolve();
 
@@ -35,11 +40,17 @@ export function openEtcd(configuration: WitnessConfiguration, identity: WitnessI
   };
 
   const perform = async (request: WitnessRequest, deadlineMs: number): Promise<WitnessAnswer> => {
+    if (isPoll(request)) pollsUntilProbe--;
     let step = known && stepFor(request, known);
     for (let trips = 0; trips < roundTripsMax && performance.now() < deadlineMs; trips++) {
       const value = step !== undefined && 'writeHolder' in step ? encodeRecord(identity, step.writeHolder) : undefined;
-      const call = value === undefined ? readKey(key) : swapKey(key, known?.entry, value);
-      const result = await cluster.send(call, deadlineMs);
+      const isProbe = value === undefined && isPoll(request) && pollsUntilProbe <= 0;
+      const read = isProbe ? probeKey : readKey;
+      const result = await cluster.send(
+        value === undefined ? read(key) : swapKey(key, known?.entry, value),
+        deadlineMs,
+      );
+      if (isProbe && result.ok) pollsUntilProbe = pollsPerProbe;
       // After an answered write the record has changed, by that write or by another. All earlier writes now fail.
       if (value !== undefined) mayBeOvertaken = !result.ok;
       if (!result.ok) return result;

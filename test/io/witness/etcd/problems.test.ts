@@ -114,6 +114,11 @@ describe.skipIf(skipsEtcd)('etcd with TLS and authentication', () => {
     const configuration = etcd.configurationFor('web');
     write('user', 'reader:a:b')(configuration.credentialsDirectory);
     expect(await diagnose(configuration)).toMatch(/^witness-no-permission/);
+    // A poll must notice that too, or the pair would count on a vote that it cannot claim.
+    const reader = openEtcd(configuration, { self: 'alpha', peer: 'beta' });
+    const answers = [await reader.ask('check', longMs), await reader.ask('check', longMs)];
+    reader.close();
+    expect(answers).toMatchObject(Array(2).fill({ problem: { code: 'witness-no-permission' } }));
   });
 
   it('reports a server certificate that has expired, or that is for another host', async () => {
