@@ -23,8 +23,13 @@ export function claimTimeUs(step: LeaseStep): Microseconds {
   // A node cannot take over from a peer that it still hears. So it lets the peer win, which can take over from it.
   const blocksPeer =
     received !== undefined && received.serves > 0 && received.atUs > grantedUs + oneWayIntervals * renewMs * usPerMs;
+  const lastUs = grantedUs + last * usPerMs;
+  if (facts.isCutOff || blocksPeer) return lastUs;
   const regularMs = isActiveNode(step) ? first : second;
-  return grantedUs + (facts.isCutOff || blocksPeer ? last : regularMs) * usPerMs;
+  // A split may swallow only the last reply of an exchange, so that the active node has the newer lease. The other node
+  // counts from the last message that it has heard, or else both would ask at the same moment.
+  const sinceUs = isActiveNode(step) ? grantedUs : Math.max(grantedUs, received?.atUs ?? 0);
+  return Math.min(sinceUs + regularMs * usPerMs, lastUs);
 }
 
 /** Returns whether the peer has renewed this node's lease so recently that the witness is not needed. */

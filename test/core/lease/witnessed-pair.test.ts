@@ -57,6 +57,19 @@ describe.each([
     expect(pair.protection('node2')).toBe('PROTECTED protection-witness');
   });
 
+  it('lets the active node ask well before the standby, even if a split swallows only the last reply', () => {
+    const pair = started();
+    const leaseOf = (name: 'node1' | 'node2') => pair.members[name].engine.lease;
+    const before = leaseOf('node1').exchange.grantedUs;
+    // The links fail between the renewal of node1's lease and that of node2's.
+    pair.network = () => leaseOf('node1').exchange.grantedUs === before;
+    for (let waitedMs = 0; pair.holder === 'nobody' && waitedMs < 5000; waitedMs++) pair.run(1);
+    expect(pair.holder).toBe('node1');
+    expect(leaseOf('node2').exchange.grantedUs).toBeLessThan(leaseOf('node1').exchange.grantedUs);
+    pair.run(200);
+    expect(leaseOf('node2').witness.last?.request).toBe('release');
+  });
+
   it('moves the resources away from a node that reaches neither the peer nor the witness', () => {
     const pair = started();
     pair.network = () => false;
