@@ -3,6 +3,7 @@
  * whose outcome the rules of the witness determine. A trial's name is the checker in its violations.
  */
 
+import { cleanUp } from '../../src/simulator/faults/operator.ts';
 import { usPerMs, usPerSecond } from '../../src/core/base/types.ts';
 import { ownFencingReport } from '../../src/core/node/fencing/pair-rule.ts';
 import { protectionOf } from '../../src/core/node/status/protection.ts';
@@ -241,7 +242,12 @@ function repairFenceDevices(machine: Machine): void {
 export function runWitnessTrial(world: World, converge: () => void): void {
   const draw = new Draw(world.seed, 'witness trial');
   const isReady = (): boolean => {
-    for (const machine of world.machines) repairFenceDevices(machine);
+    for (const machine of world.machines) {
+      repairFenceDevices(machine);
+      // A node can give up a group that died earlier only once the peer's cleanup lets the peer take it.
+      if (machine.daemon?.engine.node.groups.some(({ ownership }) => ownership === 'startFailed'))
+        cleanUp(world, machine, undefined);
+    }
     return isAtRest(world);
   };
   if (!waitFor(world, isReady)) {
