@@ -410,7 +410,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'after a stall the node acts before it detects the stall',
     file: 'src/core/engine.ts',
-    find: "if (first.to === 'node' && hasStalled(engine.transport, nowUs))",
+    find: "if (first.to !== 'transport' && hasStalled(engine.transport, nowUs))",
     replace: 'if (false)',
   },
   {
@@ -539,7 +539,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a node takes over when fencing times out',
     file: 'src/core/node/ownership/gate.ts',
-    find: "if (peer.fencingRequired) return failure('start-refused-peer-not-fenced');",
+    find: "if (peer.fencingRequired && !isUnenforced) return failure('start-refused-peer-not-fenced');",
     replace: '',
     test: 'test/core/node/ownership/gate.test.ts',
   },
@@ -567,8 +567,8 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'fencing an older incarnation counts for the present one',
     file: 'src/core/node/ownership/gate.ts',
-    find: "if (peer.presence === 'silent' && proof.peerGeneration !== peer.generation) return undefined;",
-    replace: '',
+    find: "return presence === 'silent' && proof?.peerGeneration !== generation ? undefined : proof;",
+    replace: 'return proof;',
     test: 'test/core/node/ownership/gate.test.ts',
   },
   {
@@ -672,7 +672,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'an attempt to fence continues when its target sends keepalives again',
     file: 'src/core/node/fencing/workflow.ts',
-    find: "if (phase === 'attempting') cancelAttempt(state);",
+    find: "if (phase === 'attempting' || (isOvertaken && state.nowUs < fencing.attempt!.limitUs)) cancelAttempt(state);",
     replace: '',
     test: 'test/core/node/fencing/manual-confirmation.test.ts',
   },
@@ -700,7 +700,7 @@ export const mutants: readonly Mutant[] = [
   {
     name: 'a device that reported a false result is used again',
     file: 'src/core/node/fencing/power.ts',
-    find: ".filter((name) => healthOf(state.fencing, name).state !== 'lied')",
+    find: "healthOf(state.fencing, name).state !== 'lied' &&",
     replace: '',
     test: 'test/core/node/fencing/manual-confirmation.test.ts',
   },

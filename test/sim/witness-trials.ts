@@ -3,13 +3,13 @@
  * whose outcome the rules of the witness determine. A trial's name is the checker in its violations.
  */
 
-import { cleanUp } from '../../src/simulator/faults/operator.ts';
 import { usPerMs, usPerSecond } from '../../src/core/base/types.ts';
 import { ownFencingReport } from '../../src/core/node/fencing/pair-rule.ts';
 import { protectionOf } from '../../src/core/node/status/protection.ts';
 import { recoveryBoundUs } from '../../src/simulator/checkers/l1-recovers.ts';
 import { unenforcedOn } from '../../src/simulator/checkers/lease.ts';
 import type { CoveragePoint } from '../../src/simulator/coverage.ts';
+import { cleanUp } from '../../src/simulator/faults/operator.ts';
 import { isShared } from '../../src/simulator/world/clones.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
 import type { Machine } from '../../src/simulator/world/machine.ts';
