@@ -145,15 +145,16 @@ function isolation(trial: Trial): void {
   trial.expectUninterrupted(active.other);
 }
 
-/** One node loses its power together with its fence device, or all of our processes there hang or die. */
+/** One node loses its power together with its fence device, is suspended, or all of our processes there hang or die. */
 function nodeLost(trial: Trial): void {
   const { world, draw } = trial;
   const lost = draw.pick(world.machines);
   for (let device = 0; isEnforced(lost) && device < (world.setup.fencing?.devices ?? 0); device++)
     world.fences.unreachable.add(`fence${device}`);
-  const how = draw.pick(['power', 'hang', 'kill'] as const);
+  const how = draw.pick(['power', 'hang', 'kill', 'suspend'] as const);
   if (how === 'power') lost.crash();
   else if (how === 'hang') lost.hang();
+  else if (how === 'suspend') lost.freeze();
   else {
     lost.killDaemon();
     lost.killHost(0);
