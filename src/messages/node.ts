@@ -15,7 +15,7 @@ const membership: MessageTable = {
   'peer-silent': {
     what: '{peer} has been silent for {silentMs} ms; its deadtime is {deadtimeMs} ms.',
     meaning:
-      'It is declared dead. This node takes over its resources: after fencing it if a fence device is configured, and otherwise at once.',
+      'It is declared dead. This node takes over its resources: after fencing it or waiting for its lease if the pair has a fence device or a witness, and otherwise at once.',
     advice: 'If it is still running, check the links between the nodes.',
   },
   'peer-daemon-gone': {
