@@ -167,9 +167,14 @@ export async function askFenceAgent(
   return run.call({ file, args: [], input: inputOf(device, action, target, plug) });
 }
 
-/** Returns whether the device fences storage, by its configuration or by its agent's metadata. */
-export const cutsStorage = async (device: FenceDevice, file: string, run: FenceRun): Promise<boolean> =>
-  isStorageDevice(device) || (await capabilitiesOf(file, run)).fabric;
+/** A timeout may end a program this long before the run's own clock shows it. */
+const timerErrorMs = 50;
+
+/** Returns whether the agent's metadata declare storage fencing, or undefined if the agent did not answer in time. */
+export async function declaresStorageFencing(file: string, run: FenceRun): Promise<boolean | undefined> {
+  const capabilities = await capabilitiesOf(file, run);
+  return capabilities === defaultCapabilities && run.remainingMs() < timerErrorMs ? undefined : capabilities.fabric;
+}
 
 export const hasAction = async (file: string, run: FenceRun, action: string): Promise<boolean> =>
   (await capabilitiesOf(file, run)).actions.has(action);

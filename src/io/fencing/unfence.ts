@@ -4,7 +4,7 @@
  */
 import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
 import type { UnfenceAction, UnfenceOutcome } from '../../core/node/fencing/unfencing-state.ts';
-import { askFenceAgent, cutsStorage, hasAction, statusIsOff } from './fence-agent.ts';
+import { askFenceAgent, declaresStorageFencing, hasAction, statusIsOff } from './fence-agent.ts';
 import { describeResult, exitCodeOf } from './fence-report.ts';
 import type { FenceRun } from './fence-run.ts';
 import { findFenceProgram, notInstalled } from './find-device.ts';
@@ -21,8 +21,11 @@ export async function runOnOwnDevice(
 ): Promise<UnfenceReport> {
   const file = findFenceProgram(device.type, haDir);
   if (file === undefined) return { outcome: 'failed', detail: notInstalled };
-  if (action === 'identify')
-    return { outcome: (await cutsStorage(device, file, run)) ? 'storage' : 'power', detail: '' };
+  if (action === 'identify') {
+    const isStorage = await declaresStorageFencing(file, run);
+    if (isStorage === undefined) return { outcome: 'failed', detail: 'metadata: timed out' };
+    return { outcome: isStorage ? 'storage' : 'power', detail: '' };
+  }
   if (!(await hasAction(file, run, action)))
     return { outcome: 'failed', detail: `the fence agent has no "${action}" action` };
   const end = await askFenceAgent(device, file, run, action, node);

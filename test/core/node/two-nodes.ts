@@ -68,7 +68,7 @@ export class TwoNodes {
    */
   device: (node: Name, effect: FenceEffect) => DeviceDeed = () => ({ kills: true, says: 'confirmed', afterMs: 20 });
   /** The answer of a device that acts on the asking node itself, for storage fencing. */
-  ownDevice: (node: Name, action: UnfenceAction) => UnfenceOutcome = () => 'failed';
+  ownDevice: (node: Name, action: UnfenceAction) => UnfenceOutcome | 'never' = () => 'failed';
   /** Whether a device replies to that node's probe. */
   answers: (node: Name, device: string) => boolean = () => true;
   /** The true power state of a machine, which may be on although its daemon is dead. */
@@ -312,12 +312,9 @@ export class TwoNodes {
       case 'resetByWatchdog':
         return this.tellStory(name, 'stops feeding its watchdog');
       case 'unfence': {
-        const result = {
-          id: effect.id,
-          device: effect.device,
-          outcome: this.ownDevice(name, effect.action),
-          detail: '',
-        };
+        const outcome = this.ownDevice(name, effect.action);
+        if (outcome === 'never') return;
+        const result = { id: effect.id, device: effect.device, outcome, detail: '' };
         return answer(5, () => ({ to: 'node', event: { type: 'unfenceResult', nowUs: this.nowUs, ...result } }));
       }
       case 'endFence':

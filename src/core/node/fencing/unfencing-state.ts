@@ -21,7 +21,8 @@ export interface OwnDevice {
   readonly type: string;
   /** Changes with the device's parameters. */
   readonly version: string;
-  kind: 'unidentified' | 'storage' | 'power';
+  /** `unanswered`: the agent has not printed its metadata in time. It counts as `power` until it does. */
+  kind: 'unidentified' | 'unanswered' | 'storage' | 'power';
   /** `on` has succeeded with these parameters, and this node has not been fenced since. */
   isUnfenced: boolean;
   /** The device last confirmed that this node has access. */
@@ -71,8 +72,10 @@ export function awaitsUnfencing(state: NodeState, key: string): boolean {
   if (unfencing === undefined) return false;
   // The nodes may have cut each other off at the same moment, so the winner first makes sure of its own access.
   const checkedAfterUs = proof?.by === 'device' && cutsOnlyStorage(state, proof.name) ? proof.confirmedUs : 0;
+  // Nearly every unidentified agent is a power device, so a takeover does not wait for its metadata.
+  const isTakeover = proof !== undefined || state.peer.presence === 'silent' || state.peer.presence === 'left';
   const isReady = ({ kind, isUnfenced, askedUs }: OwnDevice): boolean =>
-    kind === 'power' || (isUnfenced && askedUs >= checkedAfterUs);
+    kind === 'storage' ? isUnfenced && askedUs >= checkedAfterUs : kind !== 'unidentified' || isTakeover;
   return ![...unfencing.devices.values()].every(isReady) && requiresUnfencing(state, key);
 }
 

@@ -33,8 +33,9 @@ const routineCheckUs = 60 * usPerSecond;
 /** An attempt that the peer cancels when it hears this node again may still take effect for this long. */
 const lateFencingUs = 10 * usPerSecond;
 const retryUs = 5 * usPerSecond;
-/** Starts wait for the metadata, so an agent that hangs is taken for a power device after this time. */
+/** Starts wait for the metadata, so an agent that hangs is taken for a power device until it is asked again. */
 const identifyTimeoutMs = 10_000;
+const identifyAgainUs = 20 * usPerSecond;
 
 function unfencingStateOf({ fencing }: NodeState): UnfencingState {
   fencing.unfencing ??= { devices: new Map(), nextRequestId: 1, wasFenced: false, contestedUntilUs: 0 };
@@ -88,6 +89,7 @@ function nextRequest(
 ): { readonly action: UnfenceAction; readonly dueUs: Microseconds } | undefined {
   if (kind === 'power') return undefined;
   if (kind === 'unidentified') return { action: 'identify', dueUs: 0 };
+  if (kind === 'unanswered') return { action: 'identify', dueUs: answeredUs + identifyAgainUs };
   if (!isUnfenced && mayUnfence(state, unfencing))
     return { action: 'on', dueUs: failure === undefined ? 0 : answeredUs + retryUs };
   // A restarted daemon needs to know whether it may fence a peer that it does not hear.
@@ -116,7 +118,8 @@ export function unfenceResult(state: NodeState, event: Extract<NodeEvent, { type
   const { action, askedUs } = device.request;
   device.request = undefined;
   if (action === 'identify') {
-    device.kind = outcome === 'storage' ? 'storage' : 'power';
+    device.kind = outcome === 'storage' || outcome === 'power' ? outcome : 'unanswered';
+    device.answeredUs = device.kind === 'unanswered' ? state.nowUs : 0;
     return false;
   }
   device.askedUs = askedUs;

@@ -64,6 +64,25 @@ describe('a node unfences itself', () => {
     expect([callsOn('node1'), verdict('node1')]).toEqual([['status', 'start'], 'protection-fenced']);
   });
 
+  it('as soon as an agent that had not answered turns out to fence storage', () => {
+    const { pair, boot, keys } = storagePair({ fencing: settingsFor('1', false) });
+    const { ownDevice } = pair;
+    pair.ownDevice = () => 'failed';
+    expect(boot().states).toBe('running running | stopped stopped');
+    pair.ownDevice = ownDevice;
+    pair.run(21_000);
+    expect(keys.size).toBe(2);
+  });
+
+  it('but a takeover never waits for the metadata of a changed device', () => {
+    const { pair, boot, options } = storagePair({ fencing: settingsFor('1', false) });
+    pair.ownDevice = () => 'power';
+    boot().crash('node1');
+    pair.ownDevice = () => 'never';
+    const settings = nodeOptions('node2', { ...options, fencing: settingsFor('2', false) });
+    expect(pair.sendEvent('node2', { type: 'reconfigure', settings }).run(2000).states).toContain('| running running');
+  });
+
   it('not while it is alone, even if the peer has no access either, until an operator confirms', () => {
     const { pair, callsOn } = storagePair({ fencing: { ...settingsFor(), waitForAll: false } });
     expect(pair.boot('node1').run(30_000).operations).toEqual([]);
