@@ -458,4 +458,9 @@ export const ledger: readonly LedgerEntry[] = [
     found: 'simulator',
     seed: 100000023,
   },
+  {
+    what: 'a node without a lease went on counting on a vote of qnetd that it had given up, and fenced with it',
+    found: 'simulator',
+    seed: 110000056,
+  },
 ];

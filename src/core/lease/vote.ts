@@ -64,6 +64,8 @@ export function askWitness(step: LeaseStep): void {
   const { last } = witness;
   const dueUs = last?.request === request ? last.askedUs + intervalUs(step, request) : nowUs;
   if (nowUs < dueUs) return wakeAt(state, dueUs);
+  // A witness without state takes the vote back from a node that does not claim it.
+  if ((request === 'check' || request === 'release') && witness.vote?.isLasting === false) witness.vote = undefined;
   witness.pending = { id: witness.nextId++, request, askedUs: nowUs };
   step.effects.push({ type: 'askWitness', id: witness.pending.id, request, timeoutMs });
   wakeAt(state, limitUs(nowUs));
