@@ -81,9 +81,6 @@ export function runEngine(engine: Engine, first: EngineEvent, nowUs: Microsecond
   // After a stall, the transport must report it before the node machine acts on its outdated state.
   if (first.to !== 'transport' && hasStalled(engine.transport, nowUs))
     runQueue(engine, { to: 'transport', event: { type: 'timer', nowUs } }, nowUs, effects);
-  // The same holds for the end of the lease.
-  if (engine.lease.view?.isValid === true && nowUs >= engine.lease.untilUs)
-    runQueue(engine, { to: 'lease', event: { type: 'timer', nowUs } }, nowUs, effects);
   runQueue(engine, first, nowUs, effects);
 }
 
@@ -110,6 +107,9 @@ function runQueue(engine: Engine, first: EngineEvent, nowUs: Microseconds, effec
         continue;
       }
       endStep();
+      // The node machine must learn of the end of its lease before it acts on anything else.
+      if (engine.lease.view?.isValid === true && nowUs >= engine.lease.untilUs)
+        runQueue(engine, { to: 'lease', event: { type: 'timer', nowUs } }, nowUs, effects);
       observer?.before(node, next.event);
       const produced = stepNode(node, next.event);
       seen = { event: next.event, produced };
