@@ -187,13 +187,16 @@ function fromLease(
   effects: EffectSink,
   nowUs: Microseconds,
 ): void {
+  const views: EngineEvent[] = [];
   for (const effect of produced) {
     if (effect.type === 'send')
       queue.push({ to: 'transport', event: { type: 'send', nowUs, message: effect.message } });
     else if (effect.type === 'view')
-      queue.push({ to: 'node', event: { type: 'lease', nowUs, ...(effect.view && { view: effect.view }) } });
+      views.push({ to: 'node', event: { type: 'lease', nowUs, ...(effect.view && { view: effect.view }) } });
     else effects.push(effect);
   }
+  // No event that is already waiting may be handled under an outdated view.
+  queue.unshift(...views);
 }
 
 /**

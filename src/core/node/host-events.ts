@@ -31,7 +31,6 @@ import { adoptRule } from './fencing/pair-rule.ts';
 import { inheritPeer } from './fencing/predecessor.ts';
 import { adoptProof } from './fencing/proof.ts';
 import { noteFencedFromStorage, ownDevicesChanged, staysFenced } from './fencing/unfencing.ts';
-import { ownStorageDevices } from './fencing/unfencing-state.ts';
 import { resetFencing } from './fencing/workflow.ts';
 import { armPeriodicAnnounce, releaseAddresses } from './groups/addresses.ts';
 import { endBackOff } from './groups/back-off.ts';
@@ -55,6 +54,7 @@ import { forgetPeerReports } from './ownership/facts.ts';
 import { isHeld } from './ownership/ownership-state.ts';
 import { adoptUnmanagedAtPeer } from './ownership/unmanaged-at-peer.ts';
 import { type NodeState, stageOf } from './state.ts';
+import { ownStorageDevices } from './storage-access.ts';
 
 type EventOf<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }>;
 

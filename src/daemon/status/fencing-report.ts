@@ -11,8 +11,8 @@
 import { usPerMs } from '../../core/base/types.ts';
 import { fencePhaseOf, healthOf } from '../../core/node/fencing/fencing-state.ts';
 import { hasPowerAgain } from '../../core/node/fencing/power.ts';
-import { cutsOnlyStorage } from '../../core/node/fencing/unfencing-state.ts';
 import type { NodeState } from '../../core/node/state.ts';
+import { cutsOnlyStorage } from '../../core/node/storage-access.ts';
 import { describeLine } from '../../messages/catalogue.ts';
 import type { FencingReport } from '../../protocol/status.ts';
 

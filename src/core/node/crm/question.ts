@@ -21,7 +21,6 @@
 
 import { compareText } from '../../base/types.ts';
 import { type CrmFailure, type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } from '../crm-plan.ts';
-import { failedUnfencing, failedUnfencingAtPeer, requiresUnfencing } from '../fencing/unfencing-state.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { runsUnconfirmed } from '../groups/maintenance.ts';
 import { isReloading, needsRestart } from '../groups/reload-parameters.ts';
@@ -33,6 +32,7 @@ import { guardianHasStoppedAll, guardianVerdict } from '../ownership/peer-guardi
 import { isUnmanagedOnPeer, mayRunUnmanagedAtPeer, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { quorumOf } from '../quorum.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
+import { failedUnfencing, failedUnfencingAtPeer, requiresUnfencing } from '../storage-access.ts';
 import { noCarrierAt } from './carrier.ts';
 import { peerCrmReport } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';

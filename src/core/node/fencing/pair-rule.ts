@@ -14,13 +14,13 @@ import { type Microseconds, usPerSecond } from '../../base/types.ts';
 import { type Field, type Message, textOf } from '../../transport/codec/message.ts';
 import type { NodeState } from '../state.ts';
 import { needsProof } from '../state.ts';
+import { cutsOnlyStorage } from '../storage-access.ts';
 import { distrustDevice, distrustedDevices } from './devices.ts';
 import type { FencingReport, FencingRule, PeerFencingReport } from './fencing-report.ts';
 import { abilities } from './fencing-report.ts';
 import { healthOf } from './fencing-state.ts';
 import { readSbdFields, sbdFields, sbdObstacleOf } from './sbd.ts';
 import { readUnfencingField, unfencingFields } from './unfencing.ts';
-import { cutsOnlyStorage } from './unfencing-state.ts';
 
 /**
  * Describes the best device. `unasked`: not probed yet. `lied`: it confirmed a fencing that did not happen. `none`:

@@ -9,10 +9,10 @@
 import { arm } from '../../base/timers.ts';
 import { usPerSecond } from '../../base/types.ts';
 import type { NodeState } from '../state.ts';
+import { cutsOnlyStorage, hasStorageAccess } from '../storage-access.ts';
 import { healthOf } from './fencing-state.ts';
 import { isSbdDevice, sbdObstacleOf } from './sbd.ts';
 import type { FencePower } from './settings.ts';
-import { cutsOnlyStorage, hasStorageAccess } from './unfencing-state.ts';
 
 /** The interval between polls while this node waits for the peer. It doubles from the first value to the longest. */
 const pollFirstUs = 2 * usPerSecond;

@@ -19,9 +19,9 @@ import type { FenceProof } from '../evidence.ts';
 import { forgetPeerReports } from '../ownership/facts.ts';
 import { noteUnmanaged } from '../ownership/unmanaged-at-peer.ts';
 import type { NodeState } from '../state.ts';
+import { cutsOnlyStorage } from '../storage-access.ts';
 import { noProof } from './fencing-state.ts';
 import { fenceRequestMachine } from './request-machine.ts';
-import { cutsOnlyStorage } from './unfencing-state.ts';
 
 /**
  * Logs a device's confirmation and remembers whom it fenced. The proof is not usable until it has been written to disk.

@@ -17,15 +17,9 @@ import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
+import { cutsOnlyStorage, failedUnfencing, ownStorageDevices } from '../storage-access.ts';
 import { fenceDevicesChanged } from './devices.ts';
-import {
-  cutsOnlyStorage,
-  failedUnfencing,
-  type OwnDevice,
-  ownStorageDevices,
-  type UnfenceAction,
-  type UnfencingState,
-} from './unfencing-state.ts';
+import type { OwnDevice, UnfenceAction, UnfencingState } from './unfencing-state.ts';
 
 /** The pauses between two questions to a device: while the peer may be fencing this node, and otherwise. */
 const contestedCheckUs = 500 * usPerMs;

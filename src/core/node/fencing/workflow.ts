@@ -24,6 +24,7 @@ import type { NodeEvent } from '../events.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
+import { cutsOnlyStorage } from '../storage-access.ts';
 import { cancelAttempt, settleCancelledAttempt } from './cancelled-attempt.ts';
 import { noteHealth } from './devices.ts';
 import { type FenceAttempt, type FencePhase, fencePhaseOf, type SeenPower } from './fencing-state.ts';
@@ -38,7 +39,6 @@ import { type FenceRequestEvent, fenceRequestMachine } from './request-machine.t
 import { isSbdDevice, sbdObstacleOf } from './sbd.ts';
 import { askPeerToReset, canResetByWatchdog } from './self-reset.ts';
 import type { FenceOutcome } from './settings.ts';
-import { cutsOnlyStorage } from './unfencing-state.ts';
 import { fencesUnheardPeer, offWhileJoining } from './unheard-peer.ts';
 import { isLeftToWitness, proofByWitness } from './witness.ts';
 

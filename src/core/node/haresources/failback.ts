@@ -9,12 +9,12 @@
 
 import { setOf } from '../../base/derived.ts';
 import { arm } from '../../base/timers.ts';
-import { isPeerAwaitingUnfencing } from '../fencing/unfencing-state.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { carrierStableUs, failbackDelayUs } from '../ping/delays.ts';
 import { livePingNodes } from '../ping/ping-nodes.ts';
 import { peerReach } from '../ping/reach.ts';
 import { isHeartbeat3Peer, isOwnerOf, type NodeState } from '../state.ts';
+import { isPeerAwaitingUnfencing } from '../storage-access.ts';
 
 /**
  * Returns false if the peer reaches fewer ping nodes, since ipfail would send the groups straight back. Groups that

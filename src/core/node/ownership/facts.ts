@@ -18,9 +18,9 @@
  */
 
 import { byKey, derived } from '../../base/derived.ts';
-import { awaitsEndOfLease, awaitsUnfencing } from '../fencing/unfencing-state.ts';
 import { createHeartbeat3Peer } from '../heartbeat3-state.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
+import { awaitsEndOfLease, awaitsUnfencing } from '../storage-access.ts';
 import { digestDigits } from './crm-report.ts';
 import type { OwnershipFacts } from './gate.ts';
 import type { OwnershipRecord } from './ownership-record.ts';

@@ -3,9 +3,9 @@
  * `sbd` daemon of its target. A storage device protects the shared disks, but cannot take an address from a node.
  */
 import { sbdObstacleAtPeer, sbdObstacleOf } from '../fencing/sbd.ts';
-import { cutsOnlyStorage, failedUnfencing, failedUnfencingAtPeer } from '../fencing/unfencing-state.ts';
 import { isAddress } from '../groups/is-address.ts';
 import type { NodeState } from '../state.ts';
+import { cutsOnlyStorage, failedUnfencing, failedUnfencingAtPeer } from '../storage-access.ts';
 
 interface Reason {
   readonly code: string;

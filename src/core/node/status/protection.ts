@@ -14,10 +14,10 @@ import type { FencingReport, PeerFencingReport } from '../fencing/fencing-report
 import { fencePhaseOf } from '../fencing/fencing-state.ts';
 import { ownFencingReport } from '../fencing/pair-rule.ts';
 import { hasPowerAgain } from '../fencing/power.ts';
-import { cutsOnlyStorage } from '../fencing/unfencing-state.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
+import { cutsOnlyStorage } from '../storage-access.ts';
 import { sbdWeakness, storageProtection, unfencingWeakness } from './disk-fencing.ts';
 import { waitForWitness, witnessVerdict } from './witness-protection.ts';
 
