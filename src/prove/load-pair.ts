@@ -5,8 +5,8 @@
  */
 import { existsSync } from 'node:fs';
 import { type Problem, success } from '../core/base/result.ts';
+import { type ConfiguredProtection, configuredProtection } from '../core/config/check/protection.ts';
 import type { Configuration } from '../core/config/configuration.ts';
-import { type ConfiguredProtection, configuredProtection } from '../core/config/messages/protection.ts';
 import { renderFinding } from '../core/config/messages/render-finding.ts';
 import { type LoadedConfiguration, loadConfiguration } from '../daemon/configuration/load-configuration.ts';
 import { type UserPair, userPair } from './user-pair.ts';

@@ -7,8 +7,8 @@
 import { type Problem, success } from '../../core/base/result.ts';
 import { maskText } from '../../core/base/secret.ts';
 import { secretsInXmlText } from '../../core/cib/secret.ts';
-import { type ConfiguredProtection, configuredProtection } from '../../core/config/messages/protection.ts';
-import { configuredEnforcement } from '../../core/config/messages/witness-protection.ts';
+import { type ConfiguredProtection, configuredProtection } from '../../core/config/check/protection.ts';
+import { configuredEnforcement } from '../../core/config/check/witness-protection.ts';
 import { describe } from '../../messages/catalogue.ts';
 import { readDocument } from '../../planner/configuration-file.ts';
 import type { CibAccess, ProvedCib } from '../../protocol/prove-report.ts';

@@ -1,6 +1,6 @@
 import { expect, it } from 'vitest';
 import { summarize } from '../../../src/cli/common/check/check-summary.ts';
-import { configuredProtection } from '../../../src/core/config/messages/protection.ts';
+import { configuredProtection } from '../../../src/core/config/check/protection.ts';
 import { parse } from '../../core/config/parsing.ts';
 
 it('shows the shares of a CLUSTERIP address in one line', () => {

@@ -11,14 +11,14 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Problem } from '../../../core/base/result.ts';
+import { configuredProtection } from '../../../core/config/check/protection.ts';
+import { configuredFailoverMs } from '../../../core/config/check/witness-protection.ts';
 import type { Configuration } from '../../../core/config/configuration.ts';
 import type { FencingConfiguration } from '../../../core/config/fencing/fence-device.ts';
 import { type Finding, hasErrors } from '../../../core/config/findings.ts';
 import { findingText } from '../../../core/config/messages/finding-texts.ts';
 import { heartbeatVerdictOf, pairbeatFindings } from '../../../core/config/messages/heartbeat-verdict.ts';
-import { configuredProtection } from '../../../core/config/messages/protection.ts';
 import { renderFinding } from '../../../core/config/messages/render-finding.ts';
-import { configuredFailoverMs } from '../../../core/config/messages/witness-protection.ts';
 import { type LoadedConfiguration, loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
 import { loadWithSbdHeaders } from '../../../daemon/configuration/with-sbd-headers.ts';
 import type { WithLastCib } from '../../../daemon/crm/last-cib.ts';

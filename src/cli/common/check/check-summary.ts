@@ -9,10 +9,10 @@
  * A group is one line of haresources, and its `owner` is the preferred node that the line names.
  */
 
+import type { ConfiguredProtection } from '../../../core/config/check/protection.ts';
+import { configuredFailoverMs } from '../../../core/config/check/witness-protection.ts';
 import type { Configuration, GroupConfiguration, LinkConfiguration } from '../../../core/config/configuration.ts';
 import type { FencingConfiguration } from '../../../core/config/fencing/fence-device.ts';
-import type { ConfiguredProtection } from '../../../core/config/messages/protection.ts';
-import { configuredFailoverMs } from '../../../core/config/messages/witness-protection.ts';
 import { clusterAddressPartOf } from '../../../core/config/resources/cluster-address.ts';
 import { guardianMarginMs } from '../../../core/config/runtime/guardian-margin.ts';
 import { watchdogTimeoutSeconds } from '../../../core/config/runtime/watchdog.ts';

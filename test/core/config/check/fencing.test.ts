@@ -4,13 +4,13 @@
  */
 import { describe, expect, test } from 'vitest';
 import { nodeName } from '../../../../src/core/base/types.ts';
+import { configuredProtection } from '../../../../src/core/config/check/protection.ts';
 import type { Configuration } from '../../../../src/core/config/configuration.ts';
 import { configurationChanges } from '../../../../src/core/config/configuration-changes.ts';
 import { plugOf, readParameters, servesPeer } from '../../../../src/core/config/fencing/fence-device.ts';
 import type { HostFacts } from '../../../../src/core/config/host-facts.ts';
 import { effectiveValuesText } from '../../../../src/core/config/messages/effective-values.ts';
 import { heartbeatVerdictOf } from '../../../../src/core/config/messages/heartbeat-verdict.ts';
-import { configuredProtection } from '../../../../src/core/config/messages/protection.ts';
 import { renderFinding } from '../../../../src/core/config/messages/render-finding.ts';
 import type { FenceFile } from '../../../../src/core/config/parse/fence-file.ts';
 import type { ParsedConfiguration } from '../../../../src/core/config/parse-configuration.ts';

@@ -1,9 +1,9 @@
 /** Tests the `witness` line of pairbeat.conf: its syntax, its findings, and the protection that `check` derives. */
 import { describe, expect, it } from 'vitest';
+import { configuredProtection } from '../../../../src/core/config/check/protection.ts';
+import { configuredFailoverMs } from '../../../../src/core/config/check/witness-protection.ts';
 import { configurationChanges, reloadableConfiguration } from '../../../../src/core/config/configuration-changes.ts';
 import type { CredentialFile } from '../../../../src/core/config/host-facts.ts';
-import { configuredProtection } from '../../../../src/core/config/messages/protection.ts';
-import { configuredFailoverMs } from '../../../../src/core/config/messages/witness-protection.ts';
 import { baseHaCf, parse, spots } from '../parsing.ts';
 
 const etcd = 'witness etcd https://10.9.9.9 name=web\n';

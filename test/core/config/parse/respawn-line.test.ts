@@ -1,6 +1,6 @@
 /** Tests the lines of ha.cf for crm mode, respawn programs, apiauth and logging. */
 import { describe, expect, test } from 'vitest';
-import { configuredProtection } from '../../../../src/core/config/messages/protection.ts';
+import { configuredProtection } from '../../../../src/core/config/check/protection.ts';
 import { baseHaCf, parse, parseAdded, spots } from '../parsing.ts';
 
 describe('crm mode', () => {
