@@ -184,6 +184,16 @@ describe('in crm mode, with a witness', () => {
     }),
   );
 
+  it('a node whose stop has failed resets itself through its watchdog, and only then does the other take over', () =>
+    withSite('crm', { ...etcd, more: ['property stonith-enabled=true stonith-watchdog-timeout=-1'] }, async (site) => {
+      const { pair } = site;
+      pair.fail('node1', 'web', 'stop');
+      await site.crm('node standby node1');
+      const runsTwice = () => site.nodesRunning('data').length > 1;
+      expect(await pair.within(60_000, runsTwice, 100)).toBe(false);
+      expect([site.nodesRunning('web'), [...pair.reset]], pair.log).toEqual([['node2'], ['node1']]);
+    }));
+
   it('maintenance mode keeps the resources of a node without a lease, and the other starts none', () =>
     withSite('crm', etcd, async (site) => {
       await inTurn(() => site.crm('configure property maintenance-mode=true'))(site);

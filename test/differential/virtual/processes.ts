@@ -147,6 +147,7 @@ export function virtualAgentHost(
   const receive = (message: MessageToHost): void => {
     if (message.type === 'settings') settings = message.settings;
     else if (message.type === 'lease') enforcer.order(message.lease);
+    else if (message.type === 'resetByWatchdog') watchdog.stopFeeding('watchdog-reset-requested');
     else if (message.type === 'keep') for (const operation of message.operations) inventory.keep(operation);
     else if (message.type === 'rename') inventory.rename(message.renamed);
     else if (message.type === 'order') inventory.reorder(message.group, message.resources);
@@ -194,6 +195,7 @@ export function virtualAgentHost(
     setRespawnPrograms: ignored,
     retryRespawnPrograms: ignored,
     setGuardianCredentials: ignored,
+    resetByWatchdog: () => send({ type: 'resetByWatchdog' }),
     setLease: (lease) => void (machine.hasOldHost || send({ type: 'lease', ...(lease && { lease }) })),
     keepaliveSent: () => enforcer.keepaliveSent(),
     dismiss: () => enforcer.daemonLeft(),
