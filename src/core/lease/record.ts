@@ -20,6 +20,8 @@ export interface LeaseRecord {
   readonly hasCeded: boolean;
   /** The peer has ceded its vote to this node. A new daemon uses it only if it inherits a valid lease. */
   readonly holdsCession: boolean;
+  /** The unmanaged groups that may outlive the lease. They keep running while no daemon and no agent host does. */
+  readonly exemptGroups?: readonly string[];
 }
 
 export const emptyRecord: LeaseRecord = { promiseMs: 0, hasCeded: false, holdsCession: false };
@@ -28,6 +30,6 @@ export function isSameRecord(left: LeaseRecord, right: LeaseRecord): boolean {
   return left === right || recordText(left) === recordText(right);
 }
 
-export function recordText({ bound, peerTerms, promiseMs, hasCeded, holdsCession }: LeaseRecord): string {
-  return JSON.stringify({ bound, peerTerms, promiseMs, hasCeded, holdsCession });
+export function recordText({ bound, peerTerms, promiseMs, hasCeded, holdsCession, exemptGroups }: LeaseRecord): string {
+  return JSON.stringify({ bound, peerTerms, promiseMs, hasCeded, holdsCession, exemptGroups });
 }

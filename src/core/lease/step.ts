@@ -109,7 +109,7 @@ function hostLeaseOf(step: LeaseStep): HostLease {
   const { state, facts } = step;
   const { untilUs, hostLease: before, exchange } = state;
   const { resources } = facts;
-  const exempt = before?.exemptGroups ?? [];
+  const exempt = before?.exemptGroups ?? state.record.exemptGroups ?? [];
   if (resources === undefined)
     return { untilUs, limitsAddresses: before?.limitsAddresses ?? false, exemptGroups: exempt };
   // The peer may rely on the lifetimes until it has stored terms without them.
@@ -127,6 +127,8 @@ function orderHost({ state, effects }: LeaseStep, lease: HostLease | undefined):
   if (isKnown && JSON.stringify(lease) === JSON.stringify(state.hostLease)) return;
   state.hostLease = lease;
   state.hasOrderedHost = true;
+  const { exemptGroups: _former, ...record } = state.record;
+  state.record = lease?.exemptGroups.length ? { ...record, exemptGroups: lease.exemptGroups } : record;
   effects.push({ type: 'hostLease', lease });
 }
 

@@ -178,6 +178,7 @@ export const parseLease: JsonParser<WrittenInBoot & LeaseRecord> = jsonParser({
     promiseMs: safeInteger,
     hasCeded: { type: 'boolean' },
     holdsCession: { type: 'boolean' },
+    exemptGroups: texts,
   },
   required: ['promiseMs', 'hasCeded', 'holdsCession'],
 });

@@ -161,7 +161,7 @@ export const cleanStops: Failure = async ({ trial, active, standby }) => {
   return tookMs;
 };
 
-/** In maintenance mode, the address outlives the lease of a frozen node, and the peer does not start it. */
+/** In maintenance mode, the address outlives the lease of a frozen or stopped node, and the peer does not start it. */
 export const frozenInMaintenance: Failure = ({ trial, active }) =>
   trial.undisturbed(active, async () => {
     const setMaintenance = async (isOn: boolean): Promise<void> => {
@@ -177,6 +177,10 @@ export const frozenInMaintenance: Failure = ({ trial, active }) =>
     freeze(trial, active);
     await trial.outlastLease();
     active.resume();
+    await trial.pair.settled();
+    expectEqual(await trial.pair.stop(active), 0, 'the exit code of the active node');
+    await trial.outlastLease();
+    await trial.start(active);
     await trial.pair.settled();
     await setMaintenance(false);
     await trial.whole();
