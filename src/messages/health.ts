@@ -79,7 +79,7 @@ export const healthMessages = {
     advice: 'Start it there: "systemctl start heartbeat".',
   },
   'condition-peer-never': {
-    what: 'No keepalive has arrived from {peer} yet: if {node} fails, no node takes over.',
+    what: '{peer} has not been heard since this node started or rejoined: if {node} fails, no node takes over.',
     advice: 'Check that heartbeat runs there, and that the links and authkeys are the same on both nodes.',
   },
   'condition-peer-deaf': {

@@ -39,7 +39,7 @@ export const protectionMessages: MessageTable = {
   'protection-fence-none-in-cib': {
     what: '{node} has no fence device that can fence {other}, so it would not take over if {other} failed.',
     advice:
-      'Add a stonith resource for {other} with "crm configure primitive" (docs/configure/fencing.md). "crm doctor" checks the existing ones.',
+      'Add a stonith resource for {other} with "crm configure primitive" (docs/configure/fencing.md), or a witness (docs/configure/witness.md). "crm doctor" checks the existing devices.',
   },
   'protection-fence-unasked': {
     what: '{device}, with which {node} would fence {other}, has not answered yet.',

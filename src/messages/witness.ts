@@ -4,7 +4,7 @@
  */
 import type { MessageTable } from './template.ts';
 
-const checkWitness = 'Run "pairbeat witness status" on {node}, and repair the witness or the network path to it.';
+const checkWitness = 'Repair the witness, or the network path from {node} to it. The log of {node} has the cause.';
 const confirmOff = 'If {peer} is off and will stay off, run "pairbeat confirm-off {peer} --yes".';
 
 export const witnessMessages: MessageTable = {

@@ -113,7 +113,7 @@ function differentConfiguration({ nodes }: StatusReport): string | undefined {
   // The digest is a hash of the settings that must be equal on both nodes.
   const [ours, theirs] = [self?.configurationDigest, other?.configurationDigest];
   if (ours === undefined || theirs === undefined || ours === theirs) return undefined;
-  return `the files of ${self?.name} and ${other?.name} differ; make ha.cf and haresources the same on both nodes`;
+  return `the files of ${self?.name} and ${other?.name} differ; make the configuration files the same on both nodes`;
 }
 
 function nodesText(terminal: Terminal, status: StatusReport): string {

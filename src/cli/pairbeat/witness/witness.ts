@@ -151,6 +151,10 @@ function localAddCommand({ kind, addresses, name }: WitnessChoice, flags: Witnes
   return words.map((word) => (/^[\w@:./-]+$/.test(word) ? word : shellQuote(word))).join(' ');
 }
 
+const withoutFencing =
+  'While stonith-enabled is true and there is no fence device, no resource is started, not even after a restart.\n' +
+  'Add a device or a witness, or run: crm configure property stonith-enabled=false\n';
+
 async function remove({ invocation, pair }: Call): Promise<number> {
   const { localRemoveCommand, removeWitness } = await import('../../../admin/local/witness/remove.ts');
   const removed = await removeWitness(pair);
@@ -163,7 +167,8 @@ async function remove({ invocation, pair }: Call): Promise<number> {
       remaining === undefined
         ? protectionText(status, invocation.terminal.columns)
         : `When ${remaining} is online, run there: ${localRemoveCommand}\n`;
-    return `The witness has been removed from ${nodes.join(' and ')}.\n${rest}`;
+    const isFencingMissing = status.resourceManager === 'crm' && status.fencing?.devices.length === 0;
+    return `The witness has been removed from ${nodes.join(' and ')}.\n${rest}${isFencingMissing ? withoutFencing : ''}`;
   });
 }
 
