@@ -6,7 +6,7 @@
  */
 
 import type { CrmResource } from '../core/config/crm-configuration.ts';
-import { addressTypes } from '../core/config/parse/resource.ts';
+import { addressTypes } from '../core/config/resources/address-types.ts';
 import { type AgentName, agentText } from './agent-of.ts';
 import { clonedAddress } from './cloned-address.ts';
 import type { CloneInstance } from './resource-keys.ts';

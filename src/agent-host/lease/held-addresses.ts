@@ -6,7 +6,7 @@ import { IPaddr, requestToRelease } from '../../../resource-agents/IPaddr.ts';
 import type { AddressRequest } from '../../../resource-agents/ipaddr/parameters.ts';
 import type { GroupKey } from '../../core/base/types.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
-import { addressTypes } from '../../core/config/parse/resource.ts';
+import { addressTypes } from '../../core/config/resources/address-types.ts';
 import { clusterAddressType } from '../../core/config/resources/cluster-address.ts';
 import { type AgentLookupSettings, builtInAgentFor, parametersOf } from '../../io/agents/built-in/lookup.ts';
 import type { InventoryEntry } from '../../ports/agents.ts';

@@ -13,7 +13,7 @@ import type { Cib, LocationConstraint, Operation, Primitive, ResourceDefinition 
 import type { GroupConfiguration, ResourceConfiguration } from '../config/configuration.ts';
 import { noProofReason } from '../config/fencing/no-proof.ts';
 import type { FenceLine } from '../config/parse/fence-line.ts';
-import { addressTypes } from '../config/parse/resource.ts';
+import { addressTypes } from '../config/resources/address-types.ts';
 import { clusterAddressType } from '../config/resources/cluster-address.ts';
 import type { Tuning } from '../config/tuning.ts';
 import { intervalOf } from '../node/groups/monitor-state.ts';

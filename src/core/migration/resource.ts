@@ -8,7 +8,8 @@
  */
 import type { Primitive } from '../cib/model.ts';
 import type { ResourceConfiguration } from '../config/configuration.ts';
-import { addressParts, addressTypes } from '../config/parse/resource.ts';
+import { addressParts } from '../config/parse/resource.ts';
+import { addressTypes } from '../config/resources/address-types.ts';
 import { fallbackAgentFor, type Installed, wrappedParameters } from '../config/resources/fallback-agent.ts';
 
 export type Agent = Required<Pick<Primitive, 'class' | 'type'>> &

@@ -4,7 +4,7 @@
  * end recognize an address resource and extract its address.
  */
 import type { ResourceConfiguration } from '../config/configuration.ts';
-import { addressTypes } from '../config/parse/resource.ts';
+import { addressTypes } from '../config/resources/address-types.ts';
 import { printIPv6, readIPv6 } from '../config/syntax/ipv6.ts';
 
 export interface NetworkDevice {

@@ -6,7 +6,8 @@
 import { execFile } from 'node:child_process';
 import { networkInterfaces } from 'node:os';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
-import { addressFault, addressTypes, builtInAgentTypes } from '../../core/config/parse/resource.ts';
+import { addressFault, builtInAgentTypes } from '../../core/config/parse/resource.ts';
+import { addressTypes } from '../../core/config/resources/address-types.ts';
 import { nearestWord } from '../../core/config/syntax/nearest.ts';
 import { addressRefusal } from '../../io/agents/address-check.ts';
 import { builtInAgentFor } from '../../io/agents/built-in/lookup.ts';

@@ -5,7 +5,8 @@
 import { lstat } from 'node:fs/promises';
 import { join } from 'node:path';
 import type { GroupConfiguration, ResourceConfiguration } from '../../core/config/configuration.ts';
-import { addressTypes, builtInAgentTypes } from '../../core/config/parse/resource.ts';
+import { builtInAgentTypes } from '../../core/config/parse/resource.ts';
+import { addressTypes } from '../../core/config/resources/address-types.ts';
 import { builtInAgentFor } from '../../io/agents/built-in/lookup.ts';
 import { type AgentDirectories, findAgentFile } from '../../io/agents/script-lookup.ts';
 

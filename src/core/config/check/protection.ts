@@ -10,7 +10,7 @@ import type { Configuration } from '../configuration.ts';
 import type { FencingConfiguration } from '../fencing/fence-device.ts';
 import { usesSbd } from '../fencing/sbd.ts';
 import { isStorageDevice } from '../fencing/storage-fencing.ts';
-import { addressTypes } from '../parse/resource.ts';
+import { addressTypes } from '../resources/address-types.ts';
 import { witnessProtection } from './witness-protection.ts';
 
 export interface ConfiguredProtection {

@@ -6,8 +6,8 @@
 import type { GroupConfiguration } from '../configuration.ts';
 import type { Reporter } from '../findings.ts';
 import type { ParsedDirectives } from '../parse/parsed-directives.ts';
-import { addressTypes } from '../parse/resource.ts';
 import { addressInArguments } from '../parse/resource-address.ts';
+import { addressTypes } from '../resources/address-types.ts';
 
 export function checkServiceAddresses(
   haCf: ParsedDirectives,

@@ -10,15 +10,13 @@
 import type { ResourceConfiguration } from '../configuration.ts';
 import type { Reporter } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';
+import { addressTypes } from '../resources/address-types.ts';
 import { clusterAddressType, readClusterAddress } from '../resources/cluster-address.ts';
 import type { Word } from '../syntax/lexer.ts';
 import { nearestWord } from '../syntax/nearest.ts';
 import { isIPv4Address } from '../syntax/values.ts';
 import { checkOwnAddress } from './machine-address.ts';
 import { suggestResource } from './suggest-resource.ts';
-
-/** The resource types that the built-in address agent implements. */
-export const addressTypes: readonly string[] = ['IPaddr', 'IPaddr2', 'IPv6addr'];
 
 /** The types that have a built-in agent. They exist on every machine, and a script of the same name is never called. */
 export const builtInAgentTypes: readonly string[] = [...addressTypes, 'IPsrcaddr', clusterAddressType];

@@ -5,8 +5,9 @@
 
 import type { ResourceConfiguration } from '../configuration.ts';
 import type { Reporter } from '../findings.ts';
+import { addressTypes } from '../resources/address-types.ts';
 import type { Word } from '../syntax/lexer.ts';
-import { addressFault, addressTypes } from './resource.ts';
+import { addressFault } from './resource.ts';
 import { addressInArguments } from './resource-address.ts';
 
 export function checkSourceAddresses(

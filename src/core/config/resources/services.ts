@@ -3,7 +3,7 @@
  * address when a node's lease ends, but only a watchdog or a fence device can end a service.
  */
 import type { GroupConfiguration, ResourceConfiguration } from '../configuration.ts';
-import { addressTypes } from '../parse/resource.ts';
+import { addressTypes } from './address-types.ts';
 
 /**
  * Returns whether the agent host can give this resource a lifetime that ends with the lease.

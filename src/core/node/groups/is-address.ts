@@ -5,7 +5,7 @@
  * address disrupt traffic but corrupt no data.
  */
 import type { ResourceConfiguration } from '../../config/configuration.ts';
-import { addressTypes } from '../../config/parse/resource.ts';
+import { addressTypes } from '../../config/resources/address-types.ts';
 import { clusterAddressType } from '../../config/resources/cluster-address.ts';
 
 const addressAgentTypes: ReadonlySet<string> = new Set([...addressTypes, clusterAddressType]);
