@@ -195,8 +195,8 @@ describe('an unsupported option', () => {
   });
 
   it('is stored in a file even if it is unsafe, with a warning that a cluster refuses it', async () => {
-    const error = expect.stringMatching(/stonith-watchdog-timeout=10s is not supported.*A running cluster refuses/);
-    expect(await call('crm_attribute -n stonith-watchdog-timeout -v 10s', sample)).toMatchObject({ code: 0, error });
+    const error = expect.stringMatching(/remote-node=guest.* is not supported.*A running cluster refuses/);
+    expect(await call('crm_resource -r web -m -p remote-node -v guest', sample)).toMatchObject({ code: 0, error });
   });
 
   it('says that enable-acl makes operators read-only', async () => {
