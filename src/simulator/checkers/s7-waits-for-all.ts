@@ -52,6 +52,8 @@ export function createWaitForAllChecker(): Checker {
       if (!isStart && effect.type !== 'fence') return;
       // The vote of a witness with state shows that the peer has not served alone since the nodes were together.
       if (isStart && engine.node.lease?.hasVote === true && engine.node.options.witness?.keepsState === true) return;
+      // So does a vote that the peer has ceded, which a daemon inherits only together with a valid lease.
+      if (isStart && engine.lease.record.holdsCession) return;
       const { presence } = engine.node.peer;
       if (released.has(daemon) || presence === 'up' || presence === 'left') return;
       // `heldHere` means that the start is inside a group that already runs here, because an earlier daemon of this
