@@ -41,7 +41,8 @@ export function summarize(configuration: Configuration, protection: ConfiguredPr
   if (configuration.watchdog !== undefined) rows.push(['watchdog', watchdogText(configuration)]);
   // `weaknesses` are sentences that say why the keys in authkeys protect the packets poorly.
   if (authentication.weaknesses.length > 0) rows.push(['WEAK AUTH', authentication.weaknesses.join('\n')]);
-  rows.push([protection.state, `${protection.reason}\nto improve: ${protection.advice}`]);
+  const improvement = protection.advice === 'nothing' ? '' : `\nto improve: ${protection.advice}`;
+  rows.push([protection.state, `${protection.reason}${improvement}`]);
   rows.push(['digest', `${configuration.digest.slice(0, 16)} (must be the same on both nodes)`]);
   const width = Math.max(...rows.map(([name]) => name.length)) + 2;
   const indent = ' '.repeat(width);

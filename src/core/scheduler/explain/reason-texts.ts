@@ -42,7 +42,7 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
   // States of a node.
   standby: { cause: '{by} is in standby', advice: 'Run "crm node online {by}" to use it again.' },
   offline: { cause: '{by} is offline', advice: 'Start the cluster on {by} to use it again.' },
-  unclean: { cause: '{by} is lost and has not been fenced yet' },
+  unclean: { cause: '{by} is lost and may still run resources' },
   pending: { cause: '{by} is still joining the cluster' },
   leaving: { cause: '{by} is shutting down' },
   // States of the cluster.
