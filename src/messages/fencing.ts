@@ -154,6 +154,12 @@ export const fencingMessages: MessageTable = {
     what: '{peer} was powered off with {device} and is being powered on again; it has not rejoined yet.',
   },
   'fencing-now-operator': { what: '{peer} is off: {who} has confirmed it.' },
+  'confirm-off-peer-has-power': {
+    what: '{device} reports that {node} is ON, although {node} has been fenced or its lease has ended.',
+    meaning: 'Nothing was changed, because {node} could still get the vote of the witness.',
+    advice:
+      'Power {node} off, and repeat the command. If {device} is wrong, run "pairbeat confirm-off {node} --yes --force REASON".',
+  },
   'confirm-off-device-says-on': {
     what: '{device} reports that {node} is ON.',
     meaning: 'Nothing was changed, because the resources of {node} would run on both nodes.',

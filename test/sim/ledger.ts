@@ -463,4 +463,10 @@ export const ledger: readonly LedgerEntry[] = [
     found: 'simulator',
     seed: 110000056,
   },
+  {
+    what: "a repeated confirm-off ended the daemon if the peer's lease had ended and a device reported ON (seed 110000910)",
+    found: 'simulator',
+    test: 'test/core/lease/witnessed-pair.test.ts',
+    named: 'refuses a repeated confirmation for a peer whose lease has ended, but which has power',
+  },
 ];

@@ -218,6 +218,26 @@ describe.each([
       pair.answers = () => false;
       expect(takeoverMs(pair.powerOff('node1'))).toBeLessThan(3900);
     });
+
+    const confirmTwice = (pair: WitnessedPair) =>
+      pair.command('node2', confirmOff('node1')).run(300).command('node2', confirmOff('node1')).run(3000);
+
+    it('refuses a repeated confirmation for a peer whose lease has ended, but which has power', () => {
+      const pair = started({ fencing });
+      pair.device = () => ({ kills: false, says: 'failed', afterMs: 5 });
+      pair.power = () => 'on';
+      confirmTwice(pair.powerOff('node1').run(10_000));
+      expect(pair.members.node2.replies).toEqual(Array(2).fill('1 confirm-off-peer-has-power final'));
+      expect(pair.members.node2.running.size).toBe(1);
+    });
+
+    it('answers a repeated confirmation when the device has fenced the peer', () => {
+      const pair = started({ fencing });
+      pair.power = () => 'on';
+      pair.reachesWitness = () => false;
+      confirmTwice(pair.powerOff('node1').run(10_000));
+      expect(pair.members.node2.replies).toEqual(['1 confirm-off-device-says-on final', '1 ok final']);
+    });
   });
 });
 

@@ -93,6 +93,8 @@ function isProven({ fencing, lease }: NodeState): boolean {
   return proof !== undefined && (proof.by === 'operator' || lease === undefined);
 }
 
+const hasProof = ({ fencing }: NodeState): boolean => (fencing.proof ?? fencing.unrecorded) !== undefined;
+
 /**
  * Advances a pending confirmation. It runs before the rules of the fence request, so that no attempt begins while the
  * devices are queried.
@@ -125,6 +127,9 @@ export function settleConfirmation(state: NodeState, actions: ConfirmationAction
     actions.accept(state, confirmation.who, off, undefined);
     return answer(state, undefined);
   }
+  // Only a node with a witness gets here although it has a proof. Fencing the peer again would add nothing to it.
+  if (hasProof(state))
+    return answer(state, { code: 'confirm-off-peer-has-power', fields: { node: options.peer, device: on } });
   // A device reports ON. `contradictedUs` is when that last refused a confirmation, which shows whether this one is a
   // repetition.
   const { contradictedUs } = fencing;
@@ -141,11 +146,13 @@ export function settleConfirmation(state: NodeState, actions: ConfirmationAction
 }
 
 /**
- * After the administrator has insisted, reports failure once every device has been tried. `before` is the number of
+ * After the administrator has insisted, reports success once there is a proof, or failure once every device has been
+ * tried. `before` is the number of
  * attempts that had been made until then, and the phase `waiting` means that none is running.
  */
 function settleInsistedFencing(state: NodeState, before: number): void {
   const { fencing, options } = state;
+  if (hasProof(state)) return answer(state, undefined);
   const isOver = fencePhaseOf(fencing) === 'waiting' && fencing.attempts - before >= trustedDevices(state).length;
   if (!isOver) return;
   fencing.contradictedUs = undefined;
