@@ -158,6 +158,8 @@ function nodeLost(trial: Trial): void {
   else {
     lost.killDaemon();
     lost.killHost(0);
+    // An earlier fault may still have a start of the daemon scheduled.
+    lost.isServiceDisabled = true;
   }
   lost.hasPowerSupply = false;
   trial.expectServes(lost.other);
@@ -195,12 +197,19 @@ function restart(trial: Trial): void {
   const { world, draw } = trial;
   const machine = draw.pick(world.machines);
   const daemon = machine.daemon!;
+  // With auto_failback, a new daemon counts as a node that returns, so each group goes back to its preferred node.
+  const isFailbackDue = ({ daemon, name }: Machine): boolean =>
+    world.files.autoFailback &&
+    daemon!.engine.node.groups.some(
+      ({ ownership, configuration }) => ownership === 'running' && configuration.owner !== name,
+    );
+  const keepers = world.machines.filter((each) => world.setup.crm === true || !isFailbackDue(each));
   // The restart needs no witness.
   if (draw.chance(0.3)) world.witness!.stop();
   restartInPlace(daemon, draw.between(200, 3000));
   trial.wait(3);
   trial.expect(daemon.restart === 'done', `${machine.name} refuses to restart`);
-  for (const each of world.machines) trial.expectUninterrupted(each);
+  for (const each of keepers) trial.expectUninterrupted(each);
 }
 
 const trials = {

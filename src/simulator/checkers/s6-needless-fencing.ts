@@ -27,6 +27,8 @@ export function createNeedlessFencingChecker(): Checker {
       if ((confirmation ?? ordered) !== undefined && hasLeftResourcesRunning(engine.node)) return;
       // `presence` is the membership logic's view of the peer, which unlike `heard` knows of a clean shutdown.
       if (engine.node.peer.presence === 'left') reportViolation('which has shut down cleanly');
+      // The peer's guardian has reported that its daemon is gone, and that it has left resources running.
+      if (hasLeftResourcesRunning(engine.node)) return;
       // A peer that was never heard has no deadtime to wait for. The S7 checker (wait for all) covers that case.
       if (peer === undefined || peer.heard === 'never') return;
       // A live peer may be fenced while its keepalives report a failed stop or, in crm mode, another resource failure

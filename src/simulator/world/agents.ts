@@ -104,7 +104,9 @@ export class Agents {
   /** Returns the result of a status check, given whether the resource really runs. */
   statusOf(operation: Operation, runs: boolean): OperationOutcome {
     const key = `${operation.group}#${operation.index}`;
-    const reported = this.forcedStatus.get(key) ?? (this.withoutStatus.has(key) ? 'not-running' : undefined);
+    // A reload may have moved an address to the position of such a script.
+    const hasNoStatus = this.withoutStatus.has(key) && operation.resource.type !== 'IPaddr';
+    const reported = this.forcedStatus.get(key) ?? (hasNoStatus ? 'not-running' : undefined);
     if (reported !== undefined) return reported;
     const draw = this.#streams.status;
     // Only the status scripts of services give wrong answers in the simulation. The check of an address never does.

@@ -54,6 +54,8 @@ export class Machine {
   witnessName: string | undefined;
   /** Without a power supply, nothing can power the machine on. */
   hasPowerSupply = true;
+  /** If this is set, nothing starts the daemon. */
+  isServiceDisabled = false;
   powered = false;
   /** Whether no process runs: the machine is suspended like a virtual machine, or all of our processes hang. */
   frozen = false;
@@ -173,7 +175,7 @@ export class Machine {
   }
 
   startDaemon(): void {
-    if (!this.powered || this.daemon !== undefined) return;
+    if (!this.powered || this.isServiceDisabled || this.daemon !== undefined) return;
     // A daemon that started on a frozen machine would get a lease and feed the watchdog.
     if (this.frozen && this.world.witness !== undefined) return this.runUnlessFrozen(() => this.startDaemon());
     const opened = this.disk.open();

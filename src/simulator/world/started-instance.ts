@@ -40,8 +40,11 @@ export function isUnprotected(
   const isConfirmation = evidence?.kind === 'peerFenced' || evidence?.kind === 'operator';
   if (isConfirmation && world.fences.isFalselyConfirmedOff(machine.other)) return true;
   if (evidence?.kind !== 'heldHere') return false;
+  const proof = daemon?.engine.node.fencing.proof;
   return (
     evidence.first === 'unprotected' ||
+    // A reload may move a resource of the lost peer into this group, when its lease has ended and nothing enforced that.
+    (proof?.by === 'witness' && (proof.action === 'none' || machine.other.kernel.isDelayed)) ||
     // Without fencing, a peer that is out of contact may have taken the group over meanwhile. With fence devices, a
     // silent peer never excuses an overlap.
     (world.setup.fencing === undefined &&
