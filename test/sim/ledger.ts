@@ -469,4 +469,10 @@ export const ledger: readonly LedgerEntry[] = [
     test: 'test/core/lease/witnessed-pair.test.ts',
     named: 'refuses a repeated confirmation for a peer whose lease has ended, but which has power',
   },
+  {
+    what: 'on a path with a small MTU, a node that was restored from a backup never rejoined, because the parts of its keepalives were dropped as replays (seed 110501930 in crm mode)',
+    found: 'simulator',
+    test: 'test/core/transport/reliability/datagram-size.test.ts',
+    named: 'a node that was restored from a backup learns that it is rejected, and proves that it is alive',
+  },
 ];

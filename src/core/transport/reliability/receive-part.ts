@@ -40,7 +40,9 @@ export function isExpectedPart({ state }: StepContext, peer: TransportPeer, part
 function isOld(peer: TransportPeer, { uuid, generation, link, message }: VerifiedPacket): boolean {
   // Generations and sequence numbers under another UUID cannot be compared with the known ones.
   if (uuid !== peer.uuid) return false;
-  if (generation !== peer.generation) return generation < peer.generation;
+  // While the accepted incarnation is not heard, an earlier generation may be a peer that was restored from a backup.
+  // Its status must be read, so that it can be given a new generation (liveness/stale-incarnation.ts).
+  if (generation !== peer.generation) return generation < peer.generation && peer.heard === 'up';
   const sequence = parseHexNumber(textOf(message, 'seq'));
   const peerLink = link === detourLink ? peer.detour : peer.links.get(link);
   if (sequence === undefined || peerLink === undefined) return false;

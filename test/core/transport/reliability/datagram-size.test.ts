@@ -165,6 +165,15 @@ describe('on a path with an MTU below 1280', () => {
       expect(reports(pair, 'node1').at(-1)).toBe(reportOf(bytes, 's'));
     });
 
+    it('a node that was restored from a backup learns that it is rejected, and proves that it is alive', () => {
+      const pair = started(548).run(ms(2000));
+      const options = optionsFor('node2', { capabilities, authentication, messageFormat: 'classic', generation: 7 });
+      pair.members.node2.state = createTransport(options);
+      advertise(pair, 'node2', reportOf(bytes));
+      pair.start('node2').run(ms(3000));
+      expect(pair.heard('node2', 'refusedHere').at(-1)?.event).toMatchObject({ invited: 101 });
+    });
+
     it('nodes that hear each other on a wider path send it in one datagram only', () => {
       const pair = started(1232).run(ms(1000));
       const settled = pair.recorded.length;
