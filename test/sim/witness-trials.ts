@@ -14,6 +14,7 @@ import { isShared } from '../../src/simulator/world/clones.ts';
 import { Draw } from '../../src/simulator/world/draw.ts';
 import type { Machine } from '../../src/simulator/world/machine.ts';
 import { restartInPlace } from '../../src/simulator/world/restart-in-place.ts';
+import { firstWitnessName } from '../../src/simulator/world/witness.ts';
 import type { World } from '../../src/simulator/world/world.ts';
 import { notRunning } from './last-survivor.ts';
 
@@ -80,6 +81,15 @@ function waitFor(world: World, isSo: () => boolean): boolean {
 }
 
 const isEnforced = ({ daemon }: Machine): boolean => protectionOf(daemon!.engine.node).code === 'protection-witness';
+
+/** Returns whether the node runs a group that auto_failback would return to the peer. */
+function hasGroupToReturn({ world, daemon, name }: Machine): boolean {
+  const { groups, options } = daemon!.engine.node;
+  const isForeign = groups.some(
+    ({ ownership, configuration }) => ownership === 'running' && configuration.owner !== name,
+  );
+  return world.setup.crm !== true && options.autoFailback && isForeign;
+}
 
 function cutLinks({ network }: World): void {
   for (const direction of network.paths) for (const path of direction) path.cut = true;
@@ -198,12 +208,7 @@ function restart(trial: Trial): void {
   const machine = draw.pick(world.machines);
   const daemon = machine.daemon!;
   // With auto_failback, a new daemon counts as a node that returns, so each group goes back to its preferred node.
-  const isFailbackDue = ({ daemon, name }: Machine): boolean =>
-    world.files.autoFailback &&
-    daemon!.engine.node.groups.some(
-      ({ ownership, configuration }) => ownership === 'running' && configuration.owner !== name,
-    );
-  const keepers = world.machines.filter((each) => world.setup.crm === true || !isFailbackDue(each));
+  const keepers = world.machines.filter((each) => !hasGroupToReturn(each));
   // The restart needs no witness.
   if (draw.chance(0.3)) world.witness!.stop();
   restartInPlace(daemon, draw.between(200, 3000));
@@ -233,6 +238,7 @@ function isAtRest(world: World): boolean {
       ({ daemon }) =>
         daemon !== undefined &&
         daemon.restart === undefined &&
+        daemon.engine.node.lease !== undefined &&
         protectionOf(daemon.engine.node).state !== 'CANNOT FAIL OVER',
     )
   );
@@ -254,6 +260,8 @@ export function runWitnessTrial(world: World, converge: () => void): void {
   const isReady = (): boolean => {
     for (const machine of world.machines) {
       repairFenceDevices(machine);
+      // The second node may not have got its `witness` line back yet.
+      machine.writeWitnessLine(firstWitnessName);
       // A node can give up a group that died earlier only once the peer's cleanup lets the peer take it.
       if (machine.daemon?.engine.node.groups.some(({ ownership }) => ownership === 'startFailed'))
         cleanUp(world, machine, undefined);
@@ -265,6 +273,13 @@ export function runWitnessTrial(world: World, converge: () => void): void {
     world.violate('L1', `the pair cannot fail over after all repairs: ${codes.join(', ')}`);
   }
   converge();
+  // A failback waits until the peer's connectivity has been stable for a while. It must not fall into the trial.
+  const awaitsFailback = (machine: Machine): boolean =>
+    machine.daemon?.engine.node.peer.failbackDue === true && hasGroupToReturn(machine);
+  if (world.machines.some(awaitsFailback)) {
+    waitFor(world, () => !world.machines.some(awaitsFailback));
+    converge();
+  }
   for (const machine of world.violation === undefined ? world.machines.filter(isEnforced) : []) {
     const left = unenforcedOn(world, machine.other);
     if (left !== undefined) world.violate('S20', `${machine.name}: reports PROTECTED, but nothing would end ${left}`);
