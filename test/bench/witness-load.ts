@@ -100,7 +100,7 @@ const etcdPid = etcd.members[0]?.pid() ?? Number.NaN;
 
 async function startNode(name: string, self: string, peer: string): Promise<SimulatedNode> {
   const witness = openWitness(etcd.configurationFor(name), { self, peer });
-  const answer = await witness.ask('release', 30_000);
+  const answer = await witness.ask('create', 30_000);
   if (!answer.ok) throw new Error(`${name} cannot use etcd: ${JSON.stringify(answer.problem)}`);
   const last = { request: 'release', askedMs: performance.now() - Math.random() * pauseMs.together } as const;
   const node = { witness, split: undefined, last, holder: answer.holder, isAsking: false };

@@ -15,7 +15,7 @@ import {
   wakeAt,
 } from './state.ts';
 import { claimTimeUs, isTogether } from './turn.ts';
-import type { WitnessAnswer, WitnessRequest } from './witness-request.ts';
+import { asksForVote, type WitnessAnswer, type WitnessRequest } from './witness-request.ts';
 
 const pollUs = 2 * usPerSecond;
 /** The pause between the claims of a node without the vote: short while its lease depends on it, and then longer. */
@@ -65,7 +65,7 @@ export function askWitness(step: LeaseStep): void {
   const dueUs = last?.request === request ? last.askedUs + intervalUs(step, request) : nowUs;
   if (nowUs < dueUs) return wakeAt(state, dueUs);
   // A witness without state takes the vote back from a node that does not claim it.
-  if ((request === 'check' || request === 'release') && witness.vote?.isLasting === false) witness.vote = undefined;
+  if (!asksForVote(request) && witness.vote?.isLasting === false) witness.vote = undefined;
   witness.pending = { id: witness.nextId++, request, askedUs: nowUs };
   step.effects.push({ type: 'askWitness', id: witness.pending.id, request, timeoutMs });
   wakeAt(state, limitUs(nowUs));
@@ -75,14 +75,24 @@ function nextRequest(step: LeaseStep): WitnessRequest | undefined {
   const { state, facts } = step;
   if (!isWitnessAgreed(step)) return 'check';
   if (isTogether(step)) {
-    // If the witness has lost the record of the peer's vote, a release would create one with a free vote.
+    // If the witness has lost the record of the peer's vote, a new record would have a free vote.
     if (state.exchange.received?.flags.includes('votes') === true) return 'check';
     // The peer must first have promised to wait for the lease that the vote has given this node, and know what outlives it.
     if (hasUnknownExemption(step)) return 'check';
-    return state.exchange.grantedUs > state.witness.droppedUs ? 'release' : undefined;
+    if (state.exchange.grantedUs <= state.witness.droppedUs) return undefined;
+    return mayCreateRecord(step) ? 'create' : 'release';
   }
   if (facts.peerConfirmedOffBy === 'operator') return state.witness.vote === undefined ? 'seize' : 'claim';
   return mayCompete(step) ? 'claim' : 'check';
+}
+
+/**
+ * Returns whether the witness has no record, and the peer has answered since then without a vote. Being together is not
+ * enough: the peer may notice a split first, and win a vote that the witness then loses.
+ */
+function mayCreateRecord({ state: { witness, exchange } }: LeaseStep): boolean {
+  if (witness.holder !== 'unrecorded' || witness.failures > 0 || witness.last === undefined) return false;
+  return exchange.grantedUs > witness.last.askedUs + (witness.answerUs ?? 0);
 }
 
 /**
@@ -100,8 +110,7 @@ function mayCompete({ state, facts }: LeaseStep): boolean {
 function intervalUs(step: LeaseStep, request: WitnessRequest): Microseconds {
   const { state } = step;
   const { witness } = state;
-  if (request === 'check' || request === 'release')
-    return witness.failures > 0 && witness.problem === undefined ? urgentClaimUs : pollUs;
+  if (!asksForVote(request)) return witness.failures > 0 && witness.problem === undefined ? urgentClaimUs : pollUs;
   if (witness.vote !== undefined) return timingOf(step).renewMs * usPerMs;
   return isLeaseValid(state) && !state.record.holdsCession ? urgentClaimUs : waitingClaimUs;
 }
@@ -115,7 +124,7 @@ export function readAnswer(step: LeaseStep, id: number, answer: WitnessAnswer): 
   witness.last = { request: pending.request, askedUs: pending.askedUs };
   if (answer.ok) Object.assign(witness, { holder: answer.holder, answerUs: state.nowUs - pending.askedUs });
   noteReachability(step, answer.ok ? undefined : answer.problem);
-  if (pending.request !== 'claim' && pending.request !== 'seize') return;
+  if (!asksForVote(pending.request)) return;
   witness.vote = voteAfter(step, answer, pending.askedUs);
   if (answer.ok && answer.holder === 'peer') witness.wasOutvoted = true;
   const fields = { peer: facts.peer };

@@ -1,18 +1,22 @@
 /**
  * What the lease machine asks of a witness, and what the witness answers. Both back ends (etcd and qnetd) implement
- * these four requests. The machine sends a request only after the previous one has been answered or has timed out.
+ * these five requests. The machine sends a request only after the previous one has been answered or has timed out.
  */
 import type { Problem } from '../base/result.ts';
 
 /**
  * - `check` finds out whether the witness works, and takes no vote. It is sent by a node that must not compete.
  * - `claim` takes the vote unless the peer has it. A node that has the vote repeats this request to confirm it.
- * - `release` gives up this node's vote, and never the peer's. It is sent while the nodes are together, and creates the
- *   pair's record if the witness keeps state and has none.
+ * - `release` gives up this node's vote, and never the peer's. It is sent while the nodes are together.
+ * - `create` does the same, and first creates the pair's record if the witness keeps state and has none. It is sent only
+ *   when the peer is known not to use a vote of the lost record.
  * - `seize` takes the vote even from the peer, where the witness allows that. An operator has confirmed that the peer
  *   is off.
  */
-export type WitnessRequest = 'check' | 'claim' | 'release' | 'seize';
+export type WitnessRequest = 'check' | 'claim' | 'release' | 'create' | 'seize';
+
+/** Returns whether the request asks for the vote. All others only poll the witness, or give the vote up. */
+export const asksForVote = (request: WitnessRequest): boolean => request === 'claim' || request === 'seize';
 
 /**
  * `holder` is the node that has the vote after the request. `self` promises that the peer did not have the vote at some

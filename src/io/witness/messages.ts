@@ -51,7 +51,7 @@ export const parseToClient: JsonParser<ToClient> = jsonParser({
       properties: {
         type: { const: 'ask' },
         id: { type: 'integer' },
-        request: { enum: ['check', 'claim', 'release', 'seize'] },
+        request: { enum: ['check', 'claim', 'release', 'create', 'seize'] },
         deadlineMs: { type: 'number' },
       },
       required: ['type', 'id', 'request', 'deadlineMs'],

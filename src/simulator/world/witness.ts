@@ -146,10 +146,11 @@ export class SimWitness {
   }
 
   #etcd(daemon: Daemon, name: string, request: WitnessRequest): Holder {
-    if (!this.#records.has(name) && (request === 'claim' || request === 'check')) return 'unrecorded';
+    if (!this.#records.has(name) && request !== 'create' && request !== 'seize') return 'unrecorded';
     const record = this.#recordOf(name);
     const { machine } = daemon;
-    if (request === 'release' && record.holder?.machine === machine) record.holder = undefined;
+    if ((request === 'release' || request === 'create') && record.holder?.machine === machine)
+      record.holder = undefined;
     if (request === 'seize' || (request === 'claim' && record.holder === undefined)) record.holder = daemon;
     if (record.holder === undefined) return 'nobody';
     return record.holder.machine === machine ? 'self' : 'peer';
@@ -158,7 +159,7 @@ export class SimWitness {
   #qnetd(daemon: Daemon, name: string, request: WitnessRequest): Holder {
     const record = this.#recordOf(name);
     if (this.#hasLeft(record)) record.holder = undefined;
-    if (request === 'check' || request === 'release') {
+    if (request !== 'claim' && request !== 'seize') {
       if (record.holder === daemon) record.holder = undefined;
       return 'nobody';
     }

@@ -137,7 +137,8 @@ export class WitnessedPair extends TwoNodes {
     const before = this.holder;
     if (request === 'claim' && before === 'nobody') this.holder = name;
     if (request === 'seize' && (this.keepsState || before === 'nobody')) this.holder = name;
-    if (request === 'release' && (before === name || before === 'unrecorded')) this.holder = 'nobody';
+    if (request === 'release' && before === name) this.holder = 'nobody';
+    if (request === 'create' && (before === name || before === 'unrecorded')) this.holder = 'nobody';
     if (request === 'check' && before === name && !this.keepsState) this.holder = 'nobody';
     const { holder } = this;
     if (holder === 'nobody' || holder === 'unrecorded') return { ok: true, holder };

@@ -28,7 +28,7 @@ export class VirtualWitness {
   }
 
   #askEtcd(node: string, request: WitnessRequest): WitnessAnswer {
-    this.#hasRecord ||= request === 'release' || request === 'seize';
+    this.#hasRecord ||= request === 'create' || request === 'seize';
     if (!this.#hasRecord) return { ok: true, holder: 'unrecorded' };
     if (request === 'seize' || (request === 'claim' && this.#holder === undefined)) this.#holder = node;
     if (request === 'release' && this.#holder === node) this.#holder = undefined;

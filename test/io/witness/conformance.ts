@@ -41,7 +41,7 @@ export function describeWitness(title: string, { startServer, keepsState, isSkip
       const name = `pair${++pairs}`;
       const alpha = await open(name, 'alpha', 'beta');
       const beta = await open(name, 'beta', 'alpha');
-      expect([await holderAfter(alpha, 'release'), await holderAfter(beta, 'release')]).toEqual(['nobody', 'nobody']);
+      expect([await holderAfter(alpha, 'create'), await holderAfter(beta, 'release')]).toEqual(['nobody', 'nobody']);
       return { name, alpha, beta };
     };
     const claimTogether = async (...nodes: Witness[]): Promise<string[]> =>
@@ -126,7 +126,8 @@ export function describeWitness(title: string, { startServer, keepsState, isSkip
       await holderAfter(alpha, 'claim');
       await server.wipe();
       if (keepsState) expect(await claimTogether(alpha, beta)).toEqual(['unrecorded', 'unrecorded']);
-      await Promise.all([holderAfter(alpha, 'release'), holderAfter(beta, 'release')]);
+      if (keepsState) expect(await holderAfter(beta, 'release')).toBe('unrecorded');
+      await Promise.all([holderAfter(alpha, 'create'), holderAfter(beta, 'create')]);
       expect(await claimTogether(alpha, beta)).toEqual(['peer', 'self']);
     });
 

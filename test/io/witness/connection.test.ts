@@ -45,7 +45,7 @@ describe.skipIf(skipsEtcd)('the witness client', () => {
 
   it('answers, survives a signal to the process group, and ends with the connection', async () => {
     const { witness, exits } = connect(etcd.configurationFor('plain'));
-    expect(await holderAfter(witness, 'release')).toBe('nobody');
+    expect(await holderAfter(witness, 'create')).toBe('nobody');
     await signalClient('SIGTERM');
     expect(await holderAfter(witness, 'claim')).toBe('self');
     witness.close();

@@ -7,7 +7,7 @@
  */
 import { failure } from '../../../core/base/result.ts';
 import type { WitnessConfiguration } from '../../../core/config/runtime/witness.ts';
-import type { WitnessAnswer, WitnessRequest } from '../../../core/lease/witness-request.ts';
+import { asksForVote, type WitnessAnswer, type WitnessRequest } from '../../../core/lease/witness-request.ts';
 import type { Witness, WitnessIdentity } from '../../../ports/witness.ts';
 import { openCluster } from './cluster.ts';
 import { type KeyState, probeKey, readKey, swapKey } from './gateway.ts';
@@ -20,7 +20,7 @@ const pollsPerProbe = 5;
 /** A request needs a read and a write, and one more write each time that the peer was faster. */
 const roundTripsMax = 8;
 
-const isPoll = (request: WitnessRequest): boolean => request === 'check' || request === 'release';
+const isPoll = (request: WitnessRequest): boolean => !asksForVote(request);
 
 export function openEtcd(configuration: WitnessConfiguration, identity: WitnessIdentity): Witness {
   const key = recordKey(configuration.name);

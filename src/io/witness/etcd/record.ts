@@ -66,7 +66,8 @@ export function nextStep(
   mayBeOvertaken: boolean,
 ): Step {
   const answer = (holder: 'self' | 'peer' | 'nobody' | 'unrecorded'): Step => ({ answer: { ok: true, holder } });
-  if (request === 'release') {
+  if (request === 'release' && record === undefined) return answer('unrecorded');
+  if (request === 'release' || request === 'create') {
     const holder = record?.holder === peer ? peer : undefined;
     const namesBoth = record?.nodes.includes(self) && record.nodes.includes(peer);
     if (mayBeOvertaken || !namesBoth || record?.holder !== holder) return { writeHolder: holder };

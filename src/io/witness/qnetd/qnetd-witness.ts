@@ -3,7 +3,7 @@
  *
  * qnetd keeps no state: it gives its vote to one of the connected members. A node is a member only while it claims, so
  * the first node to claim has the vote until it releases it, stops claiming or loses its connection. A node that is no
- * member cannot see the vote, so `check` and `release` answer `nobody`. No request can take the vote from a connected
+ * member cannot see the vote, so `check`, `release` and `create` answer `nobody`. No request can take the vote from a connected
  * peer, so `seize` is the same as `claim`.
  */
 import { failure, type Problem } from '../../../core/base/result.ts';

@@ -42,7 +42,7 @@ describe.skipIf(skipsEtcd)('pairbeat witness', { timeout: 120_000 }, () => {
   /** Does what a daemon does once it is bound. */
   async function createRecord(name: string): Promise<void> {
     const witness = openWitness(etcd.configurationFor(name), { self: 'node1', peer: 'node2' });
-    expect(await witness.ask('release', 60_000)).toMatchObject({ ok: true });
+    expect(await witness.ask('create', 60_000)).toMatchObject({ ok: true });
     witness.close();
   }
   const hasRecord = async (name: string): Promise<boolean> =>

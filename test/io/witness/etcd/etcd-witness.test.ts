@@ -65,7 +65,7 @@ describe.skipIf(skipsEtcd)('the etcd back end', () => {
     const proxy = await startProxy(newPair());
     const alpha = open(proxy.configuration);
     await soon(() => expect(proxy.paths).toEqual(['kv/range']));
-    await alpha.ask('release', longMs);
+    await alpha.ask('create', longMs);
     const connections = proxy.connections();
     proxy.paths.length = 0;
     for (const request of ['release', 'claim', 'claim', 'check', 'release'] as const) await alpha.ask(request, longMs);
@@ -93,7 +93,7 @@ describe.skipIf(skipsEtcd)('the etcd back end', () => {
   );
 
   it.each([
-    ['claim', 'release', 'nobody'],
+    ['claim', 'create', 'nobody'],
     ['seize', 'seize', 'self'],
   ] as const)('does not get the vote by a %s that arrives after the next release', async (request, first, after) => {
     const pair = newPair();
@@ -111,7 +111,7 @@ describe.skipIf(skipsEtcd)('the etcd back end', () => {
     const pair = newPair();
     const [alpha, beta] = [open(pair), open(pair, 'beta', 'alpha')];
     await etcd.wipe();
-    await alpha.ask('release', longMs);
+    await alpha.ask('create', longMs);
     await etcd.wipe();
     await beta.ask('seize', longMs);
     expect(await holderAfter(alpha, 'claim')).toBe('peer');
@@ -119,7 +119,7 @@ describe.skipIf(skipsEtcd)('the etcd back end', () => {
 
   it('follows the replacement of a node, which gets no vote before it has been with the other', async () => {
     const pair = newPair();
-    await holderAfter(open(pair), 'release');
+    await holderAfter(open(pair), 'create');
     const gamma = open(pair, 'gamma', 'alpha');
     expect(await holderAfter(gamma, 'claim')).toBe('unrecorded');
     await holderAfter(open(pair, 'beta', 'alpha'), 'claim');
@@ -155,7 +155,7 @@ describe.skipIf(skipsEtcd)('the etcd back end', () => {
     expect(await inspectEtcd(pair, alphaNode, longMs)).toEqual(unused);
     const alpha = open(pair);
     expect(await holderAfter(alpha, 'check')).toBe('unrecorded');
-    await holderAfter(alpha, 'release');
+    await holderAfter(alpha, 'create');
     expect(await inspectEtcd(pair, alphaNode, longMs)).toMatchObject({ value: { record: { isOurs: true } } });
     for (let round = 0; round < 2; round++) expect((await forgetEtcd(pair, alphaNode, longMs)).ok).toBe(true);
     expect(await holderAfter(alpha, 'claim')).toBe('unrecorded');
@@ -182,7 +182,7 @@ describe.skipIf(skipsEtcd)('the etcd back end', () => {
         const leader = await cluster.leader();
         const members = [...cluster.members.filter((member) => member !== leader), leader];
         const pair = { ...cluster.configurationFor(how), addresses: members.map(({ address }) => address) };
-        await holderAfter(open(pair), 'release');
+        await holderAfter(open(pair), 'create');
         await members[0]?.[how]();
         onTestFinished(() => {
           cluster.thaw();

@@ -93,11 +93,11 @@ describe.skipIf(skipsEtcd)('etcd with TLS and authentication', () => {
     expect(diagnosis).not.toContain('secret');
     const witness = openEtcd(configuration, identity);
     onTestFinished(witness.close);
-    expect((await witness.ask('release', longMs)).ok).toBe(false);
+    expect((await witness.ask('create', longMs)).ok).toBe(false);
     const good = etcd.configurationFor('web').credentialsDirectory;
     for (const name of ['ca.pem', 'cert.pem', 'key.pem', 'user'])
       copyFileSync(join(good, name), join(configuration.credentialsDirectory, name));
-    expect(await witness.ask('release', longMs)).toEqual({ ok: true, holder: 'nobody' });
+    expect(await witness.ask('create', longMs)).toEqual({ ok: true, holder: 'nobody' });
   });
 
   it('accepts a user file that was saved on Windows', async () => {
