@@ -475,4 +475,22 @@ export const ledger: readonly LedgerEntry[] = [
     test: 'test/core/transport/reliability/datagram-size.test.ts',
     named: 'a node that was restored from a backup learns that it is rejected, and proves that it is alive',
   },
+  {
+    what: "etcd lost the active node's vote early in a split, and the standby created a new record and won the vote too (seed 110005309)",
+    found: 'simulator',
+    test: 'test/core/lease/witnessed-pair.test.ts',
+    named: 'gives the standby no vote when etcd loses its data just after the active node has won it',
+  },
+  {
+    what: 'with a witness, removing the fence devices while the peer was silent permitted a takeover without enforcement (seed 110201801)',
+    found: 'simulator',
+    test: 'test/core/lease/witnessed-pair.test.ts',
+    named: 'has removed the devices while the peer is silent',
+  },
+  {
+    what: 'an attempt to fence that a manual confirmation had overtaken was not cancelled, and reset the peer after its return (seed 110005319)',
+    found: 'simulator',
+    test: 'test/core/node/fencing/manual-confirmation.test.ts',
+    named: 'cancels the attempt that it has overtaken when the peer returns',
+  },
 ];

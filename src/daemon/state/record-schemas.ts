@@ -147,7 +147,7 @@ export const parseFencedPeer: JsonParser<WrittenInBoot & { readonly fenced?: Fen
  */
 export const parseFencingRule: JsonParser<FencingRule> = jsonParser({
   type: 'object',
-  properties: { needsProof: { type: 'boolean' }, liars: texts },
+  properties: { needsProof: { type: 'boolean' }, liars: texts, needsEnforcement: { type: 'boolean' } },
   required: ['needsProof', 'liars'],
 });
 

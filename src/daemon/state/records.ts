@@ -179,7 +179,11 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
     crmFailures: failures.value?.bootId === bootId ? failures.value.failures : [],
     fencedPeer: fenced.value?.bootId === bootId ? stillOff(fenced.value.fenced, persistedPeers) : undefined,
     // `needsProof` survives a reboot, so that removing the devices while the peer is silent permits no takeover.
-    fencingRule: rule.value && { needsProof: rule.value.needsProof, liars: rule.value.liars },
+    fencingRule: rule.value && {
+      needsProof: rule.value.needsProof,
+      liars: rule.value.liars,
+      ...(rule.value.needsEnforcement && { needsEnforcement: true }),
+    },
     ...(lease.value && { leaseRecord: lease.value }),
     // This tells a restarted daemon how long the peer has been silent, so that it need not wait the whole `initdead`.
     peerContact: peerContactIn(yield peerContactFile, bootId, persistedPeers),

@@ -219,6 +219,23 @@ describe.each([
       expect(takeoverMs(pair.powerOff('node1'))).toBeLessThan(3900);
     });
 
+    it.each(['a reload', 'a reload and a restart'])(
+      'takes nothing over without enforcement after %s has removed the devices while the peer is silent',
+      (how) => {
+        const pair = started({ groups: [vip], fencing });
+        pair.reconfigure('node1', { fencing: noDevices }).run(3000);
+        pair.powerOff('node1').run(100).reconfigure('node2', { fencing: noDevices });
+        if (how !== 'a reload') pair.run(100).restartDaemon('node2').reconfigure('node2', { fencing: noDevices });
+        expect(takeoverMs(pair)).toBeUndefined();
+      },
+    );
+
+    it('accepts a takeover without enforcement once both nodes have removed their devices', () => {
+      const pair = started({ groups: [vip], fencing });
+      pair.reconfigure('node1', { fencing: noDevices }).reconfigure('node2', { fencing: noDevices }).run(3000);
+      expect(takeoverMs(pair.powerOff('node1'))).toBeDefined();
+    });
+
     const confirmTwice = (pair: WitnessedPair) =>
       pair.command('node2', confirmOff('node1')).run(300).command('node2', confirmOff('node1')).run(3000);
 
@@ -240,6 +257,18 @@ describe.each([
     });
   });
 });
+
+it.each([0, 250, 500, 750, 1000, 1250, 1500, 1750])(
+  'gives the standby no vote when etcd loses its data just after the active node has won it (split after %i ms)',
+  (afterMs) => {
+    const pair = new WitnessedPair(true, { deadtimeMs: 30_000 }).start().run(afterMs);
+    pair.network = () => false;
+    while (pair.holder !== 'node1') pair.run(50);
+    pair.holder = 'unrecorded';
+    expect(pair.run(90_000).operations).toEqual([]);
+    expect(pair.holder).toBe('unrecorded');
+  },
+);
 
 describe('a node that boots alone', () => {
   const afterBlackout = (pair: WitnessedPair, name: 'node1' | 'node2') => {

@@ -35,4 +35,6 @@ export interface FencingRule {
   readonly needsProof: boolean;
   /** The devices that are disabled after a false confirmation, until a cleanup. */
   readonly liars: readonly string[];
+  /** With a witness: the end of a lease that nothing enforces is no proof. */
+  readonly needsEnforcement?: boolean;
 }

@@ -100,6 +100,11 @@ export interface FencingState {
   /** One of the nodes had fence devices when the peer was last heard, so its silence alone permits no start. */
   pairNeedsProof: boolean;
   /**
+   * Set only with a witness, if one of the nodes demanded fencing when the peer was last heard. The end of the peer's
+   * lease then permits a start only if something enforces it.
+   */
+  pairNeedsEnforcement?: true;
+  /**
    * A reload came while this node was waiting for a peer that it has never heard. It keeps waiting until the peer is
    * heard, even if the reload turned `wait_for_all` off: S7 (a booting node waits for its peer).
    */

@@ -101,7 +101,15 @@ export function readFencingReport(state: NodeState, status: Message): void {
   // (`fresh`: written for our incarnation). Heartbeat 3 cannot mark its keepalives so.
   if (theirs === true || state.options.fencing !== undefined) fencing.pairNeedsProof = true;
   else if (peer.fresh || peer.product === 'heartbeat') fencing.pairNeedsProof = false;
+  const hasPeerDevices = isConfigured(fencing.peerReport) && fencing.peerReport.ability !== 'none';
+  if (state.options.witness !== undefined && (hasPeerDevices || demandsFencing(state)))
+    fencing.pairNeedsEnforcement = true;
+  else if (peer.fresh && fencing.pairNeedsEnforcement) delete fencing.pairNeedsEnforcement;
 }
+
+/** Returns whether this node's configuration asks for more than a witness. */
+const demandsFencing = ({ options: { fencing } }: NodeState): boolean =>
+  fencing !== undefined && fencing.isWitnessOnly !== true;
 
 /**
  * Disables a device if the peer reports (`pbalive`) that the incarnation which the device confirmed as off has
@@ -147,7 +155,7 @@ export function keepRule({ peer, fencing, options }: NodeState): void {
 /** Writes the rule to disk if it has changed. Called at the end of a step. */
 export function recordRule(state: NodeState): void {
   const { fencing } = state;
-  const content = ruleRecord(needsProof(state), distrustedDevices(state));
+  const content = ruleRecord(needsProof(state), distrustedDevices(state), fencing.pairNeedsEnforcement);
   if (content === fencing.ruleRecorded) return;
   fencing.ruleRecorded = content;
   state.effects.push({ type: 'persist', recordId: state.nextRecordId++, name: 'fencing-rule.json', content });
@@ -160,10 +168,11 @@ export function recordRule(state: NodeState): void {
 export function adoptRule(state: NodeState, rule: FencingRule | undefined): void {
   if (rule === undefined) return;
   state.fencing.pairNeedsProof = rule.needsProof;
-  state.fencing.ruleRecorded = ruleRecord(rule.needsProof, rule.liars);
+  if (rule.needsEnforcement === true) state.fencing.pairNeedsEnforcement = true;
+  state.fencing.ruleRecorded = ruleRecord(rule.needsProof, rule.liars, state.fencing.pairNeedsEnforcement);
   for (const device of rule.liars)
     if (state.options.fencing?.devices.some(({ name }) => name === device) === true) distrustDevice(state, device);
 }
 
-const ruleRecord = (proof: boolean, distrusted: readonly string[]): string =>
-  JSON.stringify({ needsProof: proof, liars: distrusted });
+const ruleRecord = (proof: boolean, distrusted: readonly string[], needsEnforcement: true | undefined): string =>
+  JSON.stringify({ needsProof: proof, liars: distrusted, needsEnforcement });

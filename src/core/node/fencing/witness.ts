@@ -21,11 +21,11 @@ export function isLeftToWitness(state: NodeState): boolean {
 
 /**
  * Returns whether the pair accepts a takeover although nothing enforces the end of the lease. It does if it has no
- * fencing but the witness, since it would otherwise take over on silence alone.
+ * fencing but the witness, since it would otherwise take over on silence alone. Devices that are removed while the
+ * peer is silent still count (pair-rule.ts).
  */
 export function acceptsUnenforced({ options, fencing }: NodeState): boolean {
-  const peerAbility = fencing.peerReport?.ability ?? 'none';
-  return options.fencing?.isWitnessOnly === true && (peerAbility === 'none' || peerAbility === 'unconfigured');
+  return options.fencing?.isWitnessOnly === true && fencing.pairNeedsEnforcement !== true;
 }
 
 /** Returns the proof for a lost peer whose lease has ended, or `undefined` if there is none yet. */

@@ -86,8 +86,8 @@ export function resetFencing(state: NodeState): void {
   fencing.contradictedUs = undefined;
   const phase = fencePhaseOf(fencing);
   if (phase === 'idle') return;
-  // The end of the peer's lease may have overtaken an attempt that is still running.
-  const isOvertaken = state.lease !== undefined && fencing.attempt?.requestId === fencing.requestId;
+  // A manual confirmation, or the end of the peer's lease, may have overtaken an attempt that is still running.
+  const isOvertaken = fencing.attempt?.requestId === fencing.requestId;
   if (phase === 'attempting' || (isOvertaken && state.nowUs < fencing.attempt!.limitUs)) cancelAttempt(state);
   step(state, { type: 'notNeeded' });
   fencing.unrecorded = undefined;

@@ -55,6 +55,16 @@ describe('a manual confirmation that a node is off', () => {
     expect(evidenceOf(pair, 'node2', 'vip')).toEqual({ kind: 'operator', who: 'root' });
   });
 
+  it('cancels the attempt that it has overtaken when the peer returns', () => {
+    const pair = pairWith();
+    pair.device = () => ({ kills: false, says: 'never', afterMs: 0 });
+    pair.network = (from) => from !== 'node1';
+    says(pair.run(1000), 'the device hangs');
+    expect(pair.members.node2.engine.node.fencing).toMatchObject({ attempt: {}, proof: { by: 'operator' } });
+    pair.network = () => true;
+    expect(hasLogged(pair.run(500), 'node2', 'fencing-called-back')).toBe(true);
+  });
+
   it('is accepted if the device does not know the power state', () => {
     const pair = besideACut();
     pair.answers = () => false;
