@@ -44,13 +44,17 @@ const parts = [
     : [['simulator, and the first tests of the lab beside it', simulatorAndLab]]),
 ];
 const total = { passed: 0, failed: 0, skipped: 0 };
+/** The failures are repeated at the end, because a CI system may show only the end of the output. */
+const failures = [];
 for (const [name, part] of parts) {
   const started = Date.now();
   console.log(`\n--- ${name}`);
   const count = await part();
   add(total, count);
+  if (count.failed > 0) failures.push(`${name}: ${count.failed} failed`);
   console.log(`--- ${name}: ${sentence(count)} (${((Date.now() - started) / 1000).toFixed(1)} s)`);
 }
+for (const failure of failures) console.log(`FAILED ${failure}`);
 console.log(`\n${sentence(total)}`);
 process.exitCode = total.failed === 0 && total.passed > 0 ? 0 : 1;
 
@@ -76,6 +80,10 @@ function countVitest(file) {
   }
   // A file that cannot be loaded has no tests to count, but is still a failure.
   const broken = report.testResults.filter((one) => one.status === 'failed' && one.assertionResults.length === 0);
+  for (const { name } of broken) failures.push(name);
+  for (const { name, assertionResults } of report.testResults)
+    for (const { status, fullName, failureMessages } of assertionResults)
+      if (status === 'failed') failures.push(`${name}: ${fullName}: ${failureMessages[0]?.slice(0, 400)}`);
   return {
     passed: report.numPassedTests,
     failed: report.numFailedTests + broken.length,
