@@ -158,7 +158,7 @@ describe.skipIf(skipsEtcd)('etcd with TLS and authentication', () => {
     const configuration = etcd.configurationFor('renewal');
     const witness = openEtcd(configuration, identity);
     onTestFinished(witness.close);
-    await soon(async () => expect((await witness.ask('release', longMs)).ok).toBe(true));
+    await soon(async () => expect((await witness.ask('create', longMs)).ok).toBe(true));
     // Setting a password revokes the user's tokens, even if it stays the same.
     await etcd.call('auth/user/changepw', { name: 'pair', password: 'pair secret' });
     expect(await witness.ask('claim', longMs)).toEqual({ ok: true, holder: 'self' });
