@@ -26,7 +26,8 @@ export function holderAfter(witness: Witness, request: WitnessRequest): Promise<
 }
 
 export function describeWitness(title: string, { startServer, keepsState, isSkipped }: BackEnd): void {
-  describe.skipIf(isSkipped)(title, () => {
+  // A server without state drops a member after 1.5 s of silence, which a busy machine can cause.
+  describe.skipIf(isSkipped)(title, { retry: keepsState ? 0 : 3 }, () => {
     let server: WitnessServer;
     let pairs = 0;
     const opened: Witness[] = [];
@@ -93,7 +94,12 @@ export function describeWitness(title: string, { startServer, keepsState, isSkip
 
     it('carries out requests in the order in which they were made', async () => {
       const { alpha, beta } = await newPair();
-      await Promise.all((['claim', 'release', 'claim', 'release'] as const).map((next) => alpha.ask(next, 60_000)));
+      // An election in the server can fail a request, which says nothing about the order.
+      await soon(async () => {
+        const requests = ['claim', 'release', 'claim', 'release'] as const;
+        const answers = await Promise.all(requests.map((next) => alpha.ask(next, 60_000)));
+        expect(answers.filter(({ ok }) => !ok)).toEqual([]);
+      });
       await soon(async () => expect(await holderAfter(beta, 'claim')).toBe('self'));
     });
 

@@ -111,9 +111,9 @@ describe.skipIf(skipsEtcd)('the etcd back end', () => {
     const pair = newPair();
     const [alpha, beta] = [open(pair), open(pair, 'beta', 'alpha')];
     await etcd.wipe();
-    await alpha.ask('create', longMs);
+    await holderAfter(alpha, 'create');
     await etcd.wipe();
-    await beta.ask('seize', longMs);
+    await holderAfter(beta, 'seize');
     expect(await holderAfter(alpha, 'claim')).toBe('peer');
   });
 

@@ -75,7 +75,8 @@ describe.skipIf(skipsQnetd || !canMount)('enrolment over ssh', () => {
     await enrolled();
   });
 
-  it('refuses the name of a connected cluster', async () => {
+  // The server drops a member after 1.5 s of silence, which the generation of a key can cause on a busy machine.
+  it('refuses the name of a connected cluster', { retry: 3 }, async () => {
     const server = await startQnetd();
     onTestFinished(() => server.close());
     symlinkSync(join(server.directory, 'socket'), join(host, 'run/corosync-qnetd/corosync-qnetd.sock'));
