@@ -208,7 +208,7 @@ function restart(trial: Trial): void {
   const machine = draw.pick(world.machines);
   const daemon = machine.daemon!;
   // With auto_failback, a new daemon counts as a node that returns, so each group goes back to its preferred node.
-  const keepers = world.machines.filter((each) => !hasGroupToReturn(each));
+  const keepers = world.machines.some(hasGroupToReturn) ? [] : world.machines;
   // The restart needs no witness.
   if (draw.chance(0.3)) world.witness!.stop();
   restartInPlace(daemon, draw.between(200, 3000));

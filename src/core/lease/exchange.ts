@@ -3,6 +3,7 @@
  * that its terms name. The echo of that message tells the peer of the promise, and the peer counts its lease from the
  * moment at which it sent the message. So the lease always ends before the promise does.
  */
+
 import { compareText, usPerMs } from '../base/types.ts';
 import type { Message } from '../transport/codec/message.ts';
 import { termsAgreed } from './binding.ts';
@@ -18,6 +19,7 @@ import {
 import { extendLease, isOnDisk, type LeaseStep, timingOf, wakeAt } from './state.ts';
 import { takeoverAbility } from './takeover.ts';
 import { encodeTerms, type LeaseTerms, waitMsOf } from './terms.ts';
+import { asksForVote } from './witness-request.ts';
 
 /** The node that begins an exchange gets a reply, and answers that reply. */
 const repliesPerExchange = 2;
@@ -98,6 +100,8 @@ function ownStatement(step: LeaseStep): LeaseStatement {
   if (isOnDisk(state, (stored) => encodeTerms(stored.peerTerms) === peerTerms && stored.promiseMs >= waitMs))
     flags.push('stored');
   if (state.witness.vote !== undefined) flags.push('votes');
+  const latest = state.witness.pending ?? state.witness.last;
+  if (facts.witness?.keepsState === true && latest !== undefined && asksForVote(latest.request)) flags.push('claims');
   if (isOffering(state)) flags.push('cedes');
   if (mayHoldCession(state)) flags.push('holdsCession');
   if (state.witness.problem !== undefined) flags.push('noWitness');

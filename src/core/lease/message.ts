@@ -12,10 +12,11 @@ import { type TakeoverAbility, takeoverAbilities } from './view.ts';
 export const leaseCapability = 'lease';
 const messageType = 'pblease';
 
-const flags = ['stored', 'votes', 'cedes', 'holdsCession', 'noWitness'] as const;
+const flags = ['stored', 'votes', 'claims', 'cedes', 'holdsCession', 'noWitness'] as const;
 /**
  * - `stored`: the terms of the echoed message are on the sender's disk.
  * - `votes`: the sender uses the witness's vote.
+ * - `claims`: its latest request to a witness with state asks for the vote, so an answer may still give it one.
  * - `cedes`: the sender has ceded its vote to the receiver.
  * - `holdsCession`: the sender may still be using the receiver's vote.
  * - `noWitness`: the sender cannot reach the witness.

@@ -80,19 +80,23 @@ function nextRequest(step: LeaseStep): WitnessRequest | undefined {
     // The peer must first have promised to wait for the lease that the vote has given this node, and know what outlives it.
     if (hasUnknownExemption(step)) return 'check';
     if (state.exchange.grantedUs <= state.witness.droppedUs) return undefined;
-    return mayCreateRecord(step) ? 'create' : 'release';
+    return state.witness.holder === 'unrecorded' && state.witness.failures === 0
+      ? requestWithoutRecord(step)
+      : 'release';
   }
   if (facts.peerConfirmedOffBy === 'operator') return state.witness.vote === undefined ? 'seize' : 'claim';
   return mayCompete(step) ? 'claim' : 'check';
 }
 
 /**
- * Returns whether the witness has no record, and the peer has answered since then without a vote. Being together is not
- * enough: the peer may notice a split first, and win a vote that the witness then loses.
+ * Creates a missing record once the peer has answered, since it was found missing, that it neither has nor claims a vote.
+ * Being together is not enough: the peer may notice a split first, and win a vote that the witness then loses.
  */
-function mayCreateRecord({ state: { witness, exchange } }: LeaseStep): boolean {
-  if (witness.holder !== 'unrecorded' || witness.failures > 0 || witness.last === undefined) return false;
-  return exchange.grantedUs > witness.last.askedUs + (witness.answerUs ?? 0);
+function requestWithoutRecord({ state: { witness, exchange } }: LeaseStep): WitnessRequest | undefined {
+  if (exchange.received?.flags.includes('claims') === true) return 'check';
+  // Another poll would begin this wait anew.
+  const foundUs = (witness.last?.askedUs ?? 0) + (witness.answerUs ?? 0);
+  return exchange.grantedUs > foundUs ? 'create' : undefined;
 }
 
 /**

@@ -6,8 +6,10 @@
  * The transport is the part of the daemon that receives packets; `heard` is `never`, `up` or `silent`, and
  * `lastStatusUs` is the arrival of the last keepalive.
  */
+
 import { usPerMs } from '../../core/base/types.ts';
 import { hasLeftResourcesRunning } from '../../core/node/fencing/maintenance.ts';
+import { managedAgainAtPeer } from '../../core/node/ownership/unmanaged-at-peer.ts';
 import { peerReportsFailure } from '../failed-stop.ts';
 import type { Checker } from './checker.ts';
 
@@ -27,8 +29,8 @@ export function createNeedlessFencingChecker(): Checker {
       if ((confirmation ?? ordered) !== undefined && hasLeftResourcesRunning(engine.node)) return;
       // `presence` is the membership logic's view of the peer, which unlike `heard` knows of a clean shutdown.
       if (engine.node.peer.presence === 'left') reportViolation('which has shut down cleanly');
-      // The peer's guardian has reported that its daemon is gone, and that it has left resources running.
-      if (hasLeftResourcesRunning(engine.node)) return;
+      // The peer's guardian has reported that its daemon is gone, and a resource that it has left running is managed again.
+      if (hasLeftResourcesRunning(engine.node) && managedAgainAtPeer(engine.node).length > 0) return;
       // A peer that was never heard has no deadtime to wait for. The S7 checker (wait for all) covers that case.
       if (peer === undefined || peer.heard === 'never') return;
       // A live peer may be fenced while its keepalives report a failed stop or, in crm mode, another resource failure

@@ -248,6 +248,17 @@ describe.each([
       expect(pair.members.node2.running.size).toBe(1);
     });
 
+    it('reports that the peer is still on if its lease ends during the fencing that an operator has insisted on', () => {
+      const pair = started({ fencing });
+      pair.power = () => 'on';
+      pair.reachesWitness = () => false;
+      pair.powerOff('node1').run(10_000).command('node2', confirmOff('node1')).run(300);
+      pair.device = () => ({ kills: false, says: 'never', afterMs: 0 });
+      pair.command('node2', confirmOff('node1')).run(100);
+      pair.reachesWitness = () => true;
+      expect(pair.run(60_000).members.node2.replies.at(-1)).toBe('1 confirm-off-not-switched-off final');
+    });
+
     it('answers a repeated confirmation when the device has fenced the peer', () => {
       const pair = started({ fencing });
       pair.power = () => 'on';
@@ -269,6 +280,15 @@ it.each([0, 250, 500, 750, 1000, 1250, 1500, 1750])(
     expect(pair.holder).toBe('unrecorded');
   },
 );
+
+it.each([
+  [8000, 1500],
+  [30_000, 4000],
+])('creates a lost record with a deadtime of %i ms and an etcd that answers after %i ms', (deadtimeMs, answerMs) => {
+  const pair = new WitnessedPair(true, { deadtimeMs }).start();
+  Object.assign(pair, { answerMs, holder: 'unrecorded' });
+  expect(pair.run(deadtimeMs).holder).toBe('nobody');
+});
 
 describe('a node that boots alone', () => {
   const afterBlackout = (pair: WitnessedPair, name: 'node1' | 'node2') => {

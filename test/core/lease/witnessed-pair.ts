@@ -39,6 +39,7 @@ export const witnessOptions = (keepsState: boolean): Partial<NodeOptions> => ({
 export class WitnessedPair extends TwoNodes {
   holder: Name | 'nobody' | 'unrecorded' = 'nobody';
   reachesWitness: (node: Name) => boolean = () => true;
+  answerMs = 2;
   watchdogMs: number | undefined;
   isDiskFull: (node: Name) => boolean = () => false;
   readonly hostLeases: Partial<Record<Name, HostLease | undefined>> = {};
@@ -98,7 +99,7 @@ export class WitnessedPair extends TwoNodes {
       });
     if (effect.type === 'askWitness') {
       const answer = this.answer(name, effect.request);
-      reply(answer.ok ? 2 : effect.timeoutMs, { type: 'witnessAnswer', id: effect.id, answer });
+      reply(answer.ok ? this.answerMs : effect.timeoutMs, { type: 'witnessAnswer', id: effect.id, answer });
     } else if (effect.type === 'persistLease') {
       const ok = !this.isDiskFull(name);
       if (ok) this.store(name, JSON.parse(effect.content));

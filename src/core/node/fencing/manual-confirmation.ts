@@ -146,15 +146,17 @@ export function settleConfirmation(state: NodeState, actions: ConfirmationAction
 }
 
 /**
- * After the administrator has insisted, reports success once there is a proof, or failure once every device has been
+ * After the administrator has insisted, reports success once a device has fenced the peer, or failure once every device has been
  * tried. `before` is the number of
  * attempts that had been made until then, and the phase `waiting` means that none is running.
  */
 function settleInsistedFencing(state: NodeState, before: number): void {
   const { fencing, options } = state;
-  if (hasProof(state)) return answer(state, undefined);
-  const isOver = fencePhaseOf(fencing) === 'waiting' && fencing.attempts - before >= trustedDevices(state).length;
-  if (!isOver) return;
+  const proof = fencing.proof ?? fencing.unrecorded;
+  if (proof?.by === 'device') return answer(state, undefined);
+  const hasTriedAll = fencePhaseOf(fencing) === 'waiting' && fencing.attempts - before >= trustedDevices(state).length;
+  // The end of the peer's lease ends the attempts too, but the peer still has power.
+  if (!hasTriedAll && proof === undefined) return;
   fencing.contradictedUs = undefined;
   const fields = { node: options.peer, detail: fencing.lastFailure ?? '' };
   answer(state, { code: 'confirm-off-not-switched-off', fields });

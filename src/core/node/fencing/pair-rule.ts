@@ -144,10 +144,13 @@ function decode(text: string | undefined, nowUs: Microseconds): PeerFencingRepor
  * Called before a reload is applied. While the peer is silent or has not been heard yet, the former rule stays in
  * effect.
  */
-export function keepRule({ peer, fencing, options }: NodeState): void {
+export function keepRule(state: NodeState): void {
+  const { peer, fencing, options } = state;
   // A peer that has shut down cleanly is not waited for, so the new configuration alone sets the rule.
   if (peer.presence === 'left') fencing.pairNeedsProof = false;
   else if (options.fencing !== undefined) fencing.pairNeedsProof = true;
+  if (peer.presence === 'left') delete fencing.pairNeedsEnforcement;
+  else if (options.witness !== undefined && demandsFencing(state)) fencing.pairNeedsEnforcement = true;
   // The node goes on waiting for the unheard peer, even if the reload turns `wait_for_all` off.
   if (peer.presence === 'never' && options.fencing?.waitForAll === true) fencing.waitsOn = true;
 }

@@ -34,8 +34,8 @@ export function isExpectedPart({ state }: StepContext, peer: TransportPeer, part
 
 /**
  * Returns whether the part is from an earlier generation, or its sequence number has already arrived on this link and
- * is not awaited as a retransmission (`missing`). Such parts are not stored, so that replays cannot push current ones
- * out of the bounded table.
+ * is not awaited as a retransmission (`missing`). Such parts are not stored, so that replays cannot push those of a
+ * peer that is heard out of the bounded table.
  */
 function isOld(peer: TransportPeer, { uuid, generation, link, message }: VerifiedPacket): boolean {
   // Generations and sequence numbers under another UUID cannot be compared with the known ones.
