@@ -262,8 +262,13 @@ export function runWitnessTrial(world: World, converge: () => void): void {
       repairFenceDevices(machine);
       // The second node may not have got its `witness` line back yet.
       machine.writeWitnessLine(firstWitnessName);
-      // A node can give up a group that died earlier only once the peer's cleanup lets the peer take it.
-      if (machine.daemon?.engine.node.groups.some(({ ownership }) => ownership === 'startFailed'))
+      // A node can give up a group that died earlier only once the peer's cleanup lets the peer take it. And a
+      // stop that hung before the repair may time out only after the first cleanup.
+      if (
+        machine.daemon?.engine.node.groups.some(
+          ({ ownership }) => ownership === 'startFailed' || ownership === 'stopFailed',
+        )
+      )
         cleanUp(world, machine, undefined);
     }
     return isAtRest(world);
