@@ -24,6 +24,8 @@ export function createWaitForAllChecker(): Checker {
   const released = new WeakSet<Daemon>();
   /** The daemons that may start resources because a device reported the peer as off. They may not fence yet. */
   const mayStart = new WeakSet<Daemon>();
+  /** The daemons that began to fence while `wait_for_all` was off. */
+  const fencedAtOnce = new WeakSet<Daemon>();
   /**
    * The last time at which a released daemon had lost its peer without proof that it is off, by its machine's clock.
    */
@@ -47,7 +49,12 @@ export function createWaitForAllChecker(): Checker {
   return {
     effect(world, daemon, effect) {
       const { machine, engine } = daemon;
-      if (engine.node.options.fencing?.waitForAll !== true) return;
+      if (engine.node.options.fencing?.waitForAll !== true) {
+        // The result of this attempt still counts if a reload turns `wait_for_all` on meanwhile.
+        if (effect.type === 'fence') fencedAtOnce.add(daemon);
+        return;
+      }
+      if (fencedAtOnce.has(daemon) && effect.type === 'operation' && effect.evidence?.kind === 'peerFenced') return;
       const isStart = effect.type === 'operation' && effect.operation.action === 'start';
       if (!isStart && effect.type !== 'fence') return;
       // The vote of a witness with state shows that the peer has not served alone since the nodes were together.
