@@ -94,7 +94,7 @@ function nextRequest(step: LeaseStep): WitnessRequest | undefined {
  */
 function requestWithoutRecord({ state: { witness, exchange } }: LeaseStep): WitnessRequest | undefined {
   if (exchange.received?.flags.includes('claims') === true) return 'check';
-  // Another poll would begin this wait anew.
+  // The node sends no request while it waits for the peer, because each answer of the witness moves `foundUs` forward.
   const foundUs = (witness.last?.askedUs ?? 0) + (witness.answerUs ?? 0);
   return exchange.grantedUs > foundUs ? 'create' : undefined;
 }

@@ -146,9 +146,9 @@ export function settleConfirmation(state: NodeState, actions: ConfirmationAction
 }
 
 /**
- * After the administrator has insisted, reports success once a device has fenced the peer, or failure once every device has been
- * tried. `before` is the number of
- * attempts that had been made until then, and the phase `waiting` means that none is running.
+ * After the administrator has insisted, reports success once a device has fenced the peer, or failure once every
+ * device has been tried. `before` is the number of attempts that had been made until then, and the phase `waiting`
+ * means that none is running.
  */
 function settleInsistedFencing(state: NodeState, before: number): void {
   const { fencing, options } = state;

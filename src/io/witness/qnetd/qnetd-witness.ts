@@ -3,12 +3,12 @@
  *
  * qnetd keeps no state: it gives its vote to one of the connected members. A node is a member only while it claims, so
  * the first node to claim has the vote until it releases it, stops claiming or loses its connection. A node that is no
- * member cannot see the vote, so `check`, `release` and `create` answer `nobody`. No request can take the vote from a connected
- * peer, so `seize` is the same as `claim`.
+ * member cannot see the vote, so `check`, `release` and `create` answer `nobody`. No request can take the vote from a
+ * connected peer, so `seize` is the same as `claim`.
  */
 import { failure, type Problem } from '../../../core/base/result.ts';
 import type { WitnessConfiguration } from '../../../core/config/runtime/witness.ts';
-import type { WitnessAnswer, WitnessRequest } from '../../../core/lease/witness-request.ts';
+import { asksForVote, type WitnessAnswer, type WitnessRequest } from '../../../core/lease/witness-request.ts';
 import type { Witness, WitnessIdentity } from '../../../ports/witness.ts';
 import { Connector } from './connector.ts';
 import { type Member, memberOf } from './member.ts';
@@ -46,7 +46,7 @@ class QnetdWitness implements Witness {
   }
 
   ask(request: WitnessRequest, timeoutMs: number): Promise<WitnessAnswer> {
-    const isClaim = request === 'claim' || request === 'seize';
+    const isClaim = asksForVote(request);
     let timer: NodeJS.Timeout | undefined;
     let hasTimedOut = false;
     const timeout = new Promise<WitnessAnswer>((resolve) => {
