@@ -41,6 +41,7 @@ import { type Administration, createAdministration } from './control/cluster-adm
 import { createControlHandler } from './control/control-handler.ts';
 import { type ControlServer, createControlServer } from './control/control-server.ts';
 import { createFenceProber, type FenceProber } from './control/fence-probe.ts';
+import { LinkQualityMeter } from './control/link-quality.ts';
 import { createLinkTester } from './control/link-test.ts';
 import { openScriptFifo } from './control/script-messages.ts';
 import type { CrmMode } from './crm/crm-mode.ts';
@@ -368,9 +369,10 @@ export class RunningNode {
 
   #openControlSockets(): Promise<Result<ControlServer>> {
     const { directories, configuration, log, clock, recorder, engine } = this.#parts;
-    const linkTester = createLinkTester(configuration, engine.transport, (durationMs) =>
-      this.#driver.feed({ to: 'transport', event: { type: 'linkTest', nowUs: clock.nowUs(), durationMs } }),
-    );
+    const begin = (durationMs: number): void =>
+      this.#driver.feed({ to: 'transport', event: { type: 'linkTest', nowUs: clock.nowUs(), durationMs } });
+    const meter = new LinkQualityMeter({ transport: engine.transport, begin, nowMs: () => clock.nowUs() / 1000 });
+    const linkTester = createLinkTester(configuration, engine.transport, begin, meter);
     const handle = createControlHandler({
       driver: { ...this.#driver, requestStop: () => this.#stop() },
       administration: this.#administration,
@@ -388,6 +390,7 @@ export class RunningNode {
       whenStatusIsCurrent: () => this.#parts.crm?.whenOutlookIsCurrent(),
       configuration: () => configurationReport(this.#parts.engine.node),
       linkTest: (durationMs) => linkTester.run(durationMs),
+      linkQuality: () => meter.report(),
       reloadKeys: (options) => this.reloadKeys(options),
       probeFence: () => this.#fenceProber.run(),
       switchOnPeer: () => this.#fenceProber.switchOn(),

@@ -40,3 +40,6 @@ export interface LinkTestLink {
    */
   readonly sizeLimit?: { readonly passesBytes: number; readonly dropsBytes: number };
 }
+
+/** The duration of a test that sends one probe on each link, for `linkQuality`. A real test lasts at least a second. */
+export const singleProbeMs = 1;

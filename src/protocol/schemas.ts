@@ -11,6 +11,7 @@ import type { FenceProbeReport } from './fence-probe.ts';
 import type { LinkTestReport } from './link-test.ts';
 import type { FailoverReport, StatusReport } from './status.ts';
 import type { Verb } from './verbs.ts';
+import type { LinkQuality } from './web-api.ts';
 
 const nothing = { type: 'object', properties: {}, additionalProperties: false } as const;
 
@@ -59,6 +60,8 @@ export const argumentSchemas = {
   },
   // Streams the status whenever it changes.
   watch: nothing,
+  // The links are probed only while this is asked every few seconds.
+  linkQuality: nothing,
   // Probes every link for the given time.
   linkTest: {
     type: 'object',
@@ -185,6 +188,7 @@ export interface VerbArguments {
   readonly timeline: FromSchema<Schemas['timeline']>;
   readonly history: FromSchema<Schemas['history']>;
   readonly watch: FromSchema<Schemas['watch']>;
+  readonly linkQuality: FromSchema<Schemas['linkQuality']>;
   readonly linkTest: FromSchema<Schemas['linkTest']>;
   readonly clientStatus: FromSchema<Schemas['clientStatus']>;
   readonly standby: FromSchema<Schemas['standby']>;
@@ -218,6 +222,7 @@ export interface VerbResults {
   /** The events are oldest first. `nextMs` is present if there are more, and is the `sinceMs` of the next page. */
   readonly history: { readonly events: readonly HistoryEvent[]; readonly nextMs?: number };
   readonly watch: StatusReport;
+  readonly linkQuality: readonly LinkQuality[];
   readonly linkTest: LinkTestReport;
   readonly clientStatus: { readonly state: 'online' | 'offline' };
   readonly standby: CommandReport;

@@ -78,6 +78,22 @@ export interface StatusReport {
   readonly counters: Readonly<Record<string, number>>;
   /** The phases of the last failover that this node saw, in milliseconds (detect, decide, start, announce, total). */
   readonly lastFailover?: FailoverReport;
+  /** The last `pairbeat drill` on either node. */
+  readonly lastDrill?: DrillReport;
+}
+
+export interface DrillReport {
+  /** When the drill ended, in milliseconds since 1970 by the clock of `node`. */
+  readonly atMs: number;
+  readonly who: string;
+  /** The node on which the command ran. */
+  readonly node: string;
+  readonly outcome: 'passed' | 'failed';
+  /** The longest outage of the switchover, and of the way back. Each is absent if it was not measured. */
+  readonly outageMs?: number;
+  readonly returnOutageMs?: number;
+  /** What was moved and how the outage was measured, or why the drill failed. */
+  readonly text: string;
 }
 
 export interface PeerWaitReport {

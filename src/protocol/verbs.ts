@@ -30,6 +30,7 @@ export const verbs = {
     rights: 'read',
     summary: 'check whether a client program is online on a node: {node, client, timeoutMs?}',
   },
+  linkQuality: { rights: 'read', summary: 'return the delay and loss of each link in the last minute' },
   history: { rights: 'operate', summary: 'return a page of the events of both nodes: {sinceMs?, count?}' },
   linkTest: { rights: 'operate', summary: 'probe every link for some seconds: {seconds}' },
   standby: { rights: 'operate', summary: 'hand resources over to the peer: {scope, groups?, wait?}' },

@@ -23,6 +23,7 @@ import type {
 } from '../../protocol/schemas.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import { verbs } from '../../protocol/verbs.ts';
+import type { LinkQuality } from '../../protocol/web-api.ts';
 import type { Driver } from '../driver/driver.ts';
 import type { CommandProgress } from '../driver/pending-commands.ts';
 import type { EventHistory } from '../history/event-history.ts';
@@ -38,6 +39,7 @@ export interface ControlHandlerOptions {
   readonly status: () => StatusReport;
   readonly configuration: () => ConfigurationReport;
   readonly linkTest: (durationMs: number) => Promise<Result<LinkTestReport>>;
+  readonly linkQuality: () => readonly LinkQuality[];
   readonly probeFence: () => Promise<Result<FenceProbeReport>>;
   readonly switchOnPeer: () => Promise<Result<void>>;
   readonly reloadKeys: (options: ChangeKeysOptions) => Promise<Result<KeysReport>>;
@@ -105,6 +107,8 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
         return watch(options, caller);
       case 'clientStatus':
         return clientStatus(options, args);
+      case 'linkQuality':
+        return Promise.resolve(success(options.linkQuality()));
       case 'linkTest':
         return options.linkTest(args.seconds * 1000);
       // As in hb_standby, `scope` selects `all` groups, those that prefer this node (`local`), or the others

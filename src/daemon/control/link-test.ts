@@ -12,6 +12,7 @@ import { largeMessages } from '../../core/transport/reliability/datagram-size.ts
 import type { TransportState } from '../../core/transport/state.ts';
 import { transportView } from '../../core/transport/view.ts';
 import type { LinkTestReport } from '../../protocol/link-test.ts';
+import type { LinkQualityMeter } from './link-quality.ts';
 
 export interface LinkTester {
   /** Runs one test. Problem code: `link-test-running`. */
@@ -22,6 +23,8 @@ export function createLinkTester(
   configuration: Configuration,
   transport: TransportState,
   begin: (durationMs: number) => void,
+  // Without a daemon, nothing else uses the transport's link test.
+  meter: Pick<LinkQualityMeter, 'pausedDuring'> = { pausedDuring: (test) => test() },
 ): LinkTester {
   let running = false;
   return {
@@ -29,10 +32,12 @@ export function createLinkTester(
       if (running) return failure('link-test-running');
       running = true;
       try {
-        begin(durationMs);
-        // The extra time lets the replies to the last probes arrive.
-        await pause(durationMs + answerTimeoutUs / usPerMs);
-        return success(linkTestReport(configuration, transport));
+        return await meter.pausedDuring(async () => {
+          begin(durationMs);
+          // The extra time lets the replies to the last probes arrive.
+          await pause(durationMs + answerTimeoutUs / usPerMs);
+          return success(linkTestReport(configuration, transport));
+        });
       } finally {
         running = false;
       }

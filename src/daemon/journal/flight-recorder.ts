@@ -20,6 +20,7 @@ import { type Episode, type FailoverReport, observe, reports } from '../../core/
 import type { NodeEvent } from '../../core/node/events.ts';
 import type { FailoverRecord } from '../../core/node/milestones.ts';
 import type { CheckpointContent } from '../../io/journal/journal.ts';
+import { singleProbeMs } from '../../protocol/link-test.ts';
 import type { TimelineEntry, TimelineReport } from '../../protocol/schemas.ts';
 import type { DriverJournal } from '../driver/driver-ports.ts';
 import { checkpointOf } from './checkpoint.ts';
@@ -167,6 +168,8 @@ export function createFlightRecorder(options: FlightRecorderOptions): FlightReco
       // A `send` from outside the node machine is a message of the configuration store, which is large and
       // confidential.
       if (event.type === 'send') return;
+      // An open web page causes one of these every second.
+      if (event.type === 'linkTest' && event.durationMs === singleProbeMs) return;
       // Only the fact of a key change is recorded, never the keys.
       const kept = event.type === 'keysChanged' ? { type: event.type } : event;
       sink.append({ kind: 'event', us: nowUs, to, event: kept });
