@@ -31,6 +31,7 @@ import { linkMessages } from './links.ts';
 import { maintenanceMessages } from './maintenance.ts';
 import { monitoringMessages } from './monitoring.ts';
 import { nodeMessages } from './node.ts';
+import { pageCommandMessages } from './page-commands.ts';
 import { pingMessages } from './ping.ts';
 import { plainText } from './plain-text.ts';
 import { protectionMessages } from './protection.ts';
@@ -89,6 +90,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Crm mode': crmMessages,
   'Importing haresources': importMessages,
   'The crm shell': shellMessages,
+  'Commands of the web page': pageCommandMessages,
   'Placement and transitions': schedulerMessages,
   Simulation: simulateMessages,
   'Proving a configuration': proveMessages,
