@@ -1,0 +1,36 @@
+/** Shows where the time of one failover went: a bar for each phase, on a common scale. */
+import type { JSX } from 'preact';
+import type { HistoryEvent } from '../../core/journal/history/event.ts';
+import type { PhaseName } from '../../core/journal/waterfall.ts';
+import { durationText } from '../data/format.ts';
+
+const meanings: Readonly<Record<PhaseName, string>> = {
+  detect: 'From the last keepalive until the node counted as lost',
+  decide: 'Until the first attempt to fence or to start',
+  fence: 'Until the fence device confirmed that the node was off',
+  lease: 'Until the lease of the lost node had ended',
+  stop: 'Until the former node had stopped the resources',
+  start: 'Until every resource served',
+  announce: 'Until the last address was announced',
+};
+
+export function Waterfall({ failover }: { readonly failover: NonNullable<HistoryEvent['failover']> }): JSX.Element {
+  const { phases, totalMs, groups, protection } = failover;
+  const percent = (ms: number): string => `${totalMs > 0 ? (100 * ms) / totalMs : 0}%`;
+  return (
+    <div class="waterfall">
+      <dl>
+        {phases.map(({ name, startMs, endMs }) => (
+          <div key={name} title={meanings[name]}>
+            <dt>{name}</dt>
+            <dd class="track" aria-hidden="true">
+              {endMs > startMs && <span style={{ left: percent(startMs), width: percent(endMs - startMs) }} />}
+            </dd>
+            <dd>{endMs > startMs ? durationText(endMs - startMs) : 'none'}</dd>
+          </div>
+        ))}
+      </dl>
+      <p class="muted">{[`${durationText(totalMs)} in all`, protection, groups.join(', ')].filter((part) => part !== '').join(' · ')}</p>
+    </div>
+  );
+}
