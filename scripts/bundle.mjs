@@ -10,6 +10,7 @@ import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
+import { bundlePage } from './bundle-page.mjs';
 import { precompiledSchemasPlugin } from './precompile-schemas.mjs';
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
@@ -75,6 +76,7 @@ const precompiledSchemas = await precompiledSchemasPlugin();
 
 await bundlePrograms();
 await bundleLibraries();
+writeFileSync(here('../dist/web/LICENSES.txt'), licensesOf(await bundlePage()));
 for (const [name, runs] of Object.entries(single)) await bundleSingle(name, runs);
 writeAgentCommands();
 

@@ -44,6 +44,8 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'src/cli': ['src/admin', 'src/client', 'src/protocol', 'src/messages', 'src/core'],
   'src/admin': ['src/client', 'src/protocol', 'src/messages', 'src/core'],
   'src/serve': ['src/client', 'src/protocol', 'src/messages', 'src/core'],
+  // The page runs in a browser.
+  'src/web': ['src/protocol', 'src/core'],
   'src/bin': [
     'src/agent-host',
     'src/daemon',
@@ -96,14 +98,18 @@ const forbiddenInCore: readonly RegExp[] = [
 export function sourceFiles(root: string, folders: readonly string[]): string[] {
   return folders.flatMap((folder) =>
     readdirSync(join(root, folder), { recursive: true, encoding: 'utf8' })
-      .filter((name) => name.endsWith('.ts'))
+      .filter((name) => /\.tsx?$/.test(name))
       .map((name) => join(folder, name))
       .sort(),
   );
 }
 
 export function importsOf(file: string, text: string): Import[] {
-  const tree = parse(text, { sourceType: 'module', plugins: ['typescript'], attachComment: false });
+  const tree = parse(text, {
+    sourceType: 'module',
+    plugins: file.endsWith('.tsx') ? ['typescript', 'jsx'] : ['typescript'],
+    attachComment: false,
+  });
   const found: Import[] = [];
   walk(tree.program, (node) => {
     const source = node['source'] as { value?: unknown } | undefined;
@@ -147,7 +153,11 @@ export function layeringViolations(imports: readonly Import[]): Violation[] {
 
 /** Finds code that reads a clock, random numbers or the environment. Comments and strings are ignored. */
 export function impurities(file: string, text: string): Violation[] {
-  const tree = parse(text, { sourceType: 'module', plugins: ['typescript'], tokens: true });
+  const tree = parse(text, {
+    sourceType: 'module',
+    plugins: file.endsWith('.tsx') ? ['typescript', 'jsx'] : ['typescript'],
+    tokens: true,
+  });
   const code = (tree.tokens ?? []).filter(
     (token) =>
       token.type !== 'CommentLine' &&

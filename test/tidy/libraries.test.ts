@@ -9,6 +9,8 @@ const root = join(import.meta.dirname, '../..');
 const files = sourceFiles(root, ['src', 'resource-agents']);
 const textOf = (file: string): string => readFileSync(join(root, file), 'utf8');
 const jsonHelper = 'src/core/base/json.ts';
+/** The web page reads only what its own server sends, and its content security policy forbids the code that ajv generates. */
+const pageStream = 'src/web/data/use-view.ts';
 
 interface SyntaxNode {
   readonly type: string;
@@ -44,7 +46,7 @@ function createsParserInFunction(text: string): boolean {
 
 describe('JSON', () => {
   it('is parsed only by the helper that validates it', () => {
-    expect(files.filter((file) => usesJsonParse(textOf(file)))).toEqual([jsonHelper]);
+    expect(files.filter((file) => usesJsonParse(textOf(file)))).toEqual([jsonHelper, pageStream]);
   });
 
   it('has its parsers created where the build finds their schemas: while a module outside src/bin loads', () => {

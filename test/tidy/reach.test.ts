@@ -35,7 +35,7 @@ function reached(from: readonly string[]): Set<string> {
 }
 
 it('has no file that no program imports', () => {
-  const found = reached(files.filter((file) => file.startsWith('src/bin/')));
+  const found = reached(files.filter((file) => file.startsWith('src/bin/') || file === 'src/web/main.tsx'));
   expect(found.size).toBeGreaterThan(400);
   const unreached = files.filter((file) => !found.has(file));
   const isException = (file: string): boolean => Object.keys(exceptions).some((name) => file.startsWith(name));

@@ -18,7 +18,9 @@ export function verdictLabel({ state, canFailOver }: Verdict): Label {
   if (state === 'ok') return { tone: 'good', text: 'The pair is serving, and can fail over.' };
   return {
     tone: 'warning',
-    text: canFailOver ? 'The pair is serving and can fail over, but needs attention.' : 'The pair is serving, but cannot fail over.',
+    text: canFailOver
+      ? 'The pair is serving and can fail over, but needs attention.'
+      : 'The pair is serving, but cannot fail over.',
   };
 }
 

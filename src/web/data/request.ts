@@ -2,7 +2,9 @@
 import { useEffect, useState } from 'preact/hooks';
 import { type Refusal, tokenHeader } from '../../protocol/web-api.ts';
 
-export type Reply<Value> = { readonly ok: true; readonly value: Value } | { readonly ok: false; readonly refusal: Refusal };
+export type Reply<Value> =
+  | { readonly ok: true; readonly value: Value }
+  | { readonly ok: false; readonly refusal: Refusal };
 
 export interface Change {
   readonly method: 'POST' | 'DELETE';
@@ -43,7 +45,6 @@ export async function request<Value>(path: string, change?: Change): Promise<Rep
 export function useReply<Value>(path: string, revision = ''): Reply<Value> | undefined {
   const [last, setLast] = useState<{ path: string; revision: string; reply: Reply<Value> }>();
   const isDue = last?.path !== path || last.revision !== revision;
-  // biome-ignore lint/correctness/useExhaustiveDependencies: a newer revision waits for the open request
   useEffect(() => {
     if (!isDue) return;
     let isWanted = true;
@@ -55,4 +56,5 @@ export function useReply<Value>(path: string, revision = ''): Reply<Value> | und
   return last?.path === path ? last.reply : undefined;
 }
 
-export const withQuery = (path: string, query: Record<string, string>): string => `${path}?${new URLSearchParams(query)}`;
+export const withQuery = (path: string, query: Record<string, string>): string =>
+  `${path}?${new URLSearchParams(query)}`;

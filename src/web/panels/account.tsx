@@ -15,7 +15,8 @@ interface Props {
 export function Account({ session: { user, noSignIn, noActions }, onChange }: Props): JSX.Element {
   const [dialog, setDialog] = useState<'sign-in' | 'read-only'>();
   const close = (): void => setDialog(undefined);
-  const signOut = (): Promise<void> => request('api/session', { method: 'DELETE', body: {}, token: user?.token }).then(onChange);
+  const signOut = (): Promise<void> =>
+    request('api/session', { method: 'DELETE', body: {}, token: user?.token }).then(onChange);
   const signedIn = (): void => {
     close();
     onChange();
@@ -49,7 +50,13 @@ export function Account({ session: { user, noSignIn, noActions }, onChange }: Pr
   );
 }
 
-function SignInDialog({ onClose, onSignedIn }: { readonly onClose: () => void; readonly onSignedIn: () => void }): JSX.Element {
+function SignInDialog({
+  onClose,
+  onSignedIn,
+}: {
+  readonly onClose: () => void;
+  readonly onSignedIn: () => void;
+}): JSX.Element {
   const [refusal, setRefusal] = useState<Refusal>();
   const signIn = async (form: HTMLFormElement): Promise<void> => {
     const reply = await request('api/session', { method: 'POST', body: Object.fromEntries(new FormData(form)) });

@@ -30,7 +30,9 @@ export function ActionDialog({ title, action, token, onClose }: Props): JSX.Elem
       <div aria-live="polite">
         {digest !== undefined && <p class="muted">This is a preview. Nothing has been changed yet.</p>}
         {result === 'running' && <State tone="busy" text="The command is running…" />}
-        {isOver && <State tone={result.ok ? 'good' : 'bad'} text={result.ok ? 'Done' : 'The command did not succeed'} />}
+        {isOver && (
+          <State tone={result.ok ? 'good' : 'bad'} text={result.ok ? 'Done' : 'The command did not succeed'} />
+        )}
         <ReplyView reply={isOver ? result : preview}>{(answer) => <CommandOutput answer={answer} />}</ReplyView>
       </div>
       <div class="tools end">

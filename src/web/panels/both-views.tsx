@@ -47,7 +47,10 @@ function OneView({ view: { status, problem, ageMs } }: { readonly view: NodeView
   if (problem !== undefined || status === undefined)
     return (
       <>
-        <State tone="unknown" text={status === undefined ? 'Unknown' : `Unknown. It last answered ${ageText(ageMs)} ago.`} />
+        <State
+          tone="unknown"
+          text={status === undefined ? 'Unknown' : `Unknown. It last answered ${ageText(ageMs)} ago.`}
+        />
         {problem && <RefusalText refusal={problem} />}
       </>
     );

@@ -12,7 +12,13 @@ import { axisStyle, colour, Plot } from '../parts/plot.tsx';
 
 const shownMs = 60_000;
 
-export function DemoPanel({ demo, nodes }: { readonly demo: DemoView; readonly nodes: readonly string[] }): JSX.Element {
+export function DemoPanel({
+  demo,
+  nodes,
+}: {
+  readonly demo: DemoView;
+  readonly nodes: readonly string[];
+}): JSX.Element {
   const { session, isStale } = useContext(PageContext);
   const [refusal, setRefusal] = useState<Refusal>();
   const press = async (button: string): Promise<void> => {
@@ -44,7 +50,9 @@ export function DemoPanel({ demo, nodes }: { readonly demo: DemoView; readonly n
         <div>
           <p>
             <strong>{summary}</strong>{' '}
-            {demo.lastOutageMs !== undefined && <span class="muted">The last outage took {durationText(demo.lastOutageMs)}.</span>}
+            {demo.lastOutageMs !== undefined && (
+              <span class="muted">The last outage took {durationText(demo.lastOutageMs)}.</span>
+            )}
           </p>
           <AnswerPlot answers={demo.answers} nodes={nodes} />
         </div>
@@ -54,7 +62,10 @@ export function DemoPanel({ demo, nodes }: { readonly demo: DemoView; readonly n
 }
 
 /** Draws one lane for each node, and one for the questions that got no answer. */
-function AnswerPlot({ answers, nodes }: Pick<DemoView, 'answers'> & { readonly nodes: readonly string[] }): JSX.Element {
+function AnswerPlot({
+  answers,
+  nodes,
+}: Pick<DemoView, 'answers'> & { readonly nodes: readonly string[] }): JSX.Element {
   const lanes = [undefined, ...nodes.toReversed()];
   const endMs = answers.at(-1)?.atMs ?? 0;
   const data: uPlot.AlignedData = [
@@ -65,7 +76,11 @@ function AnswerPlot({ answers, nodes }: Pick<DemoView, 'answers'> & { readonly n
     cursor: { show: false },
     scales: { x: { time: false, range: [-shownMs / 1000, 0] }, y: { range: [-0.5, lanes.length - 0.5] } },
     axes: [
-      { ...axisStyle(), size: 26, values: (_plot, seconds) => seconds.map((value) => (value === 0 ? 'now' : `${value} s`)) },
+      {
+        ...axisStyle(),
+        size: 26,
+        values: (_plot, seconds) => seconds.map((value) => (value === 0 ? 'now' : `${value} s`)),
+      },
       { ...axisStyle(), size: 76, splits: [...lanes.keys()], values: lanes.map((lane) => lane ?? 'no answer') },
     ],
     series: [
@@ -76,5 +91,13 @@ function AnswerPlot({ answers, nodes }: Pick<DemoView, 'answers'> & { readonly n
       }),
     ],
   });
-  return <Plot label="The answers to the client in the last minute" height={120} data={data} options={options} optionsKey={nodes.join()} />;
+  return (
+    <Plot
+      label="The answers to the client in the last minute"
+      height={120}
+      data={data}
+      options={options}
+      optionsKey={nodes.join()}
+    />
+  );
 }

@@ -17,7 +17,13 @@ const filterFrom = 12;
 
 const rowKey = ({ key, id }: ClusterResource): string => `${key} ${id}`;
 
-export function ResourcesPanel({ status, model }: { readonly status: StatusReport; readonly model: ClusterModel }): JSX.Element {
+export function ResourcesPanel({
+  status,
+  model,
+}: {
+  readonly status: StatusReport;
+  readonly model: ClusterModel;
+}): JSX.Element {
   const [filter, setFilter] = useState('');
   const [openKey, setOpenKey] = useState<string>();
   const nodes = sortedNodes(model);
@@ -64,7 +70,12 @@ export function ResourcesPanel({ status, model }: { readonly status: StatusRepor
               const isOpen = key === openKey;
               return (
                 <Fragment key={key}>
-                  <Row resource={resource} nodes={nodes} isOpen={isOpen} toggle={() => setOpenKey(isOpen ? undefined : key)} />
+                  <Row
+                    resource={resource}
+                    nodes={nodes}
+                    isOpen={isOpen}
+                    toggle={() => setOpenKey(isOpen ? undefined : key)}
+                  />
                   {isOpen && (
                     <tr class="why">
                       <td colSpan={nodes.length + 1}>
@@ -78,7 +89,9 @@ export function ResourcesPanel({ status, model }: { readonly status: StatusRepor
           </tbody>
         </table>
       </div>
-      {shown.length === 0 && <p class="muted">{filter === '' ? 'No resources are configured.' : 'No resource matches.'}</p>}
+      {shown.length === 0 && (
+        <p class="muted">{filter === '' ? 'No resources are configured.' : 'No resource matches.'}</p>
+      )}
     </Panel>
   );
 }
@@ -93,7 +106,12 @@ interface ResourceProps {
   readonly nodes: readonly ClusterNode[];
 }
 
-function Row({ resource, nodes, isOpen, toggle }: ResourceProps & { readonly isOpen: boolean; toggle(): void }): JSX.Element {
+function Row({
+  resource,
+  nodes,
+  isOpen,
+  toggle,
+}: ResourceProps & { readonly isOpen: boolean; toggle(): void }): JSX.Element {
   const { id, agent, address, group, clone, managed, shouldRun } = resource;
   const parent = group ?? clone;
   const facts = [agent.split(':').at(-1), address, parent === undefined || parent === id ? undefined : `in ${parent}`];
@@ -124,7 +142,11 @@ function Failures({ on }: { readonly on: ResourceOnNode | undefined }): JSX.Elem
   if (on === undefined || on.failCount === 0) return null;
   if (on.failCount >= infiniteCount) return <span class="failures">needs a cleanup</span>;
   const hasLimit = on.failureThreshold !== undefined && on.failureThreshold < infiniteCount;
-  return <span class="failures">{hasLimit ? `${on.failCount} of ${on.failureThreshold} failures` : countText(on.failCount, 'failure')}</span>;
+  return (
+    <span class="failures">
+      {hasLimit ? `${on.failCount} of ${on.failureThreshold} failures` : countText(on.failCount, 'failure')}
+    </span>
+  );
 }
 
 function Why({ resource, nodes, status }: ResourceProps & { readonly status: StatusReport }): JSX.Element {
@@ -156,7 +178,10 @@ function Why({ resource, nodes, status }: ResourceProps & { readonly status: Sta
             {survival.answer === 'yes' ? (
               <State tone="good" text={`Survives the loss of ${node}`} />
             ) : (
-              <State tone={survival.answer === 'no' ? 'bad' : 'unknown'} text={`If ${node} is lost: ${survival.reason}`} />
+              <State
+                tone={survival.answer === 'no' ? 'bad' : 'unknown'}
+                text={`If ${node} is lost: ${survival.reason}`}
+              />
             )}
           </li>
         ))}
@@ -165,14 +190,23 @@ function Why({ resource, nodes, status }: ResourceProps & { readonly status: Sta
         {nodes
           .filter(({ name }) => !servingOn.includes(name))
           .map(({ name }) => (
-            <ActionButton key={name} label={`Move to ${name}`} title={`Move ${id} to ${name}`} action={{ kind: 'move', resource: key, node: name }} />
+            <ActionButton
+              key={name}
+              label={`Move to ${name}`}
+              title={`Move ${id} to ${name}`}
+              action={{ kind: 'move', resource: key, node: name }}
+            />
           ))}
         <ActionButton
           label={managed ? 'Maintenance' : 'End maintenance'}
           title={managed ? `Put ${id} in maintenance` : `End the maintenance of ${id}`}
           action={{ kind: 'maintenance', resource: key, isOn: managed }}
         />
-        <ActionButton label="Clean up" title={`Clear the failures of ${id}`} action={{ kind: 'cleanup', resource: key }} />
+        <ActionButton
+          label="Clean up"
+          title={`Clear the failures of ${id}`}
+          action={{ kind: 'cleanup', resource: key }}
+        />
       </div>
     </>
   );

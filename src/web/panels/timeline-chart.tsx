@@ -26,7 +26,15 @@ export function TimelineChart({ events, fromMs, toMs, select }: Props): JSX.Elem
     padding: [8, 24, 0, 24],
     cursor: { y: false, points: { show: false }, drag: { setScale: false } },
     scales: { y: { range: (_plot, _least, most) => [0, Math.max(1, most) * 1.1] } },
-    axes: [{ ...axisStyle(), size: 26, space: 80, values: (_plot, times, _axis, _space, stepMs) => times.map((atMs) => tickText(atMs, stepMs)) }, { show: false }],
+    axes: [
+      {
+        ...axisStyle(),
+        size: 26,
+        space: 80,
+        values: (_plot, times, _axis, _space, stepMs) => times.map((atMs) => tickText(atMs, stepMs)),
+      },
+      { show: false },
+    ],
     series: [
       {},
       { fill: colour('bar'), width: 0, paths: uPlot.paths.bars!({ size: [0.7, 14] }), points: { show: false } },
@@ -43,7 +51,14 @@ export function TimelineChart({ events, fromMs, toMs, select }: Props): JSX.Elem
       ],
     },
   });
-  return <Plot label={`${countText(events.length, 'event')} and ${countText(failovers, 'failover')} in this period`} height={96} data={data} options={options} />;
+  return (
+    <Plot
+      label={`${countText(events.length, 'event')} and ${countText(failovers, 'failover')} in this period`}
+      height={96}
+      data={data}
+      options={options}
+    />
+  );
 }
 
 function columnsOf(events: readonly HistoryEvent[], { fromMs, toMs }: Period): uPlot.AlignedData {

@@ -50,7 +50,9 @@ export function TimelinePanel({ nowMs }: { readonly nowMs: number }): JSX.Elemen
   return (
     <Panel id="timeline" title="Timeline" tools={tools}>
       <Asked<Timeline> path="api/timeline">
-        {(timeline) => <Events timeline={timeline} kind={kind} {...period} endsNow={typeof range === 'number'} select={setRange} />}
+        {(timeline) => (
+          <Events timeline={timeline} kind={kind} {...period} endsNow={typeof range === 'number'} select={setRange} />
+        )}
       </Asked>
       {session?.noDetails && <RefusalText refusal={session.noDetails} />}
     </Panel>
@@ -68,7 +70,10 @@ interface EventsProps extends Period {
 function Events({ timeline, kind, fromMs, toMs, endsNow, select }: EventsProps): JSX.Element {
   const [rows, setRows] = useState(rowsPerPage);
   const events = useMemo(
-    () => timeline.events.filter((event) => event.atMs >= fromMs && (endsNow || event.atMs <= toMs) && kinds[kind](event)).reverse(),
+    () =>
+      timeline.events
+        .filter((event) => event.atMs >= fromMs && (endsNow || event.atMs <= toMs) && kinds[kind](event))
+        .reverse(),
     [timeline, kind, fromMs, toMs, endsNow],
   );
   return (
@@ -87,7 +92,9 @@ function Events({ timeline, kind, fromMs, toMs, endsNow, select }: EventsProps):
         </button>
       )}
       {timeline.omitted > 0 && (
-        <p class="muted">The page leaves out {countText(timeline.omitted, 'older event')}. “pairbeat timeline --since 30d” lists all.</p>
+        <p class="muted">
+          The page leaves out {countText(timeline.omitted, 'older event')}. “pairbeat timeline --since 30d” lists all.
+        </p>
       )}
     </>
   );
@@ -95,7 +102,11 @@ function Events({ timeline, kind, fromMs, toMs, endsNow, select }: EventsProps):
 
 const levelTones: Readonly<Record<string, Tone>> = { warning: 'warning', error: 'bad', critical: 'bad' };
 
-function EventRow({ event: { atMs, node, level, text, folded, failover } }: { readonly event: HistoryEvent }): JSX.Element {
+function EventRow({
+  event: { atMs, node, level, text, folded, failover },
+}: {
+  readonly event: HistoryEvent;
+}): JSX.Element {
   return (
     <li class={failover === undefined ? '' : 'failover'}>
       <span role="img" aria-label={failover === undefined ? level : 'failover'}>
@@ -105,7 +116,12 @@ function EventRow({ event: { atMs, node, level, text, folded, failover } }: { re
       <span class="muted">{node}</span>
       {failover === undefined ? (
         <span class="event-text">
-          {text} {folded && <span class="muted">({folded.count} times since {timeText(folded.sinceMs)})</span>}
+          {text}{' '}
+          {folded && (
+            <span class="muted">
+              ({folded.count} times since {timeText(folded.sinceMs)})
+            </span>
+          )}
         </span>
       ) : (
         <details class="event-text">

@@ -20,7 +20,11 @@ interface Props {
 
 const addressesShown = 6;
 
-export function TopologyPanel({ status, model, links }: Props & { readonly links: readonly LinkQuality[] }): JSX.Element {
+export function TopologyPanel({
+  status,
+  model,
+  links,
+}: Props & { readonly links: readonly LinkQuality[] }): JSX.Element {
   const [first, second] = sortedNodes(model);
   const peerLinks = status.nodes.find(({ self }) => !self)?.links ?? [];
   return (
@@ -50,7 +54,9 @@ export function TopologyPanel({ status, model, links }: Props & { readonly links
 
 function pingLabel(name: string, state: string): Label {
   if (state === 'ping') return { tone: 'good', text: `${name} answers pings` };
-  return state === 'dead' ? { tone: 'bad', text: `${name} does not answer` } : { tone: 'unknown', text: `${name} has not answered yet` };
+  return state === 'dead'
+    ? { tone: 'bad', text: `${name} does not answer` }
+    : { tone: 'unknown', text: `${name} has not answered yet` };
 }
 
 function NodeCard({ node, status, model }: Props & { readonly node: ClusterNode }): JSX.Element {
@@ -80,11 +86,19 @@ function NodeCard({ node, status, model }: Props & { readonly node: ClusterNode 
       </ul>
       <div class="tools">
         {!standby && (
-          <ActionButton label="Standby" title={`Put ${name} in standby`} action={{ kind: 'standby', node: name, isOn: true }} />
+          <ActionButton
+            label="Standby"
+            title={`Put ${name} in standby`}
+            action={{ kind: 'standby', node: name, isOn: true }}
+          />
         )}
         {/* Haresources mode has no lasting standby, so a node can take its groups back at any time. */}
         {(standby || status.resourceManager === 'haresources') && (
-          <ActionButton label="Online" title={`Bring ${name} online`} action={{ kind: 'standby', node: name, isOn: false }} />
+          <ActionButton
+            label="Online"
+            title={`Bring ${name} online`}
+            action={{ kind: 'standby', node: name, isOn: false }}
+          />
         )}
       </div>
     </article>

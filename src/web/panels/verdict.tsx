@@ -30,8 +30,8 @@ export function VerdictPanel({ live }: { readonly live: LiveView }): JSX.Element
         </div>
         {live.isStale && (
           <p class="reason">
-            The page shows the last state that it has received, and keeps trying. Open the page of the other node, or run
-            “pairbeat status”.
+            The page shows the last state that it has received, and keeps trying. Open the page of the other node, or
+            run “pairbeat status”.
           </p>
         )}
         {!live.isStale && problem && <Reason text={problem.text} advice={problem.advice} />}
@@ -112,5 +112,8 @@ function Facts({ status, nowMs }: { readonly status: StatusReport; readonly nowM
 
 function drillLabel({ outcome, atMs, outageMs }: NonNullable<StatusReport['lastDrill']>, nowMs: number): Label {
   const outage = outageMs === undefined ? '' : `, outage ${durationText(outageMs)}`;
-  return { tone: outcome === 'passed' ? 'good' : 'bad', text: `Drill ${outcome} ${ageText(nowMs - atMs)} ago${outage}` };
+  return {
+    tone: outcome === 'passed' ? 'good' : 'bad',
+    text: `Drill ${outcome} ${ageText(nowMs - atMs)} ago${outage}`,
+  };
 }

@@ -21,7 +21,12 @@ export function VersionsPanel({ canUndo }: { readonly canUndo: boolean }): JSX.E
               <ol class="versions scroll">
                 {versions.map(({ version, atMs, who, tool }) => (
                   <li key={version}>
-                    <button type="button" class="disclosure" aria-expanded={open === version} onClick={() => setOpen(open === version ? undefined : version)}>
+                    <button
+                      type="button"
+                      class="disclosure"
+                      aria-expanded={open === version}
+                      onClick={() => setOpen(open === version ? undefined : version)}
+                    >
                       {version}
                     </button>
                     <span class="muted">{[atMs && timeText(atMs), who, tool].filter(Boolean).join(' · ')}</span>

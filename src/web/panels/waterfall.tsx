@@ -30,7 +30,9 @@ export function Waterfall({ failover }: { readonly failover: NonNullable<History
           </div>
         ))}
       </dl>
-      <p class="muted">{[`${durationText(totalMs)} in all`, protection, groups.join(', ')].filter((part) => part !== '').join(' · ')}</p>
+      <p class="muted">
+        {[`${durationText(totalMs)} in all`, protection, groups.join(', ')].filter((part) => part !== '').join(' · ')}
+      </p>
     </div>
   );
 }

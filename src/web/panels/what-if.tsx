@@ -19,7 +19,13 @@ const question = (label: string, event: WhatIfEvent, subject = ''): Question => 
   path: withQuery('api/what-if', { event, subject }),
 });
 
-export function WhatIfPanel({ status, model }: { readonly status: StatusReport; readonly model: ClusterModel }): JSX.Element {
+export function WhatIfPanel({
+  status,
+  model,
+}: {
+  readonly status: StatusReport;
+  readonly model: ClusterModel;
+}): JSX.Element {
   const [asked, setAsked] = useState('');
   const links = status.nodes.find(({ self }) => !self)?.links ?? [];
   const questions = [
@@ -40,7 +46,11 @@ export function WhatIfPanel({ status, model }: { readonly status: StatusReport; 
               {label}
             </button>
           ))}
-          <select aria-label="A resource fails" value={failures.some(({ path }) => path === asked) ? asked : ''} onChange={(event) => setAsked(event.currentTarget.value)}>
+          <select
+            aria-label="A resource fails"
+            value={failures.some(({ path }) => path === asked) ? asked : ''}
+            onChange={(event) => setAsked(event.currentTarget.value)}
+          >
             <option value="">A resource fails…</option>
             {failures.map(({ label, path }) => (
               <option key={path} value={path}>

@@ -18,22 +18,25 @@ interface ReplyProps<Value> {
   readonly children: (value: Value) => ComponentChildren;
 }
 
-export function ReplyView<Value>({ reply, children }: ReplyProps<Value>): JSX.Element {
+export function ReplyView<Value>({ reply, children }: ReplyProps<Value>): ComponentChildren {
   if (reply === undefined) return <p class="muted">Asking the cluster…</p>;
-  return reply.ok ? <>{children(reply.value)}</> : <RefusalText refusal={reply.refusal} />;
+  return reply.ok ? children(reply.value) : <RefusalText refusal={reply.refusal} />;
 }
 
 /** Asks the server, and asks again when the cluster has changed. */
-export function Asked<Value>({ path, children }: { readonly path: string } & Omit<ReplyProps<Value>, 'reply'>): JSX.Element {
+export function Asked<Value>({
+  path,
+  children,
+}: { readonly path: string } & Omit<ReplyProps<Value>, 'reply'>): JSX.Element {
   const reply = useReply<Value>(path, useContext(PageContext).revision);
   return <ReplyView reply={reply}>{children}</ReplyView>;
 }
 
 /** Shows its content only to a visitor who may read details, and the reason to all others. */
-export function Details({ children }: { readonly children: ComponentChildren }): JSX.Element | null {
+export function Details({ children }: { readonly children: ComponentChildren }): ComponentChildren {
   const { session } = useContext(PageContext);
   if (session === undefined) return null;
-  return session.noDetails === undefined ? <>{children}</> : <RefusalText refusal={session.noDetails} />;
+  return session.noDetails === undefined ? children : <RefusalText refusal={session.noDetails} />;
 }
 
 export function CommandLine({ command }: { readonly command: string }): JSX.Element | null {

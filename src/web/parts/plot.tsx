@@ -4,7 +4,8 @@ import { useEffect, useLayoutEffect, useRef, useState } from 'preact/hooks';
 import uPlot from 'uplot';
 
 /** Returns the value of a colour variable of page.css, which a canvas cannot use by its name. */
-export const colour = (name: string): string => getComputedStyle(document.documentElement).getPropertyValue(`--${name}`);
+export const colour = (name: string): string =>
+  getComputedStyle(document.documentElement).getPropertyValue(`--${name}`);
 
 export const axisStyle = (): uPlot.Axis => ({
   stroke: colour('muted'),
@@ -28,10 +29,13 @@ export function Plot({ label, height, data, options, optionsKey }: Props): JSX.E
   const element = useRef<HTMLDivElement>(null);
   const plot = useRef<uPlot | undefined>(undefined);
   const isDark = useDarkTheme();
-  // biome-ignore lint/correctness/useExhaustiveDependencies: new data must not rebuild the chart
   useLayoutEffect(() => {
     const parent = element.current!;
-    const chart = new uPlot({ ms: 1, legend: { show: false }, ...options(), width: parent.clientWidth, height }, data, parent);
+    const chart = new uPlot(
+      { ms: 1, legend: { show: false }, ...options(), width: parent.clientWidth, height },
+      data,
+      parent,
+    );
     const observer = new ResizeObserver(() => chart.setSize({ width: parent.clientWidth, height }));
     observer.observe(parent);
     plot.current = chart;
