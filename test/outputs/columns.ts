@@ -4,7 +4,7 @@
  */
 import type { Finding } from '../../src/cli/crm/doctor/checked-configuration.ts';
 import { steadyMs } from '../../src/daemon/alerts/verdict-watcher.ts';
-import { statusFor } from '../../src/daemon/control/public-view.ts';
+import { statusFor } from '../../src/protocol/public-view.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
 import { gangliaMetrics } from '../../src/serve/ganglia.ts';
 import { metricFamilies } from '../../src/serve/metrics.ts';

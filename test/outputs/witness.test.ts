@@ -2,7 +2,7 @@
 import '../differential/virtual/mocks.ts';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { statusFor } from '../../src/daemon/control/public-view.ts';
+import { statusFor } from '../../src/protocol/public-view.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
 import type { NodeName } from '../differential/story.ts';
 import { crm, pacemakerCommand, pairbeat } from '../differential/virtual/commands.ts';

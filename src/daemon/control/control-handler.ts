@@ -31,7 +31,7 @@ import type { ChangeKeysOptions } from '../reload/change-keys.ts';
 import type { ReloadOptions } from '../reload/reload.ts';
 import type { Administration } from './cluster-administration.ts';
 import type { Caller, RequestHandler } from './control-server.ts';
-import { configurationFor, statusFor, timelineFor } from './public-view.ts';
+import { configurationFor, statusFor, timelineFor } from '../../protocol/public-view.ts';
 
 export interface ControlHandlerOptions {
   readonly driver: Driver;

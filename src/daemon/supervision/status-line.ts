@@ -5,7 +5,7 @@
 import { healthOf } from '../../protocol/health.ts';
 import { modelOf } from '../../protocol/model-of-status.ts';
 import type { StatusReport } from '../../protocol/status.ts';
-import { statusFor } from '../control/public-view.ts';
+import { statusFor } from '../../protocol/public-view.ts';
 
 const lengthMax = 500;
 

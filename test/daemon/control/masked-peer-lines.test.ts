@@ -3,7 +3,7 @@ import { expect, it, vi } from 'vitest';
 import { checkPeer } from '../../../src/cli/pairbeat/configuration/check-peer.ts';
 import { ask } from '../../../src/client/connection.ts';
 import { success } from '../../../src/core/base/result.ts';
-import { configurationFor } from '../../../src/daemon/control/public-view.ts';
+import { configurationFor } from '../../../src/protocol/public-view.ts';
 
 vi.mock('../../../src/client/connection.ts');
 vi.mock('../../../src/cli/common/report.ts', () => ({ succeed: (...args: unknown[]) => args.at(-1) }));

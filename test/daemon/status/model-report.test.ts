@@ -3,7 +3,7 @@ import '../../differential/virtual/mocks.ts';
 import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, vi } from 'vitest';
-import { statusFor } from '../../../src/daemon/control/public-view.ts';
+import { statusFor } from '../../../src/protocol/public-view.ts';
 import { OutlookCache } from '../../../src/daemon/crm/outlook-cache.ts';
 import { PlanService } from '../../../src/planner/plan-service.ts';
 import type { ClusterModel } from '../../../src/protocol/cluster-model.ts';

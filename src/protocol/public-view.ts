@@ -5,9 +5,9 @@
  *
  * Secrets are masked for every reader, root included, because answers end up in metrics, tickets and reports.
  */
-import { maskData } from '../../core/base/secret.ts';
-import type { ConfigurationReport, TimelineReport } from '../../protocol/schemas.ts';
-import type { StatusReport } from '../../protocol/status.ts';
+import { maskData } from '../core/base/secret.ts';
+import type { ConfigurationReport, TimelineReport } from './schemas.ts';
+import type { StatusReport } from './status.ts';
 
 interface Reader {
   readonly isOperator: boolean;

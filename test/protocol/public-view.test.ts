@@ -1,8 +1,8 @@
 /** Tests which parts of the status a user who is not an operator can read. */
 import { expect, test } from 'vitest';
-import { configurationFor, statusFor } from '../../../src/daemon/control/public-view.ts';
-import type { StatusReport } from '../../../src/protocol/status.ts';
-import { healthy } from '../../cli/fixtures.ts';
+import { configurationFor, statusFor } from '../../src/protocol/public-view.ts';
+import type { StatusReport } from '../../src/protocol/status.ts';
+import { healthy } from '../cli/fixtures.ts';
 
 const secret = 'Sekret4711';
 const status: StatusReport = {
