@@ -47,6 +47,7 @@ import { shellMessages } from './shell.ts';
 import { simulateMessages } from './simulate.ts';
 import { storageMessages } from './storage.ts';
 import type { MessageTemplate } from './template.ts';
+import { webServerMessages } from './web-server.ts';
 import { witnessMessages } from './witness.ts';
 import { witnessClientMessages } from './witness-client.ts';
 import { witnessSetupMessages } from './witness-setup.ts';
@@ -81,6 +82,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Address lifetimes': leaseEnforcementMessages,
   'Respawn programs, watchdog and log': respawnMessages,
   Monitoring: monitoringMessages,
+  'The web server and its accounts': webServerMessages,
   Alerts: alertMessages,
   Maintenance: maintenanceMessages,
   'Files and clock': storageMessages,

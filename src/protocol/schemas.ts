@@ -58,10 +58,10 @@ export const argumentSchemas = {
     properties: { sinceMs: { type: 'integer', minimum: 0 }, count: { type: 'integer', minimum: 1, maximum: 200 } },
     additionalProperties: false,
   },
-  // Streams the status whenever it changes.
-  watch: nothing,
   // The links are probed only while this is asked every few seconds.
   linkQuality: nothing,
+  // Streams the status twice a second. With `prompt` it comes as often as its cost allows, with `historyRevision`.
+  watch: { type: 'object', properties: { prompt: { type: 'boolean' } }, additionalProperties: false },
   // Probes every link for the given time.
   linkTest: {
     type: 'object',
@@ -221,8 +221,9 @@ export interface VerbResults {
   readonly timeline: TimelineReport;
   /** The events are oldest first. `nextMs` is present if there are more, and is the `sinceMs` of the next page. */
   readonly history: { readonly events: readonly HistoryEvent[]; readonly nextMs?: number };
-  readonly watch: StatusReport;
   readonly linkQuality: readonly LinkQuality[];
+  /** `historyRevision` changes with each event of the history. */
+  readonly watch: StatusReport & { readonly historyRevision?: string };
   readonly linkTest: LinkTestReport;
   readonly clientStatus: { readonly state: 'online' | 'offline' };
   readonly standby: CommandReport;

@@ -1,16 +1,21 @@
 /**
- * The HTTP server of `pairbeat serve`, for the pages in pages.ts.
+ * The HTTP server of `pairbeat serve`, for the pages in pages.ts and for the web page (the folder `web`).
  * It is a separate, unprivileged process that reads the daemon's public status socket like any other
  * tool, so HTTP clients cannot delay a keepalive. The status is cached briefly, which limits the load on the daemon.
  */
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
+import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
+import { statSync } from 'node:fs';
+import { statusFor } from '../protocol/public-view.ts';
+import { streamsMax } from './web/event-streams.ts';
+import { checkSignIn, loadTls, type Tls, type WebOptions } from './web/options.ts';
+import { isWebPath, WebServer } from './web/web-server.ts';
 import { ask } from '../client/connection.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { StatusReport } from '../protocol/status.ts';
 import { jsonResponse, type PageResponse, pages } from './pages.ts';
 
-export interface ServeOptions {
-  readonly runDir: string;
+export interface ServeOptions extends WebOptions {
   readonly address: string;
   readonly port: number;
 }
@@ -24,24 +29,49 @@ export interface RunningServer {
 /** Requests within this time share one status. */
 const cacheMs = 200;
 const statusTimeoutMs = 3000;
-const connectionsMax = 64;
+/** The web page's streams and its waiting requests cannot use up the connections. */
+const connectionsMax = streamsMax + 128;
 const requestTimeoutMs = 5000;
 
-/** Problem codes: serve-address-unusable. */
-export async function serve({ runDir, address, port }: ServeOptions): Promise<Result<RunningServer>> {
-  const read = sharedStatus(runDir);
-  const server = createServer({ maxHeaderSize: 8192, requestTimeout: requestTimeoutMs }, (request, response) => {
+/** Problem codes: serve-address-unusable, web-tls-unusable, web-option-needs-tls, web-option-needs-accounts. */
+export async function serve(options: ServeOptions): Promise<Result<RunningServer>> {
+  const tls = loadTls(options.tls);
+  if (!tls.ok) return tls;
+  const server = createLimitedServer(tls.value);
+  const listening = await listen(server, options.address, options.port);
+  if (!listening.ok) return listening;
+  // Only now is it known whether a name in `address` stands for loopback.
+  const { address } = listening.value;
+  const checked = checkSignIn(options, address);
+  if (!checked.ok) return closeAll(server).then(() => checked);
+  const web = new WebServer({ ...options, hosts: [options.address, ...(options.hosts ?? [])] }, address, tls.value);
+  const read = sharedStatus(options.runDir);
+  const handle = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
+    const url = new URL(request.url ?? '/', 'http://node');
+    if (isWebPath(url.pathname)) return web.respond(request, response, url);
     // Request bodies are discarded.
     request.resume();
-    void respond(request, read)
-      .then((page) => send(response, page))
-      .catch(() => response.destroy());
-  });
+    send(response, await respond(request, url, read));
+  };
+  server.on('request', (request, response) => void handle(request, response).catch(() => response.destroy()));
+  const close = (): Promise<void> => {
+    web.close();
+    return closeAll(server);
+  };
+  return success({ ...listening.value, close });
+}
+
+function createLimitedServer(tls: Tls | undefined): Server | TlsServer {
+  const limits = { maxHeaderSize: 8192, requestTimeout: requestTimeoutMs, connectionsCheckingInterval: 1000 };
+  const encryption = { minVersion: 'TLSv1.2', handshakeTimeout: requestTimeoutMs } as const;
+  const server =
+    tls === undefined
+      ? createServer(limits)
+      : createTlsServer({ ...limits, ...encryption, cert: tls.cert, key: tls.key });
   server.maxConnections = connectionsMax;
   server.headersTimeout = requestTimeoutMs;
   server.timeout = 2 * requestTimeoutMs;
-  const listening = await listen(server, address, port);
-  return listening.ok ? success({ ...listening.value, close: () => closeAll(server) }) : listening;
+  return server;
 }
 
 interface StatusSample {
@@ -56,7 +86,10 @@ function sharedStatus(runDir: string): () => Promise<StatusSample> {
   const read = async (): Promise<StatusSample> => {
     const began = performance.now();
     const status = await ask(runDir, 'status', {}, { timeoutMs: statusTimeoutMs });
-    return { status, seconds: (performance.now() - began) / 1000 };
+    const seconds = (performance.now() - began) / 1000;
+    if (!status.ok || isAdministrator(runDir)) return { status, seconds };
+    // These pages need no sign-in, so the rights that the server has for the web page must not add details to them.
+    return { status: success(statusFor({ isOperator: false }, status.value)), seconds };
   };
   return () => {
     const nowMs = performance.now();
@@ -65,8 +98,13 @@ function sharedStatus(runDir: string): () => Promise<StatusSample> {
   };
 }
 
-async function respond(request: IncomingMessage, read: () => Promise<StatusSample>): Promise<PageResponse> {
-  const url = new URL(request.url ?? '/', 'http://node');
+/** Whether this process runs as root or as the daemon's own user. */
+function isAdministrator(runDir: string): boolean {
+  const uid = process.geteuid?.();
+  return uid === 0 || uid === statSync(runDir, { throwIfNoEntry: false })?.uid;
+}
+
+async function respond(request: IncomingMessage, url: URL, read: () => Promise<StatusSample>): Promise<PageResponse> {
   // OPTIONS is answered like GET, because HAProxy's health checks use it by default.
   if (request.method !== 'GET' && request.method !== 'HEAD' && request.method !== 'OPTIONS')
     return jsonResponse(405, { error: 'only GET, HEAD and OPTIONS are supported' });

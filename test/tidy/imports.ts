@@ -43,9 +43,9 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'src/client': ['src/protocol', 'src/messages', 'src/core'],
   'src/cli': ['src/admin', 'src/client', 'src/protocol', 'src/messages', 'src/core'],
   'src/admin': ['src/client', 'src/protocol', 'src/messages', 'src/core'],
-  'src/serve': ['src/client', 'src/protocol', 'src/messages', 'src/core'],
   // The page runs in a browser.
   'src/web': ['src/protocol', 'src/core'],
+  'src/serve': ['src/io', 'src/client', 'src/protocol', 'src/messages', 'src/core'],
   'src/bin': [
     'src/agent-host',
     'src/daemon',

@@ -16,6 +16,7 @@ import { type Directories, directoriesFrom } from '../../protocol/directories.ts
 import type { FenceProbeReport } from '../../protocol/fence-probe.ts';
 import type { LinkTestReport } from '../../protocol/link-test.ts';
 import type { CibChoice, ProveAnswer, ProveQuestion } from '../../protocol/prove-report.ts';
+import type { WebSettings } from '../../protocol/serve-options.ts';
 import type { Invocation } from '../common/report.ts';
 import type { Terminal } from '../common/terminal.ts';
 import type { SeenDatagram } from './observe/observation.ts';
@@ -85,8 +86,8 @@ export interface PairbeatServices {
   }): Promise<Result<{ readonly bytes: Buffer; readonly files: readonly string[] }>>;
   /** For `unit`: returns the systemd unit with the paths of this installation. */
   unitFile(name: 'heartbeat' | 'pairbeat-serve'): Promise<string>;
-  /** For `serve`: metrics and health over HTTP. Problem codes: serve-address-unusable. */
-  serve(options: {
+  /** For `serve`: the web page, metrics and health over HTTP. Problem codes: serve-address-unusable, web-*. */
+  serve(options: WebSettings & {
     readonly runDir: string;
     readonly address: string;
     readonly port: number;

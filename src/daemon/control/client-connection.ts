@@ -174,7 +174,9 @@ async function answerRequest(
   write: (message: object) => void,
 ): Promise<void> {
   const { verb, args, id } = request;
-  if (verbs[verb].rights !== 'read') service.log.write('notice', auditLine(request, caller));
+  // A notice is an event of the history, which a reader of the history would then have to read again.
+  const level = verb === 'history' ? 'debug' : 'notice';
+  if (verbs[verb].rights !== 'read') service.log.write(level, auditLine(request, caller));
   try {
     const outcome = service.handle(...([verb, args, caller] as VerbCall));
     if (!(Symbol.asyncIterator in outcome)) return write(answerOf(id, await outcome, false));

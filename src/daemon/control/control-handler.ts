@@ -30,6 +30,7 @@ import type { EventHistory } from '../history/event-history.ts';
 import type { ChangeKeysOptions } from '../reload/change-keys.ts';
 import type { ReloadOptions } from '../reload/reload.ts';
 import type { Administration } from './cluster-administration.ts';
+import { watchPromptly } from './prompt-watch.ts';
 import type { Caller, RequestHandler } from './control-server.ts';
 import { configurationFor, statusFor, timelineFor } from '../../protocol/public-view.ts';
 
@@ -52,7 +53,7 @@ export interface ControlHandlerOptions {
   /** Returns the effective directives. It is called for each request, because a reload changes them. */
   readonly parameters: () => Readonly<Record<string, string>>;
   readonly timeline: (count: number) => TimelineReport;
-  readonly history?: Pick<EventHistory, 'latest' | 'page' | 'lostCommits'>;
+  readonly history?: Pick<EventHistory, 'latest' | 'page' | 'lostCommits'> & Partial<Pick<EventHistory, 'revision'>>;
   readonly nowMs: () => number;
   readonly self: string;
   readonly peer: string;
@@ -104,7 +105,7 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
         return (page ?? Promise.resolve({ events: [] })).then(success);
       }
       case 'watch':
-        return watch(options, caller);
+        return args.prompt === true ? watchPromptly(options, caller) : watch(options, caller);
       case 'clientStatus':
         return clientStatus(options, args);
       case 'linkQuality':

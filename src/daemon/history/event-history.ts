@@ -141,6 +141,11 @@ export class EventHistory {
     return [...this.#own.recent(), ...this.#copies.recent()].sort(byTime).slice(-count);
   }
 
+  /** Changes whenever an event of either node is stored. */
+  revision(): string {
+    return `${this.#own.lastId()}.${this.#copies.lastId()}`;
+  }
+
   page(sinceMs: number, count: number): Promise<HistoryPage> {
     return readHistoryPage(this.#options.directory, sinceMs, count);
   }

@@ -1,0 +1,16 @@
+/** The options that the command `pairbeat serve` passes to the server of the web page (src/serve/web). */
+
+export interface WebSettings {
+  /** The file of accounts. Unless it is required, it may be missing, or appear later. */
+  readonly users?: { readonly file: string; readonly isRequired: boolean };
+  readonly hasActions?: boolean;
+  readonly tls?: { readonly certificateFile: string; readonly keyFile: string };
+  /** The names that the `Host` header may have, beside addresses and the names of this machine and its certificate. */
+  readonly hosts?: readonly string[];
+  /** The address of the peer's page. */
+  readonly peer?: URL;
+  /** The environment of the commands that the page runs. The default is that of this process. */
+  readonly environment?: Readonly<Record<string, string | undefined>>;
+  /** Takes each line of the log of sign-ins and actions. */
+  readonly log?: (line: string) => void;
+}

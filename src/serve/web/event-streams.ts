@@ -1,0 +1,93 @@
+/**
+ * Sends the view to the open pages as server-sent events. Nothing is queued for a page that reads slowly: it gets the
+ * newest view when it has read the last one, and is dropped if it stays stuck.
+ */
+import type { ServerResponse } from 'node:http';
+import { failure } from '../../core/base/result.ts';
+import { statusFor } from '../../protocol/public-view.ts';
+import type { NodeView, PageView } from '../../protocol/web-api.ts';
+import { securityHeaders, sendResult } from './http.ts';
+import { LiveView, type LiveViewOptions } from './live-view.ts';
+
+/** The server allows this many connections on top of those for other requests. */
+export const streamsMax = 32;
+
+interface Stream {
+  readonly response: ServerResponse;
+  /** Asked for each view, because a session can end while its stream is open. */
+  readonly hasDetails: () => boolean;
+  /** Runs while the reader has not taken the last event. */
+  stuckTimer?: NodeJS.Timeout | undefined;
+  hasMissedView?: boolean;
+}
+
+export class EventStreams {
+  readonly #options: LiveViewOptions;
+  readonly #stuckMs: number;
+  readonly #streams = new Set<Stream>();
+  #live: LiveView | undefined;
+
+  constructor(options: LiveViewOptions, stuckMs = 10_000) {
+    this.#options = options;
+    this.#stuckMs = stuckMs;
+  }
+
+  open(response: ServerResponse, hasDetails: () => boolean): void {
+    if (this.#streams.size >= streamsMax) return sendResult(response, failure('web-busy'));
+    const stream: Stream = { response, hasDetails };
+    this.#streams.add(stream);
+    response.setTimeout(0);
+    // The last header keeps nginx, as a proxy, from collecting the events.
+    response.writeHead(200, { ...securityHeaders, 'content-type': 'text/event-stream', 'x-accel-buffering': 'no' });
+    response.write('retry: 1000\n\n');
+    response.on('drain', () => {
+      clearTimeout(stream.stuckTimer);
+      stream.stuckTimer = undefined;
+      if (stream.hasMissedView === true) this.#send(this.#live?.current, [stream]);
+    });
+    // A request that waits behind another on its connection gets no `close` of its response.
+    response.req.socket.once('close', () => this.#forget(stream));
+    this.#live ??= new LiveView(this.#options, (view) => this.#send(view, this.#streams));
+    this.#send(this.#live.current, [stream]);
+  }
+
+  close(): void {
+    for (const stream of this.#streams) this.#forget(stream);
+  }
+
+  #send(view: PageView | undefined, streams: Iterable<Stream>): void {
+    if (view === undefined) return;
+    // Each form of the event is encoded once, for all pages.
+    const events = new Map<boolean, Buffer>();
+    for (const stream of streams) {
+      stream.hasMissedView = stream.stuckTimer !== undefined;
+      if (stream.hasMissedView) continue;
+      const hasDetails = stream.hasDetails();
+      const event = events.get(hasDetails) ?? eventOf(hasDetails ? view : publicPageView(view));
+      events.set(hasDetails, event);
+      if (!stream.response.write(event)) stream.stuckTimer = setTimeout(() => this.#forget(stream), this.#stuckMs);
+    }
+  }
+
+  #forget(stream: Stream): void {
+    clearTimeout(stream.stuckTimer);
+    stream.response.destroy();
+    if (!this.#streams.delete(stream) || this.#streams.size > 0) return;
+    this.#live?.close();
+    this.#live = undefined;
+  }
+}
+
+const eventOf = (view: PageView): Buffer => Buffer.from(`event: view\ndata: ${JSON.stringify(view)}\n\n`);
+
+/** The revision differs too, so that a page notices the end of its session. The peer's view is public already. */
+const publicPageView = (view: PageView): PageView => ({
+  ...view,
+  own: publicNodeView(view.own),
+  ...(view.demo && view.peer && { peer: publicNodeView(view.peer) }),
+  revision: `${view.revision}-public`,
+});
+
+/** A server with the rights of `haclient` gets details from the daemon, which it must not pass to everybody. */
+export const publicNodeView = (view: NodeView): NodeView =>
+  view.status === undefined ? view : { ...view, status: statusFor({ isOperator: false }, view.status) };

@@ -1,0 +1,66 @@
+/** Reads `api/status` of the peer's server (`--peer`) once a second, within limits of time and size. */
+import { get as getHttp, type IncomingMessage } from 'node:http';
+import { get as getHttps } from 'node:https';
+import { setTimeout as pause } from 'node:timers/promises';
+import { failure, type Result, success } from '../../core/base/result.ts';
+import type { StatusReport } from '../../protocol/status.ts';
+import type { NodeView } from '../../protocol/web-api.ts';
+import type { FeedSource } from './node-feed.ts';
+import { parseNodeView } from './peer-schema.ts';
+
+const intervalMs = 1000;
+/** This is longer than the peer's server waits for a hung daemon, so that its reason arrives. */
+const timeoutMs = 2000;
+/** A daemon sends at most 1 MiB. */
+const answerBytesMax = 2 * 1024 * 1024;
+
+/** `ownStatus` tells which node the peer should be. */
+export function peerSource(page: URL, ownStatus: () => StatusReport | undefined): FeedSource {
+  const url = new URL('api/status', page.href.replace(/\/?$/, '/'));
+  return async (feed, signal) => {
+    while (!signal.aborted) {
+      const read = await readView(url, signal);
+      const view = read.ok ? checkNode(read.value, ownStatus(), url) : read;
+      if (view.ok) feed.set(view.value);
+      else if (!signal.aborted) feed.fail(view.problem);
+      await pause(intervalMs, undefined, { signal }).catch(() => undefined);
+    }
+  };
+}
+
+function checkNode(view: NodeView, own: StatusReport | undefined, url: URL): Result<NodeView> {
+  const node = view.status?.node;
+  const isPeer = node === undefined || (own?.nodes.some(({ name, self }) => !self && name === node) ?? true);
+  return isPeer ? success(view) : failure('web-peer-wrong', { url: url.href, node });
+}
+
+/** Redirects are not followed, so the server connects only to the address that it was given. */
+async function readView(url: URL, stopped: AbortSignal): Promise<Result<NodeView>> {
+  const unusable = (reason: string): Result<never> => failure('web-peer-unusable', { url: url.href, reason });
+  const limit = new AbortController();
+  const abort = (): void => limit.abort();
+  const timer = setTimeout(abort, timeoutMs);
+  stopped.addEventListener('abort', abort);
+  try {
+    const response = await new Promise<IncomingMessage>((resolve, reject) => {
+      (url.protocol === 'https:' ? getHttps : getHttp)(url, { signal: limit.signal }, resolve).on('error', reject);
+    });
+    const chunks: Buffer[] = [];
+    let bytes = 0;
+    for await (const chunk of response) {
+      bytes += (chunk as Buffer).length;
+      if (bytes > answerBytesMax) return unusable('it is too large');
+      chunks.push(chunk as Buffer);
+    }
+    if (response.statusCode === 421) return unusable(`that server needs --host ${url.hostname}`);
+    if (response.statusCode !== 200) return unusable(`its HTTP status is ${response.statusCode}`);
+    const view = parseNodeView(Buffer.concat(chunks).toString('utf8'));
+    return view.ok ? view : unusable(view.problem.kind === 'syntax' ? 'it is not JSON' : view.problem.reason);
+  } catch (error) {
+    const reason = limit.signal.aborted ? `no answer within ${timeoutMs} ms` : (error as Error).message;
+    return failure('web-peer-unreachable', { url: url.href, reason: reason || 'the connection has failed' });
+  } finally {
+    clearTimeout(timer);
+    stopped.removeEventListener('abort', abort);
+  }
+}
