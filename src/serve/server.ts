@@ -3,17 +3,18 @@
  * It is a separate, unprivileged process that reads the daemon's public status socket like any other
  * tool, so HTTP clients cannot delay a keepalive. The status is cached briefly, which limits the load on the daemon.
  */
+
+import { statSync } from 'node:fs';
 import { createServer, type IncomingMessage, type Server, type ServerResponse } from 'node:http';
 import { createServer as createTlsServer, type Server as TlsServer } from 'node:https';
-import { statSync } from 'node:fs';
-import { statusFor } from '../protocol/public-view.ts';
-import { streamsMax } from './web/event-streams.ts';
-import { checkSignIn, loadTls, type Tls, type WebOptions } from './web/options.ts';
-import { isWebPath, WebServer } from './web/web-server.ts';
 import { ask } from '../client/connection.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
+import { statusFor } from '../protocol/public-view.ts';
 import type { StatusReport } from '../protocol/status.ts';
 import { jsonResponse, type PageResponse, pages } from './pages.ts';
+import { streamsMax } from './web/event-streams.ts';
+import { checkSignIn, loadCredentials, type Tls, type WebOptions } from './web/options.ts';
+import { isWebPath, WebServer } from './web/web-server.ts';
 
 export interface ServeOptions extends WebOptions {
   readonly address: string;
@@ -35,16 +36,17 @@ const requestTimeoutMs = 5000;
 
 /** Problem codes: serve-address-unusable, web-tls-unusable, web-option-needs-tls, web-option-needs-accounts. */
 export async function serve(options: ServeOptions): Promise<Result<RunningServer>> {
-  const tls = loadTls(options.tls);
-  if (!tls.ok) return tls;
-  const server = createLimitedServer(tls.value);
+  const credentials = await loadCredentials(options);
+  if (!credentials.ok) return credentials;
+  const server = createLimitedServer(credentials.value.tls);
   const listening = await listen(server, options.address, options.port);
   if (!listening.ok) return listening;
   // Only now is it known whether a name in `address` stands for loopback.
   const { address } = listening.value;
   const checked = checkSignIn(options, address);
   if (!checked.ok) return closeAll(server).then(() => checked);
-  const web = new WebServer({ ...options, hosts: [options.address, ...(options.hosts ?? [])] }, address, tls.value);
+  const hosts = [options.address, ...(options.hosts ?? [])];
+  const web = new WebServer({ ...options, hosts }, address, credentials.value);
   const read = sharedStatus(options.runDir);
   const handle = async (request: IncomingMessage, response: ServerResponse): Promise<void> => {
     const url = new URL(request.url ?? '/', 'http://node');

@@ -87,11 +87,13 @@ export interface PairbeatServices {
   /** For `unit`: returns the systemd unit with the paths of this installation. */
   unitFile(name: 'heartbeat' | 'pairbeat-serve'): Promise<string>;
   /** For `serve`: the web page, metrics and health over HTTP. Problem codes: serve-address-unusable, web-*. */
-  serve(options: WebSettings & {
-    readonly runDir: string;
-    readonly address: string;
-    readonly port: number;
-  }): Promise<Result<{ readonly address: string; readonly port: number; close(): Promise<void> }>>;
+  serve(
+    options: WebSettings & {
+      readonly runDir: string;
+      readonly address: string;
+      readonly port: number;
+    },
+  ): Promise<Result<{ readonly address: string; readonly port: number; close(): Promise<void> }>>;
   /**
    * For `prove`: simulates failures with the files in `directory`. Errors in the files are returned as findings, as
    * `check` prints them.

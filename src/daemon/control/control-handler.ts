@@ -13,6 +13,7 @@ import { maskData } from '../../core/base/secret.ts';
 import type { NodeCommand } from '../../core/node/events.ts';
 import type { FenceProbeReport } from '../../protocol/fence-probe.ts';
 import type { LinkTestReport } from '../../protocol/link-test.ts';
+import { configurationFor, statusFor, timelineFor } from '../../protocol/public-view.ts';
 import type {
   CommandReport,
   ConfigurationReport,
@@ -30,9 +31,8 @@ import type { EventHistory } from '../history/event-history.ts';
 import type { ChangeKeysOptions } from '../reload/change-keys.ts';
 import type { ReloadOptions } from '../reload/reload.ts';
 import type { Administration } from './cluster-administration.ts';
-import { watchPromptly } from './prompt-watch.ts';
 import type { Caller, RequestHandler } from './control-server.ts';
-import { configurationFor, statusFor, timelineFor } from '../../protocol/public-view.ts';
+import { watchPromptly } from './prompt-watch.ts';
 
 export interface ControlHandlerOptions {
   readonly driver: Driver;

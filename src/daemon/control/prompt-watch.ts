@@ -22,7 +22,10 @@ const pauseFactor = 15;
 /** A short wait for the scheduler spares the page a verdict of "unknown" after each change. */
 const schedulerWaitMs = 100;
 
-export async function* watchPromptly(source: StatusSource, caller: Caller): AsyncIterable<Result<VerbResults['watch']>> {
+export async function* watchPromptly(
+  source: StatusSource,
+  caller: Caller,
+): AsyncIterable<Result<VerbResults['watch']>> {
   const { gone } = caller;
   // A pause rejects when the client disconnects.
   const wait = (ms: number): Promise<void> => pause(ms, undefined, { signal: gone }).catch(() => undefined);

@@ -4,8 +4,8 @@
  */
 import { healthOf } from '../../protocol/health.ts';
 import { modelOf } from '../../protocol/model-of-status.ts';
-import type { StatusReport } from '../../protocol/status.ts';
 import { statusFor } from '../../protocol/public-view.ts';
+import type { StatusReport } from '../../protocol/status.ts';
 
 const lengthMax = 500;
 

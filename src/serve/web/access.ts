@@ -17,6 +17,8 @@ import { type Session, Sessions } from './sessions.ts';
 export interface AccessOptions {
   readonly readAccounts: () => AccountsReading;
   readonly isLoopback: boolean;
+  /** The demo's pair has no secrets, so its details need no sign-in although it has an account. */
+  readonly isDemo: boolean;
   readonly hasTls: boolean;
   readonly hasActions: boolean;
   /** Whether the server itself has the rights of `haclient`. */
@@ -111,12 +113,12 @@ export class Access {
   }
 
   #visitorWith(session: Session | undefined, reading: AccountsReading): Visitor {
-    const { isLoopback, hasActions, hasRights } = this.#options;
+    const { isLoopback, isDemo, hasActions, hasRights } = this.#options;
     const noSignIn = this.#whyNoSignIn(reading);
     const noRights = hasRights() ? undefined : problem('web-rights-missing');
     const noSession = session === undefined ? (noSignIn ?? problem('web-sign-in-needed')) : undefined;
     // A file that is empty or unreadable keeps the details closed: removing the last account must not publish them.
-    const isOpen = isLoopback && reading.ok && reading.value === undefined;
+    const isOpen = isLoopback && (isDemo || (reading.ok && reading.value === undefined));
     const noRole = session?.account.role === 'operator' ? undefined : problem('web-viewer-only');
     return {
       session,

@@ -5,14 +5,18 @@ import { BlockList, isIPv6 } from 'node:net';
 import { createSecureContext } from 'node:tls';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { WebSettings } from '../../protocol/serve-options.ts';
-import type { DemoView } from '../../protocol/web-api.ts';
+import { type Account, accountNameOf, createAccount } from '../../protocol/web-accounts.ts';
+import type { DemoView, SignIn } from '../../protocol/web-api.ts';
 import { accountReader } from './account-file.ts';
+import type { PageCommandOptions } from './commands/index.ts';
 
 export interface DemoHook {
   view(): DemoView;
   press(button: string): Promise<Result<undefined>>;
   /** The run directories of both nodes. */
   readonly runDirs: readonly string[];
+  /** An operator's account that exists only in memory. It switches the actions on. */
+  readonly account?: SignIn;
 }
 
 export interface WebOptions extends WebSettings {
@@ -20,7 +24,7 @@ export interface WebOptions extends WebSettings {
   readonly demo?: DemoHook;
   /** The folder of the bundled page, and the programs of the commands. The defaults are those of this installation. */
   readonly pageDir?: string;
-  readonly programOf?: (name: string) => readonly [file: string, ...args: string[]];
+  readonly programOf?: PageCommandOptions['programOf'];
   /** The clock of sessions and of the limit on guessing, and how long a reader may be stuck. Only tests set them. */
   readonly nowMs?: () => number;
   readonly stuckMs?: number;
@@ -38,8 +42,21 @@ loopback.addAddress('::1', 'ipv6');
 
 export const isLoopback = (address: string): boolean => loopback.check(address, isIPv6(address) ? 'ipv6' : 'ipv4');
 
+export interface Credentials {
+  readonly tls: Tls | undefined;
+  readonly demoAccount: Account | undefined;
+}
+
 /** Problem codes: web-tls-unusable. */
-export function loadTls(files: WebSettings['tls']): Result<Tls | undefined> {
+export async function loadCredentials(options: WebOptions): Promise<Result<Credentials>> {
+  const tls = loadTls(options.tls);
+  if (!tls.ok) return tls;
+  const given = options.demo?.account;
+  const demoAccount = given && (await createAccount(accountNameOf(given.user), 'operator', given.password));
+  return success({ tls: tls.value, demoAccount });
+}
+
+function loadTls(files: WebSettings['tls']): Result<Tls | undefined> {
   if (files === undefined) return success(undefined);
   try {
     const pair = { cert: readFileSync(files.certificateFile), key: readFileSync(files.keyFile) };

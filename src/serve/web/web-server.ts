@@ -10,10 +10,12 @@ import { productFile } from '../../io/system/product-files.ts';
 import { Access, pageSessionOf } from './access.ts';
 import { accountReader } from './account-file.ts';
 import { type AuditLog, createAuditLog } from './audit-log.ts';
+import { commandRoutes } from './command-routes.ts';
+import { createPageCommands, type PageCommands } from './commands/index.ts';
 import { EventStreams, publicNodeView } from './event-streams.ts';
 import { readBody, refusalOf, sendResult } from './http.ts';
 import { LocalDaemons } from './local-daemons.ts';
-import { type DemoHook, isLoopback, type Tls, type WebOptions } from './options.ts';
+import { type Credentials, type DemoHook, isLoopback, type WebOptions } from './options.ts';
 import { canonicalName, checkHost, checkOrigin, type KnownHosts } from './request-guards.ts';
 import type { Routes } from './route.ts';
 import { sendFile, staticFiles } from './static-files.ts';
@@ -22,7 +24,7 @@ import { TimelineReader } from './timeline.ts';
 /** Requests that wait for a daemon or a command are limited, so that connections remain for `/health`. */
 const requestsMax = 48;
 /** A command may take much longer than the server lets other connections be silent. */
-const answerTimeoutMs = 300_000;
+const answerTimeoutMs = 420_000;
 
 const parsePress = jsonParser({
   type: 'object',
@@ -42,7 +44,7 @@ export class WebServer {
   #requests = 0;
 
   /** `address` is the one that the server has bound. */
-  constructor(options: WebOptions, address: string, tls: Tls | undefined) {
+  constructor(options: WebOptions, address: string, { tls, demoAccount }: Credentials) {
     const { demo, peer } = options;
     const runDirs = demo?.runDirs ?? [options.runDir];
     const daemons = new LocalDaemons(runDirs);
@@ -51,10 +53,11 @@ export class WebServer {
     this.#hosts = { names: names.map(canonicalName), certificate: tls?.certificate };
     this.#log = createAuditLog(options.log ?? (() => undefined));
     this.#access = new Access({
-      readAccounts: accountReader(options.users?.file),
+      readAccounts: demoAccount === undefined ? accountReader(options.users?.file) : () => success([demoAccount]),
+      isDemo: demo !== undefined,
       isLoopback: isLoopback(address),
       hasTls: tls !== undefined,
-      hasActions: options.hasActions === true,
+      hasActions: options.hasActions === true || demoAccount !== undefined,
       hasRights: () => daemons.hasRights(),
       log: this.#log,
       nowMs: options.nowMs ?? (() => performance.now()),
@@ -63,6 +66,7 @@ export class WebServer {
     this.#routes = {
       ...sessionRoutes(this.#access),
       ...statusRoutes(daemons),
+      ...commandRoutes({ access: this.#access, daemons, commandsOf: commandsByNode(options), log: this.#log }),
       ...(demo && demoRoutes(demo)),
     };
   }
@@ -86,19 +90,23 @@ export class WebServer {
   }
 
   /** Returns undefined if it has written the response itself. */
-  async #answer(request: IncomingMessage, response: ServerResponse, url: URL): Promise<Result<object> | void> {
+  async #answer(request: IncomingMessage, response: ServerResponse, url: URL): Promise<Result<object> | undefined> {
     const host = checkHost(request, this.#hosts);
     if (!host.ok) return host;
     const method = request.method === 'HEAD' ? 'GET' : request.method;
     const path = url.pathname;
     const file = staticFiles.get(path);
     if (file !== undefined && method !== 'GET') return failure('web-method-wrong');
-    if (file !== undefined) return sendFile(response, this.#options.pageDir ?? productFile('dist/web'), file);
+    if (file !== undefined) {
+      await sendFile(response, this.#options.pageDir ?? productFile('dist/web'), file);
+      return undefined;
+    }
     const origin = checkOrigin(request, this.#options.tls !== undefined);
     if (!origin.ok) return origin;
     if (path === '/api/events') {
       if (request.method !== 'GET') return failure('web-method-wrong');
-      return this.#streams.open(response, () => this.#access.visitorOf(request).noDetails === undefined);
+      this.#streams.open(response, () => this.#access.visitorOf(request).noDetails === undefined);
+      return undefined;
     }
     const route = this.#routes[`${method} ${path}`];
     if (route === undefined) {
@@ -114,6 +122,16 @@ export class WebServer {
       this.#requests -= 1;
     }
   }
+}
+
+function commandsByNode(options: WebOptions): (runDir: string) => PageCommands {
+  const { environment = process.env, programOf = (name) => productFile(`dist/bin/${name}.js`) } = options;
+  const created = new Map<string, PageCommands>();
+  return (runDir) => {
+    const commands = created.get(runDir) ?? createPageCommands({ runDir, environment, programOf });
+    created.set(runDir, commands);
+    return commands;
+  };
 }
 
 function sessionRoutes(access: Access): Routes {

@@ -4,11 +4,11 @@
  */
 
 import { join } from 'node:path';
+import type { Command } from 'commander';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { WebSettings } from '../../../protocol/serve-options.ts';
 import { accountsFileName } from '../../../protocol/web-accounts.ts';
-import type { Command } from 'commander';
-import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { fail, warn } from '../../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
@@ -92,7 +92,9 @@ function webSettingsOf(options: Options, haDir: string): Result<WebSettings> {
 
 function parsePeer(text: string): URL | undefined {
   const url = URL.canParse(text) ? new URL(text) : undefined;
-  return url !== undefined && /^https?:$/.test(url.protocol) && url.href === url.origin + url.pathname ? url : undefined;
+  return url !== undefined && /^https?:$/.test(url.protocol) && url.href === url.origin + url.pathname
+    ? url
+    : undefined;
 }
 
 function parseListenAddress(text: string): { readonly address: string; readonly port: number } | undefined {
