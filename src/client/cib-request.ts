@@ -12,7 +12,9 @@ import {
   type CibCommit,
   type CibQuestion,
   type CibRead,
+  type CibVersions,
   cibFrameBytesMax,
+  isCibQuery,
   readCibAnswer,
 } from '../protocol/cib-messages.ts';
 import type { CibCommitted, CibReading, CibSource } from './cib-source.ts';
@@ -44,7 +46,7 @@ export function sendCibRequest(
       answerTimeoutMs,
     );
     // A commit may have been stored before the connection ended, so its outcome is unknown.
-    const lost = (): void => end(failure(request.ask === 'read' ? 'planner-gone' : 'configuration-outcome-unknown'));
+    const lost = (): void => end(failure(isCibQuery(request) ? 'planner-gone' : 'configuration-outcome-unknown'));
     input.on('error', lost).on('close', lost).on('end', lost);
     // A failed write must not end the process. The lost connection is reported through `input`, or by the timeout.
     output.on('error', () => {});
@@ -88,6 +90,12 @@ export function plannerCibSource(
     // `tool` is the command's name, for the configuration history.
     async commit(text, base, tool, options): Promise<Result<CibCommitted>> {
       return toCommitted((await send({ ask: 'commit', text, base, tool, ...options })) as Result<CibCommit>);
+    },
+    async versions(version) {
+      const answer = await send({ ask: 'versions', ...(version === undefined ? {} : { version }) });
+      // A planner of an earlier release takes the unknown request for a malformed one.
+      if (!answer.ok && answer.problem.code === 'frame-malformed') return failure('versions-not-served');
+      return answer as Result<CibVersions>;
     },
     async confirm(tool) {
       return toCommitted((await send({ ask: 'confirm', tool })) as Result<CibCommit>);

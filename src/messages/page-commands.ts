@@ -64,9 +64,4 @@ export const pageCommandMessages = {
   'version-without-predecessor': {
     what: 'The version before {version} is no longer stored, so the two cannot be compared.',
   },
-  'group-managed-elsewhere': {
-    what: '{group} does not run on this node.',
-    meaning: 'In haresources mode, only the node that runs a group can start or end its maintenance.',
-    advice: 'Use the page or the shell of that node.',
-  },
 } as const satisfies MessageTable;

@@ -25,6 +25,7 @@ import {
   type CibQuestion,
   cibFrameBytesMax,
   cibSocket,
+  isCibQuery,
   readCibQuestion,
 } from '../protocol/cib-messages.ts';
 import type { CibUser } from './cib-service.ts';
@@ -73,11 +74,11 @@ export async function serveCib(
       return finish(client, failure('too-many-clients', { limit: clientsMax }), rejectionDeadlineMs);
     serve(client, deadlineMs, (request) => {
       const user = { name: nameOf(credentials), isRoot };
-      // `ask` is the type of the request: read, commit or confirm. `client` is the name that `apiauth` rules match.
+      // `ask` is the type of the request: read, versions, commit or confirm. `client` is the name that `apiauth` rules match.
       const { client: name = anonymousClient, ask: verb } = request;
-      const admitted = admitClient(access, { client: name, verb, reads: verb === 'read' }, credentials);
+      const admitted = admitClient(access, { client: name, verb, reads: isCibQuery(request) }, credentials);
       if (admitted.ok) return handle(request, user);
-      if (request.ask !== 'read') refused?.(request.tool, user, admitted.problem);
+      if (!isCibQuery(request)) refused?.(request.tool, user, admitted.problem);
       return Promise.resolve(admitted);
     });
   });

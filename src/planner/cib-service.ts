@@ -27,12 +27,13 @@ import { checkWatchdogOptions, reliesOnWatchdog } from '../core/cib/watchdog-opt
 import { cibFromTree, cibToTree, parseCib, printCib } from '../core/cib/xml.ts';
 import type { CrmQuestion } from '../core/node/crm-plan.ts';
 import type { ConfigurationStore } from '../io/files/configuration-store.ts';
-import type { CibCommit, CibQuestion, CibRead } from '../protocol/cib-messages.ts';
+import type { CibCommit, CibQuestion, CibRead, CibVersions } from '../protocol/cib-messages.ts';
 import { withNodes } from './cib-nodes.ts';
 import { committedText, readDocument } from './configuration-file.ts';
 import { hasFenceDevices } from './fence-devices.ts';
 import { checkOperatorChange } from './operator-change.ts';
 import { operatorView } from './operator-view.ts';
+import { type VersionStore, versionHistory } from './version-history.ts';
 
 /** A confirmation is retried if another commit comes first. */
 const confirmAttempts = 5;
@@ -45,7 +46,7 @@ export interface CibUser {
 }
 
 export interface CibServiceOptions {
-  readonly store: Pick<ConfigurationStore, 'state'>;
+  readonly store: Pick<ConfigurationStore, 'state'> & VersionStore;
   readonly commit: (candidate: Candidate) => Promise<Result<Committed>>;
   /** Returns the time until an unconfirmed commit is rolled back. */
   readonly confirmationLeftMs: () => number;
@@ -73,8 +74,9 @@ export class CibService {
     this.#options = options;
   }
 
-  async answer(question: CibQuestion, user: CibUser): Promise<Result<CibRead | CibCommit>> {
+  async answer(question: CibQuestion, user: CibUser): Promise<Result<CibRead | CibCommit | CibVersions>> {
     if (question.ask === 'read') return this.read(user);
+    if (question.ask === 'versions') return versionHistory(this.#options.store, question.version);
     const named = { ...question, tool: printableTool(question.tool) };
     const result = await (named.ask === 'confirm' ? this.#confirm(named, user) : this.#commit(named, user));
     // `ConfigurationManager` logs the commits that succeed, because tools are not their only source.

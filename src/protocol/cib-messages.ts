@@ -19,6 +19,8 @@ export const cibFrameBytesMax = 40 << 20;
  */
 export type CibQuestion =
   | { readonly ask: 'read'; readonly client?: string }
+  /** Lists the stored versions. With `version`, the answer also has what that one changed. */
+  | { readonly ask: 'versions'; readonly client?: string; readonly version?: string }
   | {
       readonly ask: 'commit';
       readonly client?: string;
@@ -53,17 +55,42 @@ export interface CibCommit {
   readonly notice?: Problem;
 }
 
+export interface CibVersions {
+  /** Newest first, followed by the lost ones. */
+  readonly versions: readonly ListedVersion[];
+  /** The changes of the requested version, with secrets masked. Each line begins with `+`, `-` or a space. */
+  readonly difference?: readonly string[];
+}
+
+export interface ListedVersion {
+  readonly version: string;
+  /** Milliseconds since 1970, by the clock of `node`, on which the change was requested. */
+  readonly atMs?: number;
+  readonly node?: string;
+  readonly who?: string;
+  readonly tool?: string;
+  /** Set if both nodes committed during a split, and the other node's version won. */
+  readonly isLost?: true;
+}
+
+/** Returns whether a request changes nothing. */
+export const isCibQuery = (question: CibQuestion): question is CibQuestion & { readonly ask: 'read' | 'versions' } =>
+  question.ask === 'read' || question.ask === 'versions';
+
 export type CibAnswer =
-  | { readonly ok: true; readonly value: CibRead | CibCommit }
+  | { readonly ok: true; readonly value: CibRead | CibCommit | CibVersions }
   | { readonly ok: false; readonly problem: Problem };
 
 /** Parses a request. Returns `undefined` if it is malformed or unknown to this release. */
 export function readCibQuestion(line: string): CibQuestion | undefined {
   const question = objectIn(line);
-  const { ask, client, text, base, tool, confirmWithinMs } = question ?? {};
+  const { ask, client, text, base, tool, confirmWithinMs, version } = question ?? {};
   if (client !== undefined && typeof client !== 'string') return undefined;
   const who = client === undefined ? {} : { client };
   if (ask === 'read') return { ask, ...who };
+  if (ask === 'versions' && version === undefined) return { ask, ...who };
+  if (ask === 'versions')
+    return typeof version === 'string' && version.length <= 300 ? { ask, ...who, version } : undefined;
   if (typeof tool !== 'string') return undefined;
   if (ask === 'confirm') return { ask, ...who, tool };
   if (ask !== 'commit' || typeof text !== 'string' || typeof base !== 'string') return undefined;

@@ -2,8 +2,8 @@
  * Handles crm commands on a cluster that runs in haresources mode, which has no CIB.
  *
  * The shell calls `runInHaresourcesMode` before every command. A command with an equivalent in that mode is translated:
- * for example, `crm node standby` runs `hb_standby all`. Other commands that need the cluster are refused with an
- * explanation.
+ * for example, `crm node standby` runs `hb_standby all`. `explain`, `what-if` and `move` have their own
+ * implementations in haresources/. Other commands that need the cluster are refused with an explanation.
  */
 
 import { existsSync } from 'node:fs';
@@ -13,6 +13,10 @@ import { cibSocket } from '../../protocol/cib-messages.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import type { Call, Level } from './context/command.ts';
 import type { ShellContext } from './context/shell-context.ts';
+import { dryRunLines } from './haresources/dry-run.ts';
+import { explainGroup } from './haresources/explain.ts';
+import { moveGroup } from './haresources/move.ts';
+import { whatIfForGroups } from './haresources/what-if.ts';
 
 /**
  * Returns the daemon's status if the shell works on a live cluster in haresources mode. The CIB socket exists only in
@@ -63,6 +67,14 @@ const translations: Readonly<Record<string, Translation>> = {
   'resource unmanage': { argument: 'group', run: ['pairbeat', 'unmanage'] },
 };
 
+/** The commands that have no equivalent program, and work from the daemon's status. */
+const implementations: Readonly<Record<string, (call: Call, status: StatusReport) => number | Promise<number>>> = {
+  explain: explainGroup,
+  'what-if': whatIfForGroups,
+  move: moveGroup,
+  'resource move': moveGroup,
+};
+
 /**
  * Runs or refuses the command, and returns its exit code. Returns undefined if the command should run normally.
  * `call.answer` prints a result, `refuse` a failure and `misuse` a usage error; each returns the exit code.
@@ -71,6 +83,8 @@ export async function runInHaresourcesMode(level: Level, keyword: string, call: 
   const status = isAboutCluster(level, keyword) ? await haresourcesStatus(call.context) : undefined;
   if (status === undefined) return undefined;
   const command = `${level.name} ${keyword}`.trim();
+  const implementation = implementations[command];
+  if (implementation !== undefined) return implementation(call, status);
   const translation = translations[command];
   if (translation === undefined) return call.refuse({ code: 'crm-haresources-mode', fields: { command } });
   // The status lists every group, so it also answers a question about one of them.
@@ -92,18 +106,26 @@ export async function runInHaresourcesMode(level: Level, keyword: string, call: 
       return call.refuse({ code: 'crm-no-such-object', fields: { id: name ?? '', kind: 'node' } });
     const programCall = node.self ? translation.local : translation.peer;
     const waitsForHandover = call.context.options.wait && programCall !== showStatus;
-    return runProgram(call, waitsForHandover ? [...programCall, '--wait'] : programCall);
+    return runProgram(call, status, waitsForHandover ? [...programCall, '--wait'] : programCall);
   }
   if (translation.argument === 'group' && name === undefined) return call.misuse('The group is missing');
-  return runProgram(call, translation.argument === 'none' ? translation.run : [...translation.run, ...call.words]);
+  return runProgram(
+    call,
+    status,
+    translation.argument === 'none' ? translation.run : [...translation.run, ...call.words],
+  );
 }
 
 /** Runs the program, and passes crm's own options --dry-run and --json on as far as it can. */
-function runProgram(call: Call, programCall: ProgramCall): number | Promise<number> {
+function runProgram(call: Call, status: StatusReport, programCall: ProgramCall): number | Promise<number> {
   const { options, system } = call.context;
   const [program, ...words] = programCall;
-  if (options.dryRun && programCall !== showStatus)
-    return call.answer({ wouldRun: programCall }, `Would run: ${programCall.join(' ')}\n`);
+  if (options.dryRun && programCall !== showStatus) {
+    const lines = dryRunLines(status, programCall);
+    if (!lines.ok) return call.refuse(lines.problem);
+    const text = [`Would run: ${programCall.join(' ')}`, ...lines.value].map((line) => `${line}\n`).join('');
+    return call.answer({ wouldRun: programCall, notes: lines.value }, text);
+  }
   if (!options.json) return system.runProgram(program, words);
   if (program === 'pairbeat') return system.runProgram(program, [...words, '--json']);
   return call.misuse('In haresources mode, this command does not support --json');

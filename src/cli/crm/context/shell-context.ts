@@ -185,7 +185,12 @@ export class ShellContext {
     const difference = differenceLines(configurationDifferences(before.cib, after), 40);
     const { epoch = '0' } = before.cib.attributes;
     if (this.options.dryRun) return success({ version: `${epoch} (nothing committed)`, difference });
-    const request = { tool, ...(confirmWithinMs === undefined ? {} : { confirmWithinMs }) };
+    // The web page names its user. That is only a claim, so it goes with the tool, and `who` stays the Unix user.
+    const webUser = this.system.terminal.environment['PAIRBEAT_WEB_USER'];
+    const request = {
+      tool: webUser ? `${tool} for web user ${webUser}` : tool,
+      ...(confirmWithinMs === undefined ? {} : { confirmWithinMs }),
+    };
     const done = await (root === undefined
       ? commitCib(source.value, before, after, request)
       : commitTree({ source: source.value, base: before.base, root }, request));

@@ -14,6 +14,7 @@ import type { Cib } from '../../../core/cib/model.ts';
 import { cibToTree } from '../../../core/cib/xml.ts';
 import type { Call } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
+import { consequencesText } from '../preview/consequences.ts';
 import { answerAfterWaiting } from './wait.ts';
 
 /** Reads the CIB and passes it to `run`, or reports why it cannot be read. */
@@ -37,26 +38,33 @@ export interface Outcome {
 export interface CibChange extends Outcome {
   readonly cib: Cib;
   readonly warnings?: readonly string[];
+  /** What a dry run adds to the changes of the configuration, as lines of text. */
+  readonly dryRunNote?: string;
 }
 
 /** Applies `edit` to the current CIB, and commits the result unless it is the same. */
 export function commitChange(call: Call, edit: (cib: Cib) => Result<CibChange>): Promise<number> {
   const { context, request } = call;
-  return withSnapshot(call, async (snapshot) => {
+  return withSnapshot(call, async (snapshot, source) => {
     const change = edit(snapshot.cib);
     if (!change.ok) return call.refuse(change.problem);
-    const { cib, message, data = {}, warnings = [] } = change.value;
+    const { cib, message, data = {}, warnings = [], dryRunNote = '' } = change.value;
     for (const warning of warnings) printWarning(context, warning);
-    if (isUnchanged(snapshot.cib, cib)) return answerAfterWaiting(call, {}, { ...data, changed: false }, message);
+    const { dryRun } = context.options;
+    if (isUnchanged(snapshot.cib, cib)) {
+      const text = dryRun ? 'Nothing would change: the configuration already says so.\n' : message;
+      return answerAfterWaiting(call, {}, { ...data, changed: false }, text);
+    }
     const committed = await context.commit(snapshot, cib, request);
     if (!committed.ok) return call.refuse(committed.problem);
     for (const warning of unsupportedOptionWarnings(snapshot.root, cibToTree(cib))) printWarning(context, warning);
     // `notice` is a warning that the commit is stored on this node only.
     const { difference, notice } = committed.value;
     printWarning(context, notice);
-    const { dryRun } = context.options;
     const fields = { ...data, changed: !dryRun, difference, ...(notice === undefined ? {} : { notice }) };
-    return answerAfterWaiting(call, committed.value, fields, dryRun ? dryRunText(difference) : message);
+    if (!dryRun) return answerAfterWaiting(call, committed.value, fields, message);
+    const consequences = source.isLive ? consequencesText(snapshot.cib, cib) : '';
+    return call.answer(fields, dryRunText(difference) + dryRunNote + consequences);
   });
 }
 
@@ -66,16 +74,18 @@ export const dryRunText = (difference: readonly string[]): string =>
 export interface DaemonRequest extends Outcome {
   /** Completes the sentence "Would ..." of a dry run. */
   readonly intent: string;
+  /** Further lines for a dry run. */
+  readonly dryRunNote?: string;
   send(runDir: string): Promise<Result<unknown>>;
 }
 
 /** Sends a request that changes the state of the running cluster instead of its configuration. */
 export async function requestFromDaemon(
   call: Call,
-  { intent, send, message, data = {} }: DaemonRequest,
+  { intent, dryRunNote = '', send, message, data = {} }: DaemonRequest,
 ): Promise<number> {
   const { options, system } = call.context;
-  if (options.dryRun) return call.answer(data, `Would ${intent}.\n`);
+  if (options.dryRun) return call.answer(data, `Would ${intent}.\n${dryRunNote}`);
   const done = await send(system.directories.runDir);
   return done.ok ? answerAfterWaiting(call, {}, data, message) : call.refuse(done.problem);
 }

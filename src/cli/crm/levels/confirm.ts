@@ -20,6 +20,7 @@ import { pause } from '../../common/pause.ts';
 import type { Call } from '../context/command.ts';
 import { rolledBackEntries } from '../context/rolled-back.ts';
 import type { CibSnapshot, ShellContext } from '../context/shell-context.ts';
+import { consequencesText } from '../preview/consequences.ts';
 import { answerAfterWaiting } from './wait.ts';
 
 export interface RollbackTimer {
@@ -119,11 +120,13 @@ export async function undoCommits(
   }
   // `answerAfterWaiting` prints the result and, with `crm --wait`, waits until the cluster has carried out the change.
   const lines = done.value.difference.map((line) => `  ${line}\n`).join('');
+  const consequences =
+    context.options.dryRun && source.value.isLive ? consequencesText(snapshot.value.cib, restored) : '';
   return answerAfterWaiting(
     call,
     done.value,
     done.value,
-    `${context.options.dryRun ? 'This would be undone' : 'Undone'}:\n${lines}`,
+    `${context.options.dryRun ? 'This would be undone' : 'Undone'}:\n${lines}${consequences}`,
   );
 }
 

@@ -18,12 +18,15 @@ import {
   withoutFailures,
 } from '../../../admin/failures.ts';
 import { requireNode } from '../../../admin/nodes.ts';
-import { isOperationName, resourcesNamed } from '../../../admin/resources.ts';
+import { descendantsOf, isOperationName, resourcesNamed, withoutInstanceNumber } from '../../../admin/resources.ts';
+import { ask } from '../../../client/connection.ts';
 import { success } from '../../../core/base/result.ts';
+import type { ResourceDefinition } from '../../../core/cib/model.ts';
 import { printScore } from '../../../core/cib/values.ts';
 import type { Call, Command } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
 import { forceOption } from '../context/syntax.ts';
+import { cleanupLines } from '../preview/cleanup-assurance.ts';
 import { commitChange, requestFromDaemon, withSnapshot } from './commit-change.ts';
 
 /** In crmsh, `force` limits a cleanup to the named member of a group. Pairbeat always does that. */
@@ -63,7 +66,7 @@ function cleanUp(
   nodeName: string | undefined,
   options: { readonly reprobe: boolean },
 ): Promise<number> {
-  return withSnapshot(call, ({ cib }, source) => {
+  return withSnapshot(call, async ({ cib }, source) => {
     // This only checks that the ID names a resource, or a tag of resources.
     const known = resource === undefined ? undefined : resourcesNamed(cib, resource);
     if (known?.ok === false) return call.refuse(known.problem);
@@ -77,11 +80,31 @@ function cleanUp(
       return commitChange(call, (current) => success({ cib: withoutFailures(current, selection), message }));
     return requestFromDaemon(call, {
       intent: `clear ${subject}${isProbing ? ', and request a new probe' : ''}`,
+      dryRunNote: call.context.options.dryRun ? await failedStopsText(call, known?.value, node?.value.uname) : '',
       send: (runDir) => requestCleanup(runDir, cib, selection, options),
       message,
       data: { resource: resource ?? 'all' },
     });
   });
+}
+
+/** Returns the warning about the failed stops that a cleanup would clear. Without `resources`, it covers all. */
+async function failedStopsText(
+  { context }: Call,
+  resources: readonly ResourceDefinition[] | undefined,
+  node: string | undefined,
+): Promise<string> {
+  const status = await ask(context.system.directories.runDir, 'status', {});
+  if (!status.ok) return 'After a failed stop, a cleanup is your assurance that the resource has stopped.\n';
+  const ids = resources?.flatMap((resource) => [resource, ...descendantsOf(resource)]).map(({ id }) => id);
+  // `roleOf` is set for the promoted role of an instance.
+  const groups = status.value.groups.filter(
+    ({ key, roleOf = key }) => ids?.includes(withoutInstanceNumber(roleOf)) ?? true,
+  );
+  const nodes = node === undefined ? status.value.nodes.map(({ name }) => name) : [node.toLowerCase()];
+  return cleanupLines(groups, nodes)
+    .map((line) => `${line}\n`)
+    .join('');
 }
 
 function failcount(call: Call): Promise<number> {

@@ -16,6 +16,7 @@ import { historyEventText } from '../../common/history-text.ts';
 import type { Call, Command, Level } from '../context/command.ts';
 import { rolledBackEntries } from '../context/rolled-back.ts';
 import { delegated } from './delegated.ts';
+import { versionsCommand } from './versions.ts';
 
 const parseTimelineReport: JsonParser<TimelineReport> = jsonParser({
   type: 'object',
@@ -73,6 +74,7 @@ export const history: Level = {
       examples: ['changes', 'changes 3'],
       run: changes,
     },
+    versionsCommand,
   ],
 };
 

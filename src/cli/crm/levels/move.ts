@@ -97,6 +97,9 @@ function readArguments({ words, options }: Call, cib: Cib): Result<PlacementArgu
   return success({ resource, node: node?.value.uname, expiresAt: expiry?.value, durationText });
 }
 
+const temporaryConstraintNote =
+  'The constraint is removed after the move, unless the resource would then move back. "crm undo" does not revert a move.\n';
+
 function move(call: Call): Promise<number> {
   const { context, options } = call;
   return withSnapshot(call, (snapshot, source) => {
@@ -116,8 +119,9 @@ function move(call: Call): Promise<number> {
     const keepsConstraint = expiresAt !== undefined || options.has('--sticky');
     if (source.isLive && !keepsConstraint && !context.options.dryRun) return moveOnce(call, snapshot, request.value);
     const message = `${resource} is kept on ${node} ${given.value.durationText} (constraint ${moveConstraintId(resource)}).\n`;
+    const dryRunNote = source.isLive && !keepsConstraint ? temporaryConstraintNote : '';
     return commitChange(call, (cib) =>
-      success({ cib: moveResource(cib, request.value), message, data: { resource, node } }),
+      success({ cib: moveResource(cib, request.value), message, dryRunNote, data: { resource, node } }),
     );
   });
 }

@@ -157,13 +157,18 @@ function online(call: Call): Promise<number> {
     if (!nodes.ok) return call.refuse(nodes.problem);
     const inTransientStandby = nodes.value.filter(({ id }) => hasTransientStandby(cib, id));
     const changes = attributeChanges(nodes.value, 'nodes', 'standby', undefined);
-    if (!source.isLive) changes.push(...attributeChanges(inTransientStandby, 'status', 'standby', undefined));
-    else if (!options.dryRun) {
+    // A dry run only edits its copy of the CIB, so that its preview covers a transient standby too.
+    if (!source.isLive || options.dryRun)
+      changes.push(...attributeChanges(inTransientStandby, 'status', 'standby', undefined));
+    else {
       const done = await setTransientStandby(system.directories.runDir, inTransientStandby, undefined);
       if (!done.ok) return call.refuse(done.problem);
     }
     const outcome = outcomeFor(nodes.value, (name) => `${name} may run resources again.`);
-    return commitChange(call, (current) => success({ cib: withAttributeChanges(current, changes), ...outcome }));
+    const dryRunNote = inTransientStandby.map(({ uname }) => `  - transient standby of ${uname}\n`).join('');
+    return commitChange(call, (current) =>
+      success({ cib: withAttributeChanges(current, changes), dryRunNote, ...outcome }),
+    );
   });
 }
 

@@ -27,8 +27,16 @@ import type { Call, Command } from '../context/command.ts';
 import { lineErrorText } from '../context/line-error-text.ts';
 import type { CibSnapshot } from '../context/shell-context.ts';
 import { explainPlacement } from '../preview/explanation.ts';
+import { linkDownOutcome } from '../preview/link-outcome.ts';
 import { outagesOf, outageText } from '../preview/outage.ts';
-import { nodeDownOutcome, type Outcome, splitOutcome, witnessDownOutcome } from '../preview/witness-outcome.ts';
+import {
+  nodeDownOutcome,
+  noFencingWarning,
+  nowhereLines,
+  type Outcome,
+  splitOutcome,
+  witnessDownOutcome,
+} from '../preview/witness-outcome.ts';
 
 export const whatIf: Command = {
   keyword: 'what-if',
@@ -43,7 +51,6 @@ export const whatIf: Command = {
     if (!snapshot.ok) return call.refuse(snapshot.problem);
     const now = previewCluster(snapshot.value.cib);
     if (!now.ok) return call.refuse(now.problem);
-    if (event === 'link-down') return linkDown(call, subject);
     const outcome = await outcomeOf(call, event, subject);
     if (!outcome.ok) return call.refuse(outcome.problem);
     const { lostNode, lines: notes = [], down: stopped = [] } = outcome.value ?? {};
@@ -91,14 +98,9 @@ export const whatIf: Command = {
   },
 };
 
-const nowhereLines = (ids: readonly string[]): string[] =>
-  ids.length === 0
-    ? []
-    : [`These resources would not run anywhere: ${ids.join(', ')}. Nobody would serve their clients.`];
-
 /** Returns what the running daemon knows about the event, or undefined if only the scheduler matters. */
 async function outcomeOf({ context }: Call, event: string, subject: string): Promise<Result<Outcome | undefined>> {
-  if (!['node-down', 'split', 'witness-down'].includes(event)) return success(undefined);
+  if (!['node-down', 'link-down', 'split', 'witness-down'].includes(event)) return success(undefined);
   const status =
     context.file === undefined
       ? await ask(context.system.directories.runDir, 'status', {})
@@ -106,13 +108,14 @@ async function outcomeOf({ context }: Call, event: string, subject: string): Pro
   const witness = status.ok ? status.value.witness : undefined;
   if (event === 'node-down')
     return success(status.ok && witness ? nodeDownOutcome(status.value, witness, subject) : undefined);
+  if (event === 'link-down') {
+    const hasLinks = status.ok && status.value.nodes.some(({ links }) => links.length > 0);
+    return hasLinks ? linkDownOutcome(status.value, subject) : success(anyLinkOutcome(subject));
+  }
   if (!status.ok) return status;
   if (event === 'split') return success(splitOutcome(status.value));
   return witness === undefined ? failure('witness-not-configured') : success(witnessDownOutcome(status.value, witness));
 }
-
-const noFencingWarning =
-  'Fencing is off: if the node is only cut off and not down, its resources run on both nodes until the link is back.';
 
 /**
  * Returns the preview of the cluster after the event, or an exit code if the file of `apply` was refused. `root` is the
@@ -126,6 +129,7 @@ async function previewEvent(
 ): Promise<Result<Preview> | number> {
   switch (event) {
     case 'node-down':
+    case 'link-down':
     case 'split':
       return previewCluster(cib, { injections: [{ kind: 'node', node: subject, state: 'failed' }] });
     case 'ping-lost':
@@ -138,25 +142,21 @@ async function previewEvent(
   }
 }
 
-/** Keepalives are sent over all links at once, so the loss of one link has no effect while another works. */
-async function linkDown(call: Call, link: string): Promise<number> {
-  // Only a running daemon knows the links, so the name cannot be checked for a CIB in a file.
-  const status =
-    call.context.file === undefined ? await ask(call.context.system.directories.runDir, 'status', {}) : undefined;
-  const links = status?.ok ? status.value.nodes.flatMap((node) => node.links) : [];
-  // A link can be named by its device, or by the name that the daemon's status gives it.
-  if (links.length > 0 && !links.some((known) => known.device === link || known.link === link))
-    return call.refuse({ code: 'crm-no-such-object', fields: { id: link, kind: 'link' } });
-  const text = `Nothing would be started, stopped or moved as long as another heartbeat link works: "crm link" shows them.\nIf ${link} is the last one, each node declares its peer dead: see "crm what-if split".\n`;
-  return call.answer({ event: 'link-down', subject: link, actions: [] }, text);
-}
+/** Only a running daemon knows the links, so the answer for a CIB in a file is a general one. */
+const anyLinkOutcome = (link: string): Outcome => ({
+  lines: [
+    'Nothing would be started, stopped or moved as long as another heartbeat link works: "crm link" shows them.',
+    `If ${link} is the last one, each node declares its peer dead: see "crm what-if split".`,
+  ],
+});
 
 /**
  * Previews the failure of an operation, given as `web` or `web:start`, on the node where the resource runs. The default
  * is a monitor that reports "not running".
  */
 function previewFailure(cib: Cib, subject: string): Result<Preview> {
-  const [resource = '', task = 'monitor'] = subject.split(':');
+  // A number after a colon belongs to the name: `web:1` is an instance of a clone.
+  const [resource = '', task = 'monitor'] = subject.split(/:(?!\d+(?::|$))/);
   if (!isOperationName(task)) return noSuchObject(task, 'operation');
   const now = previewCluster(cib);
   if (!now.ok) return now;

@@ -13,6 +13,14 @@ export interface Outcome {
   readonly lines: readonly string[];
 }
 
+export const nowhereLines = (ids: readonly string[]): string[] =>
+  ids.length === 0
+    ? []
+    : [`These resources would not run anywhere: ${ids.join(', ')}. Nobody would serve their clients.`];
+
+export const noFencingWarning =
+  'Fencing is off: if the node is only cut off and not down, its resources run on both nodes until the link is back.';
+
 export function nodeDownOutcome(status: StatusReport, witness: WitnessReport, lost: string): Outcome {
   const node = witness.nodes.find(({ name }) => name.toLowerCase() === lost.toLowerCase());
   const survivor = witness.nodes.find((other) => other !== node)?.name ?? '';
