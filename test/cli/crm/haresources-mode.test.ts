@@ -45,7 +45,7 @@ it.each([
 });
 
 it('refuses a command without an equivalent, and gives the reason', async () => {
-  const { code, said: output } = await crm('resource move web beta');
+  const { code, said: output } = await crm('resource ban web beta');
   expect(code).not.toBe(0);
   expect(output).toContain('This pair runs in haresources mode');
   expect(shell.started).toEqual([]);
@@ -68,6 +68,6 @@ it.each([
 });
 
 it('runs nothing with --dry-run', async () => {
-  expect(await crm('-n node standby')).toEqual({ code: 0, said: 'Would run: hb_standby all\n' });
+  expect(await crm('-n node standby')).toEqual({ code: 0, said: 'Would run: hb_standby all\nNo group would move.\n' });
   expect(shell.started).toEqual([]);
 });

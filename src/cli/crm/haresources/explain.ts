@@ -41,7 +41,7 @@ function summaryOf(status: StatusReport, group: GroupReport): Summary {
   if (holder === owner) return { sentence: `${key} runs on ${holder}, the node that its haresources line prefers.` };
   const start = `${key} runs on ${holder}, although its haresources line prefers ${owner}`;
   if (isOffline(status, owner)) {
-    const future = status.configuration.autoFailback === 'off' ? 'stays here' : 'moves back';
+    const future = status.configuration.autoFailback === 'off' ? `stays on ${holder}` : 'moves back';
     return { sentence: `${start}, which is offline. It ${future} when ${owner} returns (auto_failback).` };
   }
   if (holdings[owner]?.endsWith('-failed') === true || hasReachedLimit(status, group, owner))
