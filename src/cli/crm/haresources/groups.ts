@@ -6,7 +6,9 @@ import type { GroupReport, NodeReport, StatusReport } from '../../../protocol/st
 /** A group can be named by its `key`, which is its name, or by one of its resources. */
 export function requireGroup({ groups }: StatusReport, name: string): Result<GroupReport> {
   const group = groups.find(({ key }) => key === name) ?? groups.find(({ resources }) => resources.includes(name));
-  return group === undefined ? failure('group-unknown', { group: name, groups: groups.map(({ key }) => key).join(' ') }) : success(group);
+  return group === undefined
+    ? failure('group-unknown', { group: name, groups: groups.map(({ key }) => key).join(' ') })
+    : success(group);
 }
 
 export function requirePairNode(status: StatusReport, name: string): Result<NodeReport> {
