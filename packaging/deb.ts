@@ -154,6 +154,7 @@ function addDebianFolder(version: string): void {
   for (const [unit, program] of [
     ['heartbeat', '/usr/sbin/heartbeat'],
     ['pairbeat-serve', '/usr/bin/pairbeat'],
+    ['pairbeat-web', '/usr/bin/pairbeat'],
   ] as const)
     writeFileSync(join(debian, `pairbeat.${unit}.service`), unitFor(unit, program));
   copyFileSync(join(product, 'systemd/pairbeat-sbd.service'), join(debian, 'pairbeat.pairbeat-sbd.service'));

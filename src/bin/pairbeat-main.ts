@@ -105,7 +105,10 @@ await runAsProcess((argv, terminal) =>
       const { unitFile } = await import('../admin/local/unit-file.ts');
       return unitFile(name);
     },
-    // `pairbeat serve`: offers metrics and health over HTTP.
+    async groupId(name) {
+      return (await import('../io/system/users.ts')).findGroupId(name);
+    },
+    // `pairbeat serve`: offers the web page, metrics and health over HTTP.
     async serve(options) {
       const { serve } = await import('../serve/server.ts');
       return serve(options);

@@ -12,7 +12,8 @@ export const webServerMessages = {
   },
   'web-tls-unusable': {
     what: 'The certificate {certificateFile} and the key {keyFile} cannot be used: {reason}.',
-    advice: 'Both must be readable PEM files that belong together, and the key must have no passphrase.',
+    advice:
+      'Both must be readable PEM files that belong together, without a passphrase. For the unit pairbeat-web, a key that only root may read must be /etc/ha.d/web-key.pem.',
   },
   'web-users-unreadable': {
     what: 'The accounts in {path} cannot be read ({error}).',

@@ -133,7 +133,7 @@ describe('a removal', () => {
   it('hands over and waits before it stops the unit', () => {
     const { calls, output } = run('prerm', 'remove');
     expect(calls).toEqual([
-      'systemctl stop pairbeat-serve.service',
+      'systemctl stop pairbeat-serve.service pairbeat-web.service',
       'heartbeat -s',
       'heartbeat -k',
       'systemctl stop heartbeat.service',

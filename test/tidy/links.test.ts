@@ -19,7 +19,13 @@ const pages = [
 const sources = [
   ...sourceFiles(root, ['src', 'resource-agents', 'test']),
   ...readdirSync(join(root, 'scripts')).map((name) => `scripts/${name}`),
-  ...['ha.d/ha.cf', 'ha.d/pairbeat.conf', 'systemd/heartbeat.service', 'systemd/pairbeat-serve.service'],
+  ...[
+    'ha.d/ha.cf',
+    'ha.d/pairbeat.conf',
+    'systemd/heartbeat.service',
+    'systemd/pairbeat-serve.service',
+    'systemd/pairbeat-web.service',
+  ],
   ...sourceFiles(root, ['packaging']),
   'vitest.config.ts',
 ].filter((file) => file !== 'test/tidy/links.test.ts');

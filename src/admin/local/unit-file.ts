@@ -9,7 +9,7 @@ import { productFile } from '../../io/system/product-files.ts';
  * The unit names the Node.js executable by its path. systemd's PATH lacks directories such as nvm's, and another
  * installed Node.js must not be picked up.
  */
-export function unitFile(name: 'heartbeat' | 'pairbeat-serve'): string {
+export function unitFile(name: 'heartbeat' | 'pairbeat-serve' | 'pairbeat-web'): string {
   const node = process.execPath;
   return readFileSync(productFile(`systemd/${name}.service`), 'utf8')
     .replace(

@@ -17,6 +17,7 @@ const commands: readonly (readonly [names: readonly string[], load: () => Promis
   [['check'], async () => (await import('./configuration/check.ts')).addCheck],
   [['check-health'], async () => (await import('./monitoring/check-health.ts')).addCheckHealth],
   [['serve'], async () => (await import('./monitoring/serve.ts')).addServe],
+  [['web-user'], async () => (await import('./monitoring/web-user.ts')).addWebUser],
   [['gmetric'], async () => (await import('./monitoring/gmetric.ts')).addGmetric],
   [['explain'], async () => (await import('./support/explain.ts')).addExplain],
   [['timeline'], async () => (await import('./journal/timeline.ts')).addTimeline],

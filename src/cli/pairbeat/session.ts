@@ -85,7 +85,9 @@ export interface PairbeatServices {
     readonly peer?: Buffer | undefined;
   }): Promise<Result<{ readonly bytes: Buffer; readonly files: readonly string[] }>>;
   /** For `unit`: returns the systemd unit with the paths of this installation. */
-  unitFile(name: 'heartbeat' | 'pairbeat-serve'): Promise<string>;
+  unitFile(name: 'heartbeat' | 'pairbeat-serve' | 'pairbeat-web'): Promise<string>;
+  /** For `web-user` and `unit`: returns the ID of a local group, if it exists. */
+  groupId?(name: string): Promise<number | undefined>;
   /** For `serve`: the web page, metrics and health over HTTP. Problem codes: serve-address-unusable, web-*. */
   serve(
     options: WebSettings & {

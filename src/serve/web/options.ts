@@ -1,7 +1,8 @@
 /** The options of the web page's server, and the check that they can work together. */
 import { X509Certificate } from 'node:crypto';
-import { readFileSync } from 'node:fs';
+import { existsSync, readFileSync } from 'node:fs';
 import { BlockList, isIPv6 } from 'node:net';
+import { basename, join } from 'node:path';
 import { createSecureContext } from 'node:tls';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { WebSettings } from '../../protocol/serve-options.ts';
@@ -49,21 +50,33 @@ export interface Credentials {
 
 /** Problem codes: web-tls-unusable. */
 export async function loadCredentials(options: WebOptions): Promise<Result<Credentials>> {
-  const tls = loadTls(options.tls);
+  const tls = loadTls(options);
   if (!tls.ok) return tls;
   const given = options.demo?.account;
   const demoAccount = given && (await createAccount(accountNameOf(given.user), 'operator', given.password));
   return success({ tls: tls.value, demoAccount });
 }
 
-function loadTls(files: WebSettings['tls']): Result<Tls | undefined> {
+function loadTls({ tls: files, environment = process.env }: WebSettings): Result<Tls | undefined> {
   if (files === undefined) return success(undefined);
   try {
-    const pair = { cert: readFileSync(files.certificateFile), key: readFileSync(files.keyFile) };
+    const key = readKey(files.keyFile, environment['CREDENTIALS_DIRECTORY']);
+    const pair = { cert: readFileSync(files.certificateFile), key };
     createSecureContext(pair);
     return success({ ...pair, certificate: new X509Certificate(pair.cert) });
   } catch (error) {
     return failure('web-tls-unusable', { ...files, reason: (error as Error).message });
+  }
+}
+
+/** A key that only root may read is taken from the systemd credential of the same name, as pairbeat-web has one. */
+function readKey(path: string, credentials: string | undefined): Buffer {
+  try {
+    return readFileSync(path);
+  } catch (error) {
+    const copy = credentials && join(credentials, basename(path));
+    if ((error as NodeJS.ErrnoException).code === 'EACCES' && copy && existsSync(copy)) return readFileSync(copy);
+    throw error;
   }
 }
 

@@ -3,7 +3,7 @@ import { existsSync } from 'node:fs';
 import { expect, test } from 'vitest';
 import { unitFile } from '../../../src/admin/local/unit-file.ts';
 
-test.each(['heartbeat', 'pairbeat-serve'] as const)('%s', (name) => {
+test.each(['heartbeat', 'pairbeat-serve', 'pairbeat-web'] as const)('%s', (name) => {
   const text = unitFile(name);
   const words = [...text.matchAll(/^Exec\w+=(.*)$/gm)].flatMap(([, line]) => line!.split(' '));
   const paths = words.filter((word) => word.startsWith('/'));

@@ -4,25 +4,33 @@
  */
 import type { Command } from 'commander';
 import { replaceFile } from '../../../admin/replace-file.ts';
-import { fail, succeed } from '../../common/report.ts';
+import { operatorGroup } from '../../../protocol/sockets.ts';
+import { fail, succeed, warn } from '../../common/report.ts';
 import { invocationOf, type Session } from '../session.ts';
 
-const units = { heartbeat: 'heartbeat', serve: 'pairbeat-serve' } as const;
+const units = { heartbeat: 'heartbeat', serve: 'pairbeat-serve', web: 'pairbeat-web' } as const;
 
 export function addUnit(program: Command, session: Session): void {
   program
     .command('unit')
-    .argument('[which]', 'heartbeat (the daemon) or serve (metrics and health)', 'heartbeat')
+    .argument(
+      '[which]',
+      'heartbeat (the daemon), serve (metrics and health) or web (those and the full web page)',
+      'heartbeat',
+    )
     .description('print or install a systemd unit with the paths of this installation')
     .option('--write', 'install it in /etc/systemd/system')
     .option('--json', 'print JSON: {unit, path, text}')
     .action(async (which: string, options: { readonly write?: boolean; readonly json?: boolean }) => {
       const invocation = invocationOf(session, 'unit', options);
-      const name = which === 'serve' || which === 'heartbeat' ? units[which] : undefined;
+      const name = which === 'serve' || which === 'heartbeat' || which === 'web' ? units[which] : undefined;
       if (name === undefined) {
-        const reason = `There is no unit '${which}'. Use heartbeat or serve.`;
+        const reason = `There is no unit '${which}'. Use heartbeat, serve or web.`;
         return session.finish(fail(invocation, { code: 'usage', fields: { reason } }));
       }
+      // Only the Debian package creates the group. The daemon gives its sockets to it when it starts.
+      if (which === 'web' && (await session.services.groupId?.(operatorGroup)) === undefined)
+        warn(invocation, `this unit needs a group that is missing. Run: groupadd -r ${operatorGroup} && heartbeat -R`);
       const text = await session.services.unitFile(name);
       const path = `/etc/systemd/system/${name}.service`;
       if (options.write !== true) return session.finish(succeed(invocation, { unit: name, path, text }, () => text));

@@ -3,11 +3,10 @@
  * prompt, because other users can see a command line.
  */
 import { readFileSync } from 'node:fs';
-import { createInterface } from 'node:readline/promises';
-import { Writable } from 'node:stream';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { CredentialName } from '../../../core/config/runtime/witness.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
+import { askSecret } from '../../common/secret-prompt.ts';
 import type { Terminal } from '../../common/terminal.ts';
 
 export interface CredentialFlags {
@@ -54,16 +53,6 @@ function readFile(path: string): Result<Uint8Array> {
 
 async function prompt(question: string, terminal: Terminal): Promise<Result<Uint8Array>> {
   if (!process.stdin.isTTY) return usage('Without a terminal, --user needs --password-file.');
-  // readline turns the terminal's echo off, and its own echo is discarded.
-  const output = new Writable({ write: (_chunk, _encoding, done) => done() });
-  const lines = createInterface({ input: process.stdin, output, terminal: true });
-  terminal.error(question);
-  try {
-    return success(Buffer.from(await lines.question('')));
-  } catch {
-    return failure('witness-interrupted');
-  } finally {
-    lines.close();
-    terminal.error('\n');
-  }
+  const typed = await askSecret(question, terminal);
+  return typed === undefined ? failure('witness-interrupted') : success(Buffer.from(typed));
 }

@@ -1,0 +1,32 @@
+/** Reads and changes the file of the web page's accounts, for `pairbeat web-user`. */
+import { chownSync, readFileSync, statSync } from 'node:fs';
+import { failure, type Result, success } from '../core/base/result.ts';
+import { type Account, accountsText, parseAccounts } from '../protocol/web-accounts.ts';
+import { replaceFile } from './replace-file.ts';
+
+/** A missing file has no accounts. Problem codes: web-users-unreadable, web-users-malformed. */
+export function readAccounts(path: string): Result<readonly Account[]> {
+  try {
+    return parseAccounts(readFileSync(path, 'utf8'), path);
+  } catch (error) {
+    const { code = String(error) } = error as NodeJS.ErrnoException;
+    return code === 'ENOENT' ? success([]) : failure('web-users-unreadable', { path, error: code });
+  }
+}
+
+/**
+ * Writes the file with the mode 0640 for the group `gid`, in which the server runs. A user who may not give it to that
+ * group keeps it private, for a server of their own. Returns whether the group can read it.
+ */
+export function writeAccounts(path: string, accounts: readonly Account[], gid: number | undefined): Result<boolean> {
+  const isRoot = process.geteuid?.() === 0;
+  const isShared = gid !== undefined && (isRoot || process.getgroups?.().includes(gid) === true);
+  const written = replaceFile(path, accountsText(accounts), isShared ? 0o640 : 0o600);
+  if (!written.ok) return written;
+  try {
+    if (isShared) chownSync(path, statSync(path).uid, gid);
+    return success(isShared);
+  } catch (error) {
+    return failure('file-not-writable', { path, error: (error as NodeJS.ErrnoException).code ?? String(error) });
+  }
+}

@@ -1,0 +1,136 @@
+/**
+ * `pairbeat web-user add|remove|list`: manages the accounts of this node's web page. A password comes from a prompt or
+ * from standard input, because other users can see a command line.
+ */
+import { join } from 'node:path';
+import { type Command, Option } from 'commander';
+import { readAccounts, writeAccounts } from '../../../admin/web-users.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { readText } from '../../../core/config/syntax/decode-text.ts';
+import { operatorGroup } from '../../../protocol/sockets.ts';
+import {
+  type Account,
+  accountNameOf,
+  accountsFileName,
+  accountsMax,
+  createAccount,
+  isAccountName,
+  passwordLength,
+  type Role,
+  roles,
+} from '../../../protocol/web-accounts.ts';
+import { fail, succeed, warn } from '../../common/report.ts';
+import { askSecret } from '../../common/secret-prompt.ts';
+import type { Terminal } from '../../common/terminal.ts';
+import { type CommonOptions, directoriesOf, invocationOf, type Session } from '../session.ts';
+
+interface Options extends CommonOptions {
+  readonly users?: string;
+  readonly role?: Role;
+}
+
+/** What a subcommand has found. `isChanged` says that `accounts` must be written. */
+interface Outcome {
+  readonly accounts: readonly Account[];
+  readonly isChanged: boolean;
+  readonly text: string;
+}
+
+export function addWebUser(program: Command, session: Session): void {
+  const parent = program.command('web-user').description("add, remove or list the accounts of this node's web page");
+  const subcommand = (name: string, description: string): Command =>
+    parent
+      .command(name)
+      .description(description)
+      .option('--users <file>', 'file of accounts (web-users in the configuration directory)')
+      .option('--ha-dir <dir>', 'configuration directory (PAIRBEAT_HA_DIR, /etc/ha.d)')
+      .option('--json', 'print JSON: {path, users: [{name, role}]}');
+  const pathOf = (options: Options): string =>
+    options.users ?? join(directoriesOf(session, options).haDir, accountsFileName);
+
+  async function finish(verb: string, options: Options, outcome: Result<Outcome>): Promise<void> {
+    const invocation = invocationOf(session, `web-user ${verb}`, options);
+    if (!outcome.ok) return session.finish(fail(invocation, outcome.problem));
+    const { accounts, isChanged, text } = outcome.value;
+    const path = pathOf(options);
+    if (isChanged) {
+      const written = writeAccounts(path, accounts, await session.services.groupId?.(operatorGroup));
+      if (!written.ok) return session.finish(fail(invocation, written.problem));
+      if (!written.value)
+        warn(invocation, `${path} could not be given to the group ${operatorGroup}, so only you can read it`);
+    }
+    const users = accounts.map(({ name, role }) => ({ name, role }));
+    session.finish(succeed(invocation, { path, users }, () => text));
+  }
+
+  subcommand('add', 'add an account, or replace its password; reads the password from a prompt or standard input')
+    .argument('<name>', 'name of the account')
+    .addOption(new Option('--role <role>', 'a viewer (the default) sees details; an operator also acts').choices(roles))
+    .action(async (name: string, options: Options) =>
+      finish('add', options, await add(pathOf(options), accountNameOf(name), options.role, session.terminal)),
+    );
+  subcommand('remove', 'remove an account, which ends its sessions')
+    .argument('<name>', 'name of the account')
+    .action((name: string, options: Options) =>
+      finish('remove', options, remove(pathOf(options), accountNameOf(name))),
+    );
+  subcommand('list', 'list the accounts with their roles').action((options: Options) =>
+    finish('list', options, list(pathOf(options))),
+  );
+}
+
+async function add(path: string, name: string, role: Role | undefined, terminal: Terminal): Promise<Result<Outcome>> {
+  if (!isAccountName(name))
+    return failure('usage', { reason: `A name has up to 64 letters, digits and _ . @ -, unlike '${name}'.` });
+  // A file that cannot be used is reported before the password is typed.
+  const before = readAccounts(path);
+  if (!before.ok) return before;
+  const password = await readPassword(name, terminal);
+  if (!password.ok) return password;
+  const old = before.value.find((account) => account.name === name);
+  const account = await createAccount(name, role ?? old?.role ?? 'viewer', password.value);
+  // The file is read again, so that a change made during the prompt is kept.
+  const current = readAccounts(path);
+  if (!current.ok) return current;
+  const others = current.value.filter((other) => other.name !== name);
+  if (others.length >= accountsMax) return failure('usage', { reason: `${path} has ${accountsMax} accounts already.` });
+  const text = `${old === undefined ? 'Added' : 'Replaced'} the ${account.role} ${name} in ${path}. The peer has its own accounts.\n`;
+  return success({ accounts: [...others, account], isChanged: true, text });
+}
+
+function remove(path: string, name: string): Result<Outcome> {
+  const before = readAccounts(path);
+  if (!before.ok) return before;
+  const accounts = before.value.filter((account) => account.name !== name);
+  if (accounts.length === before.value.length) return failure('web-user-unknown', { path, name });
+  return success({ accounts, isChanged: true, text: `Removed ${name} from ${path}. The peer has its own accounts.\n` });
+}
+
+function list(path: string): Result<Outcome> {
+  const accounts = readAccounts(path);
+  if (!accounts.ok) return accounts;
+  const width = Math.max(...accounts.value.map(({ name }) => name.length));
+  const text = accounts.value.map(({ name, role }) => `${name.padEnd(width)}  ${role}\n`).join('');
+  return success({ accounts: accounts.value, isChanged: false, text: text || `${path} has no accounts.\n` });
+}
+
+async function readPassword(name: string, terminal: Terminal): Promise<Result<string>> {
+  const refuse = (reason: string): Result<never> => failure('web-password-unusable', { reason });
+  const isTyped = process.stdin.isTTY;
+  const password = isTyped ? await askSecret(`Password for ${name}: `, terminal) : await firstLineOfInput();
+  if (password === undefined) return refuse('the prompt was interrupted');
+  const { min, max } = passwordLength;
+  const { length } = [...password];
+  if (length < min || length > max) return refuse(`it must have ${min} to ${max} characters`);
+  if (isTyped && (await askSecret('The same again: ', terminal)) !== password) return refuse('the two entries differ');
+  return success(password);
+}
+
+async function firstLineOfInput(): Promise<string> {
+  let bytes = Buffer.alloc(0);
+  for await (const chunk of process.stdin) {
+    bytes = Buffer.concat([bytes, chunk as Buffer]);
+    if (bytes.length > 16 * passwordLength.max) break;
+  }
+  return readText(bytes).split(/\r?\n/)[0] ?? '';
+}
