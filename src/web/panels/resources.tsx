@@ -12,7 +12,7 @@ import { Asked, CommandLine, Details } from '../parts/answer.tsx';
 import { Panel } from '../parts/panel.tsx';
 import { State } from '../parts/state.tsx';
 
-/** A shorter list needs no filter. */
+/** A shorter list needs no filter, and does not scroll. */
 const filterFrom = 12;
 
 const rowKey = ({ key, id }: ClusterResource): string => `${key} ${id}`;
@@ -52,7 +52,7 @@ export function ResourcesPanel({
   );
   return (
     <Panel id="resources" title="Resources" tools={tools}>
-      <div class="scroll">
+      <div class={model.resources.length >= filterFrom ? 'scroll tall' : ''}>
         <table>
           <thead>
             <tr>

@@ -154,7 +154,7 @@ interface WitnessProps {
 
 function Witness({ witness, names }: WitnessProps): JSX.Element {
   const [left, right] = names.map((name) => witness.nodes.find((node) => node.name === name)?.reachesWitness === true);
-  const tone = witness.reachable === undefined ? 'unknown' : witness.reachable ? 'good' : 'bad';
+  const tone = witness.reachable === undefined ? 'unknown' : witness.reachable && left && right ? 'good' : 'bad';
   return (
     <div class="witness">
       <span class={left ? 'arm left' : 'arm left down'} />
