@@ -85,7 +85,7 @@ for name in node1 node2; do until_true on "$name" systemctl is-active multi-user
 for name in node1 node2; do on "$name" dpkg -i /srv/old.deb | sed "s/^/        $name: /"; done
 check 'after the installation node1 has the address' until_true owns node1
 check 'the nodes hear each other' until_true on node2 cl_status nodestatus node1
-ip netns exec pbtry-client node dist/test/lab/probe-main.js eth0 "$address" 20000 >"$work/client" 2>&1 < <(sleep infinity) &
+ip netns exec pbtry-client node dist/bin/lab-probe.js eth0 "$address" 20000 >"$work/client" 2>&1 < <(sleep infinity) &
 client=$!
 until_true grep -q '"event":"answers"' "$work/client"
 on node1 ip monitor address >"$work/changes" &

@@ -24,7 +24,7 @@ import { withHeartbeat3 } from './lend-heartbeat3.mjs';
 
 export const root = fileURLToPath(new URL('..', import.meta.url));
 
-/** The commands that the tests, the lab (test/lab/enter.ts) and the demo need, with their Debian packages. */
+/** The commands that the tests, the lab (src/demo/lab/enter.ts) and the demo need, with their Debian packages. */
 const systemCommands = [
   ['ip', 'iproute2'],
   ['nft', 'nftables'],

@@ -119,6 +119,10 @@ await runAsProcess((argv, terminal) =>
       const { cibAccess } = await import('../cli/crm/configure/cib-access.ts');
       return proveDirectory(directory, { ...question, cib: cibAccess(files, cluster) });
     },
+    async demo(request, started) {
+      const { runDemo } = await import('../demo/demo.ts');
+      return runDemo(request, started);
+    },
     async sendToGanglia(options) {
       const { sendToGanglia } = await import('../serve/ganglia.ts');
       return sendToGanglia(options);

@@ -20,6 +20,7 @@ import { configurationMessages } from './configuration.ts';
 import { configurationStoreMessages } from './configuration-store.ts';
 import { controlMessages } from './control.ts';
 import { crmMessages } from './crm.ts';
+import { demoMessages } from './demo.ts';
 import { diskFencingMessages } from './disk-fencing.ts';
 import { fencingMessages } from './fencing.ts';
 import { healthMessages } from './health.ts';
@@ -96,6 +97,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Placement and transitions': schedulerMessages,
   Simulation: simulateMessages,
   'Proving a configuration': proveMessages,
+  'The demo': demoMessages,
   'Configuration versions': configurationStoreMessages,
   'Daemon and commands': controlMessages,
   'Administration and scripts': administrationMessages,

@@ -3,12 +3,13 @@
  * haresources. The survivor's kernel reports when the first and the last of them appear.
  */
 import { Command } from 'commander';
-import { enterLab } from '../lab/enter.ts';
-import { eventually } from '../lab/expect.ts';
-import type { Host } from '../lab/host.ts';
-import { createLab } from '../lab/lab.ts';
-import { Pair } from '../lab/pair.ts';
-import { formatTable, summarize } from './statistics.ts';
+import { enterLab } from '../../src/demo/lab/enter.ts';
+import { eventually } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { createLab } from '../../src/demo/lab/lab.ts';
+import { Pair } from '../../src/demo/lab/pair.ts';
+import { formatTable } from '../../src/demo/lab/table.ts';
+import { summarize } from './statistics.ts';
 
 interface Options {
   readonly addresses: string;

@@ -5,10 +5,11 @@
  */
 import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';
-import { enterLab } from '../lab/enter.ts';
-import { createLab } from '../lab/lab.ts';
+import { enterLab } from '../../src/demo/lab/enter.ts';
+import { createLab } from '../../src/demo/lab/lab.ts';
+import { formatTable } from '../../src/demo/lab/table.ts';
 import type { Taken } from './agents-main.ts';
-import { formatTable, summarize } from './statistics.ts';
+import { summarize } from './statistics.ts';
 
 const program = new Command('bench:agents')
   .description('what own agents take through the agent host')

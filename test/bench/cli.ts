@@ -8,7 +8,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';
-import { formatTable, summarize } from './statistics.ts';
+import { formatTable } from '../../src/demo/lab/table.ts';
+import { summarize } from './statistics.ts';
 
 const crm = fileURLToPath(new URL('../../bin/crm.js', import.meta.url));
 const { runs, crmsh } = new Command('bench:cli')

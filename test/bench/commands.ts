@@ -9,8 +9,9 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';
+import { formatTable } from '../../src/demo/lab/table.ts';
 import { createAttributeFiles } from '../../src/io/files/attribute-files.ts';
-import { formatTable, summarize } from './statistics.ts';
+import { summarize } from './statistics.ts';
 
 const here = fileURLToPath(new URL('../../bin', import.meta.url));
 const commands = [

@@ -2,8 +2,8 @@
  * The interface of a product that the failover benchmarks measure. The benchmark only crashes hosts or requests moves,
  * and watches the client. A contender object lives as long as its lab.
  */
-import type { Host } from '../lab/host.ts';
-import type { Lab, LabOptions } from '../lab/lab.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import type { Lab, LabOptions } from '../../src/demo/lab/lab.ts';
 
 /** The address that is moved, on the service network of the seed configuration. */
 export const sharedAddress = '192.168.1.100';

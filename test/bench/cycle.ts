@@ -2,9 +2,9 @@
  * Runs one contender in one lab through repeated failover cycles. Every cycle begins and ends with both nodes up and
  * the address on node1, so that contenders can alternate within one run.
  */
-import { createLab, type Lab } from '../lab/lab.ts';
-import { sleep } from '../lab/machine.ts';
-import type { Observer, Probe } from '../lab/probe.ts';
+import { createLab, type Lab } from '../../src/demo/lab/lab.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import type { Observer, Probe } from '../../src/demo/lab/probe.ts';
 import { type Contender, type ContenderFactory, sharedAddress, type Timers } from './contender.ts';
 import { round } from './statistics.ts';
 

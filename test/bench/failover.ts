@@ -5,8 +5,9 @@
  */
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
-import { enterLab } from '../lab/enter.ts';
-import { loadAverage } from '../lab/probe.ts';
+import { enterLab } from '../../src/demo/lab/enter.ts';
+import { loadAverage } from '../../src/demo/lab/probe.ts';
+import { formatTable } from '../../src/demo/lab/table.ts';
 import type { ContenderFactory, Timers } from './contender.ts';
 import { Bench, type BenchEvent, benchEvents, type Sample } from './cycle.ts';
 import { heartbeat3 } from './heartbeat3.ts';
@@ -15,7 +16,7 @@ import { pacemaker } from './pacemaker.ts';
 import { pairbeat, pairbeatBuild } from './pairbeat.ts';
 import { pairbeatCrm, pairbeatCrmBuild } from './pairbeat-crm.ts';
 import { witnessContenders } from './pairbeat-witness.ts';
-import { formatTable, summarize } from './statistics.ts';
+import { summarize } from './statistics.ts';
 
 interface Options {
   readonly runs: string;

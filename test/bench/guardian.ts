@@ -4,15 +4,16 @@
  */
 import { join } from 'node:path';
 import { Command } from 'commander';
+import { enterLab } from '../../src/demo/lab/enter.ts';
+import { eventually } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { createLab } from '../../src/demo/lab/lab.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { Pair } from '../../src/demo/lab/pair.ts';
+import { formatTable } from '../../src/demo/lab/table.ts';
 import { readRecords } from '../../src/io/journal/read.ts';
-import { enterLab } from '../lab/enter.ts';
-import { eventually } from '../lab/expect.ts';
-import type { Host } from '../lab/host.ts';
-import { createLab } from '../lab/lab.ts';
-import { sleep } from '../lab/machine.ts';
-import { Pair } from '../lab/pair.ts';
 import { sharedAddress, type Timers } from './contender.ts';
-import { formatTable, summarize } from './statistics.ts';
+import { summarize } from './statistics.ts';
 
 interface Options {
   readonly runs: string;

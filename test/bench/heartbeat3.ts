@@ -3,11 +3,11 @@
  * first ten seconds, so its cycles are slow. Below a keepalive of 50 ms, its resources move by themselves.
  */
 import { cpSync, lstatSync } from 'node:fs';
-import { findCommand } from '../lab/enter.ts';
-import type { Host } from '../lab/host.ts';
-import type { Lab } from '../lab/lab.ts';
-import { sleep } from '../lab/machine.ts';
-import type { LabProcess } from '../lab/processes.ts';
+import { findCommand } from '../../src/demo/lab/enter.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import type { Lab } from '../../src/demo/lab/lab.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import type { LabProcess } from '../../src/demo/lab/processes.ts';
 import { type Contender, type ContenderFactory, sharedAddress, type Timers } from './contender.ts';
 
 const binary = '/usr/libexec/heartbeat/heartbeat';

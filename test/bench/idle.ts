@@ -5,12 +5,12 @@
  */
 import { join } from 'node:path';
 import { Command } from 'commander';
+import { enterLab } from '../../src/demo/lab/enter.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { createLab } from '../../src/demo/lab/lab.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { Pair } from '../../src/demo/lab/pair.ts';
 import { realtimeNodeFlags } from '../../src/io/system/replace-process.ts';
-import { enterLab } from '../lab/enter.ts';
-import type { Host } from '../lab/host.ts';
-import { createLab } from '../lab/lab.ts';
-import { sleep } from '../lab/machine.ts';
-import { Pair } from '../lab/pair.ts';
 import { sharedAddress } from './contender.ts';
 
 interface Options {

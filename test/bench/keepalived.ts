@@ -4,10 +4,10 @@
  */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { findCommand } from '../lab/enter.ts';
-import type { Host } from '../lab/host.ts';
-import { sleep } from '../lab/machine.ts';
-import type { LabProcess } from '../lab/processes.ts';
+import { findCommand } from '../../src/demo/lab/enter.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import type { LabProcess } from '../../src/demo/lab/processes.ts';
 import { type Contender, type ContenderFactory, sharedAddress, type Timers } from './contender.ts';
 
 export const keepalived: ContenderFactory = {

@@ -6,7 +6,7 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
-import { enterLab } from '../lab/enter.ts';
+import { enterLab } from '../../src/demo/lab/enter.ts';
 import { Bench } from './cycle.ts';
 import { pairbeat } from './pairbeat.ts';
 import { summarize } from './statistics.ts';

@@ -1,7 +1,7 @@
 /** The benchmark contender Pacemaker with Corosync, with one address and no fencing, as in its tutorials. */
-import { eventually, waitTimeoutMs } from '../lab/expect.ts';
-import type { Host } from '../lab/host.ts';
-import type { Lab } from '../lab/lab.ts';
+import { eventually, waitTimeoutMs } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import type { Lab } from '../../src/demo/lab/lab.ts';
 import { missingPrograms, RealPacemaker } from '../pacemaker/real-pacemaker.ts';
 import type { Contender, ContenderFactory, Timers } from './contender.ts';
 import { addressCib } from './pairbeat-crm.ts';

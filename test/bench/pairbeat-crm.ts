@@ -1,7 +1,7 @@
 /** The benchmark contender Pairbeat in crm mode, with one address and one link. */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { Pair } from '../lab/pair.ts';
+import { Pair } from '../../src/demo/lab/pair.ts';
 import { type ContenderFactory, sharedAddress } from './contender.ts';
 import { contenderOf, missingBuild } from './pairbeat.ts';
 

@@ -1,8 +1,8 @@
 /** The benchmark contender Pairbeat in haresources mode, with one address and one link like the others. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Host } from '../lab/host.ts';
-import { Pair, program } from '../lab/pair.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { Pair, program } from '../../src/demo/lab/pair.ts';
 import { type Contender, type ContenderFactory, sharedAddress } from './contender.ts';
 
 /** Returns the contender for the programs in `binDirectory`, or for this build. */

@@ -6,17 +6,18 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
-import { enterLab } from '../lab/enter.ts';
-import { eventually } from '../lab/expect.ts';
-import type { Host } from '../lab/host.ts';
-import { createLab, type Lab } from '../lab/lab.ts';
-import { sleep } from '../lab/machine.ts';
-import { punctualNodeFlags } from '../lab/measuring-child.ts';
-import { program as own, Pair } from '../lab/pair.ts';
-import type { LabProcess } from '../lab/processes.ts';
+import { enterLab } from '../../src/demo/lab/enter.ts';
+import { eventually } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { createLab, type Lab } from '../../src/demo/lab/lab.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { punctualNodeFlags } from '../../src/demo/lab/measuring-child.ts';
+import { program as own, Pair } from '../../src/demo/lab/pair.ts';
+import type { LabProcess } from '../../src/demo/lab/processes.ts';
+import { formatTable } from '../../src/demo/lab/table.ts';
 import type { Timers } from './contender.ts';
 import { pacemaker as realPacemaker } from './pacemaker.ts';
-import { formatTable, round } from './statistics.ts';
+import { round } from './statistics.ts';
 
 interface Options {
   readonly resources: string;

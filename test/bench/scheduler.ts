@@ -13,8 +13,9 @@ import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';
 import { parseCib } from '../../src/core/cib/xml.ts';
 import { decide } from '../../src/core/scheduler/simulate.ts';
+import { formatTable } from '../../src/demo/lab/table.ts';
 import { benchmarkCib } from './scheduler-cib.ts';
-import { formatTable, round } from './statistics.ts';
+import { round } from './statistics.ts';
 
 interface Options {
   readonly sizes: string;

@@ -4,15 +4,15 @@
  * how evenly random clients are distributed.
  */
 import { Command } from 'commander';
+import { enterLab } from '../../src/demo/lab/enter.ts';
+import { eventually } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { createLab } from '../../src/demo/lab/lab.ts';
+import { type Machine, sleep } from '../../src/demo/lab/machine.ts';
+import { Pair } from '../../src/demo/lab/pair.ts';
+import { formatTable } from '../../src/demo/lab/table.ts';
 import { clientAddresses, giveAddresses, holdersOf, serve, startLoad } from '../lab/agents/shares.ts';
 import type { LoadReport } from '../lab/agents/shares-main.ts';
-import { enterLab } from '../lab/enter.ts';
-import { eventually } from '../lab/expect.ts';
-import type { Host } from '../lab/host.ts';
-import { createLab } from '../lab/lab.ts';
-import { type Machine, sleep } from '../lab/machine.ts';
-import { Pair } from '../lab/pair.ts';
-import { formatTable } from './statistics.ts';
 
 const address = '192.168.1.100';
 const deadtimeMs = 500;

@@ -1,4 +1,4 @@
-/** Computes the median and the extremes of measurements in milliseconds, and formats tables. */
+/** Computes the median and the extremes of measurements in milliseconds. */
 export interface Summary {
   readonly runs: number;
   readonly medianMs: number;
@@ -14,16 +14,3 @@ export function summarize(values: readonly number[]): Summary {
 }
 
 export const round = (value: number): number => Math.round(value * 10) / 10;
-
-/** Formats a table. All columns except the first ones are right-aligned. */
-export function formatTable(header: readonly string[], rows: readonly (readonly string[])[], textColumns = 1): string {
-  const widths = header.map((title, column) =>
-    Math.max(title.length, ...rows.map((row) => (row[column] ?? '').length)),
-  );
-  const line = (cells: readonly string[]) =>
-    cells
-      .map((cell, column) => (column < textColumns ? cell.padEnd(widths[column]!) : cell.padStart(widths[column]!)))
-      .join('  ')
-      .trimEnd();
-  return [line(header), widths.map((width) => '-'.repeat(width)).join('  '), ...rows.map(line)].join('\n');
-}

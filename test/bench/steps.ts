@@ -14,11 +14,12 @@ import type { NodeEvent } from '../../src/core/node/events.ts';
 import { createEngine } from '../../src/daemon/engine-factory.ts';
 import { createFlightRecorder } from '../../src/daemon/journal/flight-recorder.ts';
 import { answerTo } from '../../src/daemon/startup/warm-up.ts';
+import { formatTable } from '../../src/demo/lab/table.ts';
 import { resultBatchMax } from '../../src/io/agent-host/host-connection.ts';
 import { encodeLine } from '../../src/io/journal/line.ts';
 import { realtimeNodeFlags } from '../../src/io/system/replace-process.ts';
 import type { Operation } from '../../src/ports/agents.ts';
-import { formatTable, summarize } from './statistics.ts';
+import { summarize } from './statistics.ts';
 
 interface Options {
   readonly groups: string;

@@ -11,10 +11,11 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { Command, InvalidArgumentError } from 'commander';
 import { leaseTiming } from '../../src/core/config/runtime/lease-timing.ts';
 import type { WitnessRequest } from '../../src/core/lease/witness-request.ts';
+import { formatTable } from '../../src/demo/lab/table.ts';
 import { openWitness } from '../../src/io/witness/open-witness.ts';
 import type { Witness } from '../../src/ports/witness.ts';
 import { startEtcd } from '../io/witness/etcd/etcd-server.ts';
-import { formatTable, round, summarize } from './statistics.ts';
+import { round, summarize } from './statistics.ts';
 
 function count(text: string): number {
   if (!/^[1-9]\d*$/.test(text)) throw new InvalidArgumentError('It must be a whole number above 0.');

@@ -1,5 +1,5 @@
 /** Reads the IPv4 addresses of a machine from the kernel over rtnetlink, as notifications and as a list. */
-import { libc } from '../lab/libc.ts';
+import { libc } from '../../src/demo/lab/libc.ts';
 
 const RTM_NEWADDR = 20;
 const RTM_DELADDR = 21;

@@ -7,9 +7,9 @@
  */
 import { closeSync, mkdirSync, openSync, readSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Host } from '../lab/host.ts';
-import { bootTimeUs } from '../lab/libc.ts';
-import { sleep } from '../lab/machine.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { bootTimeUs } from '../../src/demo/lab/libc.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
 import { type ChaosNode, nodeNames } from './configuration.ts';
 import type { Supervisor } from './supervisor.ts';
 

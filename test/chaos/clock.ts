@@ -7,7 +7,7 @@
  */
 import { existsSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Host } from '../lab/host.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
 
 const libraries = ['x86_64-linux-gnu/', 'aarch64-linux-gnu/', '']
   .map((architecture) => `/usr/lib/${architecture}faketime/libfaketimeMT.so.1`)

@@ -2,11 +2,11 @@
  * Commits a CIB change five times a second during a chaos round, on either node. A change that was acknowledged on both
  * nodes must never be lost, and after each recovery both nodes must soon have the same CIB.
  */
-import { waitTimeoutMs } from '../lab/expect.ts';
-import type { Host } from '../lab/host.ts';
-import type { Lab } from '../lab/lab.ts';
+import { waitTimeoutMs } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import type { Lab } from '../../src/demo/lab/lab.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
 import { change, optionIn, readFrom, withOption } from '../lab/live-configuration.ts';
-import { sleep } from '../lab/machine.ts';
 
 const everyMs = 200;
 /** Each change sets its own marker, which is reused after this many changes. */

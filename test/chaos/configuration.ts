@@ -2,7 +2,7 @@
  * The configuration of a chaos round: two links, two groups with an address and a service each, and the timeouts from
  * which the bounds are computed.
  */
-import type { HostConfiguration } from '../lab/host.ts';
+import type { HostConfiguration } from '../../src/demo/lab/host.ts';
 
 export type ProtectionKind = 'none' | 'fence';
 /** The mode: haresources, or crm mode with an equivalent CIB. */

@@ -1,6 +1,6 @@
 /** Runs one episode of a chaos round: injects each fault at its time, and undoes all of them at the end. */
-import { bootTimeUs } from '../lab/libc.ts';
-import { sleep } from '../lab/machine.ts';
+import { bootTimeUs } from '../../src/demo/lab/libc.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
 import type { FaultKind } from './faults/fault-kind.ts';
 import { NotApplicable } from './faults/fault-kind.ts';
 import type { Episode, PlannedFault } from './plan.ts';

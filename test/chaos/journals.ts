@@ -4,8 +4,8 @@
  */
 import { cpSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { exec } from '../lab/processes.ts';
-import { storageDirectory } from '../lab/storage.ts';
+import { exec } from '../../src/demo/lab/processes.ts';
+import { storageDirectory } from '../../src/demo/lab/storage.ts';
 import { type ManagerKind, nodeNames, type ProtectionKind } from './configuration.ts';
 import type { World } from './world.ts';
 

@@ -4,8 +4,8 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Host } from '../lab/host.ts';
-import { exec } from '../lab/processes.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { exec } from '../../src/demo/lab/processes.ts';
 import { nodeNames } from './configuration.ts';
 import type { World } from './world.ts';
 

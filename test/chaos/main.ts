@@ -5,7 +5,7 @@
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
-import { enterLab } from '../lab/enter.ts';
+import { enterLab } from '../../src/demo/lab/enter.ts';
 import { roleAgent } from './cib.ts';
 import type { ManagerKind, ProtectionKind } from './configuration.ts';
 import { faultTable, linesOfRound, overlapMs, reportLines, spanOf } from './report.ts';

@@ -4,7 +4,7 @@
  */
 import { closeSync, openSync } from 'node:fs';
 import koffi from 'koffi';
-import { libc } from '../lab/libc.ts';
+import { libc } from '../../src/demo/lab/libc.ts';
 
 const c = koffi.load('libc.so.6');
 const setns = c.func('int setns(int fd, int kind)') as (fd: number, kind: number) => number;

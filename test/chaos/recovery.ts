@@ -3,9 +3,9 @@
  * and plays the operator who follows the product's advice.
  */
 import { rmSync } from 'node:fs';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { program } from '../../src/demo/lab/pair.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
-import { sleep } from '../lab/machine.ts';
-import { program } from '../lab/pair.ts';
 import { groupWithRole, roleFile, roleName } from './cib.ts';
 import { groups, keysOf, nodeNames, times } from './configuration.ts';
 import { supervisorDelays } from './supervisor.ts';

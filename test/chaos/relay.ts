@@ -1,5 +1,5 @@
 /** Starts and controls the UDP relay (`relay-main.ts`) of a chaos round. */
-import type { Machine } from '../lab/machine.ts';
+import type { Machine } from '../../src/demo/lab/machine.ts';
 import { type JsonChild, startJsonChild } from './json-child.ts';
 
 /** The faults that the relay applies to packets. */

@@ -4,9 +4,9 @@
  */
 import { cpSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { bootTimeUs } from '../lab/libc.ts';
-import { sleep } from '../lab/machine.ts';
-import { loadAverage } from '../lab/probe.ts';
+import { bootTimeUs } from '../../src/demo/lab/libc.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { loadAverage } from '../../src/demo/lab/probe.ts';
 import { bmcBoundMs } from './bmc.ts';
 import { groups, type ManagerKind, nodeNames, type ProtectionKind } from './configuration.ts';
 import { playEpisode, sentenceOf } from './episode.ts';

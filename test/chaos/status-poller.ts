@@ -1,10 +1,10 @@
 /** Polls the status of both daemons ten times a second, and adds up the time in which the pair reports PROTECTED. */
 import { existsSync } from 'node:fs';
 import { ask } from '../../src/client/connection.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import type { Lab } from '../../src/demo/lab/lab.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
-import type { Host } from '../lab/host.ts';
-import type { Lab } from '../lab/lab.ts';
-import { sleep } from '../lab/machine.ts';
 
 const everyMs = 100;
 /** The timeout of a request. A node is not asked again while one is pending. */

@@ -3,10 +3,10 @@
  * daemon. A fault can suspend either for a while.
  */
 import { writeFileSync } from 'node:fs';
-import type { Host } from '../lab/host.ts';
-import { sendSignal, sleep } from '../lab/machine.ts';
-import { program } from '../lab/pair.ts';
-import type { LabProcess } from '../lab/processes.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { sendSignal, sleep } from '../../src/demo/lab/machine.ts';
+import { program } from '../../src/demo/lab/pair.ts';
+import type { LabProcess } from '../../src/demo/lab/processes.ts';
 import { withClock } from './clock.ts';
 import { childrenOf, nameOf, statOf } from './process-table.ts';
 import type { Watcher } from './watcher.ts';

@@ -12,8 +12,8 @@
  */
 import { closeSync, openSync, readdirSync, readFileSync, readlinkSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { createWaiter, fastBootClock, runAtRealTimePriority } from '../lab/libc.ts';
-import { say } from '../lab/request-reader.ts';
+import { createWaiter, fastBootClock, runAtRealTimePriority } from '../../src/demo/lab/libc.ts';
+import { say } from '../../src/demo/lab/request-reader.ts';
 import { addressGroup, listAddresses, readAddressEvents } from './addresses.ts';
 import { openPidfd, routeSocketOf } from './namespaces.ts';
 import { Ownerships } from './ownerships.ts';

@@ -5,10 +5,10 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Host } from '../lab/host.ts';
-import { createLab, type Lab } from '../lab/lab.ts';
-import type { Observer } from '../lab/probe.ts';
-import { storageDirectory } from '../lab/storage.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { createLab, type Lab } from '../../src/demo/lab/lab.ts';
+import type { Observer } from '../../src/demo/lab/probe.ts';
+import { storageDirectory } from '../../src/demo/lab/storage.ts';
 import { Bmc, bmcConfiguration, installBoard } from './bmc.ts';
 import { cibOf, roleFile, roleName } from './cib.ts';
 import { setClock } from './clock.ts';

@@ -4,11 +4,11 @@
  */
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { askTheSwitch } from '../lab/agents/lab-fence-scripts.ts';
-import { eventually } from '../lab/expect.ts';
-import type { Lab } from '../lab/lab.ts';
-import type { PowerSwitch } from '../lab/power-switch.ts';
-import type { LabProcess } from '../lab/processes.ts';
+import { eventually } from '../../src/demo/lab/expect.ts';
+import type { Lab } from '../../src/demo/lab/lab.ts';
+import { askTheSwitch } from '../../src/demo/lab/lab-fence-scripts.ts';
+import type { PowerSwitch } from '../../src/demo/lab/power-switch.ts';
+import type { LabProcess } from '../../src/demo/lab/processes.ts';
 
 export interface Bmc {
   readonly host: string;

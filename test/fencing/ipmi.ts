@@ -1,10 +1,10 @@
 /** End-to-end tests of fencing through IPMI, with the simulated BMCs and the stock fence_ipmilan and external/ipmi. */
-import { eventually, expectEqual, expectTrue } from '../lab/expect.ts';
-import { sleep } from '../lab/machine.ts';
-import { installPowerSwitch, type PowerSwitch } from '../lab/power-switch.ts';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { installPowerSwitch, type PowerSwitch } from '../../src/demo/lab/power-switch.ts';
+import { seedConfiguration } from '../../src/demo/lab/seed.ts';
 import { type LabTest, type LabTestContext, labTest } from '../lab/runner.ts';
 import { ms, openScene, type Scene } from '../lab/scene.ts';
-import { seedConfiguration } from '../lab/seed.ts';
 import { type Bmc, bmcAddresses, boardPassword, boardUser, clientWithBoards, startBmcs } from './bmcs.ts';
 
 type IpmiScene = Scene & { readonly power: PowerSwitch; readonly boards: Readonly<Record<string, Bmc>> };

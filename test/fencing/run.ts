@@ -3,7 +3,7 @@
  * It needs extra Debian packages (openipmi, ipmitool, fence-agents, cluster-glue). With FENCING=required, a skip is a
  * failure.
  */
-import { currentLabMode, enterLab, findCommand, labAvailability } from '../lab/enter.ts';
+import { currentLabMode, enterLab, findCommand, labAvailability } from '../../src/demo/lab/enter.ts';
 import { countLine, type LabCount, runLabTests, skipLabTests } from '../lab/runner.ts';
 import { ipmiTests } from './ipmi.ts';
 

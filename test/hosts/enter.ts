@@ -1,12 +1,12 @@
 /**
  * The entry of every program that uses whole hosts. The program starts itself again as pid 1 of the lab's namespaces
- * (test/lab/enter.ts), where it is the client. However it ends, the kernel removes the hosts, their networks and their
+ * (src/demo/lab/enter.ts), where it is the client. However it ends, the kernel removes the hosts, their networks and their
  * disks, which are in memory. Only empty control groups remain, and the outer process removes those.
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join, resolve } from 'node:path';
-import { currentLabMode, enterLab, findCommand, labAvailability } from '../lab/enter.ts';
+import { currentLabMode, enterLab, findCommand, labAvailability } from '../../src/demo/lab/enter.ts';
 import { projectRoot, script } from './commands.ts';
 import { ensureImage, hasBaseImage } from './image.ts';
 import { Site, type SitePlan } from './site.ts';

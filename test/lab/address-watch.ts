@@ -2,9 +2,9 @@
  * Detects whether an address was ever removed from a lab host, from the kernel's notifications. A gap in the replies
  * could not show that, because a busy machine causes gaps too.
  */
-import { eventually } from './expect.ts';
-import type { Host } from './host.ts';
-import { seedAddress } from './seed.ts';
+import { eventually } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { seedAddress } from '../../src/demo/lab/seed.ts';
 
 /** Starts watching, and returns a function that lists the kernel's removal notifications so far. */
 export async function watchRemovals(host: Host, address = seedAddress): Promise<() => string[]> {

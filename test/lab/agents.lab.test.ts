@@ -3,11 +3,11 @@
  * hangs.
  */
 import { existsSync } from 'node:fs';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import { seedHosts } from './lab.ts';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import { seedHosts } from '../../src/demo/lab/lab.ts';
+import { seedAddress } from '../../src/demo/lab/seed.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene } from './scene.ts';
-import { seedAddress } from './seed.ts';
 
 /** An OCF agent that only keeps a state file named by a parameter, like the stock Dummy. */
 const ocfAgent = `#!/bin/sh

@@ -3,9 +3,9 @@
  * starting Node.js.
  */
 import { readFileSync } from 'node:fs';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import { seedHosts } from '../../src/demo/lab/lab.ts';
 import { cib, homeOf, writeCib } from './crm.lab.test.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import { seedHosts } from './lab.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene } from './scene.ts';
 

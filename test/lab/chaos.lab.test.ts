@@ -3,12 +3,12 @@
  * few seconds of faults.
  */
 import { existsSync } from 'node:fs';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
 import { groups, nodeNames } from '../chaos/configuration.ts';
 import type { Episode, PlannedFault } from '../chaos/plan.ts';
 import { spanOf } from '../chaos/report.ts';
 import { playRound } from '../chaos/round.ts';
 import { openWorld } from '../chaos/world.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
 import { type LabTest, labTest } from './runner.ts';
 
 /** The faults of the short round: a daemon that stalls on a bad network, and a partition that fencing ends. */

@@ -1,6 +1,10 @@
 /** Lab tests in crm mode of parameter reloads, degraded resources and globally unique clones. */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { seedHosts } from '../../src/demo/lab/lab.ts';
+import { program } from '../../src/demo/lab/pair.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
 import {
   clientAddresses,
@@ -11,10 +15,6 @@ import {
   serve,
   startLoad,
 } from './agents/shares.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
-import { seedHosts } from './lab.ts';
-import { program } from './pair.ts';
 import { type LabTest, type LabTestContext, labTest } from './runner.ts';
 import { openScene, type Scene } from './scene.ts';
 

@@ -4,12 +4,12 @@
  */
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually, expectEqual } from './expect.ts';
-import type { Host } from './host.ts';
-import { sendSignal } from './machine.ts';
+import { eventually, expectEqual } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { sendSignal } from '../../src/demo/lab/machine.ts';
+import { seedAddress } from '../../src/demo/lab/seed.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene, type Scene } from './scene.ts';
-import { seedAddress } from './seed.ts';
 
 export const cloneTests: readonly LabTest[] = [
   labTest('crm mode: one of two instances is promoted, and the address follows it', async (context) => {

@@ -1,8 +1,8 @@
 /** Lab tests of CIB commits on two real nodes: on a running pair, during a partition, and while planners are killed. */
 import { setTimeout as delay } from 'node:timers/promises';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
 import { cib, homeOf, killPlanner, writeCib } from './crm.lab.test.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
 import { type Change, change, optionIn, readFrom, withOption } from './live-configuration.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene, type Scene } from './scene.ts';

@@ -2,7 +2,7 @@
  * Detects stalls of one CPU core. It sleeps 5 ms at a time on that core at the highest priority, and prints a line when
  * it wakes much too late. Usage: core-watch-main CORE
  */
-import { createWaiter, fastBootClock, pinToCore, runAtRealTimePriority } from './libc.ts';
+import { createWaiter, fastBootClock, pinToCore, runAtRealTimePriority } from '../../src/demo/lab/libc.ts';
 
 const tickUs = 5000;
 const stallUs = 5_000;

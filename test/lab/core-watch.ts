@@ -6,8 +6,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { cpus } from 'node:os';
 import { join } from 'node:path';
 import { createInterface } from 'node:readline';
-import { sleep } from './machine.ts';
-import { punctualNodeFlags } from './measuring-child.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { punctualNodeFlags } from '../../src/demo/lab/measuring-child.ts';
 
 export interface CoreWatch {
   /** Returns the longest stall of any core since `sinceUs`, in milliseconds. It is 0 without the right to watch. */

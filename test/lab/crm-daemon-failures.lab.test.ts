@@ -4,11 +4,11 @@
  */
 import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { findCommand } from '../../src/demo/lab/enter.ts';
+import { eventually, expectEqual } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { sendSignal } from '../../src/demo/lab/machine.ts';
 import { killPlanner, writeCib } from './crm.lab.test.ts';
-import { findCommand } from './enter.ts';
-import { eventually, expectEqual } from './expect.ts';
-import type { Host } from './host.ts';
-import { sendSignal } from './machine.ts';
 import { type LabTest, type LabTestContext, labTest } from './runner.ts';
 import { openScene, type Scene, type SceneOptions } from './scene.ts';
 

@@ -1,11 +1,11 @@
 /** Lab tests of fencing in crm mode, with a device in the CIB and a switch that really powers lab hosts off. */
 import { ask } from '../../src/client/connection.ts';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import { installPowerSwitch, type PowerSwitch } from '../../src/demo/lab/power-switch.ts';
+import { failHttpd } from '../../src/demo/lab/seed.ts';
 import { cib, homeOf, writeCib } from './crm.lab.test.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import { installPowerSwitch, type PowerSwitch } from './power-switch.ts';
 import { type LabTest, type LabTestContext, labTest } from './runner.ts';
 import { openScene, type Scene } from './scene.ts';
-import { failHttpd } from './seed.ts';
 
 type Fenced = Scene & { readonly power: PowerSwitch };
 

@@ -1,12 +1,12 @@
 /** Basic lab tests of crm mode: the pair places, starts, monitors and moves the resources of a CIB. */
-import { mkdirSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { eventually, expectEqual } from './expect.ts';
-import type { Host } from './host.ts';
-import { sendSignal } from './machine.ts';
+
+import { eventually, expectEqual } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { sendSignal } from '../../src/demo/lab/machine.ts';
+import { seedAddress } from '../../src/demo/lab/seed.ts';
+import { writeFirstCib } from '../../src/demo/playground/configuration.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene, type Scene } from './scene.ts';
-import { seedAddress } from './seed.ts';
 
 export const crmTests: readonly LabTest[] = [
   labTest('crm mode: a group runs on one node, and moves when that loses its power', async (context) => {
@@ -132,9 +132,7 @@ async function openCrmScene(context: Parameters<typeof openScene>[0], defaults =
 }
 
 export function writeCib(host: Host, text: string): void {
-  const directory = join(host.stateDirectory, 'crm');
-  mkdirSync(directory, { recursive: true, mode: 0o700 });
-  writeFileSync(join(directory, 'cib.xml'), text, { mode: 0o600 });
+  writeFirstCib(host.stateDirectory, text);
 }
 
 async function runsOnOneNode({ pair, probe, node1, node2 }: Scene): Promise<string> {

@@ -1,12 +1,12 @@
 /** Lab tests of daemons that die, restart or hang while their machine keeps running. */
 import { readFileSync, writeFileSync } from 'node:fs';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { sendSignal, sleep } from '../../src/demo/lab/machine.ts';
+import { slowHttpd } from '../../src/demo/lab/seed.ts';
 import { watchRemovals } from './address-watch.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
-import { sendSignal, sleep } from './machine.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, type Scene } from './scene.ts';
-import { slowHttpd } from './seed.ts';
 import { oneOwner } from './split.ts';
 
 /** The default margin is a tenth of the deadtime, 200 ms here, which a busy machine can use up. */

@@ -4,8 +4,8 @@
  */
 import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene } from './scene.ts';
 

@@ -5,8 +5,8 @@
  */
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Host } from './host.ts';
-import { storageDirectory } from './storage.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { storageDirectory } from '../../src/demo/lab/storage.ts';
 
 const root = '/usr/lib/ocf';
 export const drbdAgent = `${root}/resource.d/linbit/drbd`;

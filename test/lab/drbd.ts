@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Host } from './host.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
 
 /** Mounts the fake over this host's /usr/local/sbin, where both Heartbeat and Pairbeat find it. */
 export async function installDrbd(host: Host): Promise<void> {

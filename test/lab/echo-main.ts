@@ -1,6 +1,6 @@
 /** Sends echo requests and prints how many were answered within half a second. Started as: echo-main DEVICE ADDRESS COUNT */
-import { createWaiter, fastBootClock } from './libc.ts';
-import { openEchoSender, openPacketReader } from './packets.ts';
+import { createWaiter, fastBootClock } from '../../src/demo/lab/libc.ts';
+import { openEchoSender, openPacketReader } from '../../src/demo/lab/packets.ts';
 
 const [, , device = '', address = '', countText = '1'] = process.argv;
 const identifier = process.pid & 0xffff;

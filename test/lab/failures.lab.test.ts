@@ -1,10 +1,10 @@
 /** Lab tests of failing agents: a failed start moves the group, and a failed stop blocks it. */
 import { ask } from '../../src/client/connection.ts';
-import { eventually, expectEqual, expectTrue, waitTimeoutMs } from './expect.ts';
-import { sleep } from './machine.ts';
+import { eventually, expectEqual, expectTrue, waitTimeoutMs } from '../../src/demo/lab/expect.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { failHttpd } from '../../src/demo/lab/seed.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene } from './scene.ts';
-import { failHttpd } from './seed.ts';
 
 export const failureTests: readonly LabTest[] = [
   labTest('a service that cannot start: its group is stopped and the peer takes it', async (context) => {

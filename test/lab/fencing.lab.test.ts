@@ -2,12 +2,13 @@
  * Lab tests of fencing with a switch that really powers a lab host off. They check above all that nothing starts too
  * early.
  */
+
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { installPowerSwitch, type PowerSwitch } from '../../src/demo/lab/power-switch.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
 import { watchRemovals } from './address-watch.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
-import { sleep } from './machine.ts';
-import { installPowerSwitch, type PowerSwitch } from './power-switch.ts';
 import { type LabTest, type LabTestContext, labTest } from './runner.ts';
 import { ms, openScene, type Scene } from './scene.ts';
 

@@ -1,6 +1,6 @@
 /** Runs the attacker (`hostile-main.ts`) on a lab machine until it exits. */
 import { join } from 'node:path';
-import type { Machine } from './machine.ts';
+import type { Machine } from '../../src/demo/lab/machine.ts';
 
 export interface HostileReport {
   readonly captured: number;

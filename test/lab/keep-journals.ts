@@ -4,7 +4,7 @@
  */
 import { cpSync, existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Host } from './host.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
 
 export function keepJournals(...hosts: readonly Host[]): void {
   const directory = process.env['PAIRBEAT_LAB_KEEP'];

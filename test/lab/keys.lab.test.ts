@@ -4,9 +4,9 @@
  */
 import { chmodSync, copyFileSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
 import { watchRemovals } from './address-watch.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, type Scene } from './scene.ts';
 

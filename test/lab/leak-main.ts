@@ -3,10 +3,10 @@
  * names.
  */
 import { finished } from 'node:stream/promises';
-import { enterLab } from './enter.ts';
-import { createLab } from './lab.ts';
-import { sleep } from './machine.ts';
-import { seedAddress } from './seed.ts';
+import { enterLab } from '../../src/demo/lab/enter.ts';
+import { createLab } from '../../src/demo/lab/lab.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { seedAddress } from '../../src/demo/lab/seed.ts';
 
 await enterLab(import.meta.url, async (mode) => {
   const lab = await createLab();

@@ -3,15 +3,15 @@
  * Heartbeat 3.
  */
 import { cpSync, existsSync, readFileSync } from 'node:fs';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import type { Pair } from '../../src/demo/lab/pair.ts';
+import { installSeed } from '../../src/demo/lab/seed.ts';
 import type { LinkTestReport } from '../../src/protocol/link-test.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
 import { watchRemovals } from './address-watch.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
-import type { Pair } from './pair.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, quickTimers, type SceneOptions } from './scene.ts';
-import { installSeed } from './seed.ts';
 import { createSerialLine, type SerialLine } from './serial-line.ts';
 
 const heartbeat3 = '/usr/libexec/heartbeat/heartbeat';

@@ -3,7 +3,7 @@
 import { openCib } from '../../src/admin/open-cib.ts';
 import type { CibReading, CibSource } from '../../src/client/cib-source.ts';
 import type { Result } from '../../src/core/base/result.ts';
-import type { Host } from './host.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
 
 export type Change = (text: string) => string;
 

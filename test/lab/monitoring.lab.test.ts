@@ -4,15 +4,15 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { bootTimeUs } from '../../src/demo/lab/libc.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import type { Pair } from '../../src/demo/lab/pair.ts';
+import { seedAddress } from '../../src/demo/lab/seed.ts';
 import { installFakeSystemctl, setUnit } from '../helpers/fake-systemctl.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
-import { bootTimeUs } from './libc.ts';
-import { sleep } from './machine.ts';
-import type { Pair } from './pair.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, type Scene } from './scene.ts';
-import { seedAddress } from './seed.ts';
 
 /** A script for a real process with a pid file. Its calls wait while /run/web.hold exists. */
 const webScript = `#!/bin/sh

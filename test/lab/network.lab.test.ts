@@ -1,13 +1,14 @@
 /** Lab tests of network faults: partitions and their end, several links, IPv6, and invalid datagrams. */
+
+import { eventually, expectAtMost, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { program } from '../../src/demo/lab/pair.ts';
+import { neighbourOf } from '../../src/demo/lab/probe.ts';
+import { seedAddress } from '../../src/demo/lab/seed.ts';
 import { watchRemovals } from './address-watch.ts';
-import { eventually, expectAtMost, expectEqual, expectTrue } from './expect.ts';
 import { startHostile } from './hostile.ts';
-import { sleep } from './machine.ts';
-import { program } from './pair.ts';
-import { neighbourOf } from './probe.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene } from './scene.ts';
-import { seedAddress } from './seed.ts';
 import { oneOwner, splitPair } from './split.ts';
 
 export const networkTests: readonly LabTest[] = [

@@ -4,11 +4,11 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { Pair } from '../../src/demo/lab/pair.ts';
 import { drbdCalls, installDrbd } from './drbd.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
-import { sleep } from './machine.ts';
-import { Pair } from './pair.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, quickTimers, type SceneOptions } from './scene.ts';
 

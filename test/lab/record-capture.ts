@@ -5,8 +5,8 @@
 import { appendFileSync, existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath } from 'node:url';
+import type { Host } from '../../src/demo/lab/host.ts';
 import { openCapture } from '../../src/io/capture/capture.ts';
-import type { Host } from './host.ts';
 
 const file = '/var/log/captured';
 

@@ -5,11 +5,11 @@
  */
 import { cpSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { enterLab } from './enter.ts';
-import { eventually } from './expect.ts';
-import type { Host } from './host.ts';
-import { createLab, type Lab } from './lab.ts';
-import { sleep } from './machine.ts';
+import { enterLab } from '../../src/demo/lab/enter.ts';
+import { eventually } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { createLab, type Lab } from '../../src/demo/lab/lab.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
 
 const tools = '/usr/share/heartbeat';
 

@@ -5,10 +5,10 @@
  */
 import { cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { enterLab } from './enter.ts';
-import type { Host } from './host.ts';
-import { createLab, type Lab } from './lab.ts';
-import { sleep } from './machine.ts';
+import { enterLab } from '../../src/demo/lab/enter.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { createLab, type Lab } from '../../src/demo/lab/lab.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
 import { captureOn } from './record-capture.ts';
 import { createSerialLine } from './serial-line.ts';
 

@@ -2,11 +2,11 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { MergedTimeline } from '../../src/core/journal/timeline/merged.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import type { Pair } from '../../src/demo/lab/pair.ts';
 import { keepJournals } from './keep-journals.ts';
-import { sleep } from './machine.ts';
-import type { Pair } from './pair.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene, type Scene } from './scene.ts';
 import { oneOwner, splitPair } from './split.ts';

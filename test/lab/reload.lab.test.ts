@@ -1,13 +1,13 @@
 /** Lab tests of configuration reloads on a running pair, which must interrupt nothing needlessly. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { seedAddress, seedConfiguration } from '../../src/demo/lab/seed.ts';
 import { watchRemovals } from './address-watch.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
-import { sleep } from './machine.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, quickTimers, type Scene } from './scene.ts';
-import { seedAddress, seedConfiguration } from './seed.ts';
 
 const second = '192.168.1.101';
 const line = (...resources: readonly string[]): string => `node1 ${resources.join(' ')}\n`;

@@ -4,9 +4,9 @@
  */
 import { cpSync, readdirSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
-import { sleep } from './machine.ts';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene, type Scene } from './scene.ts';
 

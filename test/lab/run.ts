@@ -3,6 +3,7 @@
  * disappears afterwards. `--short` runs only the basic tests of takeover, handover and recovery in both modes.
  */
 
+import { currentLabMode, enterLab, labAvailability } from '../../src/demo/lab/enter.ts';
 import { addressTests } from './agents/address.lab.test.ts';
 import { clusterAddressTests } from './agents/clusterip.lab.test.ts';
 import { sourceAddressTests } from './agents/source-address.lab.test.ts';
@@ -17,7 +18,6 @@ import { crmDyingTests } from './crm-daemon-failures.lab.test.ts';
 import { crmFencingTests } from './crm-fencing.lab.test.ts';
 import { dyingTests } from './daemon-failures.lab.test.ts';
 import { differenceTests } from './difference.lab.test.ts';
-import { currentLabMode, enterLab, labAvailability } from './enter.ts';
 import { failureTests } from './failures.lab.test.ts';
 import { fencingTests } from './fencing.lab.test.ts';
 import { hostileAgentTests } from './hostile/agents.lab.test.ts';

@@ -1,6 +1,6 @@
 /** Tests when the lab's runner repeats a failed test. */
 import { afterEach, expect, it, vi } from 'vitest';
-import { expectAtMost, expectEqual } from './expect.ts';
+import { expectAtMost, expectEqual } from '../../src/demo/lab/expect.ts';
 import { type LabTest, labTest, runLabTests } from './runner.ts';
 
 const printed: string[] = [];

@@ -7,11 +7,11 @@
  */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { LimitExceeded } from '../../src/demo/lab/expect.ts';
+import { createLab, type Lab, type LabOptions } from '../../src/demo/lab/lab.ts';
+import { bootTimeUs } from '../../src/demo/lab/libc.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
 import { type CoreWatch, watchCores } from './core-watch.ts';
-import { LimitExceeded } from './expect.ts';
-import { createLab, type Lab, type LabOptions } from './lab.ts';
-import { bootTimeUs } from './libc.ts';
-import { sleep } from './machine.ts';
 
 export interface LabTestContext {
   /** Creates a lab that is closed when the test ends. */

@@ -1,11 +1,11 @@
 /** Sets up the start of most lab tests: the seed configuration running on two hosts, with a probe and an observer. */
 
-import type { Host } from './host.ts';
-import type { Lab, LabOptions } from './lab.ts';
-import { Pair } from './pair.ts';
-import type { Observer, Probe } from './probe.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import type { Lab, LabOptions } from '../../src/demo/lab/lab.ts';
+import { Pair } from '../../src/demo/lab/pair.ts';
+import type { Observer, Probe } from '../../src/demo/lab/probe.ts';
+import { type SeedOptions, seedAddress } from '../../src/demo/lab/seed.ts';
 import type { LabTestContext } from './runner.ts';
-import { type SeedOptions, seedAddress } from './seed.ts';
 
 export interface Scene {
   readonly lab: Lab;

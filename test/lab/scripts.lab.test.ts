@@ -1,9 +1,9 @@
 /** Lab tests of Heartbeat's interfaces for scripts: the FIFO, and its internal scripts called by name. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually, expectEqual } from './expect.ts';
-import type { Host } from './host.ts';
-import { type Pair, program } from './pair.ts';
+import { eventually, expectEqual } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { type Pair, program } from '../../src/demo/lab/pair.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene, type Scene } from './scene.ts';
 

@@ -2,7 +2,7 @@
 import { lstatSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { gunzipSync } from 'node:zlib';
-import type { Host } from './host.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
 
 /** Every planted secret has this form, with the place where it was planted in the middle. */
 export const planted = (place: string): string => `Zq7-${place}-x9Kv`;

@@ -5,12 +5,12 @@
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { gzipSync } from 'node:zlib';
 import { ask } from '../../src/client/connection.ts';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { seedHosts } from '../../src/demo/lab/lab.ts';
+import { program } from '../../src/demo/lab/pair.ts';
+import { installPowerSwitch } from '../../src/demo/lab/power-switch.ts';
 import { cib, writeCib } from './crm.lab.test.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
-import { seedHosts } from './lab.ts';
-import { program } from './pair.ts';
-import { installPowerSwitch } from './power-switch.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene, type Scene } from './scene.ts';
 import { leaksIn, leaksInArguments, leaksInFiles, planted } from './secret-scan.ts';

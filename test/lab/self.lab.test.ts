@@ -2,13 +2,13 @@
 import { spawn, spawnSync } from 'node:child_process';
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually, expectAtMost, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
-import { sleep } from './machine.ts';
-import { neighbourOf } from './probe.ts';
+import { eventually, expectAtMost, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { neighbourOf } from '../../src/demo/lab/probe.ts';
+import { seedAddress } from '../../src/demo/lab/seed.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms } from './scene.ts';
-import { seedAddress } from './seed.ts';
 
 const announceProgram = join(import.meta.dirname, 'announce-main.js');
 const echoProgram = join(import.meta.dirname, 'echo-main.js');

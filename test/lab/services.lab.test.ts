@@ -1,11 +1,11 @@
 /** Lab tests of respawn, failfast and the watchdog. The fake watchdog is a FIFO that is copied into a file. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { currentLabMode } from './enter.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
-import { sendSignal, sleep } from './machine.ts';
-import type { LabProcess } from './processes.ts';
+import { currentLabMode } from '../../src/demo/lab/enter.ts';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { sendSignal, sleep } from '../../src/demo/lab/machine.ts';
+import type { LabProcess } from '../../src/demo/lab/processes.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene } from './scene.ts';
 

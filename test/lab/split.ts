@@ -1,5 +1,5 @@
 /** Helpers for the lab tests of a split brain, in which both hosts have the address for a while. */
-import { eventually } from './expect.ts';
+import { eventually } from '../../src/demo/lab/expect.ts';
 import type { Scene } from './scene.ts';
 
 /**

@@ -4,11 +4,11 @@
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { seedAddress } from '../../src/demo/lab/seed.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { openScene } from './scene.ts';
-import { seedAddress } from './seed.ts';
 
 export const stockScriptTests: readonly LabTest[] = [
   labTest('stock scripts of the Heartbeat package start, answer and stop through Pairbeat', async (context) => {

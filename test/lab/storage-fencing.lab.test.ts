@@ -4,9 +4,9 @@
  */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually, expectEqual } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
 import { cib, homeOf, writeCib } from './crm.lab.test.ts';
-import { eventually, expectEqual } from './expect.ts';
-import type { Host } from './host.ts';
 import { type LabTest, type LabTestContext, labTest } from './runner.ts';
 import { openScene } from './scene.ts';
 

@@ -1,8 +1,9 @@
 /** The basic lab tests: the address and the service move when they should, once, and quickly. */
-import { accountOf } from '../demo/failover-account.ts';
+
+import { eventually, expectEqual, expectTrue, waitTimeoutMs } from '../../src/demo/lab/expect.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import { accountOf } from '../../src/demo/story/failover-account.ts';
 import { watchRemovals } from './address-watch.ts';
-import { eventually, expectEqual, expectTrue, waitTimeoutMs } from './expect.ts';
-import { sleep } from './machine.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, quickTimers } from './scene.ts';
 

@@ -1,8 +1,8 @@
 /** The real Corosync and Pacemaker of the distribution on a lab host, with directories of their own there. */
 import { existsSync } from 'node:fs';
-import { eventually } from '../lab/expect.ts';
-import type { Host } from '../lab/host.ts';
-import type { LabProcess } from '../lab/processes.ts';
+import { eventually } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import type { LabProcess } from '../../src/demo/lab/processes.ts';
 
 const programs = ['/usr/sbin/corosync', '/usr/sbin/pacemakerd', '/usr/sbin/cibadmin', '/usr/sbin/crm_mon'];
 

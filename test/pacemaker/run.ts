@@ -5,11 +5,11 @@
  */
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { enterLab } from '../lab/enter.ts';
-import { eventually, waitTimeoutMs } from '../lab/expect.ts';
-import type { Host } from '../lab/host.ts';
-import { createLab } from '../lab/lab.ts';
-import { Pair } from '../lab/pair.ts';
+import { enterLab } from '../../src/demo/lab/enter.ts';
+import { eventually, waitTimeoutMs } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { createLab } from '../../src/demo/lab/lab.ts';
+import { Pair } from '../../src/demo/lab/pair.ts';
 import { configurations } from './configurations.ts';
 import { missingPrograms, RealPacemaker } from './real-pacemaker.ts';
 

@@ -4,9 +4,9 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually, expectEqual, expectTrue } from '../lab/expect.ts';
-import type { Host } from '../lab/host.ts';
-import { sleep } from '../lab/machine.ts';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
 import { type LabTest, type LabTestContext, labTest } from '../lab/runner.ts';
 import { installFakeCommands } from './fake-commands.ts';
 import { type Instruction, instructionsOf } from './guide.ts';

@@ -4,9 +4,9 @@
  */
 import { existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Host } from '../lab/host.ts';
-import { program } from '../lab/pair.ts';
-import { cleanEnvironment } from '../lab/processes.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { program } from '../../src/demo/lab/pair.ts';
+import { cleanEnvironment } from '../../src/demo/lab/processes.ts';
 
 /** The compiled program is one folder deeper than its source. */
 const project = join(import.meta.dirname, '../../..');

@@ -4,10 +4,10 @@
  */
 import { chmodSync, copyFileSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually, expectEqual, expectTrue } from '../lab/expect.ts';
-import type { Host } from '../lab/host.ts';
-import { program } from '../lab/pair.ts';
-import type { ExecResult } from '../lab/processes.ts';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { program } from '../../src/demo/lab/pair.ts';
+import type { ExecResult } from '../../src/demo/lab/processes.ts';
 import { type LabTest, type LabTestContext, labTest } from '../lab/runner.ts';
 import type { PeerNode } from './node.ts';
 import { setupOf } from './scenario-run.ts';

@@ -2,7 +2,7 @@
  * Tests the rolling migration. Each of two Heartbeat 3 nodes is replaced by Pairbeat with the same files, and then back
  * again. Nothing may run twice, and the test reports the client's outage at each step.
  */
-import { expectEqual } from '../lab/expect.ts';
+import { expectEqual } from '../../src/demo/lab/expect.ts';
 import { type LabTest, type LabTestContext, labTest } from '../lab/runner.ts';
 import type { PeerNode } from './node.ts';
 import { realPair } from './scenario.ts';

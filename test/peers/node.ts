@@ -4,9 +4,9 @@
  */
 import { closeSync, existsSync, openSync, readFileSync, readSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Host, HostConfiguration } from '../lab/host.ts';
-import { sleep } from '../lab/machine.ts';
-import type { LabProcess } from '../lab/processes.ts';
+import type { Host, HostConfiguration } from '../../src/demo/lab/host.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import type { LabProcess } from '../../src/demo/lab/processes.ts';
 import { type LogLine, parseLog } from './log-lines.ts';
 import { installServices } from './services.ts';
 import { installHeartbeatFiles, type Kind, prepareRun, software } from './software.ts';

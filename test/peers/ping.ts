@@ -2,9 +2,10 @@
  * Tests of ping nodes, ipfail and dopd in a pair with Heartbeat 3, which runs its own ipfail and dopd. The client
  * answers pings on eth0 and keepalives use eth1, so that a node can lose one and keep the other.
  */
+
+import { eventually, expectEqual } from '../../src/demo/lab/expect.ts';
+import { program } from '../../src/demo/lab/pair.ts';
 import { drbdCalls, installDrbd, outdateEndsWith } from '../lab/drbd.ts';
-import { eventually, expectEqual } from '../lab/expect.ts';
-import { program } from '../lab/pair.ts';
 import { type LabTest, type LabTestContext, labTest } from '../lab/runner.ts';
 import type { PeerNode } from './node.ts';
 import { configurationOf, type Setup } from './setup.ts';

@@ -3,8 +3,8 @@
  * Heartbeat 3.0.6 in one cluster. `--real` runs Heartbeat on both nodes, to test the harness and the baselines.
  * `--record` does the same and adds their warnings to baselines.json.
  */
-import { currentLabMode, enterLab, labAvailability } from '../lab/enter.ts';
-import { expectEqual } from '../lab/expect.ts';
+import { currentLabMode, enterLab, labAvailability } from '../../src/demo/lab/enter.ts';
+import { expectEqual } from '../../src/demo/lab/expect.ts';
 import { countLine, type LabCount, type LabTest, runLabTests, skipLabTests } from '../lab/runner.ts';
 import { stockScriptTests } from '../lab/stock-scripts.lab.test.ts';
 import { asWrittenTests } from './as-written.ts';

@@ -4,7 +4,7 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Host } from '../lab/host.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
 
 export const serviceNames = ['httpd', 'ftpd'] as const;
 export type ServiceName = (typeof serviceNames)[number];

@@ -2,7 +2,7 @@
  * The configuration of a mixed pair. Both hosts get the same files, as Heartbeat requires. Keepalives use eth1 and
  * service addresses eth0, so that the observer sees both nodes during a partition.
  */
-import type { HostConfiguration } from '../lab/host.ts';
+import type { HostConfiguration } from '../../src/demo/lab/host.ts';
 import { serviceNames } from './services.ts';
 
 export type Medium = 'ucast' | 'bcast' | 'mcast';

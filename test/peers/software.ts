@@ -4,9 +4,9 @@
  */
 import { cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { findCommand } from '../lab/enter.ts';
-import type { Host } from '../lab/host.ts';
-import { program } from '../lab/pair.ts';
+import { findCommand } from '../../src/demo/lab/enter.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { program } from '../../src/demo/lab/pair.ts';
 
 export type Kind = 'real' | 'pairbeat';
 

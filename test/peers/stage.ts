@@ -3,11 +3,11 @@
  * address, and the checks that end every scenario.
  */
 
-import { eventually, expectEqual } from '../lab/expect.ts';
-import type { Lab } from '../lab/lab.ts';
-import { sleep } from '../lab/machine.ts';
-import type { Observer, Probe } from '../lab/probe.ts';
-import { execOrThrow } from '../lab/processes.ts';
+import { eventually, expectEqual } from '../../src/demo/lab/expect.ts';
+import type { Lab } from '../../src/demo/lab/lab.ts';
+import { sleep } from '../../src/demo/lab/machine.ts';
+import type { Observer, Probe } from '../../src/demo/lab/probe.ts';
+import { execOrThrow } from '../../src/demo/lab/processes.ts';
 import type { LabTestContext } from '../lab/runner.ts';
 import { PeerNode } from './node.ts';
 import { overlaps, servicePeriods, serviceRuns } from './services.ts';

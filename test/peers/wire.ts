@@ -5,9 +5,9 @@
 
 import { type Field, textOf } from '../../src/core/transport/codec/message.ts';
 import { decodeNetstring, findNetstringSignature } from '../../src/core/transport/codec/netstring.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
 import { type Capture, openCapture } from '../../src/io/capture/capture.ts';
 import type { CapturedDatagram } from '../../src/io/capture/datagram.ts';
-import type { Host } from '../lab/host.ts';
 
 interface Heard {
   readonly atUs: number;

@@ -1,10 +1,10 @@
 /** Runs `ocf-tester` from the resource-agents package on each built-in agent's stand-alone executable. */
 import { join } from 'node:path';
 import { agentTemplate } from '../../src/core/agent-kit/template.ts';
+import { findCommand } from '../../src/demo/lab/enter.ts';
+import { eventually, expectEqual } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
 import { installDrbd } from '../lab/drbd.ts';
-import { findCommand } from '../lab/enter.ts';
-import { eventually, expectEqual } from '../lab/expect.ts';
-import type { Host } from '../lab/host.ts';
 import { type LabTest, labTest } from '../lab/runner.ts';
 import { openScene } from '../lab/scene.ts';
 

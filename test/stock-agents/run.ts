@@ -4,7 +4,7 @@
  * AGENTS=required, a skip is a failure.
  */
 import { existsSync } from 'node:fs';
-import { currentLabMode, enterLab, labAvailability } from '../lab/enter.ts';
+import { currentLabMode, enterLab, labAvailability } from '../../src/demo/lab/enter.ts';
 import { countLine, type LabCount, runLabTests, skipLabTests } from '../lab/runner.ts';
 import { ownAgentTests } from './built-in.ts';
 import { stockAgentTests } from './conformance.ts';

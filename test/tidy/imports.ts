@@ -46,7 +46,10 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   // The page runs in a browser.
   'src/web': ['src/protocol', 'src/core'],
   'src/serve': ['src/io', 'src/client', 'src/protocol', 'src/messages', 'src/core'],
+  // `pairbeat demo` runs the real programs in namespaces, and the page's server beside them.
+  'src/demo': ['src/serve', 'src/client', 'src/io', 'src/protocol', 'src/messages', 'src/core'],
   'src/bin': [
+    'src/demo',
     'src/agent-host',
     'src/daemon',
     'src/planner',

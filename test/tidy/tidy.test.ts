@@ -24,6 +24,7 @@ describe('layering', () => {
       'src/messages',
       'src/admin',
       'src/cli',
+      'src/demo',
       'src/bin',
       'resource-agents',
     ]) {
@@ -45,6 +46,7 @@ describe('layering', () => {
     ['src/cli/planted.ts', "import { createClock } from '../io/clock.ts';"],
     ['src/client/planted.ts', "const later = import('../daemon/driver.ts');"],
     ['src/daemon/planted.ts', "import { World } from '../simulator/world/world.ts';"],
+    ['src/cli/planted.ts', "import { runDemo } from '../demo/demo.ts';"],
     ['src/io/planted.ts', "import { describe } from '../messages/catalogue.ts';"],
   ])('detects a planted import in %s: %s', (file, text) => {
     expect(layeringViolations(importsOf(file, text))).toHaveLength(1);

@@ -6,9 +6,9 @@
 import { cpSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { differingCodes } from '../../src/core/config/messages/differences-page.ts';
-import { enterLab } from '../lab/enter.ts';
-import type { Host } from '../lab/host.ts';
-import { createLab } from '../lab/lab.ts';
+import { enterLab } from '../../src/demo/lab/enter.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { createLab } from '../../src/demo/lab/lab.ts';
 import { generateJob, type Job, plainAuthkeys, plainHaCf, plainHaresources } from './generate.ts';
 import type { Judged } from './judge-main.ts';
 

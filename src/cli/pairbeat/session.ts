@@ -12,6 +12,7 @@ import type { JournalEntry } from '../../core/journal/records.ts';
 import type { HaresourcesCluster } from '../../core/migration/import-cib.ts';
 import type { InstalledScripts } from '../../core/migration/resource.ts';
 import type { Hashes } from '../../core/transport/auth/mac.ts';
+import type { DemoOutcome, DemoRequest, DemoStart } from '../../protocol/demo.ts';
 import { type Directories, directoriesFrom } from '../../protocol/directories.ts';
 import type { FenceProbeReport } from '../../protocol/fence-probe.ts';
 import type { LinkTestReport } from '../../protocol/link-test.ts';
@@ -101,6 +102,11 @@ export interface PairbeatServices {
    * `check` prints them.
    */
   prove(directory: string, options: ProveQuestion, cib: CibChoice): Promise<ProveAnswer>;
+  /**
+   * For `demo`: runs it to its end. With a web page, it calls `started` once the pair serves. Problem codes:
+   * demo-failed, demo-not-running, serve-address-unusable.
+   */
+  demo(request: DemoRequest, started: (start: DemoStart) => void): Promise<Result<DemoOutcome>>;
   /** For `gmetric`: returns the number of metrics sent. Problem codes: gmetric-missing, gmetric-failed. */
   sendToGanglia(options: {
     readonly runDir: string;

@@ -1,5 +1,5 @@
 /** Defines a kind of chaos fault: its data for the plan, and a function that injects it and returns its undo. */
-import type { Host } from '../../lab/host.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
 import type { PlannedFault, PlannedKind } from '../plan.ts';
 import type { World } from '../world.ts';
 

@@ -12,8 +12,8 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { findCommand } from '../../lab/enter.ts';
-import { exec } from '../../lab/processes.ts';
+import { findCommand } from '../../../src/demo/lab/enter.ts';
+import { exec } from '../../../src/demo/lab/processes.ts';
 import { agentHostOf, daemonOf, type FaultKind, runningHost, type Undo } from './fault-kind.ts';
 
 const controlGroups = '/sys/fs/cgroup/pids';

@@ -1,8 +1,8 @@
 /** Chaos faults of the network. They are made at the switch, so the node is not notified. */
-import type { Host } from '../../lab/host.ts';
-import { sleep } from '../../lab/machine.ts';
-import { exec, execOrThrow } from '../../lab/processes.ts';
-import { isPort } from '../../lab/switch-port.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { sleep } from '../../../src/demo/lab/machine.ts';
+import { exec, execOrThrow } from '../../../src/demo/lab/processes.ts';
+import { isPort } from '../../../src/demo/lab/switch-port.ts';
 import { groups } from '../configuration.ts';
 import type { PlannedFault } from '../plan.ts';
 import type { World } from '../world.ts';

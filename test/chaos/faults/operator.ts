@@ -2,7 +2,7 @@
  * Chaos faults that are operator commands at bad moments. They are all valid, so the pair must tolerate them at any
  * time.
  */
-import { program } from '../../lab/pair.ts';
+import { program } from '../../../src/demo/lab/pair.ts';
 import { groups, keysOf } from '../configuration.ts';
 import type { PlannedFault } from '../plan.ts';
 import { withTimeout } from '../with-timeout.ts';

@@ -1,7 +1,7 @@
 /** Chaos faults of processes and machines: killed, suspended, starved of CPU time, or without power. */
 import { type ChildProcess, spawn } from 'node:child_process';
-import type { Host } from '../../lab/host.ts';
-import { sendSignal, sleep } from '../../lab/machine.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { sendSignal, sleep } from '../../../src/demo/lab/machine.ts';
 import type { ChaosNode } from '../configuration.ts';
 import { childrenOf, nameOf, parentOf, statOf } from '../process-table.ts';
 import type { World } from '../world.ts';

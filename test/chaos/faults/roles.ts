@@ -1,6 +1,6 @@
 /** Chaos faults of a promotable clone: promotion scores change, and instances lose their role or their state. */
 import { rmSync, writeFileSync } from 'node:fs';
-import { program } from '../../lab/pair.ts';
+import { program } from '../../../src/demo/lab/pair.ts';
 import { roleFile, roleScore } from '../cib.ts';
 import type { PlannedFault } from '../plan.ts';
 import { withTimeout } from '../with-timeout.ts';

@@ -221,6 +221,7 @@ describe('pairbeat observe', () => {
     serve: () => Promise.resolve(failure('serve-address-unusable')),
     collectReport: () => Promise.resolve(failure('report-failed')),
     unitFile: (name) => Promise.resolve(`unit ${name}\n`),
+    demo: () => Promise.resolve(failure('demo-not-running', { node: 'node1' })),
     sendToGanglia: async () => ({ ok: true, value: 0 }),
     prove: async () => ({ ok: false, problem: { code: 'unused', fields: {} }, findings: [] }),
     capture: (device, _port, see) => {

@@ -44,6 +44,7 @@ const services: PairbeatServices = {
   serve: () => Promise.resolve(failure('serve-address-unusable')),
   collectReport: () => Promise.resolve(failure('report-failed')),
   unitFile: (name) => Promise.resolve(`unit ${name}\n`),
+  demo: () => Promise.resolve(failure('demo-not-running', { node: 'node1' })),
   sendToGanglia: async () => ({ ok: true, value: 0 }),
   prove: async () => ({ ok: false, problem: { code: 'unused', fields: {} }, findings: [] }),
   capture: () => Promise.resolve(failure('capture-unavailable', { reason: 'EPERM' })),
@@ -444,7 +445,19 @@ describe('pairbeat check', () => {
   });
 });
 
-it('pairbeat demo explains how to run the demo', async () => golden('demo', ['demo', 'demo --json']));
+it('pairbeat demo refuses options that make no sense', async () =>
+  golden('demo', [
+    'demo --timers fast',
+    'demo --timers 300/100',
+    'demo --mode crm',
+    'demo --web --mode other',
+    'demo --web --listen 8080',
+    'demo --web --listen 192.0.2.1:8080',
+    'demo --web --keep',
+    'demo --keep --json',
+    'demo --shell node1 --web',
+    'demo --shell node1',
+  ]));
 
 it('pairbeat explain prints one match in full, and lists several', async () =>
   golden('explain', [

@@ -7,8 +7,8 @@ import { once } from 'node:events';
 import { createInterface, type Interface } from 'node:readline';
 import type { Readable, Writable } from 'node:stream';
 import { fileURLToPath } from 'node:url';
-import { expectEqual } from '../expect.ts';
-import type { Machine } from '../machine.ts';
+import { expectEqual } from '../../../src/demo/lab/expect.ts';
+import type { Machine } from '../../../src/demo/lab/machine.ts';
 import type { AddressAnswer, AddressOrder } from './address-main.ts';
 
 export class Hand {

@@ -1,8 +1,8 @@
 /** Lab tests of the built-in address agent on real network devices: announcements, placement, conflicts and release. */
-import { currentLabMode } from '../enter.ts';
-import { eventually, expectEqual, expectTrue } from '../expect.ts';
-import type { Machine } from '../machine.ts';
-import { program } from '../pair.ts';
+import { currentLabMode } from '../../../src/demo/lab/enter.ts';
+import { eventually, expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
+import type { Machine } from '../../../src/demo/lab/machine.ts';
+import { program } from '../../../src/demo/lab/pair.ts';
 import { type LabTest, labTest } from '../runner.ts';
 import { Hand } from './address-client.ts';
 

@@ -1,5 +1,5 @@
 /** Lab tests of CLUSTERIP: both nodes answer one address, and each client is answered by exactly one of them. */
-import { eventually, expectEqual, expectTrue } from '../expect.ts';
+import { eventually, expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
 import { type LabTest, labTest } from '../runner.ts';
 import { openScene } from '../scene.ts';
 import {

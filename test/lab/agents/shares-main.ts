@@ -8,7 +8,7 @@
  */
 import { createSocket, type Socket as DatagramSocket } from 'node:dgram';
 import { connect, createServer, type Socket } from 'node:net';
-import { bootTimeUs } from '../libc.ts';
+import { bootTimeUs } from '../../../src/demo/lab/libc.ts';
 
 export interface LoadReport {
   readonly connections: { readonly asked: number; readonly answered: number; readonly failed: readonly string[] };

@@ -4,11 +4,11 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { fileURLToPath } from 'node:url';
+import { eventually, expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import type { Machine } from '../../../src/demo/lab/machine.ts';
+import type { Pair } from '../../../src/demo/lab/pair.ts';
 import type { StatusReport } from '../../../src/protocol/status.ts';
-import { eventually, expectEqual, expectTrue } from '../expect.ts';
-import type { Host } from '../host.ts';
-import type { Machine } from '../machine.ts';
-import type { Pair } from '../pair.ts';
 import type { LoadReport } from './shares-main.ts';
 
 const main = fileURLToPath(new URL('./shares-main.js', import.meta.url));

@@ -3,11 +3,11 @@
  * server behind a second device, and a router to a remote server. The observer is a second router to that server.
  */
 import { fileURLToPath } from 'node:url';
-import { eventually, expectEqual, expectTrue } from '../expect.ts';
-import type { Host } from '../host.ts';
-import type { Lab } from '../lab.ts';
-import type { Machine } from '../machine.ts';
-import type { LabProcess } from '../processes.ts';
+import { eventually, expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import type { Lab } from '../../../src/demo/lab/lab.ts';
+import type { Machine } from '../../../src/demo/lab/machine.ts';
+import type { LabProcess } from '../../../src/demo/lab/processes.ts';
 import { type LabTest, labTest } from '../runner.ts';
 import { openScene } from '../scene.ts';
 import { Hand } from './address-client.ts';

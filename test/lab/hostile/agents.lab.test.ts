@@ -2,8 +2,8 @@
  * Lab tests of S18 (bounded resources) with agents that write endlessly, never exit or leave processes behind. The
  * agent host and the daemon must stay on time.
  */
-import { eventually, expectAtMost, expectEqual, expectTrue } from '../expect.ts';
-import { sleep } from '../machine.ts';
+import { eventually, expectAtMost, expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
+import { sleep } from '../../../src/demo/lab/machine.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { openScene } from '../scene.ts';
 import { usageOf } from './flood.ts';

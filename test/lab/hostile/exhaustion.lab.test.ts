@@ -5,13 +5,13 @@
  */
 import { readdirSync } from 'node:fs';
 import { ask } from '../../../src/client/connection.ts';
+import { eventually, expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { sleep } from '../../../src/demo/lab/machine.ts';
+import type { Pair } from '../../../src/demo/lab/pair.ts';
+import { program } from '../../../src/demo/lab/pair.ts';
+import { pidInside } from '../../../src/demo/lab/processes.ts';
 import { readInventoryFile } from '../../../src/io/agent-host/inventory-file.ts';
-import { eventually, expectEqual, expectTrue } from '../expect.ts';
-import type { Host } from '../host.ts';
-import { sleep } from '../machine.ts';
-import type { Pair } from '../pair.ts';
-import { program } from '../pair.ts';
-import { pidInside } from '../processes.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { openScene } from '../scene.ts';
 import { limitProcesses } from './process-limit.ts';

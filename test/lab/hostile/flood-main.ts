@@ -16,7 +16,7 @@
  * Usage: flood-main DEVICE OWN_MAC OWN_ADDRESS BROADCAST KIND PACKETS_PER_SECOND SECONDS
  */
 import { randomBytes } from 'node:crypto';
-import { createWaiter, fastBootClock, runAtRealTimePriority } from '../libc.ts';
+import { createWaiter, fastBootClock, runAtRealTimePriority } from '../../../src/demo/lab/libc.ts';
 import { openFrameSocket } from './frame-socket.ts';
 import { type Recorded, readRecorded, type UdpFrame, udpFrames } from './frames.ts';
 

@@ -2,8 +2,8 @@
  * Lab tests of L5 and S18 (bounded resources) with 20,000 hostile packets a second on the heartbeat link. The receiver
  * counts late keepalives (`late` in its status), and a third machine measures when they are sent.
  */
-import { expectAtMost, expectEqual, expectTrue } from '../expect.ts';
-import { Pair } from '../pair.ts';
+import { expectAtMost, expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
+import { Pair } from '../../../src/demo/lab/pair.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { type FloodKind, type FloodReport, runFlood, type Usage, usageOf, watchWire } from './flood.ts';
 

@@ -1,8 +1,8 @@
 /** Runs a flood (`flood-main.ts`) against a pair, and measures the CPU time and memory that it costs the daemons. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Host } from '../host.ts';
-import type { Machine } from '../machine.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import type { Machine } from '../../../src/demo/lab/machine.ts';
 
 export type FloodKind = 'garbage' | 'replay' | 'spoofed' | 'forged' | 'strangers' | 'oversized' | 'mixed';
 

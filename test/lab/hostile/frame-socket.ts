@@ -3,7 +3,7 @@
  * kernel.
  */
 import koffi from 'koffi';
-import { libc } from '../libc.ts';
+import { libc } from '../../../src/demo/lab/libc.ts';
 
 const AF_PACKET = 17;
 const SOCK_RAW = 3;

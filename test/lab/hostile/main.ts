@@ -4,7 +4,7 @@
  * unwritable disk. It repeats them for the given minutes, or runs them once.
  */
 import { parseArgs } from 'node:util';
-import { enterLab } from '../enter.ts';
+import { enterLab } from '../../../src/demo/lab/enter.ts';
 import { countLine, type LabTest, runLabTests } from '../runner.ts';
 import { hostileAgentTests, longHostileAgentTests } from './agents.lab.test.ts';
 import { exhaustionTests, longExhaustionTests } from './exhaustion.lab.test.ts';

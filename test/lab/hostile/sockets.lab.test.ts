@@ -5,11 +5,11 @@
 import { join } from 'node:path';
 import { connect } from '../../../src/client/connection.ts';
 import { defaultLimits } from '../../../src/daemon/control/limits.ts';
+import { eventually, expectAtMost, expectEqual, expectTrue, waitTimeoutMs } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { sleep } from '../../../src/demo/lab/machine.ts';
+import { Pair } from '../../../src/demo/lab/pair.ts';
 import type { RightsClass } from '../../../src/protocol/verbs.ts';
-import { eventually, expectAtMost, expectEqual, expectTrue, waitTimeoutMs } from '../expect.ts';
-import type { Host } from '../host.ts';
-import { sleep } from '../machine.ts';
-import { Pair } from '../pair.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { usageOf } from './flood.ts';
 

@@ -5,10 +5,10 @@
 import { execFileSync } from 'node:child_process';
 import { mkdirSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually, expectEqual, expectTrue } from '../expect.ts';
-import type { Host } from '../host.ts';
-import { sendSignal } from '../machine.ts';
-import { program } from '../pair.ts';
+import { eventually, expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { sendSignal } from '../../../src/demo/lab/machine.ts';
+import { program } from '../../../src/demo/lab/pair.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { openScene } from '../scene.ts';
 

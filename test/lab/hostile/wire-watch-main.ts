@@ -5,7 +5,7 @@
  *
  * Usage: wire-watch-main DEVICE NAME=MAC NAME=MAC SECONDS
  */
-import { createWaiter, fastBootClock, runAtRealTimePriority } from '../libc.ts';
+import { createWaiter, fastBootClock, runAtRealTimePriority } from '../../../src/demo/lab/libc.ts';
 import { openFrameSocket } from './frame-socket.ts';
 import { readRecorded } from './frames.ts';
 

@@ -1,8 +1,8 @@
 /** Measures what the web clients of a recipe see: errors, and the longest time without an answer. */
 import { fileURLToPath } from 'node:url';
-import { eventually } from '../expect.ts';
-import { bootTimeUs } from '../libc.ts';
-import type { Machine } from '../machine.ts';
+import { eventually } from '../../../src/demo/lab/expect.ts';
+import { bootTimeUs } from '../../../src/demo/lab/libc.ts';
+import type { Machine } from '../../../src/demo/lab/machine.ts';
 
 const main = fileURLToPath(new URL('./load-main.js', import.meta.url));
 

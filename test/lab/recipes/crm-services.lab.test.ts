@@ -4,14 +4,14 @@
 import { execFileSync } from 'node:child_process';
 import { closeSync, ftruncateSync, openSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually, expectEqual } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { sendSignal, sleep } from '../../../src/demo/lab/machine.ts';
+import { seedAddress } from '../../../src/demo/lab/seed.ts';
+import { storageDirectory } from '../../../src/demo/lab/storage.ts';
 import { writeCib } from '../crm.lab.test.ts';
-import { eventually, expectEqual } from '../expect.ts';
-import type { Host } from '../host.ts';
-import { sendSignal, sleep } from '../machine.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { openScene, type Scene } from '../scene.ts';
-import { seedAddress } from '../seed.ts';
-import { storageDirectory } from '../storage.ts';
 
 const mountPoint = '/run/disk';
 const diskBytes = 16 << 20;

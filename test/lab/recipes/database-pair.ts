@@ -4,15 +4,15 @@
  */
 import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually, expectEqual } from '../expect.ts';
-import type { Host } from '../host.ts';
+import { eventually, expectEqual } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { bootTimeUs } from '../../../src/demo/lab/libc.ts';
+import { sleep } from '../../../src/demo/lab/machine.ts';
+import { program } from '../../../src/demo/lab/pair.ts';
+import { seedAddress } from '../../../src/demo/lab/seed.ts';
 import { keepJournals } from '../keep-journals.ts';
-import { bootTimeUs } from '../libc.ts';
-import { sleep } from '../machine.ts';
-import { program } from '../pair.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { openScene, type Scene } from '../scene.ts';
-import { seedAddress } from '../seed.ts';
 import { databaseTimeoutMs, type Stall, told, Writers } from './writers.ts';
 
 const recipes = join(import.meta.dirname, '..', '..', '..', '..', 'docs', 'recipes');

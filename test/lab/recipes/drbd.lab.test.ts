@@ -3,14 +3,14 @@
  * no DRBD.
  */
 import { existsSync } from 'node:fs';
+import { eventually, expectEqual } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { seedHosts } from '../../../src/demo/lab/lab.ts';
+import { program } from '../../../src/demo/lab/pair.ts';
+import { seedAddress } from '../../../src/demo/lab/seed.ts';
 import { drbdAgent, installDrbdPair, mountDrbd } from '../drbd-pair.ts';
-import { eventually, expectEqual } from '../expect.ts';
-import type { Host } from '../host.ts';
-import { seedHosts } from '../lab.ts';
-import { program } from '../pair.ts';
 import { type LabTest, labTest } from '../runner.ts';
 import { openScene } from '../scene.ts';
-import { seedAddress } from '../seed.ts';
 import { Clients } from './clients.ts';
 import { watchMounts } from './crm-services.lab.test.ts';
 import { authkeys, cibOfRecipe, must, putCib } from './database-pair.ts';

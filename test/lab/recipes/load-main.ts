@@ -3,7 +3,7 @@
  * ones. It prints one line per request: `ok` or `bad`, the microseconds since boot, and the response or the error.
  */
 import { get } from 'node:http';
-import { bootTimeUs } from '../libc.ts';
+import { bootTimeUs } from '../../../src/demo/lab/libc.ts';
 
 const [url = ''] = process.argv.slice(2);
 /** The timeout of an impatient browser. */

@@ -1,12 +1,12 @@
 /** Tests docs/recipes/mariadb with the stock agent and the distribution's MariaDB. */
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually, expectEqual } from '../expect.ts';
-import type { Host } from '../host.ts';
-import { sleep } from '../machine.ts';
-import { program } from '../pair.ts';
+import { eventually, expectEqual } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { sleep } from '../../../src/demo/lab/machine.ts';
+import { program } from '../../../src/demo/lab/pair.ts';
+import { seedAddress } from '../../../src/demo/lab/seed.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
-import { seedAddress } from '../seed.ts';
 import {
   type DatabasePair,
   databaseTest,

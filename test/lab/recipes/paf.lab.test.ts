@@ -2,9 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { expectEqual } from '../expect.ts';
-import type { Host } from '../host.ts';
-import { program } from '../pair.ts';
+import { expectEqual } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { program } from '../../../src/demo/lab/pair.ts';
 import type { LabTest } from '../runner.ts';
 import { databaseTest, must, recipeFile, runScript, usePrivateAgents } from './database-pair.ts';
 import { postgresql, query, write } from './postgresql.lab.test.ts';

@@ -4,10 +4,10 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually, expectEqual } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { installPowerSwitch, type PowerSwitch } from '../../../src/demo/lab/power-switch.ts';
 import { withDevice } from '../crm-fencing.lab.test.ts';
-import { eventually, expectEqual } from '../expect.ts';
-import type { Host } from '../host.ts';
-import { installPowerSwitch, type PowerSwitch } from '../power-switch.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { type DatabasePair, inSync, openDatabase, writtenOn } from './database-pair.ts';
 

@@ -1,10 +1,10 @@
 /** Tests docs/recipes/postgresql with the stock agent and the distribution's PostgreSQL. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '../expect.ts';
-import type { Host } from '../host.ts';
+import { eventually } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { seedAddress } from '../../../src/demo/lab/seed.ts';
 import type { LabTest } from '../runner.ts';
-import { seedAddress } from '../seed.ts';
 import { attribute, type DatabasePair, databaseTest, must, recipeFile, runScript } from './database-pair.ts';
 
 const psql = '/usr/lib/postgresql/15/bin/psql';

@@ -1,10 +1,10 @@
 /** Installs a directory of docs/recipes on both lab hosts, as an administrator would, and starts the pair. */
 import { existsSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { findCommand } from '../enter.ts';
-import type { Host } from '../host.ts';
-import type { Lab, LabOptions } from '../lab.ts';
-import { Pair } from '../pair.ts';
+import { findCommand } from '../../../src/demo/lab/enter.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import type { Lab, LabOptions } from '../../../src/demo/lab/lab.ts';
+import { Pair } from '../../../src/demo/lab/pair.ts';
 import type { LabTestContext } from '../runner.ts';
 import { quickTimers } from '../scene.ts';
 

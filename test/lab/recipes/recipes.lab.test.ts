@@ -5,12 +5,12 @@
 import { execFileSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { eventually, expectEqual } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { bootTimeUs } from '../../../src/demo/lab/libc.ts';
+import type { Machine } from '../../../src/demo/lab/machine.ts';
+import { installPowerSwitch } from '../../../src/demo/lab/power-switch.ts';
 import { installDrbd } from '../drbd.ts';
-import { eventually, expectEqual } from '../expect.ts';
-import type { Host } from '../host.ts';
-import { bootTimeUs } from '../libc.ts';
-import type { Machine } from '../machine.ts';
-import { installPowerSwitch } from '../power-switch.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { Clients } from './clients.ts';
 import { type Cooked, cook } from './recipe.ts';

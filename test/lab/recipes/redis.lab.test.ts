@@ -4,9 +4,9 @@
  */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Host } from '../host.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { seedAddress } from '../../../src/demo/lab/seed.ts';
 import type { LabTest } from '../runner.ts';
-import { seedAddress } from '../seed.ts';
 import { databaseTest, must, recipeFile } from './database-pair.ts';
 
 const say = async (host: Host, ...words: readonly string[]): Promise<string> =>

@@ -2,7 +2,7 @@
  * The entry point of `npm run test:recipes [-- PART OF A NAME ...]`, which runs docs/recipes on lab hosts and prints
  * what clients see.
  */
-import { currentLabMode, enterLab, labAvailability } from '../enter.ts';
+import { currentLabMode, enterLab, labAvailability } from '../../../src/demo/lab/enter.ts';
 import { countLine, type LabCount, runLabTests, skipLabTests } from '../runner.ts';
 import { crmServiceTests } from './crm-services.lab.test.ts';
 import { drbdTests } from './drbd.lab.test.ts';

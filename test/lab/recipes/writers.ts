@@ -4,8 +4,8 @@
  */
 import { closeSync, existsSync, openSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '../expect.ts';
-import type { Machine } from '../machine.ts';
+import { eventually } from '../../../src/demo/lab/expect.ts';
+import type { Machine } from '../../../src/demo/lab/machine.ts';
 
 /** The timeout for a database move, in which the agent makes hundreds of calls one after the other. */
 export const databaseTimeoutMs = 600_000;

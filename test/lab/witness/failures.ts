@@ -2,9 +2,9 @@
  * The failures that the witness trials play, each as one round. A round begins with a whole, PROTECTED pair, and ends by
  * undoing its failure. witness.lab.test.ts checks after each round that the observer has never seen two owners.
  */
-import { eventually, expectAtMost, expectEqual, expectTrue } from '../expect.ts';
-import type { Host } from '../host.ts';
-import { type CutDirection, sendSignal, sleep } from '../machine.ts';
+import { eventually, expectAtMost, expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { type CutDirection, sendSignal, sleep } from '../../../src/demo/lab/machine.ts';
 import { link, pathToWitness, type Trial } from './trial.ts';
 
 export interface Round {

@@ -1,6 +1,6 @@
 /** The entry point of `npm run test:witness`, which runs all lab tests of the witness, several pairs at a time. */
 import { Command } from 'commander';
-import { enterLab } from '../enter.ts';
+import { enterLab } from '../../../src/demo/lab/enter.ts';
 import { countLine, runLabTests } from '../runner.ts';
 import { witnessTests } from './witness.lab.test.ts';
 

@@ -6,16 +6,16 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type WitnessConfiguration, witnessLine } from '../../../src/core/config/runtime/witness.ts';
+import { findCommand } from '../../../src/demo/lab/enter.ts';
+import { eventually, waitTimeoutMs } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import { type Lab, type LabOptions, seedHosts } from '../../../src/demo/lab/lab.ts';
+import type { Pair } from '../../../src/demo/lab/pair.ts';
+import { execOrThrow } from '../../../src/demo/lab/processes.ts';
 import type { StatusReport } from '../../../src/protocol/status.ts';
 import { startEtcd } from '../../io/witness/etcd/etcd-server.ts';
 import { startQnetd } from '../../io/witness/qnetd/qnetd-server.ts';
 import type { WitnessServer } from '../../io/witness/witness-server.ts';
-import { findCommand } from '../enter.ts';
-import { eventually, waitTimeoutMs } from '../expect.ts';
-import type { Host } from '../host.ts';
-import { type Lab, type LabOptions, seedHosts } from '../lab.ts';
-import type { Pair } from '../pair.ts';
-import { execOrThrow } from '../processes.ts';
 
 export type WitnessKind = WitnessConfiguration['kind'];
 export const witnessKinds: readonly WitnessKind[] = ['etcd', 'qnetd'];

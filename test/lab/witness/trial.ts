@@ -3,17 +3,17 @@
  * `eth1`. The observer is on the service network, which no test cuts, so it sees both nodes during a split.
  */
 import { worstFailoverMs } from '../../../src/core/config/runtime/lease-timing.ts';
+import { eventually, expectEqual } from '../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../src/demo/lab/host.ts';
+import type { Lab } from '../../../src/demo/lab/lab.ts';
+import { sleep } from '../../../src/demo/lab/machine.ts';
+import { Pair } from '../../../src/demo/lab/pair.ts';
+import type { Observer } from '../../../src/demo/lab/probe.ts';
+import { installSeed, seedAddress } from '../../../src/demo/lab/seed.ts';
 import type { WitnessReport } from '../../../src/protocol/witness-status.ts';
 import type { WitnessServer } from '../../io/witness/witness-server.ts';
 import { watchRemovals } from '../address-watch.ts';
 import { writeCib } from '../crm.lab.test.ts';
-import { eventually, expectEqual } from '../expect.ts';
-import type { Host } from '../host.ts';
-import type { Lab } from '../lab.ts';
-import { sleep } from '../machine.ts';
-import { Pair } from '../pair.ts';
-import type { Observer } from '../probe.ts';
-import { installSeed, seedAddress } from '../seed.ts';
 import { type LabWitness, untilProtected, untilStatus, type WitnessKind, witnessDevice } from './server.ts';
 
 export interface TrialOptions {

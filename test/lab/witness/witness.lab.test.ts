@@ -2,11 +2,11 @@
  * Lab tests of a pair with a real witness and one address, which only the kernel's lifetime of addresses protects. Each
  * test plays LAB_ROUNDS rounds of one failure (failures.ts) on the same pair.
  */
-import { eventually, expectEqual } from '../expect.ts';
+import { eventually, expectEqual } from '../../../src/demo/lab/expect.ts';
+import { sleep } from '../../../src/demo/lab/machine.ts';
+import { seedAddress } from '../../../src/demo/lab/seed.ts';
 import { keepJournals } from '../keep-journals.ts';
-import { sleep } from '../machine.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
-import { seedAddress } from '../seed.ts';
 import * as failures from './failures.ts';
 import { missingServer, planWitnessNetwork, witnessKinds } from './server.ts';
 import { Trial, type TrialOptions } from './trial.ts';

@@ -1,8 +1,8 @@
 /** Mixed-pair scenarios for weight and site, client status queries and script messages, in both directions. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually, expectEqual } from '../../lab/expect.ts';
-import { program } from '../../lab/pair.ts';
+import { eventually, expectEqual } from '../../../src/demo/lab/expect.ts';
+import { program } from '../../../src/demo/lab/pair.ts';
 import type { PeerNode } from '../node.ts';
 import type { Scenario } from '../scenario.ts';
 import { software } from '../software.ts';

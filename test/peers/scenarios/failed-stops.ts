@@ -3,8 +3,8 @@
  * start it. Pairbeat keeps sending keepalives, sends neither `done` for that class nor `shutdone`, and does not exit.
  * Heartbeat 3 would reboot its machine instead.
  */
-import { eventually, expectEqual } from '../../lab/expect.ts';
-import { sleep } from '../../lab/machine.ts';
+import { eventually, expectEqual } from '../../../src/demo/lab/expect.ts';
+import { sleep } from '../../../src/demo/lab/machine.ts';
 import type { PeerNode } from '../node.ts';
 import type { Scenario } from '../scenario.ts';
 import { failStop, serviceActions } from '../services.ts';

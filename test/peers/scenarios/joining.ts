@@ -1,5 +1,5 @@
 /** Mixed-pair scenarios in which two nodes form a cluster: together, one after the other, and after a quick reboot. */
-import { expectTrue } from '../../lab/expect.ts';
+import { expectTrue } from '../../../src/demo/lab/expect.ts';
 import type { Scenario } from '../scenario.ts';
 import { longDeadtimeMs, shortInitdeadMs } from '../setup.ts';
 

@@ -1,5 +1,5 @@
 /** Mixed-pair scenarios in which a node shuts down or loses power, and returns. */
-import { expectEqual, expectTrue } from '../../lab/expect.ts';
+import { expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
 import type { Scenario } from '../scenario.ts';
 
 const names = ['node1', 'node2'] as const;

@@ -2,7 +2,7 @@
  * Mixed-pair scenarios of partitions. Without fencing, resources run twice during a partition, so the tests check which
  * node yields and that the split brain ends.
  */
-import { eventually, expectEqual, expectTrue } from '../../lab/expect.ts';
+import { eventually, expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
 import type { PeerNode } from '../node.ts';
 import type { Scenario } from '../scenario.ts';
 import { servicePeriods } from '../services.ts';

@@ -97,7 +97,7 @@ function parsePeer(text: string): URL | undefined {
     : undefined;
 }
 
-function parseListenAddress(text: string): { readonly address: string; readonly port: number } | undefined {
+export function parseListenAddress(text: string): { readonly address: string; readonly port: number } | undefined {
   const [, bracketed, plain, digits] = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\]]*)):(\d{1,5})$/.exec(text) ?? [];
   const port = Number(digits ?? Number.NaN);
   if (!(port <= 65_535)) return undefined;

@@ -3,8 +3,9 @@
  * precision, real-time scheduling and the boot-time clock. The calls block on purpose, because a blocking wait is more
  * punctual than an event loop.
  */
-import koffi from 'koffi';
+import { loadKoffi } from '../../io/system/koffi.ts';
 
+const koffi = loadKoffi();
 const c = koffi.load('libc.so.6');
 
 export const libc = {

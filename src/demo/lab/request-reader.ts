@@ -3,7 +3,14 @@
  * per line.
  */
 import { readSync, writeSync } from 'node:fs';
+import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import type { MeasuringQuery } from './measuring.ts';
+
+const parseQuery: JsonParser<MeasuringQuery> = jsonParser({
+  type: 'object',
+  properties: { query: { type: 'string' } },
+  required: ['query'],
+});
 
 /** Returns a function to call whenever stdin is readable. The program exits when stdin ends. */
 export function createQuestionReader(answer: (query: MeasuringQuery) => unknown): () => void {
@@ -14,9 +21,10 @@ export function createQuestionReader(answer: (query: MeasuringQuery) => unknown)
     if (size === 0) process.exit(0);
     text += buffer.toString('utf8', 0, size);
     for (let end = text.indexOf('\n'); end !== -1; end = text.indexOf('\n')) {
-      const query = JSON.parse(text.slice(0, end)) as MeasuringQuery;
+      const query = parseQuery(text.slice(0, end));
+      if (!query.ok) throw new Error(`bad request: ${query.problem.reason}`);
       text = text.slice(end + 1);
-      say({ answer: answer(query) });
+      say({ answer: answer(query.value) });
     }
   };
 }

@@ -3,7 +3,7 @@
  * millisecond, and records the time and the hardware address of each reply. It runs at a higher real-time priority than
  * the daemons that it measures.
  *
- * Usage: probe-main DEVICE ADDRESS INTERVAL_US
+ * Usage: lab-probe DEVICE ADDRESS INTERVAL_US
  */
 
 import { createWaiter, fastBootClock, runAtRealTimePriority } from './libc.ts';

@@ -1,7 +1,8 @@
 /** Starts a measuring program inside a lab machine and sends it requests. */
 import { spawn } from 'node:child_process';
-import { join } from 'node:path';
 import { createInterface } from 'node:readline';
+import { type JsonParser, jsonParser } from '../../core/base/json.ts';
+import { productFile } from '../../io/system/product-files.ts';
 import type { Machine } from './machine.ts';
 import type { MeasuringQuery, ProbeEvent } from './measuring.ts';
 
@@ -18,13 +19,18 @@ export interface MeasuringChild {
  */
 export const punctualNodeFlags: readonly string[] = ['--single-threaded', '--no-opt', '--max-semi-space-size=2'];
 
+const parseMessage: JsonParser<ProbeEvent | { answer: unknown }> = jsonParser({
+  type: 'object',
+  properties: { event: { enum: ['ready', 'silent', 'answers'] } },
+});
+
 export async function startMeasuring(
   machine: Machine,
-  program: 'probe-main' | 'observer-main',
+  program: 'lab-probe' | 'lab-observer',
   args: readonly string[],
   onEvent: (event: ProbeEvent) => void = () => {},
 ): Promise<MeasuringChild> {
-  const script = join(import.meta.dirname, `${program}.js`);
+  const script = productFile(`dist/bin/${program}.js`);
   const enter = ['--target', String(machine.pid), '--net', '--mount', '--pid', '--uts', '--ipc', '--'];
   const child = spawn('nsenter', [...enter, process.execPath, ...punctualNodeFlags, script, ...args], {
     stdio: ['pipe', 'pipe', 'pipe'],
@@ -49,7 +55,9 @@ export async function startMeasuring(
     void exited.then(() => reject(ended));
   });
   createInterface(child.stdout).on('line', (line) => {
-    const message = JSON.parse(line) as ProbeEvent | { answer: unknown };
+    const parsed = parseMessage(line);
+    if (!parsed.ok) throw new Error(`${program} sent a bad line: ${parsed.problem.reason}`);
+    const message = parsed.value;
     if ('answer' in message) waiting.shift()?.resolve(message.answer);
     else if (message.event === 'ready') ready(message.realTime);
     else onEvent(message);

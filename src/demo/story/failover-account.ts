@@ -3,9 +3,9 @@
  * Both use the boot-time clock, so they can be compared.
  */
 import { join } from 'node:path';
-import type { JournalRecord } from '../../src/core/journal/records.ts';
-import { type FailoverReport, failovers } from '../../src/core/journal/waterfall.ts';
-import { readRecords } from '../../src/io/journal/read.ts';
+import type { JournalRecord } from '../../core/journal/records.ts';
+import { type FailoverReport, failovers } from '../../core/journal/waterfall.ts';
+import { readRecords } from '../../io/journal/read.ts';
 import { eventually } from '../lab/expect.ts';
 import type { Host } from '../lab/host.ts';
 import type { Outage } from '../lab/probe.ts';

@@ -4,15 +4,16 @@
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { ask } from '../../src/client/connection.ts';
-import type { StatusReport } from '../../src/protocol/status.ts';
+import { ask } from '../../client/connection.ts';
+import { productFile } from '../../io/system/product-files.ts';
+import type { StatusReport } from '../../protocol/status.ts';
 import { eventually, waitTimeoutMs } from './expect.ts';
 import type { Host } from './host.ts';
 import type { Lab } from './lab.ts';
 import { type ExecResult, type LabProcess, pidInside } from './processes.ts';
 import { installSeed, type SeedOptions } from './seed.ts';
 
-const bin = join(import.meta.dirname, '..', '..', 'bin');
+const bin = productFile('dist/bin');
 
 /** Returns the argument array that runs one of the product's programs. */
 export function program(name: string, ...args: readonly string[]): string[] {

@@ -17,9 +17,9 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { join } from 'node:path';
-import { externalLab, fenceLab } from './agents/lab-fence-scripts.ts';
 import type { Host } from './host.ts';
 import type { Lab } from './lab.ts';
+import { externalLab, fenceLab } from './lab-fence-scripts.ts';
 import { bootTimeUs } from './libc.ts';
 import { type Machine, sleep } from './machine.ts';
 

@@ -16,6 +16,7 @@ import {
   exec,
   execOrThrow,
   type LabProcess,
+  onlyChildOf,
   type SpawnOptions,
   spawnInside,
   waiterOf,
@@ -288,13 +289,6 @@ function argvOf(pid: number, namespace: string): string[] | undefined {
   } catch {
     return undefined;
   }
-}
-
-/** Returns the child of a wrapper process, which has exactly one. */
-export function onlyChildOf(pid: number): number {
-  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim().split(' ').filter(Boolean);
-  if (children.length !== 1) throw new Error(`process ${pid} has ${children.length} children instead of one`);
-  return Number(children[0]);
 }
 
 function expectLine(wrapper: InitProcess, expected: string, machineName: string): Promise<void> {

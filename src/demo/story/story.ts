@@ -2,7 +2,7 @@
  * The demo's steps. Two nodes start with the seed configuration, node1 loses power, and node2 takes over. Then node1
  * returns, gets its resources back, and hands them over on request. Every figure shown is measured live.
  */
-import { formatTable } from '../bench/statistics.ts';
+
 import type { Host } from '../lab/host.ts';
 import { createLab, type Lab } from '../lab/lab.ts';
 import { sleep } from '../lab/machine.ts';
@@ -10,6 +10,7 @@ import type { ProbeEvent } from '../lab/measuring.ts';
 import { Pair } from '../lab/pair.ts';
 import type { Outage, Probe } from '../lab/probe.ts';
 import { type SeedOptions, seedAddress, seedConfiguration } from '../lab/seed.ts';
+import { formatTable } from '../lab/table.ts';
 import { accountOf, formatAccount } from './failover-account.ts';
 import type { Screen } from './screen.ts';
 import { Watcher } from './watcher.ts';

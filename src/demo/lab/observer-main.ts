@@ -3,7 +3,7 @@
  * answer the same request, whatever the daemons report. It runs on its own machine, so that the replies do not refresh
  * the client's neighbour table.
  *
- * Usage: observer-main DEVICE ADDRESS INTERVAL_US OWN_MAC OWN_ADDRESS
+ * Usage: lab-observer DEVICE ADDRESS INTERVAL_US OWN_MAC OWN_ADDRESS
  */
 
 import { createWaiter, fastBootClock, runAtRealTimePriority } from './libc.ts';

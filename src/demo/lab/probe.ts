@@ -33,7 +33,7 @@ export class Probe {
     onEvent?: (event: ProbeEvent) => void,
   ): Promise<Probe> {
     const args = ['eth0', address, String(Math.round(everyMs * 1000))];
-    return new Probe(lab, await startMeasuring(lab.client, 'probe-main', args, onEvent));
+    return new Probe(lab, await startMeasuring(lab.client, 'lab-probe', args, onEvent));
   }
 
   get realTime(): boolean {
@@ -114,7 +114,7 @@ export class Observer {
   static async start(lab: Lab, address: string, ownAddress: string, everyMs: number): Promise<Observer> {
     const mac = lab.observer.macAddress('eth0');
     const args = ['eth0', address, String(Math.round(everyMs * 1000)), mac, ownAddress];
-    return new Observer(lab, await startMeasuring(lab.observer, 'observer-main', args));
+    return new Observer(lab, await startMeasuring(lab.observer, 'lab-observer', args));
   }
 
   /** Returns the periods in which two hosts answered for the address. */

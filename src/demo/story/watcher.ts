@@ -1,5 +1,5 @@
 /** Keeps the demo's picture up to date, from the status of both daemons and the client's probe. */
-import type { StatusReport } from '../../src/protocol/status.ts';
+import type { StatusReport } from '../../protocol/status.ts';
 import type { Host } from '../lab/host.ts';
 import type { Lab } from '../lab/lab.ts';
 import { sleep } from '../lab/machine.ts';

@@ -3,6 +3,7 @@
  * an address and a web server. Only its times are scaled. The web server is a Heartbeat (R1) script that logs every
  * call and can be made to fail.
  */
+import type { DemoTimers } from '../../protocol/demo.ts';
 import type { Host, HostConfiguration } from './host.ts';
 
 export const seedAddress = '192.168.1.100';
@@ -25,6 +26,8 @@ export interface SeedOptions {
 
 /** The original times of the seed configuration. */
 export const seedTimers = { keepaliveMs: 2000, deadtimeMs: 30_000, initdeadMs: 120_000 } as const;
+
+export const timersOf = (timers: DemoTimers | 'seed'): SeedOptions => (timers === 'seed' ? seedTimers : timers);
 
 export function seedConfiguration(options: SeedOptions): HostConfiguration {
   // initdead must let two nodes that start together find each other, even on a busy machine.

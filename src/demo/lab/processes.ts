@@ -3,7 +3,6 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { closeSync, mkdirSync, openSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Readable } from 'node:stream';
-import { onlyChildOf } from './machine.ts';
 
 export interface SpawnOptions {
   readonly env?: Readonly<Record<string, string>>;
@@ -94,6 +93,13 @@ export async function spawnInside(
     },
     output: () => readFileSync(logFile, 'utf8'),
   };
+}
+
+/** Returns the child of a wrapper process, which has exactly one. */
+export function onlyChildOf(pid: number): number {
+  const children = readFileSync(`/proc/${pid}/task/${pid}/children`, 'utf8').trim().split(' ').filter(Boolean);
+  if (children.length !== 1) throw new Error(`process ${pid} has ${children.length} children instead of one`);
+  return Number(children[0]);
 }
 
 let spawnNumber = 0;

@@ -5,7 +5,7 @@
  * lab, and its bridges, interfaces and mounts disappear. Three mechanisms end PID 1 with its caller: `unshare
  * --kill-child`, a parent-death signal on `unshare`, and a pipe that closes when the caller exits.
  */
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, type IOType, spawn, spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { Socket } from 'node:net';
 import { delimiter, join } from 'node:path';
@@ -37,9 +37,11 @@ export function currentLabMode(): LabMode | undefined {
   return mode === 'root' || mode === 'user namespace' ? mode : undefined;
 }
 
-/** Tries to create namespaces, and returns whether that works or what is missing. */
-export function labAvailability(): LabAvailability {
-  const missing = requiredCommands.filter(([command]) => findCommand(command) === undefined);
+/** Tries to create namespaces, and returns whether that works or what is missing. `unused` commands may be absent. */
+export function labAvailability(unused: readonly string[] = []): LabAvailability {
+  const missing = requiredCommands.filter(
+    ([command]) => !unused.includes(command) && findCommand(command) === undefined,
+  );
   if (missing.length > 0) {
     const packages = [...new Set(missing.map(([, name]) => name))];
     return { available: false, reason: `missing commands: ${missing.map(([name]) => name).join(', ')}`, packages };
@@ -54,7 +56,11 @@ function tryModes(modes: readonly LabMode[]): LabAvailability {
   let complaint = '';
   for (const mode of modes) {
     const [command, ...args] = wrapper(mode, ['sh', '-c', 'ip link add labtry type bridge && mount -t tmpfs lab /mnt']);
-    const attempt = spawnSync(command!, args, { encoding: 'utf8', timeout: 10_000 });
+    const attempt = spawnSync(command!, args, {
+      encoding: 'utf8',
+      timeout: 10_000,
+      env: { ...process.env, PATH: searchPath() },
+    });
     if (attempt.status === 0) return { available: true, mode };
     complaint ||= (attempt.stderr || attempt.error?.message || 'unknown reason').trim().split('\n')[0]!;
   }
@@ -74,17 +80,22 @@ export async function enterLab(moduleUrl: string, main: (mode: LabMode) => Promi
   }
   const availability = labAvailability();
   if (!availability.available) throw new Error(`no lab here: ${availability.reason}`);
-  const [command, ...args] = wrapper(availability.mode, [
-    process.execPath,
-    ...process.execArgv,
-    fileURLToPath(moduleUrl),
-    ...process.argv.slice(2),
-  ]);
-  const child = spawn(command!, args, {
-    stdio: ['inherit', 'inherit', 'inherit', 'pipe'],
-    env: { ...process.env, [insideMarker]: availability.mode },
+  const argv = [process.execPath, ...process.execArgv, fileURLToPath(moduleUrl), ...process.argv.slice(2)];
+  process.exit(await outcomeOf(spawnInLab(availability.mode, argv, ['inherit', 'inherit', 'inherit'])));
+}
+
+/** Starts a program that calls `enterLab` as PID 1 of new namespaces. `more` are the descriptors from 4 on. */
+export function spawnInLab(
+  mode: LabMode,
+  argv: readonly string[],
+  standard: readonly [IOType, IOType, IOType],
+  ...more: readonly 'ipc'[]
+): ChildProcess {
+  const [command, ...args] = wrapper(mode, argv);
+  return spawn(command!, args, {
+    stdio: [...standard, 'pipe', ...more],
+    env: { ...process.env, PATH: searchPath(), [insideMarker]: mode },
   });
-  process.exit(await outcomeOf(child));
 }
 
 function wrapper(mode: LabMode, argv: readonly string[]): string[] {
@@ -93,7 +104,8 @@ function wrapper(mode: LabMode, argv: readonly string[]): string[] {
   return ['setpriv', '--pdeathsig', 'KILL', '--', 'unshare', ...user, ...namespaces, '--', ...argv];
 }
 
-function outcomeOf(child: ChildProcess): Promise<number> {
+/** Waits for the program in the lab, and ends it when this process is told to end. Returns its exit code. */
+export function outcomeOf(child: ChildProcess): Promise<number> {
   // Ctrl-C also reaches PID 1, which can then restore the terminal. SIGKILL follows if it does not exit.
   const interrupted = () => setTimeout(() => child.kill('SIGKILL'), 3000).unref();
   const killed = () => child.kill('SIGKILL');
@@ -114,9 +126,13 @@ function watchCallerPipe(): void {
   line.unref();
 }
 
+/** Returns the PATH with the system's directories, some of which an ordinary user's PATH lacks. */
+function searchPath(): string {
+  return [process.env['PATH'], '/usr/sbin', '/sbin', '/usr/bin', '/bin'].filter(Boolean).join(delimiter);
+}
+
 export function findCommand(name: string): string | undefined {
-  const path = `${process.env['PATH'] ?? ''}${delimiter}/usr/sbin${delimiter}/sbin${delimiter}/usr/bin${delimiter}/bin`;
-  return path
+  return searchPath()
     .split(delimiter)
     .filter((directory) => directory !== '')
     .map((directory) => join(directory, name))
