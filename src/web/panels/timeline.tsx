@@ -6,7 +6,8 @@ import type { Timeline } from '../../protocol/web-api.ts';
 import type { Tone } from '../data/cluster.ts';
 import { PageContext } from '../data/context.ts';
 import { countText, timeText } from '../data/format.ts';
-import { Asked, RefusalText } from '../parts/answer.tsx';
+import { useReply } from '../data/request.ts';
+import { RefusalText, ReplyView } from '../parts/answer.tsx';
 import { Panel } from '../parts/panel.tsx';
 import { Icon } from '../parts/state.tsx';
 import { type Period, TimelineChart } from './timeline-chart.tsx';
@@ -25,9 +26,11 @@ type Kind = keyof typeof kinds;
 const rowsPerPage = 30;
 
 export function TimelinePanel({ nowMs }: { readonly nowMs: number }): JSX.Element {
-  const { session } = useContext(PageContext);
+  const { session, revision } = useContext(PageContext);
+  const reply = useReply<Timeline>('api/timeline', revision);
   /** A number is the length of a period that ends now. */
-  const [range, setRange] = useState<number | Period>(spans['30 days']);
+  const [chosen, setRange] = useState<number | Period>();
+  const range = chosen ?? shortestSpan(reply?.ok === true ? reply.value : undefined, nowMs);
   const [kind, setKind] = useState<Kind>('Failovers and problems');
   const nextMinuteMs = Math.ceil(nowMs / 60_000) * 60_000;
   const period = typeof range === 'number' ? { fromMs: nextMinuteMs - range, toMs: nextMinuteMs } : range;
@@ -49,14 +52,20 @@ export function TimelinePanel({ nowMs }: { readonly nowMs: number }): JSX.Elemen
   );
   return (
     <Panel id="timeline" title="Timeline" tools={tools}>
-      <Asked<Timeline> path="api/timeline">
+      <ReplyView reply={reply}>
         {(timeline) => (
           <Events timeline={timeline} kind={kind} {...period} endsNow={typeof range === 'number'} select={setRange} />
         )}
-      </Asked>
+      </ReplyView>
       {session?.noDetails && <RefusalText refusal={session.noDetails} />}
     </Panel>
   );
+}
+
+/** Returns the shortest span that has all events, so that the chart of a new pair is not a single bar. */
+function shortestSpan(timeline: Timeline | undefined, nowMs: number): number {
+  const ageMs = nowMs + 60_000 - (timeline?.events[0]?.atMs ?? 0);
+  return Object.values(spans).find((spanMs) => spanMs >= ageMs) ?? spans['30 days'];
 }
 
 interface EventsProps extends Period {
