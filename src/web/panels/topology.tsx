@@ -116,7 +116,9 @@ const deviceLabels: Readonly<Record<string, Label>> = {
 function fenceLabels({ fencing, node }: StatusReport, target: string): Label[] {
   const ofPeer = fencing?.peer?.device ? [{ name: fencing.peer.device, state: fencing.peer.state }] : [];
   const devices = target === node ? ofPeer : (fencing?.devices ?? []);
-  if (devices.length === 0) return [{ tone: 'idle', text: 'No fence device known' }];
+  if (target === node && fencing !== undefined && fencing.peer === undefined)
+    return [{ tone: 'unknown', text: 'Its fence device is known only to the peer' }];
+  if (devices.length === 0) return [{ tone: 'idle', text: 'No fence device' }];
   return devices.map(({ name, state }) => {
     const { tone, text } = deviceLabels[state] ?? { tone: 'unknown', text: 'is untested' };
     return { tone, text: `Fence device ${name} ${text}` };
