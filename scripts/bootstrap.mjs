@@ -14,6 +14,7 @@
  *     --with-agents         the distribution's resource agents
  *     --with-ipmi           a BMC simulator and its fence agents
  *     --with-witnesses      the servers that can be a witness: etcd and corosync-qnetd
+ *     --with-chromium       the browser for the web page's tests
  *     --with-hosts          the tools that build the test hosts' image and the package
  */
 import { spawn, spawnSync } from 'node:child_process';
@@ -67,6 +68,9 @@ export const witnessCommands = [
   ['corosync-qnetd', 'corosync-qnetd'],
 ];
 
+/** The browser of test/web. The variable CHROMIUM may name another one. */
+export const chromiumCommands = process.env.CHROMIUM ? [] : [['chromium', 'chromium']];
+
 /** Other cluster managers that a benchmark measures with `--peers`. */
 const peerCommands = [['keepalived', 'keepalived']];
 
@@ -81,6 +85,7 @@ const packageOptions = new Map([
   ['--with-hosts', hostsCommands],
   ['--with-agents', stockAgents],
   ['--with-witnesses', witnessCommands],
+  ['--with-chromium', chromiumCommands],
   ['--with-ipmi', ipmiCommands],
   ['--with-pacemaker', pacemakerCommands],
   ['--with-crm-simulate', crmSimulateCommands],

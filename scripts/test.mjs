@@ -2,14 +2,15 @@
  * The entry point of `npm test`, which works on a fresh clone with only Node.js and npm.
  *
  * By default it runs the short forms of the simulator and the lab. With LAB=required, as in `.ci/run`, it runs both in
- * full, and a short run of `test:week`. The last line adds up the counts of all parts. A part that prints no count, or
- * fails without a failed test, counts as one failure.
+ * full, and short runs of `test:web` and `test:week`. The last line adds up the counts of all parts. A part that prints
+ * no count, or fails without a failed test, counts as one failure.
  */
 import { spawn } from 'node:child_process';
 import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import {
+  chromiumCommands,
   ensureBuild,
   ensureDependencies,
   ensureSystemPackages,
@@ -26,7 +27,7 @@ process.on('exit', () => rmSync(scratch, { recursive: true, force: true }));
 ensureDependencies();
 // With LAB=required no test may be skipped, including those that need Heartbeat 3.
 const isWhole = process.env.LAB === 'required';
-ensureSystemPackages(isWhole ? [...hostsCommands, ...stockAgents, ...witnessCommands] : []);
+ensureSystemPackages(isWhole ? [...hostsCommands, ...stockAgents, ...witnessCommands, ...chromiumCommands] : []);
 if (isWhole) withHeartbeat3();
 ensureBuild();
 
@@ -39,6 +40,7 @@ const parts = [
         ['simulator with a witness', () => countingScript('sim', ['--witness', '--seeds', '40'])],
         ['simulator with a witness in crm mode', () => countingScript('sim', ['--witness', '--crm', '--seeds', '15'])],
         ['lab', () => countingScript('test:lab')],
+        ['web page, in a browser', () => countingScript('test:web', ['--short'])],
         ['bad week, on two hosts with systemd', () => countingScript('test:week', ['--short'])],
       ]
     : [['simulator, and the first tests of the lab beside it', simulatorAndLab]]),

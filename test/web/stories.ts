@@ -1,0 +1,7 @@
+/** Lists the stories that the browser tests check, and that `npm run screenshots -- --all` takes pictures of. */
+import { actionStories } from './actions.ts';
+import { stateStories } from './states.ts';
+import { textStory } from './texts.ts';
+import type { Story } from './web-test.ts';
+
+export const stories: readonly Story[] = [...stateStories, ...actionStories, textStory];
