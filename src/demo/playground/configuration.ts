@@ -20,7 +20,7 @@ export function configure(hosts: readonly Host[], mode: DemoMode, timers: SeedOp
   for (const host of hosts) {
     const haCf = `${[...commonLines(timers), ...modeLines[mode]].join('\n')}\n`;
     if (mode === 'crm') {
-      host.writeConfiguration({ haCf, authkeys, pairbeatConf: 'fence_delay 2\n' });
+      host.writeConfiguration({ haCf, authkeys, pairbeatConf: 'fence_delay 1\n' });
       writeFirstCib(host.stateDirectory, cib);
     } else {
       const haresources = `node1 IPaddr::${seedAddress}/24/eth0 website\n`;
@@ -28,7 +28,7 @@ export function configure(hosts: readonly Host[], mode: DemoMode, timers: SeedOp
         haCf,
         authkeys,
         haresources,
-        pairbeatConf: 'fence_delay 2\nmonitor_interval_of website 2\n',
+        pairbeatConf: 'fence_delay 1\nmonitor_interval_of website 2\n',
       });
     }
     host.writeFile('resource.d/website', websiteScript(), 0o755);
