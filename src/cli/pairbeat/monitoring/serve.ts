@@ -4,7 +4,7 @@
  */
 
 import { join } from 'node:path';
-import type { Command } from 'commander';
+import { type Command, Option } from 'commander';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { WebSettings } from '../../../protocol/serve-options.ts';
@@ -35,7 +35,9 @@ export function addServe(program: Command, session: Session): void {
     .option('--actions', 'let operators who have signed in run actions')
     .option('--tls-cert <file>', 'serve HTTPS with this certificate (PEM); sign-in needs it, except on loopback')
     .option('--tls-key <file>', 'private key of the certificate (PEM)')
-    .option('--host <name>', 'a further name under which the page is opened; may be repeated', addName);
+    .addOption(
+      new Option('--host <name>', 'a further name of the page; may be repeated').argParser(addName).default([], 'none'),
+    );
   withCommonOptions(command).action(async (options: Options) => {
     const invocation = invocationOf(session, 'serve', options);
     const endpoint = parseListenAddress(options.listen);

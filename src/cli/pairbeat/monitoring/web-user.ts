@@ -29,7 +29,7 @@ interface Options extends CommonOptions {
   readonly role?: Role;
 }
 
-/** What a subcommand has found. `isChanged` says that `accounts` must be written. */
+/** What an action has found. `isChanged` says that `accounts` must be written. */
 interface Outcome {
   readonly accounts: readonly Account[];
   readonly isChanged: boolean;
@@ -37,46 +37,47 @@ interface Outcome {
 }
 
 export function addWebUser(program: Command, session: Session): void {
-  const parent = program.command('web-user').description("add, remove or list the accounts of this node's web page");
-  const subcommand = (name: string, description: string): Command =>
-    parent
-      .command(name)
-      .description(description)
-      .option('--users <file>', 'file of accounts (web-users in the configuration directory)')
-      .option('--ha-dir <dir>', 'configuration directory (PAIRBEAT_HA_DIR, /etc/ha.d)')
-      .option('--json', 'print JSON: {path, users: [{name, role}]}');
-  const pathOf = (options: Options): string =>
-    options.users ?? join(directoriesOf(session, options).haDir, accountsFileName);
+  program
+    .command('web-user')
+    .argument('[action...]', '"add NAME", "remove NAME" or "list" (the default); add asks for the password or reads it')
+    .description("add, remove or list the accounts of this node's web page")
+    .addOption(
+      new Option('--role <role>', 'add: a viewer (default) sees details, an operator also acts').choices(roles),
+    )
+    .option('--users <file>', 'file of accounts (web-users in the configuration directory)')
+    .option('--ha-dir <dir>', 'configuration directory (PAIRBEAT_HA_DIR, /etc/ha.d)')
+    .option('--json', 'print JSON: {path, users: [{name, role}]}')
+    .action(async (words: readonly string[], options: Options) => {
+      const invocation = invocationOf(session, 'web-user', options);
+      const path = options.users ?? join(directoriesOf(session, options).haDir, accountsFileName);
+      const outcome = await perform(words, path, options.role, session.terminal);
+      if (!outcome.ok) return session.finish(fail(invocation, outcome.problem));
+      const { accounts, isChanged, text } = outcome.value;
+      if (isChanged) {
+        const written = writeAccounts(path, accounts, await session.services.groupId?.(operatorGroup));
+        if (!written.ok) return session.finish(fail(invocation, written.problem));
+        if (!written.value)
+          warn(invocation, `${path} could not be given to the group ${operatorGroup}, so only you can read it`);
+      }
+      const users = accounts.map(({ name, role }) => ({ name, role }));
+      session.finish(succeed(invocation, { path, users }, () => text));
+    });
+}
 
-  async function finish(verb: string, options: Options, outcome: Result<Outcome>): Promise<void> {
-    const invocation = invocationOf(session, `web-user ${verb}`, options);
-    if (!outcome.ok) return session.finish(fail(invocation, outcome.problem));
-    const { accounts, isChanged, text } = outcome.value;
-    const path = pathOf(options);
-    if (isChanged) {
-      const written = writeAccounts(path, accounts, await session.services.groupId?.(operatorGroup));
-      if (!written.ok) return session.finish(fail(invocation, written.problem));
-      if (!written.value)
-        warn(invocation, `${path} could not be given to the group ${operatorGroup}, so only you can read it`);
-    }
-    const users = accounts.map(({ name, role }) => ({ name, role }));
-    session.finish(succeed(invocation, { path, users }, () => text));
+async function perform(
+  [verb = 'list', name, ...surplus]: readonly string[],
+  path: string,
+  role: Role | undefined,
+  terminal: Terminal,
+): Promise<Result<Outcome>> {
+  if (role !== undefined && verb !== 'add') return failure('usage', { reason: '--role belongs to "add".' });
+  if (verb === 'list' && name === undefined) return list(path);
+  if (name !== undefined && surplus.length === 0) {
+    if (verb === 'add') return add(path, accountNameOf(name), role, terminal);
+    if (verb === 'remove') return remove(path, accountNameOf(name));
   }
-
-  subcommand('add', 'add an account, or replace its password; reads the password from a prompt or standard input')
-    .argument('<name>', 'name of the account')
-    .addOption(new Option('--role <role>', 'a viewer (the default) sees details; an operator also acts').choices(roles))
-    .action(async (name: string, options: Options) =>
-      finish('add', options, await add(pathOf(options), accountNameOf(name), options.role, session.terminal)),
-    );
-  subcommand('remove', 'remove an account, which ends its sessions')
-    .argument('<name>', 'name of the account')
-    .action((name: string, options: Options) =>
-      finish('remove', options, remove(pathOf(options), accountNameOf(name))),
-    );
-  subcommand('list', 'list the accounts with their roles').action((options: Options) =>
-    finish('list', options, list(pathOf(options))),
-  );
+  // The words are not repeated, because one of them may be a password.
+  return failure('usage', { reason: 'Use "add NAME", "remove NAME" or "list". A password is never an argument.' });
 }
 
 async function add(path: string, name: string, role: Role | undefined, terminal: Terminal): Promise<Result<Outcome>> {
