@@ -34,8 +34,8 @@ export async function startDaemon(answers: Parameters<typeof startFakeDaemon>[0]
     watch: (_args, caller) => {
       state.watchers += 1;
       caller.gone.addEventListener('abort', () => {
- state.watchers -= 1;
- });
+        state.watchers -= 1;
+      });
       return watchPromptly({ status: () => state.status, nowMs: () => 0 }, { ...caller, isOperator: true });
     },
     ...answers,
