@@ -46,8 +46,12 @@ export function moveResource(cib: Cib, request: PlacementRequest): Cib {
 export function banResource(cib: Cib, request: PlacementRequest): Cib {
   const { resource, node } = request;
   const id = banConstraintId(resource, node);
-  const cleared = removeById(clearResource(cib, { resource, node }).cib, id);
-  return withLocation(cleared, request, '-INFINITY', {
+  return withBan(removeById(clearResource(cib, { resource, node }).cib, id), request, id);
+}
+
+/** Adds a ban with the given ID, and leaves all other constraints as they are. */
+export function withBan(cib: Cib, request: PlacementRequest, id: string): Cib {
+  return withLocation(cib, request, '-INFINITY', {
     constraint: id,
     rule: `${id}-rule`,
     nodeExpression: `${id}-expr`,

@@ -440,6 +440,7 @@ export class RunningNode {
       pid: process.pid,
       hostPid: this.#hostPid,
       failedLinks: this.#failedLinks,
+      lastDrill: this.#parts.history.lastDrill.report(),
       lastFailover: recorder.lastFailover(nowUs),
       counters: { ...this.#control?.counters(), kernelDropped: network.dropped?.() ?? 0 },
       weightAndSiteOf: (node) => this.#hostCache.weightAndSiteOf(node),

@@ -22,6 +22,7 @@ import { controlMessages } from './control.ts';
 import { crmMessages } from './crm.ts';
 import { demoMessages } from './demo.ts';
 import { diskFencingMessages } from './disk-fencing.ts';
+import { drillMessages } from './drill.ts';
 import { fencingMessages } from './fencing.ts';
 import { healthMessages } from './health.ts';
 import { importMessages } from './import.ts';
@@ -86,6 +87,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'The web server and its accounts': webServerMessages,
   Alerts: alertMessages,
   Maintenance: maintenanceMessages,
+  Drills: drillMessages,
   'Files and clock': storageMessages,
   Configuration: configurationMessages,
   'Changing the configuration': reconfigurationMessages,

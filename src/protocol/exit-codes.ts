@@ -145,6 +145,8 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'crm-pair-there': 'exists',
   'crm-not-settled': 'timeout',
   'crm-not-started': 'timeout',
+  'drill-not-ready': 'unsafe',
+  'drill-not-confirmed': 'unsafe',
   'crm-needs-force': 'unsafe',
   'crm-changed-since': 'old',
   'crm-shadow-there': 'exists',

@@ -44,8 +44,11 @@ const nodes = {
   additionalProperties: false,
 } as const;
 
+export const drillTextMax = 400;
+
 export const argumentSchemas = {
-  status: nothing,
+  // With `immediately`, the answer does not wait for the scheduler's judgement of the latest change.
+  status: { type: 'object', properties: { immediately: { type: 'boolean' } }, additionalProperties: false },
   parameters: nothing,
   timeline: {
     type: 'object',
@@ -67,6 +70,18 @@ export const argumentSchemas = {
     type: 'object',
     properties: { seconds: { type: 'integer', minimum: 1, maximum: 120 } },
     required: ['seconds'],
+    additionalProperties: false,
+  },
+  // `begun` is only logged. The other outcomes become the `lastDrill` of the status.
+  recordDrill: {
+    type: 'object',
+    properties: {
+      outcome: { enum: ['begun', 'passed', 'failed'] },
+      outageMs: { type: 'integer', minimum: 0 },
+      returnOutageMs: { type: 'integer', minimum: 0 },
+      text: { type: 'string', maxLength: drillTextMax },
+    },
+    required: ['outcome', 'text'],
     additionalProperties: false,
   },
   // Asks whether a Heartbeat client program, such as ipfail, is online on a node.
@@ -190,6 +205,7 @@ export interface VerbArguments {
   readonly watch: FromSchema<Schemas['watch']>;
   readonly linkQuality: FromSchema<Schemas['linkQuality']>;
   readonly linkTest: FromSchema<Schemas['linkTest']>;
+  readonly recordDrill: FromSchema<Schemas['recordDrill']>;
   readonly clientStatus: FromSchema<Schemas['clientStatus']>;
   readonly standby: FromSchema<Schemas['standby']>;
   readonly takeover: FromSchema<Schemas['takeover']>;
@@ -225,6 +241,7 @@ export interface VerbResults {
   /** `historyRevision` changes with each event of the history. */
   readonly watch: StatusReport & { readonly historyRevision?: string };
   readonly linkTest: LinkTestReport;
+  readonly recordDrill: CommandReport;
   readonly clientStatus: { readonly state: 'online' | 'offline' };
   readonly standby: CommandReport;
   readonly takeover: CommandReport;

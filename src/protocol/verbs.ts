@@ -33,6 +33,7 @@ export const verbs = {
   linkQuality: { rights: 'read', summary: 'return the delay and loss of each link in the last minute' },
   history: { rights: 'operate', summary: 'return a page of the events of both nodes: {sinceMs?, count?}' },
   linkTest: { rights: 'operate', summary: 'probe every link for some seconds: {seconds}' },
+  recordDrill: { rights: 'operate', summary: 'record the beginning or the result of a drill: {outcome, text}' },
   standby: { rights: 'operate', summary: 'hand resources over to the peer: {scope, groups?, wait?}' },
   takeover: { rights: 'operate', summary: 'take resources over from the peer: {scope, groups?, wait?}' },
   setNode: { rights: 'operate', summary: 'set the weight or site of a node: {node, weight?, site?}' },

@@ -18,6 +18,7 @@ import { crmDyingTests } from './crm-daemon-failures.lab.test.ts';
 import { crmFencingTests } from './crm-fencing.lab.test.ts';
 import { dyingTests } from './daemon-failures.lab.test.ts';
 import { differenceTests } from './difference.lab.test.ts';
+import { drillTests } from './drill.lab.test.ts';
 import { failureTests } from './failures.lab.test.ts';
 import { fencingTests } from './fencing.lab.test.ts';
 import { hostileAgentTests } from './hostile/agents.lab.test.ts';
@@ -72,6 +73,7 @@ const allTests = [
   ...reloadTests,
   ...crmTests,
   ...crmDyingTests,
+  ...drillTests,
   ...attributeTests,
   ...cloneTests,
   ...cloneKindTests,

@@ -23,6 +23,7 @@ const commands: readonly (readonly [names: readonly string[], load: () => Promis
   [['timeline'], async () => (await import('./journal/timeline.ts')).addTimeline],
   [['replay'], async () => (await import('./journal/replay.ts')).addReplay],
   [['cleanup'], async () => (await import('./operate/cleanup.ts')).addCleanup],
+  [['drill'], async () => (await import('./drill/drill.ts')).addDrill],
   [['quorum'], async () => (await import('./status/quorum.ts')).addQuorum],
   [['fence-status'], async () => (await import('./operate/fence-status.ts')).addFenceStatus],
   [['confirm-off'], async () => (await import('./operate/confirm-off.ts')).addConfirmOff],

@@ -53,7 +53,8 @@ export interface ControlHandlerOptions {
   /** Returns the effective directives. It is called for each request, because a reload changes them. */
   readonly parameters: () => Readonly<Record<string, string>>;
   readonly timeline: (count: number) => TimelineReport;
-  readonly history?: Pick<EventHistory, 'latest' | 'page' | 'lostCommits'> & Partial<Pick<EventHistory, 'revision'>>;
+  readonly history?: Pick<EventHistory, 'latest' | 'page' | 'lostCommits' | 'lastDrill'> &
+    Partial<Pick<EventHistory, 'revision'>>;
   readonly nowMs: () => number;
   readonly self: string;
   readonly peer: string;
@@ -88,7 +89,7 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
     switch (verb) {
       // `statusFor` and the like remove confidential details if the caller is not an operator.
       case 'status':
-        return Promise.resolve(options.whenStatusIsCurrent?.()).then(() =>
+        return Promise.resolve(args.immediately === true ? undefined : options.whenStatusIsCurrent?.()).then(() =>
           success(statusFor(caller, options.status())),
         );
       case 'parameters':
@@ -108,6 +109,10 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
         return args.prompt === true ? watchPromptly(options, caller) : watch(options, caller);
       case 'clientStatus':
         return clientStatus(options, args);
+      case 'recordDrill':
+        return Promise.resolve(options.history?.lastDrill.record(args, caller.who)).then(() =>
+          success<CommandReport>({ state: 'done' }),
+        );
       case 'linkQuality':
         return Promise.resolve(success(options.linkQuality()));
       case 'linkTest':

@@ -23,6 +23,7 @@ import { describe, describeLine } from '../../messages/catalogue.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Driver } from '../driver/driver.ts';
 import { guardedReport } from '../reporting-guard.ts';
+import { LastDrill } from '../state/last-drill.ts';
 import { createLostCommits, type LostCommits } from '../state/lost-commits.ts';
 import { HistoryExchange } from './exchange.ts';
 import { JournalWatcher } from './journal-watcher.ts';
@@ -58,6 +59,7 @@ const subjectMax = 200;
 export class EventHistory {
   /** The commits that a split has cost, which the status shows as alarms. */
   readonly lostCommits: LostCommits;
+  readonly lastDrill: LastDrill;
   readonly #options: EventHistoryOptions;
   readonly #own: HistoryStore;
   readonly #copies: HistoryStore;
@@ -80,6 +82,7 @@ export class EventHistory {
     const log: Log = options.log ?? { write: (level, message) => this.logged(level, message) };
     this.#storeSome = guardedReport('the event history', log, () => this.#storeUnguarded());
     this.lostCommits = createLostCommits(options.nowUs);
+    this.lastDrill = new LastDrill(options.node, () => this.#exchange?.drillRecorded());
     this.#own = openHistoryStore(options.directory, 'own', options.historyBytes);
     this.#copies = openHistoryStore(options.directory, 'peer', options.historyBytes);
     this.#folding = new Folding(options.historyBytes);
@@ -117,6 +120,7 @@ export class EventHistory {
       own: this.#own,
       copies: this.#copies,
       peer,
+      lastDrill: this.lastDrill,
       hasSerialLink: (engine.transport.options.serialLinks?.length ?? 0) > 0,
       send: (message) =>
         driver.feed({ to: 'transport', event: { type: 'send', nowUs: this.#options.nowUs(), message, dest: peer } }),

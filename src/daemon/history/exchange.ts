@@ -5,16 +5,20 @@
  * Each node sends its own events in small batches, one at a time. A batch names the ID that it follows (`after`), and
  * the receiver answers with the newest ID that it has (`have`). An empty batch only asks for that answer. Lost and
  * repeated messages do no harm, and nothing is sent while the peer has everything.
+ *
+ * The record of the last drill (`drill`) is sent when it is made, and with the first question to a peer that has joined.
  */
 import { type HistoryEvent, parseHistoryEvent } from '../../core/journal/history/event.ts';
 import { historyMessageType } from '../../core/transport/codec/history-message.ts';
 import { type Message, textOf } from '../../core/transport/codec/message.ts';
 import type { HistoryStore } from '../../io/journal/history-store.ts';
+import type { LastDrill } from '../state/last-drill.ts';
 
 export interface ExchangeParts {
   readonly own: HistoryStore;
   readonly copies: HistoryStore;
   readonly peer: string;
+  readonly lastDrill?: Pick<LastDrill, 'encoded' | 'fromPeer'>;
   readonly send: (message: Message) => void;
   /** Every message also travels on the serial links, where it must leave room for the keepalives. */
   readonly hasSerialLink: boolean;
@@ -58,7 +62,13 @@ export class HistoryExchange {
     if (this.#timer === undefined) this.#sendAfter(this.#pace.pauseMs);
   }
 
+  drillRecorded(): void {
+    if (this.#peerGeneration !== undefined) this.#send(this.#drillField());
+  }
+
   receive(message: Message): void {
+    const drill = textOf(message, 'drill');
+    if (drill !== undefined) this.#parts.lastDrill?.fromPeer(drill);
     const have = idIn(message, 'have');
     if (have !== undefined && have !== this.#peerHas) {
       this.#peerHas = have;
@@ -98,10 +108,15 @@ export class HistoryExchange {
     const after = this.#peerHas;
     this.#sendAfter(this.#retryMs);
     this.#retryMs = Math.min(2 * this.#retryMs, longestRetryMs);
-    if (after === undefined) return this.#send({ after: '0' });
+    if (after === undefined) return this.#send({ after: '0', ...this.#drillField() });
     const events = await this.#parts.own.after(after);
     // The peer may have left or answered while the disk was read.
     if (this.#peerHas === after) this.#send({ after: String(after), events: batchOf(events, this.#pace.batchBytes) });
+  }
+
+  #drillField(): Record<string, string> {
+    const drill = this.#parts.lastDrill?.encoded();
+    return drill === undefined ? {} : { drill };
   }
 
   #send(values: Readonly<Record<string, string>>): void {

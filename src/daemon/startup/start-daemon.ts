@@ -121,6 +121,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     onDamage: (problem) => log.child('disk').write('error', problem),
   });
   await history.lostCommits.open(disk, log);
+  await history.lastDrill.open(disk, log);
   // The records are what earlier daemons stored, such as failed stops. The callback is for later: a running daemon
   // needs another generation after it has hung for a deadtime, or when the peer demands one of `atLeast`.
   const records = await openRecords(disk, async (atLeast = 0) => {

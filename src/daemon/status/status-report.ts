@@ -49,6 +49,7 @@ export interface StatusInputs {
   /** The links whose local socket currently does not work. */
   readonly failedLinks: ReadonlySet<string>;
   readonly lastFailover: FailoverReport | undefined;
+  readonly lastDrill?: StatusReport['lastDrill'];
   readonly counters: Readonly<Record<string, number>>;
   readonly weightAndSiteOf: (node: string) => WeightAndSite;
   /** The state of the respawn programs and the watchdog, and the daemon's own alarms. */
@@ -122,6 +123,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     counters: { ...transportView(engine.transport).counters, ...inputs.counters },
     ...(node.split === undefined ? {} : { split: splitReport(node, nowUs) }),
     ...(inputs.lastFailover === undefined ? {} : { lastFailover: inputs.lastFailover }),
+    ...(inputs.lastDrill === undefined ? {} : { lastDrill: inputs.lastDrill }),
   };
 }
 

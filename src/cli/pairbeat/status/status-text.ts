@@ -11,6 +11,7 @@ import type { ClusterNode, Verdict } from '../../../protocol/cluster-model.ts';
 import type { NodeReport, Protection, StatusReport } from '../../../protocol/status.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { age, type Cell, paint, span, type Tone, table, wrap } from '../../common/text.ts';
+import { formatTime } from '../../common/time.ts';
 import { differenceText } from '../configuration/difference-text.ts';
 import { fencingText } from './fencing-text.ts';
 import { keysText } from './keys-text.ts';
@@ -28,7 +29,7 @@ export function statusText(terminal: Terminal, status: StatusReport): string {
     witnessText(terminal, status),
     fencingText(terminal, status),
     respawnAndWatchdogText(terminal, status),
-    failoverLine(terminal, status),
+    failoverLine(terminal, status) + drillLine(terminal, status),
   ]
     .filter((part) => part !== '')
     .join('\n');
@@ -174,6 +175,20 @@ function linkCells(node: NodeReport): readonly Cell[] {
 
 function silence(lastHeardMs: number | undefined): string {
   return lastHeardMs === undefined ? ' (no packet yet)' : ` (${age(lastHeardMs)})`;
+}
+
+function drillLine(terminal: Terminal, { lastDrill }: StatusReport): string {
+  if (lastDrill === undefined) return '';
+  const { atMs, who, outcome, outageMs, returnOutageMs, text } = lastDrill;
+  const back = returnOutageMs === undefined ? '' : `, and ${returnOutageMs} ms on the way back`;
+  const outage = outageMs === undefined ? '' : ` with an outage of ${outageMs} ms${back}`;
+  const verdict = outcome === 'passed' ? 'passed' : 'FAILED';
+  return wrap(
+    `Last drill ${formatTime(atMs / 1000, 0)} by ${who}: ${verdict}${outage}. ${text}`,
+    terminal.columns,
+    '  ',
+    '',
+  );
 }
 
 function failoverLine(terminal: Terminal, { lastFailover }: StatusReport): string {

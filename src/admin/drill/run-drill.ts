@@ -1,0 +1,127 @@
+/**
+ * Runs the rounds of `pairbeat drill`, and measures each of their two moves. Once a round has begun, its way back is
+ * always taken: also after a failure, a timeout or an interruption. No further round follows any of those.
+ */
+import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
+import type { ClusterModel } from '../../protocol/cluster-model.ts';
+import { type AddressOutage, type Probe, watchAddresses } from './address-watch.ts';
+import { ClusterWatch, when } from './cluster-watch.ts';
+import { displacedKeys, missingOn, newFailureOn, obstacleOf, type Round } from './plan.ts';
+import type { RoundContext, Switchover } from './switchover.ts';
+
+export interface DrillParts {
+  readonly readCluster: () => Promise<Result<ClusterModel>>;
+  readonly switchoverOf: (context: RoundContext) => Switchover;
+  readonly probe: Probe;
+  /** The limit of each wait. */
+  readonly timeoutMs: number;
+  readonly interrupted: AbortSignal;
+  readonly onMove: (from: string, to: string) => void;
+}
+
+/** A move that was completed. */
+export interface Move {
+  readonly from: string;
+  readonly to: string;
+  readonly isReturn: boolean;
+  /** That of the TCP probes if there are any, and otherwise the longest of the figures below. */
+  readonly outageMs: number;
+  /** The longest time for which the status showed a resource as serving on neither node. */
+  readonly resourcesMs: number;
+  /** The addresses that answered the probes before the move. */
+  readonly addresses: readonly AddressOutage[];
+}
+
+export interface DrillResult {
+  readonly moves: readonly Move[];
+  /** It is empty if the drill has passed. The first problem is the cause. */
+  readonly problems: readonly Problem[];
+  /** Whether everything was seen to be as before. */
+  readonly isRestored: boolean;
+}
+
+export async function runDrill(parts: DrillParts, rounds: readonly Round[]): Promise<DrillResult> {
+  const watch = new ClusterWatch(parts.readCluster, parts.timeoutMs);
+  const moves: Move[] = [];
+  try {
+    for (const round of rounds) {
+      const ready = await watch.until(
+        'the pair to be healthy',
+        (cluster) => interruptionOf(parts) ?? when(obstacleOf(cluster) === undefined),
+      );
+      if (!ready.ok) return { moves, problems: [ready.problem], isRestored: true };
+      const result = await runRound(parts, { round, before: ready.value, watch });
+      moves.push(...result.moves);
+      if (result.problems.length > 0) return { ...result, moves };
+    }
+    return { moves, problems: [], isRestored: true };
+  } finally {
+    watch.close();
+  }
+}
+
+const interruptionOf = ({ interrupted }: DrillParts): Result<never> | undefined =>
+  interrupted.aborted ? failure('drill-interrupted') : undefined;
+
+async function runRound(parts: DrillParts, context: RoundContext): Promise<DrillResult> {
+  const { round, before, watch } = context;
+  const switchover = parts.switchoverOf(context);
+  const failureOf = (cluster: ClusterModel): Result<never> | undefined => {
+    for (const node of [round.to, round.from]) {
+      const failed = newFailureOn(before, cluster, node);
+      if (failed !== undefined) return failure('drill-resource-failed', { resource: failed.key, node });
+    }
+    return undefined;
+  };
+  const away = await measureMove(parts, context, false, async () => {
+    const left = interruptionOf(parts) ?? (await switchover.leave());
+    if (!left.ok) return left;
+    return watch.until(
+      `the move to ${round.to}`,
+      (cluster) =>
+        failureOf(cluster) ?? interruptionOf(parts) ?? when(missingOn(cluster, round, round.to).length === 0),
+    );
+  });
+  const back = await measureMove(parts, context, true, () => switchover.comeBack());
+  const after = await watch.next();
+  const displaced = after.ok ? displacedKeys(before, after.value) : [];
+  const placed = displaced.length === 0 ? after : failure('drill-not-restored', { resources: displaced.join(', ') });
+  // A failed resource is named first, because it explains a handover's refusal or a timeout.
+  const results = [(after.ok && failureOf(after.value)) || success(undefined), away, back, placed];
+  const problems = results.flatMap((result) => (result.ok ? [] : [result.problem]));
+  return {
+    moves: away.ok ? [away.value, back.ok ? back.value : undefined].filter((move) => move !== undefined) : [],
+    problems: problems.filter(({ code }, index) => problems.findIndex((other) => other.code === code) === index),
+    isRestored: back.ok && placed.ok,
+  };
+}
+
+/** The value is undefined if `act` has succeeded, but the resources were not seen to move. */
+async function measureMove(
+  { probe, onMove, interrupted }: DrillParts,
+  { round, watch }: RoundContext,
+  isReturn: boolean,
+  act: () => Promise<Result<unknown>>,
+): Promise<Result<Move | undefined>> {
+  const [from, to] = isReturn ? [round.to, round.from] : [round.from, round.to];
+  // After a failed or interrupted move, nothing may delay the way back.
+  const now = await watch.next();
+  const isServing = now.ok && missingOn(now.value, round, from).length === 0 && !interrupted.aborted;
+  const timing = watch.time(round, from, to);
+  const isMoving = (): boolean => timing.outageMs() === undefined;
+  const endProbing = await watchAddresses(probe, isServing ? round.addresses : [], isMoving);
+  onMove(from, to);
+  const acted = await act();
+  timing.end();
+  const resourcesMs = timing.outageMs();
+  const addresses = await endProbing(acted.ok, interrupted);
+  if (!acted.ok) return acted;
+  if (resourcesMs === undefined) return success(undefined);
+  const silent = addresses.find(({ outageMs }) => outageMs === undefined);
+  if (silent !== undefined && interrupted.aborted) return isReturn ? success(undefined) : failure('drill-interrupted');
+  if (silent !== undefined && probe.reachesService)
+    return failure('drill-service-silent', { address: silent.address, probe: probe.name, node: to });
+  const gapsMs = addresses.flatMap(({ outageMs }) => outageMs ?? []);
+  const outageMs = Math.max(...gapsMs, probe.reachesService && gapsMs.length > 0 ? 0 : resourcesMs);
+  return success({ from, to, isReturn, outageMs, resourcesMs, addresses });
+}

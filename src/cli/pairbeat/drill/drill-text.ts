@@ -1,0 +1,85 @@
+/** Formats what `pairbeat drill` is going to do, what it has measured, and the record that the status shows. */
+import type { Probe } from '../../../admin/drill/address-watch.ts';
+import { pollMs } from '../../../admin/drill/cluster-watch.ts';
+import type { PreviewedPlan } from '../../../admin/drill/open-drill.ts';
+import type { DrillPlan } from '../../../admin/drill/plan.ts';
+import type { DrillResult, Move } from '../../../admin/drill/run-drill.ts';
+import { describe } from '../../../messages/catalogue.ts';
+import { drillMessages } from '../../../messages/drill.ts';
+import { drillTextMax, type VerbArguments } from '../../../protocol/schemas.ts';
+import type { Terminal } from '../../common/terminal.ts';
+import { wrap } from '../../common/text.ts';
+
+const namesMax = 12;
+const shortList = (names: readonly string[]): string =>
+  names.slice(0, namesMax).join(', ') + (names.length > namesMax ? ` and ${names.length - namesMax} more` : '');
+
+export function planText({ columns }: Terminal, { mode, rounds }: PreviewedPlan): string {
+  const steps = rounds.flatMap(({ from, to, keys, actions = [], usesBans }) =>
+    mode === 'crm'
+      ? [
+          `Put ${from} in standby: ${shortList(actions)}.`,
+          `End that standby. If resources stay on ${to}, ${usesBans ? 'ban them from it' : 'put it in standby'} until they are back.`,
+        ]
+      : [`Hand ${shortList(keys)} over from ${from} to ${to}.`, `Hand the same back to ${from}.`],
+  );
+  return [
+    'The drill interrupts each service that it moves twice. It will:\n',
+    ...steps.map((step, index) => wrap(step, columns, '     ', `  ${index + 1}. `)),
+    'Ctrl-C ends it early, and puts everything back.\n',
+  ].join('');
+}
+
+export function resultText({ columns }: Terminal, node: string, probe: Probe, result: DrillResult): string {
+  const lines = result.moves.map((move) => moveText(move, probe)).join('');
+  const method = result.moves.length === 0 ? '' : wrap(methodText(node, probe, result.moves), columns, '');
+  const verdict = result.problems.length === 0 ? 'The drill passed.' : 'The drill FAILED.';
+  return `${lines}${method}${verdict}${result.isRestored ? ' Everything runs where it ran before.' : ''}\n`;
+}
+
+function moveText({ from, to, isReturn, outageMs, resourcesMs, addresses }: Move, probe: Probe): string {
+  const gapText = (gapMs: number | undefined): string => {
+    if (gapMs === undefined) return `NO ANSWER on ${to}, so not measured`;
+    return `at most ${gapMs} ms between two answers`;
+  };
+  return [
+    `${isReturn ? 'Back' : 'Switchover'} from ${from} to ${to}: outage ${outageMs} ms\n`,
+    `  resources: not serving for at most ${resourcesMs} ms\n`,
+    ...addresses.map(({ address, outageMs: gapMs }) => `  ${address}, ${probe.name}: ${gapText(gapMs)}\n`),
+  ].join('');
+}
+
+const isProbed = (moves: readonly Move[]): boolean =>
+  moves.some(({ addresses }) => addresses.some(({ outageMs }) => outageMs !== undefined));
+
+export function methodText(node: string, probe: Probe, moves: readonly Move[]): string {
+  const status = `Measured on ${node}. "Resources" is the longest time from a stop to the end of the start, read from the status at intervals of ${pollMs} ms or more.`;
+  if (!isProbed(moves)) return `${status} No moving address answered ${probe.name}, so no client's view was measured.`;
+  const probes = `Addresses were probed every ${probe.everyMs} ms. While ${node} holds one, its probes do not cross the network.`;
+  const advice = probe.reachesService ? '' : ' To probe the service itself, add --port.';
+  return `${status} ${probes}${advice}`;
+}
+
+export const routeText = ({ rounds }: DrillPlan): string =>
+  rounds.map(({ from, to }) => `from ${from} to ${to} and back`).join(', then ');
+
+/** Any user can read the record, so it quotes only the drill's own messages, and never the daemon's. */
+export function recordOf(plan: DrillPlan, probe: Probe, result: DrillResult): VerbArguments['recordDrill'] {
+  const { moves, problems } = result;
+  const longest = (isReturn: boolean): number[] => {
+    const outagesMs = moves.filter((move) => move.isReturn === isReturn).map(({ outageMs }) => outageMs);
+    return outagesMs.length === 0 ? [] : [Math.max(...outagesMs)];
+  };
+  const [[outageMs], [returnOutageMs]] = [longest(false), longest(true)];
+  const probed = probe.reachesService ? probe.name : `${probe.name} and the resources' states`;
+  const reasons = problems.map((problem) =>
+    Object.hasOwn(drillMessages, problem.code) ? describe(problem).what : `A step failed (${problem.code}).`,
+  );
+  const passed = `Moved ${routeText(plan)}, measured on ${plan.node} by ${isProbed(moves) ? probed : "the resources' states"}.`;
+  return {
+    outcome: problems.length === 0 ? 'passed' : 'failed',
+    ...(outageMs === undefined ? {} : { outageMs }),
+    ...(returnOutageMs === undefined ? {} : { returnOutageMs }),
+    text: (problems.length === 0 ? passed : reasons.join(' ')).slice(0, drillTextMax),
+  };
+}

@@ -1,0 +1,135 @@
+/**
+ * `pairbeat drill [NODE]`: a planned switchover and back, with the outage measured. This file shows the plan, asks for
+ * confirmation, and has the daemon record the result. src/admin/drill moves and measures.
+ */
+import { createInterface } from 'node:readline/promises';
+import type { Command } from 'commander';
+import { type Probe, tcpProbe, watchAddresses } from '../../../admin/drill/address-watch.ts';
+import { type DrillAccess, openDrill, type PreviewedPlan } from '../../../admin/drill/open-drill.ts';
+import { notReady } from '../../../admin/drill/plan.ts';
+import { runDrill } from '../../../admin/drill/run-drill.ts';
+import { ask } from '../../../client/connection.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { describe } from '../../../messages/catalogue.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { fail, type Invocation, printProblem, succeed, warn } from '../../common/report.ts';
+import { wholeNumber } from '../option-values.ts';
+import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
+import { methodText, planText, recordOf, resultText, routeText } from './drill-text.ts';
+
+interface Options extends CommonOptions {
+  readonly yes?: boolean;
+  readonly dryRun?: boolean;
+  readonly port?: number;
+  readonly timeout: number;
+}
+
+interface Drill extends DrillAccess {
+  readonly runDir: string;
+  readonly probe: Probe;
+  readonly timeoutMs: number;
+}
+
+export function addDrill(program: Command, session: Session): void {
+  const command = program
+    .command('drill')
+    .argument('[node]', 'move only the resources of this node (default: of each node in turn)')
+    .option('--yes', 'do not ask for confirmation')
+    .option('--dry-run', 'check the pair and show the steps, but move nothing')
+    .option(
+      '--port <number>',
+      'probe this TCP port of the service addresses, instead of pinging them',
+      wholeNumber(1, 65_535),
+    )
+    .option('--timeout <seconds>', 'turn back if the cluster needs longer for a step', wholeNumber(1, 86_400), 300)
+    .description('move the resources to the other node and back, measure the outage, and record the result');
+  withCommonOptions(command).action(async (node: string | undefined, options: Options) => {
+    const invocation = invocationOf(session, 'drill', options);
+    const code = await drillCommand(invocation, directoriesOf(session, options).runDir, node, options);
+    session.finish(code.ok ? code.value : fail(invocation, code.problem));
+  });
+}
+
+async function drillCommand(
+  invocation: Invocation,
+  runDir: string,
+  node: string | undefined,
+  options: Options,
+): Promise<Result<number>> {
+  const { terminal, json } = invocation;
+  const timeoutMs = options.timeout * 1000;
+  const opened = await openDrill(runDir, node, timeoutMs);
+  if (!opened.ok) return opened;
+  const { plan } = opened.value;
+  const probe = await probeFor(plan, options.port);
+  if (!probe.ok) return probe;
+  if (options.dryRun === true)
+    return success(
+      succeed(invocation, { dryRun: true, plan }, () => `${planText(terminal, plan)}Nothing was moved.\n`),
+    );
+  if (!json) terminal.out(planText(terminal, plan));
+  if (options.yes !== true) {
+    if (json || !(await isConfirmed())) return failure('drill-not-confirmed');
+    // The question may have been open for a long time.
+    const current = await openDrill(runDir, node, timeoutMs);
+    if (!current.ok) return current;
+    if (JSON.stringify(current.value.plan) !== JSON.stringify(plan)) return notReady('The resources have changed.');
+  }
+  // This also shows, before anything moves, that the user has the rights and that the daemon can store the result.
+  const begun = await ask(runDir, 'recordDrill', { outcome: 'begun', text: `${routeText(plan)}.` });
+  if (!begun.ok) return begun.problem.code === 'unknown-verb' ? failure('drill-daemon-too-old') : begun;
+  return success(await runAndReport(invocation, { ...opened.value, runDir, probe: probe.value, timeoutMs }));
+}
+
+async function probeFor({ rounds }: PreviewedPlan, port: number | undefined): Promise<Result<Probe>> {
+  if (port === undefined) return success((await import('../../../admin/local/echo-probe.ts')).echoProbe);
+  const probe = tcpProbe(port);
+  const endProbing = await watchAddresses(
+    probe,
+    rounds.flatMap(({ addresses }) => addresses),
+  );
+  return (await endProbing(false)).length > 0 ? success(probe) : failure('drill-port-closed', { port });
+}
+
+async function isConfirmed(): Promise<boolean> {
+  if (!process.stdin.isTTY) return false;
+  const lines = createInterface({ input: process.stdin, output: process.stderr });
+  // Ctrl-C and Ctrl-D close the interface.
+  const closed = new Promise<string>((resolve) => lines.once('close', () => resolve('')));
+  const answer = await Promise.race([lines.question('Run the drill? [y/N] ').catch(() => ''), closed]);
+  lines.close();
+  return /^y(es)?$/i.test(answer.trim());
+}
+
+/** A login through a service address ends when that address moves, so a hangup must also take the way back. */
+const endingSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+
+async function runAndReport(invocation: Invocation, drill: Drill): Promise<number> {
+  const { terminal, json, request } = invocation;
+  const { plan, probe, runDir } = drill;
+  const signalled = new AbortController();
+  const interrupted = AbortSignal.any([terminal.interrupted, signalled.signal]);
+  // A write to a closed pipe or terminal would end the process half-way, so only a live terminal gets the progress.
+  const showsProgress = terminal.interactive && !json;
+  const onSignal = (signal: string): void => {
+    if (signal === 'SIGINT' && showsProgress) terminal.out('\nPutting everything back. Please wait.\n');
+    signalled.abort();
+  };
+  const onMove = (from: string, to: string): void => {
+    if (showsProgress && !interrupted.aborted) terminal.out(`Moving from ${from} to ${to} ...\n`);
+  };
+  for (const signal of endingSignals) process.on(signal, onSignal);
+  const result = await runDrill({ ...drill, interrupted, onMove }, plan.rounds);
+  const record = recordOf(plan, probe, result);
+  const recorded = await ask(runDir, 'recordDrill', record);
+  for (const signal of endingSignals) process.off(signal, onSignal);
+
+  const problems = result.problems.map((problem) => ({ ...problem, ...describe(problem) }));
+  const method = methodText(plan.node, probe, result.moves);
+  const data = { plan, drill: { ...record, ...result, problems, method, isRecorded: recorded.ok } };
+  const text = (): string => resultText(terminal, plan.node, probe, result);
+  const code = succeed(invocation, data, text, problems.length === 0 ? exitCodes.ok : exitCodes.error);
+  if (!json) for (const problem of result.problems) printProblem(terminal, request, problem);
+  if (!recorded.ok) warn(invocation, `the result was not recorded: ${describe(recorded.problem).what}`);
+  return code;
+}
