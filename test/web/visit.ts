@@ -25,7 +25,7 @@ export class Visit {
   private readonly faults: string[] = [];
   private readonly readings: Promise<unknown>[] = [];
   /** The browser asks for an icon by itself if the page names none. */
-  private readonly allowedErrors: RegExp[] = [/404.*\/favicon\.ico$/];
+  private readonly allowedErrors: RegExp[] = [];
 
   private constructor(page: Page) {
     this.page = page;
