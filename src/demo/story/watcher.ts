@@ -11,7 +11,8 @@ import type { Screen } from './screen.ts';
 
 const drawEveryMs = 50;
 const askEveryMs = 100;
-const hiccupMs = 20;
+/** Without root, the client has no real-time priority, and a busy machine often delays it this long. */
+const hiccupMs = 200;
 
 interface Known {
   readonly report: StatusReport | undefined;
