@@ -120,7 +120,7 @@ const signIn: Story = {
 };
 
 const placement: Story = {
-  name: 'standby, online and move show their preview, and move the service',
+  name: 'standby, online, undo and move show their preview, and move the service',
   async run(context) {
     const cluster = await context.start();
     const [visit] = await openWithActions(cluster, context);
@@ -141,12 +141,14 @@ const placement: Story = {
 
     await act(visit, visit.button('Online…', nodeCard('node1')), 'crm node online node1');
     await seesShopOn(visit, cluster, 'node1');
+    // The first undo brings the standby back, and the second one ends it. Haresources mode has no undo.
+    for (const node of context.mode === 'crm' ? ['node2', 'node1'] : []) {
+      await act(visit, visit.button('Undo…', '#versions'), 'crm undo');
+      await seesShopOn(visit, cluster, node);
+    }
     await visit.openWhy('shop');
     await act(visit, visit.button('Move to node2…', 'tr.why'), /crm resource move \S+ node2/);
     await seesShopOn(visit, cluster, 'node2');
-    if (context.mode === 'haresources') return;
-    await act(visit, visit.button('Undo…', '#versions'), 'crm undo');
-    await seesShopOn(visit, cluster, 'node1');
   },
 };
 
