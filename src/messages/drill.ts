@@ -6,7 +6,7 @@ import type { MessageTemplate } from './template.ts';
 
 export const drillMessages: Readonly<Record<string, MessageTemplate>> = {
   'drill-not-ready': {
-    what: 'The pair is not ready for a drill. {reason}',
+    what: 'The pair is not ready for a drill. {reason}.',
     meaning: 'Nothing was moved.',
     advice: 'Run the drill when "pairbeat status" shows a healthy pair that can fail over.',
   },
@@ -57,7 +57,7 @@ export const drillMessages: Readonly<Record<string, MessageTemplate>> = {
     meaning: 'They expire by themselves.',
     advice: 'Remove them with "crm configure delete ID".',
   },
-  'drill-begun': { what: '{who} began a drill: {text}' },
-  'drill-passed': { what: 'The drill of {who} passed: {text}' },
-  'drill-failed': { what: 'The drill of {who} failed: {text}' },
+  'drill-begun': { what: '{who} began a drill: {text}.' },
+  'drill-passed': { what: 'The drill of {who} passed: {text}.' },
+  'drill-failed': { what: 'The drill of {who} failed: {text}.' },
 };
