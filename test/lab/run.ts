@@ -30,6 +30,7 @@ import { keysTests } from './keys.lab.test.ts';
 import { linkTests } from './links.lab.test.ts';
 import { monitoringTests } from './monitoring.lab.test.ts';
 import { networkTests } from './network.lab.test.ts';
+import { pageCommandTests } from './page-commands.lab.test.ts';
 import { pingTests } from './ping.lab.test.ts';
 import { recorderTests } from './recorder.lab.test.ts';
 import { reloadTests } from './reload.lab.test.ts';
@@ -83,6 +84,7 @@ const allTests = [
   ...chaosTests,
   ...recorderTests,
   ...secretTests,
+  ...pageCommandTests,
   ...selectedWitnessTests,
 ];
 const tests = (args.includes('--short') ? shortTests : allTests).filter(

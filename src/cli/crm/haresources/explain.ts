@@ -66,9 +66,10 @@ function whyNowhere(status: StatusReport, { key, holdings }: GroupReport): Summa
   const failed = nodesIn('start-failed').join(' and ');
   if (failed !== '')
     return { sentence: `${key} runs nowhere: it has failed on ${failed}.`, advice: cleanupAdvice(key, failed) };
-  const reason = status.peerWait?.text ?? status.cluster?.verdict.reasons[0]?.text ?? '';
+  const unknown = nodesIn('unknown').join(' and ');
+  const sentence = unknown === '' ? `${key} runs on neither node.` : `${key} does not start: its state on ${unknown} is unknown.`;
   return {
-    sentence: `${key} is not known to run on either node. ${reason}`.trim(),
+    sentence: status.peerWait === undefined ? sentence : `${sentence} ${asSentence(status.peerWait.text)}`,
     advice: '"pairbeat status" lists all that is in the way.',
   };
 }

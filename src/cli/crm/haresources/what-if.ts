@@ -93,14 +93,15 @@ function failureOutcome(status: StatusReport, group: GroupReport): Result<Outcom
   if (unmanaged !== undefined) return unnoticed('it is unmanaged');
   const unchecked = monitoring?.resources.filter((resource) => resource.status === 'unreliable') ?? [];
   if (unchecked.length === group.resources.length) return unnoticed('its status is unreliable, so it is not monitored');
-  if (holder === status.node && monitoring === undefined) return unnoticed('monitoring is off');
   const limit = monitoring?.failuresMax ?? modelOf(status, group)?.on[holder]?.failureThreshold;
   const other = otherNode(status, holder);
   const canMove = !isOffline(status, other) && group.holdings[other] === 'stopped';
   const atLimit = canMove ? `moves to ${other}` : `is still restarted on ${holder}, because ${other} cannot run it`;
-  const caveats = unchecked.map(
-    ({ resource }) => `A failure of ${resource} would not be noticed: its status is unreliable.`,
-  );
+  const caveats = (monitoring?.resources ?? []).flatMap(({ resource, status: result }) => {
+    if (result === 'unreliable') return [`A failure of ${resource} would not be noticed: its status is unreliable.`];
+    if (result !== 'unasked') return [];
+    return [`${resource} has not been checked yet. With a monitor_interval of 0, its failure would not be noticed.`];
+  });
   if (monitoring === undefined) {
     const rule = `If ${holder} monitors ${key}, it restarts it. At failure ${limit ?? 'limit'}, it ${atLimit}.`;
     return success({ lines: [rule, `Only ${holder} knows its failures so far: ask there for the exact answer.`] });

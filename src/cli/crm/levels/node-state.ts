@@ -194,6 +194,7 @@ function setNodeMaintenance(call: Call, words: readonly string[], isOn: boolean)
     const outcome = outcomeFor(nodes.value, (name) =>
       isOn ? `${name} is in maintenance until "crm node ready ${name}".` : `${name} is managed again.`,
     );
-    return success({ cib: withAttributeChanges(cib, changes), ...outcome });
+    const dryRunNote = isOn ? 'On a node in maintenance, no resource is started, stopped, monitored or taken over.\n' : '';
+    return success({ cib: withAttributeChanges(cib, changes), dryRunNote, ...outcome });
   });
 }

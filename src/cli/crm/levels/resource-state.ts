@@ -68,7 +68,8 @@ export function changeMaintenance(
     if (!changed.ok) return changed;
     if (!isOn) return success(managedAgain(changed.value, ids));
     const message = `${ids.join(', ')} is in maintenance: it is not started, stopped, monitored or taken over.\n`;
-    return success({ cib: changed.value, message, warnings: partlyUnmanagedWarnings(cib, ids, commandFor) });
+    const dryRunNote = 'A resource in maintenance is not started, stopped, monitored or taken over.\n';
+    return success({ cib: changed.value, message, dryRunNote, warnings: partlyUnmanagedWarnings(cib, ids, commandFor) });
   });
 }
 

@@ -55,8 +55,10 @@ export function actionWords(status: StatusReport, action: Action): Result<Words>
       return wordsOf(['resource', 'move'], unlessForce(resource), unlessForce(nodeName(status, action.node)));
     }
     case 'maintenance': {
+      if (action.resource === undefined && !isCrmMode) return failure('page-no-cluster-maintenance');
+      // Only root may set the cluster option `maintenance-mode`, so the page puts both nodes in maintenance instead.
+      if (action.resource === undefined) return success(['node', action.isOn ? 'maintenance' : 'ready', '--all']);
       const start = ['maintenance', action.isOn ? 'on' : 'off'];
-      if (action.resource === undefined) return isCrmMode ? success(start) : failure('page-no-cluster-maintenance');
       if (isCrmMode) return wordsOf(start, resourceName(status, action.resource, configuredId));
       return wordsOf(['resource', action.isOn ? 'unmanage' : 'manage'], resourceName(status, action.resource));
     }

@@ -38,6 +38,9 @@ export const parseVersions: JsonParser<ConfigurationVersions> = jsonParser({
   required: ['versions'],
 });
 
+/** The answer of a dry run. It has no `difference` if nothing would change. */
+export const parseChange = jsonParser({ type: 'object', properties: { difference: { type: 'array' } } });
+
 const parseRefusal = jsonParser({
   type: 'object',
   properties: {

@@ -19,7 +19,7 @@ import type {
 } from '../../../protocol/web-api.ts';
 import { commandEnvironment } from './command-environment.ts';
 import { actionWords, commandText, differenceWords, explainWords, type Words, whatIfWords } from './command-lines.ts';
-import { dataOf, linesOf, parseExplanation, parseVersions } from './command-output.ts';
+import { dataOf, linesOf, parseChange, parseExplanation, parseVersions } from './command-output.ts';
 import { type CommandLimits, CommandRunner, defaultLimits, type Environment } from './command-runner.ts';
 
 export interface PageCommandOptions {
@@ -63,8 +63,18 @@ export function createPageCommands({ runDir, environment, programOf, limits }: P
     return lines.ok ? success({ command, lines: lines.value }) : lines;
   }
 
-  async function preview(status: StatusReport, action: Action, user: string): Promise<Result<Preview>> {
-    const shown = await answer('preview', actionWords(status, action), user);
+  /** Maintenance that root has begun with the cluster option must be ended with that option, which needs root too. */
+  async function wordsFor(status: StatusReport, action: Action): Promise<Result<Words>> {
+    const words = actionWords(status, action);
+    if (!words.ok || action.kind !== 'maintenance' || action.isOn || action.resource !== undefined) return words;
+    const byOption = ['maintenance', 'off'];
+    const change = await askForData(['--dry-run', ...byOption], parseChange);
+    if (!change.ok) return change;
+    return (change.value.difference ?? []).length > 0 ? success(byOption) : words;
+  }
+
+  async function preview(words: Result<Words>, user: string): Promise<Result<Preview>> {
+    const shown = await answer('preview', words, user);
     if (!shown.ok) return shown;
     return success({ ...shown.value, digest: createHash('sha256').update(JSON.stringify(shown.value)).digest('hex') });
   }
@@ -92,16 +102,17 @@ export function createPageCommands({ runDir, environment, programOf, limits }: P
       return success({ versions, ...(note === undefined ? {} : { note }) });
     },
     difference: (_status, version) => answer('question', differenceWords(version)),
-    preview,
+    preview: async (status, action, user) => preview(await wordsFor(status, action), user),
     async run(status, { action, digest }, user) {
       // Two actions at once could both pass the check of their previews, such as two undos after a double click.
       if (isActing) return failure('page-action-running');
       isActing = true;
       try {
-        const current = await preview(status, action, user);
+        const words = await wordsFor(status, action);
+        const current = await preview(words, user);
         if (!current.ok) return current;
         if (current.value.digest !== digest) return failure('page-preview-changed');
-        return await answer('action', actionWords(status, action), user);
+        return await answer('action', words, user);
       } finally {
         isActing = false;
       }
