@@ -3,20 +3,24 @@
  * the machine has that group, and as root where secrets are at stake.
  */
 import type { Result } from '../../src/core/base/result.ts';
+import { eventually, expectEqual, expectTrue } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
+import { program } from '../../src/demo/lab/pair.ts';
+import { seedAddress } from '../../src/demo/lab/seed.ts';
 import type { StatusReport } from '../../src/protocol/status.ts';
 import type { Action } from '../../src/protocol/web-api.ts';
 import { createPageCommands, type PageCommands } from '../../src/serve/web/commands/index.ts';
 import { cib, homeOf, writeCib } from './crm.lab.test.ts';
-import { eventually, expectEqual, expectTrue } from './expect.ts';
-import type { Host } from './host.ts';
-import { program } from './pair.ts';
 import { type LabTest, type LabTestContext, labTest } from './runner.ts';
 import { openScene, type Scene } from './scene.ts';
-import { seedAddress } from './seed.ts';
 
 export const pageCommandTests: readonly LabTest[] = [
   labTest('page commands: in crm mode, each user previews, runs and undoes their own actions', async (context) => {
-    const scene = await openScene(context, { start: false, extra: ['crm respawn'], authkeys: 'auth 1\n1 sha256 0123456789abcdef0123456789abcdef-lab\n' });
+    const scene = await openScene(context, {
+      start: false,
+      extra: ['crm respawn'],
+      authkeys: 'auth 1\n1 sha256 0123456789abcdef0123456789abcdef-lab\n',
+    });
     const stickiness = '<nvpair id="o2" name="resource-stickiness" value="100"/>';
     for (const host of [scene.node1, scene.node2]) writeCib(host, cib(stickiness));
     await scene.pair.startBoth();
@@ -33,7 +37,9 @@ export const pageCommandTests: readonly LabTest[] = [
     await page.servesOn(home);
     for (const isOn of [true, false]) {
       await page.act({ kind: 'maintenance', isOn });
-      await eventually('the maintenance changes', status, ({ cluster }) => cluster!.resources.every(({ managed }) => managed !== isOn));
+      await eventually('the maintenance changes', status, ({ cluster }) =>
+        cluster!.resources.every(({ managed }) => managed !== isOn),
+      );
     }
 
     const attribute = ['node', 'attribute', home.name, 'set', 'db_password', secret];

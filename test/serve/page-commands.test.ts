@@ -126,7 +126,10 @@ it.each([
 });
 
 it('passes on a refusal with its advice, and masks secrets in every kind of answer', async () => {
-  const refused = await commandsWith('printf "ERROR: No password=Zq7\\n  Try again.\\n" >&2; exit 1').whatIf(status, 'split');
+  const refused = await commandsWith('printf "ERROR: No password=Zq7\\n  Try again.\\n" >&2; exit 1').whatIf(
+    status,
+    'split',
+  );
   expect(refused.ok || describe(refused.problem)).toMatchObject({ what: 'No password=******', advice: 'Try again.' });
   const commands = commandsWith(`echo '{"sentence": "https://me:Zq7@host failed", "nodes": []}'`);
   expect(valueIn(await commands.explain(status, 'web')).sentence).toBe('https://******@host failed');

@@ -15,9 +15,19 @@ const groups: GroupOptions[] = [
   { key: 'held', unmanaged: { node: 'alpha' } },
 ];
 
-const event = (id: number, code: string, text: string) => ({ id, atMs: id, node: 'alpha', level: 'notice', code, text });
+const event = (id: number, code: string, text: string) => ({
+  id,
+  atMs: id,
+  node: 'alpha',
+  level: 'notice',
+  code,
+  text,
+});
 const pages = [
-  { events: [{ ...event(1, 'reload-begins', 'root requested a reload: 3 line(s) differ.'), subject: 'root' }], nextMs: 2 },
+  {
+    events: [{ ...event(1, 'reload-begins', 'root requested a reload: 3 line(s) differ.'), subject: 'root' }],
+    nextMs: 2,
+  },
   { events: [event(2, 'reload-change', '- deadtime 2'), event(3, 'reload-change', '+ deadtime 3')] },
 ];
 

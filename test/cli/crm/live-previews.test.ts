@@ -4,8 +4,8 @@ import { mkdirSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished } from 'vitest';
-import { liveCib } from '../../../src/client/cluster-cib.ts';
 import { runCrm } from '../../../src/cli/crm/crm.ts';
+import { liveCib } from '../../../src/client/cluster-cib.ts';
 import { failure, success } from '../../../src/core/base/result.ts';
 import { createPlainFiles } from '../../../src/io/files/plain-files.ts';
 import { serveCib } from '../../../src/planner/cib-server.ts';
@@ -43,7 +43,9 @@ async function startPlanner(): Promise<void> {
     now: () => '2026-01-01T00:00:00Z',
   });
   const access = { rules: [], builtIn: [], ownerUid: 0 };
-  const served = await serveCib(daemon.runDir, access, (question) => service.answer(question, { name: 'root', isRoot: true }));
+  const served = await serveCib(daemon.runDir, access, (question) =>
+    service.answer(question, { name: 'root', isRoot: true }),
+  );
   if (!served.ok) throw new Error(served.problem.code);
   onTestFinished(() => void served.value.close());
 }

@@ -67,7 +67,8 @@ function whyNowhere(status: StatusReport, { key, holdings }: GroupReport): Summa
   if (failed !== '')
     return { sentence: `${key} runs nowhere: it has failed on ${failed}.`, advice: cleanupAdvice(key, failed) };
   const unknown = nodesIn('unknown').join(' and ');
-  const sentence = unknown === '' ? `${key} runs on neither node.` : `${key} does not start: its state on ${unknown} is unknown.`;
+  const sentence =
+    unknown === '' ? `${key} runs on neither node.` : `${key} does not start: its state on ${unknown} is unknown.`;
   return {
     sentence: status.peerWait === undefined ? sentence : `${sentence} ${asSentence(status.peerWait.text)}`,
     advice: '"pairbeat status" lists all that is in the way.',

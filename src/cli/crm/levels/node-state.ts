@@ -194,7 +194,9 @@ function setNodeMaintenance(call: Call, words: readonly string[], isOn: boolean)
     const outcome = outcomeFor(nodes.value, (name) =>
       isOn ? `${name} is in maintenance until "crm node ready ${name}".` : `${name} is managed again.`,
     );
-    const dryRunNote = isOn ? 'On a node in maintenance, no resource is started, stopped, monitored or taken over.\n' : '';
+    const dryRunNote = isOn
+      ? 'On a node in maintenance, no resource is started, stopped, monitored or taken over.\n'
+      : '';
     return success({ cib: withAttributeChanges(cib, changes), dryRunNote, ...outcome });
   });
 }

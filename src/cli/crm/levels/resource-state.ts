@@ -69,7 +69,12 @@ export function changeMaintenance(
     if (!isOn) return success(managedAgain(changed.value, ids));
     const message = `${ids.join(', ')} is in maintenance: it is not started, stopped, monitored or taken over.\n`;
     const dryRunNote = 'A resource in maintenance is not started, stopped, monitored or taken over.\n';
-    return success({ cib: changed.value, message, dryRunNote, warnings: partlyUnmanagedWarnings(cib, ids, commandFor) });
+    return success({
+      cib: changed.value,
+      message,
+      dryRunNote,
+      warnings: partlyUnmanagedWarnings(cib, ids, commandFor),
+    });
   });
 }
 
