@@ -45,7 +45,7 @@ export const pageCommandTests: readonly LabTest[] = [
     const attribute = ['node', 'attribute', home.name, 'set', 'db_password', secret];
     expectEqual((await scene.pair.run(home, 'crm', ...attribute)).code, 0, 'exit code of crm node attribute');
     const asRoot = commandsOn(home, []);
-    const { versions } = valueOf(await commands.versions(await status()));
+    const { versions } = valueIn(await commands.versions(await status()));
     expectText(versions, 'crm node standby for web user anna');
     expectText(await asRoot.difference(await status(), versions[0]!.version), '"+ ', 'db_password', '******');
   }),
@@ -65,7 +65,7 @@ export const pageCommandTests: readonly LabTest[] = [
 
     node1.writeFile('haresources', `node1 IPaddr::${seedAddress}/24/eth0 httpd\nnode1 httpd::password=${secret}\n`);
     expectEqual((await pair.run(node1, 'pairbeat', 'reload')).code, 0, 'exit code of the reload');
-    const listed = async () => valueOf(await commands.versions(await status())).versions;
+    const listed = async () => valueIn(await commands.versions(await status())).versions;
     const [reload] = await eventually('the history has the reload', listed, (versions) => versions.length > 0);
     expectText(await commandsOn(node1, []).difference(await status(), reload!.version), '"+ ', 'httpd::');
   }),
@@ -80,7 +80,7 @@ function expectText(answer: unknown, ...texts: readonly string[]): void {
   expectTrue(!json.includes(secret), 'the answer has no secret', json);
 }
 
-function valueOf<Value>(result: Result<Value>): Value {
+function valueIn<Value>(result: Result<Value>): Value {
   if (!result.ok) throw new Error(JSON.stringify(result.problem));
   return result.value;
 }
@@ -110,8 +110,8 @@ async function openPage(context: LabTestContext, { pair, probe }: Scene, host: H
   };
   /** Runs an action after its preview, and returns the lines of both. */
   const act = async (action: Action): Promise<readonly string[]> => {
-    const { digest, lines } = valueOf(await commands.preview(await status(), action, 'anna'));
-    return [...lines, ...valueOf(await commands.run(await status(), { action, digest }, 'anna')).lines];
+    const { digest, lines } = valueIn(await commands.preview(await status(), action, 'anna'));
+    return [...lines, ...valueIn(await commands.run(await status(), { action, digest }, 'anna')).lines];
   };
   await pair.settled();
   return { commands, status, servesOn, act };
