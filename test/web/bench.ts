@@ -104,12 +104,13 @@ async function repeat(measure: (run: number) => Promise<number>): Promise<number
 }
 
 /** Returns the time of the first frame in which the condition holds, in milliseconds since 1970. */
-const timeOf = (page: Page, condition: string): Promise<number> =>
-  page.evaluate(`new Promise((resolve, reject) => {
+function timeOf(page: Page, condition: string): Promise<number> {
+  return page.evaluate(`new Promise((resolve, reject) => {
     setTimeout(() => reject(new Error('the page never showed the awaited state')), ${waitTimeoutMs});
     const check = () => (${condition}) ? setTimeout(() => resolve(Date.now())) : requestAnimationFrame(check);
     requestAnimationFrame(check);
   })`);
+}
 
 async function openPage(browser: Browser, url: string): Promise<Page> {
   const page = await browser.newPage({ viewport: wide });
