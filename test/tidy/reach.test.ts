@@ -85,7 +85,7 @@ const treeOf = (text: string): unknown =>
 it('has no event of the core that no code creates', () => {
   const declared = eventFiles.flatMap((file) => declaredTypes(treeOf(textOf.get(file)!)));
   const created = new Set(
-    [...textOf].flatMap(([file, text]) => (file.startsWith('src/simulator/') ? [] : createdTypes(treeOf(text)))),
+    [...textOf].flatMap(([file, text]) => (/^src\/(simulator|web)\//.test(file) ? [] : createdTypes(treeOf(text)))),
   );
   expect(declared.length).toBeGreaterThan(35);
   expect(declared.filter((type) => !created.has(type))).toEqual([]);
