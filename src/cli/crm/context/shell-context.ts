@@ -39,8 +39,11 @@ export interface CommitOptions {
   readonly token?: string | undefined;
   /** The cluster rolls the commit back after this time unless it is confirmed. */
   readonly confirmWithinMs?: number | undefined;
-  /** The command reverts this commit itself, so it is not recorded for `crm undo`. */
-  readonly skipUndo?: boolean;
+  /**
+   * How the commit is recorded for `crm undo`. By default it gets an entry of its own. Use `skip` if the command
+   * reverts the commit itself, and `merge` if the commit completes the command's previous one.
+   */
+  readonly undo?: 'skip' | 'merge';
   /**
    * The exact XML tree to commit. Without it, the tree is generated from the model, in the attribute order of the
    * previous version.
@@ -177,7 +180,7 @@ export class ShellContext {
     before: CibSnapshot,
     after: Cib,
     tool: string,
-    { token, root, skipUndo = false, confirmWithinMs }: CommitOptions = {},
+    { token, root, undo, confirmWithinMs }: CommitOptions = {},
   ): Promise<Result<CommitOutcome>> {
     const source = await this.source();
     if (!source.ok) return source;
@@ -197,7 +200,8 @@ export class ShellContext {
     if (!done.ok) return done;
     const { text, ...committed } = done.value;
     const undoEntry = { before: before.text, after: text, tool, ...(token === undefined ? {} : { token }) };
-    if (!skipUndo) this.#undo.push(source.value.name, undoEntry);
+    if (undo === undefined) this.#undo.push(source.value.name, undoEntry);
+    if (undo === 'merge') this.#undo.merge(source.value.name, undoEntry);
     return success({ ...committed, difference });
   }
 }

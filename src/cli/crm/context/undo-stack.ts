@@ -8,6 +8,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
+import { configurationDifferences } from '../../../core/cib/difference.ts';
+import { parseCib } from '../../../core/cib/xml.ts';
 import type { SystemAccess } from './system-access.ts';
 
 const parseEntry: JsonParser<UndoEntry> = jsonParser({
@@ -35,6 +37,11 @@ export interface UndoEntry {
 
 const maxEntries = 20;
 
+function haveSameConfiguration(leftText: string, rightText: string): boolean {
+  const [left, right] = [parseCib(leftText), parseCib(rightText)];
+  return left.ok && right.ok && configurationDifferences(left.value.cib, right.value.cib).length === 0;
+}
+
 export class UndoStack {
   readonly #system: SystemAccess;
 
@@ -61,6 +68,17 @@ export class UndoStack {
     } catch {
       // `crm undo` will report that there is nothing to undo.
     }
+  }
+
+  /**
+   * Combines a commit with the newest entry, and drops that entry if the two cancel each other out. If another change
+   * came between them, the commit is not recorded, because an undo of both would revert that change too.
+   */
+  merge(source: string, entry: Omit<UndoEntry, 'at'>): void {
+    const newest = this.list(source).at(-1);
+    if (newest === undefined || !haveSameConfiguration(newest.after, entry.before)) return;
+    this.drop(source, 1);
+    if (!haveSameConfiguration(newest.before, entry.after)) this.push(source, { ...entry, before: newest.before });
   }
 
   /** Returns the entries for a CIB source, the newest last. */

@@ -98,7 +98,7 @@ function readArguments({ words, options }: Call, cib: Cib): Result<PlacementArgu
 }
 
 const temporaryConstraintNote =
-  'The constraint is removed after the move, unless the resource would then move back. "crm undo" does not revert a move.\n';
+  'The constraint is removed after the move, unless the resource would then move back. "crm undo" reverts only changes of the configuration, so it does not revert a move that leaves no constraint.\n';
 
 function move(call: Call): Promise<number> {
   const { context, options } = call;
@@ -145,8 +145,7 @@ function moveRequestOf(
 async function moveOnce(call: Call, before: CibSnapshot, request: PlacementRequest): Promise<number> {
   const { context } = call;
   const { resource, node, role } = request;
-  // The constraint is temporary, so neither commit is recorded for `crm undo`.
-  const committed = await context.commit(before, moveResource(before.cib, request), call.request, { skipUndo: true });
+  const committed = await context.commit(before, moveResource(before.cib, request), call.request);
   if (!committed.ok) return call.refuse(committed.problem);
   printWarning(context, committed.value.notice);
   // The constraint is also removed if the wait fails or is interrupted.
@@ -161,7 +160,7 @@ async function moveOnce(call: Call, before: CibSnapshot, request: PlacementReque
       const text = `${arrival}, but would move back at once. So the constraint ${constraint} stays until "crm resource clear ${resource}".\n`;
       return call.answer({ resource, node, constraint }, text);
     }
-    const cleared = await context.commit(current, withoutConstraint, call.request, { skipUndo: true });
+    const cleared = await context.commit(current, withoutConstraint, call.request, { undo: 'merge' });
     if (!cleared.ok) return call.refuse(cleared.problem);
     if (hasArrived) return call.answer({ resource, node }, `${arrival} now. No constraint was left behind.\n`);
     return waitCode === exitCodes.ok ? call.refuse({ code: 'crm-did-not-move', fields: { resource, node } }) : waitCode;
