@@ -54,7 +54,7 @@ export interface ControlHandlerOptions {
   readonly parameters: () => Readonly<Record<string, string>>;
   readonly timeline: (count: number) => TimelineReport;
   readonly history?: Pick<EventHistory, 'latest' | 'page' | 'lostCommits' | 'lastDrill'> &
-    Partial<Pick<EventHistory, 'revision'>>;
+    Partial<Pick<EventHistory, 'revision' | 'onActivity'>>;
   readonly nowMs: () => number;
   readonly self: string;
   readonly peer: string;

@@ -13,6 +13,7 @@ import { maskData } from '../../core/base/secret.ts';
 import type { Engine } from '../../core/engine.ts';
 import { byTime, type HistoryEvent } from '../../core/journal/history/event.ts';
 import { Folding } from '../../core/journal/history/folding.ts';
+import { isStep } from '../../core/journal/records.ts';
 import type { StepSink } from '../../core/journal/recording/step-writer.ts';
 import { historyCapability } from '../../core/transport/codec/history-message.ts';
 import type { Message } from '../../core/transport/codec/message.ts';
@@ -67,6 +68,7 @@ export class EventHistory {
   readonly #watcher: JournalWatcher;
   /** The events that are not stored yet. Folding bounds their number. */
   readonly #queue: Noted[] = [];
+  readonly #activityListeners = new Set<() => void>();
   #engine: Engine | undefined;
   #exchange: HistoryExchange | undefined;
   #storeTimer: NodeJS.Timeout | undefined;
@@ -108,6 +110,7 @@ export class EventHistory {
       append: (record) => {
         journal.append(record);
         this.#watcher.take(record);
+        if (isStep(record)) this.#reportActivity();
       },
     };
   }
@@ -148,6 +151,15 @@ export class EventHistory {
   /** Changes whenever an event of either node is stored. */
   revision(): string {
     return `${this.#own.lastId()}.${this.#copies.lastId()}`;
+  }
+
+  /**
+   * Calls the listener after each stored event, and each step of the core that is not routine, until the returned
+   * function is called. It may be called inside a step, so it must only take note.
+   */
+  onActivity(listener: () => void): () => void {
+    this.#activityListeners.add(listener);
+    return () => this.#activityListeners.delete(listener);
   }
 
   page(sinceMs: number, count: number): Promise<HistoryPage> {
@@ -217,6 +229,11 @@ export class EventHistory {
       if (!this.#own.append(this.#eventOf(noted))) this.#dropped += 1;
     }
     this.#exchange?.eventsAdded();
+    this.#reportActivity();
+  }
+
+  #reportActivity(): void {
+    for (const listener of this.#activityListeners) listener();
   }
 
   #eventOf({ fields, ...details }: Noted): HistoryEvent {
