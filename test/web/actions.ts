@@ -149,6 +149,13 @@ const placement: Story = {
     await visit.openWhy('shop');
     await act(visit, visit.button('Move to node2…', 'tr.why'), /crm resource move \S+ node2/);
     await seesShopOn(visit, cluster, 'node2');
+    if (context.mode !== 'crm') return;
+    // The service prefers node1, so the move has kept its constraint.
+    const hasConstraint = async (): Promise<boolean> => /\bcli-/.test(await crm(cluster, 'configure', 'show'));
+    expectEqual(await hasConstraint(), true, 'a constraint after the move');
+    await act(visit, visit.button('Undo…', '#versions'), 'crm undo');
+    await seesShopOn(visit, cluster, 'node1');
+    expectEqual(await hasConstraint(), false, 'a constraint after the undo');
   },
 };
 

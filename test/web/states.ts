@@ -31,6 +31,7 @@ const healthy: Story = {
     await visit.openWhy('shop');
     await visit.sees('tr.why', 'Survives the loss of node1');
     await visit.sees('tr.why p', 'node1');
+    for (const node of ['node1', 'node2']) await visit.sees('tr.why .reasons li', node);
     for (const [label, command] of [
       ['eth1 is cut', 'link-down'],
       ['All links are cut', 'split'],
@@ -72,12 +73,13 @@ const failover: Story = {
     await runsOn(cluster, 'node2');
     await visit.seesResource('shop', 'node2', 'running');
     await visit.sees('h1', 'cannot fail over');
-    await visit.sees(nodeCard('node1'), 'offline');
+    await visit.sees(nodeCard('node1'), /offline.*Fenced/);
     await visit.sees(nodeCard('node2'), seedAddress);
     await examine(visit, 'dead-node');
     await visit.openWaterfall(/node1/);
     for (const phase of ['detect', 'fence', 'start'])
       await visit.sees('.waterfall dl > div', new RegExp(`${phase}\\d`));
+    expectEqual(await visit.page.locator('.waterfall dt:text-is("stop")').count(), 0, 'phases that took no time');
     await examine(visit, 'waterfall');
     // The page of the dead node must not keep its green verdict.
     await lost.sees('main.stale h1', 'unknown');

@@ -149,6 +149,14 @@ function Failures({ on }: { readonly on: ResourceOnNode | undefined }): JSX.Elem
   );
 }
 
+/** `crm explain` leaves out a node without any score. Beside a node with scores, it needs a line for comparison. */
+function withUnscoredNodes(reasons: Explanation['nodes'], nodes: readonly ClusterNode[]): Explanation['nodes'] {
+  if (reasons.length === 0) return reasons;
+  return nodes.map(
+    ({ name }) => reasons.find(({ node }) => node === name) ?? { node: name, text: `${name}: no score applies.` },
+  );
+}
+
 function Why({ resource, nodes, status }: ResourceProps & { readonly status: StatusReport }): JSX.Element {
   const { id, key, managed, servingOn, survivesLossOf } = resource;
   const lastFailure = status.groups.find((group) => group.key === key)?.lastFailure;
@@ -162,7 +170,7 @@ function Why({ resource, nodes, status }: ResourceProps & { readonly status: Sta
                 {sentence} <span class="muted">{advice}</span>
               </p>
               <ul class="reasons">
-                {reasons.map(({ node, text }) => (
+                {withUnscoredNodes(reasons, nodes).map(({ node, text }) => (
                   <li key={node}>{text}</li>
                 ))}
               </ul>

@@ -78,7 +78,7 @@ function NodeCard({ node, status, model }: Props & { readonly node: ClusterNode 
         {addresses.length > addressesShown && <li>and {addresses.length - addressesShown} more</li>}
       </ul>
       <ul class="devices">
-        {fenceLabels(status, name).map((label) => (
+        {[...(online || name === status.node ? [] : fencedLabels(status)), ...fenceLabels(status, name)].map((label) => (
           <li key={label.text}>
             <State {...label} />
           </li>
@@ -103,6 +103,20 @@ function NodeCard({ node, status, model }: Props & { readonly node: ClusterNode 
       </div>
     </article>
   );
+}
+
+const confirmations = {
+  device: 'Fenced',
+  operator: 'An operator confirmed that it is off',
+  witness: 'Its lease has ended',
+} as const;
+
+/** Says whether the absent peer is known to run nothing. One that has left in good order needs no fencing. */
+function fencedLabels({ fencing }: StatusReport): Label[] {
+  if (fencing === undefined || fencing.request === 'idle') return [];
+  return fencing.request === 'confirmed'
+    ? [{ tone: 'good', text: confirmations[fencing.confirmedBy ?? 'device'] }]
+    : [{ tone: 'warning', text: 'Not fenced yet' }];
 }
 
 const deviceLabels: Readonly<Record<string, Label>> = {

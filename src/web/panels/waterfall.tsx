@@ -10,23 +10,25 @@ const meanings: Readonly<Record<PhaseName, string>> = {
   fence: 'Until the fence device confirmed that the node was off',
   lease: 'Until the lease of the lost node had ended',
   stop: 'Until the former node had stopped the resources',
-  start: 'Until every resource served',
+  start: 'Until every resource served, which for an address includes its first announcement',
   announce: 'Until the last address was announced',
 };
 
 export function Waterfall({ failover }: { readonly failover: NonNullable<HistoryEvent['failover']> }): JSX.Element {
   const { phases, totalMs, groups, protection } = failover;
+  // A phase without a length has cost no time. An address, for example, is usually announced during `start`.
+  const lasting = phases.filter(({ startMs, endMs }) => endMs > startMs);
   const percent = (ms: number): string => `${totalMs > 0 ? (100 * ms) / totalMs : 0}%`;
   return (
     <div class="waterfall">
       <dl>
-        {phases.map(({ name, startMs, endMs }) => (
+        {lasting.map(({ name, startMs, endMs }) => (
           <div key={name} title={meanings[name]}>
             <dt>{name}</dt>
             <dd class="track" aria-hidden="true">
-              {endMs > startMs && <span style={{ left: percent(startMs), width: percent(endMs - startMs) }} />}
+              <span style={{ left: percent(startMs), width: percent(endMs - startMs) }} />
             </dd>
-            <dd>{endMs > startMs ? durationText(endMs - startMs) : 'none'}</dd>
+            <dd>{durationText(endMs - startMs)}</dd>
           </div>
         ))}
       </dl>
