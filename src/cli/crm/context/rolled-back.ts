@@ -11,7 +11,7 @@ export function rolledBackEntries(entries: readonly UndoEntry[], current: Cib): 
   const befores = entries.map(({ before }) => configurationIn(before));
   const rolledBack = new Set<UndoEntry>();
   // Going backwards, this is the configuration that followed the entry at `index`.
-  let following: string | undefined = JSON.stringify(current.configuration);
+  let following: string | undefined = comparableConfiguration(current);
   for (let index = entries.length - 1; index >= 0; index--) {
     const isKept = following === undefined || configurationIn(entries[index]!.after) === following;
     const first = isKept ? -1 : befores.lastIndexOf(following, index);
@@ -24,7 +24,16 @@ export function rolledBackEntries(entries: readonly UndoEntry[], current: Cib): 
   return rolledBack;
 }
 
+/** The result ignores the order of XML attributes, because the cluster stores a commit with its own order. */
+export function comparableConfiguration({ configuration }: Cib): string {
+  return JSON.stringify(configuration, (_name, value: unknown) =>
+    typeof value === 'object' && value !== null && !Array.isArray(value)
+      ? Object.fromEntries(Object.entries(value).sort(([left], [right]) => (left < right ? -1 : 1)))
+      : value,
+  );
+}
+
 function configurationIn(document: string): string | undefined {
   const parsed = parseCib(document);
-  return parsed.ok ? JSON.stringify(parsed.value.cib.configuration) : undefined;
+  return parsed.ok ? comparableConfiguration(parsed.value.cib) : undefined;
 }

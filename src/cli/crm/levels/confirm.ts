@@ -18,7 +18,7 @@ import { parseCib } from '../../../core/cib/xml.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
 import type { Call } from '../context/command.ts';
-import { rolledBackEntries } from '../context/rolled-back.ts';
+import { comparableConfiguration, rolledBackEntries } from '../context/rolled-back.ts';
 import type { CibSnapshot, ShellContext } from '../context/shell-context.ts';
 import { consequencesText } from '../preview/consequences.ts';
 import { answerAfterWaiting } from './wait.ts';
@@ -137,5 +137,5 @@ export async function undoCommits(
 const versionPrefixOf = ({ attributes: { admin_epoch: adminEpoch = '0', epoch = '0' } }: Cib): string =>
   `${adminEpoch}.${epoch}.`;
 
-const sameConfiguration = (left: { configuration: unknown }, right: { configuration: unknown }): boolean =>
-  JSON.stringify(left.configuration) === JSON.stringify(right.configuration);
+const sameConfiguration = (left: Cib, right: Cib): boolean =>
+  comparableConfiguration(left) === comparableConfiguration(right);

@@ -1,4 +1,5 @@
 /** Tests what `crm undo` does after `crm move` on a running cluster. */
+import { readFileSync, writeFileSync } from 'node:fs';
 import { afterEach, assert, beforeEach, expect, it } from 'vitest';
 import { cibFile } from '../../../../src/admin/cib-file.ts';
 import { previewCluster } from '../../../../src/admin/preview/preview.ts';
@@ -68,4 +69,14 @@ it('undo restores the ban that a move has lifted', async () => {
   expect(await crm('configure show')).not.toContain('cli-');
   await crm('undo');
   expect(await crm('configure show')).toMatch(/^(?!.*cli-prefer).*cli-ban-web-on-beta/s);
+});
+
+it('undo works although the cluster has stored the attributes in another order', async () => {
+  await crm('move web beta');
+  const written = readFileSync(fixture.cib, 'utf8');
+  const stored = written.replace('node="beta" score="INFINITY"', 'score="INFINITY" node="beta"');
+  expect(stored).not.toBe(written);
+  writeFileSync(fixture.cib, stored);
+  expect(await crm('undo')).toContain('Undone');
+  expect(await crm('configure show')).not.toContain('cli-prefer');
 });
