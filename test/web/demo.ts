@@ -46,7 +46,7 @@ async function playFailover(visit: Visit): Promise<void> {
   await visit.sees('h1', healthyVerdict);
   await visit.sees('#topology .link', '% loss');
   await visit.button('1 h').click();
-  await visit.openWaterfall(new RegExp(lost));
+  await visit.openWaterfall(new RegExp(`silence of ${lost}`));
   await visit.openWhy((await visit.page.locator('#resources .disclosure').first().textContent())!);
   await visit.answered();
   await visit.page.mouse.move(0, 0);

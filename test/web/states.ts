@@ -76,7 +76,7 @@ const failover: Story = {
     await visit.sees(nodeCard('node1'), /offline.*Fenced/);
     await visit.sees(nodeCard('node2'), seedAddress);
     await examine(visit, 'dead-node');
-    await visit.openWaterfall(/node1/);
+    await visit.openWaterfall(/silence of node1/);
     for (const phase of ['detect', 'fence', 'start'])
       await visit.sees('.waterfall dl > div', new RegExp(`${phase}\\d`));
     expectEqual(await visit.page.locator('.waterfall dt:text-is("stop")').count(), 0, 'phases that took no time');
