@@ -78,11 +78,13 @@ function NodeCard({ node, status, model }: Props & { readonly node: ClusterNode 
         {addresses.length > addressesShown && <li>and {addresses.length - addressesShown} more</li>}
       </ul>
       <ul class="devices">
-        {[...(online || name === status.node ? [] : fencedLabels(status)), ...fenceLabels(status, name)].map((label) => (
-          <li key={label.text}>
-            <State {...label} />
-          </li>
-        ))}
+        {[...(online || name === status.node ? [] : fencedLabels(status)), ...fenceLabels(status, name)].map(
+          (label) => (
+            <li key={label.text}>
+              <State {...label} />
+            </li>
+          ),
+        )}
       </ul>
       <div class="tools">
         {!standby && (
