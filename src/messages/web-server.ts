@@ -13,7 +13,7 @@ export const webServerMessages = {
   'web-tls-unusable': {
     what: 'The certificate {certificateFile} and the key {keyFile} cannot be used: {reason}.',
     advice:
-      'Both must be readable PEM files that belong together, without a passphrase. For the unit pairbeat-web, a key that only root may read must be /etc/ha.d/web-key.pem.',
+      'Both must be readable PEM files that belong together, without a passphrase. For the unit pairbeat-web, a key that only root may read must be /etc/ha.d/web-key.pem. If systemd cannot pass that file on, as in some containers, give the group haclient read access to it.',
   },
   'web-users-unreadable': {
     what: 'The accounts in {path} cannot be read ({error}).',

@@ -119,15 +119,20 @@ function standby(call: Call): number | Promise<number> {
       nodes,
       (name) => `${name} goes to standby: it runs nothing ${until} "crm node online ${name}".`,
     );
-    const message = lines + lastNodeWarning(cib, data.nodes);
+    const reason = reasonForNoOnlineNode(cib, data.nodes);
+    const message = reason === undefined ? lines : `${lines}Nothing runs anywhere now: ${reason}.\n`;
+    const dryRunNote = reason === undefined ? '' : `Nothing would run anywhere: ${reason}.\n`;
     if (!isTransient) {
       const changes = attributeChanges(nodes, 'nodes', 'standby', 'on');
-      return commitChange(call, (current) => success({ cib: withAttributeChanges(current, changes), message, data }));
+      return commitChange(call, (current) =>
+        success({ cib: withAttributeChanges(current, changes), message, dryRunNote, data }),
+      );
     }
     if (!source.isLive) return refuseWithoutCluster(call, source);
     const intent = `put ${data.nodes.join(' and ')} in standby until the next restart`;
     return requestFromDaemon(call, {
       intent,
+      dryRunNote,
       send: (runDir) => setTransientStandby(runDir, nodes, 'on'),
       message,
       data,
@@ -135,19 +140,19 @@ function standby(call: Call): number | Promise<number> {
   });
 }
 
-/** Returns a warning if no node remains online. */
-function lastNodeWarning(cib: Cib, leaving: readonly string[]): string {
+/** Says why no node remains online once the `leaving` nodes are in standby. It is undefined if one does. */
+function reasonForNoOnlineNode(cib: Cib, leaving: readonly string[]): string | undefined {
   // This runs the scheduler without changing anything, only to learn the state of each node.
   const preview = previewCluster(cib);
   // `assumesNodesUp` means that the CIB has no status, so the real states are unknown.
-  if (!preview.ok || preview.value.assumesNodesUp) return '';
+  if (!preview.ok || preview.value.assumesNodesUp) return undefined;
   // `nodesBefore` has the current states of each node, joined by `+`.
   const others = Object.entries(preview.value.simulation.report.nodesBefore).filter(
     ([name]) => !leaving.includes(name),
   );
-  if (others.some(([, state]) => state === 'online')) return '';
+  if (others.some(([, state]) => state === 'online')) return undefined;
   const states = others.map(([name, state]) => `${name} is ${state.replaceAll('+', ', ')}`).join(', ');
-  return states === '' ? 'Nothing runs anywhere now.\n' : `Nothing runs anywhere now: ${states}.\n`;
+  return states === '' ? 'no other node remains' : states;
 }
 
 function online(call: Call): Promise<number> {

@@ -76,7 +76,8 @@ export function createPageCommands({ runDir, environment, programOf, limits }: P
   async function preview(words: Result<Words>, user: string): Promise<Result<Preview>> {
     const shown = await answer('preview', words, user);
     if (!shown.ok) return shown;
-    return success({ ...shown.value, digest: createHash('sha256').update(JSON.stringify(shown.value)).digest('hex') });
+    const digest = createHash('sha256').update(JSON.stringify(shown.value)).digest('hex');
+    return success({ ...shown.value, lines: shown.value.lines.map(withoutDryRunRemark), digest });
   }
 
   return {
@@ -119,6 +120,10 @@ export function createPageCommands({ runDir, environment, programOf, limits }: P
     },
   };
 }
+
+/** The page shows the command without `--dry-run`, and keeps the preview on the screen while the command runs. */
+const withoutDryRunRemark = (line: string): string =>
+  line.replace(/^Nothing was changed\. Without --dry-run, t/, 'T');
 
 function startOf(program: string | Words): Words {
   if (typeof program !== 'string') return program;

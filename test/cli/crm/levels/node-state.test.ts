@@ -30,6 +30,7 @@ it('"standby NODE reboot" lasts until the restart, and does not change the confi
 it('warns when the last online node goes to standby', async () => {
   await cluster.start();
   expect((await cluster.run('crm node standby beta')).out).not.toContain('Nothing runs anywhere');
+  expect((await cluster.run('crm -n node standby alpha')).out).toContain('Nothing would run anywhere: beta is');
   expect((await cluster.run('crm node standby alpha')).out).toContain(
     'Nothing runs anywhere now: beta is online, standby.',
   );
