@@ -120,6 +120,14 @@ describe('the rounds of a drill', () => {
     });
   });
 
+  it('fail if the last way back is interrupted', async () => {
+    const interruption = new AbortController();
+    let moves = 0;
+    const onMove = () => void (++moves === 4 && interruption.abort());
+    const result = await drill((scene) => moveTo(scene, 'b'), { interrupted: interruption.signal, onMove });
+    expect(result).toMatchObject({ codes: ['drill-interrupted'], isRestored: true });
+  });
+
   it('fail if a resource is not back', async () => {
     const result = await drill((scene) => moveTo(scene, 'b'), {}, 'b');
     expect(result).toMatchObject({ codes: ['drill-not-restored'], isRestored: false });

@@ -1,8 +1,10 @@
 /** Tests which commands the web page may run and their limits, with a script in the place of `crm`. */
+
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { dryRunText } from '../../src/cli/crm/levels/commit-change.ts';
 import type { Result } from '../../src/core/base/result.ts';
 import { describe } from '../../src/messages/catalogue.ts';
 import type { Action } from '../../src/protocol/web-api.ts';
@@ -73,6 +75,12 @@ it('asks only about known events, links and plain versions', () => {
   expect(shown(whatIfWords(status, 'link-down', 'eth9'))).toBe('page-name-unknown');
   expect(shown(whatIfWords(status, 'apply' as 'split', 'new.crm'))).toBe('page-name-unknown');
   expect(shown(differenceWords('--yes'))).toBe('page-name-unknown');
+});
+
+it('leaves the remark on --dry-run out of a preview', async () => {
+  writeFileSync(join(folder, 'plan'), dryRunText(['+ standby']));
+  const { lines } = valueIn(await commandsWith('cat plan').preview(status, cleanup, 'anna'));
+  expect(lines[0]).toBe('The changes would be:');
 });
 
 it('runs an action only while its preview is the same', async () => {

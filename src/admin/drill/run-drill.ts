@@ -54,7 +54,12 @@ export async function runDrill(parts: DrillParts, rounds: readonly Round[]): Pro
       moves.push(...result.moves);
       if (result.problems.length > 0) return { ...result, moves };
     }
-    return { moves, problems: [], isRestored: true };
+    // An interruption cuts the measurement short, also on the last way back.
+    return {
+      moves,
+      problems: parts.interrupted.aborted ? [{ code: 'drill-interrupted', fields: {} }] : [],
+      isRestored: true,
+    };
   } finally {
     watch.close();
   }

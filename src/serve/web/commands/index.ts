@@ -122,8 +122,7 @@ export function createPageCommands({ runDir, environment, programOf, limits }: P
 }
 
 /** The page shows the command without `--dry-run`, and keeps the preview on the screen while the command runs. */
-const withoutDryRunRemark = (line: string): string =>
-  line.replace(/^Nothing was changed\. Without --dry-run, t/, 'T');
+const withoutDryRunRemark = (line: string): string => line.replace(/^Nothing was changed\. Without --dry-run, t/, 'T');
 
 function startOf(program: string | Words): Words {
   if (typeof program !== 'string') return program;
