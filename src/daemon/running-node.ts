@@ -381,6 +381,7 @@ export class RunningNode {
       hasClient: (name) => hasClient(engine.node, name),
       retryRespawnPrograms: () => this.#supervision.retry(),
       nowMs: () => Math.round(clock.nowUs() / 1000),
+      msUntilKeepalive: () => (engine.transport.nextKeepaliveUs - clock.nowUs()) / 1000,
       parameters: () => configuration.parameters,
       reload: (options) => this.#change.reload(options),
       restart: (who) => this.#alerts.save().then(() => this.#change.restart(who)),

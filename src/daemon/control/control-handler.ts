@@ -56,6 +56,7 @@ export interface ControlHandlerOptions {
   readonly history?: Pick<EventHistory, 'latest' | 'page' | 'lostCommits' | 'lastDrill'> &
     Partial<Pick<EventHistory, 'revision' | 'onActivity'>>;
   readonly nowMs: () => number;
+  readonly msUntilKeepalive?: () => number;
   readonly self: string;
   readonly peer: string;
   /** Returns true if a built-in program of this name, such as ipfail, is enabled on this node. */

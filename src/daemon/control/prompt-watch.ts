@@ -15,6 +15,7 @@ interface StatusSource {
   readonly whenStatusIsCurrent?: () => Promise<void> | undefined;
   readonly history?: { readonly revision?: () => string; readonly onActivity?: (listener: () => void) => () => void };
   readonly nowMs: () => number;
+  readonly msUntilKeepalive?: () => number;
 }
 
 /** Within its limits, a pause is `factor` times as long as building and sending the status has taken. */
@@ -30,6 +31,9 @@ const whileActive: Pace = { factor: 5, minMs: 100, maxMs: 800 };
 const gatherMs = 20;
 /** A short wait for the scheduler spares the page a verdict of "unknown" after each change. */
 const schedulerWaitMs = 100;
+/** The next status may take this many times as long as the last one, for example with a garbage collection. */
+const costMargin = 3;
+const timerSlackMs = 3;
 
 const pauseMs = ({ factor, minMs, maxMs }: Pace, costMs: number): number =>
   Math.min(Math.max(costMs * factor, minMs), maxMs);
@@ -43,17 +47,21 @@ export async function* watchPromptly(
   const wait = (ms: number): Promise<void> => pause(ms, undefined, { signal: gone }).catch(() => undefined);
   let noteActivity = (): void => {};
   const stopListening = source.history?.onActivity?.(() => noteActivity());
+  let costMs = 0;
   try {
     while (!gone.aborted) {
       const current = source.whenStatusIsCurrent?.();
       if (current !== undefined) await Promise.race([current, wait(schedulerWaitMs)]);
+      // Building the status blocks the daemon, so a keepalive that would fall due meanwhile goes first.
+      const keepaliveInMs = source.msUntilKeepalive?.() ?? Number.POSITIVE_INFINITY;
+      if (keepaliveInMs < costMs * costMargin) await wait(Math.max(keepaliveInMs, 0) + timerSlackMs);
       const activity = new Promise<void>((resolve) => {
         noteActivity = resolve;
       });
       const beganMs = source.nowMs();
       const historyRevision = source.history?.revision?.();
       yield success({ ...statusFor(caller, source.status()), ...(historyRevision && { historyRevision }) });
-      const costMs = source.nowMs() - beganMs;
+      costMs = source.nowMs() - beganMs;
       const sample = wait(pauseMs(whileIdle, costMs));
       await wait(pauseMs(whileActive, costMs) - gatherMs);
       await Promise.race([sample, activity.then(() => wait(gatherMs))]);

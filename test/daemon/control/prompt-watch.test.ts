@@ -13,7 +13,7 @@ vi.mock('node:timers/promises', () => ({
 }));
 
 /** Watches a daemon whose status takes `costMs` to build, and collects the time of each status. */
-function watching(costMs: number) {
+function watching(costMs: number, more = {}) {
   vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'clearTimeout', 'Date'] });
   const directory = mkdtempSync(join(tmpdir(), 'pairbeat-watch-'));
   const history = new EventHistory({ directory, node: 'node1', historyBytes: 1_000_000, nowUs: () => 0 });
@@ -25,7 +25,7 @@ function watching(costMs: number) {
     rmSync(directory, { recursive: true, force: true, maxRetries: 5 });
   });
   const sentMs: number[] = [];
-  const source = { status: () => healthy, nowMs: () => sentMs.length * costMs, history };
+  const source = { status: () => healthy, nowMs: () => sentMs.length * costMs, history, ...more };
   void (async () => {
     for await (const _ of watchPromptly(source, { gone: gone.signal, isOperator: true } as Caller))
       sentMs.push(Date.now());
@@ -42,6 +42,12 @@ it('sends a costly status soon after a step of the core, and otherwise seldom', 
   step();
   await vi.advanceTimersByTimeAsync(800);
   expect(sentMs).toEqual([0, 750, 1120, 1870]);
+});
+
+it('lets a keepalive go first that would be due while the status is built', async () => {
+  const { sentMs } = watching(50, { msUntilKeepalive: () => 400 - (Date.now() % 400) });
+  await vi.advanceTimersByTimeAsync(1000);
+  expect(sentMs).toEqual([0, 803]);
 });
 
 it('sends the status when an event has been stored', async () => {
