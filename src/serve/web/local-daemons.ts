@@ -5,6 +5,7 @@ import { ask } from '../../client/connection.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { controlSockets } from '../../protocol/sockets.ts';
 import type { StatusReport } from '../../protocol/status.ts';
+import { sharedReading } from './shared-reading.ts';
 
 export interface AnsweringDaemon {
   readonly runDir: string;
@@ -20,6 +21,8 @@ export class LocalDaemons {
   readonly #runDirs: readonly string[];
   #last: { readonly sinceMs: number; readonly reading: Promise<Result<AnsweringDaemon>> } | undefined;
   #hadRights = true;
+  /** Returns a status that was asked for after this call. */
+  readonly fresh = sharedReading(() => this.#read());
 
   constructor(runDirs: readonly string[]) {
     this.#runDirs = runDirs;
@@ -29,11 +32,11 @@ export class LocalDaemons {
   shared(): Promise<Result<AnsweringDaemon>> {
     const nowMs = performance.now();
     if (this.#last === undefined || nowMs - this.#last.sinceMs > cacheMs)
-      this.#last = { sinceMs: nowMs, reading: this.fresh() };
+      this.#last = { sinceMs: nowMs, reading: this.#read() };
     return this.#last.reading;
   }
 
-  async fresh(): Promise<Result<AnsweringDaemon>> {
+  async #read(): Promise<Result<AnsweringDaemon>> {
     let problem = failure('web-daemon-silent');
     for (const runDir of this.#runDirs) {
       const status = await ask(runDir, 'status', {}, { timeoutMs });

@@ -53,6 +53,7 @@ async function readView(url: URL, stopped: AbortSignal): Promise<Result<NodeView
       chunks.push(chunk as Buffer);
     }
     if (response.statusCode === 421) return unusable(`that server needs --host ${url.hostname}`);
+    if (response.statusCode === 404) return unusable('it has no web page there, as in an earlier release of Pairbeat');
     if (response.statusCode !== 200) return unusable(`its HTTP status is ${response.statusCode}`);
     const view = parseNodeView(Buffer.concat(chunks).toString('utf8'));
     return view.ok ? view : unusable(view.problem.kind === 'syntax' ? 'it is not JSON' : view.problem.reason);

@@ -8,6 +8,7 @@ import { byTime, type HistoryEvent } from '../../core/journal/history/event.ts';
 import { describe } from '../../messages/catalogue.ts';
 import type { FailoverReport } from '../../protocol/status.ts';
 import type { Timeline } from '../../protocol/web-api.ts';
+import { sharedReading } from './shared-reading.ts';
 
 const periodMs = 30 * 86_400_000;
 const eventsMax = 2000;
@@ -32,26 +33,15 @@ interface Kept {
 export class TimelineReader {
   readonly #runDir: string;
   #kept: Kept | undefined;
-  #running: Promise<unknown> = Promise.resolve();
-  #next: Promise<Result<Timeline>> | undefined;
+  readonly #readReport = sharedReading(() => ask(this.#runDir, 'timeline', { count: 1 }));
+  readonly read = sharedReading(() => this.#readHistory());
 
   constructor(runDir: string) {
     this.#runDir = runDir;
   }
 
-  /** All requests that arrive during a reading share the next one, which has every event that they can know of. */
-  read(): Promise<Result<Timeline>> {
-    this.#next ??= this.#running.then(() => {
-      this.#next = undefined;
-      const reading = this.#readHistory();
-      this.#running = reading.catch(() => undefined);
-      return reading;
-    });
-    return this.#next;
-  }
-
   async readFailovers(node: string): Promise<Result<Timeline>> {
-    const report = await ask(this.#runDir, 'timeline', { count: 1 });
+    const report = await this.#readReport();
     if (!report.ok) return report;
     const recent = report.value.failovers.filter(({ agoMs }) => agoMs < periodMs);
     return success({ events: recent.map((failover) => eventOf(failover, node)).sort(byTime), omitted: 0 });

@@ -1,6 +1,7 @@
 /** Tests what the web page's server reports: the stream of views, the peer's view, the timeline and the demo. */
 import { createServer, type RequestListener } from 'node:http';
 import type { AddressInfo } from 'node:net';
+import { setTimeout as pause } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished, vi } from 'vitest';
 import { failure, success } from '../../../src/core/base/result.ts';
 import type { HistoryEvent } from '../../../src/core/journal/history/event.ts';
@@ -110,6 +111,11 @@ describe("the peer's view", () => {
     await stream.until((view) => view.areViewsApart);
   });
 
+  it('names the cause if its server is of a release without the page', async () => {
+    const stream = await siteWithPeer((_request, response) => response.writeHead(404).end());
+    expect((await stream.until(({ peer }) => peer?.problem)).peer?.problem?.text).toContain('earlier release');
+  });
+
   it.each([
     ['text', 'web-peer-unusable', '<html>'],
     ['an empty view', 'web-peer-unusable', '{"ageMs": 0}'],
@@ -195,6 +201,26 @@ describe('the timeline', () => {
     expect(events.map(({ code }) => code)).toEqual(timeline.failovers.map(() => 'history-failover'));
     expect(events.at(-1)?.failover).toEqual(failover);
   });
+});
+
+describe('many visitors', () => {
+  it.each(['timeline', 'what-if?event=none'])(
+    "who ask for %s leave the daemon's socket free for others",
+    async (route) => {
+      let [open, mostOpen] = [0, 0];
+      const slowly = (value: object) => async () => {
+        mostOpen = Math.max(mostOpen, ++open);
+        await pause(300);
+        open -= 1;
+        return success(value);
+      };
+      const isPublic = route === 'timeline';
+      const daemon = await startDaemon(isPublic ? { timeline: slowly(timeline) } : { status: slowly(healthy) });
+      const { browser } = await startSite({ runDir: daemon.runDir, ...(isPublic && { users: accountsFile([ann]) }) });
+      await Promise.all(Array.from({ length: 40 }, () => browser.ask(`GET /api/${route}`)));
+      expect([mostOpen, daemon.server.counters()['controlRefused']]).toEqual([1, 0]);
+    },
+  );
 });
 
 describe('the demo', () => {
