@@ -13,8 +13,8 @@ import { productVersion } from '../daemon/version.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
 import { handleOutputErrors } from './output-errors.ts';
 
-// Exit if the output cannot be written, as after a closed pipe.
-handleOutputErrors('end');
+// Exit if the output cannot be written, as after a closed pipe. A drill must first bring the resources back.
+handleOutputErrors(process.argv[2] === 'drill' ? 'go on' : 'end');
 await runAsProcess((argv, terminal) =>
   runPairbeat(argv, terminal, {
     version: productVersion,

@@ -48,6 +48,11 @@ export const drillMessages: Readonly<Record<string, MessageTemplate>> = {
     what: 'These do not run as they did before the drill: {resources}.',
     advice: 'See "pairbeat status", and move them back when their node can run them.',
   },
+  'drill-foreign-standby': {
+    what: 'Somebody else put {node} in standby during the drill.',
+    meaning: 'The drill has left that standby alone.',
+    advice: 'See "pairbeat timeline" for who it was. Run only one drill at a time.',
+  },
   'drill-standby-left': {
     what: 'The drill could not end the standby of {node}.',
     advice: 'Run "crm node online {node}".',

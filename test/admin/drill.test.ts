@@ -111,6 +111,8 @@ describe('the rounds of a drill', () => {
     ['drill-resource-failed', (scene) => Object.assign(scene, { cluster: model(failed) }), {}],
     ['drill-interrupted', (scene) => scene.interruption.abort(), {}],
     ['drill-timeout', () => {}, { timeoutMs: 50 }],
+    // A handover of haresources mode returns only when it is complete.
+    ['drill-timeout', (scene) => moveTo(scene, 'b'), { timeoutMs: 50 }],
   ])('take the way back and end after %s', async (code, leave, more) => {
     expect(await drill(leave, more)).toMatchObject({
       codes: [code],
@@ -150,7 +152,7 @@ describe('the way back in crm mode', () => {
     </configuration><status/></cib>`;
 
   /** `web` is sticky: it moves only away from a standby or a ban. The CIB stops it, so that the scheduler plans nothing. */
-  async function goAndReturn(others: ClusterResource[], startsAtHome = true) {
+  async function goAndReturn(others: ClusterResource[], startsAtHome = true, cib = text) {
     const commits: string[] = [];
     const standbys: string[] = [];
     let web = resource('web', ['a']);
@@ -161,7 +163,7 @@ describe('the way back in crm mode', () => {
     const source: CibSource = {
       name: 'the cluster',
       isLive: true,
-      read: async () => success({ text: commits.at(-1) ?? text, base: '' }),
+      read: async () => success({ text: commits.at(-1) ?? cib, base: '' }),
       async commit(committed) {
         commits.push(committed);
         if (committed.includes('pairbeat-drill-web')) leave('b');
@@ -175,15 +177,27 @@ describe('the way back in crm mode', () => {
     const watch = new ClusterWatch(async () => success(model(web, ...others)), 20_000);
     const context = { round, before: model(web, ...others), watch };
     const switchover = crmSwitchover({ source, setStandby, banLifetimeMs: 60_000 }, context);
-    await switchover.leave();
+    const left = await switchover.leave();
     const back = await switchover.comeBack();
     watch.close();
-    return { back, commits, standbys };
+    return { left, back, commits, standbys };
   }
 
   it('needs no commit if the peer runs nothing else', async () => {
     const standbys = ['a on', 'a deleted', 'b on', 'b deleted'];
     expect(await goAndReturn([])).toMatchObject({ back: { ok: true }, commits: [], standbys });
+  });
+
+  const standby = '<instance_attributes id="i"><nvpair id="s" name="standby" value="on"/></instance_attributes>';
+  const transient = (id: number, name: string) =>
+    `<status><node_state id="${id}" uname="${name}"><transient_attributes id="${id}">${standby}</transient_attributes></node_state></status>`;
+  it.each([
+    ['a', text.replace('<status/>', transient(1, 'a'))],
+    ['b', text.replace('<status/>', transient(2, 'b'))],
+    ['b', text.replace('uname="b"/>', `uname="b">${standby}</node>`)],
+  ])('is not needed if somebody else, such as a second drill, has just put %s in standby', async (node, cib) => {
+    const left = failure('drill-foreign-standby', { node });
+    expect(await goAndReturn([], true, cib)).toMatchObject({ left, back: { ok: true }, standbys: [], commits: [] });
   });
 
   it.each([true, false])("removes its expiring ban and keeps the user's move (the start works: %s)", async (works) => {

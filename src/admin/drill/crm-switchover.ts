@@ -10,6 +10,7 @@ import type { CibSource } from '../../client/cib-source.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { removeById } from '../../core/cib/edit.ts';
 import type { Cib } from '../../core/cib/model.ts';
+import { parseBoolean } from '../../core/cib/values.ts';
 import type { ClusterModel, ClusterResource } from '../../protocol/cluster-model.ts';
 import { readAttribute, withAttributeChanges } from '../attributes.ts';
 import { changeCib, readSnapshot } from '../cib-session.ts';
@@ -54,9 +55,15 @@ export function crmSwitchover(access: CrmAccess, context: RoundContext): Switcho
   const { round, before, watch } = context;
   const standby = standbyLever(access, round.from);
   const settle = (): Promise<Result<ClusterModel>> => waitUntilSettled(access.source, watch);
+  let isRefused = false;
   return {
-    leave: standby.apply,
+    async leave() {
+      const left = await standby.apply();
+      isRefused = !left.ok && left.problem.code === 'drill-foreign-standby';
+      return left;
+    },
     async comeBack() {
+      if (isRefused) return watch.next();
       const online = await standby.undo();
       const settled = online.ok ? await settle() : online;
       if (!settled.ok || missingOn(settled.value, round, round.from).length === 0) return settled;
@@ -89,6 +96,9 @@ function standbyLever({ source, setStandby }: CrmAccess, node: string): Lever {
       const snapshot = await readSnapshot(source);
       if (!snapshot.ok) return snapshot;
       const { cib } = snapshot.value;
+      // Undoing would restore a second drill's standby after its end, and with both nodes in standby nothing would serve.
+      const foreign = cib.configuration.nodes.find(({ id }) => isInStandby(cib, id));
+      if (foreign !== undefined) return failure('drill-foreign-standby', { node: foreign.uname });
       former = { value: readAttribute(cib, standbyLocation(cib, node), 'standby') };
       return setStandby(node, 'on');
     },
@@ -177,6 +187,9 @@ const withoutBans = (cib: Cib): Cib =>
   cib.configuration.constraints
     .filter(({ id }) => id.startsWith(banPrefix))
     .reduce((rest, { id }) => removeById(rest, id), cib);
+
+const isInStandby = (cib: Cib, nodeId: string): boolean =>
+  (['status', 'nodes'] as const).some((scope) => parseBoolean(readAttribute(cib, { scope, nodeId }, 'standby')));
 
 const standbyLocation = (cib: Cib, node: string) =>
   ({ scope: 'status', nodeId: findNode(cib, node)?.id ?? node }) as const;

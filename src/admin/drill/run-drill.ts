@@ -79,10 +79,14 @@ async function runRound(parts: DrillParts, context: RoundContext): Promise<Drill
     return undefined;
   };
   const away = await measureMove(parts, context, false, async () => {
+    const goal = `the move to ${round.to}`;
+    const deadlineMs = performance.now() + parts.timeoutMs;
     const left = interruptionOf(parts) ?? (await switchover.leave());
     if (!left.ok) return left;
+    // A handover of haresources mode cannot be cut short, so its time is judged afterwards.
+    if (performance.now() > deadlineMs) return failure('drill-timeout', { goal, seconds: parts.timeoutMs / 1000 });
     return watch.until(
-      `the move to ${round.to}`,
+      goal,
       (cluster) =>
         failureOf(cluster) ?? interruptionOf(parts) ?? when(missingOn(cluster, round, round.to).length === 0),
     );

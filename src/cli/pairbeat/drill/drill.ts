@@ -102,14 +102,13 @@ async function isConfirmed(): Promise<boolean> {
 }
 
 /** A login through a service address ends when that address moves, so a hangup must also take the way back. */
-const endingSignals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
+const endingSignals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const;
 
 async function runAndReport(invocation: Invocation, drill: Drill): Promise<number> {
   const { terminal, json, request } = invocation;
   const { plan, probe, runDir } = drill;
   const signalled = new AbortController();
   const interrupted = AbortSignal.any([terminal.interrupted, signalled.signal]);
-  // A write to a closed pipe or terminal would end the process half-way, so only a live terminal gets the progress.
   const showsProgress = terminal.interactive && !json;
   const onSignal = (signal: string): void => {
     if (signal === 'SIGINT' && showsProgress) terminal.out('\nPutting everything back. Please wait.\n');
