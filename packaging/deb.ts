@@ -1,5 +1,5 @@
 /**
- * Builds the Debian package for this architecture (`npm run deb`). It arranges the output of `npm pack` in Debian's
+ * Builds the Debian packages `pairbeat` and `pairbeat-crm` (`npm run deb`). It arranges the output of `npm pack` in Debian's
  * layout in a temporary folder, and runs Debian's tools on it. `npm run deb -- pairbeat-0.1.0.tgz` uses an existing
  * packed file.
  */
@@ -20,7 +20,8 @@ import {
 } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
-import { foldersOf, privateBinFolder, productFolder } from './layout.ts';
+import { copyrightFile } from './copyright.ts';
+import { crmPathOf, foldersOf, privateBinFolder, productFolder } from './layout.ts';
 
 interface Manifest {
   readonly version: string;
@@ -33,6 +34,8 @@ const work = mkdtempSync(join(tmpdir(), 'pairbeat-deb-'));
 /** dpkg-buildpackage writes its results next to the source folder. */
 const source = join(work, 'source');
 const tree = join(source, 'tree');
+/** The files of `pairbeat-crm`: those whose names Pacemaker's packages or crmsh also use. */
+const crmTree = join(source, 'crm-tree');
 const product = join(tree, productFolder);
 const documentation = join(tree, 'usr/share/doc/pairbeat');
 
@@ -42,9 +45,12 @@ try {
   arrangeProduct();
   addPrograms(manifest);
   addCompletion(manifest);
+  addCrmCommands(manifest);
   addDebianFolder(versionOf(manifest));
-  const file = build();
-  console.log(`\nnpm run deb: ${file}\nTo install it, as root: apt install ./${basename(file)}`);
+  const [main, crm] = build();
+  console.log(`\nnpm run deb: ${main}\nnpm run deb: ${crm}`);
+  console.log(`To install both, as root: apt install ./${main} ./${crm}`);
+  console.log('On a node that still runs Pacemaker, install only the first: the second removes Pacemaker.');
 } finally {
   rmSync(work, { recursive: true, force: true });
 }
@@ -121,7 +127,7 @@ function addCompletion({ bin }: Manifest): void {
     ['fish', places.fish('crm')],
     ['zsh', 'usr/share/zsh/vendor-completions/_crm'],
   ] as const) {
-    const file = join(tree, place);
+    const file = join(crmTree, place);
     mkdirSync(dirname(file), { recursive: true });
     writeFileSync(file, `${run(process.execPath, [join(product, bin['crm']!), 'completion', shell])}\n`);
   }
@@ -137,6 +143,24 @@ function addCompletion({ bin }: Manifest): void {
   }
 }
 
+/** Links Pacemaker's commands to their usual places in `pairbeat-crm`, and moves their man pages there. */
+function addCrmCommands({ bin }: Manifest): void {
+  for (const name of Object.keys(bin)) {
+    const path = crmPathOf(name);
+    if (path === undefined) continue;
+    link(join(crmTree, privateBinFolder, name), join(crmTree, path));
+    for (const section of ['1', '8']) {
+      const page = `man/man${section}/${name}.${section}`;
+      const file = join(tree, 'usr/share', page);
+      if (!existsSync(file)) continue;
+      cpSync(file, join(crmTree, 'usr/share', page));
+      // Without `pairbeat-crm`, man finds this copy if the private folder is in the PATH.
+      cpSync(file, join(product, page));
+      rmSync(file);
+    }
+  }
+}
+
 /** Creates a relative link, as Debian policy requires within one top-level folder. */
 function link(target: string, path: string): void {
   mkdirSync(dirname(path), { recursive: true });
@@ -147,7 +171,8 @@ function addDebianFolder(version: string): void {
   const debian = join(source, 'debian');
   cpSync(join(import.meta.dirname, 'debian'), debian, { recursive: true });
   const date = run('date', ['-R']);
-  const maintainer = /^Maintainer: (.*)$/m.exec(readFileSync(join(debian, 'control'), 'utf8'))![1];
+  const maintainer = setMaintainer(join(debian, 'control'));
+  addLibraryLicenses(join(debian, 'copyright'));
   const entry = `pairbeat (${version}) unstable; urgency=medium\n\n  * Version ${version}.\n\n -- ${maintainer}  ${date}\n`;
   writeFileSync(join(debian, 'changelog'), entry);
   copyFileSync(join(product, 'systemd/heartbeat.tmpfiles.conf'), join(debian, 'pairbeat.tmpfiles'));
@@ -158,6 +183,29 @@ function addDebianFolder(version: string): void {
   ] as const)
     writeFileSync(join(debian, `pairbeat.${unit}.service`), unitFor(unit, program));
   copyFileSync(join(product, 'systemd/pairbeat-sbd.service'), join(debian, 'pairbeat.pairbeat-sbd.service'));
+}
+
+/** Names the builder as the maintainer if Debian's usual variables identify one, and returns the field's value. */
+function setMaintainer(controlFile: string): string {
+  const control = readFileSync(controlFile, 'utf8');
+  const field = /^Maintainer: (.*)$/m;
+  const { DEBFULLNAME: name, DEBEMAIL: address } = process.env;
+  if (!name || !address) return field.exec(control)![1]!;
+  const maintainer = `${name} <${/<(.*)>/.exec(address)?.[1] ?? address}>`;
+  writeFileSync(
+    controlFile,
+    control.replace(field, () => `Maintainer: ${maintainer}`),
+  );
+  return maintainer;
+}
+
+function addLibraryLicenses(file: string): void {
+  const bundled = ['dist/bin', 'dist/native', 'dist/web'].map((folder) => ({
+    folder,
+    text: readFileSync(join(product, folder, 'LICENSES.txt'), 'utf8'),
+  }));
+  // `pairbeat-crm` contains no library, and gets the file as it is.
+  writeFileSync(join(dirname(file), 'pairbeat.copyright'), copyrightFile(readFileSync(file, 'utf8'), bundled));
 }
 
 function unitFor(unit: string, program: string): string {
@@ -177,10 +225,13 @@ function versionOf({ version }: Manifest): string {
   return `${version}+git${git('log', '-1', '--date=format-local:%Y%m%d%H%M%S', '--format=%cd.%h')}`;
 }
 
-function build(): string {
+/** Builds the packages, copies them into the checkout, and returns their file names. */
+function build(): string[] {
   run('dpkg-buildpackage', ['-b', '-us', '-uc'], source);
-  const name = readdirSync(work).find((file) => /^pairbeat_.*\.deb$/.test(file));
-  if (name === undefined) throw new Error('dpkg-buildpackage produced no package');
-  copyFileSync(join(work, name), join(root, name));
-  return name;
+  return ['pairbeat', 'pairbeat-crm'].map((name) => {
+    const file = readdirSync(work).find((entry) => entry.startsWith(`${name}_`) && entry.endsWith('.deb'));
+    if (file === undefined) throw new Error(`dpkg-buildpackage did not produce the package ${name}`);
+    copyFileSync(join(work, file), join(root, file));
+    return file;
+  });
 }

@@ -3,7 +3,7 @@
  * that scripts, drbd.conf and haresources have used since Heartbeat 2.
  *
  * A program whose name another Debian package also owns is installed only in a folder of its own, so that both packages
- * can be installed.
+ * can be installed. The second package, `pairbeat-crm`, links Pacemaker's commands to their usual places (`crmPathOf`).
  */
 export const productFolder = '/usr/lib/pairbeat';
 export const privateBinFolder = `${productFolder}/bin`;
@@ -47,3 +47,12 @@ export const foldersOf: Readonly<Record<string, readonly string[]>> = {
   pacemakerd: [privateBinFolder],
   stonith_admin: [privateBinFolder],
 };
+
+/** The programs that Debian's Pacemaker does not keep in /usr/sbin. pcs calls them by these paths. */
+const otherCrmFolders: Readonly<Record<string, string>> = { 'pacemaker-fenced': '/usr/lib/pacemaker' };
+
+/** Returns the path at which `pairbeat-crm` installs a program, or undefined if that package does not contain it. */
+export function crmPathOf(name: string): string | undefined {
+  const isOnlyPrivate = foldersOf[name]?.every((folder) => folder === privateBinFolder) ?? false;
+  return isOnlyPrivate ? `${otherCrmFolders[name] ?? '/usr/sbin'}/${name}` : undefined;
+}

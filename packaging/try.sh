@@ -35,6 +35,14 @@ tidy() {
 } 2>/dev/null
 trap tidy EXIT
 
+# Copies the package pairbeat into a folder, and pairbeat-crm if the same version lies beside it.
+copy_packages() {
+	local crm
+	crm=$(dirname "$1")/pairbeat-crm_$(dpkg-deb --field "$1" Version)_all.deb
+	mkdir -p "$2" && cp "$1" "$2/"
+	[ ! -e "$crm" ] || cp "$crm" "$2/"
+}
+
 # Each host runs systemd as process 1 in its own namespaces. Its disk is an overlay on the shared base system.
 boot() {
 	local name=$1 number=$2 root=$work/$1/root
@@ -45,8 +53,8 @@ boot() {
 		'auto_failback off' 'node node1 node2' >"$root/etc/ha.d/ha.cf"
 	echo "node1 $address/24/eth0" >"$root/etc/ha.d/haresources"
 	(umask 077 && printf 'auth 1\n1 sha256 only-for-the-hosts-of-this-test\n' >"$root/etc/ha.d/authkeys")
-	cp "$new" "$root/srv/new.deb"
-	cp "$old" "$root/srv/old.deb"
+	copy_packages "$new" "$root/srv/new"
+	copy_packages "$old" "$root/srv/old"
 	unshare -m -u -i -n -p -C --fork --kill-child bash -c '
 		cd "$0" && hostname "$1" && echo "$1" >etc/hostname && mount --make-rprivate /
 		mount -t proc proc proc && mount -t sysfs sysfs sys && mount -t cgroup2 cgroup2 sys/fs/cgroup && mount -t tmpfs tmpfs dev
@@ -82,7 +90,7 @@ boot node1 1
 boot node2 2
 for name in node1 node2; do until_true on "$name" systemctl is-active multi-user.target; done
 
-for name in node1 node2; do on "$name" dpkg -i /srv/old.deb | sed "s/^/        $name: /"; done
+for name in node1 node2; do on "$name" dpkg -i -R /srv/old | sed "s/^/        $name: /"; done
 check 'after the installation node1 has the address' until_true owns node1
 check 'the nodes hear each other' until_true on node2 cl_status nodestatus node1
 ip netns exec pbtry-client node dist/bin/lab-probe.js eth0 "$address" 20000 >"$work/client" 2>&1 < <(sleep infinity) &
@@ -90,12 +98,12 @@ client=$!
 until_true grep -q '"event":"answers"' "$work/client"
 on node1 ip monitor address >"$work/changes" &
 monitor=$!
-for name in node1 node2; do on "$name" dpkg -i /srv/new.deb | sed "s/^/        $name: /"; done
+for name in node1 node2; do on "$name" dpkg -i -R /srv/new | sed "s/^/        $name: /"; done
 check 'an upgrade of both moves nothing' owns node1
 check 'the address was there all the time' not grep -q "$address" "$work/changes"
 check 'and nobody else answered for it' one_answerer
 kill "$monitor"
-on node1 dpkg --purge pairbeat | sed 's/^/        node1: /'
+on node1 dpkg --purge pairbeat-crm pairbeat | sed 's/^/        node1: /'
 check 'a removal hands the address over' owns node2
 check 'and leaves none behind' not owns node1
 check 'nor a process' not on node1 sh -c 'grep -la "[p]airbeat\|[h]eartbeat" /proc/[0-9]*/cmdline'

@@ -14,7 +14,7 @@ import { Site, type SitePlan } from './site.ts';
 export interface HostsOptions {
   /** Debian packages that the hosts need in addition to systemd and Node.js. Their services are not enabled. */
   readonly packages?: readonly string[];
-  /** The Pairbeat package for `site.install()`. Without one, `npm run deb` builds it from this checkout. */
+  /** The package `pairbeat` for `site.install()`, with `pairbeat-crm` beside it. Default: `npm run deb` builds both. */
   readonly packageFile?: string | undefined;
 }
 

@@ -1,7 +1,7 @@
 /** Two hosts, their networks and their power strip. `enterHosts` in enter.ts makes one. */
 import { randomBytes } from 'node:crypto';
 import { copyFileSync, cpSync, existsSync, lstatSync, mkdirSync, readFileSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { must, script } from './commands.ts';
 import { Host } from './host.ts';
 import { addressOf, Network } from './network.ts';
@@ -68,14 +68,23 @@ export class Site {
     return `/mnt/shared/${basename(file)}`;
   }
 
-  /** Installs or upgrades the package with dpkg, and puts its crm commands into the PATH. */
+  /**
+   * Installs or upgrades `pairbeat` and `pairbeat-crm` with dpkg. A release that has no second package gets links to its
+   * crm commands in /usr/local/bin.
+   */
   async install(file = this.packageFile, hosts: readonly Host[] = this.hosts): Promise<void> {
-    const shared = this.share(file);
+    const shared = packageFilesOf(file).map((path) => this.share(path));
     const install = async (host: Host): Promise<void> => {
-      await host.must(['dpkg', '--force-confold', '-i', shared]);
-      await host.must(['cp', '-srf', '/usr/lib/pairbeat/bin/.', '/usr/local/bin/']);
+      await host.must(['dpkg', '--force-confold', '-i', ...shared]);
+      if (shared.length === 1) await host.must(['cp', '-srf', '/usr/lib/pairbeat/bin/.', '/usr/local/bin/']);
     };
     await Promise.all(hosts.map(install));
+  }
+
+  /** Installs only `pairbeat`, as on a node that has Pacemaker. The crm commands in the PATH remain Pacemaker's. */
+  async installBesidePacemaker(hosts: readonly Host[] = this.hosts): Promise<void> {
+    const shared = this.share(this.packageFile);
+    await Promise.all(hosts.map((host) => host.must(['dpkg', '--force-confold', '-i', shared])));
   }
 
   /** Writes a new key, and a ha.cf with both nodes, both links, a log file and the given lines. */
@@ -101,6 +110,13 @@ export class Site {
         }
       }
   }
+}
+
+/** Returns the file of the package `pairbeat`, and that of `pairbeat-crm` if the same version lies beside it. */
+export function packageFilesOf(file: string): string[] {
+  const version = /^pairbeat_([^_]+)_/.exec(basename(file))?.[1];
+  const crm = join(dirname(file), `pairbeat-crm_${version}_all.deb`);
+  return existsSync(crm) ? [file, crm] : [file];
 }
 
 function isCopyable(path: string): boolean {

@@ -7,7 +7,7 @@ import { basename, join } from 'node:path';
 import { type Outcome, projectRoot, within } from '../hosts/commands.ts';
 import { enterHosts } from '../hosts/enter.ts';
 import type { Host } from '../hosts/host.ts';
-import type { Site } from '../hosts/site.ts';
+import { packageFilesOf, type Site } from '../hosts/site.ts';
 import { firstMissingLine, type Instruction, instructionsOf } from '../peers/guide.ts';
 
 /** Each story begins and ends with empty hosts. Its later pages continue with the cluster of its tutorial. */
@@ -62,9 +62,9 @@ function stepsOf(pages: readonly string[]): { page: string; instruction: Instruc
 /** Sets up what the tutorials list under "Before you begin". The hosts have no package mirror, so apt gets no sources. */
 async function provideThePrerequisites(site: Site): Promise<void> {
   const [node1, node2] = site.hosts;
-  const shared = site.share(site.packageFile);
+  const shared = packageFilesOf(site.packageFile).map((file) => site.share(file));
   await site.both(async (host) => {
-    await host.must(['cp', shared, '/root/']);
+    await host.must(['cp', ...shared, '/root/']);
     await host.must(['find', '/etc/apt', '(', '-name', '*.list', '-o', '-name', '*.sources', ')', '-delete']);
     host.write('/usr/sbin/fence_ipmilan', readFileSync(join(projectRoot, 'test/manual/fence_ipmilan'), 'utf8'), 0o755);
   });
