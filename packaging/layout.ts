@@ -44,6 +44,10 @@ export const foldersOf: Readonly<Record<string, readonly string[]>> = {
   crm_standby: [privateBinFolder],
   crm_verify: [privateBinFolder],
   crmadmin: [privateBinFolder],
+  crm_rule: [privateBinFolder],
+  crm_ticket: [privateBinFolder],
+  iso8601: [privateBinFolder],
+  'pacemaker-fenced': [privateBinFolder],
   pacemakerd: [privateBinFolder],
   stonith_admin: [privateBinFolder],
 };

@@ -202,7 +202,7 @@ function writeAgentCommands() {
   const quick = readFileSync(here('../src/commands/quick.sh'), 'utf8');
   const quickNames = ['attrd_updater', 'cibadmin', 'crm_attribute', 'crm_master', 'crm_mon', 'crm_node', 'pacemakerd'];
   const others = Object.keys(manifest.bin).filter((name) =>
-    /^(?:crm|cib|stonith|pacemaker|attrd|ha_logger)/.test(name),
+    /^(?:crm|cib|stonith|pacemaker|attrd|iso8601|ha_logger)/.test(name),
   );
   for (const name of others) {
     const text = quickNames.includes(name)

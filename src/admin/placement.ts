@@ -7,10 +7,12 @@
  */
 
 import { failure, type Result, success } from '../core/base/result.ts';
+import { parseDateS } from '../core/cib/dates.ts';
 import { removeById } from '../core/cib/edit.ts';
-import type { Cib, LocationConstraint } from '../core/cib/model.ts';
+import type { Cib, LocationConstraint, RuleExpression } from '../core/cib/model.ts';
 import { parseDurationMs } from '../core/cib/values.ts';
 import { isSameNodeName } from './nodes.ts';
+import { utcOffsetS } from './preview/time-zone.ts';
 import type { ResourceLocation } from './resource-locations.ts';
 import { descendantsOf, findDefinition, outermostParentOf } from './resources.ts';
 
@@ -75,15 +77,39 @@ export interface ClearRequest {
 /** Removes the constraints that moves and bans have added. The resource and the node need not exist any more. */
 export function clearResource(
   cib: Cib,
-  { resource, node, onlyPromotedRole = false }: ClearRequest,
+  request: ClearRequest,
 ): { readonly cib: Cib; readonly removed: readonly string[] } {
   const removed = cib.configuration.constraints
     .filter((constraint) => constraint.kind === 'location')
-    .filter((constraint) => isMoveOrBanOf(constraint, resource))
-    .filter((constraint) => node === undefined || isSameNodeName(nodeOf(constraint), node))
-    .filter(({ role = '' }) => !onlyPromotedRole || /^(promoted|master)$/i.test(role))
+    .filter((constraint) => isSelected(constraint, request))
     .map(({ id }) => id);
   return { cib: removed.reduce((before, id) => removeById(before, id), cib), removed };
+}
+
+/** Removes the moves and bans whose lifetime has ended, of one resource or of all. */
+export function clearExpired(
+  cib: Cib,
+  request: Omit<ClearRequest, 'resource'> & { readonly resource: string | undefined },
+  nowMs: number,
+): { readonly cib: Cib; readonly removed: readonly string[] } {
+  const hasEnded = (expression: RuleExpression): boolean =>
+    expression.kind === 'date' &&
+    expression.operation === 'lt' &&
+    (parseDateS(expression.end, utcOffsetS) ?? Number.POSITIVE_INFINITY) * 1000 <= nowMs;
+  const removed = cib.configuration.constraints
+    .filter((constraint) => constraint.kind === 'location')
+    .filter(({ rules }) => rules.length === 1 && rules[0]!.expressions.some(hasEnded))
+    .filter((constraint) =>
+      isSelected(constraint, { ...request, resource: request.resource ?? constraint.resource ?? '' }),
+    )
+    .map(({ id }) => id);
+  return { cib: removed.reduce((before, id) => removeById(before, id), cib), removed };
+}
+
+function isSelected(constraint: LocationConstraint, { resource, node, onlyPromotedRole }: ClearRequest): boolean {
+  if (node !== undefined && !isSameNodeName(nodeOf(constraint), node)) return false;
+  if (onlyPromotedRole && !/^(promoted|master)$/i.test(constraint.role ?? '')) return false;
+  return isMoveOrBanOf(constraint, resource);
 }
 
 /**

@@ -25,6 +25,8 @@ const addressMetadata = '<parameter name="ip" unique="1" required="1"/><paramete
 const agents = async () => ({
   ocfRoot: '/usr/lib/ocf',
   command: () => undefined,
+  service: () => undefined,
+  fenceAgent: () => undefined,
   list: () => [],
   metadata: (_class: string, _provider: string, type: string) => (type === 'IPaddr2' ? addressMetadata : undefined),
 });

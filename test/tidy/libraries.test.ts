@@ -71,7 +71,7 @@ const childProcessUsers: Readonly<Record<string, string>> = {
   'src/bin/crm-process.ts': 'a background process that outlives the shell',
   'src/cli/heartbeat/cl-respawn.ts': 'a supervised program',
   'src/cli/heartbeat/daemon/heartbeat-services.ts': 'the daemon outlives the command',
-  'src/cli/pacemaker/commands/resource-agents.ts': 'a resource agent',
+  'src/cli/pacemaker/commands/agent-call.ts': 'a resource agent',
   'src/cli/pacemaker/crm-mon/crm-mon.ts': 'a background process that outlives the command',
   'src/cli/pacemaker/crm-mon/external-agent.ts': 'an agent in its own session',
   'src/client/cluster-cib.ts': 'the planner as a co-process',

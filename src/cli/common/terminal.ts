@@ -35,6 +35,10 @@ export interface InstalledAgents {
    * agent.
    */
   command(provider: string, type: string): readonly [file: string, ...args: string[]] | undefined;
+  /** Returns the systemd unit or the script that serves an agent of a class such as `systemd` or `lsb`. */
+  service(standard: string, type: string): { readonly file: string; readonly isUnit: boolean } | undefined;
+  /** Returns the path of a `fence_*` program, or undefined if it is not installed. */
+  fenceAgent(type: string): string | undefined;
 }
 
 export function processTerminal(): Terminal {

@@ -12,8 +12,12 @@ import { crmError } from './commands/crm-error.ts';
 import { crmFailcount } from './commands/crm-failcount.ts';
 import { crmNode } from './commands/crm-node.ts';
 import { crmResource } from './commands/crm-resource.ts';
+import { crmRule } from './commands/crm-rule.ts';
+import { crmTicket } from './commands/crm-ticket.ts';
 import { crmVerify } from './commands/crm-verify.ts';
 import { crmadmin } from './commands/crmadmin.ts';
+import { iso8601 } from './commands/iso8601.ts';
+import { pacemakerFenced } from './commands/pacemaker-fenced.ts';
 import { pacemakerd } from './commands/pacemakerd.ts';
 import { stonithAdmin } from './commands/stonith-admin.ts';
 import { crmMon } from './crm-mon/crm-mon.ts';
@@ -28,9 +32,13 @@ export const crmCommands: Readonly<Record<string, CrmCommand>> = {
   crm_mon: crmMon,
   crm_node: crmNode,
   crm_resource: crmResource,
+  crm_rule: crmRule,
   crm_standby: crmStandby,
+  crm_ticket: crmTicket,
   crm_verify: crmVerify,
   crmadmin,
+  iso8601,
+  'pacemaker-fenced': pacemakerFenced,
   pacemakerd,
   stonith_admin: stonithAdmin,
 };

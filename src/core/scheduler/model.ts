@@ -191,6 +191,8 @@ export interface Primitive extends ResourceBase {
   readonly probeFailures: ReadonlyMap<Node, number>;
   /** Returns the parameter digest that an operation would record on that node. */
   readonly digestOf: (node: Node, intervalMs: number, operation: string) => string;
+  /** Returns the parameters that the agent gets on a node, with templates, references and rules resolved. */
+  readonly parametersOn: (node: Node | undefined) => ReadonlyMap<string, string>;
   /** The node for whose return the primitive waits, because of `shutdown-lock`. */
   readonly lockedTo?: Node;
   /** Why the cluster must not act on the primitive until a cleanup, such as a failed stop without fencing. */

@@ -10,6 +10,7 @@ import { join } from 'node:path';
 import { execaSync } from 'execa';
 import { metaData } from '../../../resource-agents/meta-data.ts';
 import { agentOfProvider, builtInProviders, typesOfProvider } from '../../../resource-agents/registry.ts';
+import { findService, serviceMetadata } from './service-metadata.ts';
 
 const defaultOcfRoot = '/usr/lib/ocf';
 const fenceAgentDirectories = ['/usr/sbin', '/etc/ha.d/stonith'];
@@ -40,7 +41,7 @@ export function installedAgents(standard: string, provider?: string, ocfRoot = d
       return [...new Set([...installed, ...builtIn])].sort();
     }
     case 'lsb':
-      return namesIn('/etc/init.d');
+      return installedScripts();
     // This class is Heartbeat's own resource scripts. It is unrelated to the OCF provider of the same name.
     case 'heartbeat':
       return namesIn('/etc/ha.d/resource.d');
@@ -52,37 +53,50 @@ export function installedAgents(standard: string, provider?: string, ocfRoot = d
       return installedUnits();
     // As in Pacemaker, this class stands for an init script or a systemd unit, whichever exists.
     case 'service':
-      return [...new Set([...namesIn('/etc/init.d'), ...installedUnits()])].sort();
+      return [...new Set([...installedScripts(), ...installedUnits()])].sort();
     default:
       return [];
   }
 }
 
+/** Lists the init scripts, without other files such as README. */
+const installedScripts = (): string[] =>
+  namesIn('/etc/init.d').filter((name) => findService('lsb', name) !== undefined);
+
+/** Lists the services of systemd. A template such as `getty@` is left out, because only its instances can run. */
 function installedUnits(): string[] {
   const { stdout } = execaSync(
     'systemctl',
     ['list-unit-files', '--type=service', '--no-legend', '--no-pager', '--plain'],
     { timeout: timeoutMs, reject: false },
   );
-  return [...(stdout ?? '').matchAll(/^(\S+)\.service\s/gm)].map((match) => match[1]!);
+  return [...(stdout ?? '').matchAll(/^(\S*[^\s@])\.service\s/gm)].map((match) => match[1]!);
 }
 
-/** Returns the XML metadata of an OCF agent or a fence agent, or undefined if the agent is missing or fails. */
+/** Returns the path of a `fence_*` program, or undefined if it is not installed. */
+export const fenceAgentFile = (type: string): string | undefined =>
+  namePattern.test(type) && type.startsWith('fence_')
+    ? fenceAgentDirectories.map((directory) => join(directory, type)).find((path) => existsSync(path))
+    : undefined;
+
+/** Returns the XML metadata of an agent of any class, or undefined if the agent is missing or fails. */
 export function agentMetadata(
   standard: string,
   provider: string,
   type: string,
   ocfRoot = defaultOcfRoot,
 ): string | undefined {
+  if (standard !== 'ocf' && standard !== 'stonith') return serviceMetadata(standard, type);
   if (!namePattern.test(type) || (provider !== '' && !namePattern.test(provider))) return undefined;
   const isFence = standard === 'stonith';
-  const directories = isFence ? fenceAgentDirectories : [join(ocfRoot, 'resource.d', provider)];
-  const file = directories.map((directory) => join(directory, type)).find((path) => existsSync(path));
+  const file = isFence
+    ? fenceAgentFile(type)
+    : [join(ocfRoot, 'resource.d', provider, type)].find((path) => existsSync(path));
   if (file === undefined && standard === 'ocf') {
     const builtIn = agentOfProvider(provider, type);
     return builtIn === undefined ? undefined : metaData(builtIn.description);
   }
-  if (file === undefined || (standard !== 'ocf' && !isFence)) return undefined;
+  if (file === undefined) return undefined;
   try {
     return execFileSync(file, isFence ? ['-o', 'metadata'] : ['meta-data'], {
       env: { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LANG: 'C', OCF_ROOT: ocfRoot },

@@ -231,6 +231,7 @@ export class Scene {
       options: { ...noOptions, ...options },
       failures: new Map(),
       digestOf: () => '',
+      parametersOn: () => new Map(),
       failureIgnored: false,
       probeFailures: new Map(),
       records: new Map(

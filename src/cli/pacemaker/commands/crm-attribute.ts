@@ -9,7 +9,7 @@
 import { ticketWarning } from '../../../admin/option-warnings.ts';
 import { compilePosixPattern } from '../../../core/base/posix-pattern.ts';
 import type { Scope } from '../../../core/cib/nvpairs.ts';
-import type { OptionTable } from '../../common/options.ts';
+import { type OptionTable, oneOf } from '../../common/options.ts';
 import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
 import { exclusiveOptions, usageError } from './argument-checks.ts';
 import {
@@ -20,6 +20,7 @@ import {
   runAttributeRequest,
   scopeOfLifetime,
 } from './attribute-request.ts';
+import { printOptionList } from './option-metadata.ts';
 
 /** Each letter of `short` selects the option, so `NU` means `-N` or `-U`. */
 const optionTable: OptionTable = [
@@ -58,6 +59,18 @@ const optionTable: OptionTable = [
     help: 'crm_config, rsc_defaults, op_defaults, tickets, nodes or status',
   },
   { long: 'utilization', short: 'z', help: 'use a utilization attribute of the node' },
+  {
+    long: 'list-options',
+    value: 'KIND',
+    check: oneOf('cluster'),
+    help: 'describe the cluster properties; KIND is cluster',
+  },
+  {
+    long: 'all',
+    short: 'a',
+    onlyWith: ['list-options'],
+    help: 'with --list-options: also list other names and options without effect',
+  },
   { long: 'quiet', short: 'qQ', help: 'print only the value' },
 ];
 
@@ -71,6 +84,10 @@ export const crmAttribute: CrmCommand = {
   optionTable,
   async run(call) {
     const { options } = call;
+    if (options.has('list-options')) {
+      const other = exclusiveOptions(call, ['list-options', 'update', 'delete', 'query']);
+      return other === undefined ? printOptionList(call, 'cluster') : usageError(call, other);
+    }
     const mistake =
       mistakeInAttributeOptions(call) ??
       exclusiveOptions(call, ['name', 'pattern', 'promotion']) ??

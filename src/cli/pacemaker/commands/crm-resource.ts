@@ -12,18 +12,19 @@ import { findNode } from '../../../admin/nodes.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { OptionTable } from '../../common/options.ts';
+import { type OptionTable, oneOf } from '../../common/options.ts';
 import { type Call, type CrmCommand, parseMilliseconds, withoutEffect } from '../../common/pacemaker/command.ts';
 import { commitEditedTree } from '../../common/pacemaker/commit.ts';
+import { type AgentOption, callAgent, mistakeInOptions, validateNamedAgent } from './agent-call.ts';
 import { exclusiveOptions, repeatedOption, usageError } from './argument-checks.ts';
 import { isRefused } from './cibadmin.ts';
 import { cleanUpFailures } from './crm-failcount.ts';
-import { callAgent, forceOnThisNode, printAgentInformation } from './resource-agents.ts';
+import { printAgentInformation } from './resource-agents.ts';
 import { printConstraints } from './resource-constraints.ts';
 import { printDigests } from './resource-digests.ts';
 import { listIds, listOperations, listResources, locate, printConfiguration, printWhy } from './resource-listing.ts';
 import { resourceElement, runDeleteParameter, runGetParameter, runSetParameter } from './resource-options.ts';
-import { requestedNode, runBan, runClear, runMove } from './resource-placement.ts';
+import { requestedNode, runBan, runClear, runClearExpired, runMove } from './resource-placement.ts';
 import { runRestart, runWait } from './resource-restart.ts';
 
 const optionTable: OptionTable = [
@@ -59,10 +60,30 @@ const optionTable: OptionTable = [
   { long: 'force-promote', help: 'promote a resource on this node, bypassing the cluster' },
   { long: 'force-demote', help: 'demote a resource on this node, bypassing the cluster' },
   { long: 'digests', help: 'print the parameter digests on -N NODE; NAME=VALUE arguments override parameters' },
-  { long: 'validate', help: "run the agent's validate-all action on this node" },
+  {
+    long: 'validate',
+    value: 'LEVEL',
+    valueIsOptional: true,
+    help: "run the agent's validate-all action on this node, for -r or for --class and --agent",
+  },
   { long: 'restart', help: 'stop a resource and start it again' },
   { long: 'wait', help: 'wait until the cluster has settled' },
-  { long: 'list-agents', value: 'SPEC', help: 'list the agents of ocf, ocf:PROVIDER, lsb, service or stonith' },
+  {
+    long: 'list-agents',
+    value: 'SPEC',
+    help: 'list the agents of ocf, ocf:PROVIDER, lsb, service, systemd or stonith',
+  },
+  {
+    long: 'list-options',
+    value: 'KIND',
+    check: oneOf('primitive', 'fencing'),
+    help: 'describe the meta attributes (primitive) or the parameters of every fence device (fencing)',
+  },
+  {
+    long: 'all',
+    onlyWith: ['list-options'],
+    help: 'with --list-options: also list other names and options without effect',
+  },
   { long: 'list-standards', help: 'list the agent classes' },
   { long: 'list-ocf-providers', value: 'AGENT', valueIsOptional: true, help: 'list the OCF providers' },
   { long: 'list-ocf-alternatives', value: 'AGENT', help: 'list the providers of an agent' },
@@ -81,6 +102,26 @@ const optionTable: OptionTable = [
   },
   { long: 'timeout', short: 'T', value: 'TIME', help: 'with --wait, --restart, --force-*: give up after this time' },
   { long: 'force', short: 'f', help: 'with -M: also ban the current node; with -p, -d: skip the checks' },
+  {
+    long: 'expired',
+    short: 'e',
+    help: 'with -U: remove only constraints whose lifetime has ended; -r is then optional',
+  },
+  { long: 'class', value: 'CLASS', help: 'with --validate: the class of the agent, such as ocf' },
+  { long: 'provider', value: 'PROVIDER', help: 'with --validate: the provider of an OCF agent' },
+  { long: 'agent', value: 'AGENT', help: 'with --validate: the type of the agent' },
+  {
+    long: 'option',
+    value: 'NAME=VALUE',
+    isRepeatable: true,
+    help: 'with --validate --agent: a parameter; may be repeated',
+  },
+  {
+    long: 'verbose',
+    short: 'V',
+    isRepeatable: true,
+    help: "with --force-*, --validate: show the agent's debug messages; twice, also its trace",
+  },
   { long: 'quiet', short: 'Q', help: 'print less' },
   {
     long: 'resource-type',
@@ -108,10 +149,29 @@ interface Task {
   readonly takesOverrides?: true;
 }
 
+/** The options that describe a resource which is not configured. */
+const agentOptions = ['class', 'provider', 'agent', 'option'];
 /** The options that apply to some tasks only. */
-const modifiers = ['node', 'parameter-value', 'meta', 'utilization', 'promoted', 'lifetime', 'timeout'];
+const modifiers = [
+  'node',
+  'parameter-value',
+  'meta',
+  'utilization',
+  'promoted',
+  'lifetime',
+  'timeout',
+  'expired',
+  ...agentOptions,
+];
 /** Tasks that need no CIB. `printAgentInformation` runs them. */
-const agentQueries = ['list-agents', 'list-standards', 'list-ocf-providers', 'list-ocf-alternatives', 'show-metadata'];
+const agentQueries = [
+  'list-options',
+  'list-agents',
+  'list-standards',
+  'list-ocf-providers',
+  'list-ocf-alternatives',
+  'show-metadata',
+];
 
 const operationHistory: Task = {
   forAll: (call, cluster) => listOperations(call, cluster, undefined),
@@ -128,9 +188,9 @@ const cleanupTask = (reprobe: boolean): Task => ({
 });
 
 /** Builds a task that runs the resource's agent directly on this node, bypassing the cluster. */
-const agentTask = (forResource: NonNullable<Task['forResource']>): Task => ({
-  forResource,
-  modifiers: ['timeout'],
+const agentTask = (option: AgentOption): Task => ({
+  forResource: (call, cluster, id) => callAgent(call, cluster, id, option),
+  modifiers: option === 'validate' ? ['timeout', ...agentOptions] : ['timeout'],
   changesCluster: true,
   takesOverrides: true,
 });
@@ -160,19 +220,19 @@ const tasks: Readonly<Record<string, Task>> = {
   stack: { forResource: printConstraints },
   move: { forResource: runMove, modifiers: ['node', 'promoted', 'lifetime'], changesCluster: true },
   ban: { forResource: runBan, modifiers: ['node', 'promoted', 'lifetime'], changesCluster: true },
-  clear: { forResource: runClear, modifiers: ['node', 'promoted'], changesCluster: true },
+  clear: { forResource: runClear, modifiers: ['node', 'promoted', 'expired'], changesCluster: true },
   delete: { forResource: deleteResource, changesCluster: true },
   restart: { forResource: runRestart, modifiers: ['node', 'timeout'], changesCluster: true },
-  // `callAgent` takes the agent's action and the option's name. `forceOnThisNode` first checks that the peer cannot be
-  // running the resource, because a start or promotion could otherwise make it active on both nodes.
-  'force-check': agentTask((call, cluster, id) => callAgent(call, cluster, id, 'monitor', 'force-check')),
-  'force-start': agentTask((call, cluster, id) => forceOnThisNode(call, cluster, id, 'start')),
-  'force-promote': agentTask((call, cluster, id) => forceOnThisNode(call, cluster, id, 'promote')),
-  'force-stop': agentTask((call, cluster, id) => callAgent(call, cluster, id, 'stop', 'force-stop')),
-  'force-demote': agentTask((call, cluster, id) => callAgent(call, cluster, id, 'demote', 'force-demote')),
-  validate: agentTask((call, cluster, id) => callAgent(call, cluster, id, 'validate-all', 'validate')),
+  'force-check': agentTask('force-check'),
+  'force-start': agentTask('force-start'),
+  'force-promote': agentTask('force-promote'),
+  'force-stop': agentTask('force-stop'),
+  'force-demote': agentTask('force-demote'),
+  validate: agentTask('validate'),
   digests: { forResource: printDigests, modifiers: ['node', 'timeout'], takesOverrides: true },
 };
+
+const clearExpired: Task = { ...tasks['clear'], forAll: runClearExpired, forResource: runClearExpired };
 
 export const crmResource: CrmCommand = {
   summary: 'Query, move and change resources.',
@@ -190,10 +250,12 @@ export const crmResource: CrmCommand = {
       long: 'list',
       value: '',
     };
-    const task = tasks[selected.long]!;
+    const isExpiry = selected.long === 'clear' && call.options.has('expired');
+    const task = isExpiry ? clearExpired : tasks[selected.long]!;
     const mistake = mistakeIn(call, selected.long, task);
     if (mistake !== undefined) return usageError(call, mistake);
     for (const option of unusedModifiers(call, task)) call.warn(`--${option} has no effect with --${selected.long}`);
+    if (selected.long === 'validate' && call.options.has(...agentOptions)) return validateNamedAgent(call);
     // `printAgentInformation` returns undefined unless one of `agentQueries` was given.
     return (await printAgentInformation(call)) ?? runTask(call, task, selected.value);
   },
@@ -214,8 +276,11 @@ function mistakeIn(call: Call, taskName: string, task: Task): string | undefined
   if (task.changesCluster && unused !== undefined) return `--${unused} cannot be used with --${taskName}`;
   const taskNames = Object.keys(tasks);
   const requestsChange = taskNames.some((name) => options.has(name) && tasks[name]?.changesCluster);
+  if (options.has('resource') && options.has(...agentOptions))
+    return '--resource cannot be used with --class, --provider, --agent or --option';
   return (
-    repeatedOption(call, ['resource', ...modifiers, ...taskNames]) ??
+    mistakeInOptions(call) ??
+    repeatedOption(call, ['resource', ...modifiers.filter((name) => name !== 'option'), ...taskNames]) ??
     exclusiveOptions(call, ['meta', 'utilization']) ??
     (requestsChange ? exclusiveOptions(call, [...taskNames, ...agentQueries]) : undefined)
   );

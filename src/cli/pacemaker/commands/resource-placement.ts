@@ -8,6 +8,7 @@ import { findNode } from '../../../admin/nodes.ts';
 import {
   banConstraintId,
   banResource,
+  clearExpired,
   clearResource,
   defaultBanNode,
   expiryOfLifetime,
@@ -86,6 +87,17 @@ export async function runClear(call: Call, cluster: ClusterView, resource: strin
   const { cib, removed } = clearResource(cluster.tree.cib, request);
   // A move or ban of another part of the same group or clone stays, and still affects this resource.
   for (const warning of remainingConstraintWarnings(cib, request)) call.warn(warning);
+  return commitRemoval(call, cluster, cib, removed);
+}
+
+/** Runs `--clear --expired`, for one resource or for all. */
+export function runClearExpired(call: Call, cluster: ClusterView, resource?: string): Promise<number> {
+  const request = { resource, node: requestedNode(call, cluster), onlyPromotedRole: call.options.has('promoted') };
+  const { cib, removed } = clearExpired(cluster.tree.cib, request, Date.now());
+  return commitRemoval(call, cluster, cib, removed);
+}
+
+async function commitRemoval(call: Call, cluster: ClusterView, cib: Cib, removed: readonly string[]): Promise<number> {
   const code = await commitEditedCib(call, cluster.tree, cib);
   if (code === exitCodes.ok && !call.options.has('quiet'))
     for (const id of removed) call.print(`Removing constraint: ${id}`);

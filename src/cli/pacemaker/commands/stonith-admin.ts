@@ -8,7 +8,6 @@
  */
 
 import { readdirSync } from 'node:fs';
-import { execa } from 'execa';
 import { ask } from '../../../client/connection.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -21,10 +20,13 @@ import {
   withoutEffect,
 } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
+import { validateFenceAgent } from './fence-validation.ts';
+import { localAgents } from './resource-agents.ts';
 
 const commands = [
   'list-installed',
   'metadata',
+  'validate',
   'confirm',
   'reboot',
   'fence',
@@ -82,7 +84,27 @@ export const stonithAdmin: CrmCommand = {
       help: 'list the fence agents installed on this machine',
     },
     { long: 'metadata', short: 'M', exclusive: 'action', help: 'print the metadata of the agent named by --agent' },
-    { long: 'agent', short: 'a', value: 'AGENT', onlyWith: ['metadata'], help: 'the fence agent for --metadata' },
+    {
+      long: 'agent',
+      short: 'a',
+      value: 'AGENT',
+      onlyWith: ['metadata', 'validate'],
+      help: 'the fence agent for --metadata and --validate',
+    },
+    {
+      long: 'validate',
+      short: 'K',
+      exclusive: 'action',
+      help: 'have the agent check the parameters given with --option',
+    },
+    {
+      long: 'option',
+      short: 'o',
+      value: 'NAME=VALUE',
+      isRepeatable: true,
+      onlyWith: ['validate'],
+      help: 'a parameter for --validate; may be repeated',
+    },
     {
       long: 'timeout',
       short: 't',
@@ -141,6 +163,8 @@ export const stonithAdmin: CrmCommand = {
         return listInstalled(call);
       case 'metadata':
         return printMetadata(call);
+      case 'validate':
+        return validateFenceAgent(call, timeoutOf(call));
       case 'confirm': {
         // The daemon takes the operator's word that the node is off, and switches no power.
         const done = await ask(call.runDir, 'confirmOff', { node: value }, { timeoutMs: timeoutOf(call) });
@@ -248,9 +272,8 @@ async function printMetadata(call: Call): Promise<number> {
     call.printError('Please specify an agent to query using -a,--agent [value]');
     return exitCodes.usage;
   }
-  const options = { timeout: timeoutOf(call), stdin: 'ignore', stripFinalNewline: false, reject: false } as const;
-  const { failed, stdout: text } = await execa(`/usr/sbin/${agent}`, ['-o', 'metadata'], options);
-  if (failed) return call.fail(exitCodes['not-installed']);
+  const text = (await localAgents(call)).metadata('stonith', '', agent);
+  if (text === undefined) return call.fail(exitCodes['not-installed']);
   call.print(text.trimEnd(), { name: 'metadata', attributes: {}, children: [], text });
   return exitCodes.ok;
 }

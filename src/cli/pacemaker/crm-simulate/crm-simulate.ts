@@ -29,7 +29,8 @@ import { type CrmSimulateOptions, readOptions, usage } from './options.ts';
 import { resultXml, type SimulationResult, textOf, xmlOf } from './output.ts';
 
 export async function runCrmSimulate(argv: readonly string[], terminal: Terminal, version: string): Promise<number> {
-  const options = readOptions(argv, (warning) => terminal.error(`crm_simulate: warning: ${warning}\n`));
+  const warn = (warning: string): void => terminal.error(`crm_simulate: warning: ${warning}\n`);
+  const options = readOptions(argv, warn, terminal.environment['CIB_file']);
   if (!options.ok) return refuse(terminal, options.problem, undefined, argv);
   // `ask` is set if the user only wants the help or the version.
   const { ask } = options.value;

@@ -65,7 +65,7 @@ const optionTable: OptionTable = [
     help: 'read the CIB, with its status section, from FILE',
   },
   { long: 'xml-pipe', short: 'p', exclusive: 'input', help: 'read the CIB from standard input' },
-  { long: 'live-check', short: 'L', help: 'read the CIB from the running cluster' },
+  { long: 'live-check', short: 'L', help: 'read the CIB from the running cluster, or from $CIB_file' },
   { long: 'run', short: 'R', help: 'list the actions that the scheduler would take' },
   { long: 'simulate', short: 'S', help: 'also simulate them, and show the resulting status' },
   { long: 'in-place', short: 'X', help: 'like -S, and store the result in the input file' },
@@ -134,9 +134,13 @@ const decisionOptions = ['save-input', 'save-output', 'save-graph', 'save-dotfil
 
 /**
  * Parses the command line, and calls `warn` for each option without effect. Problem codes: `usage`,
- * `crm-simulate-output-format`.
+ * `crm-simulate-output-format`. `cibFile` is the value of `CIB_file`, which takes the place of the running cluster.
  */
-export function readOptions(argv: readonly string[], warn: (warning: string) => void): Result<CrmSimulateOptions> {
+export function readOptions(
+  argv: readonly string[],
+  warn: (warning: string) => void,
+  cibFile?: string,
+): Result<CrmSimulateOptions> {
   // With `equalsAfterLetter`, `-x=FILE` means `-x FILE`, as in Pacemaker's tools.
   const parsed = parseOptions(argv, optionTable, { equalsAfterLetter: true });
   if (!parsed.ok) return parsed;
@@ -153,7 +157,7 @@ export function readOptions(argv: readonly string[], warn: (warning: string) => 
   if (file !== undefined) {
     if (input !== undefined) warn('--live-check has no effect, because the CIB is read from a file');
     input = { kind: 'file', file };
-  }
+  } else if (input !== undefined && cibFile) input = { kind: 'file', file: cibFile };
   let task: CrmSimulateOptions['task'] = 'show';
   if (options.has('run', ...decisionOptions)) task = 'run';
   if (options.has('simulate', 'in-place', ...eventOptions)) task = 'simulate';

@@ -146,6 +146,10 @@ export class HistoryRules {
     this.#digests.set(key, digest);
     return digest;
   }
+
+  parametersOn(node: Pick<NodeDraft, 'attributes'> | undefined): ReadonlyMap<string, string> {
+    return this.#cibReader.pairs(this.#primitive.params, { attributes: node?.attributes ?? new Map() });
+  }
 }
 
 const entities: Readonly<Record<string, string>> = { '&': '&amp;', '<': '&lt;', '>': '&gt;', '"': '&quot;' };

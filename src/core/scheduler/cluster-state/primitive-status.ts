@@ -36,6 +36,7 @@ export type PrimitiveStatus = Pick<
   | 'records'
   | 'failures'
   | 'digestOf'
+  | 'parametersOn'
   | 'failureIgnored'
   | 'probeFailures'
   | 'pending'
@@ -65,6 +66,7 @@ export function readPrimitiveStatus(
     records: histories,
     failures,
     digestOf: rules.digestOf.bind(rules),
+    parametersOn: rules.parametersOn.bind(rules),
     failureIgnored: summaries.some(({ ignored }) => ignored === true),
     probeFailures,
     ...optional('pending', summaries.find(({ anyPending }) => anyPending !== undefined)?.anyPending),
