@@ -145,6 +145,8 @@ function addCompletion({ bin }: Manifest): void {
 
 /** Links Pacemaker's commands to their usual places in `pairbeat-crm`, and moves their man pages there. */
 function addCrmCommands({ bin }: Manifest): void {
+  // These are the units and scripts that pcs needs in addition.
+  cpSync(join(import.meta.dirname, 'crm-files'), crmTree, { recursive: true, verbatimSymlinks: true });
   for (const name of Object.keys(bin)) {
     const path = crmPathOf(name);
     if (path === undefined) continue;

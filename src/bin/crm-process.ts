@@ -21,7 +21,9 @@ import { handleOutputErrors } from './output-errors.ts';
 import { ownPrograms } from './own-programs.ts';
 
 const directories = directoriesFrom({}, process.env);
-const terminal = processTerminal();
+// These commands print advice. The others may print the configuration, which must stay as it is.
+const givesAdvice = ['status', 'doctor', 'explain', 'what-if'].includes(process.argv[2] ?? '');
+const terminal = processTerminal(givesAdvice && !process.argv.includes('--json') ? 'prose' : 'data');
 // Aborting cancels the running command. The prompt's `interrupt` then makes a new controller for the next one.
 let interruption = new AbortController();
 terminal.interrupted.addEventListener('abort', () => interruption.abort());

@@ -7,7 +7,7 @@
  */
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { runAsProcess } from '../cli/common/terminal.ts';
+import { runAsProcess, type Terminal } from '../cli/common/terminal.ts';
 import { runPairbeat } from '../cli/pairbeat/pairbeat.ts';
 import { productVersion } from '../daemon/version.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
@@ -15,7 +15,9 @@ import { handleOutputErrors } from './output-errors.ts';
 
 // Exit if the output cannot be written, as after a closed pipe. A drill must first bring the resources back.
 handleOutputErrors(process.argv[2] === 'drill' ? 'go on' : 'end');
-await runAsProcess((argv, terminal) =>
+const printsData =
+  process.argv.includes('--json') || ['completion', 'import', 'export'].includes(process.argv[2] ?? '');
+const run = (argv: readonly string[], terminal: Terminal): Promise<number> =>
   runPairbeat(argv, terminal, {
     version: productVersion,
     // `pairbeat observe` verifies and decrypts captured packets with these functions.
@@ -132,5 +134,5 @@ await runAsProcess((argv, terminal) =>
       const { openCapture } = await import('../io/capture/capture.ts');
       return openCapture(device, port, see);
     },
-  }),
-);
+  });
+await runAsProcess(run, printsData ? 'data' : 'prose');

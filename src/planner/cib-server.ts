@@ -7,7 +7,7 @@
  * The planner is the process in crm mode that stores the CIB and runs the scheduler. `access` holds the `apiauth` rules
  * of ha.cf.
  */
-import { renameSync, rmSync } from 'node:fs';
+import { mkdirSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { failure, type Problem, type Result } from '../core/base/result.ts';
@@ -89,7 +89,18 @@ export async function serveCib(
   const listening = await listenAt(server, temporaryPath, cibSocket, groupIdOf(cibSocket.group));
   if (!listening.ok) return listening;
   renameSync(temporaryPath, path);
+  linkForMonitoring(runDir);
   return { ok: true, value: server };
+}
+
+/** Checkmk's agent reports on the cluster only if there is a socket at `crm/cib_ro`. It never connects to it. */
+function linkForMonitoring(runDir: string): void {
+  try {
+    mkdirSync(join(runDir, 'crm'), { recursive: true });
+    symlinkSync(join('..', cibSocket.name), join(runDir, 'crm/cib_ro'));
+  } catch {
+    // The link usually exists from an earlier start, and the cluster works without it.
+  }
 }
 
 const nameOf = (user: ClientUser | undefined): string =>

@@ -4,6 +4,7 @@
  * create the real one with `processTerminal`.
  */
 import type { CibSource } from '../../client/cib-source.ts';
+import { withReachableCommands } from './crm-command-path.ts';
 
 export interface Terminal {
   out(text: string): void;
@@ -41,13 +42,19 @@ export interface InstalledAgents {
   fenceAgent(type: string): string | undefined;
 }
 
-export function processTerminal(): Terminal {
+/**
+ * Returns the terminal of this process. Errors name `crm` by a path that works. So does the standard output if it is
+ * `'prose'`; as `'data'`, such as a configuration, it is never altered.
+ */
+export function processTerminal(output: 'prose' | 'data' = 'data'): Terminal {
+  const reachable = (text: string): string =>
+    withReachableCommands(text, process.argv[1] ?? '', process.env['PATH'] ?? '');
   const interruption = new AbortController();
   process.once('SIGINT', () => interruption.abort());
   const plain = (process.env['NO_COLOR'] ?? '') !== '' || process.env['TERM'] === 'dumb';
   return {
-    out: (text) => void process.stdout.write(text),
-    error: (text) => void process.stderr.write(text),
+    out: (text) => void process.stdout.write(output === 'prose' ? reachable(text) : text),
+    error: (text) => void process.stderr.write(reachable(text)),
     interactive: process.stdout.isTTY === true && !plain,
     columns: process.stdout.columns || parseColumns(process.env['COLUMNS']),
     environment: process.env,
@@ -67,6 +74,7 @@ function parseColumns(text = ''): number {
  */
 export async function runAsProcess(
   command: (argv: readonly string[], terminal: Terminal) => Promise<number>,
+  output?: 'prose' | 'data',
 ): Promise<void> {
-  process.exitCode = await command(process.argv.slice(2), processTerminal());
+  process.exitCode = await command(process.argv.slice(2), processTerminal(output));
 }
