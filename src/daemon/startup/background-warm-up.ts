@@ -22,6 +22,8 @@ export interface BackgroundWarmUp {
 }
 
 const backgroundPauseMs = 5;
+/** The warm-up saves milliseconds, so on a very slow machine it must not delay the start by a minute. */
+const startDelayMaxMs = 5000;
 
 /** Starts the warm-up, which yields to the event loop after each event. */
 export function startWarmUp(configuration: Configuration, log: Log): BackgroundWarmUp {
@@ -31,9 +33,11 @@ export function startWarmUp(configuration: Configuration, log: Log): BackgroundW
   // Collecting now keeps the first full garbage collection out of the failback that follows a start. A running daemon
   // cannot afford that pause.
   const collectUnlessRunning = (): void => (isDaemonRunning ? undefined : collectGarbage());
+  const endMs = performance.now() + startDelayMaxMs;
+  const isOverdue = (): boolean => !isDaemonRunning && performance.now() > endMs;
   return {
     // A failed warm-up is logged, and does not affect the daemon.
-    done: warmUp(configuration, pause).then(collectUnlessRunning, (error) =>
+    done: warmUp(configuration, pause, isOverdue).then(collectUnlessRunning, (error) =>
       log.write('warning', { code: 'rehearsal-failed', fields: { error: String(error) } }),
     ),
     continueInBackground() {

@@ -50,15 +50,22 @@ const crash: Trigger = (owner) => {
   owner.alive = false;
 };
 
-/** Runs all rounds. `pause` is awaited between any two events, so that real work can proceed. */
-export async function warmUp(configuration: Configuration, pause: () => Promise<void>): Promise<void> {
+/**
+ * Runs the rounds. `pause` is awaited between any two events, so that real work can proceed. Once `isOverdue` returns
+ * true, no further round begins.
+ */
+export async function warmUp(
+  configuration: Configuration,
+  pause: () => Promise<void>,
+  isOverdue = (): boolean => false,
+): Promise<void> {
   const other = configuration.nodes.find((node) => node !== configuration.localNode);
   if (other === undefined) return;
   // In crm mode a handover is just another plan, and every round executes plans anyway.
   const moves = configuration.crm === undefined ? [commandTrigger('standby'), commandTrigger('takeover')] : [];
   // The rounds take these in turn. Each lists what happens to the owner, in order.
   const scenarios = [[...moves, crash], [crash], [stop]];
-  for (let round = 0; round < rounds; round++) {
+  for (let round = 0; round < rounds && !isOverdue(); round++) {
     const [owner, taker] = [
       createScratchNode(configuration, other, round),
       createScratchNode(configuration, configuration.localNode, round),

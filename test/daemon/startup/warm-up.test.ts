@@ -41,6 +41,14 @@ beforeEach(() => {
 afterEach(() => void vi.unstubAllGlobals());
 
 describe('the warm-up', () => {
+  it('begins no further round once it is overdue', async () => {
+    let pauses = 0;
+    const pause = async (): Promise<void> => void pauses++;
+    await warmUp(configurationOf('node1'), pause, () => pauses > 0);
+    expect(pauses).toBeGreaterThan(0);
+    expect(pauses).toBeLessThan((await played(configurationOf('node1'))).pauses / 3);
+  });
+
   it('covers the whole path of a takeover: silence, socket drain and start', async () => {
     const { pauses, effects } = await played(configurationOf('node1'));
     const types = new Set(effects.map(({ type }) => type));
