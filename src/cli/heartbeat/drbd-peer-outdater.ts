@@ -2,8 +2,12 @@
  * `drbd-peer-outdater`: the fence-peer handler that DRBD calls when it loses its peer. It asks the daemon to have the
  * peer's data marked as outdated. The exit code is the answer to DRBD: 3 inconsistent, 4 outdated, 5 unreachable, 6 the
  * peer is primary, 20 failed.
+ *
+ * After 5, DRBD writes without its peer. If the peer is only cut off, it may yet take over with its stale copy. So
+ * `--wait-for-fencing` holds that answer back until the peer is fenced.
  */
 
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ask } from '../../client/connection.ts';
 import type { Problem } from '../../core/base/result.ts';
 import { describeLine } from '../../messages/catalogue.ts';
@@ -20,6 +24,7 @@ const defaultSeconds = 60;
 const longestSeconds = 3600;
 /** The command waits this much longer than the daemon's own timeout, so that the daemon's answer can arrive. */
 const extraMs = 5000;
+const pollMs = 500;
 
 const optionTable: OptionTable = [
   helpOption,
@@ -32,7 +37,14 @@ const optionTable: OptionTable = [
     check: wholeNumberBetween(1, longestSeconds),
     help: 'how long to wait for the peer',
   },
+  { long: 'wait-for-fencing', help: 'report an unreachable peer only after it has been fenced' },
 ];
+
+interface OutdateRequest {
+  readonly resource: string;
+  readonly peer: string;
+  readonly timeoutMs: number;
+}
 
 export async function runDrbdPeerOutdater(argv: readonly string[], terminal: Terminal): Promise<number> {
   const refuse = (reason: string): number => {
@@ -51,10 +63,40 @@ export async function runDrbdPeerOutdater(argv: readonly string[], terminal: Ter
   if (resource === '' || peer === '') return refuse(`The ${resource === '' ? 'resource' : 'peer'} is missing`);
   const { runDir } = options.directories;
   const timeoutMs = Number(options.get('timeout') ?? defaultSeconds) * 1000;
-  const answer = await ask(runDir, 'outdatePeer', { resource, peer, timeoutMs }, { timeoutMs: timeoutMs + extraMs });
-  if (answer.ok) return outdated;
-  terminal.error(`drbd-peer-outdater: ${describeLine(answer.problem)}\n`);
-  return codeOf(answer.problem);
+  const request = { resource, peer, timeoutMs };
+  if (options.has('wait-for-fencing')) return outdateOrAwaitFencing(runDir, request, terminal);
+  const answer = await ask(runDir, 'outdatePeer', request, { timeoutMs: timeoutMs + extraMs });
+  return answer.ok ? outdated : report(terminal, describeLine(answer.problem), codeOf(answer.problem));
+}
+
+/** Repeats the request until the peer answers it, or until the peer is known to run nothing. */
+async function outdateOrAwaitFencing(runDir: string, request: OutdateRequest, terminal: Terminal): Promise<number> {
+  const endMs = performance.now() + request.timeoutMs;
+  for (let leftMs = request.timeoutMs; leftMs > 0; leftMs = Math.floor(endMs - performance.now())) {
+    const limit = { timeoutMs: leftMs + extraMs };
+    const answer = await ask(runDir, 'outdatePeer', { ...request, timeoutMs: leftMs }, limit);
+    if (answer.ok) return outdated;
+    const reason = describeLine(answer.problem);
+    // A name that the cluster does not know is never fenced.
+    if (answer.problem.code === 'node-unknown') return report(terminal, reason, failed);
+    if (codeOf(answer.problem) !== unreachable) return report(terminal, reason, codeOf(answer.problem));
+    const status = await ask(runDir, 'status', {}, limit);
+    if (!status.ok) return report(terminal, describeLine(status.problem), failed);
+    const { fencing, nodes } = status.value;
+    if (fencing === undefined)
+      return report(terminal, `${reason} Fencing is not configured, so --wait-for-fencing has no effect.`, unreachable);
+    // A dead peer for which no fencing is requested has left the cluster in order.
+    const hasLeft = fencing.request === 'idle' && nodes.some((node) => !node.self && node.status === 'dead');
+    if (fencing.request === 'confirmed' || hasLeft) return report(terminal, reason, unreachable);
+    await sleep(pollMs);
+  }
+  const seconds = request.timeoutMs / 1000;
+  return report(terminal, `${request.peer} has neither answered nor been fenced within ${seconds} s.`, failed);
+}
+
+function report(terminal: Terminal, reason: string, code: number): number {
+  terminal.error(`drbd-peer-outdater: ${reason}\n`);
+  return code;
 }
 
 /** Maps a problem to DRBD's code. `dopd-answer` is a refusal by the peer's outdate service, with its own code. */
@@ -66,10 +108,13 @@ function codeOf({ code, fields }: Problem): number {
 
 function usage(terminal: Terminal, code: number): number {
   const text = `usage: drbd-peer-outdater -r RESOURCE -p PEER [-t SECONDS] [--run-dir DIR]
+                          [--wait-for-fencing]
 Mark the peer's copy of a DRBD resource as outdated (a fence-peer handler).
   -r RESOURCE  the DRBD resource (default: $DRBD_RESOURCE)
   -p PEER      the name of the peer (default: $DRBD_PEER or $DRBD_PEERS)
   -t SECONDS   how long to wait for the peer (default: ${defaultSeconds})
+  --wait-for-fencing
+               report an unreachable peer only after it has been fenced
 Exit codes: 4 outdated, 3 already inconsistent, 5 the peer is unreachable,
 6 the peer is primary and unchanged, 20 failed or unknown, 1 wrong usage.\n`;
   (code === 0 ? terminal.out : terminal.error)(text);

@@ -73,3 +73,46 @@ describe('drbd-peer-outdater', () => {
     expectGolden('drbd-peer-outdater', text);
   });
 });
+
+describe('drbd-peer-outdater --wait-for-fencing', () => {
+  const statusOf = (request: string | undefined, status = 'dead') =>
+    success({ nodes: [{ self: false, status }], ...(request === undefined ? {} : { fencing: { request } }) });
+
+  /** Each list holds the daemon's answers in order. The last one is repeated. */
+  async function waitFor(outdates: Result<unknown>[], statuses: Result<unknown>[], seconds = '60') {
+    const next = (answers: Result<unknown>[]) => async () => (answers.length > 1 ? answers.shift()! : answers[0]!);
+    const daemon = await startFakeDaemon({ outdatePeer: next(outdates), status: next(statuses) });
+    daemons.push(daemon);
+    const argv = ['-r', 'data0', '-p', 'node2', '-t', seconds, '--wait-for-fencing'];
+    const ended = await outdater(argv, { PAIRBEAT_RUN_DIR: daemon.runDir });
+    return { ...ended, polls: daemon.asked.filter(({ verb }) => verb === 'status').length };
+  }
+
+  it('reports an unreachable peer only once its fencing is confirmed', async () => {
+    const statuses = [statusOf('idle', 'active'), statusOf('attempting'), statusOf('confirmed')];
+    expect(await waitFor([answer(5)], statuses)).toMatchObject({ code: 5, polls: 3 });
+  });
+
+  it('outdates a peer that comes back', async () => {
+    expect((await waitFor([answer(5), success({ state: 'done' })], [statusOf('waiting')])).code).toBe(4);
+  });
+
+  it('fails if the peer is not fenced in time', async () => {
+    expect((await waitFor([answer(5)], [statusOf('waiting')], '1')).code).toBe(20);
+  });
+
+  it('does not wait for a peer that has left, or for one that refuses', async () => {
+    expect(await waitFor([answer(5)], [statusOf('idle')])).toMatchObject({ code: 5, polls: 1 });
+    expect(await waitFor([answer(6)], [statusOf('idle')])).toMatchObject({ code: 6, polls: 0 });
+  });
+
+  it('says that it has no effect without fencing', async () => {
+    const ended = await waitFor([answer(5)], [statusOf(undefined)]);
+    expect(ended).toMatchObject({ code: 5, error: expect.stringContaining('has no effect') });
+  });
+
+  it('fails for a name that is not a node', async () => {
+    const unknown = failure('node-unknown', { node: 'x', nodes: 'node1 node2' });
+    expect((await waitFor([unknown], [statusOf('confirmed')])).code).toBe(20);
+  });
+});
