@@ -16,6 +16,7 @@
  *     --with-witnesses      the servers that can be a witness: etcd and corosync-qnetd
  *     --with-chromium       the browser for the web page's tests
  *     --with-hosts          the tools that build the test hosts' image and the package
+ *     --with-qemu           those tools, and what test/kernel needs for its virtual machines
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, lstatSync, readSync, statSync } from 'node:fs';
@@ -81,8 +82,19 @@ export const hostsCommands = [
   ['dh', 'debhelper'],
 ];
 
+/** QEMU, and the tools that make the disk and the initrd of the virtual machines (test/kernel). */
+const qemuCommands = [
+  ['qemu-system-x86_64', 'qemu-system-x86'],
+  ['qemu-img', 'qemu-utils'],
+  ['mke2fs', 'e2fsprogs'],
+  ['cpio', 'cpio'],
+  ['xz', 'xz-utils'],
+  ['zstd', 'zstd'],
+];
+
 const packageOptions = new Map([
   ['--with-hosts', hostsCommands],
+  ['--with-qemu', [...hostsCommands, ...qemuCommands]],
   ['--with-agents', stockAgents],
   ['--with-witnesses', witnessCommands],
   ['--with-chromium', chromiumCommands],

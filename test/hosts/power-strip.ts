@@ -16,6 +16,9 @@ export interface StripOrder {
   readonly from: string;
 }
 
+/** What the strip needs of a host or a virtual machine. It emits `down` when it loses its power. */
+export type Switched = EventEmitter & Pick<Host, 'name' | 'address' | 'hasPower' | 'powerOn' | 'powerOff'>;
+
 /** Emits `order` with a StripOrder when it accepts one, before the outlet is switched. */
 export class PowerStrip extends EventEmitter {
   /** How long the strip takes to switch an outlet off. It drops the order if the caller hangs up meanwhile. */
@@ -23,16 +26,16 @@ export class PowerStrip extends EventEmitter {
   /** An unreachable strip closes every connection without an answer. */
   isReachable = true;
   readonly orders: StripOrder[] = [];
-  readonly #hosts: readonly Host[];
+  readonly #hosts: readonly Switched[];
   /** Orders to switch off are carried out one by one, so two hosts cannot switch each other off. */
   #switching: Promise<unknown> = Promise.resolve();
 
-  private constructor(hosts: readonly Host[]) {
+  private constructor(hosts: readonly Switched[]) {
     super();
     this.#hosts = hosts;
   }
 
-  static async up(hosts: readonly Host[]): Promise<PowerStrip> {
+  static async up(hosts: readonly Switched[]): Promise<PowerStrip> {
     const strip = new PowerStrip(hosts);
     const server = createServer((socket) => {
       socket.on('error', () => {});

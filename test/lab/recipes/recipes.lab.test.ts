@@ -17,8 +17,8 @@ import { type Cooked, cook } from './recipe.ts';
 
 const url = 'http://192.168.1.100/';
 const backends = ['192.168.1.202', '192.168.1.203'];
-/** The lab's observer already uses the recipe's other backend address. */
-const otherBackend = { '192.168.1.201': '192.168.1.203' };
+/** The lab's observer already uses the recipe's other backend address. The backends share port 8080 with the HAProxy test. */
+const otherBackend = { '192.168.1.201': '192.168.1.203', ':80 gate': ':8080 gate' };
 /** The script that the ldirectord package installs. */
 const ldirectordScript = '/etc/ha.d/resource.d/ldirectord';
 const nginx = ['/usr/sbin/nginx', '/etc/init.d/nginx'];
