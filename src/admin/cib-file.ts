@@ -1,6 +1,6 @@
 /**
  * A CIB source that is backed by an XML file, for `CIB_file`, `crm -c` and shadow CIBs. A commit fails if the file has
- * changed since it was read, so that a concurrent edit is never overwritten.
+ * changed since it was read, so that a concurrent edit is never overwritten. The file is changed in place (rewrite-file.ts).
  */
 
 import { createHash } from 'node:crypto';
@@ -10,9 +10,9 @@ import { failure, type Result, success } from '../core/base/result.ts';
 import { emptyCibText } from '../core/cib/empty.ts';
 import { parseCib } from '../core/cib/xml.ts';
 import { readText } from '../core/config/syntax/decode-text.ts';
-import { replaceFile } from './replace-file.ts';
+import { rewriteFile, withFileLock } from './rewrite-file.ts';
 
-/** Only the owner may read the file, because a CIB contains passwords. */
+/** Only the owner may read a new file, because a CIB contains passwords. */
 const mode = 0o600;
 
 /** A file that does not exist is read as an empty CIB, and is created by the first commit. */
@@ -28,16 +28,17 @@ export function cibFile(path: string): CibSource {
     name: path,
     isLive: false,
     async read() {
-      const text = textNow();
+      const text = await withFileLock(path, textNow);
       return text.ok ? success({ text: text.value, base: baseOf(text.value) }) : text;
     },
     async commit(text, base) {
-      const now = textNow();
-      if (!now.ok) return now;
-      if (baseOf(now.value) !== base) return failure('cib-file-changed', { path });
       const parsed = parseCib(text);
       if (!parsed.ok) return parsed;
-      const written = replaceFile(path, text, mode);
+      const written = await withFileLock(path, () => {
+        const now = textNow();
+        if (!now.ok) return now;
+        return baseOf(now.value) === base ? rewriteFile(path, text, mode) : failure('cib-file-changed', { path });
+      });
       if (!written.ok) return written;
       const { admin_epoch = '0', epoch = '0', num_updates = '0' } = parsed.value.cib.attributes;
       return success({ version: `${admin_epoch}.${epoch}.${num_updates}` });

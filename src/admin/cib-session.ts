@@ -9,6 +9,7 @@
  * A `CibSource` is the running cluster, or a CIB in a file. With the option `confirmWithinMs`, the cluster rolls a
  * commit back after that time unless it is confirmed.
  */
+
 import type { CibCommitted, CibReading, CibSource, CommitRequestOptions } from '../client/cib-source.ts';
 import { type Result, success } from '../core/base/result.ts';
 import { checkCharacters } from '../core/cib/characters.ts';
@@ -24,6 +25,7 @@ import {
 import { writeXml } from '../core/cib/xml/write.ts';
 import { cibToTree, parseCib, printCib } from '../core/cib/xml.ts';
 import { withAttributeOrderOf } from './attribute-order.ts';
+import { CommitRetries } from './commit-retries.ts';
 
 export { ensureChild, ensureSection, findId, type MutableElement, toMutableTree, walk };
 
@@ -111,7 +113,27 @@ export function replaceCib(source: CibSource, base: string, cib: Cib, tool: stri
 export const isUnchanged = (before: Cib, after: Cib): boolean =>
   before.configuration === after.configuration && before.status === after.status;
 
-const maxAttempts = 5;
+/** How a front end reads and commits. */
+export interface CommitSteps<Committed> {
+  read(): Promise<Result<CibSnapshot>>;
+  commit(before: CibSnapshot, after: Cib): Promise<Result<Committed>>;
+}
+
+/** Commits an edit of `first`. If another client has committed since, `edit` is applied again to the newer version. */
+export async function commitEdit<Committed>(
+  steps: CommitSteps<Committed>,
+  first: CibSnapshot,
+  edit: (cib: Cib) => Result<Cib>,
+): Promise<Result<Committed>> {
+  const retries = new CommitRetries();
+  for (let snapshot: Result<CibSnapshot> = success(first); ; snapshot = await steps.read()) {
+    if (!snapshot.ok) return snapshot;
+    const changed = edit(snapshot.value.cib);
+    if (!changed.ok) return changed;
+    const committed = await steps.commit(snapshot.value, changed.value);
+    if (committed.ok || !(await retries.shouldRepeat(committed.problem))) return committed;
+  }
+}
 
 /**
  * Reads, edits and commits the CIB. If another client commits in between, `edit` is applied again to the newer version.
@@ -122,13 +144,9 @@ export async function changeCib(
   tool: string,
   edit: (cib: Cib) => Result<Cib>,
 ): Promise<Result<CibCommitted | undefined>> {
-  for (let attempt = 1; ; attempt += 1) {
-    const snapshot = await readSnapshot(source);
-    if (!snapshot.ok) return snapshot;
-    const changed = edit(snapshot.value.cib);
-    if (!changed.ok) return changed;
-    if (isUnchanged(snapshot.value.cib, changed.value)) return success(undefined);
-    const committed = await commitCib(source, snapshot.value, changed.value, { tool });
-    if (committed.ok || committed.problem.code !== 'configuration-stale' || attempt === maxAttempts) return committed;
-  }
+  const read = (): Promise<Result<CibSnapshot>> => readSnapshot(source);
+  const commit = async (before: CibSnapshot, after: Cib): Promise<Result<CibCommitted | undefined>> =>
+    isUnchanged(before.cib, after) ? success(undefined) : commitCib(source, before, after, { tool });
+  const first = await read();
+  return first.ok ? commitEdit({ read, commit }, first.value, edit) : first;
 }

@@ -6,15 +6,13 @@
 import type { CibCommitted } from '../client/cib-source.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { Cib } from '../core/cib/model.ts';
-import type { CibSnapshot } from './cib-session.ts';
+import { type CibSnapshot, type CommitSteps, commitEdit } from './cib-session.ts';
 import { activeNodesOf } from './resource-locations.ts';
 import { restoreMeta, setMetaOnResources } from './resource-options.ts';
 import { expandTags } from './resources.ts';
 
 /** How a front end reads, commits and waits. */
-export interface RestartSteps {
-  read(): Promise<Result<CibSnapshot>>;
-  commit(before: CibSnapshot, after: Cib): Promise<Result<CibCommitted>>;
+export interface RestartSteps extends CommitSteps<CibCommitted> {
   /** Waits until the cluster has acted on the commit. Returns 0, or an exit code after it has reported a failure. */
   wait(committed: CibCommitted): Promise<number>;
 }
@@ -33,15 +31,19 @@ export async function restartResources(
   before: CibSnapshot,
   ids: readonly string[],
 ): Promise<Result<number>> {
-  const disabled = setMetaOnResources(before.cib, ids, 'target-role', 'Stopped');
-  if (!disabled.ok) return disabled;
-  const stopping = await steps.commit(before, disabled.value);
+  let original = before.cib;
+  const stopping = await commitEdit(steps, before, (cib) => {
+    original = cib;
+    return setMetaOnResources(cib, ids, 'target-role', 'Stopped');
+  });
   if (!stopping.ok) return stopping;
   const stopCode = await steps.wait(stopping.value);
 
   const stopped = await steps.read();
   if (!stopped.ok) return stopped;
-  const starting = await steps.commit(stopped.value, restoreMeta(stopped.value.cib, before.cib, ids, 'target-role'));
+  const starting = await commitEdit(steps, stopped.value, (cib) =>
+    success(restoreMeta(cib, original, ids, 'target-role')),
+  );
   if (!starting.ok) return starting;
   if (stopCode !== 0) return success(stopCode);
   // The cluster also settles without a stop if the resource is unmanaged or blocked.

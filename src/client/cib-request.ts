@@ -5,7 +5,9 @@
  * starts for the request. `confirm` makes a commit permanent that was made with `commit --confirm`, and that the
  * cluster would otherwise roll back at its deadline.
  */
+
 import type { Readable, Writable } from 'node:stream';
+import { setTimeout as delay } from 'node:timers/promises';
 import { failure, type Problem, type Result } from '../core/base/result.ts';
 import { describe } from '../messages/catalogue.ts';
 import {
@@ -28,6 +30,8 @@ export interface PlannerConnection {
 
 /** The store answers a commit within 35 s (docs/internals/configuration-store.md), so this timeout leaves a margin. */
 const answerTimeoutMs = 60_000;
+/** How long a command waits for one of the planner's places for clients. */
+const crowdedWaitMs = 30_000;
 
 export function sendCibRequest(
   { input, output, close }: PlannerConnection,
@@ -76,8 +80,12 @@ export function plannerCibSource(
   open: () => Promise<Result<PlannerConnection>>,
 ): CibSource {
   const send = async (request: CibQuestion): Promise<Result<unknown>> => {
-    const connection = await open();
-    return connection.ok ? sendCibRequest(connection.value, request) : connection;
+    for (const endMs = performance.now() + crowdedWaitMs; ; await delay(50 + Math.random() * 500)) {
+      const connection = await open();
+      const answer = connection.ok ? await sendCibRequest(connection.value, request) : connection;
+      // The planner turns a surplus client away before it reads the request, so even a commit can be sent again.
+      if (answer.ok || answer.problem.code !== 'too-many-clients' || performance.now() >= endMs) return answer;
+    }
   };
   return {
     name,

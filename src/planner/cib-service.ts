@@ -19,11 +19,13 @@ import { failure, type Problem, type Result, success } from '../core/base/result
 import { pairEnablingAcls } from '../core/cib/access-control.ts';
 import { emptyCibText } from '../core/cib/empty.ts';
 import type { Cib, RawElement } from '../core/cib/model.ts';
+import { withSchemaNamed, withStoredSchema } from '../core/cib/schema-version.ts';
 import type { LoadedVersion } from '../core/cib/store/load.ts';
 import { activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
 import { versionText } from '../core/cib/store/version.ts';
 import { checkUnsafeAdditions } from '../core/cib/unsupported-settings.ts';
 import { checkWatchdogOptions, reliesOnWatchdog } from '../core/cib/watchdog-options.ts';
+import { newElement } from '../core/cib/xml/tree.ts';
 import { cibFromTree, cibToTree, parseCib, printCib } from '../core/cib/xml.ts';
 import type { CrmQuestion } from '../core/node/crm-plan.ts';
 import type { ConfigurationStore } from '../io/files/configuration-store.ts';
@@ -102,7 +104,7 @@ export class CibService {
     const parsed = parseCib(text);
     // Root gets an unparsable document as it is, in order to repair it.
     if (!parsed.ok) return user.isRoot ? success({ text, ...fields }) : parsed;
-    const named = withNodes(parsed.value.cib, this.#options.nodes);
+    const named = withNodes(withSchemaNamed(parsed.value.cib), this.#options.nodes);
     const cib = situation === undefined ? named : this.#options.withStatus(named, situation);
     const complete: Cib = { ...cib, attributes: { ...cib.attributes, ...this.#originAttributes() } };
     return success({ text: printCib(user.isRoot ? complete : operatorView(complete)), ...fields });
@@ -178,8 +180,9 @@ export class CibService {
     // This comes before the checks against the active version, which may change while the daemon is asked.
     const situation = reliesOnWatchdog(read.value) ? await this.#options.situation() : undefined;
     const permitted = user.isRoot ? read : this.#checkOperatorChange(read.value);
-    if (!permitted.ok) return permitted;
     const isBasedOnActive = question.base === this.#baseFor(user);
+    // An operator's outdated document seems to undo what root has committed since, which the operator did not ask for.
+    if (!permitted.ok) return isBasedOnActive ? permitted : this.#staleProblem();
     const safe = checkUnsafeAdditions(() => this.#storedTree(), cibToTree(permitted.value));
     if (!safe.ok) return safe;
     const watchdog = this.#checkWatchdogOptions(permitted.value, situation);
@@ -191,7 +194,7 @@ export class CibService {
     // The store must never see an operator's own text as a digest, or it would confirm a guess of the whole document.
     const outdatedBase = user.isRoot ? question.base : this.#keyed(question.base);
     const candidate: Candidate = {
-      document: committedText(permitted.value),
+      document: committedText(this.#withStoredSchema(permitted.value)),
       parent: isBasedOnActive ? (this.#active?.entry.digest ?? '') : outdatedBase,
       who: user.name,
       when: now(),
@@ -234,6 +237,18 @@ export class CibService {
     const hasDeviceInFiles =
       situation?.canFence === true && witness === undefined && !(stored && hasFenceDevices(stored));
     return checkWatchdogOptions(stored, cib, { witness, hasDevice: hasFenceDevices(cib) || hasDeviceInFiles });
+  }
+
+  #staleProblem(): Result<never> {
+    return failure('configuration-stale', {
+      based: '?',
+      current: versionText(this.#active?.entry.version),
+      changes: '',
+    });
+  }
+
+  #withStoredSchema(submitted: Cib): Cib {
+    return withStoredSchema(submitted, cibFromTree(this.#storedTree() ?? newElement('cib')));
   }
 
   /** Returns the document that `read` shows, or undefined if there is none or it cannot be parsed. */

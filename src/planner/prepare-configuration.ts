@@ -9,13 +9,13 @@
  */
 
 import type { Cib } from '../core/cib/model.ts';
+import { upgradeOldOptions } from '../core/cib/old-options.ts';
 import { parseBoolean } from '../core/cib/values.ts';
 import { watchdogTimeoutMs } from '../core/cib/watchdog-options.ts';
 import type { CrmConfiguration, CrmResource } from '../core/config/crm-configuration.ts';
 import { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import { withInheritedParameters } from '../core/scheduler/cluster-state/inherited-parameters.ts';
 import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-state.ts';
-import { upgradeOldOptions } from '../core/scheduler/cluster-state/upgrade.ts';
 import type { ClusterState } from '../core/scheduler/model.ts';
 import type { Outline } from '../ports/outlook.ts';
 import type { AgentCall, ConfiguredFencing } from '../ports/planner.ts';

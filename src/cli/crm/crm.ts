@@ -10,8 +10,10 @@
  */
 
 import { readFileSync } from 'node:fs';
+import { CommitRetries } from '../../admin/commit-retries.ts';
 import { readText } from '../../core/config/syntax/decode-text.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
+import { terminalsForRuns } from '../common/repeated-output.ts';
 import { logicalLines } from './configure/tokenize.ts';
 import { printError } from './context/output.ts';
 import { loadPreferences } from './context/preferences.ts';
@@ -23,6 +25,24 @@ import { readOptions, usage } from './options.ts';
 import { Shell } from './shell.ts';
 
 export async function runCrm(argv: readonly string[], system: SystemAccess): Promise<number> {
+  const retries = new CommitRetries(system.terminal.interrupted);
+  const nextTerminal = terminalsForRuns(system.terminal);
+  for (;;) {
+    const repetition = { retries, isOvertaken: false };
+    const code = await runOnce(argv, { ...system, terminal: nextTerminal() }, repetition);
+    if (!repetition.isOvertaken) return code;
+  }
+}
+
+/** The user of an editor has seen one version, and a file may be a pipe, which can be read only once. */
+const isRepeatable = (line: string): boolean =>
+  !/^\s*\S+\s+(edit|filter)\b|\s(-|\/dev\/\S+|\/proc\/\S+)\s*$/.test(line);
+
+async function runOnce(
+  argv: readonly string[],
+  system: SystemAccess,
+  repetition: ShellContext['repetition'],
+): Promise<number> {
   const { terminal, input } = system;
   const read = readOptions(argv, terminal.environment, (warning) => terminal.error(`crm: warning: ${warning}\n`));
   if ('complaint' in read) {
@@ -57,6 +77,7 @@ export async function runCrm(argv: readonly string[], system: SystemAccess): Pro
     const readsLines = code === exitCodes.ok && (shell.level.name !== '' || read.script === '-');
     // A single command is a whole session, so its changes are committed. A command that only names a level goes on to
     // read lines.
+    if (!readsLines && isRepeatable(lineOf(read.words))) context.repetition = repetition;
     if (!readsLines)
       return code === exitCodes.ok && context.editing?.workingCopy.session.isChanged
         ? shell.run('configure commit')

@@ -45,6 +45,7 @@ ${optionLines.join('')}
 
 export interface CrmOptions {
   readonly file: string | undefined;
+  readonly shadow: string | undefined;
   readonly script: string | undefined;
   readonly force: boolean;
   readonly wait: boolean;
@@ -70,6 +71,7 @@ export function readOptions(
   for (const warning of optionWarnings(optionTable, options)) warn(warning);
   const { words } = options;
   return {
+    shadow: options.has('cib') ? undefined : environment['CIB_shadow'] || undefined,
     file: options.get('cib') ?? (environment['CIB_file'] || undefined),
     script: options.get('file'),
     force: options.has('force') || words.includes('--yes'),

@@ -8,11 +8,13 @@ import { attrdUpdater } from './commands/attrd-updater.ts';
 import { crmMaster, crmStandby } from './commands/attribute-shortcuts.ts';
 import { cibadmin } from './commands/cibadmin.ts';
 import { crmAttribute } from './commands/crm-attribute.ts';
+import { crmDiff } from './commands/crm-diff.ts';
 import { crmError } from './commands/crm-error.ts';
 import { crmFailcount } from './commands/crm-failcount.ts';
 import { crmNode } from './commands/crm-node.ts';
 import { crmResource } from './commands/crm-resource.ts';
 import { crmRule } from './commands/crm-rule.ts';
+import { crmShadow } from './commands/crm-shadow.ts';
 import { crmTicket } from './commands/crm-ticket.ts';
 import { crmVerify } from './commands/crm-verify.ts';
 import { crmadmin } from './commands/crmadmin.ts';
@@ -26,6 +28,7 @@ export const crmCommands: Readonly<Record<string, CrmCommand>> = {
   attrd_updater: attrdUpdater,
   cibadmin,
   crm_attribute: crmAttribute,
+  crm_diff: crmDiff,
   crm_error: crmError,
   crm_failcount: crmFailcount,
   crm_master: crmMaster,
@@ -33,6 +36,7 @@ export const crmCommands: Readonly<Record<string, CrmCommand>> = {
   crm_node: crmNode,
   crm_resource: crmResource,
   crm_rule: crmRule,
+  crm_shadow: crmShadow,
   crm_standby: crmStandby,
   crm_ticket: crmTicket,
   crm_verify: crmVerify,

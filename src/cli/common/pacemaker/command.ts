@@ -5,7 +5,9 @@
  */
 
 import { existsSync, writeFileSync } from 'node:fs';
+import { CommitRetries } from '../../../admin/commit-retries.ts';
 import { openCib } from '../../../admin/open-cib.ts';
+import { selectedCibFile } from '../../../admin/shadows.ts';
 import type { CibSource } from '../../../client/cib-source.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
@@ -21,6 +23,7 @@ import {
   parseOptions,
   type ValueCheck,
 } from '../options.ts';
+import { terminalsForRuns } from '../repeated-output.ts';
 import type { Terminal } from '../terminal.ts';
 import { element } from './element.ts';
 import { exitCodeText } from './exit-code-texts.ts';
@@ -29,8 +32,7 @@ import { describePastedValue } from './pasted-values.ts';
 
 /** The Pacemaker version that these commands report. Scripts compare it to find out which features exist. */
 export const pacemakerVersion = '2.1.5';
-/** The CRM feature set that is reported with that version. */
-export const featureSet = '3.16.1';
+export { featureSet } from '../../../core/cib/schema-version.ts';
 /** The version of the XML output schema, for the `api-version` attribute. */
 export const apiVersion = '2.25';
 
@@ -86,6 +88,11 @@ export class Call {
   /** The command line as it was typed. */
   readonly request: string;
   readonly terminal: Terminal;
+  /**
+   * Present until the command has committed something. If another client's commit comes first, commit.ts sets
+   * `isOvertaken` instead of printing an error, and the whole command is run again.
+   */
+  repetition: { readonly retries: CommitRetries; isOvertaken: boolean } | undefined;
   readonly #elements: RawElement[] = [];
   readonly #errors: string[] = [];
 
@@ -146,15 +153,15 @@ export class Call {
   }
 
   /**
-   * Opens the given file, `CIB_file`, or else the cluster's CIB. A missing file is an error, so that a typing mistake
+   * Opens the given file, `CIB_shadow`, `CIB_file`, or else the cluster's CIB. A missing file is an error, so that a typing mistake
    * does not look like an empty cluster.
    */
   async open(file?: string): Promise<Result<CibSource>> {
-    const path = file || this.terminal.environment['CIB_file'];
+    const path = file || selectedCibFile(this.terminal.environment);
     if (path && !existsSync(path)) return failure('cib-file-missing', { path });
     // `terminal.cluster` is set if the command runs inside the process that stores the CIB.
     if (!path && this.terminal.cluster !== undefined) return success(this.terminal.cluster);
-    return openCib({ environment: this.terminal.environment, file });
+    return openCib({ environment: this.terminal.environment, file: path });
   }
 
   /** Like `open`, but fails if the cluster is stopped, because its stored CIB does not describe the present status. */
@@ -162,7 +169,7 @@ export class Call {
     const source = await this.open();
     // `isLive` means that the CIB comes from the running cluster, and not from a file. A file that the user named is
     // also accepted.
-    const isNamed = Boolean(this.terminal.environment['CIB_file']);
+    const isNamed = selectedCibFile(this.terminal.environment) !== undefined;
     return !source.ok || source.value.isLive || isNamed ? source : failure(notRunning, { directory: this.runDir });
   }
 
@@ -220,8 +227,14 @@ export async function runCrmCommand(
     new Call(command.reportsAs ?? name, argv, options, target, [name, ...argv].join(' '));
   if (command.writesOwnOutput) return command.run(callOn(terminal));
   return withRedirectedOutput(name, options, terminal, async (target) => {
-    const call = callOn(target);
-    return call.finish(await command.run(call));
+    const retries = new CommitRetries(target.interrupted);
+    const nextTerminal = terminalsForRuns(target);
+    for (;;) {
+      const call = callOn(nextTerminal());
+      call.repetition = { retries, isOvertaken: false };
+      const code = await command.run(call);
+      if (call.repetition?.isOvertaken !== true) return call.finish(code);
+    }
   });
 }
 

@@ -35,8 +35,20 @@ export async function commitEditedCib(
   return reportCommit(call, committed, tree.root, cibToTree(after));
 }
 
-function reportCommit(call: Call, committed: Result<CibCommitted>, before: RawElement, after: RawElement): number {
-  if (!committed.ok) return call.failWithProblem(committed.problem);
+async function reportCommit(
+  call: Call,
+  committed: Result<CibCommitted>,
+  before: RawElement,
+  after: RawElement,
+): Promise<number> {
+  if (!committed.ok) {
+    if (call.repetition === undefined || !(await call.repetition.retries.shouldRepeat(committed.problem)))
+      return call.failWithProblem(committed.problem);
+    call.repetition.isOvertaken = true;
+    return exitCodes.old;
+  }
+  // A command that has changed something must not start again.
+  call.repetition = undefined;
   for (const warning of unsupportedOptionWarnings(before, after))
     call.terminal.error(`${call.name}: warning: ${warning}\n`);
   if (committed.value.notice !== undefined) call.terminal.error(`${call.name}: ${committed.value.notice}\n`);

@@ -8,7 +8,9 @@
  * detected.
  */
 
-import { type CibSnapshot, commitCib, commitTree, parseSnapshot } from '../../../admin/cib-session.ts';
+import { type CibSnapshot, commitCib, commitEdit, commitTree, parseSnapshot } from '../../../admin/cib-session.ts';
+import type { CommitRetries } from '../../../admin/commit-retries.ts';
+import { shadowFile } from '../../../admin/shadows.ts';
 import type { CibReading, CibSource } from '../../../client/cib-source.ts';
 import { type Result, success } from '../../../core/base/result.ts';
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
@@ -54,6 +56,8 @@ export interface CommitOptions {
 export interface ShellOptions {
   /** The file named by `-c` or `CIB_file`. `undefined` means the cluster. */
   readonly file: string | undefined;
+  /** The shadow that `CIB_shadow` names, unless `-c` is given. */
+  readonly shadow?: string | undefined;
   readonly json: boolean;
   readonly dryRun: boolean;
   /** Commits despite objections, and skips questions. */
@@ -82,6 +86,11 @@ export class ShellContext {
    * document.
    */
   deferredRemarks: Remark[] | undefined;
+  /**
+   * Present while the draft comes from one statement on the command line. If its commit is overtaken, that sets
+   * `isOvertaken` instead of failing, and the statement is run again.
+   */
+  repetition: { readonly retries: CommitRetries; isOvertaken: boolean } | undefined;
   /** The hypothetical cluster state that the `cibstatus` level has built. */
   scenario: Cib | undefined;
   readonly #undo: UndoStack;
@@ -92,6 +101,7 @@ export class ShellContext {
   constructor(system: SystemAccess, options: ShellOptions) {
     this.system = system;
     this.options = options;
+    this.shadow = options.shadow;
     this.#undo = new UndoStack(system);
   }
 
@@ -204,7 +214,18 @@ export class ShellContext {
     if (undo === 'merge') this.#undo.merge(source.value.name, undoEntry);
     return success({ ...committed, difference });
   }
+
+  /** Like `commit`, but applies `edit` again to the newer version if another client has committed since `before`. */
+  commitEdit(
+    before: CibSnapshot,
+    edit: (cib: Cib) => Cib,
+    tool: string,
+    options?: CommitOptions,
+  ): Promise<Result<CommitOutcome>> {
+    const commit = (snapshot: CibSnapshot, after: Cib) => this.commit(snapshot, after, tool, options);
+    return commitEdit({ read: () => this.read(), commit }, before, (cib) => success(edit(cib)));
+  }
 }
 
 export const shadowPath = ({ directories, terminal }: SystemAccess, name: string): string =>
-  `${terminal.environment['CIB_shadow_dir'] || `${directories.stateDir}/crm/shadow`}/${name}.xml`;
+  shadowFile(terminal.environment, name, directories.stateDir);

@@ -12,8 +12,12 @@
 
 import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
+import { invalidShadowNameReason, isShadowName } from '../../../admin/shadows.ts';
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
+import { emptyCib } from '../../../core/cib/empty.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import { latestSchema } from '../../../core/cib/schema-version.ts';
+import { writeXml } from '../../../core/cib/xml/write.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { isForced } from '../context/check-call.ts';
@@ -118,11 +122,6 @@ export const cib: Level = {
   ],
 };
 
-/** `live` is reserved, because `cib use live` selects the cluster. */
-const isShadowName = (text: string): boolean => /^[\w.-]+$/.test(text) && text !== 'live';
-const invalidNameReason =
-  'The name of a shadow may contain only letters, digits, "_", "-" and ".", and cannot be "live"';
-
 /**
  * Returns whether a shadow exists. The name is checked first, so that `../other` cannot reach a file outside the
  * directory.
@@ -144,19 +143,15 @@ function switchTo(context: ShellContext, name: string | undefined): void {
 
 async function create(call: Call): Promise<number> {
   const [name = ''] = call.words;
-  if (!isShadowName(name)) return call.misuse(invalidNameReason);
+  if (!isShadowName(name)) return call.misuse(invalidShadowNameReason);
   if (existsSync(shadowPath(call.context.system, name)) && !isForced(call))
     return call.refuse({ code: 'crm-shadow-there', fields: { name } });
-  const code = call.options.has('empty') ? writeShadow(call, name, emptyCib) : await copyLive(call, name);
+  const code = call.options.has('empty')
+    ? writeShadow(call, name, writeXml(emptyCib(latestSchema, '0')))
+    : await copyLive(call, name);
   if (code === exitCodes.ok) switchTo(call.context, name);
   return code;
 }
-
-const emptyCib = `<cib admin_epoch="0" epoch="0" num_updates="0" validate-with="pacemaker-3.9">
-  <configuration><crm_config/><nodes/><resources/><constraints/></configuration>
-  <status/>
-</cib>
-`;
 
 function writeShadow(call: Call, name: string, text: string): number {
   const path = shadowPath(call.context.system, name);
@@ -173,7 +168,7 @@ function writeShadow(call: Call, name: string, text: string): number {
 async function importFile(call: Call): Promise<number> {
   const [file = '', named] = call.words;
   const name = named ?? basename(file).replace(/\.(xml|bz2|gz)\b/g, '');
-  if (!isShadowName(name)) return call.misuse(invalidNameReason);
+  if (!isShadowName(name)) return call.misuse(invalidShadowNameReason);
   if (!existsSync(file))
     return call.refuse({ code: 'file-not-readable', fields: { path: file, error: 'there is no such file' } });
   const isCompressed = file.endsWith('.bz2');
@@ -245,7 +240,7 @@ function replaceConfiguration(call: Call, name: string, { configuration }: Cib):
   const { context, request } = call;
   // `withSnapshot` reads the current CIB. Only its configuration is replaced, and its status stays.
   return withSnapshot(call, async (snapshot) => {
-    const committed = await context.commit(snapshot, { ...snapshot.cib, configuration }, request);
+    const committed = await context.commitEdit(snapshot, (current) => ({ ...current, configuration }), request);
     if (!committed.ok) return call.refuse(committed.problem);
     const { difference, notice } = committed.value;
     // `notice` is a warning that the commit is stored on this node only.

@@ -120,7 +120,7 @@ export const withClusterName = (cib: Cib, name: string): Cib =>
  */
 async function storeClusterName({ context, request }: Call, name: string): Promise<Result<unknown>> {
   const snapshot = await context.read();
-  return snapshot.ok ? context.commit(snapshot.value, withClusterName(snapshot.value.cib, name), request) : snapshot;
+  return snapshot.ok ? context.commitEdit(snapshot.value, (cib) => withClusterName(cib, name), request) : snapshot;
 }
 
 /**

@@ -7,6 +7,7 @@
  */
 
 import { type CibSnapshot, isUnchanged } from '../../../admin/cib-session.ts';
+import { CommitRetries } from '../../../admin/commit-retries.ts';
 import { unsupportedOptionWarnings } from '../../../admin/option-warnings.ts';
 import type { CibSource } from '../../../client/cib-source.ts';
 import type { Result } from '../../../core/base/result.ts';
@@ -42,20 +43,29 @@ export interface CibChange extends Outcome {
   readonly dryRunNote?: string;
 }
 
-/** Applies `edit` to the current CIB, and commits the result unless it is the same. */
+/**
+ * Applies `edit` to the current CIB, and commits the result unless it is the same. If another client commits in
+ * between, it starts again.
+ */
 export function commitChange(call: Call, edit: (cib: Cib) => Result<CibChange>): Promise<number> {
+  return attemptChange(call, edit, new CommitRetries(call.context.system.terminal.interrupted));
+}
+
+function attemptChange(call: Call, edit: (cib: Cib) => Result<CibChange>, retries: CommitRetries): Promise<number> {
   const { context, request } = call;
   return withSnapshot(call, async (snapshot, source) => {
     const change = edit(snapshot.cib);
     if (!change.ok) return call.refuse(change.problem);
     const { cib, message, data = {}, warnings = [], dryRunNote = '' } = change.value;
+    const committed = isUnchanged(snapshot.cib, cib) ? undefined : await context.commit(snapshot, cib, request);
+    if (committed?.ok === false && (await retries.shouldRepeat(committed.problem)))
+      return attemptChange(call, edit, retries);
     for (const warning of warnings) printWarning(context, warning);
     const { dryRun } = context.options;
-    if (isUnchanged(snapshot.cib, cib)) {
+    if (committed === undefined) {
       const text = dryRun ? 'Nothing would change: the configuration already says so.\n' : message;
       return answerAfterWaiting(call, {}, { ...data, changed: false }, text);
     }
-    const committed = await context.commit(snapshot, cib, request);
     if (!committed.ok) return call.refuse(committed.problem);
     for (const warning of unsupportedOptionWarnings(snapshot.root, cibToTree(cib))) printWarning(context, warning);
     // `notice` is a warning that the commit is stored on this node only.

@@ -79,6 +79,10 @@ export async function commit(call: Call): Promise<number> {
   });
   if (!done.ok) {
     rollbackTimer?.cancel();
+    if (context.repetition !== undefined && (await context.repetition.retries.shouldRepeat(done.problem))) {
+      context.repetition.isOvertaken = true;
+      return exitCodes.old;
+    }
     const code = call.refuse(done.problem, exitCodes.error);
     if (context.prompt !== undefined && /^(configuration-stale|cib-file-changed)$/.test(done.problem.code))
       system.terminal.error(keepDraftText);

@@ -145,22 +145,22 @@ function moveRequestOf(
 async function moveOnce(call: Call, before: CibSnapshot, request: PlacementRequest): Promise<number> {
   const { context } = call;
   const { resource, node, role } = request;
-  const committed = await context.commit(before, moveResource(before.cib, request), call.request);
+  const committed = await context.commitEdit(before, (cib) => moveResource(cib, request), call.request);
   if (!committed.ok) return call.refuse(committed.problem);
   printWarning(context, committed.value.notice);
   // The constraint is also removed if the wait fails or is interrupted.
   // `isHeldUp` means that the peer lacks the commit. Nothing moves until it has it, so there is nothing to wait for.
   const waitCode = committed.value.isHeldUp === true ? exitCodes.ok : await waitUntilSettled(call);
   return withSnapshot(call, async (current) => {
-    const withoutConstraint = clearResource(current.cib, { resource, node }).cib;
+    const withoutConstraint = (cib: Cib): Cib => clearResource(cib, { resource, node }).cib;
     const hasArrived = movableRoleOf(current.cib, resource).nodes.includes(node);
     const arrival = `${resource} ${role === 'Promoted' ? 'is promoted' : 'runs'} on ${node}`;
-    if (hasArrived && !wouldRunOn(withoutConstraint, resource, node)) {
+    if (hasArrived && !wouldRunOn(withoutConstraint(current.cib), resource, node)) {
       const constraint = moveConstraintId(resource);
       const text = `${arrival}, but would move back at once. So the constraint ${constraint} stays until "crm resource clear ${resource}".\n`;
       return call.answer({ resource, node, constraint }, text);
     }
-    const cleared = await context.commit(current, withoutConstraint, call.request, { undo: 'merge' });
+    const cleared = await context.commitEdit(current, withoutConstraint, call.request, { undo: 'merge' });
     if (!cleared.ok) return call.refuse(cleared.problem);
     if (hasArrived) return call.answer({ resource, node }, `${arrival} now. No constraint was left behind.\n`);
     return waitCode === exitCodes.ok ? call.refuse({ code: 'crm-did-not-move', fields: { resource, node } }) : waitCode;

@@ -7,7 +7,6 @@
  * warning unless one of the listed options is present, and one with `withoutEffect` is accepted only for compatibility.
  */
 
-import { readFileSync } from 'node:fs';
 import {
   ensureSection,
   type MutableElement,
@@ -16,20 +15,22 @@ import {
   toMutableTree,
 } from '../../../admin/cib-session.ts';
 import { type Problem, type Result, success } from '../../../core/base/result.ts';
+import { emptyCib } from '../../../core/cib/empty.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
+import { latestSchema, upgradeSchema } from '../../../core/cib/schema-version.ts';
 import { validateCib } from '../../../core/cib/validate.ts';
 import { readXml } from '../../../core/cib/xml/read.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { type CibPositions, parseCib } from '../../../core/cib/xml.ts';
-import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { OptionTable, ParsedOptions } from '../../common/options.ts';
+import type { OptionTable, ParsedOptions, ValueCheck } from '../../common/options.ts';
 import { type Call, type CrmCommand, featureSet, withoutEffect } from '../../common/pacemaker/command.ts';
-import { commitEditedTree } from '../../common/pacemaker/commit.ts';
+import { commitEditedCib, commitEditedTree } from '../../common/pacemaker/commit.ts';
 import { exitCodeText } from '../../common/pacemaker/exit-code-texts.ts';
 import { create, merge, modify, type Refusal, remove, replace } from './cib-changes.ts';
-import { applyPatch, diskDigest, wireDigest } from './cib-patch.ts';
+import { applyCheckedPatch, diskDigest, wireDigest } from './cib-patch.ts';
+import { readInputText } from './xml-input.ts';
 import { findByXpath, pathOf } from './xpath.ts';
 
 interface ParsedCib {
@@ -42,6 +43,11 @@ const inputOption = {
   exclusive: 'input',
   onlyWith: ['create', 'modify', 'replace', 'delete', 'delete-all', 'patch', 'md5-sum', 'md5-sum-versioned'],
 } as const;
+
+export const schemaName: ValueCheck = {
+  expected: `a schema name such as ${latestSchema}`,
+  accepts: (value) => /^(none|pacemaker-(next|\d+\.\d+))$/.test(value),
+};
 
 const optionTable: OptionTable = [
   { long: 'query', short: 'Q', exclusive: 'action', help: 'print the CIB, or a part of it' },
@@ -176,15 +182,7 @@ async function printDigest(call: Call): Promise<number> {
 }
 
 function printEmpty(call: Call): number {
-  const schema = call.options.get('empty') || 'pacemaker-3.9';
-  const attributes = {
-    crm_feature_set: featureSet,
-    'validate-with': schema,
-    epoch: '1',
-    num_updates: '0',
-    admin_epoch: '0',
-  };
-  print(call, newElement('cib', attributes, [newElement('configuration', {}, emptySections()), newElement('status')]));
+  print(call, emptyCib(call.options.get('empty') || latestSchema, '1'));
   return exitCodes.ok;
 }
 
@@ -246,20 +244,43 @@ async function change(call: Call, tree: OpenTree): Promise<number> {
   const input = await readInputElement(call);
   if (!input.ok) return refuseInvalid(call, [input.problem]);
   const xpath = options.get('xpath');
+  if (options.has('upgrade')) return upgrade(call, tree);
+  if (options.has('patch')) return patch(call, tree, input.value);
   if (options.has('erase')) {
     ensureSection(root, 'configuration').children = emptySections();
     ensureSection(root, 'status').children = [];
   } else if (xpath !== undefined) {
     const done = changeMatches(call, root, xpath, input.value);
     if (done !== undefined) return done;
-  } else if (!options.has('upgrade', 'bump')) {
-    // `--upgrade` and `--bump` skip this: they edit nothing, and the commit raises the epoch.
+  } else if (!options.has('bump')) {
+    // `--bump` skips this: it edits nothing, and the commit raises the epoch.
     const element = input.value;
     if (element === undefined) return failed(call, exitCodes.software, 'Invalid argument');
     const refusal = applyChange(options, root, element);
     if (refusal !== undefined) return refuse(call, refusal, element);
   }
-  return commit(call, tree);
+  return commitValidTree(call, tree);
+}
+
+async function upgrade(call: Call, tree: OpenTree): Promise<number> {
+  const upgraded = upgradeSchema(tree.cib);
+  if (upgraded !== undefined)
+    return commitEditedCib(call, tree, { ...upgraded, configuration: { ...upgraded.configuration } });
+  // pcs looks for this sentence.
+  call.print('Upgrade unnecessary: Schema is already the latest available');
+  return exitCodes.ok;
+}
+
+async function patch(call: Call, tree: OpenTree, input: RawElement | undefined): Promise<number> {
+  if (input === undefined) return failed(call, exitCodes.software, 'Invalid argument');
+  const { root, source } = tree;
+  const before = root.attributes;
+  const failure = applyCheckedPatch(root, input, source.isLive || source.isStored ? 'epoch' : 'all');
+  if (failure !== undefined) return failed(call, failure.code, failure.reason);
+  // A patch without a version may still carry the numbers of its time, in a change of the root element.
+  for (const name of ['admin_epoch', 'epoch'])
+    if (!(Number(root.attributes[name]) >= Number(before[name] ?? '0'))) root.attributes[name] = before[name] ?? '0';
+  return commitValidTree(call, tree);
 }
 
 /**
@@ -278,7 +299,8 @@ function refuseInvalid(call: Call, reasons: readonly Problem[]): number {
   return failed(call, exitCodes.configuration, 'Update does not conform to the configured schema');
 }
 
-async function commit(call: Call, tree: OpenTree): Promise<number> {
+/** Commits a tree that was edited in place, unless it is invalid. Returns the exit code. */
+export async function commitValidTree(call: Call, tree: OpenTree): Promise<number> {
   const parsed = parseCib(writeXml(tree.root));
   if (!parsed.ok) return refuseInvalid(call, [parsed.problem]);
   // The reasons get no line numbers, because the user has never seen the edited text.
@@ -330,36 +352,22 @@ function refuse(call: Call, refusal: Refusal, element: MutableElement): number {
   return failed(call, exitCodes.exists, reason);
 }
 
+/** The input of each command line, which is kept because a command that is run again cannot read a pipe twice. */
+const inputTexts = new WeakMap<ParsedOptions, string | Error>();
+
 async function readInputElement(call: Call): Promise<Result<MutableElement | undefined>> {
   const { options } = call;
-  const file = options.get('xml-file');
-  let text = options.get('xml-text');
-  if (options.has('xml-pipe') || file === '-') text = readText(await standardInput());
-  else if (file !== undefined) text = fileText(call, file);
+  const file = options.has('xml-pipe') ? '-' : options.get('xml-file');
+  const text = inputTexts.get(options) ?? (file === undefined ? options.get('xml-text') : await readInputText(file));
   if (text === undefined) return success(undefined);
-  const document = readXml(text);
+  inputTexts.set(options, text);
+  if (text instanceof Error) call.printError(`cibadmin: Cannot read the input: ${text.message}`);
+  const document = readXml(text instanceof Error ? '' : text);
   return document.ok ? success(toMutableTree(document.value.root)) : document;
-}
-
-/** Returns the text of the file. If it cannot be read, it prints why, and returns '', which is not valid XML. */
-function fileText(call: Call, file: string): string {
-  try {
-    return readText(readFileSync(file));
-  } catch (error) {
-    call.printError(`cibadmin: Cannot read the input: ${(error as Error).message}`);
-    return '';
-  }
-}
-
-async function standardInput(): Promise<Buffer> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of process.stdin) chunks.push(chunk as Buffer);
-  return Buffer.concat(chunks);
 }
 
 function applyChange(options: ParsedOptions, root: MutableElement, input: MutableElement): Refusal | undefined {
   const scope = options.get('scope');
-  if (options.has('patch')) return applyPatch(root, input);
   if (options.has('create')) return create(root, scope, input);
   if (options.has('modify')) return modify(root, scope, input, options.has('allow-create'));
   if (options.has('replace')) return replace(root, scope, input);

@@ -5,6 +5,7 @@
  */
 
 import type { Cib } from '../../cib/model.ts';
+import { upgradeOldOptions } from '../../cib/old-options.ts';
 import {
   type ClusterState,
   type Environment,
@@ -20,7 +21,6 @@ import { withInheritedParameters } from './inherited-parameters.ts';
 import { hasWitness, markForFencing, type NodeDraft, readNodes, unavailableReason } from './nodes.ts';
 import { ResourceTreeReader } from './resources.ts';
 import { moveSurplusToEnd } from './surplus-instances.ts';
-import { upgradeOldOptions } from './upgrade.ts';
 
 export function readClusterState(written: Cib, environment: Environment): ClusterState {
   // Old schemas spell some cluster options differently, or have cluster options that are now resource defaults.

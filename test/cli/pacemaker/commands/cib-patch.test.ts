@@ -1,7 +1,7 @@
 /** Differences and digests as the commands of Pacemaker 2.1.5 printed them for these documents. */
 import { expect, it } from 'vitest';
 import { type MutableElement, toMutableTree } from '../../../../src/admin/cib-session.ts';
-import { applyPatch, diskDigest, wireDigest } from '../../../../src/cli/pacemaker/commands/cib-patch.ts';
+import { applyCheckedPatch, diskDigest, wireDigest } from '../../../../src/cli/pacemaker/commands/cib-patch.ts';
 import { readXml } from '../../../../src/core/cib/xml/read.ts';
 import { writeXml } from '../../../../src/core/cib/xml/write.ts';
 
@@ -27,13 +27,13 @@ function treeOf(text: string): MutableElement {
 
 it('creates, moves and modifies', () => {
   const root = treeOf(before);
-  expect(applyPatch(root, treeOf(patch))).toBeUndefined();
+  expect(applyCheckedPatch(root, treeOf(patch), 'all')).toBeUndefined();
   expect(writeXml(root)).toBe(writeXml(treeOf(document(4, 2, dummy('c') + dummy('b') + dummy('a', role('Started'))))));
 });
 
 it('refuses what was made from another version, or does not fit', () => {
-  expect(applyPatch(treeOf(before.replace('epoch="4"', 'epoch="6"')), treeOf(patch))).toBe('old');
-  expect(applyPatch(treeOf(before.replaceAll('id="b"', 'id="d"')), treeOf(patch))).toBe('missing');
+  expect(applyCheckedPatch(treeOf(before.replace('epoch="4"', 'epoch="6"')), treeOf(patch), 'all')).toMatchObject({ code: 103 });
+  expect(applyCheckedPatch(treeOf(before.replaceAll('id="b"', 'id="d"')), treeOf(patch), 'all')).toMatchObject({ code: 1 });
 });
 
 it('has the digests of Pacemaker', () => {

@@ -1,6 +1,6 @@
 import { describe, expect, it } from 'vitest';
+import { upgradeOldOptions } from '../../../../src/core/cib/old-options.ts';
 import { parseCib } from '../../../../src/core/cib/xml.ts';
-import { upgradeOldOptions } from '../../../../src/core/scheduler/cluster-state/upgrade.ts';
 import { type Cluster, clusterStateOf, dummy, md5, meta, nowS, primitiveOf } from '../cluster.ts';
 
 const web = (did: string, inside = '', more: Partial<Cluster> = {}) =>

@@ -3,8 +3,8 @@
  * For example, `default-resource-stickiness` becomes a resource default. The scheduler and the planner's
  * `prepareConfiguration` both apply this to their input, so that they agree. The stored CIB is not changed.
  */
-import type { Cib, NvPair, NvSet } from '../../cib/model.ts';
-import { compareVersions } from '../../cib/values.ts';
+import type { Cib, NvPair, NvSet } from './model.ts';
+import { compareVersions } from './values.ts';
 
 /** Cluster options that have become resource defaults. */
 const movedToResourceDefaults: Readonly<Record<string, (value: string) => NvPair | undefined>> = {
@@ -15,6 +15,12 @@ const movedToResourceDefaults: Readonly<Record<string, (value: string) => NvPair
     /^-inf/i.test(value) ? { name: 'migration-threshold', value: '1' } : undefined,
 };
 
+/** Returns the resource default that an old cluster option stands for, or undefined for any other option. */
+export const asResourceDefault = ({ name, value }: NvPair): NvPair | undefined =>
+  name === undefined || value === undefined || !Object.hasOwn(movedToResourceDefaults, name)
+    ? undefined
+    : movedToResourceDefaults[name]?.(value);
+
 export function upgradeOldOptions(cib: Cib): Cib {
   const schemaName = cib.attributes['validate-with'];
   const schema = /^pacemaker-(\d.*)$/.exec(schemaName ?? '')?.[1];
@@ -23,12 +29,7 @@ export function upgradeOldOptions(cib: Cib): Cib {
   // The CIB of a new cluster names no schema. There, `maintenance_mode` is a typing mistake and not an old spelling.
   const hasOldSpellings = schemaName !== undefined && schemaName !== 'pacemaker-next';
   const properties = hasOldSpellings ? configuration.properties.map(withDashes) : configuration.properties;
-  const pairs = properties
-    .flatMap((set) => set.pairs)
-    .flatMap(({ name, value }) => {
-      const pair = name === undefined || value === undefined ? undefined : movedToResourceDefaults[name]?.(value);
-      return pair === undefined ? [] : [pair];
-    });
+  const pairs = properties.flatMap((set) => set.pairs).flatMap((pair) => asResourceDefault(pair) ?? []);
   const resourceDefaults = [...configuration.resourceDefaults];
   if (pairs.length > 0) resourceDefaults.push({ pairs });
   return { ...cib, configuration: { ...configuration, properties, resourceDefaults } };
