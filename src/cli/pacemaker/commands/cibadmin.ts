@@ -266,8 +266,8 @@ async function upgrade(call: Call, tree: OpenTree): Promise<number> {
   const upgraded = upgradeSchema(tree.cib);
   if (upgraded !== undefined)
     return commitEditedCib(call, tree, { ...upgraded, configuration: { ...upgraded.configuration } });
-  // pcs looks for this sentence.
-  call.print('Upgrade unnecessary: Schema is already the latest available');
+  // pcs looks for this sentence. Pacemaker prints it only for a cluster.
+  if (tree.source.isLive) call.print('Upgrade unnecessary: Schema is already the latest available');
   return exitCodes.ok;
 }
 

@@ -32,8 +32,12 @@ it('creates, moves and modifies', () => {
 });
 
 it('refuses what was made from another version, or does not fit', () => {
-  expect(applyCheckedPatch(treeOf(before.replace('epoch="4"', 'epoch="6"')), treeOf(patch), 'all')).toMatchObject({ code: 103 });
-  expect(applyCheckedPatch(treeOf(before.replaceAll('id="b"', 'id="d"')), treeOf(patch), 'all')).toMatchObject({ code: 1 });
+  expect(applyCheckedPatch(treeOf(before.replace('epoch="4"', 'epoch="6"')), treeOf(patch), 'all')).toMatchObject({
+    code: 103,
+  });
+  expect(applyCheckedPatch(treeOf(before.replaceAll('id="b"', 'id="d"')), treeOf(patch), 'all')).toMatchObject({
+    code: 1,
+  });
 });
 
 it('has the digests of Pacemaker', () => {
