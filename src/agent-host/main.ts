@@ -369,8 +369,10 @@ function serve(
         break;
       // Runs an rc.d script or an alert program. With a `number`, the daemon waits for its end.
       case 'hook':
-        hooks.submit(message.call, () => {
-          if (message.number !== undefined) session.send({ type: 'hookEnded', number: message.number });
+      case 'hookAsUser':
+        hooks.submit(message.call, (outcome) => {
+          if (message.number !== undefined)
+            session.send({ type: 'hookEnded', number: message.number, ...(outcome && { outcome }) });
         });
         break;
       case 'services':

@@ -34,6 +34,8 @@ import type { KeysReport } from '../protocol/schemas.ts';
 import type { StatusReport } from '../protocol/status.ts';
 import { type Alerts, createAlerts, deferredAlerts } from './alerts/alerts.ts';
 import { AlertWatcher } from './alerts/watcher.ts';
+import { Checks } from './checks/checks.ts';
+import { Notifier } from './checks/notifier.ts';
 import { guardianCredentialsOf, guardianSettingsOf } from './configuration/guardian-settings.ts';
 import type { LiveConfiguration } from './configuration/live-configuration.ts';
 import { clientAccess } from './control/client-access.ts';
@@ -104,6 +106,8 @@ export class RunningNode {
   readonly #driver: Driver;
   readonly #hooks: Hooks;
   readonly #alerts: Alerts;
+  readonly #checks: Checks;
+  readonly #notifier: Notifier;
   /** Runs the optional script `resource.d/startstop` before and after the daemon's start and stop. */
   readonly #startStop: StartStop;
   /** Heartbeat's file `hostcache`, with the weight and site of each node. */
@@ -137,6 +141,15 @@ export class RunningNode {
       // Without a peer, the hooks in rc.d get HA_DONTASK, so that they do not wait for its answer.
       alone: () => parts.engine.node.peer.presence !== 'up',
       log: parts.log,
+    });
+    this.#notifier = new Notifier({ ...parts, node: () => parts.engine.node });
+    this.#checks = new Checks({
+      ...parts,
+      network: () => this.#networkEvents.view(),
+      nowMs: () => parts.clock.nowUs() / 1000,
+      attributes: () => parts.engine.node.attributes.own,
+      setAttribute: (name, value) =>
+        void this.#driver.command({ verb: 'attribute', name, ...(value === undefined ? {} : { value }) }, 'a check'),
     });
     this.#startStop = createStartStop(parts.configuration.directory, parts.host, parts.log);
     this.#supervision = createMachineSupervision(parts, () => this.#status());
@@ -173,6 +186,7 @@ export class RunningNode {
       journal: afterSteps(alerts.wrapJournal(withDebugTrace(parts.recorder, parts.log)), () => {
         parts.crm?.afterStep();
         parts.history.afterStep();
+        this.#notifier.afterStep();
       }),
       loadAverage: () => readLoadAverage(),
       unfence: (effect) => this.#diskFencing.unfence(effect),
@@ -201,7 +215,9 @@ export class RunningNode {
       engine: parts.engine,
       driver: this.#driver,
       alarms: () =>
-        [...this.#supervision.report().alarms, ...parts.history.lostCommits.alarms()].map(({ problem }) => problem),
+        [...this.#supervision.report().alarms, ...parts.history.lostCommits.alarms(), ...this.#notifier.alarms].map(
+          ({ problem }) => problem,
+        ),
       witness: () => parts.configuration.witness,
       watchdog: () => this.#supervision.report().watchdog,
       crm: parts.crm,
@@ -267,6 +283,8 @@ export class RunningNode {
     this.#driver.boot(connected.value, persisted, this.#networkEvents.open());
     if (isLonger) this.#change.advertise(this.#parts.configuration.timing.deadtimeMs);
     this.#booted = true;
+    this.#checks.update();
+    this.#notifier.begin(connected.value.inventory.map(({ group }) => group));
     // The agent host's reports were queued until the boot, and are delivered now.
     this.#hostEvents.begin();
     this.#parts.crm?.connect({ ...this.#parts, driver: this.#driver });
@@ -292,6 +310,7 @@ export class RunningNode {
     if (event.event.type !== 'reconfigure') return;
     setImmediate(() => {
       this.#networkEvents.reevaluate();
+      this.#checks.update();
       this.#witness.update();
     });
   }
@@ -445,7 +464,10 @@ export class RunningNode {
       lastFailover: recorder.lastFailover(nowUs),
       counters: { ...this.#control?.counters(), kernelDropped: network.dropped?.() ?? 0 },
       weightAndSiteOf: (node) => this.#hostCache.weightAndSiteOf(node),
-      supervision: { ...supervision, alarms: [...supervision.alarms, ...this.#parts.history.lostCommits.alarms()] },
+      supervision: {
+        ...supervision,
+        alarms: [...supervision.alarms, ...this.#parts.history.lostCommits.alarms(), ...this.#notifier.alarms],
+      },
       troubles: this.#troubleWatch.troubles,
     });
   }
@@ -472,6 +494,8 @@ export class RunningNode {
   async #leave(code: number, keepHost: boolean): Promise<void> {
     const { host, network } = this.#parts;
     notifyServiceManager('STOPPING=1');
+    this.#checks.close();
+    this.#notifier.stop();
     await Promise.all([this.#supervision.end(), this.#alerts.finish()]);
     // The agent host runs this hook to its end even after it has been dismissed.
     void this.#startStop.run('post-stop', code);

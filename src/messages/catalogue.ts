@@ -14,6 +14,7 @@ import { agentTestMessages } from './agent-test.ts';
 import { agentMessages } from './agents.ts';
 import { alertMessages } from './alerts.ts';
 import { attributeMessages } from './attributes.ts';
+import { checkMessages } from './checks.ts';
 import { cibMessages } from './cib.ts';
 import { commandMessages } from './commands.ts';
 import { configurationMessages } from './configuration.ts';
@@ -78,6 +79,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Links and packets': linkMessages,
   Keys: keyMessages,
   'Ping nodes, ipfail, pingd and dopd': pingMessages,
+  'Checks and notify scripts': checkMessages,
   'Node attributes': attributeMessages,
   'Resources and agents': agentMessages,
   'Writing resource agents': agentTestMessages,

@@ -26,25 +26,38 @@ const splitsMax = 16;
  * runs the scheduler.
  */
 export function withHarmlessBans(question: CrmQuestion, decide: (question: CrmQuestion) => Decision): CrmQuestion {
+  const bans = question.nodes.flatMap(bansOf);
+  if (bans.length === 0) return question;
+  return withOnly(
+    question,
+    harmlessBans(bans, (tried) => decide(withOnly(question, tried))),
+  );
+}
+
+/** Returns those of the bans that together stop nothing. `decideWith` runs the scheduler with some of them. */
+export function harmlessBans<Kind extends Pick<Ban, 'runsThere'>>(
+  proposed: readonly Kind[],
+  decideWith: (bans: readonly Kind[]) => Decision,
+): readonly Kind[] {
   // Bans from a node on which the address does not run are tried first, because they move nothing. If a group has lost
   // a carrier on each node, those bans are then kept, and the group is not moved to a node that is no better.
-  const bans = question.nodes.flatMap(bansOf).sort((left, right) => Number(left.runsThere) - Number(right.runsThere));
-  if (bans.length === 0) return question;
-  const withoutBans = runningCounts(decide(withOnly(question, [])));
-  const isHarmless = (tried: readonly Ban[]): boolean => {
-    const counts = runningCounts(decide(withOnly(question, tried)));
+  const bans = proposed.toSorted((left, right) => Number(left.runsThere) - Number(right.runsThere));
+  if (bans.length === 0) return bans;
+  const withoutBans = runningCounts(decideWith([]));
+  const isHarmless = (tried: readonly Kind[]): boolean => {
+    const counts = runningCounts(decideWith(tried));
     return [...withoutBans].every(([key, count]) => (counts.get(key) ?? 0) >= count);
   };
   let splitsLeft = splitsMax;
   // Halving keeps the number of scheduler runs small when hundreds of addresses share one cable.
-  const add = (kept: readonly Ban[], untried: readonly Ban[]): readonly Ban[] => {
+  const add = (kept: readonly Kind[], untried: readonly Kind[]): readonly Kind[] => {
     if (isHarmless([...kept, ...untried])) return [...kept, ...untried];
     // A single harmful ban is dropped. Once the splits are used up, the whole list is dropped, which moves nothing.
     if (untried.length === 1 || --splitsLeft < 0) return kept;
     const half = Math.ceil(untried.length / 2);
     return add(add(kept, untried.slice(0, half)), untried.slice(half));
   };
-  return withOnly(question, add([], bans));
+  return add([], bans);
 }
 
 function bansOf({ name, noCarrier = {}, resources }: CrmNode): Ban[] {

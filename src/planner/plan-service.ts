@@ -15,6 +15,7 @@ import type { ClusterState, Decision, Environment } from '../core/scheduler/mode
 import { decide } from '../core/scheduler/simulate.ts';
 import { StatusEditor } from '../core/scheduler/simulation/status-editor.ts';
 import { withHarmlessBans } from './carrier.ts';
+import { withCheckBans } from './checks.ts';
 import { withNodes } from './cib-nodes.ts';
 import { unusedDevices } from './fence-devices.ts';
 import { notificationsOf } from './notifications.ts';
@@ -47,9 +48,10 @@ export class PlanService {
     // The daemon proposes to ban an address from a node whose network device has lost its carrier. Each ban is tried on
     // the CIB that a real plan would use, and is kept only if it stops no resource.
     const planned = (): Cib => (isForDisplay ? this.#schedulerInput(question).cib : cib);
-    const checked = withHarmlessBans(question, (tried) =>
-      decide(this.#status(planned(), tried, nowS, false), environment),
-    );
+    const decideFor = (tried: CrmQuestion): Decision =>
+      decide(this.#status(planned(), tried, nowS, false), environment);
+    // The bans for failing checks are tried on top of those, so a lost carrier takes precedence.
+    const checked = withCheckBans(withHarmlessBans(question, decideFor), this.#withoutStatus, decideFor);
     const withStatusSection = this.#status(cib, checked, nowS, isForDisplay);
     return isForDisplay ? withDevicesStarted(withStatusSection, environment) : withStatusSection;
   }

@@ -97,6 +97,18 @@ export interface HookCall {
    * one.
    */
   readonly queue?: string;
+  /** A host of an older release does not run such a hook, and never reports its end. */
+  readonly runAs?: { readonly user: string; readonly group?: string };
+  /** The result is not logged, because the caller evaluates it. */
+  readonly isQuiet?: true;
+}
+
+export interface HookOutcome {
+  readonly kind: 'succeeded' | 'failed' | 'unstarted';
+  /** How it ended, such as `exit code 1`. */
+  readonly how: string;
+  /** The most relevant line of its output, without secrets. */
+  readonly said?: string;
 }
 
 /** A request to run `drbdadm outdate RESOURCE` on behalf of the peer (Heartbeat's dopd). */
@@ -160,9 +172,9 @@ export interface AgentHost {
   releaseAddresses(operations: readonly Operation[]): void;
   /**
    * Queues a hook. Its result is logged. `ended` is called when the hook has ended in any way, or when the host is
-   * lost.
+   * lost. It gets no outcome in that case, nor from a host of an older release.
    */
-  runHook(call: HookCall, ended?: () => void): void;
+  runHook(call: HookCall, ended?: (outcome?: HookOutcome) => void): void;
   /**
    * Sets the `respawn` and `failfast` programs that must run. Running programs in the list continue, and others are
    * stopped. Until the first call, the programs of an earlier daemon keep running.

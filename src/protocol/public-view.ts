@@ -15,6 +15,9 @@ interface Reader {
 
 const withheld = 'for root and the group haclient only';
 
+/** Matches the sentence about a failing check. Its output follows the name of the node. */
+const checkOutput = /(\bcheck [\w.-]+ fails on [\w.-]+)(?:: | \().*/s;
+
 export function statusFor({ isOperator }: Reader, complete: StatusReport): StatusReport {
   const status = maskData(complete);
   if (isOperator) return status;
@@ -63,7 +66,8 @@ function publicModel(status: StatusReport): Pick<StatusReport, 'cluster' | 'cond
     if (typeof value === 'object' && value !== null)
       return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, hide(part, key)]));
     const isText = typeof value === 'string' && ['id', 'text', 'reason'].includes(name);
-    return isText ? changed.reduce((rest, [text, shown]) => rest.replaceAll(text, shown), value) : value;
+    const rest = isText ? changed.reduce((left, [text, shown]) => left.replaceAll(text, shown), value) : value;
+    return typeof rest === 'string' ? rest.replace(checkOutput, '$1') : rest;
   };
   return hide({ ...(cluster && { cluster }), ...(condition && { condition }), protection }) as StatusReport;
 }

@@ -10,6 +10,7 @@ import { sourceAddressTests } from './agents/source-address.lab.test.ts';
 import { agentTests } from './agents.lab.test.ts';
 import { attributeTests } from './attributes.lab.test.ts';
 import { chaosTests } from './chaos.lab.test.ts';
+import { checkTests } from './checks.lab.test.ts';
 import { cloneKindTests } from './clone-kinds.lab.test.ts';
 import { cloneTests } from './clones.lab.test.ts';
 import { configurationTests } from './configuration.lab.test.ts';
@@ -76,6 +77,7 @@ const allTests = [
   ...crmDyingTests,
   ...drillTests,
   ...attributeTests,
+  ...checkTests,
   ...cloneTests,
   ...cloneKindTests,
   ...crmFencingTests,

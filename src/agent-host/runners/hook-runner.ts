@@ -1,10 +1,11 @@
 /**
- * Runs hooks for the daemon: the administrator's scripts in `rc.d`, and alert programs. Hooks of one queue run in
+ * Runs hooks for the daemon: the administrator's scripts in `rc.d`, alert programs, checks and notify scripts. Hooks of one queue run in
  * sequence, in parallel with other queues and with agents, so a slow hook delays only its own queue. The result of a
- * hook is logged and never affects a resource.
+ * hook is logged and reported to the daemon, which ignores it unless the hook is a check.
  *
  * It is part of the agent host, the separate process that runs external programs for the daemon.
  */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Problem } from '../../core/base/result.ts';
 import { agentEnvironment } from '../../io/agents/agent-environment.ts';
@@ -12,12 +13,13 @@ import type { HostSettings } from '../../io/agents/host-settings.ts';
 import { type ProcessResult, runAgentProcess } from '../../io/process/agent-process.ts';
 import { resetOutOfMemoryScore } from '../../io/process/oom-score.ts';
 import { summarizeOutput } from '../../io/process/output-summary.ts';
-import type { HookCall } from '../../ports/agents.ts';
+import { findGroupId, findUser } from '../../io/system/users.ts';
+import type { HookCall, HookOutcome } from '../../ports/agents.ts';
 import type { LogLevel } from '../../ports/log.ts';
 
 export interface HookRunner {
   /** Queues the hook in the queue that `call.queue` names. `ended` is also called if the hook is dropped. */
-  submit(call: HookCall, ended?: () => void): void;
+  submit(call: HookCall, ended?: (outcome?: HookOutcome) => void): void;
   /** Resolves when no hook is running or waiting, or when the time is up. */
   idleWithin(milliseconds: number): Promise<void>;
 }
@@ -30,7 +32,7 @@ const idlePollMs = 20;
 
 interface WaitingHook {
   readonly call: HookCall;
-  readonly ended: (() => void) | undefined;
+  readonly ended: ((outcome?: HookOutcome) => void) | undefined;
 }
 
 export function createHookRunner(
@@ -42,8 +44,9 @@ export function createHookRunner(
 
   const runQueue = async (name: string, waiting: WaitingHook[]): Promise<void> => {
     for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
-      logResult(next.call, await runHook(next.call, settings()), log);
-      next.ended?.();
+      const outcome = outcomeOf(next.call, await runHook(next.call, settings()));
+      if (next.call.isQuiet !== true) logOutcome(next.call, outcome, log);
+      next.ended?.(outcome);
     }
     queues.delete(name);
   };
@@ -71,33 +74,43 @@ export function createHookRunner(
   };
 }
 
-function runHook(call: HookCall, settings: HostSettings): Promise<ProcessResult> {
+async function runHook(call: HookCall, settings: HostSettings): Promise<ProcessResult> {
+  const { runAs } = call;
+  const found = runAs === undefined ? undefined : await findUser(runAs.user);
+  const gid = runAs?.group === undefined ? found?.gid : findGroupId(runAs.group);
+  const user = found === undefined || gid === undefined ? undefined : { ...found, gid };
+  if (runAs !== undefined && user === undefined) {
+    const missing = found === undefined ? `user ${runAs.user}` : `group ${runAs.group}`;
+    return { kind: 'not-started', reason: `there is no ${missing}`, isTransient: false };
+  }
+  const userVariables = user && { USER: user.name, LOGNAME: user.name, HOME: user.home ?? '/' };
   return runAgentProcess({
     file: call.file,
     args: call.args,
     // `hook` takes the place of the operation ID that marks an agent's processes.
-    environment: { ...agentEnvironment(settings, 'hook'), ...call.environment },
+    environment: { ...agentEnvironment(settings, 'hook'), ...userVariables, ...call.environment },
+    ...(user && { user }),
     timeoutMs: call.timeoutMs,
     // The agent host may be protected from the OOM killer, and hooks must not inherit that protection.
     started: resetOutOfMemoryScore,
   }).ended;
 }
 
-function logResult(call: HookCall, result: ProcessResult, log: (level: LogLevel, message: Problem) => void): void {
-  const hook = call.name ?? call.file;
-  if (result.kind === 'exited' && result.exitCode === 0) return log('debug', { code: 'hook-done', fields: { hook } });
-  const output =
-    result.kind === 'not-started'
-      ? result.reason
-      : (summarizeOutput(result.output, result.errorOutput, result.secrets) ?? '');
+function outcomeOf(call: HookCall, result: ProcessResult): HookOutcome {
+  if (result.kind === 'not-started') return { kind: 'unstarted', how: 'it could not be run', said: result.reason };
+  const said = summarizeOutput(result.output, result.errorOutput, result.secrets);
   const how =
     result.kind === 'exited'
       ? `exit code ${result.exitCode}`
       : result.kind === 'signalled'
         ? `ended by ${result.signal}`
-        : result.kind === 'timeout'
-          ? `timed out after ${call.timeoutMs} ms and was killed`
-          : 'it could not be run';
-  // `said` is the most relevant line of the hook's output.
-  log('warning', { code: 'hook-failed', fields: { hook, how, said: output } });
+        : `timed out after ${call.timeoutMs} ms and was killed`;
+  const kind = result.kind === 'exited' && result.exitCode === 0 ? 'succeeded' : 'failed';
+  return { kind, how, ...(said === undefined ? {} : { said }) };
+}
+
+function logOutcome(call: HookCall, outcome: HookOutcome, log: (level: LogLevel, message: Problem) => void): void {
+  const hook = call.name ?? call.file;
+  if (outcome.kind === 'succeeded') log('debug', { code: 'hook-done', fields: { hook } });
+  else log('warning', { code: 'hook-failed', fields: { hook, how: outcome.how, said: outcome.said ?? '' } });
 }

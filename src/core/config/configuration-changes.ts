@@ -8,6 +8,7 @@
 
 import type { BuiltInProgramConfiguration, ClientRule, Configuration, LinkConfiguration } from './configuration.ts';
 import { directives } from './directives.ts';
+import { trackingArguments, trackingLines } from './runtime/checks.ts';
 import { restartOnlySettings, settingDirectives } from './tuning.ts';
 
 /** `now`: a reload applies the change. `restart`: it needs `heartbeat -R`, which keeps the resources running. */
@@ -23,7 +24,14 @@ export function configurationChanges(before: Configuration, after: Configuration
   const [old, fresh] = [linesOf(before), linesOf(after)];
   const removed = without(old, fresh).map((line) => ({ sign: '-' as const, line, effect: effectOf(line) }));
   const added = without(fresh, old).map((line) => ({ sign: '+' as const, line, effect: effectOf(line) }));
-  return [...removed, ...added, ...fenceParameterChanges(before, after)];
+  return [...removed, ...added, ...fenceParameterChanges(before, after), ...argumentChanges(before, after)];
+}
+
+/** Reports that only the arguments of a check or notify script have changed, which its line does not show. */
+function argumentChanges({ tracking: old }: Configuration, { tracking: fresh }: Configuration): ConfigurationChange[] {
+  const looksSame = textOf(trackingLines(old, '')) === textOf(trackingLines(fresh, ''));
+  if (!looksSame || trackingArguments(old) === trackingArguments(fresh)) return [];
+  return [{ sign: '+', line: 'check or notify: other arguments', effect: 'now' }];
 }
 
 /** Reports the fence devices whose parameters have changed, without the values, which are secret. */
@@ -101,6 +109,7 @@ function linesOf(configuration: Configuration): string[] {
     ...(watchdog === undefined ? [] : [`watchdog ${watchdog}`]),
     ...respawnPrograms.map(({ kind, user, file, args }) => [kind, user, file, ...args].join(' ')),
     ...clients.map(clientLine),
+    ...trackingLines(configuration.tracking, configuration.localNode),
     ...Object.entries(tuning)
       .map(([setting, value]) => `${directiveNameOf(setting)} ${textOf(value)}`)
       .filter((line) => !named.has(nameOf(line))),

@@ -11,6 +11,7 @@ import type { NonEmpty } from '../base/non-empty.ts';
 import type { GroupKey, LinkId, NodeName } from '../base/types.ts';
 import type { CrmConfiguration } from './crm-configuration.ts';
 import type { FencingConfiguration } from './fencing/fence-device.ts';
+import type { Tracking } from './runtime/checks.ts';
 import type { WitnessConfiguration } from './runtime/witness.ts';
 import type { Tuning } from './tuning.ts';
 
@@ -68,6 +69,8 @@ export interface Configuration {
    */
   readonly files?: { readonly fencing: FencingConfiguration | undefined; readonly tuning: Tuning };
   readonly alerting: AlertingConfiguration;
+  /** Absent if pairbeat.conf has no `check`, `priority` or `notify` line. */
+  readonly tracking?: Tracking;
   /** The variables of `env NAME=value` lines. Agents receive them with the prefix `HA_`. */
   readonly environment: Readonly<Record<string, string>>;
   /**

@@ -4,8 +4,10 @@
  * the JSON schema, `heartbeat -D` and shell completion all read this table. docs/internals/first-change.md shows how to
  * add a directive.
  */
+
 import { agentDirectives } from './directives/agents.ts';
 import { alertDirectives } from './directives/alerts.ts';
+import { checkDirectives } from './directives/checks.ts';
 import { clusterManagerDirectives } from './directives/cluster-manager.ts';
 import { daemonDirectives } from './directives/daemon.ts';
 import { linkDirectives } from './directives/links.ts';
@@ -85,6 +87,7 @@ export const directives: readonly Directive[] = [
   ...clusterManagerDirectives,
   ...tuningDirectives,
   ...alertDirectives,
+  ...checkDirectives,
 ];
 
 const byName = new Map(directives.map((directive) => [`${directive.file} ${directive.name}`, directive]));

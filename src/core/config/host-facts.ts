@@ -32,6 +32,8 @@ export interface HostFacts {
   /** Looks a name up in /etc/hosts. */
   readonly addressOf?: (name: string) => string | undefined;
   readonly fileKind?: (path: string) => FileKind;
+  /** Returns why a hook or check may not be run as that user, or `''` if there is no such executable. */
+  readonly whyNotRun?: (path: string, user: string | undefined) => string | undefined;
   readonly userExists?: (name: string) => boolean;
   readonly groupExists?: (name: string) => boolean;
   /** Returns true if a built-in agent or a script in resource.d or init.d implements this resource type. */

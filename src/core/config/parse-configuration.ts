@@ -20,6 +20,7 @@ import { resourceManagerOf } from './check/resource-manager.ts';
 import { checkSerial } from './check/serial-speed.ts';
 import { checkServiceAddresses } from './check/service-addresses.ts';
 import { checkGuardianStopTime } from './check/timing.ts';
+import { trackingOf } from './check/tracking.ts';
 import { checkWitness } from './check/witness.ts';
 import type { Authentication, Configuration } from './configuration.ts';
 import type { ConfigurationFile, Finding, Reporter } from './findings.ts';
@@ -133,10 +134,17 @@ function parseTexts(texts: ConfigurationTexts, host: HostFacts, reporter: Report
   checkWitness(haCf, tuning, groupConfigurations, host, reporter);
   // A serial link must be fast enough for the keepalives, whose size depends on the groups and the signing method.
   if (authentication !== undefined) checkSerial(haCf, groupConfigurations, authentication, reporter);
+  const tracking = trackingOf(tuning, {
+    nodes,
+    groups: usesHaresources ? groupConfigurations : undefined,
+    host,
+    reporter,
+  });
 
   const findings = sortFindings(reporter.findings);
   if (hasErrors(findings) || authentication === undefined) return { findings };
-  return { findings, configuration: buildConfiguration(haCf, tuning, groupConfigurations, authentication, host) };
+  const built = buildConfiguration(haCf, tuning, groupConfigurations, authentication, host);
+  return { findings, configuration: tracking === undefined ? built : { ...built, tracking } };
 }
 
 export interface ParsedAuthkeys {

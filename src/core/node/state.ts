@@ -132,6 +132,11 @@ export interface NodeState {
   /** The link signal of the network devices. */
   readonly carrier: CarrierState;
   readonly attributes: AttributeStore;
+  /**
+   * Haresources mode, once a node has checks: the groups whose failback the checks have held back, and for each group
+   * the earliest time for another request to move it (haresources/checks.ts).
+   */
+  checkMoves?: { readonly owed: Set<string>; readonly askAgainUs: Map<string, Microseconds> };
   /** The open requests to mark a DRBD resource as outdated. */
   readonly dopd: DopdState;
   readonly fencing: FencingState;

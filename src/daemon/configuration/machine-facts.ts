@@ -17,6 +17,8 @@ import { shebangFault } from '../../io/agents/shebang.ts';
 import { missingFenceProgram } from '../../io/fencing/find-device.ts';
 import { readSbdSettings } from '../../io/fencing/sbd-settings.ts';
 import { machineAddresses } from '../../io/netlink/machine-addresses.ts';
+import { findUserId } from '../../io/system/users.ts';
+import { whyNotRun } from '../hooks/hook-list.ts';
 import { readFenceFile } from './fence-file.ts';
 import { missingDependency } from './script-dependencies.ts';
 import { examineCredentials } from './witness-credentials.ts';
@@ -28,6 +30,7 @@ type MachineFacts = Pick<
   | 'servicePort'
   | 'addressOf'
   | 'fileKind'
+  | 'whyNotRun'
   | 'userExists'
   | 'groupExists'
   | 'scriptExists'
@@ -58,6 +61,7 @@ export function machineFacts(haDirectory: string): MachineFacts {
     ...(servicePort === undefined ? {} : { servicePort }),
     addressOf: (name) => hosts.get(name.toLowerCase()),
     fileKind: readFileKind,
+    whyNotRun: (path, user) => whyNotRun(path, user === undefined ? undefined : findUserId(user)),
     // Users may come from a directory service, which is not queried. They are checked only if the machine uses none.
     ...(usesOnlyFiles() ? { userExists: (name) => users.has(name), groupExists: (name) => groups.has(name) } : {}),
     ...haCfMode(haDirectory),

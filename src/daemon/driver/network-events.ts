@@ -31,6 +31,8 @@ export interface NetworkEvents {
   open(): NetworkReachability | undefined;
   /** Evaluates the network again after a change of the configuration, which may use other devices. */
   reevaluate(): void;
+  /** The kernel's latest devices, addresses and routes. It is empty if the network cannot be watched. */
+  view(): NetworkView;
   close(): void;
 }
 
@@ -82,6 +84,7 @@ export function createNetworkEvents({ watch, configuration, driver, clock, log }
       return reachability;
     },
     reevaluate: () => changed(view),
+    view: () => view,
     close() {
       isOpen = false;
       watch.close();

@@ -33,7 +33,9 @@ export function createStartStop(directory: string, host: Pick<AgentHost, 'runHoo
         return Promise.resolve();
       }
       const args = code === undefined ? [phase] : [phase, String(code)];
-      return new Promise((resolve) => host.runHook({ file, args, environment: {}, timeoutMs: hookTimeoutMs }, resolve));
+      return new Promise((resolve) =>
+        host.runHook({ file, args, environment: {}, timeoutMs: hookTimeoutMs }, () => resolve()),
+      );
     },
   };
 }

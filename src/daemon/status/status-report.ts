@@ -10,6 +10,7 @@
 
 import type { Problem } from '../../core/base/result.ts';
 import { usPerMs } from '../../core/base/types.ts';
+import { isInternalCheckAttribute } from '../../core/checks/report.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import type { Engine } from '../../core/engine.ts';
 import { ownStatus, peerStatus } from '../../core/node/cluster-events.ts';
@@ -273,8 +274,11 @@ function pingNodeReports({ reach }: NodeState, nowUs: number): { readonly pingNo
 const reachOf = (livePingNodes: number | undefined): { readonly livePingNodes?: number } =>
   livePingNodes === undefined ? {} : { livePingNodes };
 
-const attributesOf = (attributes: ReadonlyMap<string, string>): Pick<NodeReport, 'attributes'> =>
-  attributes.size === 0 ? {} : { attributes: Object.fromEntries(attributes) };
+/** The internal attributes of checks are left out, because they hold output that is not for every user. */
+function attributesOf(attributes: ReadonlyMap<string, string>): Pick<NodeReport, 'attributes'> {
+  const shown = [...attributes].filter(([name]) => !isInternalCheckAttribute(name));
+  return shown.length === 0 ? {} : { attributes: Object.fromEntries(shown) };
+}
 
 /** Drops the nested objects of the evidence, because the fields of a message can only be simple values. */
 function flat(evidence: object): Record<string, string | number | boolean> {

@@ -26,6 +26,7 @@ import type {
   AgentHostHandlers,
   GuardianCredentials,
   GuardianSettings,
+  HookOutcome,
   HostHello,
   Operation,
 } from '../../ports/agents.ts';
@@ -162,10 +163,10 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   let credentials: GuardianCredentials | undefined;
   let leaseOrder: LeaseOrder | undefined;
   /** The callbacks that wait for the end of a hook, by hook number. */
-  const hooks = new Map<number, () => void>();
+  const hooks = new Map<number, (outcome?: HookOutcome) => void>();
   let hookNumber = 0;
-  const hookEnded = (number: number): void => {
-    hooks.get(number)?.();
+  const hookEnded = (number: number, outcome?: HookOutcome): void => {
+    hooks.get(number)?.(outcome?.said === undefined ? outcome : { ...outcome, said: mask(outcome.said) });
     hooks.delete(number);
   };
 
@@ -315,14 +316,15 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     },
     // Runs an rc.d script or an alert program. Without a host it is skipped, but `ended` is still called.
     runHook(call, ended) {
+      const type = call.runAs === undefined ? 'hook' : 'hookAsUser';
       if (ended === undefined || connection === undefined) {
-        connection?.send({ type: 'hook', call });
+        connection?.send({ type, call });
         if (ended !== undefined) setImmediate(ended);
         return;
       }
       hookNumber += 1;
       hooks.set(hookNumber, ended);
-      connection.send({ type: 'hook', call, number: hookNumber });
+      connection.send({ type, call, number: hookNumber });
     },
     setRespawnPrograms(wanted) {
       respawnPrograms = wanted;

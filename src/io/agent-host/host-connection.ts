@@ -20,6 +20,7 @@ import type {
   FenceResult,
   GuardianCredentials,
   GuardianSettings,
+  HookOutcome,
   HostHello,
   InventoryEntry,
   OperationResult,
@@ -42,7 +43,7 @@ export interface HostConnectionHandlers {
   outdated(id: number, exitCode: number | undefined): void;
   fenced(result: FenceResult): void;
   fenceDeviceProbed(result: FenceProbeResult): void;
-  hookEnded(number: number): void;
+  hookEnded(number: number, outcome?: HookOutcome): void;
   services(services: readonly RespawnView[]): void;
   watchdog(watchdog: WatchdogView | undefined): void;
   enforcement(enforcement: HostEnforcement): void;
@@ -164,7 +165,7 @@ export function openHostConnection(
       case 'pong':
         return watch.answered();
       case 'hookEnded':
-        return handlers.hookEnded(message.number);
+        return handlers.hookEnded(message.number, message.outcome);
       case 'result':
         // Every `resultBatchMax`th result is passed on as the last of its batch, even if more follow.
         batchPosition = isFollowed ? (batchPosition + 1) % resultBatchMax : 0;

@@ -26,6 +26,7 @@ import type {
   GuardianCredentials,
   GuardianSettings,
   HookCall,
+  HookOutcome,
   HostHello,
   InventoryEntry,
   Operation,
@@ -71,6 +72,8 @@ export type MessageToHost =
   | { readonly type: 'release'; readonly operations: readonly Operation[] }
   /** Runs an rc.d script or an alert program. With `number`, the host answers with `hookEnded`. */
   | { readonly type: 'hook'; readonly call: HookCall; readonly number?: number }
+  /** The same for a call with `runAs`. An older host ignores this type, whereas it would run a `hook` as root. */
+  | { readonly type: 'hookAsUser'; readonly call: HookCall; readonly number?: number }
   /** Runs `drbdadm outdate`. The answer is `outdated`. */
   | { readonly type: 'outdate'; readonly call: OutdateCall }
   | { readonly type: 'fence'; readonly call: FenceCall }
@@ -138,7 +141,7 @@ export type MessageFromHost =
   /** Another daemon has connected. This is the last message of the session. */
   | { readonly type: 'superseded' }
   /** The hook with this number has ended. */
-  | { readonly type: 'hookEnded'; readonly number: number }
+  | { readonly type: 'hookEnded'; readonly number: number; readonly outcome?: HookOutcome }
   | { readonly type: 'pong'; readonly number: number };
 
 /** Serializes a message, after translating the names of the code to those used on the socket. */

@@ -65,6 +65,12 @@ const toHostSchemas: Record<MessageToHost['type'], JSONSchema> = {
   release: objectWith({ operations: arrayOf(operation) }),
   // Runs an rc.d script or an alert program. With `number`, the host answers with `hookEnded`.
   hook: objectWith({ call: objectWith({ file: string, args: arrayOf(string), timeoutMs: number }) }, { number }),
+  hookAsUser: objectWith(
+    {
+      call: objectWith({ file: string, args: arrayOf(string), timeoutMs: number, runAs: objectWith({ user: string }) }),
+    },
+    { number },
+  ),
   // Runs `drbdadm outdate`.
   outdate: objectWith({ call: objectWith({ id: number, resource: string }) }),
   fence: objectWith({
@@ -113,7 +119,7 @@ const fromHostSchemas: Record<MessageFromHost['type'], JSONSchema> = {
   saveLog: anyObject,
   // Another daemon has connected, and this one is no longer served.
   superseded: anyObject,
-  hookEnded: objectWith({ number }),
+  hookEnded: objectWith({ number }, { outcome: objectWith({ kind: string, how: string }, { said: string }) }),
   pong: objectWith({ number }),
 };
 

@@ -15,15 +15,19 @@
 
 import { type ChildProcess, spawn } from 'node:child_process';
 import { secretsInRecipient, secretsInSettings, secretsInValue } from '../../core/base/secret.ts';
+import type { User } from '../system/users.ts';
 import { afterIterations } from './after-iterations.ts';
 import { allProcesses, signal } from './process-identity.ts';
 import { collectOutput, type ProcessOutput } from './process-output.ts';
+import { spawnAs } from './spawn-as-user.ts';
 
 export interface AgentCommand {
   readonly file: string;
   readonly args: readonly string[];
   readonly environment: Readonly<Record<string, string>>;
   readonly timeoutMs: number;
+  /** Absent for the user of this process. */
+  readonly user?: User;
   /** Text for standard input, which is closed afterwards. Without it, standard input is /dev/null. */
   readonly input?: string;
   /** The time between SIGTERM and SIGKILL. */
@@ -75,7 +79,9 @@ export function runAgentProcess(command: AgentCommand): AgentProcess {
       'pipe',
       'pipe',
     ];
-    child = spawn(command.file, command.args, { cwd: '/', env: { ...command.environment }, detached: true, stdio });
+    const { file, args, user } = command;
+    const options = { cwd: '/', env: { ...command.environment }, detached: true, stdio };
+    child = user === undefined ? spawn(file, args, options) : spawnAs(user, file, args, options).child;
   } catch (error) {
     return { ended: Promise.resolve(notStarted(error)), kill: () => undefined };
   }

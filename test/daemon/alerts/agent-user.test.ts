@@ -24,7 +24,7 @@ function agentWith(body: string, settings: Partial<AlertAgent>) {
   const context = { alert, sequence: 1, wallMs: 0, nodes: [] };
   const call = () => agentCall({ kind: 'agent', file, parameters: {}, ...settings }, context, 60_000, { write })!;
   const runner = createHookRunner(() => ({ haDir: '', agentStateDir: '', environment: {} }) as never, write);
-  const run = (hook: HookCall = call()) => new Promise<void>((resolve) => runner.submit(hook, resolve));
+  const run = (hook: HookCall = call()) => new Promise<void>((resolve) => runner.submit(hook, () => resolve()));
   return { file, out, call, run, logged };
 }
 

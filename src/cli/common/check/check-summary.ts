@@ -14,6 +14,7 @@ import { configuredFailoverMs } from '../../../core/config/check/witness-protect
 import type { Configuration, GroupConfiguration, LinkConfiguration } from '../../../core/config/configuration.ts';
 import type { FencingConfiguration } from '../../../core/config/fencing/fence-device.ts';
 import { clusterAddressPartOf } from '../../../core/config/resources/cluster-address.ts';
+import { trackingLines } from '../../../core/config/runtime/checks.ts';
 import { guardianMarginMs } from '../../../core/config/runtime/guardian-margin.ts';
 import { watchdogTimeoutSeconds } from '../../../core/config/runtime/watchdog.ts';
 import type { WitnessConfiguration } from '../../../core/config/runtime/witness.ts';
@@ -36,6 +37,8 @@ export function summarize(configuration: Configuration, protection: ConfiguredPr
   ];
   if (configuration.respawnPrograms.length > 0)
     rows.push(['programs', configuration.respawnPrograms.map(respawnText).join('\n')]);
+  const tracked = trackingLines(configuration.tracking, localNode);
+  if (tracked.length > 0) rows.push(['checks', tracked.join('\n')]);
   if (configuration.fencing !== undefined) rows.push(['fencing', fencingText(configuration, configuration.fencing)]);
   if (configuration.witness !== undefined) rows.push(['witness', witnessText(configuration.witness)]);
   if (configuration.watchdog !== undefined) rows.push(['watchdog', watchdogText(configuration)]);

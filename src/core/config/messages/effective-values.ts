@@ -7,6 +7,7 @@ import { maskRecipient } from '../../base/secret.ts';
 import type { AlertTarget, Configuration, LinkConfiguration } from '../configuration.ts';
 import type { Directive } from '../directives.ts';
 import { directives, isScalar } from '../directives.ts';
+import { trackingLines } from '../runtime/checks.ts';
 import { witnessLine } from '../runtime/witness.ts';
 import { printTime } from '../syntax/values.ts';
 import { settingDirectives, settingLine } from '../tuning.ts';
@@ -100,7 +101,7 @@ export function describeLink(link: LinkConfiguration): string {
   }
 }
 
-function tuningLines({ tuning, alerting, witness }: Configuration): string[] {
+function tuningLines({ tuning, alerting, witness, tracking, localNode }: Configuration): string[] {
   return [
     ...settingDirectives.map((directive) => settingLine(directive, tuning[directive.setting])),
     ...(witness === undefined ? [] : [witnessLine(witness)]),
@@ -115,6 +116,7 @@ function tuningLines({ tuning, alerting, witness }: Configuration): string[] {
     `alert_sender ${alerting.sender}`,
     `alert_timeout ${printTime(alerting.timeoutMs)}`,
     ...alerting.targets.map(describeAlertTarget),
+    ...trackingLines(tracking, localNode),
   ];
 }
 

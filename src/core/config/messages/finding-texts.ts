@@ -7,6 +7,7 @@
 
 import type { Fields, Severity } from '../findings.ts';
 import { authkeysTexts } from './findings/authkeys.ts';
+import { checkTexts } from './findings/checks.ts';
 import { fencingTexts } from './findings/fencing.ts';
 import { haCfTexts } from './findings/ha-cf.ts';
 import { haresourcesTexts } from './findings/haresources.ts';
@@ -43,6 +44,7 @@ const texts = {
   ...authkeysTexts,
   ...haresourcesTexts,
   ...monitoringTexts,
+  ...checkTexts,
 } as const;
 
 export type FindingCode = keyof typeof texts;

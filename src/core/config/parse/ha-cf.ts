@@ -7,6 +7,7 @@
  * A scalar directive has one value, a list directive any number of independent values, and a line directive several
  * arguments that belong together.
  */
+
 import type { Directive } from '../directives.ts';
 import { directiveNames, findDirective, isScalar } from '../directives.ts';
 import type { Reporter } from '../findings.ts';
@@ -22,6 +23,7 @@ import {
 } from '../syntax/lexer.ts';
 import { withoutSecrets } from '../syntax/mask-secrets.ts';
 import { nearestWord } from '../syntax/nearest.ts';
+import { parseTrackingLine, trackingDirectives } from './check-line.ts';
 import { reportDirectiveStatus } from './directive-status.ts';
 import { parseLineDirective } from './line-directive.ts';
 import { parseListItem } from './list-directive.ts';
@@ -42,8 +44,8 @@ function parseDirectives(file: Directive['file'], text: string, host: HostFacts,
   const context: ParserContext = { host, reporter, result: emptyParsedDirectives() };
   // `withoutSecrets` masks passwords in `source`, the copy of a line that messages quote. `text` is what is parsed.
   for (const line of splitLines(file, text).map(withoutSecrets)) {
-    if (isReadable(line, reporter)) parseLine(context, withoutComment(line), file);
-    else if (line.text.length <= maxLineLength) parseLine(context, withoutComment(asHeartbeatReads(line)), file);
+    if (isReadable(line, reporter)) parseLine(context, line, file);
+    else if (line.text.length <= maxLineLength) parseLine(context, asHeartbeatReads(line), file);
   }
   return context.result;
 }
@@ -81,7 +83,8 @@ function cleanText(text: string): string {
  */
 const kindsRejectingSeparator: readonly string[] = ['time', 'boolean', 'failback', 'choice'];
 
-function parseLine(context: ParserContext, line: Line, file: Directive['file']): void {
+function parseLine(context: ParserContext, whole: Line, file: Directive['file']): void {
+  const line = withoutComment(whole);
   const [name, ...rest] = splitWords(line, 'blank');
   if (name === undefined) return;
   const directive = findDirective(file, name.text);
@@ -92,6 +95,10 @@ function parseLine(context: ParserContext, line: Line, file: Directive['file']):
   // The directive works here, but the packaged Heartbeat 3.0.6 would refuse the file.
   if (directive.unknownToHeartbeat) {
     context.reporter.report('directive-unknown-to-heartbeat', name, { directive: name.text });
+  }
+  if (trackingDirectives.includes(directive.name)) {
+    parseTrackingLine(context, directive, whole);
+    return;
   }
   if (directive.shape.kind === 'line') {
     parseLineDirective(context, directive, name, rest, line);

@@ -15,7 +15,9 @@ import type {
 } from '../configuration.ts';
 import type { Place, Reporter } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';
+import type { CheckConfiguration, NotifyConfiguration } from '../runtime/checks.ts';
 import type { WitnessConfiguration } from '../runtime/witness.ts';
+import type { Word } from '../syntax/lexer.ts';
 import type { WitnessAddress } from '../syntax/witness-address.ts';
 import type { FenceLine } from './fence-line.ts';
 
@@ -35,6 +37,19 @@ export interface WitnessLine {
   readonly configuration: WitnessConfiguration;
   readonly addresses: readonly (WitnessAddress & { readonly place: Place })[];
   readonly place: Place;
+}
+
+/** The `node=` and `for=` of a `check` or `notify` line. */
+export interface TrackingScope {
+  readonly place: Place;
+  readonly node: Word | undefined;
+  readonly groups: readonly Word[] | undefined;
+}
+
+export interface PriorityLine {
+  readonly group: Word;
+  readonly nodes: readonly (NamedPlace & { readonly value: number | undefined })[];
+  readonly preempts: boolean;
 }
 
 export interface ParsedDirectives {
@@ -61,6 +76,10 @@ export interface ParsedDirectives {
   readonly monitorIntervals: { readonly name: string; readonly intervalMs: number; readonly place: Place }[];
   /** The recipients from the `alert_*` lines of pairbeat.conf. */
   readonly alerts: AlertTarget[];
+  /** The `check`, `notify` and `priority` lines of pairbeat.conf, including those for the peer. */
+  readonly checks: (TrackingScope & { readonly value: CheckConfiguration })[];
+  readonly notifications: (TrackingScope & { readonly value: NotifyConfiguration })[];
+  readonly priorities: PriorityLine[];
   /** The number of `ucast` lines that name an address of this machine. */
   ownAddressLinks: number;
   /** The number of link lines with an error. If there is one, the lack of links is not reported as well. */
@@ -93,6 +112,9 @@ export function emptyParsedDirectives(): ParsedDirectives {
     witness: undefined,
     monitorIntervals: [],
     alerts: [],
+    checks: [],
+    notifications: [],
+    priorities: [],
     ownAddressLinks: 0,
     linkErrors: 0,
     environment: new Map(),

@@ -11,6 +11,9 @@ const mask = '********';
 /** The beginnings of lines whose remainder is secret: the parameters of a fence device, and the URL of a webhook. */
 const beforeSecret = /^(\s*(?:stonith\S*\s+\S+\s+\S+|alert_webhook)\s+)\S.*$/i;
 
+/** A `check` or `notify` line up to its program, whose arguments may hold a password. */
+const beforeArguments = /^(\s*(?:check|notify)\s+\S+\s+(?:[\w.-]+=\S*\s+)*(?![\w.-]+=)\S+\s+)\S.*$/;
+
 /**
  * Returns the line with a masked `source`. The arguments of an unknown directive are masked too, since it may be
  * misspelt.
@@ -18,7 +21,7 @@ const beforeSecret = /^(\s*(?:stonith\S*\s+\S+\s+\S+|alert_webhook)\s+)\S.*$/i;
 export function withoutSecrets(line: Line): Line {
   // A longer line is rejected, and only its beginning is shown.
   const source = sourceOf(line).slice(0, maxLineLength + 1);
-  const match = beforeSecret.exec(source);
+  const match = beforeSecret.exec(source) ?? beforeArguments.exec(source);
   if (match !== null) return { ...line, source: `${match[1]}${mask}` };
   if (/^\s*witness\s/.test(source)) return { ...line, source: withoutWitnessPassword(source) };
   const [, name = '', rest = ''] = /^(\s*[^\s#]+)(.*)$/.exec(source) ?? [];

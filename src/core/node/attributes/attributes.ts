@@ -15,10 +15,12 @@ import { applyIncrement } from '../../base/increment.ts';
 import { failure, type Problem, type Result, success } from '../../base/result.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { compareText, type Microseconds, usPerMs } from '../../base/types.ts';
+import { isInternalCheckAttribute } from '../../checks/report.ts';
 import type { Field, Message } from '../../transport/codec/message.ts';
 import { textOf } from '../../transport/codec/message.ts';
 import type { NodeState } from '../state.ts';
 import type { AttributeChange } from './attributes-state.ts';
+import { updateCheckAlarms } from './check-alarms.ts';
 
 /** The limits of one node's attributes. Lengths are in characters. */
 export const attributeLimits = { count: 4096, name: 128, value: 8192, total: 1 << 20 } as const;
@@ -143,7 +145,8 @@ function applyValue(state: NodeState, name: string, value: string | undefined): 
   else own.set(name, value);
   noteChange(state, name);
   const fields = { name, value: value ?? '', former: former ?? '' };
-  state.effects.push({ type: 'log', level: 'notice', message: { code: 'attribute-changed', fields } });
+  if (isInternalCheckAttribute(name)) updateCheckAlarms(state);
+  else state.effects.push({ type: 'log', level: 'notice', message: { code: 'attribute-changed', fields } });
   // `peerPending` is our copy of the peer's dampened changes.
   if (peerPending.has(name)) applyPeerPending(state, name);
 }

@@ -144,7 +144,7 @@ export interface Handover {
    * The cause on the giving node, where `carrier` is a lost link signal and `ipfail` means that the peer reaches more
    * ping nodes. On the taking node it is `peer`.
    */
-  readonly reason: 'standby' | 'failback' | 'ipfail' | 'carrier' | 'peer';
+  readonly reason: 'standby' | 'failback' | 'ipfail' | 'carrier' | 'check' | 'peer';
   /**
    * The scope is `local` (this node's groups in haresources), `foreign` or `all`. `keys` names the groups that move.
    */

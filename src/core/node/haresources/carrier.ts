@@ -71,7 +71,7 @@ function trackSince(since: Map<string, Microseconds>, key: string, isTrue: boole
 }
 
 /** Returns whether both nodes are members, and the peer receives our packets and has sent a fresh report. */
-function isReady(state: NodeState): boolean {
+export function isReady(state: NodeState): boolean {
   const { peer } = state;
   return (
     stageOf(state) === 'member' &&
@@ -108,7 +108,7 @@ function armNext(state: NodeState, lost: readonly GroupState[]): void {
 /**
  * Returns false if ipfail would send the group straight back, because the peer reaches fewer ping nodes than this node.
  */
-function mayStayThere(state: NodeState): boolean {
+export function mayStayThere(state: NodeState): boolean {
   const theirs = peerReach(state);
   return !state.options.reach.ipfail || theirs === undefined || theirs >= livePingNodes(state.reach.nodes);
 }

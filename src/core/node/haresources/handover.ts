@@ -1,6 +1,6 @@
 /**
  * Implements planned handovers in haresources mode, for both the giving and the taking node: `hb_standby`,
- * `hb_takeover`, auto_failback, ipfail and lost carriers. It uses Heartbeat's `ask_resources` handshake
+ * `hb_takeover`, auto_failback, ipfail, lost carriers and checks. It uses Heartbeat's `ask_resources` handshake
  * (handover-machine.ts), with the groups named in `pbask`.
  *
  * A Pairbeat peer starts a group when the report shows it as offered, so a lost `done` does no harm. For a Heartbeat 3
@@ -31,6 +31,7 @@ import { peerStatementOf } from '../ownership/facts.ts';
 import { isInTransition, isOffered, type OwnershipState } from '../ownership/ownership-state.ts';
 import { isStepFull } from '../pace.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
+import { withoutHeldBack } from './check-verdicts.ts';
 import { mayFailBack, noteFetched } from './failback.ts';
 import { type HandoverEvent, handoverMachine } from './handover-machine.ts';
 import { armAskAgain, askGiveUpUs, extendRequest, warnOfIgnoredRequest } from './handover-retry.ts';
@@ -63,7 +64,7 @@ type MessageEvent = Extract<NodeEvent, { type: 'message' }>;
 export function askStandby(
   state: NodeState,
   scope: StandbyScope,
-  reason: 'standby' | 'failback' | 'ipfail' | 'carrier',
+  reason: 'standby' | 'failback' | 'ipfail' | 'carrier' | 'check',
   requestId: number | undefined,
   only?: readonly string[],
 ): void {
@@ -158,7 +159,11 @@ export function settleFailback(state: NodeState): void {
   if (!state.options.autoFailback) return;
   // Heartbeat 3 expects its own set of groups back even if that set is empty.
   const empty = isHeartbeat3Peer(state) && holdsEmptyClass(state, 'theirs');
-  if (givableGroups(state, 'foreign').length > 0 || empty) askStandby(state, 'foreign', 'failback', undefined);
+  const all = givableGroups(state, 'foreign');
+  // Heartbeat 3 has no checks, and takes only whole sets.
+  const due = isHeartbeat3Peer(state) ? all : withoutHeldBack(state, all);
+  const only = due.length < all.length ? due.map(({ key }) => key) : undefined;
+  if (due.length > 0 || empty) askStandby(state, 'foreign', 'failback', undefined, only);
 }
 
 function givableGroups(state: NodeState, scope: StandbyScope, only?: readonly string[]): GroupState[] {

@@ -23,6 +23,7 @@ import { isStepFull } from '../pace.ts';
 import { isTooCutOffFor } from '../ping/carrier-view.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { settleCarrier } from './carrier.ts';
+import { settleChecks } from './checks.ts';
 import { askStandby, settleFailback, settleHandover } from './handover.ts';
 import { settleFailedClass } from './heartbeat3/failure.ts';
 import { settleLegacyFailback } from './heartbeat3/legacy-failback.ts';
@@ -44,6 +45,7 @@ export const haresources: Manager = {
     settleIpfail(state);
     // Hands over a group whose network device has lost its link signal.
     settleCarrier(state);
+    settleChecks(state);
     // For a Heartbeat 3 peer: asks for its groups if they run nowhere.
     settleOrphanedClass(state);
     // Repeats or answers a pending `hb_takeover`.

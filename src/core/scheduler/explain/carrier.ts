@@ -1,9 +1,11 @@
 /**
  * Adds sentences to an explanation (`explain.ts`) when the network device of a service address has lost its carrier,
  * for example because a cable was pulled. A lost carrier moves every resource that is colocated with the address, so
- * those resources get the sentence too.
+ * those resources get the sentence too. So does a failing check.
  */
+import { checkListAttribute } from '../../checks/report.ts';
 import { noCarrierOf } from '../cluster-state/carrier.ts';
+import { checkBanAttribute, checkStayAttribute } from '../cluster-state/checks.ts';
 import type { ClusterState, Primitive, Resource } from '../model.ts';
 import { primitivesOf, topLevelOf } from '../resource-queries.ts';
 
@@ -25,6 +27,19 @@ export function carrierSentences(cluster: ClusterState, resource: Resource): rea
       ];
     }),
   );
+}
+
+/** The same for the resources whose check in pairbeat.conf fails on a node, or has no result there. */
+export function checkSentences(cluster: ClusterState, resource: Resource): readonly string[] {
+  const sentencesOf = (primitive: Primitive): string[] =>
+    cluster.nodes.flatMap(({ name, attributes }) => {
+      const [ban, stay] = [checkBanAttribute, checkStayAttribute].map((nameOf) => attributes.get(nameOf(primitive.id)));
+      const { id } = topLevelOf(primitive);
+      if (ban !== undefined) return [`${id} is kept off ${name}: ${ban}.`];
+      return stay === undefined ? [] : [`${id} has no better node to go to, although ${stay}.`];
+    });
+  if (!cluster.nodes.some(({ attributes }) => attributes.has(checkListAttribute))) return [];
+  return [...colocatedWith(cluster, topLevelOf(resource))].flatMap(primitivesOf).flatMap(sentencesOf);
 }
 
 /**

@@ -14,7 +14,7 @@ import { printScore } from '../../cib/values.ts';
 import type { Decision, Node, Primitive, Resource, ScoreEntry } from '../model.ts';
 import { enclosingClone, isPromotable, primitivesOf, topLevelOf, withParents } from '../resource-queries.ts';
 import { type Account, about, accountText } from './account.ts';
-import { carrierSentences } from './carrier.ts';
+import { carrierSentences, checkSentences } from './carrier.ts';
 import { CauseTracer } from './causes.ts';
 import { indexOf } from './decision-index.ts';
 import type { PrimitiveOutcome } from './outcome.ts';
@@ -57,7 +57,7 @@ export function explain(decision: Decision, name: string, nodeName?: string): Ex
     resource: name,
     // `carrierSentences` adds a sentence for each address in the same group, or colocated with the resource, whose
     // network device has lost its carrier.
-    sentence: [sentence, ...carrierSentences(cluster, first)].join(' '),
+    sentence: [sentence, ...carrierSentences(cluster, first), ...checkSentences(cluster, first)].join(' '),
     ...(advice === undefined ? {} : { advice }),
     nodes: cluster.nodes.filter(isSelected).map((node) => {
       const score = finalScores?.get(node);

@@ -89,6 +89,7 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
     cause: 'its network device on {by} has lost its carrier',
     advice: 'Check the cable of {by} and the switch port at its other end.',
   },
+  check: { cause: '{cause}', advice: 'Repair what the check tests on {by}. Its line is in pairbeat.conf.' },
   health: {
     cause: 'the health score of {by} is too low',
     advice: 'Repair what the health attributes of {by} report ("crm_mon -A1").',

@@ -9,6 +9,7 @@
 
 import { addScores, infinity } from '../../cib/values.ts';
 import { noCarrierOf } from '../cluster-state/carrier.ts';
+import { checkBanAttribute } from '../cluster-state/checks.ts';
 import { agentPromotionScore } from '../cluster-state/promotion-score.ts';
 import { append } from '../collections.ts';
 import type { ClusterState, Node, Primitive, Reason, Resource } from '../model.ts';
@@ -58,7 +59,7 @@ function addLocationScores(cluster: ClusterState, table: ScoreTable): NodesByRes
   return locatedNodes;
 }
 
-/** Keeps a primitive on the node that holds its shutdown lock, and keeps an address off a node without a carrier. */
+/** Keeps a primitive on the node that holds its shutdown lock, and off a node without a carrier or with a failing check. */
 function addLockAndCarrierBans(primitive: Primitive, table: ScoreTable): void {
   const { lockedTo } = primitive;
   for (const [nodeIndex, node] of table.nodes.entries()) {
@@ -67,6 +68,9 @@ function addLockAndCarrierBans(primitive: Primitive, table: ScoreTable): void {
     // `avoided`: the address's network device has lost its carrier there, and another node can take the address.
     if (noCarrierOf(primitive, node) === 'avoided' && primitive.options.unmanaged === undefined)
       table.ban(primitive, nodeIndex, { rule: 'no-carrier', by: node.name });
+    const cause = node.attributes.get(checkBanAttribute(primitive.id));
+    if (cause !== undefined && primitive.options.unmanaged === undefined)
+      table.ban(primitive, nodeIndex, { rule: 'check', by: node.name, fields: { cause } });
   }
 }
 

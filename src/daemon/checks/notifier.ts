@@ -1,0 +1,128 @@
+/**
+ * Runs the scripts of the `notify` lines when a group changes its state on this node (docs/configure/checks.md). It only
+ * observes the core. The agent host runs the scripts of one group in order, and their results affect nothing.
+ */
+import { readCheckReport } from '../../core/checks/report.ts';
+import { type Standing, standingOf } from '../../core/checks/standing.ts';
+import type { NotifyConfiguration, NotifyState } from '../../core/config/runtime/checks.ts';
+import { findGroup } from '../../core/node/groups/find-group.ts';
+import { isInTransition } from '../../core/node/ownership/ownership-state.ts';
+import { servedHere } from '../../core/node/ping/carrier-view.ts';
+import { type NodeState, stageOf } from '../../core/node/state.ts';
+import type { AgentHost } from '../../ports/agents.ts';
+import type { Log } from '../../ports/log.ts';
+import type { DaemonAlarm } from '../daemon-alarms.ts';
+import { hookTimeoutMs } from '../hooks/hooks.ts';
+import { callOf, refusalOf } from './program-call.ts';
+import { type Target, type TargetSource, targetsOf, unknownNames } from './targets.ts';
+
+export interface NotifierParts {
+  /** The live configuration, which a reload updates in place. */
+  readonly configuration: TargetSource;
+  readonly node: () => NodeState;
+  readonly host: Pick<AgentHost, 'runHook'>;
+  readonly log: Log;
+}
+
+interface Watched {
+  readonly target: Target;
+  readonly lines: readonly NotifyConfiguration[];
+}
+
+export class Notifier {
+  readonly #parts: NotifierParts;
+  /** The last state of each target, by its name. */
+  readonly #states = new Map<string, NotifyState>();
+  #watched: readonly Watched[] = [];
+  /** The configuration from which `#watched` was derived. */
+  #source: readonly unknown[] = [];
+  #alarms: readonly DaemonAlarm[] = [];
+  /** The groups that ran before this daemon did. Undefined while nothing is to be reported. */
+  #adopted: Set<string> | undefined;
+
+  constructor(parts: NotifierParts) {
+    this.#parts = parts;
+  }
+
+  /** The names in pairbeat.conf that the CIB lacks. */
+  get alarms(): readonly DaemonAlarm[] {
+    return this.#alarms;
+  }
+
+  /** Called once the node has booted. The previous daemon has already announced the `adopted` groups. */
+  begin(adopted: readonly string[]): void {
+    this.#adopted = new Set(adopted);
+  }
+
+  afterStep(): void {
+    if (this.#adopted === undefined) return;
+    this.#followConfiguration();
+    if (this.#watched.length > 0) this.#announce((target, standing) => stateOf(this.#parts.node(), target, standing));
+  }
+
+  /** Called when the daemon ends. A group that it leaves running has not stopped. */
+  stop(): void {
+    const node = this.#parts.node();
+    this.#announce(({ keys }) =>
+      keys.some((key) => findGroup(node, key)?.ownership === 'running') ? undefined : 'stop',
+    );
+    this.#adopted = undefined;
+  }
+
+  #followConfiguration(): void {
+    const { configuration, node, log } = this.#parts;
+    const { tracking, groups, crm } = configuration;
+    if (this.#source[0] === tracking && this.#source[1] === groups && this.#source[2] === crm) return;
+    this.#source = [tracking, groups, crm];
+    const applies = ({ groups: named }: NotifyConfiguration, { names, isDefault }: Target): boolean =>
+      named?.some((name) => names.includes(name)) ?? isDefault;
+    this.#watched = (tracking === undefined ? [] : targetsOf(configuration))
+      .map((target) => ({ target, lines: tracking!.notifications.filter((line) => applies(line, target)) }))
+      .filter(({ lines }) => lines.length > 0);
+    const names = new Set(this.#watched.map(({ target }) => target.name));
+    for (const name of this.#states.keys()) if (!names.has(name)) this.#states.delete(name);
+    this.#alarms = unknownNames(configuration).map((name) => {
+      const raised = this.#alarms.find(({ problem }) => problem.fields['name'] === name);
+      const problem = { code: 'check-target-unknown', fields: { name } };
+      if (raised === undefined) log.write('warning', problem);
+      return raised ?? { problem, sinceUs: node().nowUs };
+    });
+  }
+
+  #announce(judge: (target: Target, standing: Standing) => NotifyState | undefined): void {
+    const report = readCheckReport(this.#parts.node().attributes.own);
+    for (const { target, lines } of this.#watched) {
+      // The state follows the checks as soon as they have risen, without `hold`.
+      const standing = standingOf(report, target, true);
+      const state = judge(target, standing);
+      if (state === undefined || state === this.#states.get(target.name)) continue;
+      this.#states.set(target.name, state);
+      const wasAdopted = target.keys.filter((key) => this.#adopted?.delete(key)).length === target.keys.length;
+      if (state === 'master' && wasAdopted) continue;
+      for (const line of lines) if (line.states.includes(state)) this.#run(line, target, state, standing.priority);
+    }
+  }
+
+  #run(line: NotifyConfiguration, target: Target, state: NotifyState, priority: number): void {
+    const { program, hasArguments, type, name = target.name } = line;
+    const reason = refusalOf(program);
+    if (reason !== undefined)
+      return this.#parts.log.write('warning', { code: 'hook-unsafe', fields: { hook: program.file, reason } });
+    const args = [...program.args, ...(hasArguments ? [type, name, state.toUpperCase(), String(priority)] : [])];
+    this.#parts.host.runHook(callOf({ ...program, args }, `notify ${target.name}`, hookTimeoutMs));
+  }
+}
+
+/** Returns undefined while the state is changing, and during a shutdown, which ends in `stop`. */
+function stateOf(node: NodeState, { keys }: Target, { isFaulty }: Standing): NotifyState | undefined {
+  const groups = keys.flatMap((key) => findGroup(node, key) ?? []);
+  if (groups.length < keys.length || ['leaving', 'left'].includes(stageOf(node))) return undefined;
+  if (groups.some(({ ownership, probe }) => isInTransition(ownership) || probe !== undefined)) return undefined;
+  if (groups.every(({ ownership }) => ownership === 'running')) return 'master';
+  if (groups.some(({ ownership }) => ownership === 'running')) return undefined;
+  const cannotRun = groups.some(
+    (group) =>
+      group.ownership === 'startFailed' || group.ownership === 'stopFailed' || servedHere(node, group) === false,
+  );
+  return isFaulty || cannotRun ? 'fault' : 'backup';
+}
