@@ -38,10 +38,14 @@ http {
 };
 
 /** With the attributes S and D, nginx answers a PUT only after the file and its name are on the disk. */
-const makeFileSystem = `drbdadm new-current-uuid --clear-bitmap r0 && drbdadm primary r0
-mkfs.ext4 -q -b 1024 -N 16384 -E nodiscard /dev/drbd0 && mount /dev/drbd0 /srv/www
-mkdir /srv/www/files /srv/www/incoming && chattr +SD /srv/www/files /srv/www/incoming
-umount /srv/www && drbdadm secondary r0`;
+const makeFileSystem = `drbdadm new-current-uuid --clear-bitmap r0
+drbdadm primary r0
+mkfs.ext4 -q -b 1024 -N 16384 -E nodiscard /dev/drbd0
+mount /dev/drbd0 /srv/www
+mkdir /srv/www/files /srv/www/incoming
+chattr +SD /srv/www/files /srv/www/incoming
+umount /srv/www
+drbdadm secondary r0`;
 
 const loadModule = (machine: Machine): Promise<string> => machine.must('modprobe', 'drbd');
 const stateOf = async (machine: Machine): Promise<string> => (await machine.run(['cat', '/proc/drbd'])).stdout;
@@ -72,11 +76,7 @@ const haresourcesMode: Mode = {
   }),
   atBoot: (machine) => machine.must('sh', '-ec', 'modprobe drbd; drbdadm adjust r0'),
   switchOver: ({ active }) => active.must('hb_standby', '--wait'),
-  decided: (_, logSince) =>
-    until(
-      'the start has ended',
-      () => /drbddisk.* start.* failed|start of drbddisk.* failed/i.test(logSince()) || promotion.test(logSince()),
-    ),
+  decided: (_, logSince) => until('the start has ended', () => /could not be started|r0 runs here/.test(logSince())),
   cleared: (pair) => pair.machines[0].run(['pairbeat', 'cleanup']),
 };
 
@@ -94,7 +94,7 @@ const crmMode: Mode = {
   }),
   async load({ machines: [node1] }) {
     const load = ['crm', 'configure', 'load', 'update', '/root/cluster.crm'];
-    await until('the nodes have met', () => /node2 is (up|active)/.test(node1.console));
+    await until('the nodes have met', () => node1.console.includes('formed a cluster'));
     await until('the configuration is loaded', async () => (await node1.run(load)).code === 0, 10_000);
   },
   atBoot: loadModule,
@@ -149,7 +149,7 @@ function suiteOf(name: string, mode: Mode): Suite {
         machine.must('sh', '-ec', 'mkdir -p /srv/www; drbdadm create-md --force r0; drbdadm up r0'),
       );
       await bothShow(pair, 'DRBD is connected', /cs:Connected/);
-      await pair.machines[0].must('sh', '-ec', makeFileSystem.replaceAll(' && ', '; '));
+      await pair.machines[0].must('sh', '-ec', makeFileSystem);
       await pair.both((machine) => machine.must('sync'));
       await pair.start();
       await mode.load?.(pair);
@@ -166,12 +166,8 @@ function suiteOf(name: string, mode: Mode): Suite {
         await pair.cut('eth1');
         await until('the primary has lost its peer', async () => !(await stateOf(active)).includes('cs:Connected'));
         await writer.progress(`on ${active.name} alone`);
-        const orders = pair.strip.orders.length;
         await active.powerOff();
-        await until(
-          'the survivor has fenced the primary',
-          () => /is (confirmed )?off|fenced/i.test(logSince()) || pair.strip.orders.length > orders,
-        );
+        await until('the survivor has fenced the primary', () => logSince().includes(`that ${active.name} is off`));
         await mode.decided(standby, logSince);
         assert.doesNotMatch(logSince(), promotion, 'the stale copy was promoted');
         assert.deepEqual(await pair.owners(), [], 'a node serves without the current data');

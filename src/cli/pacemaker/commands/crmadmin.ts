@@ -6,9 +6,11 @@ import { readTree } from '../../../admin/cib-session.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { oneOf } from '../../common/options.ts';
-import { type Call, type CrmCommand, withoutEffect } from '../../common/pacemaker/command.ts';
+import { type Call, type CrmCommand, duration, parseMilliseconds } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
-import { isMember, statusOf } from './membership.ts';
+import { isHeardAgain, isMember, statusOf } from './membership.ts';
+
+const defaultTimeoutMs = 30_000;
 
 export const crmadmin: CrmCommand = {
   summary: 'Shows the coordinator, the state of a node, or the list of nodes.',
@@ -33,7 +35,13 @@ export const crmadmin: CrmCommand = {
     },
     { long: 'pacemakerd', short: 'P', exclusive: 'action', help: 'print whether the daemon is running' },
     { long: 'bash-export', short: 'B', onlyWith: ['nodes'], help: 'with -N: print shell export statements' },
-    { long: 'timeout', short: 't', value: 'TIME', ...withoutEffect },
+    {
+      long: 'timeout',
+      short: 't',
+      value: 'TIME',
+      check: duration,
+      help: 'with -S: how long to wait for the peer (default: 30s)',
+    },
     { long: 'quiet', short: 'q', help: 'print only the name or state' },
   ],
   async run(call) {
@@ -66,7 +74,8 @@ export const crmadmin: CrmCommand = {
     const name = (options.get('status') ?? '').toLowerCase();
     const node = status.nodes.find((candidate) => candidate.name === name);
     // Pacemaker would wait in vain for the answer of a node that is down, so that is reported as a timeout.
-    if (node === undefined || !isMember(node)) {
+    const timeoutMs = parseMilliseconds(options.get('timeout') ?? '') ?? defaultTimeoutMs;
+    if (node === undefined || !isMember(node) || !(node.self || (await isHeardAgain(call, status, timeoutMs)))) {
       call.printError(`error: Command failed: ${node === undefined ? 'No such object' : 'Timeout occurred'}`);
       return node === undefined ? exitCodes['no-such-object'] : exitCodes.timeout;
     }

@@ -1,8 +1,11 @@
 /** Reads the running daemon's view of the nodes, for `crm_node` and `crmadmin`. */
+import { setTimeout as sleep } from 'node:timers/promises';
 import { ask } from '../../../client/connection.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
+
+const pollMs = 100;
 
 /**
  * Returns the daemon's status. If it cannot be reached, it prints Pacemaker's error about `component`, and returns the
@@ -20,3 +23,21 @@ export async function statusOf(call: Call, component: string): Promise<StatusRep
  * started.
  */
 export const isMember = ({ status }: StatusReport['nodes'][number]): boolean => status === 'active' || status === 'up';
+
+/**
+ * Returns whether a keepalive of the peer arrives from now on. A peer that has just been cut off stays a member until
+ * its deadtime ends, and DRBD's fence handler must not take it for reachable: the primary would write alone, and the
+ * peer could take over with its stale copy. The wait lasts at least two keepalive intervals.
+ */
+export async function isHeardAgain(call: Call, { configuration }: StatusReport, timeoutMs: number): Promise<boolean> {
+  const startMs = performance.now();
+  for (;;) {
+    await sleep(pollMs);
+    const waitedMs = performance.now() - startMs;
+    const status = await ask(call.runDir, 'status', {});
+    const peer = status.ok ? status.value.nodes.find(({ self }) => !self) : undefined;
+    if (peer === undefined || !isMember(peer)) return false;
+    if (peer.lastHeardMs !== undefined && peer.lastHeardMs < waitedMs) return true;
+    if (waitedMs > Math.max(timeoutMs, 2 * configuration.keepaliveMs)) return false;
+  }
+}
