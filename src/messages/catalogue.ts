@@ -34,6 +34,7 @@ import { linkMessages } from './links.ts';
 import { maintenanceMessages } from './maintenance.ts';
 import { monitoringMessages } from './monitoring.ts';
 import { nodeMessages } from './node.ts';
+import { pacemakerMoveMessages } from './pacemaker-move.ts';
 import { pageCommandMessages } from './page-commands.ts';
 import { pingMessages } from './ping.ts';
 import { plainText } from './plain-text.ts';
@@ -96,6 +97,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Cluster configuration (CIB)': cibMessages,
   'Crm mode': crmMessages,
   'Importing haresources': importMessages,
+  'Moving from and to Pacemaker': pacemakerMoveMessages,
   'The crm shell': shellMessages,
   'Commands of the web page': pageCommandMessages,
   'Placement and transitions': schedulerMessages,

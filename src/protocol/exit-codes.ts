@@ -191,6 +191,8 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'rotation-peer-not-heard': 'unavailable',
   'reload-refused': 'not-configured',
   'reload-cannot-start': 'not-configured',
+  'pacemaker-output-there': 'exists',
+  'pacemaker-file-unreadable': 'no-input',
   'ssh-failed': 'no-host',
   'push-check-failed': 'not-configured',
   'push-reload-failed': 'error',

@@ -28,8 +28,10 @@ export interface HaresourcesSource {
   readonly places: InstalledScripts;
 }
 
-/** Problem codes: import-file-missing, import-nodes, import-haresources-invalid. */
-export function readHaresourcesCluster(haDir: string): Result<HaresourcesSource> {
+/**
+ * `groupsText` stands in for haresources. Problem codes: import-file-missing, import-nodes, import-haresources-invalid.
+ */
+export function readHaresourcesCluster(haDir: string, groupsText?: string): Result<HaresourcesSource> {
   // The parsers write their errors and warnings to a reporter. Those in this one are discarded.
   const reporter = createReporter();
   const read = (file: ConfigurationFile): string | undefined => {
@@ -40,7 +42,7 @@ export function readHaresourcesCluster(haDir: string): Result<HaresourcesSource>
     }
   };
   const haCf = read('ha.cf');
-  const haresources = read('haresources');
+  const haresources = groupsText ?? read('haresources');
   const missing = haCf === undefined ? 'ha.cf' : 'haresources';
   if (haCf === undefined || haresources === undefined)
     return failure('import-file-missing', { path: join(haDir, missing) });

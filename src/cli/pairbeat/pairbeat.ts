@@ -40,6 +40,7 @@ const commands: readonly (readonly [names: readonly string[], load: () => Promis
   [['prove'], async () => (await import('./prove/prove.ts')).addProve],
   [['simulate'], async () => (await import('./simulate/simulate.ts')).addSimulate],
   [['import'], async () => (await import('./configuration/import.ts')).addImport],
+  [['export'], async () => (await import('./configuration/export.ts')).addExport],
   [['ra'], async () => (await import('./support/ra.ts')).addRa],
   [['observe'], async () => (await import('./observe/observe.ts')).addObserve],
   [['link-test'], async () => (await import('./link-test/link-test.ts')).addLinkTest],

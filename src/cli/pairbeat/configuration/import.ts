@@ -6,9 +6,10 @@ import { type Command, Option } from 'commander';
 import { fail } from '../../common/report.ts';
 import { invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { haresourcesSource } from './import-haresources.ts';
+import { pacemakerSource } from './import-pacemaker.ts';
 import type { ImportOptions, ImportSource } from './import-source.ts';
 
-const sources: readonly ImportSource[] = [haresourcesSource];
+const sources: readonly ImportSource[] = [haresourcesSource, pacemakerSource];
 const sourceNames = sources.map(({ name }) => name).join(', ');
 
 export function addImport(program: Command, session: Session): void {

@@ -1,0 +1,88 @@
+/**
+ * What the switch must know about each of the two cluster managers. Both have commands of the same names, and both are
+ * installed during a switch, so every command is called by its full path.
+ */
+import { type Result, success } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import { parseCib } from '../../../core/cib/xml.ts';
+import { productFile } from '../../../io/system/product-files.ts';
+import { defaultDirectories } from '../../../protocol/directories.ts';
+import { type Machine, outputOf } from './machine.ts';
+
+export type ManagerName = 'Pacemaker' | 'Pairbeat';
+
+export interface Manager {
+  readonly name: ManagerName;
+  /** The directory of `cibadmin` and the other commands. */
+  readonly commands: string;
+  /** The systemd services, in the order of their start. The last one runs the resources. */
+  readonly services: readonly string[];
+  /** The service that runs the sbd daemon for this manager. */
+  readonly sbdService: string;
+  readonly cibDirectory: string;
+  readonly cibOwner: readonly [user: string, group: string];
+  /** `HA_RSCTMP`, where agents keep the files by which they know that a resource runs. */
+  readonly agentDirectory: string;
+  /** The drop-in that the manager gives to a systemd unit that it runs. */
+  readonly unitDropIn: string;
+}
+
+export const managers: Readonly<Record<ManagerName, Manager>> = {
+  Pacemaker: {
+    name: 'Pacemaker',
+    commands: '/usr/sbin',
+    services: ['corosync', 'pacemaker'],
+    sbdService: 'sbd',
+    cibDirectory: '/var/lib/pacemaker/cib',
+    cibOwner: ['hacluster', 'haclient'],
+    agentDirectory: '/run/resource-agents',
+    unitDropIn: '50-pacemaker.conf',
+  },
+  Pairbeat: {
+    name: 'Pairbeat',
+    commands: productFile('dist/commands'),
+    services: ['heartbeat'],
+    sbdService: 'pairbeat-sbd',
+    cibDirectory: `${defaultDirectories.stateDir}/crm`,
+    cibOwner: ['root', 'root'],
+    agentDirectory: `${defaultDirectories.runDir}/agents`,
+    unitDropIn: 'zz-pairbeat.conf',
+  },
+};
+
+export const otherThan = (name: ManagerName): Manager => managers[name === 'Pacemaker' ? 'Pairbeat' : 'Pacemaker'];
+
+export const mainServiceOf = ({ services }: Manager): string => `${services.at(-1)}.service`;
+
+export function command(
+  machine: Machine,
+  manager: Manager,
+  [name, ...words]: readonly string[],
+  input?: string,
+): Promise<Result<string>> {
+  return outputOf(machine, [`${manager.commands}/${name}`, ...words], input);
+}
+
+/** Returns the CIB of the running manager, with its status. */
+export async function queryCib(machine: Machine, manager: Manager): Promise<Result<Cib>> {
+  const text = await command(machine, manager, ['cibadmin', '--query']);
+  if (!text.ok) return text;
+  const parsed = parseCib(text.value);
+  return parsed.ok ? success(parsed.value.cib) : parsed;
+}
+
+/** Returns whether the manager runs on a node, or is just starting or stopping. */
+export async function isRunning(machine: Machine, manager: Manager): Promise<Result<boolean>> {
+  const state = await outputOf(machine, [
+    'systemctl',
+    'show',
+    '--value',
+    '--property=ActiveState',
+    mainServiceOf(manager),
+  ]);
+  if (!state.ok) return state;
+  if (!/^(inactive|failed)$/m.test(state.value)) return success(true);
+  // The daemon may have been started without systemd.
+  const found = await machine.run(manager.name === 'Pacemaker' ? ['pidof', 'pacemaker-controld'] : ['heartbeat', '-s']);
+  return found.ok ? success(found.value.code === 0) : found;
+}

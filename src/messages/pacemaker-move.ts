@@ -1,0 +1,265 @@
+/**
+ * Message texts of `pairbeat import pacemaker` and `pairbeat export pacemaker`: the reasons for a refusal, the remarks
+ * on what will behave differently, and the problems of the switch. Each key is a problem code.
+ */
+import type { MessageTable } from './template.ts';
+
+const stayOrRemove = 'Remove it from the configuration first, or stay with Pacemaker.';
+const accept = 'Correct the cause, or add --accept-actions to let it happen.';
+
+const refusals: MessageTable = {
+  'pacemaker-file-unreadable': {
+    what: '{path} cannot be read: {reason}.',
+    advice: 'Run the command as root on one of the nodes, or name the files ("--help" shows how).',
+  },
+  'pacemaker-output-there': {
+    what: '{path} exists already.',
+    meaning: 'Nothing was written.',
+    advice: 'Name another directory with --output, or overwrite the files with --replace.',
+  },
+  'corosync-malformed': { what: 'corosync.conf has an error in line {line}: {fault}.', advice: 'Correct the line.' },
+  'corosync-value': {
+    what: 'corosync.conf has an invalid value for {setting}: {value}.',
+    advice: 'Correct the value.',
+  },
+  'corosync-no-rings': {
+    what: 'corosync.conf names no network: it has neither ring0_addr nor bindnetaddr.',
+    advice: 'Use the file of one of the nodes.',
+  },
+  'corosync-ring-members': {
+    what: 'Ring {ring} of corosync.conf needs the addresses of two nodes, but has {count}.',
+    advice: 'Give each of the two nodes one address on that ring.',
+  },
+  'pacemaker-node-count': {
+    what: 'Pairbeat runs exactly two nodes. {file} has {count}.',
+    advice: 'Reduce the cluster to two nodes first. A third node that only votes can become a witness.',
+  },
+  'pacemaker-node-names': {
+    what: 'Neither corosync.conf nor the CIB gives two different host names for the nodes.',
+    advice: 'Add "name:" to each node of corosync.conf.',
+  },
+  'pacemaker-other-cluster': {
+    what: 'corosync.conf has the nodes {nodes}, but the CIB has {inCib}.',
+    advice: 'Use the files of one cluster.',
+  },
+  'pacemaker-needs-dlm': {
+    what: '{id} needs the distributed lock manager (DLM).',
+    meaning: 'DLM, and with it GFS2, OCFS2 and shared LVM, works only with Corosync.',
+    advice: stayOrRemove,
+  },
+  'pacemaker-remote-node': {
+    what: '{id} defines a remote or guest node, and Pairbeat has none.',
+    advice: stayOrRemove,
+  },
+  'pacemaker-bundle': {
+    what: '{id} is a bundle, and Pairbeat runs no bundles.',
+    advice: 'Run the container as a resource of ocf:heartbeat:podman or docker first.',
+  },
+  'pacemaker-ticket': {
+    what: 'The constraint {id} needs a ticket, and Pairbeat is never granted one.',
+    meaning: 'Its resources would stop.',
+    advice: stayOrRemove,
+  },
+  'pacemaker-scsi-key': {
+    what: 'The fence device {id} has no key, and fence_scsi cannot derive one without Corosync.',
+    advice: 'Define one device for each node, with its present key and pcmk_host_list.',
+  },
+  'pacemaker-cib-secret': {
+    what: 'A parameter of {id} is stored with cibsecret, which Pairbeat does not read.',
+    advice: 'Put the value back into the CIB with "cibsecret unstash".',
+  },
+  'pacemaker-sbd-no-qdevice': {
+    what: 'The pair fences by watchdog alone (diskless SBD), but has no quorum device.',
+    meaning: 'In Pairbeat that needs a witness, which picks the one survivor of a split.',
+    advice: 'Add a quorum device or a fence device first.',
+  },
+  'export-agent-unknown': {
+    what: '{id} uses {agent}, for which Pacemaker has no equivalent.',
+    advice: 'Replace it by an OCF agent or a systemd unit first.',
+  },
+};
+
+const importRemarks: MessageTable = {
+  'pacemaker-deadtime': {
+    what: 'A silent node counts as lost after {deadtime} ms.',
+    meaning: 'Corosync took about {before} ms, for the token and then for the consensus.',
+    advice: 'If the nodes can stall for that long, raise deadtime in ha.cf.',
+  },
+  'pacemaker-device-guessed': {
+    what: 'The network device of ring {ring} is not known on this machine, so ha.cf says {device}.',
+    advice: 'Run the import on one of the nodes, or name the devices with --devices.',
+  },
+  'pacemaker-ttl': {
+    what: 'Ring {ring} has the TTL {ttl}, and ha.cf allows at most 4.',
+    advice: 'Across more routers, use ucast lines.',
+  },
+  'pacemaker-no-group': { what: 'Ring {ring} names no multicast address, so it becomes a {kind} link.' },
+  'pacemaker-sctp': { what: 'Ring {ring} uses UDP instead of SCTP.', advice: 'Open UDP port {port} in the firewall.' },
+  'pacemaker-setting-ignored': {
+    what: '{setting} in line {line} of corosync.conf has no equivalent, and is left out.',
+  },
+  'pacemaker-logs': { what: 'The log goes to the journal of heartbeat.service[, and to {file}].' },
+  'pacemaker-no-two-node': {
+    what: 'corosync.conf has neither two_node nor a quorum device, so a lone node has no quorum.',
+    meaning: 'Pairbeat has no tie breaker and no weighted votes, so nothing fails over.',
+    advice: 'With fencing, write "two_node on" in pairbeat.conf. Otherwise add a witness.',
+  },
+  'pacemaker-wait-for-all': {
+    what: 'wait_for_all has no effect without a fence device.',
+    meaning: 'A node that boots alone starts the resources after initdead.',
+  },
+  'pacemaker-qdevice': {
+    what: 'The quorum device {address} becomes a witness.',
+    meaning:
+      'It gives its vote to the node that serves. A node without the vote stops its resources, whatever no-quorum-policy says, and a node that boots alone waits for its peer.',
+    advice:
+      'The switch runs "{command}", which needs an ssh login on that server. Until then a lone node has no quorum.',
+  },
+  'pacemaker-sbd-disk': {
+    what: 'SBD keeps its disks[ ({disks})], and the switch replaces sbd.service by pairbeat-sbd.',
+    meaning:
+      'sbd no longer asks the cluster, so a node that loses most of the disks resets itself. A node that boots alone cannot fence its peer.',
+    advice: 'With a single disk, consider three.',
+  },
+  'pacemaker-sbd-diskless': {
+    what: 'Diskless SBD is replaced by the witness and the watchdog {watchdog}.',
+    meaning:
+      'The sbd daemon no longer runs, and the wait before a takeover follows from the deadtime, not from stonith-watchdog-timeout.',
+  },
+  'pacemaker-sbd-dropped': {
+    what: 'Without a quorum device, fencing by watchdog is left out. Only the fence devices count.',
+    advice: 'To have it again, run "pairbeat witness add" with --watchdog.',
+  },
+  'pacemaker-no-fencing': {
+    what: 'Fencing is off, as before.',
+    meaning: 'Without a witness, both nodes run the resources after a split, and the status says UNPROTECTED.',
+  },
+  'pacemaker-fence-sequence': {
+    what: 'A node is reset with "off", "status" and "on" instead of "reboot", and either node uses a device without starting it.',
+    advice: 'After the switch, run "pairbeat fence-status" on both nodes.',
+  },
+  'pacemaker-fence-delay': {
+    what: 'Fencing delays are neither random nor added up.',
+    meaning:
+      'In a split, the node with the lower priority or with fewer resources waits, unless pcmk_delay_base names one.',
+  },
+  'pacemaker-storage-fencing': {
+    what: 'A node that has lost its access to the disks stops its resources and rejoins, without a reboot.',
+  },
+  'pacemaker-device-unused': {
+    what: 'The fence device {id} is not used, because {type} does not prove that a node has stopped.',
+    advice: 'Make sure that there is another device, or a witness. Otherwise nothing fails over.',
+  },
+  'pacemaker-own-agent': {
+    what: "{id} uses ocf:pacemaker:{type}, which is part of Pacemaker's packages and is not built into Pairbeat.",
+    advice: 'Keep a copy of the agent before you remove those packages.',
+  },
+  'pacemaker-fail-counts': { what: 'The fail counts begin again at 0.' },
+  'pacemaker-former-node': { what: 'The node {node} is in the CIB but not in corosync.conf, and is left out.' },
+  'pacemaker-node-renamed': {
+    what: 'The node {node} is called {name}, because node names are in lower case.',
+    advice: 'Check the parameters and files of resources that contain the name.',
+  },
+};
+
+const exportRemarks: MessageTable = {
+  'export-haresources': {
+    what: 'The CIB was converted from haresources.',
+    meaning: 'The pair must be in crm mode before --switch can move it.',
+  },
+  'export-token': {
+    what: 'The token timeout is {token} ms, so a silent node counts as lost after about {total} ms.',
+    advice: 'Open the UDP ports 5405 to {lastPort} in the firewall.',
+  },
+  'export-link-unknown': {
+    what: 'The link on {device} is left out, because Corosync needs a routable address of each node there.',
+    advice: 'Name the peer with --peer, or add the addresses to corosync.conf.',
+  },
+  'export-link-by-name': {
+    what: 'corosync.conf has the node names in the place of addresses.',
+    advice: 'Check that no name resolves to a loopback address.',
+  },
+  'export-directive-ignored': {
+    what: 'The directive {directive} has no equivalent in corosync.conf, and is left out.',
+  },
+  'export-wait-for-all': { what: 'A node that boots alone waits for its peer, although there is no fencing.' },
+  'export-qdevice': {
+    what: 'The witness {host} becomes a quorum device, which needs certificates of its own.',
+    meaning: 'Until corosync-qdevice runs, a lone node has no quorum, and nothing fails over.',
+    advice: 'Set it up with corosync-qdevice-net-certutil, and enable corosync-qdevice.service.',
+  },
+  'export-etcd': {
+    what: 'Corosync cannot use etcd, so the witness is left out.',
+    meaning: 'Without a fence device, a lone node then has no quorum.',
+    advice: 'Add a quorum device or a third node.',
+  },
+  'export-agent-replaced': {
+    what: '{id} uses {stock} instead of {agent}.',
+    advice: 'Install the package resource-agents on both nodes.',
+  },
+  'export-sbd': {
+    what: 'The fence device {id} needs sbd.service, which the switch enables in the place of pairbeat-sbd.',
+  },
+  'export-no-fence-device': {
+    what: 'Fencing is enabled, but there is no fence device.',
+    meaning: 'Pacemaker starts no resource with this CIB. A witness does not count as a device there.',
+    advice: 'Add a fence device, or set stonith-enabled=false.',
+  },
+};
+
+const switchProblems: MessageTable = {
+  'switch-needs-root': { what: 'Only root can switch the cluster manager.', advice: 'Run the command as root.' },
+  'switch-haresources': {
+    what: 'A pair in haresources mode cannot leave its resources running for Pacemaker.',
+    advice:
+      'Move to crm mode first, with "pairbeat import haresources". The export without --switch works in both modes.',
+  },
+  'switch-running': { what: 'Another switch is running on this node.', advice: 'Wait until it has ended.' },
+  'switch-unfinished': { what: 'An earlier switch is unfinished.', advice: 'Continue it with "{command}".' },
+  'switch-on-peer': { what: 'A switch that began on {node} is unfinished.', advice: 'Continue it there, or go back.' },
+  'switch-none': {
+    what: 'This node has no unfinished switch.',
+    advice: 'Run --back on the node on which the switch began. To undo a finished one, run "{command} --switch".',
+  },
+  'switch-record-unreadable': {
+    what: 'The record of the switch, {path}, cannot be read.',
+    advice: 'Find out which manager runs, and finish the switch by hand. Then remove the file.',
+  },
+  'switch-interrupted': { what: 'The switch was interrupted.' },
+  'switch-wrong-node': {
+    what: 'The node that answers is {found}, but it should be {expected}.',
+    advice: 'Run the command on one of the nodes, and name the other with --peer.',
+  },
+  'switch-not-installed': {
+    what: '{manager} is not installed on {node}.',
+    advice: 'Install it on both nodes, without starting it.',
+  },
+  'switch-manager-stopped': {
+    what: '{manager} does not run on {node}.',
+    advice: 'A switch needs a running pair. For a stopped one, leave out --switch and install the files by hand.',
+  },
+  'switch-manager-runs': {
+    what: '{manager} runs on {node}, but only one cluster manager may run.',
+    advice: 'Make sure that it manages no resource, and stop it.',
+  },
+  'switch-command-failed': {
+    what: '"{command}" failed on {node}: {reason}.',
+    advice: 'Correct the cause, and run the command again.',
+  },
+  'switch-not-at-rest': {
+    what: '{manager} is not at rest: {reasons}.',
+    advice: 'Bring both nodes online, clean up failed resources, and run the command again.',
+  },
+  'switch-found-elsewhere': {
+    what: '{manager} does not find the resources as they were[; missing: {lost}][; new: {added}].',
+    advice: accept,
+  },
+  'switch-would-act': { what: '{manager} would not leave the resources as they are: {actions}.', advice: accept },
+};
+
+export const pacemakerMoveMessages: MessageTable = {
+  ...refusals,
+  ...importRemarks,
+  ...exportRemarks,
+  ...switchProblems,
+};

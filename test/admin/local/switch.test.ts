@@ -1,0 +1,139 @@
+/** The steps of the switch between Pacemaker and Pairbeat, on two pretended machines that fail at every command in turn. */
+import { basename } from 'node:path';
+import { expect, it } from 'vitest';
+import type { Machine } from '../../../src/admin/local/switch/machine.ts';
+import { runSwitch, turnBack } from '../../../src/admin/local/switch/run-switch.ts';
+import type { SwitchState } from '../../../src/admin/local/switch/switch-state.ts';
+import { md5 } from '../../../src/admin/preview/prepare-simulation.ts';
+import { failure, success } from '../../../src/core/base/result.ts';
+
+type Service = 'pacemaker' | 'heartbeat';
+const names = ['a', 'b'];
+
+function cibOf(isInMaintenance: boolean, runsOn: string, hasScore: boolean, prefers = 'a'): string {
+  const states = names.map((name, at) => {
+    const code = name === runsOn ? 0 : 7;
+    const score = hasScore && name === 'a' ? '<nvpair id="s" name="score" value="5"/>' : '';
+    return `<node_state id="${at + 1}" uname="${name}" in_ccm="true" crmd="online" join="member" expected="member">
+      <transient_attributes id="${at + 1}"><instance_attributes id="t${at}">${score}</instance_attributes></transient_attributes>
+      <lrm id="${at + 1}"><lrm_resources><lrm_resource id="web" class="ocf" provider="x" type="Web">
+      <lrm_rsc_op id="web_last_0" operation="monitor" interval="0" op-digest="${md5(' <parameters/>\n')}" call-id="1" op-status="0" rc-code="${code}" transition-key="1:1:${code}:x"/>
+      </lrm_resource></lrm_resources></lrm></node_state>`;
+  });
+  return `<cib have-quorum="1" dc-uuid="1"><configuration><crm_config><cluster_property_set id="o">
+    <nvpair id="f" name="stonith-enabled" value="false"/><nvpair id="m" name="maintenance-mode" value="${isInMaintenance}"/>
+    </cluster_property_set></crm_config><nodes><node id="1" uname="a"/><node id="2" uname="b"/></nodes>
+    <resources><primitive id="web" class="ocf" provider="x" type="Web"/></resources>
+    <constraints><rsc_location id="l" rsc="web" node="${prefers}" score="9"/></constraints></configuration><status>${states.join('')}</status></cib>`;
+}
+
+class Pair {
+  readonly running = { pacemaker: new Set(names), heartbeat: new Set<string>() };
+  readonly maintenance = { pacemaker: false, heartbeat: true };
+  readonly hasScore = { pacemaker: true, heartbeat: false };
+  readonly violations: string[] = [];
+  /** What Pairbeat finds and wants. */
+  pairbeat = { runsOn: 'a', prefers: 'a' };
+  commands = 0;
+  failsAt = 0;
+  state: SwitchState | undefined = {
+    target: 'Pairbeat',
+    isGoingBack: false,
+    step: 'maintenance',
+    nodes: names.map((name) => ({ name, files: [], enabled: ['pacemaker'] })),
+    wasInMaintenance: false,
+    usesSbdDisk: false,
+    snapshot: cibOf(false, 'a', true),
+  };
+
+  /** Returns the output of a command, or undefined if it fails. */
+  #answer(node: string, [path = '', ...words]: readonly string[]): string | undefined {
+    const program = basename(path);
+    if (program === 'systemctl') return this.#systemctl(node, words);
+    if (program === 'pidof' || program === 'heartbeat') return undefined;
+    if (!path.startsWith('/')) return '';
+    const service = path.startsWith('/usr/sbin/') ? 'pacemaker' : 'heartbeat';
+    if (!this.running[service].has(node)) return undefined;
+    if (program === 'crm_attribute') this.maintenance[service] = words.at(-1) === 'true';
+    if (program === 'attrd_updater') this.hasScore[service] = true;
+    const { runsOn, prefers } = service === 'heartbeat' ? this.pairbeat : { runsOn: 'a', prefers: 'a' };
+    if (program === 'crm_simulate') return 'Transition Summary:\n';
+    return cibOf(this.maintenance[service], runsOn, this.hasScore[service], prefers);
+  }
+
+  #systemctl(node: string, words: readonly string[]): string {
+    const service = words.at(-1)?.replace('.service', '') as Service;
+    if (!(service in this.running)) return '';
+    const nodes = this.running[service];
+    if (words[0] === 'stop' && nodes.delete(node)) {
+      if (!this.maintenance[service]) this.violations.push(`${service} stopped its resources`);
+      if (nodes.size === 0) this.hasScore[service] = false;
+    }
+    if (words[0] === 'start') nodes.add(node);
+    if (this.running.pacemaker.size > 0 && this.running.heartbeat.size > 0) this.violations.push('both managers ran');
+    return nodes.has(node) ? 'active\n' : 'inactive\n';
+  }
+
+  async run(state = this.state!, acceptsActions = false): Promise<string> {
+    const machine = (name: string): Machine => ({
+      name,
+      run: async (argv) => {
+        const stdout = this.#answer(name, argv);
+        this.commands += 1;
+        if (this.commands === this.failsAt) return failure('ssh-failed');
+        return success({ code: stdout === undefined ? 1 : 0, stdout: stdout ?? '', stderr: '' });
+      },
+    });
+    const result = await runSwitch(state, {
+      machines: [machine('a'), machine('b')],
+      acceptsActions,
+      interrupted: new AbortController().signal,
+      waitMs: 0,
+      convertCib: () => success(''),
+      save: (saved) => {
+        this.state = saved;
+        return success(undefined);
+      },
+      onStep: () => {},
+    });
+    return result.ok ? result.value : result.problem.code;
+  }
+
+  expectManagedBy(service: Service): void {
+    expect(this.violations).toEqual([]);
+    expect([this.running[service].size, this.maintenance[service], this.hasScore[service]]).toEqual([2, false, true]);
+    expect(this.state).toBeUndefined();
+  }
+}
+
+it.each([
+  ['continues', 'Pairbeat', 'heartbeat'],
+  ['goes back', 'Pacemaker', 'pacemaker'],
+] as const)('%s after an interruption at any command', { timeout: 120_000 }, async (_what, manager, service) => {
+  const whole = new Pair();
+  expect(await whole.run()).toBe('Pairbeat');
+  for (let failsAt = 1; failsAt <= whole.commands; failsAt += 1) {
+    const pair = Object.assign(new Pair(), { failsAt });
+    expect(await pair.run()).toBe('ssh-failed');
+    expect(await pair.run(manager === 'Pairbeat' ? pair.state : turnBack(pair.state!)), `command ${failsAt}`).toBe(
+      manager,
+    );
+    pair.expectManagedBy(service);
+  }
+});
+
+it('sets the maintenance again if somebody has ended it before the stop', async () => {
+  const pair = new Pair();
+  expect(await pair.run({ ...pair.state!, step: 'stop' })).toBe('Pairbeat');
+  pair.expectManagedBy('heartbeat');
+});
+
+it.each([
+  ['switch-found-elsewhere', { runsOn: 'b', prefers: 'b' }],
+  ['switch-would-act', { runsOn: 'a', prefers: 'b' }],
+])('stays in maintenance with %s, until the user accepts that', async (code, pairbeat) => {
+  const pair = Object.assign(new Pair(), { pairbeat });
+  expect(await pair.run()).toBe(code);
+  expect(pair.maintenance.heartbeat).toBe(true);
+  expect(await pair.run(pair.state, true)).toBe('Pairbeat');
+});
