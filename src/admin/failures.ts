@@ -93,6 +93,25 @@ export function readFailCount(cib: Cib, resource: string, node: CibNode, operati
   return Math.min(sum, infinity);
 }
 
+/** Returns the failed operations in the histories of the selection. `operation` is written like `monitor_10000`. */
+export function failedOperations(
+  cib: Cib,
+  { resource, node }: FailureSelection,
+): { resource: string; operation: string }[] {
+  const belongsToResource = matcherFor(cib, resource);
+  return cib.status.nodes
+    .filter(({ id }) => node === undefined || id === node.id)
+    .flatMap(({ history }) => history.filter(({ id }) => belongsToResource(id)))
+    .flatMap(({ id, operations }) =>
+      operations
+        .filter(({ attributes }) => hasFailed(attributes))
+        .map(({ attributes }) => ({
+          resource: id,
+          operation: `${attributes['operation']}_${attributes['interval'] ?? 0}`,
+        })),
+    );
+}
+
 /** Removes the selected failure attributes and failed operations. Successful operations stay in the history. */
 export function withoutFailures(cib: Cib, { resource, node }: FailureSelection): Cib {
   const belongsToResource = matcherFor(cib, resource);

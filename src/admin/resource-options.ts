@@ -20,6 +20,10 @@ export interface OptionAddress {
   readonly owner: string;
   readonly kind: OptionKind;
   readonly name: string;
+  /** Selects, or creates, the set with this XML ID. */
+  readonly setId?: string | undefined;
+  /** Selects, or creates, the pair with this XML ID. */
+  readonly pairId?: string | undefined;
 }
 
 /** The points in which crmsh and Pacemaker's tools write different XML for the same request. */
@@ -62,9 +66,9 @@ export function findOption(cib: Cib, address: OptionAddress): readonly StoredPai
   // The table of clone options includes the meta attributes of all resources.
   const definition = address.kind === 'meta' ? optionNamed('clone', address.name) : undefined;
   const names = definition === undefined ? [address.name] : namesOf(definition);
-  const all = setsOf(cib, address).flatMap((set) =>
-    set.pairs.filter(({ name = '' }) => names.includes(name)).map((pair) => ({ set, pair })),
-  );
+  const all = setsOf(cib, address)
+    .flatMap((set) => set.pairs.filter(({ name = '' }) => names.includes(name)).map((pair) => ({ set, pair })))
+    .filter(({ set, pair }) => (address.setId ?? set.id) === set.id && (address.pairId ?? pair.id) === pair.id);
   const unconditional = all.filter(hasNoRule);
   return unconditional.length > 0 ? unconditional : all;
 }
@@ -107,13 +111,15 @@ export function setOption(cib: Cib, address: OptionAddress, value: string, conve
 function addOption(cib: Cib, address: OptionAddress, value: string, { addsToFirstSet }: SetConventions): Cib {
   const sets = setsOf(cib, address);
   const takenIds = idsOf(cib);
-  const usualSetId = `${address.owner}-${elementNames[address.kind]}`;
+  const usualSetId = address.setId ?? `${address.owner}-${elementNames[address.kind]}`;
   // A set with `idRef` only refers to another set, and cannot have pairs of its own.
-  const target = sets.find(
-    ({ id, rule, idRef }) => rule === undefined && idRef === undefined && (addsToFirstSet || id === usualSetId),
+  const target = sets.find(({ id, rule, idRef }) =>
+    address.setId === undefined
+      ? rule === undefined && idRef === undefined && (addsToFirstSet || id === usualSetId)
+      : id === address.setId,
   );
-  const setId = target?.id ?? newId(takenIds, usualSetId);
-  const pair = { id: newId(takenIds, pairId(setId, address.name)), name: address.name, value };
+  const setId = target?.id ?? address.setId ?? newId(takenIds, usualSetId);
+  const pair = { id: address.pairId ?? newId(takenIds, pairId(setId, address.name)), name: address.name, value };
   if (target === undefined) return withSets(cib, address, [...sets, { id: setId, pairs: [pair] }]);
   return withSets(cib, address, sets.with(sets.indexOf(target), { ...target, pairs: [...target.pairs, pair] }));
 }

@@ -42,6 +42,7 @@ export interface NodeView {
 interface Common {
   readonly id: string;
   readonly managed: boolean;
+  readonly maintenance: boolean;
   readonly disabled: boolean;
   readonly targetRole: string | undefined;
 }
@@ -54,6 +55,8 @@ export interface PrimitiveView extends Common {
   readonly role: string;
   /** True if the resource is promoted on any node. A failed resource is shown as "FAILED Promoted" only then. */
   readonly isPromoted: boolean;
+  /** The node that the resource waits for under `shutdown-lock`. */
+  readonly lockedTo: string | undefined;
   /** The operation that is in progress, such as `start`. */
   readonly pending: string | undefined;
   readonly active: boolean;
@@ -166,7 +169,13 @@ function common(resource: Resource): Common {
   const disabled =
     targetRole === 0 ||
     (targetRole === started && isPromotable && /^(slave|unpromoted)$/i.test(meta.get('target-role') ?? ''));
-  return { id, managed: unmanaged === undefined, disabled, targetRole: meta.get('target-role') };
+  return {
+    id,
+    maintenance: options.maintenance,
+    managed: unmanaged === undefined,
+    disabled,
+    targetRole: meta.get('target-role'),
+  };
 }
 
 function primitiveView(resource: Primitive, nodes: Nodes): PrimitiveView {
@@ -177,6 +186,8 @@ function primitiveView(resource: Primitive, nodes: Nodes): PrimitiveView {
     ...common(resource),
     // A resource that is blocked by a failure is shown as unmanaged.
     managed: resource.options.unmanaged === undefined && blocked === undefined,
+    maintenance: resource.options.maintenance || active.some(({ node }) => node.maintenance),
+    lockedTo: resource.lockedTo?.name,
     kind: 'primitive',
     name: historyName(resource),
     agent: [standard, provider, type].filter((part) => part !== undefined && part !== '').join(':'),

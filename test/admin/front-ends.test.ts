@@ -416,7 +416,6 @@ it.each([
   'crm_attribute -t nodse -N beta -n a -v 1',
   'crm_attribute -t nodes -l reboot -N beta -n a -v 1',
   'crm_attribute -N alpha -P ( -D',
-  'crm_attribute -N alpha -P nothing -v 1',
   'crm_attribute -n stonith-enabled -v ture',
   'crm resource cleanup g gamma',
   'crm_resource -C -r g -N gamma',

@@ -71,7 +71,7 @@ it.each([
   ['stonith_admin -B node2 -U node2', 64, '--reboot and --unfence'],
   ['stonith_admin -H node9', 105, 'There is no node node9'],
   ['stonith_admin -s nothing', 105, 'fence device named nothing'],
-  ['stonith_admin -H node2 --cleanup', 3, 'not supported'],
+  ['crm_ticket --grant -t site', 3, 'not supported'],
   ['cibadmin -E --force -o constraints', 64, 'whole CIB'],
   ['cibadmin -D -o constrants -X <rsc_location/>', 64, 'constrants'],
   ['cibadmin -C -x /nonexistent', 78, '/nonexistent'],

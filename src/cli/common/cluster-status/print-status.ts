@@ -29,7 +29,8 @@ import {
 } from '../pacemaker/command.ts';
 import { element } from '../pacemaker/element.ts';
 import { exitCodeText } from '../pacemaker/exit-code-texts.ts';
-import { filterSnapshot } from './filter.ts';
+import { fenceEventsOf } from '../pacemaker/fence-history.ts';
+import { filterSnapshot, selectionOf } from './filter.ts';
 import { htmlOfStatus } from './html.ts';
 import { type SelectedSections, selectSections } from './sections.ts';
 import { type Snapshot, snapshotOf } from './snapshot.ts';
@@ -64,7 +65,7 @@ export const statusOptions: OptionTable = [
     value: 'LEVEL',
     valueIsOptional: true,
     check: wholeNumberBetween(0, 3),
-    help: 'select the fencing sections (0 to 3); they are empty here, see stonith_admin --history',
+    help: "show this node's attempts to fence its peer: 0 none, 1 failed ones, 2 or 3 all",
   },
   { long: 'brief', short: 'b', help: 'show one line for all resources of the same agent' },
   { long: 'show-detail', short: 'R', help: 'show node IDs and each clone instance' },
@@ -158,12 +159,19 @@ export async function readSnapshot(call: Call): Promise<Result<Snapshot>> {
     cib,
     source: { isLive },
   } = cluster.value.tree;
-  // The CIB shows only that there is a witness. Its state comes from the daemon.
-  const status = isLive && hasWitness(cib) ? await ask(call.runDir, 'status', {}) : undefined;
-  const witness = status?.ok === true ? status.value.witness : undefined;
+  // The CIB shows only that there is a witness. Its state and the fencing history come from the daemon.
+  const wantsFencing =
+    call.options.has('fence-history') || call.options.all('include').some((list) => /fencing|all/.test(list));
+  const answer = isLive && (hasWitness(cib) || wantsFencing) ? await ask(call.runDir, 'status', {}) : undefined;
+  const status = answer?.ok === true ? answer.value : undefined;
+  const snapshot = {
+    ...snapshotOf(cluster.value),
+    ...(status?.witness && { witness: status.witness }),
+    ...(status && wantsFencing && { fenceEvents: fenceEventsOf(call.runDir, status) }),
+  };
   return {
     ok: true,
-    value: { ...filterSnapshot(snapshotOf(cluster.value), node, resource), ...(witness && { witness }) },
+    value: filterSnapshot(snapshot, node, resource === undefined ? undefined : selectionOf(cib, resource)),
   };
 }
 

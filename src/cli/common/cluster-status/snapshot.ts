@@ -7,9 +7,11 @@ import type { ClusterView } from '../../../admin/cluster-view.ts';
 import type { StatusView } from '../../../admin/status-view.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { infinity } from '../../../core/cib/values.ts';
+import { CibReader } from '../../../core/scheduler/cluster-state/cib-reader.ts';
 import type { ClusterState } from '../../../core/scheduler/model.ts';
 import type { WitnessReport } from '../../../protocol/witness-status.ts';
 import { pacemakerVersion } from '../pacemaker/command.ts';
+import type { FenceEvent } from '../pacemaker/fence-history.ts';
 import { ctime } from '../pacemaker/operation-history.ts';
 import { type Failure, failuresIn, historiesIn, type NodeHistory } from './histories.ts';
 
@@ -24,6 +26,8 @@ export interface Snapshot {
   readonly quorum: boolean;
   /** Present if the running pair has a witness. */
   readonly witness?: WitnessReport;
+  /** The attempts of this node to fence its peer, newest first. Present if the command line asks for them. */
+  readonly fenceEvents?: readonly FenceEvent[];
   /** The time at which this snapshot was made, formatted for output. */
   readonly updated: string;
   readonly lastChange: {
@@ -33,6 +37,8 @@ export interface Snapshot {
     readonly origin: string;
   };
   readonly options: ClusterState['options'];
+  readonly fencingTimeoutMs: number;
+  readonly priorityFencingDelayMs: number;
   readonly histories: readonly NodeHistory[];
   readonly failures: readonly Failure[];
   readonly bans: readonly Ban[];
@@ -95,6 +101,7 @@ export function snapshotOf({ tree, clusterState: cluster, view }: ClusterView): 
   const { cib } = tree;
   const option = (name: string): string | undefined =>
     cib.configuration.properties.flatMap(({ pairs }) => pairs).find((pair) => pair.name === name)?.value;
+  const { clusterOptionReader } = new CibReader(cib, cluster.environment);
   const dc = view.nodes.find(({ isDc }) => isDc);
   const { 'cib-last-written': time = '', 'update-user': user = '', ...more } = cib.attributes;
   return {
@@ -120,6 +127,8 @@ export function snapshotOf({ tree, clusterState: cluster, view }: ClusterView): 
       origin: more['update-origin'] ?? '',
     },
     options: cluster.options,
+    fencingTimeoutMs: clusterOptionReader.durationMs('stonith-timeout') ?? 0,
+    priorityFencingDelayMs: clusterOptionReader.durationMs('priority-fencing-delay') ?? 0,
     histories: historiesIn(cib, cluster),
     failures: failuresIn(cib),
     bans: bansIn(cluster),

@@ -10,6 +10,7 @@
 import { type NodeView, type PrimitiveView, primitivesIn, type ResourceView } from '../../../admin/status-view.ts';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
 import { witnessSummary } from '../../../protocol/witness-status.ts';
+import { fenceEventText } from '../pacemaker/fence-history.ts';
 import { ctime } from '../pacemaker/operation-history.ts';
 import { Outline } from '../pacemaker/outline.ts';
 import { headingLabels, nodeStateText, primitiveText, writeNodes, writeResource } from '../pacemaker/status-text.ts';
@@ -56,6 +57,8 @@ function sectionsOf(snapshot: Snapshot, show: TextOptions): Outline[] {
     [sections.has('attributes'), (outline) => writeAttributes(outline, snapshot)],
     [sections.has('operations') || sections.has('failcounts'), (outline) => writeHistories(outline, snapshot, show)],
     [sections.has('failures') && snapshot.failures.length > 0, (outline) => writeFailures(outline, snapshot, show)],
+    [sections.has('fencing-failed'), (outline) => writeFenceEvents(outline, snapshot, false)],
+    [sections.has('fencing-succeeded'), (outline) => writeFenceEvents(outline, snapshot, true)],
     [sections.has('tickets') && snapshot.tickets.length > 0, (outline) => writeTickets(outline, snapshot)],
     [sections.has('bans'), (outline) => writeBans(outline, snapshot, show)],
   ];
@@ -66,6 +69,14 @@ function sectionsOf(snapshot: Snapshot, show: TextOptions): Outline[] {
       write(outline);
       return outline;
     });
+}
+
+function writeFenceEvents(outline: Outline, { fenceEvents = [] }: Snapshot, isConfirmed: boolean): void {
+  const events = fenceEvents.filter(({ attempt }) => (attempt.outcome === 'confirmed') === isConfirmed);
+  if (events.length === 0) return;
+  outline.list(isConfirmed ? 'Fencing History' : 'Failed Fencing Actions', () => {
+    for (const event of events) outline.item(fenceEventText(event));
+  });
 }
 
 const counted = (count: number, noun: string): string => `${count} ${noun}${count === 1 ? '' : 's'} configured`;

@@ -10,6 +10,7 @@ import { type NodeView, primitivesIn, type ResourceView } from '../../../admin/s
 import type { RawElement } from '../../../core/cib/model.ts';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
 import { element } from '../pacemaker/element.ts';
+import { fenceEventElement } from '../pacemaker/fence-history.ts';
 import { nodeElement, resourceElement } from '../pacemaker/status-xml.ts';
 import type { Failure } from './histories.ts';
 import type { SelectedSections } from './sections.ts';
@@ -64,10 +65,14 @@ export function elementsOfStatus(
     (name !== 'attributes' || attributesOf(snapshot).length > 0) &&
     (name !== 'tickets' || tickets.length > 0) &&
     (name !== 'bans' || bans.length > 0);
+  const fenceEvents = (snapshot.fenceEvents ?? []).filter(({ attempt }) =>
+    sections.has(attempt.outcome === 'confirmed' ? 'fencing-succeeded' : 'fencing-failed'),
+  );
   const summary = summaryElement(snapshot, sections);
   return [
     ...(summary.children.length === 0 ? [] : [summary]),
     ...parts.filter(([name]) => sections.has(name) && hasContent(name)).map(([, make]) => make()),
+    ...(fenceEvents.length === 0 ? [] : [element('fence_history', {}, fenceEvents.map(fenceEventElement))]),
   ];
 }
 
@@ -84,8 +89,8 @@ function summaryElement(snapshot: Snapshot, sections: ReadonlySet<string>): RawE
           name: dc.name,
           id: dc.id,
           with_quorum: quorum,
-          // Pacemaker sets this if the nodes have different feature sets. They are not compared here.
-          mixed_version: false,
+          // Only nodes that are online have a feature set.
+          mixed_version: new Set(view.nodes.flatMap(({ featureSet }) => featureSet ?? [])).size > 1,
         };
   const parts: [string, RawElement[]][] = [
     ['stack', [element('stack', { type: stack })]],
@@ -107,9 +112,8 @@ function summaryElement(snapshot: Snapshot, sections: ReadonlySet<string>): RawE
           'no-quorum-policy': options.noQuorumPolicy,
           'maintenance-mode': options.maintenance,
           'stop-all-resources': options.stopAll,
-          // These two are Pacemaker's defaults. They are not read from the CIB.
-          'stonith-timeout-ms': 60_000,
-          'priority-fencing-delay-ms': 0,
+          'stonith-timeout-ms': snapshot.fencingTimeoutMs,
+          'priority-fencing-delay-ms': snapshot.priorityFencingDelayMs,
         }),
       ],
     ],

@@ -4,7 +4,8 @@
  *
  * The attributes have Pacemaker's meanings. `expected_up` says that a node has not announced a shutdown, `orphaned`
  * that a resource has a history but is no longer configured, and `blocked` that the cluster may not act on it, for
- * example after a failed stop. `pending` is the operation in progress, as a word such as "Starting".
+ * example after a failed stop. `pending` is the operation in progress, as a word such as "Starting". `maintenance` and
+ * `locked_to` come from later versions, and appear only where they apply.
  */
 
 import type { NodeView, PrimitiveView, ResourceView, StatusView } from '../../../admin/status-view.ts';
@@ -48,12 +49,26 @@ export function nodeElement(node: NodeView): RawElement {
 export function resourceElement(view: ResourceView): RawElement {
   if (view.kind === 'primitive') return primitiveElement(view);
   const { id, managed, disabled } = view;
+  const maintenance = view.maintenance || undefined;
   if (view.kind === 'group') {
     const { members } = view;
-    return element('group', { id, number_resources: view.size, managed, disabled }, members.map(primitiveElement));
+    return element(
+      'group',
+      { id, number_resources: view.size, maintenance, managed, disabled },
+      members.map(primitiveElement),
+    );
   }
   const { promotable, unique, failed, failureIgnored, targetRole, instances } = view;
-  const head = { id, multi_state: promotable, unique, managed, disabled, failed, failure_ignored: failureIgnored };
+  const head = {
+    id,
+    multi_state: promotable,
+    unique,
+    maintenance,
+    managed,
+    disabled,
+    failed,
+    failure_ignored: failureIgnored,
+  };
   return element('clone', { ...head, target_role: targetRole }, instances.map(resourceElement));
 }
 
@@ -68,11 +83,13 @@ export function primitiveElement(view: PrimitiveView): RawElement {
     active,
     orphaned: orphan,
     blocked,
+    maintenance: view.maintenance || undefined,
     managed,
     failed,
     failure_ignored: failureIgnored,
     nodes_running_on: nodes.length,
     pending: pending === undefined ? undefined : (pendingRoles[pending] ?? 'Monitoring'),
+    locked_to: view.lockedTo,
   };
   return element(
     'resource',

@@ -150,8 +150,14 @@ async function change(call: Call, request: AttributeRequest, { tree, location, n
   const value = action.kind === 'update' ? action.value : undefined;
   const existingNames = [...new Set(pairs.map((pair) => pair['name'] ?? ''))];
   const names = name && value !== undefined ? [name] : existingNames;
-  // An attribute that does not exist is already deleted, but a pattern or ID that selects nothing cannot be updated.
-  if (names.length === 0) return value === undefined ? exitCodes.ok : failNotFound(call);
+  if (names.length === 0 && value !== undefined && pattern !== undefined) call.warn('no attribute matches the pattern');
+  // An attribute that does not exist is already deleted, and a pattern may match nothing. An ID must exist.
+  if (names.length === 0) return value === undefined || pattern !== undefined ? exitCodes.ok : failNotFound(call);
+  if (name && value !== undefined && pairs.length > 1) {
+    const ids = pairs.map((pair) => pair['id']).join(', ');
+    call.printError(`${call.name}: ${name} is set more than once (${ids}). Choose one with --id or --set-name.`);
+    return call.fail(exitCodes.multiple);
+  }
   const changes = names.map((attribute) => ({ location, name: attribute, value, pairId }));
   const invalid = changes.map(checkAttributeValue).find((checked) => !checked.ok);
   if (invalid !== undefined) return call.failWithProblem(invalid.problem);

@@ -7,6 +7,7 @@
  * options. The `mistakeIn...` functions return the reason to refuse a command line, or undefined.
  */
 import { ticketWarning } from '../../../admin/option-warnings.ts';
+import { selectedCibFile } from '../../../admin/shadows.ts';
 import { compilePosixPattern } from '../../../core/base/posix-pattern.ts';
 import type { Scope } from '../../../core/cib/nvpairs.ts';
 import { type OptionTable, oneOf } from '../../common/options.ts';
@@ -47,6 +48,11 @@ const optionTable: OptionTable = [
     aliases: ['attr-value'],
     value: 'VALUE',
     help: 'set the value; NAME++ and NAME+=5 add to it',
+  },
+  {
+    long: 'score',
+    onlyWith: ['update'],
+    help: 'let NAME++ and NAME+=5 add to the value, which they also do without this option',
   },
   { long: 'delete', short: 'D', aliases: ['delete-attr'], help: 'delete the attribute' },
   { long: 'default', short: 'd', value: 'VALUE', help: 'print this value if the attribute is not set' },
@@ -111,7 +117,7 @@ export const crmAttribute: CrmCommand = {
     const action = actionOf(call, options.get('default'));
     if (options.has('default') && action.kind !== 'query') call.warn(`--default has no effect with --${action.kind}`);
     // A file keeps the value, as with Pacemaker. A cluster does not store its status section.
-    if (scope === 'tickets' && action.kind === 'update' && !call.terminal.environment['CIB_file'])
+    if (scope === 'tickets' && action.kind === 'update' && !selectedCibFile(call.terminal.environment))
       call.warn(ticketWarning(options.get('name') ?? 'the value'));
     return runAttributeRequest(call, {
       action,

@@ -53,7 +53,8 @@ export const crmRule: CrmCommand = {
       if (!isJudged) call.printError(`Could not determine whether rule ${id} is in effect: ${text}`);
       return code;
     });
-    return codes.findLast((code) => code !== exitCodes.ok) ?? exitCodes.ok;
+    // As in Pacemaker, the last rule decides the exit code.
+    return codes.at(-1)!;
   },
 };
 

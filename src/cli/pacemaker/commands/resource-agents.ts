@@ -28,13 +28,24 @@ function printList(call: Call, names: readonly string[], title: string): number 
   return names.length > 0 ? exitCodes.ok : exitCodes['no-such-object'];
 }
 
+async function printAgents(call: Call, spec: string): Promise<number> {
+  const names = [...new Set(agentsOf(await localAgents(call), spec))].sort();
+  const [standard, provider] = spec.split(':');
+  if (names.length === 0) {
+    call.printError(`No agents found for standard '${standard}'${provider ? ` and provider '${provider}'` : ''}`);
+    return call.fail(exitCodes.error);
+  }
+  const agents = names.map((text) => ({ ...element('agent'), text }));
+  call.print(names.join('\n'), element('agents', { standard, provider }, agents));
+  return exitCodes.ok;
+}
+
 /** Handles the listing options and `--show-metadata`. Returns the exit code, or undefined if none of them is given. */
 export async function printAgentInformation(call: Call): Promise<number | undefined> {
   const { options } = call;
   if (options.has('list-options')) return printOptionList(call, options.get('list-options') as OptionList);
   const agents = options.get('list-agents');
-  if (agents !== undefined)
-    return printList(call, [...new Set(agentsOf(await localAgents(call), agents))].sort(), 'agents');
+  if (agents !== undefined) return printAgents(call, agents);
   if (options.has('list-standards')) {
     const standards = ['ocf', 'lsb', 'service', ...(existsSync('/run/systemd/system') ? ['systemd'] : []), 'stonith'];
     return printList(call, standards, 'standards');

@@ -1,76 +1,76 @@
 /**
  * `crm_resource -a` and `-A`: print the location and colocation constraints that affect a resource, in Pacemaker's
- * layout.
+ * layout. `-A` and `--recursive` also follow the colocations of the resources that are found.
  *
- * Both options print the same here, although Pacemaker's `-A` also follows colocations recursively. The text omits
- * location constraints that use rules. In a colocation, the `dependent` resource is placed with the `primary` one.
+ * In a colocation, the `dependent` resource is placed with the `primary` one. Location rules are evaluated for the
+ * present time.
  */
 
 import { type ClusterView, findResource } from '../../../admin/cluster-view.ts';
-import type { ColocationConstraint, Constraint, LocationConstraint } from '../../../core/cib/model.ts';
+import type { RawElement } from '../../../core/cib/model.ts';
+import { printScore } from '../../../core/cib/values.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import { Outline } from '../../common/pacemaker/outline.ts';
 
-export function printConstraints(call: Call, { tree, view }: ClusterView, id: string): number {
-  const { constraints } = tree.cib.configuration;
+interface Report {
+  readonly cluster: ClusterView;
+  readonly isRecursive: boolean;
+  readonly outline: Outline;
+  readonly elements: RawElement[];
+}
+
+export function printConstraints(call: Call, cluster: ClusterView, id: string): number {
   // A member of a group or clone is placed by the constraints of its top-level resource.
-  const top = findResource(view.resources, id)!.top.id;
-  const outline = new Outline();
-  writeLocations(outline, constraints, top);
-  const others = colocations(constraints);
-  const primaries = others
-    .filter(({ dependent }) => dependent === top)
-    .map((constraint) => ({ ...constraint, other: constraint.primary }));
-  const dependents = others
-    .filter(({ primary }) => primary === top)
-    .map((constraint) => ({ ...constraint, other: constraint.dependent }));
-  writeColocations(outline, `Resources ${top} is colocated with`, primaries, constraints);
-  writeColocations(outline, `Resources colocated with ${top}`, dependents, constraints);
-  const text = outline.text().trimEnd();
-  const elements = [
-    ...locationsOf(constraints, top).map(({ node = '', resource = '', id: name, score = '' }) =>
-      element('rsc_location', { node, rsc: resource, id: name, score }),
-    ),
-    ...colocations(constraints)
-      .filter(({ dependent, primary }) => dependent === top || primary === top)
-      .map(({ id: name, dependent, primary, score }) =>
-        element('rsc_colocation', { id: name, rsc: dependent, 'with-rsc': primary, score: score ?? 'INFINITY' }),
-      ),
-  ];
-  if (text !== '' || call.isXml) call.print(text, element('constraints', {}, elements));
+  const top = findResource(cluster.view.resources, id)!.top.id;
+  const isRecursive = call.options.has('stack', 'recursive');
+  const report: Report = { cluster, isRecursive, outline: new Outline(), elements: [] };
+  addLocations(report, top);
+  addColocations(report, top, 'primary', new Set([top]));
+  addColocations(report, top, 'dependent', new Set([top]));
+  const text = report.outline.text().trimEnd();
+  if (text !== '' || call.isXml) call.print(text, element('constraints', {}, report.elements));
   return exitCodes.ok;
 }
 
-const colocations = (constraints: readonly Constraint[]): ColocationConstraint[] =>
-  constraints.filter((constraint): constraint is ColocationConstraint => constraint.kind === 'colocation');
-
-const locationsOf = (constraints: readonly Constraint[], id: string): LocationConstraint[] =>
-  constraints.filter(
-    (constraint): constraint is LocationConstraint => constraint.kind === 'location' && constraint.resource === id,
-  );
-
-function writeLocations(outline: Outline, constraints: readonly Constraint[], id: string): void {
-  const locations = locationsOf(constraints, id).filter(({ node }) => node !== undefined);
-  if (locations.length === 0) return;
+function addLocations({ cluster: { clusterState, tree }, outline, elements }: Report, rsc: string): void {
+  // As in Pacemaker, the last constraint comes first, and one with a rule is shown under the ID of the rule.
+  const entries = clusterState.locations
+    .filter(({ resource }) => resource.id === rsc)
+    .toReversed()
+    .flatMap(({ id, scores }) => {
+      const written = tree.cib.configuration.constraints.find((constraint) => constraint.id === id);
+      const shownId = (written?.kind === 'location' ? written.rules[0]?.id : undefined) ?? id;
+      return [...scores].map(([{ name }, score]) => ({ node: name, rsc, id: shownId, score: printScore(score) }));
+    });
+  if (entries.length === 0) return;
+  elements.push(...entries.map((entry) => element('rsc_location', entry)));
   outline.list('Locations', () => {
-    for (const { node, score, id: name } of locations)
-      outline.item(`Node ${node} (score=${score ?? 'INFINITY'}, id=${name}, rsc=${id})`);
+    for (const { node, id, score } of entries) outline.item(`Node ${node} (score=${score}, id=${id}, rsc=${rsc})`);
   });
 }
 
-function writeColocations(
-  outline: Outline,
-  title: string,
-  others: readonly (ColocationConstraint & { readonly other: string | undefined })[],
-  constraints: readonly Constraint[],
-): void {
-  if (others.length === 0) return;
-  outline.list(title, () => {
-    for (const { other = '', id, score } of others) {
-      outline.item(`${other} (score=${score ?? 'INFINITY'}, id=${id})`);
-      outline.deeper(() => writeLocations(outline, constraints, other));
+/** Adds the resources that are on `side` of a colocation with `rsc`. `seen` keeps a loop from being followed twice. */
+function addColocations(report: Report, rsc: string, side: 'primary' | 'dependent', seen: Set<string>): void {
+  const { cluster, outline, elements } = report;
+  const ownSide = side === 'primary' ? 'dependent' : 'primary';
+  const colocations = cluster.clusterState.colocations.filter(
+    (colocation) => colocation[ownSide].id === rsc && colocation[side].parent?.id !== rsc,
+  );
+  if (colocations.length === 0) return;
+  outline.list(side === 'primary' ? `Resources ${rsc} is colocated with` : `Resources colocated with ${rsc}`, () => {
+    for (const colocation of colocations) {
+      const { id, dependent, primary } = colocation;
+      const [other, score] = [colocation[side].id, printScore(colocation.score)];
+      elements.push(element('rsc_colocation', { id, rsc: dependent.id, 'with-rsc': primary.id, score }));
+      outline.item(seen.has(other) ? `${other} (id=${id} - loop)` : `${other} (score=${score}, id=${id})`);
+      if (seen.has(other)) continue;
+      if (report.isRecursive) seen.add(other);
+      outline.deeper(() => {
+        addLocations(report, other);
+        if (report.isRecursive) addColocations(report, other, side, seen);
+      });
     }
   });
 }

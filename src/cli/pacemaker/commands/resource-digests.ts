@@ -4,11 +4,12 @@
  */
 
 import type { ClusterView } from '../../../admin/cluster-view.ts';
+import { instancesOf } from '../../../admin/resource-locations.ts';
+import type { Node } from '../../../core/scheduler/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import { diskDigest } from './cib-patch.ts';
-import { resourceElement } from './resource-options.ts';
 import { requestedNode } from './resource-placement.ts';
 
 export function printDigests(call: Call, cluster: ClusterView, id: string): number {
@@ -23,7 +24,7 @@ export function printDigests(call: Call, cluster: ClusterView, id: string): numb
     call.printError('Error performing operation: No such object');
     return exitCodes['no-such-object'];
   }
-  const parameters = element('parameters', parametersOf(call, cluster, id));
+  const parameters = element('parameters', parametersOf(call, cluster, id, where));
   const primitive = cluster.clusterState.primitives.find((candidate) => candidate.id === id);
   // The hash depends on the order of the parameters. Without overrides, the scheduler's own digest is therefore used.
   const isAsConfigured = call.options.words.length === 0 && primitive !== undefined;
@@ -39,16 +40,15 @@ export function printDigests(call: Call, cluster: ClusterView, id: string): numb
 }
 
 /** Returns the `NAME=VALUE` overrides from the command line, followed by the other configured parameters. */
-function parametersOf({ options }: Call, cluster: ClusterView, id: string): Record<string, string> {
+function parametersOf({ options }: Call, cluster: ClusterView, id: string, node: Node): Record<string, string> {
   const overrides = options.words.flatMap((word) => {
     const match = /^([^=]+)=(.*)$/s.exec(word);
     return match === null ? [] : [[match[1]!, match[2]!] as const];
   });
-  const configured = (resourceElement(cluster, id)?.children ?? [])
-    .filter(({ name }) => name === 'instance_attributes')
-    .flatMap(({ children }) => children)
-    .map(({ attributes }) => [attributes['name'] ?? '', attributes['value'] ?? ''] as const)
-    .filter(([name]) => !overrides.some(([other]) => other === name));
+  const [instance] = instancesOf(cluster.clusterState, id);
+  const configured = [...(instance?.kind === 'primitive' ? instance.parametersOn(node) : [])].filter(
+    ([name]) => !overrides.some(([other]) => other === name),
+  );
   return Object.fromEntries([...sortedByName(overrides), ...sortedByName(configured)]);
 }
 

@@ -23,14 +23,17 @@ import {
   readOption,
   setOption,
 } from '../../../admin/resource-options.ts';
-import { outermostParentOf, parentsOf, withoutInstanceNumber } from '../../../admin/resources.ts';
+import { parentsOf, withoutInstanceNumber } from '../../../admin/resources.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import { hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
+import { parseCib, printCib } from '../../../core/cib/xml.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 import { commitEditedCib } from '../../common/pacemaker/commit.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import { describePastedValue } from '../../common/pacemaker/pasted-values.ts';
 import { usageError } from './argument-checks.ts';
+import { affectedOptions, optionsOfDependents, refuseAmbiguity } from './parameter-edits.ts';
 
 const resourceElementNames = ['primitive', 'group', 'clone', 'master', 'bundle', 'template'];
 
@@ -45,7 +48,7 @@ function optionKindOf({ options }: Call): OptionKind {
 }
 
 export function runGetParameter(call: Call, cluster: ClusterView, id: string, name: string): number {
-  const value = effectiveValue(cluster, id, optionKindOf(call), name);
+  const value = effectiveValue(cluster, id, optionKindOf(call), name, call.options.get('node'));
   // Pacemaker exits with 0 for an option that is not set, and scripts rely on that.
   if (value === undefined) call.terminal.error(`Attribute '${name}' not found for '${id}'\n`);
   else {
@@ -59,9 +62,21 @@ export function runGetParameter(call: Call, cluster: ClusterView, id: string, na
  * A meta attribute may be inherited from a parent or the defaults. A parameter or utilization may come from a template,
  * and a parameter also from a parent.
  */
-function effectiveValue(cluster: ClusterView, id: string, kind: OptionKind, name: string): string | undefined {
+function effectiveValue(
+  cluster: ClusterView,
+  id: string,
+  kind: OptionKind,
+  name: string,
+  nodeName: string | undefined,
+): string | undefined {
   // The scheduler's model has the inherited values already. Of a cloned resource, the first instance is used.
-  if (kind === 'meta') return instancesOf(cluster.clusterState, id)[0]?.options.meta.get(name);
+  const [instance] = instancesOf(cluster.clusterState, id);
+  if (kind === 'meta') return instance?.options.meta.get(name);
+  if (kind === 'params' && instance?.kind === 'primitive') {
+    // Rules are evaluated for the named node, or else for the one that runs the resource.
+    const named = cluster.clusterState.nodes.find((node) => node.name.toLowerCase() === nodeName?.toLowerCase());
+    return instance.parametersOn(named ?? instance.active[0]?.node).get(name);
+  }
   const { cib } = cluster.tree;
   const resource = withoutInstanceNumber(id);
   const template = resourceElement(cluster, id)?.attributes['template'];
@@ -74,25 +89,41 @@ function effectiveValue(cluster: ClusterView, id: string, kind: OptionKind, name
 export async function runSetParameter(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {
   const value = call.options.get('parameter-value');
   if (value === undefined) return usageError(call, 'You need to supply a value with the -v option');
+  if (value === '') return usageError(call, 'You need to supply a value with the -v option. To remove one, use -d.');
   if (name === '') return usageError(call, 'The name of the parameter is empty');
   // The value has a typographic quote or a carriage return, of which `runCrmCommand` has already warned. A wrong
   // parameter would restart the resource, so it is refused.
   if (describePastedValue('parameter-value', value) !== undefined && !call.options.has('force'))
     return usageError(call, 'Nothing was changed. To store the value as it is, add --force.');
-  const address = addressOf(call, cluster, id, name);
+  const address = addressOf(call, id, name);
   // A value that is not valid for this option is refused, unless the user insists with `--force`.
   const checked = checkOptionValue(address, value);
   if (!checked.ok && !call.options.has('force')) return call.failWithProblem(checked.problem);
   if (address.kind === 'params') await warnOfUnknownParameter(call, cluster, address);
   const { cib } = cluster.tree;
-  for (const warning of metaAttributeWarnings(cib, address, value)) call.warn(warning);
-  const changed = setOption(cib, address, value, pacemakerConventions);
+  const isRecursive = call.options.has('recursive') && address.kind === 'meta';
+  const requested = [address, ...(isRecursive ? optionsOfDependents(cluster, address) : [])];
+  const addresses = requested.flatMap((each) => affectedOptions(call, cluster, each));
+  const refusal = refuseAmbiguity(call, cib, addresses);
+  if (refusal !== undefined) return refusal;
+  const changed = addresses.reduce((before, each) => setOption(before, each, value, pacemakerConventions), cib);
+  // `--set-name` and `--nvpair` may name an ID that is malformed, or that another element has.
+  if (call.options.has('set-name', 'nvpair') && isInvalid(changed) && !isInvalid(cib))
+    return call.fail(exitCodes.configuration, 'The ID is in use or malformed');
+  for (const warning of metaAttributeWarnings(changed, addresses[0]!, value)) call.warn(warning);
   const code = await commitEditedCib(call, cluster.tree, changed);
   if (code !== exitCodes.ok || call.options.has('quiet')) return code;
-  const [stored] = findOption(changed, address);
-  const newSet = findOption(cib, address).length === 0 ? ` set=${stored?.set.id}` : '';
-  call.print(`Set '${address.owner}' option: id=${stored?.pair.id}${newSet} name=${name} value=${value}`);
+  for (const each of addresses) {
+    const [stored] = findOption(changed, each);
+    const newSet = findOption(cib, each).length === 0 ? ` set=${stored?.set.id}` : '';
+    call.print(`Set '${each.owner}' option: id=${stored?.pair.id}${newSet} name=${name} value=${value}`);
+  }
   return code;
+}
+
+function isInvalid(cib: Cib): boolean {
+  const parsed = parseCib(printCib(cib));
+  return !parsed.ok || hasCibErrors(validateCib(parsed.value.cib, parsed.value.positions));
 }
 
 /**
@@ -139,10 +170,13 @@ async function lacksRequiredParameter(
 }
 
 export async function runDeleteParameter(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {
-  const address = addressOf(call, cluster, id, name);
+  const address = addressOf(call, id, name);
   const { cib } = cluster.tree;
+  const addresses = affectedOptions(call, cluster, address);
+  const refusal = refuseAmbiguity(call, cib, addresses);
+  if (refusal !== undefined) return refusal;
   // `deleteOption` returns the same object if there was nothing to delete.
-  const changed = deleteOption(cib, address, pacemakerConventions);
+  const changed = addresses.reduce((before, each) => deleteOption(before, each, pacemakerConventions), cib);
   // Without a required parameter, a resource of a running cluster (`isLive`) would stop and fail to start. A CIB in a
   // file may be incomplete, as in Pacemaker.
   const isChecked = cluster.tree.source.isLive && changed !== cib && !call.options.has('force');
@@ -153,19 +187,13 @@ export async function runDeleteParameter(call: Call, cluster: ClusterView, id: s
     );
   const code = await commitEditedCib(call, cluster.tree, changed);
   if (code === exitCodes.ok && !call.options.has('quiet'))
-    for (const { pair } of findOption(cib, address))
-      call.print(`Deleted '${address.owner}' option: id=${pair.id} name=${name}`);
+    for (const each of addresses)
+      for (const { pair } of findOption(cib, each))
+        call.print(`Deleted '${each.owner}' option: id=${pair.id} name=${name}`);
   return code;
 }
 
-/**
- * As in Pacemaker, a meta attribute for the child of a clone goes to the clone, unless the child already has its own.
- */
-function addressOf(call: Call, { tree }: ClusterView, id: string, name: string): OptionAddress {
-  const address = { owner: withoutInstanceNumber(id), kind: optionKindOf(call), name };
-  if (address.kind !== 'meta' || findOption(tree.cib, address).length > 0) return address;
-  const parent = outermostParentOf(tree.cib, address.owner);
-  if (parent?.kind !== 'clone' || parent.child.id !== address.owner) return address;
-  call.print(`Performing update of '${name}' on '${parent.id}', the parent of '${address.owner}'`);
-  return { ...address, owner: parent.id };
+function addressOf(call: Call, id: string, name: string): OptionAddress {
+  const [setId, pairId] = [call.options.get('set-name'), call.options.get('nvpair')];
+  return { owner: withoutInstanceNumber(id), kind: optionKindOf(call), name, setId, pairId };
 }

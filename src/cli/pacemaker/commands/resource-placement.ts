@@ -12,13 +12,16 @@ import {
   clearResource,
   defaultBanNode,
   expiryOfLifetime,
+  moveConstraintId,
   moveResource,
   type PlacementRequest,
   remainingConstraintWarnings,
+  withBan,
 } from '../../../admin/placement.ts';
 import { previewCluster } from '../../../admin/preview/preview.ts';
 import { activeNodesOf, isPromotable, locationsOf, type ResourceLocation } from '../../../admin/resource-locations.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { removeById } from '../../../core/cib/edit.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
@@ -74,7 +77,9 @@ export async function runBan(call: Call, cluster: ClusterView, resource: string)
     return exitCodes.usage;
   }
   const ban = { ...request.value, node };
-  const code = await commitEditedCib(call, cluster.tree, banResource(cluster.tree.cib, ban));
+  // As in Pacemaker, a move to the same node stays. The ban outweighs it for as long as it lasts.
+  const id = banConstraintId(resource, node);
+  const code = await commitEditedCib(call, cluster.tree, withBan(removeById(cluster.tree.cib, id), ban, id));
   if (code !== exitCodes.ok) return code;
   printExpiry(call, ban.expiresAt);
   printBanWarning(call, ban);
@@ -84,7 +89,12 @@ export async function runBan(call: Call, cluster: ClusterView, resource: string)
 export async function runClear(call: Call, cluster: ClusterView, resource: string): Promise<number> {
   const request = { resource, node: requestedNode(call, cluster), onlyPromotedRole: call.options.has('promoted') };
   // This removes only the constraints that moves and bans have added. `removed` lists their IDs.
-  const { cib, removed } = clearResource(cluster.tree.cib, request);
+  const cleared = clearResource(cluster.tree.cib, request);
+  // With `--force`, the move is removed whichever node it names.
+  const move = moveConstraintId(resource);
+  const removesMove = call.options.has('force') && cleared.cib.configuration.constraints.some(({ id }) => id === move);
+  const cib = removesMove ? removeById(cleared.cib, move) : cleared.cib;
+  const removed = [...cleared.removed, ...(removesMove ? [move] : [])];
   // A move or ban of another part of the same group or clone stays, and still affects this resource.
   for (const warning of remainingConstraintWarnings(cib, request)) call.warn(warning);
   return commitRemoval(call, cluster, cib, removed);

@@ -20,6 +20,13 @@ import {
   withoutEffect,
 } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
+import {
+  clearFenceHistory,
+  dateText,
+  epochOf,
+  fenceEventElement,
+  unclearedAttempts,
+} from '../../common/pacemaker/fence-history.ts';
 import { validateFenceAgent } from './fence-validation.ts';
 import { localAgents } from './resource-agents.ts';
 
@@ -128,7 +135,12 @@ export const stonithAdmin: CrmCommand = {
       onlyWith: ['reboot', 'fence', 'unfence'],
       help: 'wait this long before fencing; -1 means no delay',
     },
-    { long: 'cleanup', short: 'c', help: 'clear the fencing history; not supported, exits with 3' },
+    {
+      long: 'cleanup',
+      short: 'c',
+      onlyWith: ['history'],
+      help: 'with --history: hide the attempts so far; pairbeat fence-status still lists them',
+    },
     { long: 'broadcast', short: 'b', ...withoutEffect },
     {
       long: 'verbose',
@@ -146,10 +158,6 @@ export const stonithAdmin: CrmCommand = {
   async run(call) {
     const { options } = call;
     const action = options.order.findLast(({ long }) => (commands as readonly string[]).includes(long));
-    if (options.has('cleanup')) {
-      call.printError('stonith_admin: --cleanup is not supported: the fencing history cannot be cleared');
-      return exitCodes.unimplemented;
-    }
     // Host names are not case-sensitive, but device names are.
     const isDevice = options.has('query', 'list-targets');
     const value = (isDevice ? action?.value : action?.value.toLowerCase()) ?? '';
@@ -196,6 +204,7 @@ async function answerFromStatus(call: Call, action: string, value: string): Prom
     );
   if (takesNode && action !== 'list' && value === status.value.node)
     call.warn(`only ${peerIn(status.value)} records when ${value} was fenced; run the command there`);
+  if (action === 'history' && call.options.has('cleanup')) return cleanUpHistory(call, status.value, value);
   if (action === 'history') return printHistory(call, status.value, value);
   if (action === 'last') return printLastFencing(call, status.value, value);
   const { fencing, node } = status.value;
@@ -212,6 +221,16 @@ async function answerFromStatus(call: Call, action: string, value: string): Prom
     return printList(call, 'Registered fence devices', [...new Set([...own, ...others])], noDevices);
 
   return printList(call, 'fence devices', value === node ? others : own, noDevices);
+}
+
+function cleanUpHistory(call: Call, status: StatusReport, node: string): number {
+  try {
+    if (node !== status.node) clearFenceHistory(call.runDir);
+  } catch (error) {
+    return call.fail(exitCodes['insufficient-privilege'], (error as Error).message);
+  }
+  if (!call.isXml) call.print(`cleaning up fencing-history for node ${node}`);
+  return exitCodes.ok;
 }
 
 /** For `printList`: the text for an empty list, and the noun for counting. */
@@ -235,7 +254,7 @@ async function requestFencing(call: Call, node: string, action: 'reset' | 'off' 
   const toleranceMs = parseMilliseconds(options.get('tolerance') ?? '') ?? 0;
   if (toleranceMs > 0 && action !== 'on') {
     const status = await ask(runDir, 'status', {});
-    const last = status.ok ? historyOf(status.value, node).find(isConfirmed) : undefined;
+    const last = status.ok ? historyOf(call, status.value, node).find(isConfirmed) : undefined;
     if (last !== undefined && last.ageMs <= toleranceMs) return exitCodes.ok;
   }
   // `-1` does not parse as a time, and so gives no delay.
@@ -310,31 +329,18 @@ function printList(
 const isConfirmed = ({ outcome }: FenceAttemptReport): boolean => outcome === 'confirmed';
 
 /** Returns the attempts to fence a node, newest first. There are none for this node, which only fences its peer. */
-const historyOf = (status: StatusReport, node: string): readonly FenceAttemptReport[] =>
-  node === '*' || node === peerIn(status) ? (status.fencing?.history ?? []) : [];
-
-const epochOf = ({ ageMs }: FenceAttemptReport): number => Math.floor((Date.now() - ageMs) / 1000);
+const historyOf = ({ runDir }: Call, status: StatusReport, node: string): readonly FenceAttemptReport[] =>
+  node === '*' || node === peerIn(status) ? unclearedAttempts(runDir, status) : [];
 
 /**
  * Prints a node's last successful fencing, or every attempt with `--verbose` or `*`. Resource agents read the XML form.
  */
 function printHistory(call: Call, status: StatusReport, asked: string): number {
-  const history = historyOf(status, asked);
+  const history = historyOf(call, status, asked);
   const shown = call.options.has('verbose') || asked === '*' ? history : history.filter(isConfirmed).slice(0, 1);
   const target = peerIn(status);
   const { node } = status;
-  const elements = shown.map((attempt) =>
-    element('fence_event', {
-      action: attempt.action === 'reset' ? 'reboot' : 'off',
-      target,
-      // `who` is the user who asked for the fencing. It is absent if the daemon fenced on its own.
-      client: attempt.who ?? 'heartbeat',
-      origin: node,
-      status: isConfirmed(attempt) ? 'success' : 'failed',
-      ...(isConfirmed(attempt) ? { delegate: node } : {}),
-      completed: dateText(attempt),
-    }),
-  );
+  const elements = shown.map((attempt) => fenceEventElement({ attempt, target, origin: node }));
   const lines = shown.map((attempt) =>
     call.options.has('quiet') ? String(epochOf(attempt)) : eventText(attempt, target, node),
   );
@@ -353,20 +359,11 @@ function eventText(attempt: FenceAttemptReport, target: string, node: string): s
 }
 
 function printLastFencing(call: Call, status: StatusReport, node: string): number {
-  const last = historyOf(status, node).find(isConfirmed);
+  const last = historyOf(call, status, node).find(isConfirmed);
   const when = last === undefined ? undefined : dateText(last);
   call.print(
     when === undefined ? `Node ${node} has never been fenced` : `Node ${node} last fenced at: ${when}`,
     element('last-fenced', { target: node, ...(when === undefined ? {} : { when }) }),
   );
   return exitCodes.ok;
-}
-
-/** Formats the time as Pacemaker does: `2022-12-01 10:00:00 +01:00`. */
-function dateText(attempt: FenceAttemptReport): string {
-  const at = new Date(epochOf(attempt) * 1000);
-  const minutes = -at.getTimezoneOffset();
-  const local = new Date(at.getTime() + minutes * 60_000).toISOString();
-  const two = (value: number): string => String(Math.floor(Math.abs(value))).padStart(2, '0');
-  return `${local.slice(0, 10)} ${local.slice(11, 19)} ${minutes < 0 ? '-' : '+'}${two(minutes / 60)}:${two(minutes % 60)}`;
 }

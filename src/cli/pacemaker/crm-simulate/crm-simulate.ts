@@ -11,6 +11,7 @@ import {
   prepareSimulation,
   type SimulationRequest,
 } from '../../../admin/preview/prepare-simulation.ts';
+import { selectedCibFile } from '../../../admin/shadows.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
@@ -30,7 +31,7 @@ import { resultXml, type SimulationResult, textOf, xmlOf } from './output.ts';
 
 export async function runCrmSimulate(argv: readonly string[], terminal: Terminal, version: string): Promise<number> {
   const warn = (warning: string): void => terminal.error(`crm_simulate: warning: ${warning}\n`);
-  const options = readOptions(argv, warn, terminal.environment['CIB_file']);
+  const options = readOptions(argv, warn, selectedCibFile(terminal.environment));
   if (!options.ok) return refuse(terminal, options.problem, undefined, argv);
   // `ask` is set if the user only wants the help or the version.
   const { ask } = options.value;

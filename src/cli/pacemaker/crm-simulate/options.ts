@@ -134,7 +134,7 @@ const decisionOptions = ['save-input', 'save-output', 'save-graph', 'save-dotfil
 
 /**
  * Parses the command line, and calls `warn` for each option without effect. Problem codes: `usage`,
- * `crm-simulate-output-format`. `cibFile` is the value of `CIB_file`, which takes the place of the running cluster.
+ * `crm-simulate-output-format`. `cibFile` is the file of `CIB_file` or `CIB_shadow`, which replaces the cluster.
  */
 export function readOptions(
   argv: readonly string[],

@@ -31,7 +31,9 @@ type Run = (words: readonly string[]) => Promise<{ readonly code: number | null;
 export async function resultOf(line: string, file: string, run: Run): Promise<string[]> {
   copyFileSync(cibFile, file);
   const before = elementsIn(file);
-  const { code, out } = await run([...line.slice(2).matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word));
+  const { code, out } = await run(
+    [...line.slice(2).matchAll(/'([^']*)'|\S+/g)].map(([word, quoted]) => quoted ?? word),
+  );
   const after = elementsIn(file);
   const printed = line.startsWith('?') ? out.split('\n').filter((text) => text.trim() !== '') : [];
   return [

@@ -1,6 +1,8 @@
 /**
- * Records answers.txt again from Pacemaker 3's commands, which need no running cluster. To add a case, add its command
- * line to that file first. Run `npx tsx test/cli/pacemaker/commands/pacemaker3/record.ts [PREFIX...]`. A prefix such as
+ * Records answers.txt from Pacemaker 3's commands, which need no running cluster. If the file has new command lines
+ * without an answer, it records only those, and otherwise all.
+ *
+ * Run `npx tsx test/cli/pacemaker/commands/pacemaker3/record.ts [PREFIX...]`. A prefix such as
  * `chroot ROOT` reaches another system, which must share the temporary directory.
  */
 import { spawnSync } from 'node:child_process';
@@ -22,7 +24,10 @@ try {
   const { out: version } = await run(['crm_resource', '--version']);
   if (!/^Pacemaker 3\./.test(version)) throw new Error(`Pacemaker 3 is needed, but crm_resource says: ${version}`);
   const lines: string[] = [];
-  for (const { line } of recordedAnswers()) lines.push(line, ...(await resultOf(line, file, run)));
+  const answers = recordedAnswers();
+  const hasNew = answers.some(({ result }) => result.length === 0);
+  for (const { line, result } of answers)
+    lines.push(line, ...(hasNew && result.length > 0 ? result : await resultOf(line, file, run)));
   writeFileSync(answersFile, `${lines.join('\n')}\n`);
 } finally {
   rmSync(scratch, { recursive: true });
