@@ -27,6 +27,7 @@ import { drillMessages } from './drill.ts';
 import { fencingMessages } from './fencing.ts';
 import { healthMessages } from './health.ts';
 import { importMessages } from './import.ts';
+import { keepalivedImportMessages } from './import-keepalived.ts';
 import { journalMessages } from './journal.ts';
 import { keyMessages } from './keys.ts';
 import { leaseEnforcementMessages } from './lease-enforcement.ts';
@@ -98,6 +99,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Crm mode': crmMessages,
   'Importing haresources': importMessages,
   'Moving from and to Pacemaker': pacemakerMoveMessages,
+  'Importing keepalived': keepalivedImportMessages,
   'The crm shell': shellMessages,
   'Commands of the web page': pageCommandMessages,
   'Placement and transitions': schedulerMessages,

@@ -173,6 +173,8 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'file-exists': 'exists',
   'import-configuration-there': 'exists',
   'import-file-missing': 'no-input',
+  'keepalived-unreadable': 'no-input',
+  'keepalived-file-there': 'exists',
   'import-nodes': 'not-configured',
   'import-haresources-invalid': 'not-configured',
   'file-not-writable': 'cannot-create',

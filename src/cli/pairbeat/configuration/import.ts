@@ -9,7 +9,10 @@ import { haresourcesSource } from './import-haresources.ts';
 import { pacemakerSource } from './import-pacemaker.ts';
 import type { ImportOptions, ImportSource } from './import-source.ts';
 
-const sources: readonly ImportSource[] = [haresourcesSource, pacemakerSource];
+const sources: readonly ImportSource[] = [haresourcesSource, pacemakerSource, keepalivedSource];
+import { keepalivedSource } from './import-keepalived.ts';
+import type { ImportOptions, ImportSource } from './import-source.ts';
+
 const sourceNames = sources.map(({ name }) => name).join(', ');
 
 export function addImport(program: Command, session: Session): void {

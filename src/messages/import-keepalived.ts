@@ -1,0 +1,237 @@
+/**
+ * Message texts of `pairbeat import keepalived`. The first table has the refusals, after which nothing is written, and the
+ * second has the remarks on an import that has succeeded. Each key is a problem code; `catalogue.ts` fills in the
+ * placeholders.
+ */
+import type { MessageTable } from './template.ts';
+
+const meaning = 'Nothing was written.';
+
+const refusals: MessageTable = {
+  'keepalived-unreadable': {
+    what: '{path} cannot be read: {reason}.',
+    meaning,
+    advice:
+      'Name the keepalived.conf of this node, and a copy of the peer\'s: "pairbeat import keepalived FILE PEER_FILE".',
+  },
+  'keepalived-file-there': {
+    what: '{path} already exists.',
+    meaning,
+    advice: 'Write to another directory with --output DIR, or overwrite the files, and the key, with --replace.',
+  },
+  'keepalived-include': {
+    what: '{file}:{line}: {path} cannot be included: {reason}.',
+    meaning,
+    advice: 'Correct or remove the line. For the peer, copy its whole directory /etc/keepalived, and name the copy.',
+  },
+  'keepalived-too-much': { what: '{file}:{line}: The configuration exceeds the limit of {limit}.', meaning },
+  'keepalived-syntax': {
+    what: '{file}:{line}: {reason}.',
+    meaning,
+    advice: 'Correct a copy of the file, and import that.',
+    values: {
+      reason: {
+        quote: 'A quote is not closed',
+        control: 'The line has a control character',
+        merge: 'The line is the marker of an unresolved merge conflict',
+        sequence: 'The import does not expand ~SEQ and ~LST, so their lines must be written out',
+        recursion: 'A definition in this line refers to itself',
+        opening: 'This opening brace follows no keyword',
+        closing: 'This closing brace has no opening one',
+        unclosed: 'The block that begins here is never closed',
+        nested: 'This block is inside another one, whose closing brace is missing',
+        list: 'The entries of this list must be in braces',
+      },
+    },
+  },
+  'keepalived-placeholder': {
+    what: '{file}:{line}: The line has a placeholder of a template[, "{value}"].',
+    meaning,
+    advice: 'Import the finished file from the node, usually /etc/keepalived/keepalived.conf.',
+  },
+  'keepalived-value': {
+    what: '{file}:{line}: [{value} is not valid here. ]Expected {expected}.',
+    meaning,
+    advice: 'Correct a copy of the file, and import that.',
+  },
+  'keepalived-missing': {
+    what: '{file}:{line}: This {block} has no {keyword}.',
+    meaning,
+    advice: 'Add it, or remove the block.',
+  },
+  'keepalived-undefined': {
+    what: '{file}:{line}: {name} is tracked, but no {keyword} has that name.',
+    meaning,
+    advice: 'Correct the name. If the check never ran, remove the line.',
+  },
+  'keepalived-member': {
+    what: '{file}:{line}: {name} is not a vrrp_instance, or is already in a sync group.',
+    meaning,
+    advice: 'Correct or remove the name.',
+  },
+  'keepalived-twice': { what: '{file}:{line}: {name} is defined twice.', meaning, advice: 'Remove one of the two.' },
+  'keepalived-no-instance': {
+    what: '{file}:{line}: The configuration has no vrrp_instance, so there is nothing to fail over.',
+    meaning,
+  },
+  'keepalived-only-lvs': {
+    what: '{file}:{line}: The configuration has a virtual_server, but no vrrp_instance.',
+    meaning,
+    advice: 'To run a load balancer on a pair, follow the LVS recipe, docs/recipes/lvs.',
+  },
+  'keepalived-namespace': {
+    what: '{file}:{line}: keepalived runs in a network namespace, where Pairbeat cannot manage addresses.',
+    meaning,
+  },
+  'keepalived-more-nodes': {
+    what: '{file}:{line}: The instance runs on more than two nodes: {nodes}.',
+    meaning: `A Pairbeat cluster has two. ${meaning}`,
+    advice: 'Stop keepalived on the other nodes for good, and remove them from unicast_peer.',
+  },
+  'keepalived-peers-unclear': {
+    what: '{file}:{line}: The instance has two peers ({nodes}), so it seems to run on more than two nodes.',
+    meaning: `A Pairbeat cluster has two. ${meaning}`,
+    advice: "If one of the addresses is the node's own, name it in unicast_src_ip, or import the files of both nodes.",
+  },
+  'keepalived-condition': {
+    what: '{file}:{line}: The condition @{name} is for neither of the nodes {nodes}.',
+    meaning: `A Pairbeat cluster has two nodes. ${meaning}`,
+    advice:
+      'Name the nodes with --nodes. In a copy of the file, use their host names in the conditions, and remove the lines of other nodes.',
+  },
+  'keepalived-one-sided': {
+    what: '{file}:{line}: {name} has no counterpart in the same instance or sync group of {peer}.',
+    meaning: `Both nodes must have the same instances, sync groups and addresses. ${meaning}`,
+    advice: 'Check that the files belong to one pair, and add or remove the entry.',
+  },
+  'keepalived-result-invalid': {
+    what: '{file}:{line}: Pairbeat would not accept the translation of the instances that begin here.',
+    meaning: `${meaning} The error is: {finding}`,
+  },
+};
+
+const remarks: MessageTable = {
+  'keepalived-names-assumed': {
+    what: 'The nodes are assumed to be called {first} and {second}, in the order of the files.',
+    advice: 'If "uname -n" prints other names, repeat the import with --nodes FIRST,SECOND --replace.',
+  },
+  'keepalived-peer-assumed': {
+    what: '{file}:{line}: {peer} is assumed to have the same settings for {name}, with priority {priority}.',
+    meaning: 'So {preferred} is preferred.',
+    advice: "To be sure, name a copy of the peer's keepalived.conf as the second file.",
+  },
+  'keepalived-needless': {
+    what: '{file}: These lines concern only VRRP or keepalived itself, and are not needed: {keywords}.',
+  },
+  'keepalived-no-equivalent': { what: '{file}:{line}: {keyword} has no equivalent at this place, and was left out.' },
+  'keepalived-surplus': { what: '{file}:{line}: {keyword} takes one value. The rest of the line was left out.' },
+  'keepalived-include-empty': {
+    what: '{file}:{line}: No file matches {path}.',
+    advice: 'If the node has such files, copy them too, and repeat the import.',
+  },
+  'keepalived-unused': { what: '{file}:{line}: No instance tracks {name}, so it was left out.' },
+  'keepalived-virtual-server': {
+    what: '{file}:{line}: {keyword} was left out.',
+    meaning: 'Pairbeat moves the address, but does not balance the load or check real servers.',
+    advice: 'Before you switch, add ldirectord to the group, as in the LVS recipe, docs/recipes/lvs.',
+  },
+  'keepalived-vmac': {
+    what: '{file}:{line}: {keyword} has no equivalent.',
+    meaning:
+      "The addresses use the node's own hardware address, and Pairbeat announces each move. The switch takes some seconds.",
+    advice: "Change the firewall rules and scripts that name keepalived's virtual device.",
+  },
+  'keepalived-firewall': {
+    what: '{file}:{line}: {keyword} has no equivalent.',
+    meaning:
+      'Pairbeat adds no firewall rule, so the node accepts packets for the addresses. The switch takes some seconds.',
+  },
+  'keepalived-static': {
+    what: '{file}:{line}: {keyword} was left out.',
+    advice: "Move its entries to the node's own network configuration before you switch.",
+  },
+  'keepalived-track-file': {
+    what: '{file}:{line}: {keyword} has no equivalent, and was left out.',
+    advice: 'Add a check that reads the file to pairbeat.conf, such as "check flag /usr/bin/grep -qx 0 FILE".',
+  },
+  'keepalived-carrier': {
+    what: '{file}:{line}: {keyword} has no equivalent.',
+    meaning: 'An address moves if its device has lost the carrier and that of the peer has not.',
+  },
+  'keepalived-address-option': {
+    what: '{file}:{line}: "{option}" of {ip} has no equivalent in haresources, and was left out.',
+  },
+  'keepalived-address-differs': {
+    what: '{file}:{line}: The nodes configure this address differently. Both will use {resource}.',
+    meaning: 'An address without a device goes to the device that has a route to it.',
+  },
+  'keepalived-route': {
+    what: '{file}:{line}: This route was left out, because it has {option}.',
+    advice: 'Add it as OCF::Route::NAME (docs/reference/agents.md), or in a notify script.',
+  },
+  'keepalived-no-address': {
+    what: '{file}:{line}: {name} has no address.',
+    meaning: 'Its group has a Dummy resource, and moves and runs its notify scripts like any other.',
+  },
+  'keepalived-state': { what: '{file}:{line}: The state "{value}" is unknown, and counts as BACKUP.' },
+  'keepalived-tie': {
+    what: '{file}:{line}: {name} has the same priority on both nodes. {preferred} was chosen as its preferred node.',
+  },
+  'keepalived-advert': {
+    what: '{file}:{line}: The advert_int of {name} is not used: the pair has one interval, "keepalive {keepalive}".',
+  },
+  'keepalived-member-differs': {
+    what: '{file}:{line}: {name} differs from {first} in its priority or in nopreempt.',
+    meaning: 'Their sync group uses the settings of {first}.',
+  },
+  'keepalived-nopreempt-master': {
+    what: '{file}:{line}: nopreempt has no effect with "state MASTER", so the group fails back.',
+    advice: 'To prevent that, add preempt=no to its priority line in pairbeat.conf.',
+  },
+  'keepalived-nopreempt-one': {
+    what: '{file}:{line}: Only the node with the lower priority has nopreempt for {name}.',
+    meaning: 'Pairbeat has one setting for both, so this node takes the group when a weighted check fails on its peer.',
+  },
+  'keepalived-preempt-delay': {
+    what: '{file}:{line}: The preempt_delay of {name} applies only after a check has recovered (hold=).',
+    meaning: 'After a restart of the preferred node, the group fails back without that delay.',
+  },
+  'keepalived-weight-idle': {
+    what: '{file}:{line}: A failure of {name} does not move the group, as with keepalived: {reason}.',
+    advice: 'If it should, remove weight= from the check in pairbeat.conf.',
+    values: {
+      reason: {
+        small: 'the weights do not outweigh the difference of the priorities',
+        nopreempt: 'with nopreempt, weights move nothing',
+      },
+    },
+  },
+  'keepalived-weight-ignored': {
+    what: '{file}:{line}: keepalived does not apply weights {where}, but Pairbeat does.',
+    meaning: 'A failure of this check can now move the group.',
+  },
+  'keepalived-process': { what: '{file}:{line}: The process is looked for with pgrep, once a second.' },
+  'keepalived-shell': { what: '{file}:{line}: The command uses the syntax of a shell, so it runs with {shell} -c.' },
+  'keepalived-unquoted': {
+    what: '{file}:{line}: The command is not in quotes. The words after the program were taken as its arguments.',
+    meaning: 'keepalived did not pass them.',
+  },
+  'keepalived-script-controls': {
+    what: '{file}:{line}: This script seems to stop or start keepalived.',
+    meaning: 'A stop no longer moves the addresses, and a start would put them on both nodes.',
+    advice: 'Before you switch, remove that command. A check must exit with 1 to give the addresses up.',
+  },
+  'keepalived-mail': {
+    what: "{file}:{line}: The recipients get Pairbeat's alerts, which cover all groups and more events.",
+  },
+  'keepalived-mail-new': {
+    what: "{file}:{line}: The recipients get Pairbeat's alerts, although keepalived sent them none without smtp_alert.",
+    advice: 'If they should not, remove the alert_mail lines from pairbeat.conf.',
+  },
+  'keepalived-mail-value': { what: '{file}:{line}: "{value}" is not valid for {directive}, and was left out.' },
+  'keepalived-mail-differs': {
+    what: '{file}:{line}: This value was left out, because both nodes use "{directive} {value}".',
+  },
+};
+
+export const keepalivedImportMessages: MessageTable = { ...refusals, ...remarks };
