@@ -173,6 +173,10 @@ const remarks: MessageTable = {
     what: '{file}:{line}: {name} has no address.',
     meaning: 'Its group has a Dummy resource, and moves and runs its notify scripts like any other.',
   },
+  'keepalived-unicast-unknown': {
+    what: '{file}:{line}: Only one end of the unicast adverts is known, so the link is a broadcast on {device}.',
+    advice: 'If the network carries no broadcasts, import the files of both nodes.',
+  },
   'keepalived-state': { what: '{file}:{line}: The state "{value}" is unknown, and counts as BACKUP.' },
   'keepalived-tie': {
     what: '{file}:{line}: {name} has the same priority on both nodes. {preferred} was chosen as its preferred node.',

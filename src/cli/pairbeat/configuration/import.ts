@@ -6,13 +6,11 @@ import { type Command, Option } from 'commander';
 import { fail } from '../../common/report.ts';
 import { invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { haresourcesSource } from './import-haresources.ts';
+import { keepalivedSource } from './import-keepalived.ts';
 import { pacemakerSource } from './import-pacemaker.ts';
 import type { ImportOptions, ImportSource } from './import-source.ts';
 
 const sources: readonly ImportSource[] = [haresourcesSource, pacemakerSource, keepalivedSource];
-import { keepalivedSource } from './import-keepalived.ts';
-import type { ImportOptions, ImportSource } from './import-source.ts';
-
 const sourceNames = sources.map(({ name }) => name).join(', ');
 
 export function addImport(program: Command, session: Session): void {
