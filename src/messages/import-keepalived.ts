@@ -106,7 +106,7 @@ const refusals: MessageTable = {
   },
   'keepalived-result-invalid': {
     what: '{file}:{line}: Pairbeat would not accept the translation of the instances that begin here.',
-    meaning: `${meaning} The error is: {finding}`,
+    meaning: `${meaning} The error is: {finding}.`,
   },
 };
 
@@ -176,6 +176,10 @@ const remarks: MessageTable = {
   'keepalived-unicast-unknown': {
     what: '{file}:{line}: Only one end of the unicast adverts is known, so the link is a broadcast on {device}.',
     advice: 'If the network carries no broadcasts, import the files of both nodes.',
+  },
+  'keepalived-announce': {
+    what: '{file}:{line}: {keyword} was left out.',
+    meaning: 'Pairbeat announces its addresses every 60 s, unless pairbeat.conf has another announce_interval.',
   },
   'keepalived-state': { what: '{file}:{line}: The state "{value}" is unknown, and counts as BACKUP.' },
   'keepalived-tie': {

@@ -164,7 +164,10 @@ await enterHosts(
       observer.takeGapMs();
       await runCommands(site, commands.slice(0, -2));
       await site.both((host) => host.remove(notifyLog));
-      await runCommands(site, commands.slice(-2));
+      await runCommands(site, commands.slice(-2, -1));
+      // An administrator needs longer than the deadtime to change terminals.
+      await sleep(6000);
+      await runCommands(site, commands.slice(-1));
       const isUp =
         (await isNotified(node1, 'INSTANCE WEB MASTER 150')) && (await isNotified(node2, 'INSTANCE WEB BACKUP 100'));
       check(`${what}: the notify scripts get keepalived's arguments`, isUp);

@@ -23,7 +23,11 @@ const filesOf = (main: string, text: string): KeepalivedFiles => ({
 });
 
 const convert = (first: string, second?: string): ReturnType<typeof importKeepalived> =>
-  importKeepalived(second === undefined ? [filesOf('a', first)] : [filesOf('a', first), filesOf('b', second)], ['lb1', 'lb2'], machine);
+  importKeepalived(
+    second === undefined ? [filesOf('a', first)] : [filesOf('a', first), filesOf('b', second)],
+    ['lb1', 'lb2'],
+    machine,
+  );
 
 /** Imports the files, and makes sure that Pairbeat knows every line of the result. */
 function imported(first: string, second?: string): ImportedKeepalived & { readonly notes: string } {
@@ -61,7 +65,14 @@ describe('addresses and priorities', () => {
       'priority 10.0.0.9/24/eth0 lb1=150 lb2=100',
       'priority 10.0.0.8/32/eth0 lb1=90 lb2=120 preempt=no',
     ]);
-    expect(lines(haCf[0])).toEqual(['node lb1 lb2', 'bcast eth0', 'keepalive 500ms', 'deadtime 1500ms', 'initdead 30', 'auto_failback on']);
+    expect(lines(haCf[0])).toEqual([
+      'node lb1 lb2',
+      'bcast eth0',
+      'keepalive 500ms',
+      'deadtime 1500ms',
+      'initdead 30',
+      'auto_failback on',
+    ]);
     expect(notes).toContain('The advert_int of MAIL is not used');
   });
 
@@ -72,8 +83,13 @@ describe('addresses and priorities', () => {
         '10.0.0.9/24 brd 10.0.0.255 dev eth1 label eth1:w',
       ),
     );
-    expect(groups[0]!.resources).toEqual(['10.0.0.9/24/eth1:w/10.0.0.255', 'IPv6addr::fd00::9/64/eth0', '10.1.0.9/32/eth0', 'Route::10.5.0.0/16::::10.0.0.254']);
-    expect(notes).toMatch(/a:6: "scope link" of 10.1.0.9[^]*a:6: "label vip"/);
+    expect(groups[0]!.resources).toEqual([
+      '10.0.0.9/24/eth1:w/10.0.0.255',
+      'IPv6addr::fd00::9/64/eth0',
+      '10.1.0.9/32/eth0',
+      'Route::10.5.0.0/16::::10.0.0.254',
+    ]);
+    expect(notes).toMatch(/a:6: "scope link" of 10.1.0.9.*a:6: "label vip"/s);
     expect(notes).toContain('a:10: This route was left out, because it has table.');
   });
 
@@ -101,7 +117,9 @@ describe('addresses and priorities', () => {
 
   it('uses unicast between the peers, and finds its own address if the file lacks it', () => {
     const peer = (ip: string): string => instance(`unicast_peer {\n${ip}\n}`);
-    expect(imported(peer('10.0.0.4'), peer('10.0.0.3')).haCf[1]).toContain('ucast eth0 10.0.0.4\nucast eth0 10.0.0.3\n');
+    expect(imported(peer('10.0.0.4'), peer('10.0.0.3')).haCf[1]).toContain(
+      'ucast eth0 10.0.0.4\nucast eth0 10.0.0.3\n',
+    );
     expect(imported(peer('10.0.0.2')).haCf[0]).toContain('ucast eth0 10.0.0.2\nucast eth0 10.0.0.1\n');
     expect(imported(peer('10.0.0.2').replace('eth0', 'eth5')).notes).toContain('a:1: Only one end of the unicast');
   });
@@ -119,11 +137,19 @@ describe('addresses and priorities', () => {
 
 describe('checks, notify scripts and mail', () => {
   const checks = (first: string, second?: string): string[] =>
-    lines(imported(first, second).pairbeatConf).slice(1).map((line) => line.replace(' for=10.0.0.9/24/eth0', ''));
+    lines(imported(first, second).pairbeatConf)
+      .slice(1)
+      .map((line) => line.replace(' for=10.0.0.9/24/eth0', ''));
 
   it.each([
-    ['script "pidof web"\ninterval 2\nweight -20\nrise 3\nfall 2', 'interval=2s rise=3 fall=2 weight=-20 /usr/bin/pidof web'],
-    ['script "probe -q"\ntimeout 0.5\nuser watch adm', 'interval=1s timeout=500ms user=watch:adm /usr/bin/env probe -q'],
+    [
+      'script "pidof web"\ninterval 2\nweight -20\nrise 3\nfall 2',
+      'interval=2s rise=3 fall=2 weight=-20 /usr/bin/pidof web',
+    ],
+    [
+      'script "probe -q"\ntimeout 0.5\nuser watch adm',
+      'interval=1s timeout=500ms user=watch:adm /usr/bin/env probe -q',
+    ],
     ['script "/opt/c \'a #b\' !" ! a comment\nweight 0 reverse', "interval=1s reverse=yes /opt/c 'a #b' '!'"],
     ['script "ss -l | grep \':80 \'"', 'interval=1s /bin/sh -c "ss -l | grep \':80 \'"'],
     ['script "</dev/tcp/127.0.0.1/80"', "interval=1s /bin/bash -c '</dev/tcp/127.0.0.1/80'"],
@@ -133,10 +159,9 @@ describe('checks, notify scripts and mail', () => {
 
   it('restricts a line to its node if the nodes differ, and lets an instance override the weight', () => {
     const definition = script('script /opt/c\nweight 5');
-    expect(checks(instance('track_script {\nalive weight -9\n}') + definition, instance(tracked) + definition)).toEqual([
-      'check alive interval=1s weight=-9 node=lb1 /opt/c',
-      'check alive interval=1s weight=5 node=lb2 /opt/c',
-    ]);
+    expect(checks(instance('track_script {\nalive weight -9\n}') + definition, instance(tracked) + definition)).toEqual(
+      ['check alive interval=1s weight=-9 node=lb1 /opt/c', 'check alive interval=1s weight=5 node=lb2 /opt/c'],
+    );
   });
 
   it('tracks interfaces and processes', () => {
@@ -148,7 +173,8 @@ describe('checks, notify scripts and mail', () => {
   });
 
   it('passes arguments only to the general notify script, and sets up mail', () => {
-    const globals = 'global_defs {\nnotification_email {\nops@example.com\n}\nsmtp_server 10.0.0.25 2525\nscript_user watch\n}';
+    const globals =
+      'global_defs {\nnotification_email {\nops@example.com\n}\nsmtp_server 10.0.0.25 2525\nscript_user watch\n}';
     expect(checks(instance('notify /opt/n root\nnotify_fault "/opt/f now"') + globals)).toEqual([
       'notify all name=WEB /opt/n',
       'notify fault arguments=no user=watch /opt/f now',
@@ -179,7 +205,14 @@ describe('syntax', () => {
   it('names every line that it leaves out, and never the password', () => {
     const text = `${instance('use_vmac\nauthentication {\nauth_pass se"cr{et\n}\nauth_pas secret\ntrack_file { f }')}virtual_server 10.0.0.9 80{\n}\n${script('script /opt/c')}`;
     const result = imported(text);
-    for (const note of ['a:4: use_vmac', 'authentication (line 5)', 'a:8: auth_pas has no', 'a:9: track_file', 'a:11: virtual_server', 'a:13: No instance tracks'])
+    for (const note of [
+      'a:4: use_vmac',
+      'authentication (line 5)',
+      'a:8: auth_pas has no',
+      'a:9: track_file',
+      'a:11: virtual_server',
+      'a:13: No instance tracks',
+    ])
       expect(result.notes).toContain(note);
     expect(JSON.stringify(result)).not.toMatch(/se.{0,2}cr/);
   });
@@ -195,7 +228,12 @@ describe('syntax', () => {
     [instance('}'), 'a:5: This closing brace'],
     [instance(tracked), 'a:4: alive is tracked, but no vrrp_script'],
     [instance('unicast_peer {\n10.0.0.2\n10.0.0.3\n}'), 'a:6: The instance has two peers'],
-    [instance('unicast_src_ip 10.0.0.1\nunicast_peer {\n10.0.0.2\n10.0.0.3\n}'), 'a:7: The instance runs on more than two nodes'],
+    [
+      instance('unicast_src_ip 10.0.0.1\nunicast_peer {\n10.0.0.2\n10.0.0.3\n}'),
+      'a:7: The instance runs on more than two nodes',
+    ],
+    [instance('unicast_peer { 10.0.0.2 10.0.0.3 }'), 'a:4: The instance has two peers'],
+    [instance('notify "/opt/n {{ vip }}"'), 'a:4: The line has a placeholder'],
     [instance('@lb3 priority 5'), 'a:4: The condition @lb3 is for neither'],
     [instance() + instance('', '10.0.0.9', 'TWO'), 'a:8: 10.0.0.9 is defined twice'],
     [`$A=\${A}\${A}\n${instance('$A')}`, 'a:5: The configuration exceeds'],

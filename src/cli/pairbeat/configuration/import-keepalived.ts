@@ -104,7 +104,7 @@ function run(session: Session, paths: readonly string[], options: KeepalivedOpti
       ...data.steps.map((step, at) => stepText(terminal, step, `${at + 1}. `)),
       `\n${stepText(terminal, data.wayBack, '')}\n`,
       wrap(
-        'The pair will run in haresources mode. To go on to crm mode later, run "pairbeat import haresources"; the checks and notify scripts work there too.',
+        'The pair will run in haresources mode. To go on to crm mode later, run "pairbeat import haresources", and put the IDs that it prints into for= and the priority lines of pairbeat.conf.',
         terminal.columns,
         '',
         '',

@@ -36,6 +36,8 @@ export function commandOf(text: string, place: Place, { report, machine }: Conte
   if (program === undefined) return refuseValue(report, place, '', 'a command') ?? [];
   if (/^[$<{%_@]|\{\{/.test(program) && isPlaceholder(program))
     return report.refuse('keepalived-placeholder', place) ?? [];
+  // Docker's own formats, such as `{{.State}}` and `{{json .State}}`, are no placeholders.
+  if (/\{\{\s*[A-Za-z_][\w.]*\s*(\}\}|\|)|<%=/.test(text)) report.refuse('keepalived-placeholder', place);
   if (controlsKeepalived.test(`${text}\n${machine.scriptText(program) ?? ''}`))
     report.remark('keepalived-script-controls', place);
   if (shellBuiltIn.test(program) || words.some(({ bare }) => /[|&;<>`]|\$\(/.test(bare))) {

@@ -86,8 +86,7 @@ export function instanceOf(block: Statement, context: TrackerContext): Group {
     else if (keyword === 'preempt') nopreempt = undefined;
     else if (keyword === 'state') settings.startsAsMaster = isMaster(statement, context);
     else if (keyword === 'unicast_src_ip') source = ipOf(value(), statement, report);
-    else if (keyword === 'unicast_peer')
-      peers.push(...list.map((entry) => ({ ...entry, ip: ipOf(entry.keyword, entry, report) })));
+    else if (keyword === 'unicast_peer') peers.push(...list.flatMap((entry) => peersOf(entry, context)));
     else if (keyword === 'virtual_routes') routes.push(...list.flatMap((entry) => routeOf(entry, report) ?? []));
     else if (isList) entries.push(...list);
     else readTracking(tracking, statement, block, context);
@@ -102,6 +101,13 @@ export function instanceOf(block: Statement, context: TrackerContext): Group {
   const links = [{ ...place, device: linkDevice, isIPv6, source, peers }];
   const preempts = nopreempt === undefined || settings.startsAsMaster;
   return { ...place, name, addresses, routes, links, preempts, ...settings, ...tracking };
+}
+
+/** Returns the addresses in a line of `unicast_peer`. Options such as `min_ttl 255` may follow them. */
+function peersOf({ file, line, keyword, values }: Statement, { report }: TrackerContext): Link['peers'] {
+  const more = values.filter((value) => /[.:]/.test(value));
+  if (more.length < values.length) report.remark('keepalived-surplus', { file, line }, { keyword: 'unicast_peer' });
+  return [keyword, ...more].map((text) => ({ file, line, ip: ipOf(text, { file, line }, report) }));
 }
 
 function isMaster(statement: Statement, { report }: TrackerContext): boolean {

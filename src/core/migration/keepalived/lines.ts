@@ -107,7 +107,7 @@ function readLine(
   const include = /^include[rmwba]?\s+(?:"([^"]*)"|'([^']*)'|([^\s#!]+))/.exec(text);
   if (include !== null) return readIncluded(reading, include[1] ?? include[2] ?? include[3]!, place, parents);
 
-  const safe = text.replace(/\bauth_pass\s+(?!\}$)(\{\{.*?\}\}|<%.*?%>|"[^"]*"|\S+)/, 'auth_pass');
+  const safe = text.replace(/\bauth_pass\s+(?!\}$)(\{\{.*?\}\}|<%.*?%>|"[^"]*"|'[^']*'|\S+)/, 'auth_pass');
   const substituted = substitute(reading, withoutComment(safe), place);
   if (substituted === undefined) return addLine(reading, safe, place);
   for (const line of substituted) again(line.trim());

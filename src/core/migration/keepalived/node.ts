@@ -14,7 +14,7 @@ export interface KeepalivedNode {
   readonly mail: readonly (Place & { readonly directive: string; readonly value: string })[];
   readonly routerId: string | undefined;
   readonly conditions: ReadonlyMap<string, Place>;
-  /** keepalived has made devices, firewall rules or static addresses, which only its own stop removes. */
+  /** keepalived has made devices, firewall rules or routing rules, which only its own stop removes. */
   readonly needsCleanStop: boolean;
 }
 

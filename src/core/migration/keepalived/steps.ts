@@ -101,6 +101,8 @@ export function wayBack(plan: SwitchPlan): Step {
     commands: [
       ...[passive, active].flatMap((node) => on(node, 'systemctl disable --now heartbeat')),
       ...[active, passive].flatMap((node) => on(node, 'systemctl enable --now keepalived')),
+      // Only at its first start does a node keep an address for longer than the deadtime without its peer.
+      ...on(active, 'rm -f /var/lib/heartbeat/hb_uuid /var/lib/heartbeat/pairbeat-identity*'),
     ],
   };
 }

@@ -8,7 +8,7 @@ import type { Statement } from './statements.ts';
 /** Settings of the VRRP protocol and of keepalived's own processes. They mean nothing once keepalived is gone. */
 const needless = new RegExp(
   `^(${[
-    'authentication|virtual_router_id|router_id|lvs_id|version|native_ipv6|debug|instance|use_pid_dir|init_fail',
+    'authentication|virtual_router_id|router_id|lvs_id|version|native_ipv6|debug|instance|use_pid_dir',
     'mcast_src_ip|vrrp_version|vrrp_mcast_group[46]|vrrp_check_unicast_src|check_unicast_src|unicast_ttl',
     '(vrrp_)?skip_check_adv_addr|(vrrp_)?(lower|higher)_prio_\\w+|(vrrp_)?(garp|gna)_\\w+|old_unicast_checksum',
     '(enable_)?script_security|max_auto_priority|min_auto_priority_delay|(vrrp|checker|bfd)_(priority|no_swap|rt_\\w+)',
@@ -30,10 +30,16 @@ const topLevel = /^(vrrp_(instance|script|sync_group|track_process)|global_defs)
 
 export function reportUntranslated(statements: readonly Statement[], report: Report): void {
   const needlessByFile = new Map<string, string[]>();
-  for (const statement of statements.toSorted((left, right) => left.line - right.line)) {
+  // A misplaced brace can put a setting into `authentication`. Other words there may be parts of the password.
+  const misplaced = statements
+    .flatMap(({ keyword, block = [] }) => (keyword === 'authentication' ? block : []))
+    .filter(({ keyword }) => /^((virtual|track|unicast|notify)_[a-z_]+|notify|priority|nopreempt)$/.test(keyword));
+  for (const statement of [...statements, ...misplaced].toSorted((left, right) => left.line - right.line)) {
     const { keyword, file, line } = statement;
     if (topLevel.test(keyword)) report.refuse('keepalived-syntax', statement, { reason: 'nested' });
     else if (keyword === 'net_namespace') report.refuse('keepalived-namespace', statement);
+    else if (/^(vrrp_)?garp_master_refresh$/.test(keyword))
+      report.remark('keepalived-announce', statement, { keyword });
     else if (needless.test(keyword)) {
       if (!needlessByFile.has(file)) needlessByFile.set(file, []);
       needlessByFile.get(file)!.push(`${keyword} (line ${line})`);
