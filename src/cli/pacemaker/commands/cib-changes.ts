@@ -7,6 +7,7 @@
  * each element of a tree as `at`, with its `parent`.
  */
 
+import type { RawElement } from '../../../core/cib/model.ts';
 import { ensureChild, ensureSection, type MutableElement, walk } from '../../../admin/cib-session.ts';
 import { applyIncrement } from '../../../core/base/increment.ts';
 
@@ -42,6 +43,12 @@ const sectionNames = new Set([
   'acls',
   'configuration',
 ]);
+
+/** Returns a section of a CIB, without creating it. */
+export function findSection(root: MutableElement, section: string): MutableElement | undefined {
+  const childOf = (parent: MutableElement | undefined, wanted: string) => parent?.children.find(({ name }) => name === wanted);
+  return childOf(section === 'status' || section === 'configuration' ? root : childOf(root, 'configuration'), section);
+}
 
 /** Returns the elements to process. If the input is a whole section, such as `<resources>`, they are its children. */
 function contentOf(input: MutableElement): readonly MutableElement[] {
@@ -95,10 +102,20 @@ export function modify(
   for (const element of contentOf(input)) {
     const existing = find(section === undefined ? root : ensureSection(root, section), element);
     if (existing !== undefined) merge(existing, element);
+    // What is new inside a section that exists is added to it, like the new child of any other element.
+    else if (element !== input && findSection(root, input.name) !== undefined) ensureSection(root, input.name).children.push(element);
     else if (!mayCreate) return 'missing';
     else if (create(root, section, element) !== undefined) return 'missing';
   }
   return undefined;
+}
+
+/** Merges the input into its like below `place`, or with `mayCreate` adds it there. Returns false if it did neither. */
+export function mergeBelow(place: MutableElement, input: MutableElement, mayCreate: boolean): boolean {
+  const existing = find(place, input);
+  if (existing !== undefined) merge(existing, input);
+  else if (mayCreate) place.children.push(input);
+  return existing !== undefined || mayCreate;
 }
 
 /** Replaces the whole CIB, a whole section or one element, depending on what the input is. */
@@ -123,8 +140,10 @@ export function replace(root: MutableElement, section: string | undefined, input
  * Deletes the first element that has the input's name and attributes. As in Pacemaker, it is no error if there is none.
  */
 export function remove(root: MutableElement, section: string | undefined, input: MutableElement): void {
-  const place = section === undefined ? root : ensureSection(root, section);
-  for (const element of contentOf(input))
+  const place = section === undefined ? root : findSection(root, section);
+  if (place === undefined) return;
+  // An empty section stands for itself.
+  for (const element of input.children.length === 0 ? [input] : contentOf(input))
     for (const { at, parent } of walk(place)) {
       const hasAttributes = Object.entries(element.attributes).every(([name, value]) => at.attributes[name] === value);
       if (parent === undefined || at.name !== element.name || !hasAttributes) continue;
@@ -158,7 +177,7 @@ export function merge(existing: MutableElement, input: MutableElement): void {
 }
 
 /** Compares the versions of two CIBs, so that an older one does not replace a newer one by accident. */
-function isOlder(first: MutableElement, other: MutableElement): boolean {
+export function isOlder(first: Pick<RawElement, 'attributes'>, other: Pick<RawElement, 'attributes'>): boolean {
   for (const name of ['admin_epoch', 'epoch', 'num_updates']) {
     const difference = Number(first.attributes[name] ?? '0') - Number(other.attributes[name] ?? '0');
     if (difference !== 0) return difference < 0;

@@ -7,6 +7,8 @@
  * warning unless one of the listed options is present, and one with `withoutEffect` is accepted only for compatibility.
  */
 
+import { canonicalText } from '../../../core/cib/digest.ts';
+import { cibToTree } from '../../../core/cib/xml.ts';
 import {
   ensureSection,
   type MutableElement,
@@ -28,10 +30,10 @@ import type { OptionTable, ParsedOptions, ValueCheck } from '../../common/option
 import { type Call, type CrmCommand, featureSet, withoutEffect } from '../../common/pacemaker/command.ts';
 import { commitEditedCib, commitEditedTree } from '../../common/pacemaker/commit.ts';
 import { exitCodeText } from '../../common/pacemaker/exit-code-texts.ts';
-import { create, merge, modify, type Refusal, remove, replace } from './cib-changes.ts';
+import { create, findSection, isOlder, merge, mergeBelow, modify, type Refusal, remove, replace } from './cib-changes.ts';
 import { applyCheckedPatch, diskDigest, wireDigest } from './cib-patch.ts';
 import { readInputText } from './xml-input.ts';
-import { findByXpath, pathOf } from './xpath.ts';
+import { findByXpath, pathOf } from '../../../core/cib/xpath/find.ts';
 
 interface ParsedCib {
   readonly cib: Cib;
@@ -96,6 +98,7 @@ const optionTable: OptionTable = [
   { long: 'node-path', short: 'e', onlyWith: ['xpath'], help: 'with --xpath: print the paths of the matches' },
   { long: 'no-children', short: 'n', onlyWith: ['query'], help: 'with -Q: omit child elements' },
   { long: 'allow-create', short: 'c', onlyWith: ['modify'], help: 'with -M: create the element if it does not exist' },
+  { long: 'score', onlyWith: ['modify'], help: 'with -M: add to a value with NAME++ or NAME+=N, which is the default' },
   { long: 'xml-text', short: 'X', value: 'XML', ...inputOption, help: 'read the input element from the argument' },
   { long: 'xml-file', short: 'x', value: 'FILE', ...inputOption, help: 'read the input element from FILE' },
   { long: 'xml-pipe', short: 'p', ...inputOption, help: 'read the input element from standard input' },
@@ -207,12 +210,14 @@ const sections =
 function query(call: Call, { root }: OpenTree): number {
   const { options } = call;
   const scope = options.get('scope');
-  // `ensureSection` adds a missing section to the tree, so it is printed as empty. A query commits nothing.
-  const place = scope !== undefined && sections.test(scope) ? ensureSection(root, scope) : root;
+  const place = scope !== undefined && sections.test(scope) ? findSection(root, scope) : root;
   const shown = (element: MutableElement): MutableElement =>
     options.has('no-children') ? { ...element, children: [] } : element;
-  const xpath = options.get('xpath');
+  // Of `--scope` and `--xpath`, the last one counts.
+  const last = options.order.findLast(({ long }) => long === 'scope' || long === 'xpath');
+  const xpath = last?.long === 'xpath' ? last.value : undefined;
   if (xpath === undefined) {
+    if (place === undefined) return failed(call, exitCodes['no-such-object'], 'No such device or address');
     print(call, shown(place));
     return exitCodes.ok;
   }
@@ -249,6 +254,8 @@ async function change(call: Call, tree: OpenTree): Promise<number> {
   if (options.has('erase')) {
     ensureSection(root, 'configuration').children = emptySections();
     ensureSection(root, 'status').children = [];
+    // As in Pacemaker. In a cluster, this would make the empty CIB outrank whatever an absent peer has committed.
+    if (!tree.source.isLive && !tree.source.isStored) root.attributes['admin_epoch'] = String(Number(root.attributes['admin_epoch'] ?? '0') + 1);
   } else if (xpath !== undefined) {
     const done = changeMatches(call, root, xpath, input.value);
     if (done !== undefined) return done;
@@ -259,6 +266,7 @@ async function change(call: Call, tree: OpenTree): Promise<number> {
     const refusal = applyChange(options, root, element);
     if (refusal !== undefined) return refuse(call, refusal, element);
   }
+  if (isOlder(root, tree.cib)) return failed(call, exitCodes.old);
   return commitValidTree(call, tree);
 }
 
@@ -305,8 +313,20 @@ export async function commitValidTree(call: Call, tree: OpenTree): Promise<numbe
   if (!parsed.ok) return refuseInvalid(call, [parsed.problem]);
   // The reasons get no line numbers, because the user has never seen the edited text.
   if (isRefused(parsed.value)) return refuseInvalid(call, reasonsToRefuse(parsed.value.cib));
-  return commitEditedTree(call, tree);
+  const schema = tree.root.attributes['validate-with'] ?? '';
+  if (schema !== tree.cib.attributes['validate-with'] && isUnknownSchema(schema)) return refuseInvalid(call, []);
+  if (call.options.has('bump') || tree.source.isLive || tree.source.isStored) return commitEditedTree(call, tree);
+  // A cluster numbers its versions itself. In a file, only a change of the configuration raises the epoch.
+  const [before, after] = [cibToTree(tree.cib), cibToTree(parsed.value.cib)];
+  if (canonicalText(before) === canonicalText(after)) return exitCodes.ok;
+  const isSame = canonicalText(withoutStatus(before)) === canonicalText(withoutStatus(after));
+  return commitEditedTree(call, tree, isSame ? 'status' : 'configuration');
 }
+
+const withoutStatus = (root: RawElement): RawElement => ({ ...root, children: root.children.filter(({ name }) => name !== 'status') });
+
+/** Pacemaker 3's schemas begin with 4. */
+const isUnknownSchema = (name: string): boolean => Number(/^pacemaker-(\d+)/.exec(name)?.[1]) > 4;
 
 /**
  * Applies the command to the elements that match the XPath. Returns an exit code if the command ends here, or undefined
@@ -326,15 +346,15 @@ function changeMatches(
     return isRemoved ? exitCodes.ok : failed(call, exitCodes['no-such-object'], 'No such device or address');
   // `at` is the matching element, and the last of its `ancestors` is its parent.
   for (const { at, ancestors } of options.has('delete-all') ? matches.value : matches.value.slice(0, 1)) {
-    const siblings = ancestors.at(-1)!.children;
+    const siblings = ancestors.at(-1)?.children ?? [];
+    if (at === root && isRemoved) return failed(call, exitCodes.software, 'Invalid argument');
     if (isRemoved) siblings.splice(siblings.indexOf(at), 1);
     else if (input === undefined) return failed(call, exitCodes.software, 'Invalid argument');
-    else if (options.has('replace')) siblings[siblings.indexOf(at)] = input;
+    else if (options.has('replace')) Object.assign(at, input);
     else if (options.has('create')) at.children.push(input);
     else if (input.name === at.name) merge(at, input);
-    // The input is not the match itself, so its target is searched below the match, with no section given.
-    else if (modify(at, undefined, input, options.has('allow-create')) !== undefined)
-      return refuse(call, 'missing', input);
+    // The input is not the match itself, so its target is searched below the match.
+    else if (!mergeBelow(at, input, options.has('allow-create'))) return refuse(call, 'missing', input);
   }
   return undefined;
 }
@@ -368,6 +388,11 @@ async function readInputElement(call: Call): Promise<Result<MutableElement | und
 
 function applyChange(options: ParsedOptions, root: MutableElement, input: MutableElement): Refusal | undefined {
   const scope = options.get('scope');
+  // With a scope, only that section of a whole CIB counts, as in `pcs cluster cib-push --config`.
+  if (scope !== undefined && input.name === 'cib') {
+    const section = findSection(input, scope);
+    return section === undefined ? 'missing' : applyChange(options, root, section);
+  }
   if (options.has('create')) return create(root, scope, input);
   if (options.has('modify')) return modify(root, scope, input, options.has('allow-create'));
   if (options.has('replace')) return replace(root, scope, input);

@@ -16,7 +16,7 @@ import { readClusterState } from '../../../core/scheduler/cluster-state/read-clu
 import { describe, describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
-import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
+import { Call, type CrmCommand } from '../../common/pacemaker/command.ts';
 import { cannotCreateExitCode, writeOutputFile } from '../../common/pacemaker/command.ts';
 
 export const crmVerify: CrmCommand = {
@@ -29,9 +29,16 @@ export const crmVerify: CrmCommand = {
     { long: 'xml-text', short: 'X', value: 'XML', exclusive: 'input', help: 'check the CIB given as XML' },
     { long: 'xml-pipe', short: 'p', exclusive: 'input', help: 'check the CIB on standard input' },
     { long: 'save-xml', short: 'S', value: 'FILE', help: 'also save the CIB to FILE' },
+    { long: 'quiet', short: 'q', help: 'print nothing; the exit code is the result' },
     { long: 'verbose', short: 'V', help: 'print the errors and all warnings' },
   ],
-  async run(call) {
+  run(call) {
+    if (!call.options.has('quiet')) return verify(call);
+    return verify(new Call(call.name, call.argv, call.options, { ...call.terminal, error: () => undefined }, call.request));
+  },
+};
+
+async function verify(call: Call): Promise<number> {
     const text = await readInput(call);
     if (typeof text === 'number') return text;
     const copy = call.options.get('save-xml');
@@ -65,8 +72,7 @@ export const crmVerify: CrmCommand = {
     call.printError(`${call.name}: Errors found during check: config not valid`);
     if (!call.options.has('verbose')) call.printError('-V may provide more details');
     return exitCodes.configuration;
-  },
-};
+}
 
 /**
  * Returns true if fencing is enabled but there is no fence device, so that no resource would start. On a running pair,

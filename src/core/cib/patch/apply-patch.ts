@@ -46,9 +46,7 @@ export function compareSourceVersion(
 
 /** Changes `root` in place. After a refusal it may be half changed, and must be discarded. */
 export function applyPatch(root: MutableElement, patch: RawElement): PatchRefusal | undefined {
-  if (patch.name !== 'diff' || (patch.attributes['format'] ?? '2') !== '2') return 'malformed';
-  // These two make up a patch of format 1.
-  if (childNamed(patch, 'diff-added') ?? childNamed(patch, 'diff-removed')) return 'malformed';
+  if (patch.name !== 'diff' || patch.attributes['format'] !== '2') return 'malformed';
   const document: MutableElement = { name: '', attributes: {}, children: [root] };
   const insertions: Insertion[] = [];
   const moved: Place[] = [];
@@ -74,7 +72,7 @@ export function applyPatch(root: MutableElement, patch: RawElement): PatchRefusa
       if (moved.some((other) => other.at === at)) return 'malformed';
       moved.push(place);
       insertions.push({ parent, element: at, position: position ?? atEnd });
-    } else return 'malformed';
+    } else return 'unfit';
   }
   const stillThere = moved.filter(({ at, parent }) => parent.children.includes(at));
   if (stillThere.length < moved.length) return 'unfit';
