@@ -8,9 +8,10 @@ import { liveCib, storedCib } from '../client/cluster-cib.ts';
 import { type Result, success } from '../core/base/result.ts';
 import { type Directories, directoriesFrom } from '../protocol/directories.ts';
 import { cibFile } from './cib-file.ts';
+import { selectedCibFile } from './shadows.ts';
 
 export interface OpenCibOptions {
-  /** The environment variables, which may contain `CIB_file` and the locations of the directories. */
+  /** The environment variables, which may contain `CIB_shadow`, `CIB_file` and the locations of the directories. */
   readonly environment: Readonly<Record<string, string | undefined>>;
   /** The file that a command-line option names. It takes precedence over `CIB_file`. */
   readonly file?: string | undefined;
@@ -22,7 +23,7 @@ export interface OpenCibOptions {
  * when the cluster next starts.
  */
 export async function openCib({ environment, file, directories = {} }: OpenCibOptions): Promise<Result<CibSource>> {
-  const path = file || environment['CIB_file'];
+  const path = file || selectedCibFile(environment);
   if (path) return success(cibFile(path));
   const { runDir, stateDir } = directoriesFrom(directories, environment);
   const live = await liveCib(runDir);

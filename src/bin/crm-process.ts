@@ -119,7 +119,8 @@ const environment: SystemAccess = {
       return isOutside && !/^(docker|veth|virbr|br-|tun|tap|wg)/.test(name) ? [name] : [];
     }),
   // Without a file, this opens `$CIB_file`, or else the running cluster, or else the CIB stored on this node.
-  openCib: (file) => openCib({ environment: process.env, file }),
+  // The shell selects a shadow itself, because `cib use` can leave that of `$CIB_shadow`.
+  openCib: (file) => openCib({ environment: { ...process.env, CIB_shadow: undefined }, file }),
   // Returns the parameters and actions that an installed agent declares, for validation and completion.
   askAgent: (standard, provider, type) => {
     const agent = [standard, provider, type].join(':');

@@ -22,7 +22,12 @@ const file = join(scratch, 'cib.xml');
 
 function pacemaker(name: string, argv: string[], input = '') {
   const env = { PATH: process.env['PATH'], CIB_file: file };
-  const { status, stdout, error } = spawnSync(join(folder, name), argv, { env, input, encoding: 'utf8', timeout: 60_000 });
+  const { status, stdout, error } = spawnSync(join(folder, name), argv, {
+    env,
+    input,
+    encoding: 'utf8',
+    timeout: 60_000,
+  });
   if (error !== undefined) throw error;
   return { code: status ?? 255, out: stdout };
 }
@@ -30,20 +35,22 @@ function pacemaker(name: string, argv: string[], input = '') {
 const version = pacemaker('cibadmin', ['--version']).out;
 if (!version.startsWith('Pacemaker 3.')) throw new Error(`${folder} does not have the commands of Pacemaker 3`);
 let text = `Recorded from ${version.split('\n')[0]} by test/pacemaker/record-effects.ts.\n`;
-for (const [line] of recordedEffects()) text += `$ ${line}\n${await effectOf(line, file, async (name, argv) => pacemaker(name, argv))}`;
+for (const [line] of recordedEffects())
+  text += `$ ${line}\n${await effectOf(line, file, async (name, argv) => pacemaker(name, argv))}`;
 writeFileSync(effectsFile, text);
 
 const [oldFile, newFile] = [join(scratch, 'old.xml'), join(scratch, 'new.xml')];
 const failures: string[] = [];
 for (let seed = 0; seed < Number(seeds); seed++) {
-  const [before, after] = randomDocuments(seed, seed % 2 === 1);
+  const [before, after] = randomDocuments(seed, seed % 2 === 1, false);
   const [original, ours, wanted] = [writeXml(before), createPatch(before, after), writeXml(after)];
   if (ours === undefined) continue;
   writeFileSync(oldFile, original);
   writeFileSync(newFile, wanted);
   writeFileSync(file, writeXml(ours));
   const patched = pacemaker('crm_diff', ['-o', oldFile, '-p', file]);
-  if (patched.code !== 0 || writeXml(treeOf(patched.out)) !== wanted) failures.push(`seed ${seed}: Pacemaker with our patch`);
+  if (patched.code !== 0 || writeXml(treeOf(patched.out)) !== wanted)
+    failures.push(`seed ${seed}: Pacemaker with our patch`);
   // Pacemaker's own patch does not always lead to the new document, so the measure is what Pacemaker makes of it.
   const theirs = pacemaker('crm_diff', ['-o', oldFile, '-n', newFile]).out;
   writeFileSync(file, theirs);
@@ -51,7 +58,8 @@ for (let seed = 0; seed < Number(seeds); seed++) {
   if (own.code !== 0) continue;
   const root = toMutableTree(before);
   const result = applyPatch(root, treeOf(theirs)) ?? writeXml(root);
-  if (result !== wanted && result !== writeXml(treeOf(own.out))) failures.push(`seed ${seed}: we with Pacemaker's patch`);
+  if (result !== wanted && result !== writeXml(treeOf(own.out)))
+    failures.push(`seed ${seed}: we with Pacemaker's patch`);
 }
 rmSync(scratch, { recursive: true });
 process.stdout.write([...failures, `${failures.length} differences in ${seeds} pairs of documents\n`].join('\n'));

@@ -1,9 +1,11 @@
 /** Tests reading and committing the CIB of a running cluster: its content, permissions, and concurrent commits. */
+
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { Result } from '../../src/core/base/result.ts';
+import { upgradeSchema } from '../../src/core/cib/schema-version.ts';
 import { createPlainFiles } from '../../src/io/files/plain-files.ts';
 import type { FromPlanner } from '../../src/io/planner/messages.ts';
 import { CibService, type CibUser } from '../../src/planner/cib-service.ts';
@@ -262,4 +264,42 @@ describe('a member of haclient', () => {
     expect(text).toContain(from);
     expect(await commit(text.replace(from, to), base, alice)).toMatchObject({ problem: { code: 'cib-root-needed' } });
   });
+});
+
+describe('the schema', () => {
+  const stored = (): string => new TextDecoder().decode(manager.store!.state.current!.document);
+  const named = /^<cib (?=[^>]*validate-with="pacemaker-3.9")(?=[^>]*crm_feature_set="3.16.1")/;
+
+  it('is named for readers, without changing the stored configuration', async () => {
+    expect((await read()).text).toMatch(named);
+    expect((await withDatabase()).text).toMatch(named);
+    expect(stored()).not.toContain('validate-with');
+  });
+
+  it.each(['pacemaker-3.0', 'none'])('is the latest in place of %s from an earlier release', async (schema) => {
+    const { text, base } = await read();
+    valueIn(await commit(text.replace('pacemaker-3.9', schema).replace(' crm_feature_set="3.16.1"', ''), base));
+    expect(stored()).toContain(schema);
+    expect((await read()).text).toMatch(named);
+  });
+
+  it('is one in which an old option has its effect, until an upgrade converts the option', async () => {
+    const { text, base } = await read();
+    const option =
+      '<cluster_property_set id="o"><nvpair id="p" name="is-managed-default" value="false"/></cluster_property_set>';
+    valueIn(await commit(text.replace('<crm_config/>', `<crm_config>${option}</crm_config>`), base));
+    const old = await read();
+    expect(old.text).toContain('validate-with="pacemaker-2.10"');
+    valueIn(await commit(committedText(upgradeSchema(valueIn(readDocument(old.text)))!), old.base));
+    expect((await read()).text).toMatch(named);
+    expect(stored()).toMatch(/<rsc_defaults>.*name="is-managed" value="false"/s);
+    expect(stored()).not.toContain('is-managed-default');
+  });
+});
+
+it('tells an operator whose commit root has overtaken to read again, and not to become root', async () => {
+  const before = await withDatabase();
+  const { text, base } = await read(alice);
+  valueIn(await commit(before.text.replace('type="Dummy"', 'type="Stateful"'), before.base));
+  expect(await commit(text, base, alice)).toMatchObject({ problem: { code: 'configuration-stale' } });
 });

@@ -125,7 +125,7 @@ export function md5(text: string): string {
 async function readCluster(environment: Readonly<Record<string, string | undefined>>): Promise<Result<string>> {
   // `CIB_file` would select a file instead of the cluster. A stopped cluster yields its stored CIB, which is not
   // `isLive` and does not describe the present status.
-  const source = await openCib({ environment: { ...environment, CIB_file: undefined } });
+  const source = await openCib({ environment: { ...environment, CIB_file: undefined, CIB_shadow: undefined } });
   if (!source.ok) return source;
   if (!source.value.isLive) return failure('crm-simulate-no-live-cluster', {});
   const reading = await source.value.read();

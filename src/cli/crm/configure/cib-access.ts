@@ -3,8 +3,10 @@
  * applies the statements of a remedy with the parser of `crm configure`, so that the simulation tests exactly the lines
  * that the report prints. Nothing is ever committed.
  */
+
 import { readFileSync } from 'node:fs';
 import { type OpenCibOptions, openCib } from '../../../admin/open-cib.ts';
+import { selectedCibFile } from '../../../admin/shadows.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { maskText } from '../../../core/base/secret.ts';
 import { emptyCibText } from '../../../core/cib/empty.ts';
@@ -21,7 +23,7 @@ type Reading = Awaited<ReturnType<CibAccess['read']>>;
 
 export function cibAccess(files: readonly string[], cluster: OpenCibOptions): CibAccess {
   // Elsewhere, a missing `CIB_file` stands for an empty CIB. Here it is an error like any other missing file.
-  const named = files.length > 0 ? files : [cluster.environment['CIB_file'] ?? ''].filter((file) => file !== '');
+  const named = files.length > 0 ? files : [selectedCibFile(cluster.environment) ?? ''].filter((file) => file !== '');
   return {
     isNamed: files.length > 0,
     read: async () => (named.length > 0 ? readFiles(named) : readCluster(cluster)),

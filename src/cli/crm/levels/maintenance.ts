@@ -2,7 +2,9 @@
  * The crm shell's `maintenance` level. It puts the whole cluster or single resources into maintenance, where the
  * cluster does not start, stop or monitor them. `action` calls a resource's agent directly in the meantime.
  */
+
 import { withAttributeChanges } from '../../../admin/attributes.ts';
+import { selectedCibFile } from '../../../admin/shadows.ts';
 import { success } from '../../../core/base/result.ts';
 import type { Call, Level } from '../context/command.ts';
 import { commitChange, refuseWithoutCluster } from './commit-change.ts';
@@ -57,9 +59,9 @@ function callAgent(call: Call): number | Promise<number> {
     words: [id = '', action],
   } = call;
   const { terminal, runProgram } = context.system;
-  // `crm_resource` sees `CIB_file`, but neither `-c` nor a shadow. It would take the parameters from the wrong CIB.
+  // `crm_resource` sees `CIB_file` and `CIB_shadow`, but neither `-c` nor `cib use`. It would take the parameters from the wrong CIB.
   const file = context.file;
-  if (file !== undefined && file !== terminal.environment['CIB_file'])
-    return refuseWithoutCluster(call, { name: file });
+  if (file !== selectedCibFile(terminal.environment))
+    return refuseWithoutCluster(call, { name: file ?? `the shadow ${terminal.environment['CIB_shadow']}` });
   return runProgram('crm_resource', [action === 'monitor' ? '--force-check' : `--force-${action}`, '-r', id]);
 }

@@ -39,7 +39,7 @@ export async function status(call: Call): Promise<number> {
   if (formats.size > 1) return call.misuse(`${[...formats].join(' and ')} cannot be combined`);
   const { terminal } = context.system;
   const { file } = context;
-  const environment = file === undefined ? terminal.environment : { ...terminal.environment, CIB_file: file };
+  const environment = { ...terminal.environment, CIB_file: file, CIB_shadow: undefined };
   const argv = [
     '-1',
     ...words.flatMap((word) => crmMonOptions[word]!),

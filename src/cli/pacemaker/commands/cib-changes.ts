@@ -7,9 +7,9 @@
  * each element of a tree as `at`, with its `parent`.
  */
 
-import type { RawElement } from '../../../core/cib/model.ts';
 import { ensureChild, ensureSection, type MutableElement, walk } from '../../../admin/cib-session.ts';
 import { applyIncrement } from '../../../core/base/increment.ts';
+import type { RawElement } from '../../../core/cib/model.ts';
 
 /**
  * Why an edit is refused: the element `exists` already, its target is `missing`, or the new CIB has an `old` version.
@@ -46,7 +46,8 @@ const sectionNames = new Set([
 
 /** Returns a section of a CIB, without creating it. */
 export function findSection(root: MutableElement, section: string): MutableElement | undefined {
-  const childOf = (parent: MutableElement | undefined, wanted: string) => parent?.children.find(({ name }) => name === wanted);
+  const childOf = (parent: MutableElement | undefined, wanted: string) =>
+    parent?.children.find(({ name }) => name === wanted);
   return childOf(section === 'status' || section === 'configuration' ? root : childOf(root, 'configuration'), section);
 }
 
@@ -103,7 +104,8 @@ export function modify(
     const existing = find(section === undefined ? root : ensureSection(root, section), element);
     if (existing !== undefined) merge(existing, element);
     // What is new inside a section that exists is added to it, like the new child of any other element.
-    else if (element !== input && findSection(root, input.name) !== undefined) ensureSection(root, input.name).children.push(element);
+    else if (element !== input && findSection(root, input.name) !== undefined)
+      ensureSection(root, input.name).children.push(element);
     else if (!mayCreate) return 'missing';
     else if (create(root, section, element) !== undefined) return 'missing';
   }
@@ -177,8 +179,12 @@ export function merge(existing: MutableElement, input: MutableElement): void {
 }
 
 /** Compares the versions of two CIBs, so that an older one does not replace a newer one by accident. */
-export function isOlder(first: Pick<RawElement, 'attributes'>, other: Pick<RawElement, 'attributes'>): boolean {
-  for (const name of ['admin_epoch', 'epoch', 'num_updates']) {
+export function isOlder(
+  first: Pick<RawElement, 'attributes'>,
+  other: Pick<RawElement, 'attributes'>,
+  parts = ['admin_epoch', 'epoch', 'num_updates'],
+): boolean {
+  for (const name of parts) {
     const difference = Number(first.attributes[name] ?? '0') - Number(other.attributes[name] ?? '0');
     if (difference !== 0) return difference < 0;
   }

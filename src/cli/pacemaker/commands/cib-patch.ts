@@ -31,7 +31,8 @@ export function applyCheckedPatch(
       ? 0
       : compareSourceVersion(patch, root, checks === 'epoch' ? ['admin_epoch', 'epoch'] : undefined);
   if (order < 0) return { code: exitCodes.old, reason: 'Update was older than existing configuration' };
-  if (order > 0) return { code: exitCodes.error, reason: 'The patch was made from a later version of the configuration' };
+  if (order > 0)
+    return { code: exitCodes.error, reason: 'The patch was made from a later version of the configuration' };
   const refusal = applyPatch(root, patch);
   if (refusal === 'malformed') return { code: exitCodes.software, reason: 'Invalid argument' };
   if (refusal === 'unfit') return unfit;

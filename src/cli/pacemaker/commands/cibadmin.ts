@@ -7,8 +7,6 @@
  * warning unless one of the listed options is present, and one with `withoutEffect` is accepted only for compatibility.
  */
 
-import { canonicalText } from '../../../core/cib/digest.ts';
-import { cibToTree } from '../../../core/cib/xml.ts';
 import {
   ensureSection,
   type MutableElement,
@@ -17,23 +15,34 @@ import {
   toMutableTree,
 } from '../../../admin/cib-session.ts';
 import { type Problem, type Result, success } from '../../../core/base/result.ts';
+import { canonicalText } from '../../../core/cib/digest.ts';
 import { emptyCib } from '../../../core/cib/empty.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
-import { latestSchema, upgradeSchema } from '../../../core/cib/schema-version.ts';
+import { latestSchema, upgradeSchema, withSchemaNamed } from '../../../core/cib/schema-version.ts';
 import { validateCib } from '../../../core/cib/validate.ts';
 import { readXml } from '../../../core/cib/xml/read.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
-import { type CibPositions, parseCib } from '../../../core/cib/xml.ts';
+import { type CibPositions, cibToTree, parseCib } from '../../../core/cib/xml.ts';
+import { findByXpath, pathOf } from '../../../core/cib/xpath/find.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { OptionTable, ParsedOptions, ValueCheck } from '../../common/options.ts';
 import { type Call, type CrmCommand, featureSet, withoutEffect } from '../../common/pacemaker/command.ts';
 import { commitEditedCib, commitEditedTree } from '../../common/pacemaker/commit.ts';
 import { exitCodeText } from '../../common/pacemaker/exit-code-texts.ts';
-import { create, findSection, isOlder, merge, mergeBelow, modify, type Refusal, remove, replace } from './cib-changes.ts';
+import {
+  create,
+  findSection,
+  isOlder,
+  merge,
+  mergeBelow,
+  modify,
+  type Refusal,
+  remove,
+  replace,
+} from './cib-changes.ts';
 import { applyCheckedPatch, diskDigest, wireDigest } from './cib-patch.ts';
 import { readInputText } from './xml-input.ts';
-import { findByXpath, pathOf } from '../../../core/cib/xpath/find.ts';
 
 interface ParsedCib {
   readonly cib: Cib;
@@ -77,7 +86,7 @@ const optionTable: OptionTable = [
     exclusive: 'action',
     help: 'print the digest of the input that nodes compare',
   },
-  { long: 'bump', short: 'B', exclusive: 'action', help: 'increase the epoch' },
+  { long: 'bump', short: 'B', exclusive: 'action', help: 'increase the epoch of a CIB file' },
   { long: 'erase', short: 'E', exclusive: 'action', help: 'erase the configuration; needs --force' },
   {
     long: 'empty',
@@ -207,7 +216,9 @@ const print = (call: Call, element: RawElement): void => call.terminal.out(write
 const sections =
   /^(?:configuration|status|nodes|resources|constraints|crm_config|rsc_defaults|op_defaults|acls|fencing-topology|tags|alerts)$/;
 
-function query(call: Call, { root }: OpenTree): number {
+function query(call: Call, { root, cib }: OpenTree): number {
+  // A file that `crm -c` has created names no schema, without which `pcs -f` refuses it.
+  if (cib.attributes['validate-with'] === undefined) Object.assign(root.attributes, withSchemaNamed(cib).attributes);
   const { options } = call;
   const scope = options.get('scope');
   const place = scope !== undefined && sections.test(scope) ? findSection(root, scope) : root;
@@ -249,13 +260,18 @@ async function change(call: Call, tree: OpenTree): Promise<number> {
   const input = await readInputElement(call);
   if (!input.ok) return refuseInvalid(call, [input.problem]);
   const xpath = options.get('xpath');
+  if (options.has('bump') && (tree.source.isLive || tree.source.isStored))
+    call.warn(
+      `--bump has no effect on a cluster, where only a change gets a new version. To make this configuration outrank another, run: cibadmin --modify -X '<cib admin_epoch="admin_epoch++"/>'`,
+    );
   if (options.has('upgrade')) return upgrade(call, tree);
   if (options.has('patch')) return patch(call, tree, input.value);
   if (options.has('erase')) {
     ensureSection(root, 'configuration').children = emptySections();
     ensureSection(root, 'status').children = [];
     // As in Pacemaker. In a cluster, this would make the empty CIB outrank whatever an absent peer has committed.
-    if (!tree.source.isLive && !tree.source.isStored) root.attributes['admin_epoch'] = String(Number(root.attributes['admin_epoch'] ?? '0') + 1);
+    if (!tree.source.isLive && !tree.source.isStored)
+      root.attributes['admin_epoch'] = String(Number(root.attributes['admin_epoch'] ?? '0') + 1);
   } else if (xpath !== undefined) {
     const done = changeMatches(call, root, xpath, input.value);
     if (done !== undefined) return done;
@@ -266,7 +282,7 @@ async function change(call: Call, tree: OpenTree): Promise<number> {
     const refusal = applyChange(options, root, element);
     if (refusal !== undefined) return refuse(call, refusal, element);
   }
-  if (isOlder(root, tree.cib)) return failed(call, exitCodes.old);
+  if (isOlder(root, tree.cib, ['admin_epoch', 'epoch'])) return failed(call, exitCodes.old);
   return commitValidTree(call, tree);
 }
 
@@ -323,7 +339,10 @@ export async function commitValidTree(call: Call, tree: OpenTree): Promise<numbe
   return commitEditedTree(call, tree, isSame ? 'status' : 'configuration');
 }
 
-const withoutStatus = (root: RawElement): RawElement => ({ ...root, children: root.children.filter(({ name }) => name !== 'status') });
+const withoutStatus = (root: RawElement): RawElement => ({
+  ...root,
+  children: root.children.filter(({ name }) => name !== 'status'),
+});
 
 /** Pacemaker 3's schemas begin with 4. */
 const isUnknownSchema = (name: string): boolean => Number(/^pacemaker-(\d+)/.exec(name)?.[1]) > 4;

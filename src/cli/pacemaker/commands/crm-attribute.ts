@@ -6,6 +6,7 @@
  * The section (`scope`) `nodes` holds permanent node attributes, `status` transient ones, and `crm_config` the cluster
  * options. The `mistakeIn...` functions return the reason to refuse a command line, or undefined.
  */
+
 import { ticketWarning } from '../../../admin/option-warnings.ts';
 import { selectedCibFile } from '../../../admin/shadows.ts';
 import { compilePosixPattern } from '../../../core/base/posix-pattern.ts';

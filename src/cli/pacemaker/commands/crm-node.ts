@@ -7,6 +7,7 @@
 
 import { readTree } from '../../../admin/cib-session.ts';
 import { isNamedMember, readMemberNames, removeFormerNode } from '../../../admin/nodes.ts';
+import { selectedCibFile } from '../../../admin/shadows.ts';
 import { ask } from '../../../client/connection.ts';
 import { directoriesFrom } from '../../../protocol/directories.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -111,7 +112,7 @@ async function removeNode(call: Call): Promise<number> {
   }
   const name = call.options.get('remove') ?? '';
   const source = await call.openRunning();
-  const isFile = Boolean(call.terminal.environment['CIB_file']);
+  const isFile = Boolean(selectedCibFile(call.terminal.environment));
   // `members` are the nodes that the daemon and ha.cf name. They say nothing about a CIB in a file.
   const members = isFile ? undefined : await readMemberNames(directoriesFrom({}, call.terminal.environment));
   // A node that ha.cf still names cannot be removed, and haresources mode has no CIB to remove a node from. In both

@@ -16,8 +16,7 @@ import { readClusterState } from '../../../core/scheduler/cluster-state/read-clu
 import { describe, describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
-import { Call, type CrmCommand } from '../../common/pacemaker/command.ts';
-import { cannotCreateExitCode, writeOutputFile } from '../../common/pacemaker/command.ts';
+import { Call, type CrmCommand, cannotCreateExitCode, writeOutputFile } from '../../common/pacemaker/command.ts';
 
 export const crmVerify: CrmCommand = {
   summary: 'Validates a CIB. It exits with 0 if the CIB is valid, and with 78 if not.',
@@ -34,44 +33,45 @@ export const crmVerify: CrmCommand = {
   ],
   run(call) {
     if (!call.options.has('quiet')) return verify(call);
-    return verify(new Call(call.name, call.argv, call.options, { ...call.terminal, error: () => undefined }, call.request));
+    return verify(
+      new Call(call.name, call.argv, call.options, { ...call.terminal, error: () => undefined }, call.request),
+    );
   },
 };
 
 async function verify(call: Call): Promise<number> {
-    const text = await readInput(call);
-    if (typeof text === 'number') return text;
-    const copy = call.options.get('save-xml');
-    // The CIB may contain passwords.
-    if (
-      copy !== undefined &&
-      !writeOutputFile(call.name, call.terminal, () => writeFileSync(copy, text, { mode: 0o600 }))
-    )
-      return cannotCreateExitCode;
-    const parsed = parseCib(text);
-    const problems: string[] = [];
-    if (!parsed.ok) problems.push(describeLine(parsed.problem));
-    else {
-      const findings = validateCib(parsed.value.cib, parsed.value.positions);
-      const lacksFenceDevice = await lacksDevice(call, parsed.value.cib);
-      for (const setting of unsupportedSettingsIn(parsed.value.positions.root)) {
-        const { what, meaning } = describe(warningAbout(setting));
-        call.printError(`  warning: ${what} ${meaning}`);
-      }
-      const others = findings.filter(({ code }) => code !== 'cib-option-unsupported' && !code.startsWith('cib-acls-'));
-      if (!hasCibErrors(findings) && !lacksFenceDevice) {
-        if (call.options.has('verbose'))
-          for (const other of others) call.printError(`  warning: ${describeLine(other)}`);
-        return exitCodes.ok;
-      }
-      // Once the CIB is invalid, its other warnings are listed along with the errors.
-      problems.push(...others.map((finding) => describeLine(finding)));
-      if (lacksFenceDevice) problems.push(describeLine({ code: 'no-fence-device', fields: {} }));
+  const text = await readInput(call);
+  if (typeof text === 'number') return text;
+  const copy = call.options.get('save-xml');
+  // The CIB may contain passwords.
+  if (
+    copy !== undefined &&
+    !writeOutputFile(call.name, call.terminal, () => writeFileSync(copy, text, { mode: 0o600 }))
+  )
+    return cannotCreateExitCode;
+  const parsed = parseCib(text);
+  const problems: string[] = [];
+  if (!parsed.ok) problems.push(describeLine(parsed.problem));
+  else {
+    const findings = validateCib(parsed.value.cib, parsed.value.positions);
+    const lacksFenceDevice = await lacksDevice(call, parsed.value.cib);
+    for (const setting of unsupportedSettingsIn(parsed.value.positions.root)) {
+      const { what, meaning } = describe(warningAbout(setting));
+      call.printError(`  warning: ${what} ${meaning}`);
     }
-    if (call.options.has('verbose')) for (const problem of problems) call.printError(`  error: ${problem}`);
-    call.printError(`${call.name}: Errors found during check: config not valid`);
-    if (!call.options.has('verbose')) call.printError('-V may provide more details');
-    return exitCodes.configuration;
+    const others = findings.filter(({ code }) => code !== 'cib-option-unsupported' && !code.startsWith('cib-acls-'));
+    if (!hasCibErrors(findings) && !lacksFenceDevice) {
+      if (call.options.has('verbose')) for (const other of others) call.printError(`  warning: ${describeLine(other)}`);
+      return exitCodes.ok;
+    }
+    // Once the CIB is invalid, its other warnings are listed along with the errors.
+    problems.push(...others.map((finding) => describeLine(finding)));
+    if (lacksFenceDevice) problems.push(describeLine({ code: 'no-fence-device', fields: {} }));
+  }
+  if (call.options.has('verbose')) for (const problem of problems) call.printError(`  error: ${problem}`);
+  call.printError(`${call.name}: Errors found during check: config not valid`);
+  if (!call.options.has('verbose')) call.printError('-V may provide more details');
+  return exitCodes.configuration;
 }
 
 /**

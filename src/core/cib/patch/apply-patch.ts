@@ -66,7 +66,7 @@ export function applyPatch(root: MutableElement, patch: RawElement): PatchRefusa
     } else if (operation === 'create') {
       for (const [index, child] of change.children.entries())
         insertions.push({ parent: at, element: toMutableTree(child), position: (position ?? atEnd) + index });
-    } else if (at === root) return 'malformed';
+    } else if (at === root) return 'unfit';
     else if (operation === 'delete') detach(place);
     else if (operation === 'move') {
       if (moved.some((other) => other.at === at)) return 'malformed';

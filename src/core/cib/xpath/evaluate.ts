@@ -9,7 +9,8 @@ export function evaluateXpath(expression: Expression, document: XpathNode): Valu
   return new Evaluation(document).of(expression, { node: document, position: 1, size: 1 });
 }
 
-const inDocumentOrder = (nodes: Iterable<XpathNode>): XpathNode[] => [...new Set(nodes)].sort((first, other) => first.order - other.order);
+const inDocumentOrder = (nodes: Iterable<XpathNode>): XpathNode[] =>
+  [...new Set(nodes)].sort((first, other) => first.order - other.order);
 
 function passesTest({ axis, test }: Step, { kind, name }: XpathNode): boolean {
   if (test.endsWith('()')) return test === 'node()' || test === `${kind}()`;
@@ -31,14 +32,19 @@ class Evaluation {
       case 'constant':
         return expression.value;
       case 'call':
-        return callFunction(expression.name, expression.operands.map((operand) => this.of(operand, context)), context);
+        return callFunction(
+          expression.name,
+          expression.operands.map((operand) => this.of(operand, context)),
+          context,
+        );
       case 'filter':
         return this.#filter(asNodes(this.of(expression.nodes, context)), expression.predicates);
       case 'operator':
         return this.#operator(expression, context);
       case 'path': {
         const { start, steps } = expression;
-        if (start !== 'root') return this.#follow(start === 'context' ? [context.node] : asNodes(this.of(start, context)), steps);
+        if (start !== 'root')
+          return this.#follow(start === 'context' ? [context.node] : asNodes(this.of(start, context)), steps);
         const nodes = this.#absolutePaths.get(expression) ?? this.#follow([this.#document], steps);
         this.#absolutePaths.set(expression, nodes);
         this.#count(nodes);
@@ -52,7 +58,9 @@ class Evaluation {
     if (operator === 'or') return asBoolean(first) || asBoolean(this.of(right, context));
     if (operator === 'and') return asBoolean(first) && asBoolean(this.of(right, context));
     const second = this.of(right, context);
-    return operator === '|' ? inDocumentOrder([...asNodes(first), ...asNodes(second)]) : applyOperator(operator, first, second);
+    return operator === '|'
+      ? inDocumentOrder([...asNodes(first), ...asNodes(second)])
+      : applyOperator(operator, first, second);
   }
 
   #follow(start: readonly XpathNode[], steps: readonly Step[]): readonly XpathNode[] {
@@ -62,7 +70,11 @@ class Evaluation {
       for (const node of nodes) {
         const onAxis = nodesOnAxis(step.axis, node);
         this.#count(onAxis);
-        for (const found of this.#filter(onAxis.filter((candidate) => passesTest(step, candidate)), step.predicates)) next.add(found);
+        for (const found of this.#filter(
+          onAxis.filter((candidate) => passesTest(step, candidate)),
+          step.predicates,
+        ))
+          next.add(found);
       }
       nodes = inDocumentOrder(next);
     }

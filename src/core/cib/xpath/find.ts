@@ -41,5 +41,7 @@ export function findByXpath(root: MutableElement, expression: string): Result<re
 
 /** Returns the path that `cibadmin -e` prints, such as `/cib/configuration/resources/primitive[@id='web']`. */
 export function pathOf({ at, ancestors }: Match): string {
-  return [...ancestors, at].map(({ name, attributes: { id } }) => `/${name}${id === undefined ? '' : `[@id='${id}']`}`).join('');
+  return [...ancestors, at]
+    .map(({ name, attributes: { id } }) => `/${name}${id === undefined ? '' : `[@id='${id}']`}`)
+    .join('');
 }

@@ -19,13 +19,27 @@ export interface XpathNode {
 
 export function documentNode(root: MutableElement): XpathNode {
   let order = 0;
-  const node = (kind: XpathNode['kind'], name: string, value: string, element: MutableElement, parent?: XpathNode): XpathNode => ({
-    kind, name, value, element, parent, children: [], attributes: [], order: order++,
+  const node = (
+    kind: XpathNode['kind'],
+    name: string,
+    value: string,
+    element: MutableElement,
+    parent?: XpathNode,
+  ): XpathNode => ({
+    kind,
+    name,
+    value,
+    element,
+    parent,
+    children: [],
+    attributes: [],
+    order: order++,
   });
   const convert = (element: MutableElement, parent: XpathNode): XpathNode => {
     if (element.name === commentName) return node('comment', '', element.text ?? '', element, parent);
     const self = node('element', element.name, '', element, parent);
-    for (const [name, value] of Object.entries(element.attributes)) self.attributes.push(node('attribute', name, value, element, self));
+    for (const [name, value] of Object.entries(element.attributes))
+      self.attributes.push(node('attribute', name, value, element, self));
     if (element.text !== undefined) self.children.push(node('text', '', element.text, element, self));
     for (const child of element.children) self.children.push(convert(child, self));
     return self;
@@ -45,7 +59,10 @@ export const withAncestors = (node: XpathNode | undefined): XpathNode[] =>
 
 const siblingsOf = (node: XpathNode): XpathNode[] => (node.kind === 'attribute' ? [] : (node.parent?.children ?? []));
 const laterSiblings = (node: XpathNode): XpathNode[] => siblingsOf(node).filter(({ order }) => order > node.order);
-const earlierSiblings = (node: XpathNode): XpathNode[] => siblingsOf(node).filter(({ order }) => order < node.order).reverse();
+const earlierSiblings = (node: XpathNode): XpathNode[] =>
+  siblingsOf(node)
+    .filter(({ order }) => order < node.order)
+    .reverse();
 
 /** Returns the nodes on an axis, the nearest first. */
 export function nodesOnAxis(axis: string, node: XpathNode): readonly XpathNode[] {
@@ -73,7 +90,9 @@ export function nodesOnAxis(axis: string, node: XpathNode): readonly XpathNode[]
     case 'following':
       return withAncestors(node).flatMap(laterSiblings).flatMap(withDescendants);
     case 'preceding':
-      return withAncestors(node).flatMap(earlierSiblings).flatMap((sibling) => withDescendants(sibling).reverse());
+      return withAncestors(node)
+        .flatMap(earlierSiblings)
+        .flatMap((sibling) => withDescendants(sibling).reverse());
     default:
       throw new XpathError(`there is no axis ${axis}`);
   }

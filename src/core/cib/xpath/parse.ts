@@ -88,7 +88,9 @@ class Parser {
     while (this.#take('-')) sign = -(sign ?? 1);
     let left = this.#path();
     while (this.#take('|')) left = { kind: 'operator', operator: '|', left, right: this.#path() };
-    return sign === undefined ? left : { kind: 'operator', operator: '*', left, right: { kind: 'constant', value: sign } };
+    return sign === undefined
+      ? left
+      : { kind: 'operator', operator: '*', left, right: { kind: 'constant', value: sign } };
   }
 
   #path(): Expression {
@@ -99,7 +101,8 @@ class Parser {
       const steps = this.#furtherSteps();
       return steps.length === 0 ? start : { kind: 'path', start, steps };
     }
-    if (!this.#peek()?.startsWith('/')) return { kind: 'path', start: 'context', steps: [this.#step(), ...this.#furtherSteps()] };
+    if (!this.#peek()?.startsWith('/'))
+      return { kind: 'path', start: 'context', steps: [this.#step(), ...this.#furtherSteps()] };
     const isRootAlone = this.#peek() === '/' && !isName(this.#peek(1)) && !/^[.@*]/.test(this.#peek(1) ?? '');
     if (isRootAlone) this.#at += 1;
     return { kind: 'path', start: 'root', steps: this.#furtherSteps() };

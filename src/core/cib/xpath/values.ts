@@ -55,17 +55,30 @@ export function applyOperator(operator: string, left: Value, right: Value): Scal
 }
 
 function compare(operator: string, left: Scalar, right: Scalar): boolean {
-  if (operator !== '=' && operator !== '!=') return numberOperators[operator]!(asNumber(left), asNumber(right)) === true;
+  if (operator !== '=' && operator !== '!=')
+    return numberOperators[operator]!(asNumber(left), asNumber(right)) === true;
   const types = [typeof left, typeof right];
   const convert = types.includes('boolean') ? asBoolean : types.includes('number') ? asNumber : asString;
   return (convert(left) === convert(right)) === (operator === '=');
 }
 
-type Definition = readonly [operandsMin: number, operandsMax: number, run: (operands: readonly Value[], context: Context) => Value];
+type Definition = readonly [
+  operandsMin: number,
+  operandsMax: number,
+  run: (operands: readonly Value[], context: Context) => Value,
+];
 
 /** Defines a function of one operand. If that is optional, it defaults to the context node. */
-const ofOne = (operandsMin: number, run: (value: Value) => Value): Definition => [operandsMin, 1, ([value], { node }) => run(value ?? [node])];
-const ofStrings = (count: number, run: (...texts: string[]) => Value): Definition => [count, count, (operands) => run(...operands.map(asString))];
+const ofOne = (operandsMin: number, run: (value: Value) => Value): Definition => [
+  operandsMin,
+  1,
+  ([value], { node }) => run(value ?? [node]),
+];
+const ofStrings = (count: number, run: (...texts: string[]) => Value): Definition => [
+  count,
+  count,
+  (operands) => run(...operands.map(asString)),
+];
 const nameOf = ofOne(0, (value) => asNodes(value)[0]?.name ?? '');
 
 function substring([text, start, length]: readonly Value[]): string {
@@ -97,10 +110,15 @@ const functions: ReadonlyMap<string, Definition> = new Map<string, Definition>([
   ['starts-with', ofStrings(2, (text, part) => text.startsWith(part))],
   ['substring', [2, 3, substring]],
   ['substring-before', ofStrings(2, (text, part) => text.slice(0, Math.max(text.indexOf(part), 0)))],
-  ['substring-after', ofStrings(2, (text, part) => (text.includes(part) ? text.slice(text.indexOf(part) + part.length) : ''))],
+  [
+    'substring-after',
+    ofStrings(2, (text, part) => (text.includes(part) ? text.slice(text.indexOf(part) + part.length) : '')),
+  ],
   [
     'translate',
-    ofStrings(3, (text, from, to) => [...text].map((each) => (from.includes(each) ? ([...to][[...from].indexOf(each)] ?? '') : each)).join('')),
+    ofStrings(3, (text, from, to) =>
+      [...text].map((each) => (from.includes(each) ? ([...to][[...from].indexOf(each)] ?? '') : each)).join(''),
+    ),
   ],
 ]);
 
@@ -108,6 +126,7 @@ export function callFunction(name: string, operands: readonly Value[], context: 
   const definition = functions.get(name);
   if (definition === undefined) throw new XpathError(`there is no function ${name}()`);
   const [operandsMin, operandsMax, run] = definition;
-  if (operands.length < operandsMin || operands.length > operandsMax) throw new XpathError(`${name}() has the wrong number of arguments`);
+  if (operands.length < operandsMin || operands.length > operandsMax)
+    throw new XpathError(`${name}() has the wrong number of arguments`);
   return run(operands, context);
 }

@@ -39,7 +39,9 @@ export async function effectOf(line: string, file: string, run: Runner): Promise
     ...(code > 1 ? [] : out.split('\n').filter((each) => each !== '')).map((each) => `  ${each}`),
     `exit ${code}`,
     ...(adminEpoch === before.attributes['admin_epoch'] ? [] : [`admin_epoch ${adminEpoch}`]),
-    ...(adminEpoch === before.attributes['admin_epoch'] && after.attributes['epoch'] !== before.attributes['epoch'] ? ['new epoch'] : []),
+    ...(adminEpoch === before.attributes['admin_epoch'] && after.attributes['epoch'] !== before.attributes['epoch']
+      ? ['new epoch']
+      : []),
     ...(patch === undefined ? [] : patchLines(patch)),
     '',
   ].join('\n');

@@ -22,7 +22,9 @@ const group = (ids: string) => treeOf(`<group>${[...ids].map((id) => `<primitive
 
 it('moves only what has to move', () => {
   const changes = createPatch(group('abcd'), group('bcda'), { withoutVersion: true })?.children;
-  expect(changes?.map(({ attributes }) => attributes)).toEqual([{ operation: 'move', path: "/group/primitive[@id='a']", position: '3' }]);
+  expect(changes?.map(({ attributes }) => attributes)).toEqual([
+    { operation: 'move', path: "/group/primitive[@id='a']", position: '3' },
+  ]);
 });
 
 it('keeps an element that was added since, and accepts that a deleted one is gone', () => {

@@ -3,9 +3,14 @@ import type { RawElement } from '../../../../src/core/cib/model.ts';
 import { type MutableElement, toMutableTree, walk } from '../../../../src/core/cib/mutable-tree.ts';
 
 /**
- * @param isAwkward - also makes what a valid CIB rarely has: text, and like-named siblings with the same ID or none.
+ * @param isAwkward - also makes what a valid CIB rarely has: like-named siblings with the same ID or none.
+ * @param hasText - also makes elements with text, which Pacemaker drops.
  */
-export function randomDocuments(seed: number, isAwkward: boolean): readonly [RawElement, RawElement] {
+export function randomDocuments(
+  seed: number,
+  isAwkward: boolean,
+  hasText = isAwkward,
+): readonly [RawElement, RawElement] {
   let state = seed * 7919 + 1;
   const below = (limit: number): number => {
     state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
@@ -14,17 +19,25 @@ export function randomDocuments(seed: number, isAwkward: boolean): readonly [Raw
   const pick = <Item>(items: readonly Item[]): Item => items[below(items.length)]!;
   let count = 0;
   const element = (depth: number): MutableElement => {
-    if (below(6) === 0) return { name: '#comment', attributes: {}, children: [], text: `note ${isAwkward ? below(2) : count++}` };
+    if (below(6) === 0)
+      return { name: '#comment', attributes: {}, children: [], text: `note ${isAwkward ? below(2) : count++}` };
     const id = isAwkward && below(4) === 0 ? pick([{}, { id: 'twin' }, { id: "it's" }]) : { id: `e${count++}` };
-    const head = { name: pick(['group', 'primitive', 'nvpair']), attributes: { ...id, value: pick(['1', '<&">', 'ü']) } };
-    if (isAwkward && below(10) === 0) return { ...head, children: [], text: pick(['one', 'two']) };
-    return { ...head, children: Array.from({ length: below(2 * depth + 1) }, () => element(depth - 1)) } as MutableElement;
+    const head = {
+      name: pick(['group', 'primitive', 'nvpair']),
+      attributes: { ...id, value: pick(['1', '<&">', 'ü']) },
+    };
+    if (hasText && below(10) === 0) return { ...head, children: [], text: pick(['one', 'two']) };
+    return {
+      ...head,
+      children: Array.from({ length: below(2 * depth + 1) }, () => element(depth - 1)),
+    } as MutableElement;
   };
   const resources = { name: 'resources', attributes: {}, children: Array.from({ length: 6 }, () => element(2)) };
   const before = { name: 'cib', attributes: { admin_epoch: '0', epoch: '3', num_updates: '0' }, children: [resources] };
   const after = toMutableTree(before);
   const parents = () => [...walk(after.children[0]!)].map(({ at }) => at).filter(({ text }) => text === undefined);
-  const insert = (parent: MutableElement, children: MutableElement[]) => parent.children.splice(below(parent.children.length + 1), 0, ...children);
+  const insert = (parent: MutableElement, children: MutableElement[]) =>
+    parent.children.splice(below(parent.children.length + 1), 0, ...children);
   for (let edits = 1 + below(12); edits > 0; edits--) {
     const at = below(3) === 0 ? after.children[0]! : pick(parents());
     const cut = (): MutableElement[] => at.children.splice(below(at.children.length + 1), 1);
