@@ -42,7 +42,7 @@ writeFileSync(effectsFile, text);
 const [oldFile, newFile] = [join(scratch, 'old.xml'), join(scratch, 'new.xml')];
 const failures: string[] = [];
 for (let seed = 0; seed < Number(seeds); seed++) {
-  const [before, after] = randomDocuments(seed, seed % 2 === 1, false);
+  const [before, after] = randomDocuments(seed, seed % 2 === 1);
   const [original, ours, wanted] = [writeXml(before), createPatch(before, after), writeXml(after)];
   if (ours === undefined) continue;
   writeFileSync(oldFile, original);
@@ -51,15 +51,14 @@ for (let seed = 0; seed < Number(seeds); seed++) {
   const patched = pacemaker('crm_diff', ['-o', oldFile, '-p', file]);
   if (patched.code !== 0 || writeXml(treeOf(patched.out)) !== wanted)
     failures.push(`seed ${seed}: Pacemaker with our patch`);
-  // Pacemaker's own patch does not always lead to the new document, so the measure is what Pacemaker makes of it.
   const theirs = pacemaker('crm_diff', ['-o', oldFile, '-n', newFile]).out;
   writeFileSync(file, theirs);
   const own = pacemaker('crm_diff', ['-o', oldFile, '-p', file]);
-  if (own.code !== 0) continue;
+  // Pacemaker's own patch does not always lead to the new document. Such a patch proves nothing.
+  if (own.code !== 0 || writeXml(treeOf(own.out)) !== wanted) continue;
   const root = toMutableTree(before);
   const result = applyPatch(root, treeOf(theirs)) ?? writeXml(root);
-  if (result !== wanted && result !== writeXml(treeOf(own.out)))
-    failures.push(`seed ${seed}: we with Pacemaker's patch`);
+  if (result !== wanted) failures.push(`seed ${seed}: we with Pacemaker's patch`);
 }
 rmSync(scratch, { recursive: true });
 process.stdout.write([...failures, `${failures.length} differences in ${seeds} pairs of documents\n`].join('\n'));

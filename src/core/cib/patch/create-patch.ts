@@ -20,7 +20,7 @@ export interface PatchOptions {
 
 /** A patch cannot replace the root element, so both documents must have the same one. */
 export const haveSameRoot = (before: RawElement, after: RawElement): boolean =>
-  before.name === after.name && before.attributes['id'] === after.attributes['id'] && before.text === after.text;
+  before.name === after.name && before.attributes['id'] === after.attributes['id'];
 
 /** Returns the `<diff>` element, or undefined if the documents do not differ. */
 export function createPatch(before: RawElement, after: RawElement, options: PatchOptions = {}): RawElement | undefined {
@@ -129,7 +129,7 @@ function matchChildren(before: readonly RawElement[], after: readonly RawElement
   const ambiguous = new Set([commentName, ...ambiguousNames(before), ...ambiguousNames(after)]);
   // Children that no path can single out are matched by their whole content, and cannot be moved.
   const keyOf = (child: RawElement): string =>
-    ambiguous.has(child.name) ? canonicalText(child) : JSON.stringify([child.name, child.attributes['id'], child.text]);
+    ambiguous.has(child.name) ? canonicalText(child) : JSON.stringify([child.name, child.attributes['id']]);
   const unmatched = new Map<string, number[]>();
   for (let index = before.length - 1; index >= 0; index--) {
     const key = keyOf(before[index]!);

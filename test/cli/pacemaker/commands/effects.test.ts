@@ -22,7 +22,7 @@ const differences: readonly (readonly [line: RegExp, code: number])[] = [
   // Pairbeat does what is meant: it finds the section of an element, creates a missing section, heeds --xpath in every
   // command, and lets a relative path match anywhere. Pacemaker fails.
   [
-    /--xpath "(cib\/status|primitive)"|^cibadmin (-C|-M -c) -X|-[CR] -o rsc_defaults|-[CM]( -c)? -A \/\/[gpc]|-R -A \/cib/,
+    /--xpath "(cib\/status|primitive)"|^cibadmin (-C|-M -c) -X|-[CR] -o rsc_defaults|-C -A \/\/g|-M( -c)? -A \/\/[pc]|-R -A \/cib/,
     0,
   ],
   [/(-C -o configuration|-D) -X '<constraints><|-M -o resources -X '<resources>/, 0],
@@ -31,7 +31,7 @@ const differences: readonly (readonly [line: RegExp, code: number])[] = [
   [/-C -o constraints -X '<rsc_location rsc=/, 78],
   [/^crm_verify -x \/nonexistent/, 1],
   // Pairbeat prints an element once, ignores -e without --xpath, has its own feature set, and numbers every change.
-  [/\/\/node\/@\*|-Q -e -o|--empty=|validate-with="pacemaker-3.7"/, 0],
+  [/\/\/node\/@\*|-Q -e -o|--empty=|validate-with="pacemaker-3.7"|<cib num_updates=/, 0],
 ];
 
 it.each(recordedEffects())('%s', async (line, recorded) => {

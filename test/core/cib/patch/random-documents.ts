@@ -4,13 +4,8 @@ import { type MutableElement, toMutableTree, walk } from '../../../../src/core/c
 
 /**
  * @param isAwkward - also makes what a valid CIB rarely has: like-named siblings with the same ID or none.
- * @param hasText - also makes elements with text, which Pacemaker drops.
  */
-export function randomDocuments(
-  seed: number,
-  isAwkward: boolean,
-  hasText = isAwkward,
-): readonly [RawElement, RawElement] {
+export function randomDocuments(seed: number, isAwkward: boolean): readonly [RawElement, RawElement] {
   let state = seed * 7919 + 1;
   const below = (limit: number): number => {
     state = (Math.imul(state, 1_103_515_245) + 12_345) >>> 0;
@@ -26,7 +21,6 @@ export function randomDocuments(
       name: pick(['group', 'primitive', 'nvpair']),
       attributes: { ...id, value: pick(['1', '<&">', 'ü']) },
     };
-    if (hasText && below(10) === 0) return { ...head, children: [], text: pick(['one', 'two']) };
     return {
       ...head,
       children: Array.from({ length: below(2 * depth + 1) }, () => element(depth - 1)),
