@@ -100,7 +100,11 @@ function placement(): Operation[] {
     await new Promise((resolve) => setTimeout(resolve, 2500));
   };
   return [
-    ['resource move-with-constraint site node1', (p) => siteIsOn('node1')(p) && p.cib.includes('cli-prefer-site')],
+    [
+      'resource move-with-constraint site node1',
+      (p) => siteIsOn('node1')(p) && p.cib.includes('cli-prefer-site'),
+      after('resource ban site node1 --wait=60', 'resource clear site'),
+    ],
     ['resource clear site', lacks('cli-prefer-site')],
     ['resource move site node2', (p) => siteIsOn('node2')(p) && lacks('cli-prefer-site')(p)],
     ['resource ban d2 node1', (p) => p.dummyRunsOn('d2') === 'node2' && p.cib.includes('cli-ban-d2-on-node1')],

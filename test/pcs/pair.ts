@@ -89,7 +89,7 @@ export class Pair {
 
 /** The file whose existence means that a resource of the Dummy agent runs. */
 export function dummyStateFile(id: string): string {
-  return `/run/resource-agents/Dummy-${id}.state`;
+  return `/run/heartbeat/agents/Dummy-${id}.state`;
 }
 
 /** Returns whether a list of host names, as the methods above give it, has exactly one name. */
