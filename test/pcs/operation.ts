@@ -28,8 +28,9 @@ export async function attempt(pair: Pair, [command, effect, details = {}]: Opera
   const { code, stdout, stderr } = await pair.pcs(command);
   const output = `${stdout}${stderr}`;
   if (code !== (details.exitCode ?? 0)) return `exit code ${code}\n${output}`;
-  // pcs goes on with a warning if it cannot read an answer.
-  if (/^Warning: (Unable to|Invalid)|Traceback/m.test(output)) return `pcs could not use an answer\n${output}`;
+  // pcs goes on with a warning if it cannot read an answer. Its file of known hosts only concerns pcsd.
+  if (/^Warning: (Unable to(?! read the known-hosts)|Invalid)|Traceback/m.test(output))
+    return `pcs could not use an answer\n${output}`;
   const hasEffect =
     effect instanceof RegExp ? effect.test(output) : await within(effectTimeoutMs, () => effect(pair, output), 300);
   return hasEffect ? undefined : `no effect: ${String(effect)}\n${output}`;

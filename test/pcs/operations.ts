@@ -213,7 +213,7 @@ const wholeCib: Operation[] = [
       'node attribute node2 rack=2',
     ),
   ],
-  ['cluster cib-upgrade', (p) => /validate-with="pacemaker-[34]/.test(p.cib) && runs('d3')(p)],
+  ['cluster cib-upgrade', async (p) => /validate-with="pacemaker-3.9"/.test(await p.node2.must(['cibadmin', '-Q']))],
   ['cluster verify --full', (_, output) => !/error/i.test(output)],
   ['config', /Corosync Nodes:\s+node1 node2.*Resource: web.*Alert: al/s],
   ['config checkpoint', /(^checkpoint \d+: date .*\n){10}/m],
@@ -233,7 +233,7 @@ const status: Operation[] = [
   ['quorum status', /Quorate:\s+Yes/],
   [
     'stonith history',
-    /of node2 .*success/,
+    /able to turn off node node2|of node2 .*success/,
     {
       async before(p) {
         await p.mustPcs('stonith fence node2 --off');

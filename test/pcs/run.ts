@@ -4,9 +4,9 @@
  */
 import { parseArgs } from 'node:util';
 import { enterHosts } from '../hosts/enter.ts';
+import { furtherOperations } from './further-operations.ts';
 import { attempt, type Operation } from './operation.ts';
 import { everydayOperations } from './operations.ts';
-import { furtherOperations } from './further-operations.ts';
 import { checkAnsible, checkCheckmk, type Report } from './other-clients.ts';
 import { Pair } from './pair.ts';
 
