@@ -23,9 +23,9 @@ interface Mode {
 }
 
 const sharedFiles = {
-  // An emulated machine can take longer than the default half second to answer DRBD's ping.
+  // An emulated machine can take longer than the default half second to answer DRBD's ping. The default resync is slow.
   '/etc/drbd.d/global_common.conf':
-    'global { usage-count no; }\ncommon { net { ping-timeout 80; timeout 90; } disk { c-min-rate 0; } }\n',
+    'global { usage-count no; }\ncommon { net { ping-timeout 80; timeout 90; } disk { c-plan-ahead 0; resync-rate 20M; } }\n',
   '/etc/nginx/nginx.conf': `user root;
 pid /run/nginx.pid;
 events {}
