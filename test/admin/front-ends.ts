@@ -25,6 +25,7 @@ const addressMetadata = '<parameter name="ip" unique="1" required="1"/><paramete
 const agents = async () => ({
   ocfRoot: '/usr/lib/ocf',
   command: () => undefined,
+  environment: () => ({}),
   service: () => undefined,
   fenceAgent: () => undefined,
   list: () => [],

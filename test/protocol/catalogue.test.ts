@@ -52,6 +52,7 @@ const otherHyphenatedWords = new Set(
     acknowledge-split
     pairbeat-serve
     no-watchdog
+    not-found
     no-slot
     other-disks
     msgwait-short

@@ -4,6 +4,7 @@
  * create the real one with `processTerminal`.
  */
 import type { CibSource } from '../../client/cib-source.ts';
+import type { Directories } from '../../protocol/directories.ts';
 import { withReachableCommands } from './crm-command-path.ts';
 
 export interface Terminal {
@@ -38,6 +39,8 @@ export interface InstalledAgents {
   command(provider: string, type: string): readonly [file: string, ...args: string[]] | undefined;
   /** Returns the systemd unit or the script that serves an agent of a class such as `systemd` or `lsb`. */
   service(standard: string, type: string): { readonly file: string; readonly isUnit: boolean } | undefined;
+  /** Returns the variables that the cluster gives to every agent, so that a direct call finds the same state files. */
+  environment(directories: Directories): Readonly<Record<string, string>>;
   /** Returns the path of a `fence_*` program, or undefined if it is not installed. */
   fenceAgent(type: string): string | undefined;
 }

@@ -10,6 +10,7 @@ import { withoutInstanceNumber } from '../../../admin/resources.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { type Clone, type Primitive, promoted, type Resource } from '../../../core/scheduler/model.ts';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
+import { directoriesFrom } from '../../../protocol/directories.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { type Call, featureSet, parseMilliseconds } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
@@ -209,13 +210,15 @@ function runOcfAgent(
   const variables = [
     ...meta.map(([name, value]) => [`CRM_meta_${name.replaceAll('-', '_')}`, value]),
     ['CRM_meta_timeout', String(timeoutMs)],
+    // As in Pacemaker, the interval is 0, so an agent takes the monitor for a probe.
+    ['CRM_meta_interval', '0'],
     ['crm_feature_set', featureSet],
     ...parameters,
     // `NAME=VALUE` arguments override the configured parameters.
     ...overridesOf(call, option),
   ];
   const environment = {
-    ...basicEnvironment,
+    ...installed.environment(directoriesFrom({}, call.terminal.environment)),
     OCF_ROOT: installed.ocfRoot,
     OCF_RA_VERSION_MAJOR: '1',
     OCF_RA_VERSION_MINOR: '1',

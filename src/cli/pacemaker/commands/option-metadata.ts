@@ -68,8 +68,8 @@ export function optionListElement(list: OptionList, daemon?: string): RawElement
 
 function parameterElement(entry: Entry, hasFlags: boolean): RawElement {
   const { name, option, isAdvanced } = entry;
-  const text = descriptionOf(entry);
-  const summary = text.replace(/\. [\s\S]*$|\.$/, '');
+  // Clients print the short description followed by the long one, so the first sentence is not repeated.
+  const [summary = '', ...details] = descriptionOf(entry).split(/(?<=\.) /);
   const flags = { advanced: Number(isAdvanced), generated: Number(option.status === 'informative') };
   const values = [...(option.values ?? []), ...Object.keys(option.valueAliases ?? {})];
   const content = element(
@@ -82,7 +82,7 @@ function parameterElement(entry: Entry, hasFlags: boolean): RawElement {
   // Clients would reject the negative values of this option as a duration.
   const isSigned = option.name === 'stonith-watchdog-timeout';
   return element('parameter', { name, ...(hasFlags ? flags : {}) }, [
-    ...descriptions(text, marked),
+    ...descriptions(details.join(' '), marked),
     isSigned ? element('content', { type: 'timeout', default: option.default }) : content,
   ]);
 }

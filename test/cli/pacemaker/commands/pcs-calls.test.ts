@@ -27,7 +27,8 @@ function script(name: string, body: string): string {
   return path;
 }
 
-const reporter = `echo "$1 $OCF_RESOURCE_INSTANCE fake=$OCF_RESKEY_fake clones=$OCF_RESKEY_CRM_meta_clone_max"
+const reporter = `echo "state=$HA_RSCTMP"
+echo "$1 $OCF_RESOURCE_INSTANCE fake=$OCF_RESKEY_fake clones=$OCF_RESKEY_CRM_meta_clone_max"
 [ "$OCF_RESKEY_fake" != bad ] || { echo 'ocf-exit-reason:fake is <bad>' >&2; exit 6; }`;
 for (const type of ['Dummy', 'Stateful']) script(`resource.d/pacemaker/${type}`, reporter);
 const fenceAgent = script('fence_test', `input=$(cat); echo $input; case $input in *ip=*) ;; *) exit 1 ;; esac`);
@@ -122,6 +123,11 @@ describe('a direct call of an agent', () => {
     ['--force-start -r db', single],
   ])('%s is refused while the peer has that role', async (words, cib) => {
     expect(await call(`crm_resource ${words}`, cib)).toMatchObject({ code: 107, out: '' });
+  });
+
+  it("uses the cluster's directory for state files, so that it finds what the cluster has started", async () => {
+    mkdirSync(join(scratch, 'agents'));
+    expect((await call('crm_resource --force-check -r solo')).out).toContain(`state=${scratch}/agents\n`);
   });
 
   it('converts the status of an init script to an OCF code', async () => {
