@@ -31,6 +31,11 @@ export function statusFor({ isOperator }: Reader, complete: StatusReport): Statu
       ...group,
       resources: group.resources.map(withoutArguments),
       ...(group.lastFailure === undefined ? {} : { lastFailure: withheld }),
+      ...(group.checks && {
+        checks: Object.fromEntries(
+          Object.entries(group.checks).map(([node, text]) => [node, text.replace(checkOutput, '$1')]),
+        ),
+      }),
       ...(group.monitoring === undefined
         ? {}
         : {

@@ -55,6 +55,15 @@ export const checkTests: readonly LabTest[] = [
     await alarmed(scene, node1);
     breakOn(node2);
     await alarmed(scene, node2);
+    const shown = async (...command: [string, ...string[]]): Promise<string> =>
+      (await pair.run(node2, ...command)).stdout.replace(/\s+/g, ' ');
+    await eventually(
+      "the status shows the peer's check",
+      () => shown('pairbeat', 'status'),
+      (text) => text.includes('web fails on node1: exit code 7'),
+    );
+    const explained = await shown('crm', 'explain', (await pair.status(node2))!.groups[0]!.key);
+    expectTrue(explained.includes('prefers node1, and the check web fails on node1 (exit code 7'), explained);
     await probe.steady({ owner: 'node2' });
     for (const host of [node2, node1]) repairOn(host);
     await probe.steady({ owner: 'node1' });

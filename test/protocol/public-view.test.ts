@@ -46,3 +46,18 @@ test('only operators see the configuration lines, but every user sees the digest
   expect(JSON.stringify(seen)).not.toContain(secret);
   expect(seen).toMatchObject({ digest: 'ab', peer: { digest: 'cd' } });
 });
+
+test('other users see that a check fails, but not its output', () => {
+  const text = `The check web fails on node1: exit code 1: ${secret}.`;
+  const seen = statusFor(
+    { isOperator: false },
+    {
+      ...healthy,
+      groups: [{ ...healthy.groups[0]!, checks: { node1: `the check web fails on node1 (exit code 1: ${secret})` } }],
+      alarms: [{ code: 'check-failed', text, ageMs: 1 }],
+      protection: { ...healthy.protection, reason: text },
+    },
+  );
+  expect(JSON.stringify(seen)).not.toContain(secret);
+  expect(seen.groups[0]?.checks).toEqual({ node1: 'the check web fails on node1' });
+});

@@ -24,6 +24,9 @@ import { openJournal } from '../../io/journal/read.ts';
  */
 const secretLine =
   /^((?:[ \t]*\d+ \|)?[ \t#]*(?:alert_webhook[ \t]+(?=\w+:)|env[ \t]+\w+[= \t][ \t]*|stonith(?:_host)?[ \t]+\S+[ \t]+\S+[ \t]+))(\S.*)$/gim;
+/** The arguments of a `check` or `notify` program may hold a password in any form. */
+const programArguments =
+  /^((?:[ \t]*\d+ \|)?[ \t#]*(?:check|notify)[ \t]+\S+[ \t]+(?:[\w.-]+=\S*[ \t]+)*["']?\/\S+[ \t]+)\S.*$/gm;
 /** Programs also print a secret in this way: `password: VALUE`. */
 const labelled = /\b([\w-]{1,64})(:[ \t]+)(?=([^\s:"]+))\3(?!:)/g;
 
@@ -32,6 +35,7 @@ export const maskLikelySecrets = (text: string): string =>
   maskEmbeddedSecrets(
     text
       .replace(secretLine, `$1${maskedValue}`)
+      .replace(programArguments, `$1${maskedValue}`)
       .replace(/\bwitness[ \t]+(?:etcd|qnetd)[ \t]+\S*:\S*@/gi, withoutWitnessPassword),
   ).replace(labelled, (whole, name: string, colon: string) =>
     isSecretName(name) ? name + colon + maskedValue : whole,

@@ -96,6 +96,8 @@ export class Notifier {
       const standing = standingOf(report, target, true);
       const state = judge(target, standing);
       if (state === undefined || state === this.#states.get(target.name)) continue;
+      // The first results may yet turn this into `fault`.
+      if (state === 'backup' && !standing.isKnown && this.#states.get(target.name) !== 'master') continue;
       this.#states.set(target.name, state);
       const wasAdopted = target.keys.filter((key) => this.#adopted?.delete(key)).length === target.keys.length;
       if (state === 'master' && wasAdopted) continue;

@@ -81,7 +81,9 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
 function nodeTroubles({ engine, troubles }: ModelInputs, found: readonly VerdictReason[]): VerdictReason[] {
   const { self, peer } = engine.node.options;
   const { own = [], peer: theirs = [] } = troubles ?? {};
+  // A check that fails on the peer is news even if one fails here too.
   const isNew = ({ state, code, text }: NodeTrouble): boolean =>
+    code === 'check-failed' ||
     !found.some((reason) => reason.text === text || (reason.code === code && reason.state === state));
   const reasonFor = (node: string, trouble: NodeTrouble): VerdictReason =>
     reasonOf(trouble.state, {

@@ -31,6 +31,7 @@ import type { ConfigurationReport } from '../../protocol/schemas.ts';
 import type { FailoverReport, GroupReport, NodeReport, PingNodeReport, StatusReport } from '../../protocol/status.ts';
 import { defaultWeightAndSite, type WeightAndSite } from '../state/host-cache.ts';
 import type { MachineSupervision } from '../supervision/machine-supervision.ts';
+import { checkTroubles } from './check-report.ts';
 import { fencingReport } from './fencing-report.ts';
 import { modelReport } from './model-report.ts';
 import { monitoringReport, unmanagedReport } from './monitoring-report.ts';
@@ -68,10 +69,12 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
   const { outline, outlook } = inputs.crm ?? {};
   const nodes = nodeReports(inputs);
   const witnessTroubles = inputs.troubles?.witness;
+  const checksOf = checkTroubles(node);
   const alarms = [...node.alarms.values(), ...(inputs.supervision?.alarms ?? []), ...(witnessTroubles?.alarms ?? [])];
   const witness = witnessReport(engine, configuration.witness, nowUs, witnessTroubles);
   const groups = node.groups.map((group) => ({
     ...groupReport(node, group, nowUs),
+    ...checksOf(group.key),
     ...idleReport(node, group, outlook),
     // Names a start or stop that is taking long, and the process group of its agent, which an operator could kill.
     ...slowOperationReport(group, nowUs, processGroupsIn(inputs.directories?.runDir)),

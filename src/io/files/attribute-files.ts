@@ -13,6 +13,7 @@
 import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { holdsSecret } from '../../core/base/secret.ts';
+import { isInternalCheckAttribute } from '../../core/checks/report.ts';
 
 export interface InheritedAttribute {
   readonly name: string;
@@ -104,15 +105,18 @@ const hiddenMode = 0o600;
 
 /**
  * Returns the mode of a file with an attribute's value. Agents read ordinary attributes as the user of their service.
- * Only root reads a secret, whose mode must differ from `hiddenMode`.
+ * Only root reads a secret or a check's output, whose mode must differ from `hiddenMode`.
  */
-export const modeOfValue = (name: string, value: string): number => (holdsSecret(name, value) ? 0o400 : 0o644);
+export const modeOfValue = (name: string, value: string): number =>
+  holdsSecret(name, value) || isInternalCheckAttribute(name) ? 0o400 : 0o644;
 
 function attributesIn(folder: string): InheritedAttribute[] {
   if (!existsSync(folder)) return [];
-  // Dot files are bookkeeping. Names with `#` are internal attributes, of which only the node health ones are
-  // inherited.
-  const files = readdirSync(folder).filter((file) => !/^[.#]/.test(file) || file.startsWith('#health'));
+  // Dot files are bookkeeping. Names with `#` are internal attributes, of which only those of node health and
+  // of checks are inherited.
+  const files = readdirSync(folder).filter(
+    (file) => !/^[.#]/.test(file) || file.startsWith('#health') || isInternalCheckAttribute(file),
+  );
   return files.map((file) => {
     const path = join(folder, file);
     const isHidden = (statSync(path).mode & 0o777) === hiddenMode;

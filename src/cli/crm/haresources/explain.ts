@@ -46,6 +46,12 @@ function summaryOf(status: StatusReport, group: GroupReport): Summary {
   }
   if (holdings[owner]?.endsWith('-failed') === true || hasReachedLimit(status, group, owner))
     return { sentence: `${start}: it has failed there.`, advice: cleanupAdvice(key, owner) };
+  const check = group.checks?.[owner];
+  if (check !== undefined)
+    return {
+      sentence: `${start}, and ${check}.`,
+      advice: 'Repair what the check tests. Its line is in pairbeat.conf.',
+    };
   const cause =
     status.configuration.autoFailback === 'off'
       ? 'auto_failback is off, so it stays where a failover or a handover has put it'
@@ -86,6 +92,8 @@ function hasReachedLimit(status: StatusReport, group: GroupReport, node: string)
 function nodeText(status: StatusReport, group: GroupReport, node: string): string {
   const state = isOffline(status, node) ? 'offline' : (group.holdings[node] ?? 'unknown').replace('-', ' ');
   const parts = [`${node}: ${state}${node === group.owner ? ', preferred by haresources' : ''}.`];
+  const check = group.checks?.[node];
+  if (check !== undefined) parts.push(asSentence(check.replace(/^the/, 'The')));
   // The daemon knows the evidence and the failures only for its own node.
   if (node === status.node) {
     const { because, lastFailure, monitoring } = group;

@@ -1,5 +1,7 @@
 /** Tests the `check`, `priority` and `notify` lines of pairbeat.conf. */
+
 import { expect, it } from 'vitest';
+import { maskLikelySecrets } from '../../../../src/admin/local/report-secrets.ts';
 import { configurationChanges } from '../../../../src/core/config/configuration-changes.ts';
 import { parse } from '../parsing.ts';
 
@@ -58,6 +60,7 @@ it.each([
 it('shows no arguments in findings or changes, but notices that they have changed', () => {
   const findings = findingsOf('check db fall=x /usr/bin/mysqladmin -phunter2 ping');
   expect(findings).toHaveLength(1);
+  expect(maskLikelySecrets('check db fall=2 /bin/x -phunter2\n')).toBe('check db fall=2 /bin/x ******\n');
   expect(JSON.stringify(findings)).not.toContain('hunter2');
   const [none, one, other] = ['', 'check db /bin/x -phunter2', 'check db /bin/x -pb'].map(
     (text) => read(text).configuration!,
