@@ -181,6 +181,10 @@ const remarks: MessageTable = {
     what: '{file}:{line}: {keyword} was left out.',
     meaning: 'Pairbeat announces its addresses every 60 s, unless pairbeat.conf has another announce_interval.',
   },
+  'keepalived-fault': {
+    what: '{file}:{line}: If this check fails on both nodes, {name} keeps running on one of them.',
+    meaning: 'keepalived removed the addresses from both.',
+  },
   'keepalived-state': { what: '{file}:{line}: The state "{value}" is unknown, and counts as BACKUP.' },
   'keepalived-tie': {
     what: '{file}:{line}: {name} has the same priority on both nodes. {preferred} was chosen as its preferred node.',

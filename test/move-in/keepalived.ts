@@ -171,6 +171,7 @@ await enterHosts(
       const isUp =
         (await isNotified(node1, 'INSTANCE WEB MASTER 150')) && (await isNotified(node2, 'INSTANCE WEB BACKUP 100'));
       check(`${what}: the notify scripts get keepalived's arguments`, isUp);
+      check(`${what}: node1 is told nothing but MASTER`, node1.read(notifyLog) === 'INSTANCE WEB MASTER 150\n');
       check(`${what}: the pair is healthy`, await isHealthy());
       check(
         `${what}: keepalived has ended`,

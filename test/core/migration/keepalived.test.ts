@@ -164,6 +164,19 @@ describe('checks, notify scripts and mail', () => {
     );
   });
 
+  it('prefers the node that is master while all checks pass', () => {
+    const { haresources, notes } = imported(
+      instance(`priority 110\n${tracked}`) + script('script /opt/c'),
+      instance(tracked) + script('script /opt/c\nweight 20'),
+    );
+    expect(lines(haresources)).toEqual(['lb2 10.0.0.9/24/eth0']);
+    expect(notes).not.toContain('does not move');
+  });
+
+  it('says that a check without a weight never stops the group', () => {
+    expect(imported(instance(tracked) + script('script /opt/c')).notes).toContain('a:4: If this check fails on both');
+  });
+
   it('tracks interfaces and processes', () => {
     const text = `${instance('track_interface { eth1 weight -5 }\ntrack_process { p }')}vrrp_track_process p {\nprocess web.d\ndelay 2\n}`;
     expect(checks(text)).toEqual([

@@ -51,31 +51,36 @@ export function pairGroups([first, second]: Both<KeepalivedNode>, report: Report
   return paired;
 }
 
+/** The sum of a group's positive or negative weights. */
+const weightsOf = ({ checks }: Group, sign: 1 | -1): number =>
+  checks.reduce((sum, { weight }) => (Math.sign(weight) === sign ? sum + weight : sum), 0);
+
+/** 255 marks the owner of an address in VRRP. Effective priorities end at 254, and the owner's must stay the higher. */
+const cappedPriority = (own: Group, other: Group): number =>
+  Math.min(own.priority, other.priority === 255 && own.priority < 255 ? 253 : 254);
+
 function pairGroup(sides: Both<Group>, nodes: Both<string>, report: Report): PairedGroup {
   const [first, second] = sides;
-  const preferred =
-    second.priority > first.priority ||
-    (second.priority === first.priority && second.startsAsMaster && !first.startsAsMaster)
-      ? 1
-      : 0;
+  const priorities: Both<number> = [cappedPriority(first, second), cappedPriority(second, first)];
+  // The preferred node is the one that is master while all checks pass.
+  const lead = priorities[0] + weightsOf(first, 1) - priorities[1] - weightsOf(second, 1);
+  const preferred = lead < 0 || (lead === 0 && second.startsAsMaster && !first.startsAsMaster) ? 1 : 0;
   const [high, low] = preferred === 0 ? [first, second] : [second, first];
-  // 255 marks the owner of an address in VRRP. Effective priorities end at 254.
-  const highPriority = Math.min(high.priority, 254);
-  const lowPriority = high.priority === low.priority ? highPriority : Math.min(low.priority, highPriority - 1);
   const weighted = high.checks.filter(({ weight }) => weight !== 0);
-  const isTie = high.priority === low.priority;
-  const preempts = high.preempts && !(isTie && weighted.length === 0);
-  if (isTie) report.remark('keepalived-tie', high, { name: high.name, preferred: nodes[preferred] });
+  const preempts = high.preempts && !(lead === 0 && weighted.length === 0);
+  if (lead === 0) report.remark('keepalived-tie', high, { name: high.name, preferred: nodes[preferred] });
   if (high.preempts && !low.preempts && weighted.length > 0)
     report.remark('keepalived-nopreempt-one', low, { name: low.name });
-  const reach = weighted.reduce((sum, { weight }) => sum + Math.abs(weight), 0);
+  const whileFailing = Math.max(1, priorities[preferred] + weightsOf(high, -1));
+  const peerAtBest = Math.min(254, priorities[1 - preferred]! + weightsOf(low, 1));
   for (const check of weighted) {
-    if (!preempts || highPriority - reach >= lowPriority)
+    if (!preempts || whileFailing >= peerAtBest)
       report.remark('keepalived-weight-idle', check, { name: check.name, reason: preempts ? 'small' : 'nopreempt' });
     else if (high.priority === 255) report.remark('keepalived-weight-ignored', check, { where: 'at priority 255' });
   }
+  const decisive = high.checks.find(({ weight }) => weight === 0);
+  if (decisive !== undefined) report.remark('keepalived-fault', decisive, { name: high.name });
   if (high.preemptDelayMs > 0) report.remark('keepalived-preempt-delay', high, { name: high.name });
-  const priorities: Both<number> = preferred === 0 ? [highPriority, lowPriority] : [lowPriority, highPriority];
   return { sides, resources: resourcesOf(sides, nodes, report), priorities, preferred, preempts };
 }
 

@@ -97,12 +97,12 @@ function stopStep({ groups, needsCleanStop }: SwitchPlan, side: 0 | 1, active: s
 export function wayBack(plan: SwitchPlan): Step {
   const { active, passive } = rolesOf(plan);
   return {
-    text: 'To go back to keepalived, from any step. The addresses are down for about four advert intervals.',
+    text: 'To go back to keepalived, from any step. The addresses are down until keepalived has elected a master.',
     commands: [
       ...[passive, active].flatMap((node) => on(node, 'systemctl disable --now heartbeat')),
       ...[active, passive].flatMap((node) => on(node, 'systemctl enable --now keepalived')),
       // Only at its first start does a node keep an address for longer than the deadtime without its peer.
-      ...on(active, 'rm -f /var/lib/heartbeat/hb_uuid /var/lib/heartbeat/pairbeat-identity*'),
+      ...[active, passive].flatMap((node) => on(node, 'find /var/lib/heartbeat -maxdepth 1 -type f -delete')),
     ],
   };
 }
