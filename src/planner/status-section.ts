@@ -19,10 +19,12 @@ import { attributesUnderCurrentNames } from '../core/node/groups/renaming/attrib
 import { noCarrierAttribute } from '../core/scheduler/cluster-state/carrier.ts';
 import {
   formerNodeAttribute,
+  haCfDeviceAttribute,
   passiveDevicesAttribute,
   witnessAttribute,
 } from '../core/scheduler/cluster-state/nodes.ts';
 import { StatusEditor } from '../core/scheduler/simulation/status-editor.ts';
+import { hasFenceDevices } from './fence-devices.ts';
 import { isProbeFailure, recordHistory, type StatusOptions, timestampOf } from './resource-history.ts';
 import { isRole } from './resource-keys.ts';
 import { unfencedAttributes } from './unfencing.ts';
@@ -54,9 +56,10 @@ export function withStatus(configured: Cib, question: CrmQuestion, options: Stat
   };
   // `called` maps a renamed resource to the former name that its running agent still uses in attribute names.
   const called = Object.assign({}, ...question.nodes.map((node) => node.called)) as Readonly<Record<string, string>>;
+  const fencing = fencingAttributes(configured, question);
   const states = [...question.nodes, ...formerNodes(configured, question)].flatMap(
     (node) =>
-      stateOf(configured, question.witness === undefined ? node : withWitness(node), options.nowS, called) ?? [],
+      stateOf(configured, { ...node, attributes: { ...node.attributes, ...fencing } }, options.nowS, called) ?? [],
   );
   // No ticket counts as granted. A stored grant would never expire, even after another site had been given the ticket.
   const status = new StatusEditor({ ...configured, attributes, status: { nodes: states, tickets: [] } }, options.nowS);
@@ -88,11 +91,11 @@ function formerNodes({ configuration }: Cib, { nodes }: CrmQuestion): CrmNode[] 
     }));
 }
 
-/** Tells the tools' scheduler that resources can run and fail over without a fence device. */
-const withWitness = (node: CrmNode): CrmNode => ({
-  ...node,
-  attributes: { ...node.attributes, [witnessAttribute]: 'true' },
-});
+/** Tells the tools' scheduler that resources can run and fail over without a fence device in the CIB. */
+function fencingAttributes(configured: Cib, { witness, canFence }: CrmQuestion): Record<string, string> {
+  if (witness !== undefined) return { [witnessAttribute]: 'true' };
+  return canFence && !hasFenceDevices(configured) ? { [haCfDeviceAttribute]: 'true' } : {};
+}
 
 function agentIn(
   primitives: ReadonlyMap<string, Primitive>,

@@ -225,7 +225,15 @@ export function markForFencing(node: NodeDraft, why: Reason): void {
 /** The transient attribute by which a running pair shows that it has a witness, which replaces a fence device. */
 export const witnessAttribute = '#has-witness';
 
-export const hasWitness = ({ status }: Cib): boolean =>
+/** The transient attribute by which a running pair shows that its only fence devices are those of ha.cf. */
+export const haCfDeviceAttribute = '#has-fence-device';
+
+const anyNodeHas = ({ status }: Cib, attribute: string): boolean =>
   status.nodes.some(({ transientAttributes }) =>
-    transientAttributes.some(({ pairs }) => pairs.some(({ name }) => name === witnessAttribute)),
+    transientAttributes.some(({ pairs }) => pairs.some(({ name }) => name === attribute)),
   );
+
+export const hasWitness = (cib: Cib): boolean => anyNodeHas(cib, witnessAttribute);
+
+/** Returns whether the pair needs no fence device in the CIB, because it has a witness or a device in ha.cf. */
+export const canFenceWithoutCibDevice = (cib: Cib): boolean => hasWitness(cib) || anyNodeHas(cib, haCfDeviceAttribute);

@@ -18,7 +18,7 @@ import { primitivesOf } from '../resource-queries.ts';
 import { CibReader, type Mutable } from './cib-reader.ts';
 import { readConstraints } from './constraints.ts';
 import { withInheritedParameters } from './inherited-parameters.ts';
-import { hasWitness, markForFencing, type NodeDraft, readNodes, unavailableReason } from './nodes.ts';
+import { canFenceWithoutCibDevice, markForFencing, type NodeDraft, readNodes, unavailableReason } from './nodes.ts';
 import { ResourceTreeReader } from './resources.ts';
 import { moveSurplusToEnd } from './surplus-instances.ts';
 
@@ -37,7 +37,7 @@ export function readClusterState(written: Cib, environment: Environment): Cluste
   }
 
   const hasDevice = tree.primitives.some(({ fenceDevice }) => fenceDevice);
-  const canFence = options.fencing && (hasDevice || options.haveWatchdog || hasWitness(cib));
+  const canFence = options.fencing && (hasDevice || options.haveWatchdog || canFenceWithoutCibDevice(cib));
   // With fencing enabled but impossible, any start could duplicate a resource. So only surplus clone instances (beyond
   // `clone-max`), which can only be stopped, stay managed.
   const lacksFenceDevice = options.fencing && !canFence;
