@@ -154,6 +154,18 @@ const importRemarks: MessageTable = {
     what: "{id} uses ocf:pacemaker:{type}, which is part of Pacemaker's packages and is not built into Pairbeat.",
     advice: 'Keep a copy of the agent before you remove those packages.',
   },
+  'pacemaker-drbd-handler': {
+    what: "If {id} has a fence handler, DRBD calls it with Pacemaker's cibadmin, which finds no cluster after the switch.",
+    advice: 'Install the package pairbeat-crm on both nodes right after the switch.',
+  },
+  'pacemaker-commands': {
+    what: "While Pacemaker is installed, Pairbeat's crm_mon and the other commands are only in /usr/lib/pairbeat/bin.",
+    meaning: 'Agents find them. The package pairbeat-crm puts them into /usr/sbin, also for pcs and your scripts.',
+  },
+  'pacemaker-everyday': {
+    what: 'A move with the crm shell leaves no constraint, and parallel actions are not limited by the load.',
+    advice: 'See docs/reference/pacemaker-differences.md for the rarer situations.',
+  },
   'pacemaker-fail-counts': { what: 'The fail counts begin again at 0.' },
   'pacemaker-former-node': { what: 'The node {node} is in the CIB but not in corosync.conf, and is left out.' },
   'pacemaker-node-renamed': {

@@ -56,7 +56,7 @@ export function placementOf(cib: Cib): string[] {
 }
 
 /** Returns the reasons why the cluster is not at rest: a node is missing, or an operation is running or has failed. */
-export function unrestOf(cib: Cib, nodes: readonly string[]): string[] {
+export function unrestOf(cib: Cib, nodes: readonly string[], ignoresFailures = false): string[] {
   const online = viewOf(cib).nodes.filter((node) => node.online && !node.unclean && !node.pending);
   return [
     ...nodes
@@ -64,7 +64,7 @@ export function unrestOf(cib: Cib, nodes: readonly string[]): string[] {
       .map((name) => `${name} is not online`),
     ...resourcesOf(cib).flatMap(({ id, pending, failed, failureIgnored }) => {
       if (pending !== undefined) return [`an operation of ${id} is running`];
-      return failed && !failureIgnored ? [`${id} has failed`] : [];
+      return failed && !failureIgnored && !ignoresFailures ? [`${id} has failed`] : [];
     }),
   ];
 }

@@ -71,15 +71,18 @@ export async function queryCib(machine: Machine, manager: Manager): Promise<Resu
   return parsed.ok ? success(parsed.value.cib) : parsed;
 }
 
+const activeStateOf = (machine: Machine, manager: Manager): Promise<Result<string>> =>
+  outputOf(machine, ['systemctl', 'show', '--value', '--property=ActiveState', mainServiceOf(manager)]);
+
+/** Returns whether systemd is starting or stopping the manager. */
+export async function isChanging(machine: Machine, manager: Manager): Promise<Result<boolean>> {
+  const state = await activeStateOf(machine, manager);
+  return state.ok ? success(state.value.includes('activating')) : state;
+}
+
 /** Returns whether the manager runs on a node, or is just starting or stopping. */
 export async function isRunning(machine: Machine, manager: Manager): Promise<Result<boolean>> {
-  const state = await outputOf(machine, [
-    'systemctl',
-    'show',
-    '--value',
-    '--property=ActiveState',
-    mainServiceOf(manager),
-  ]);
+  const state = await activeStateOf(machine, manager);
   if (!state.ok) return state;
   if (!/^(inactive|failed)$/m.test(state.value)) return success(true);
   // The daemon may have been started without systemd.

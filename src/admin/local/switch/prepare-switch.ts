@@ -164,11 +164,14 @@ async function filesFor(machine: Machine, { target, files }: SwitchRequest): Pro
     return success([file('/etc/corosync', 'corosync.conf', '644'), file('/etc/corosync', 'authkey', '600')]);
   const addresses = await addressesOf(machine);
   if (!addresses.ok) return addresses;
+  const hostName = await outputOf(machine, ['uname', '-n']);
+  if (!hostName.ok) return hostName;
+  const nodeinfo = `${machine.name.toLowerCase()}\n`;
   return success([
     file('/etc/ha.d', 'authkeys', '600'),
     file('/etc/ha.d', 'pairbeat.conf', '644'),
     // The node keeps its name in the cluster, even if its host name is another.
-    file('/etc/ha.d', 'nodeinfo', '644', `${machine.name.toLowerCase()}\n`),
+    ...(hostName.value.toLowerCase() === nodeinfo ? [] : [file('/etc/ha.d', 'nodeinfo', '644', nodeinfo)]),
     file('/etc/ha.d', 'ha.cf', '644', withOwnDevices(files['ha.cf'] ?? '', addresses.value)),
   ]);
 }

@@ -20,7 +20,7 @@ import {
   unrestOf,
 } from './cluster-checks.ts';
 import { holds, ifExists, inOrder, type Machine, onEach, outputOf, runAll, writeFile } from './machine.ts';
-import { command, isRunning, type Manager, mainServiceOf, queryCib } from './managers.ts';
+import { command, isChanging, isRunning, type Manager, mainServiceOf, queryCib } from './managers.ts';
 import { admit, handOverUnits, lockOut, startQdevice, stopHelpers } from './services.ts';
 import type { NodePlan, StepName, SwitchState } from './switch-state.ts';
 
@@ -86,6 +86,12 @@ const setMaintenance = (machine: Machine, manager: Manager, isOn: boolean): Prom
 /** Puts the old manager into maintenance mode wherever it runs, and records its last state. */
 async function unmanage(context: StepContext): Promise<Result<unknown>> {
   const { from, machines, state } = context;
+  // A start or stop that an interrupted switch has begun goes on without it.
+  for (;;) {
+    const changing = await onEach(machines, (machine) => isChanging(machine, from));
+    if (!changing.ok) return changing;
+    if (!changing.value.includes(true) || !(await context.pause())) break;
+  }
   const running = await onEach(machines, (machine) => isRunning(machine, from));
   if (!running.ok) return running;
   const isWhole = !state.isGoingBack && !running.value.includes(false);
@@ -108,7 +114,8 @@ async function unmanage(context: StepContext): Promise<Result<unknown>> {
 }
 
 function stop(context: StepContext): Promise<Result<void>> {
-  const { from, to, machines } = context;
+  const { from, to, machines, state } = context;
+  const fresh = state.isGoingBack ? [] : machines;
   return inOrder(
     // A node that reboots from now on starts neither manager. Installing Pairbeat has enabled its service.
     () =>
@@ -125,7 +132,9 @@ function stop(context: StepContext): Promise<Result<void>> {
     () => checkStopped(machines, from),
     () => onEach(machines, (machine) => stopHelpers(machine, from)),
     // Debian starts Corosync when it is installed, with a configuration that is about to be replaced.
-    () => onEach(machines, (machine) => stopHelpers(machine, to)),
+    // On the way back, the first manager may still be running.
+    () => checkStopped(fresh, to),
+    () => onEach(fresh, (machine) => stopHelpers(machine, to)),
   );
 }
 
@@ -187,10 +196,14 @@ function start(context: StepContext): Promise<Result<void>> {
   );
 }
 
-function awaitProbes(context: StepContext): Promise<Result<Cib>> {
-  const names = context.machines.map(({ name }) => name);
-  return awaitCib(context, context.machines[0], context.to, (cib) => [...unrestOf(cib, names), ...missingProbes(cib)]);
+/** Returns what the new manager still has to find out. A failed resource may be recovered if the user accepts actions. */
+function unknownsOf({ machines, acceptsActions }: StepContext, cib: Cib): string[] {
+  const names = machines.map(({ name }) => name);
+  return [...unrestOf(cib, names, acceptsActions), ...missingProbes(cib)];
 }
+
+const awaitProbes = (context: StepContext): Promise<Result<Cib>> =>
+  awaitCib(context, context.machines[0], context.to, (cib) => unknownsOf(context, cib));
 
 /** Waits for the probes, and gives the new manager what the old one knew: node attributes, units and the witness. */
 async function probe(context: StepContext): Promise<Result<unknown>> {
@@ -231,11 +244,7 @@ async function manage(context: StepContext): Promise<Result<unknown>> {
         .map((name) => `${node} lacks the attribute ${name}`),
     );
   const cib = await awaitCib(context, machines[0], to, (now) => [
-    ...unrestOf(
-      now,
-      machines.map(({ name }) => name),
-    ),
-    ...missingProbes(now),
+    ...unknownsOf(context, now),
     ...(context.acceptsActions || !isInMaintenance(now) ? [] : lostAttributes(now)),
   ]);
   if (!cib.ok || !isInMaintenance(cib.value)) return cib;

@@ -80,6 +80,7 @@ function refusalsOf(root: MutableElement): Problem[] {
 }
 
 function agentRemarks({ attributes: { id = '', provider, type = '' } }: MutableElement): Problem[] {
+  if (type === 'drbd') return [{ code: 'pacemaker-drbd-handler', fields: { id } }];
   if (provider === 'pacemaker' && !builtInAgents.includes(type))
     return [{ code: 'pacemaker-own-agent', fields: { id, type } }];
   return unusedFenceAgents.test(type) ? [{ code: 'pacemaker-device-unused', fields: { id, type } }] : [];

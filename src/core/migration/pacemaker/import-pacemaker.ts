@@ -87,6 +87,8 @@ export function importPacemaker(cluster: PacemakerCluster): Result<ImportedPair,
       ...quorum.value.remarks,
       ...cib.remarks,
       ...ignored,
+      { code: 'pacemaker-commands', fields: {} },
+      { code: 'pacemaker-everyday', fields: {} },
       { code: 'pacemaker-logs', fields: logsToFile ? { file: '/var/log/ha-log' } : {} },
     ],
   });
