@@ -94,6 +94,10 @@ const importRemarks: MessageTable = {
     advice: 'Across more routers, use ucast lines.',
   },
   'pacemaker-no-group': { what: 'Ring {ring} names no multicast address, so it becomes a {kind} link.' },
+  'pacemaker-port': {
+    what: 'Ring {ring} uses UDP port {port} instead of {before}, like the first ring.',
+    advice: 'Check that the firewall passes it on that network.',
+  },
   'pacemaker-sctp': { what: 'Ring {ring} uses UDP instead of SCTP.', advice: 'Open UDP port {port} in the firewall.' },
   'pacemaker-setting-ignored': {
     what: '{setting} in line {line} of corosync.conf has no equivalent, and is left out.',
@@ -181,7 +185,7 @@ const exportRemarks: MessageTable = {
   },
   'export-token': {
     what: 'The token timeout is {token} ms, so a silent node counts as lost after about {total} ms.',
-    advice: 'Open the UDP ports 5405 to {lastPort} in the firewall.',
+    advice: 'Check that the firewall passes these UDP ports: {ports}.',
   },
   'export-link-unknown': {
     what: 'The link on {device} is left out, because Corosync needs a routable address of each node there.',

@@ -3,6 +3,12 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, wri
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+// The commands load these on first use, which must not count against a test's time.
+import '../../../src/admin/local/switch/read-pacemaker.ts';
+import '../../../src/admin/local/switch/read-pairbeat.ts';
+import '../../../src/cli/pairbeat/configuration/export.ts';
+import '../../../src/cli/pairbeat/configuration/import.ts';
+import '../../../src/cli/pairbeat/configuration/pacemaker-move.ts';
 import { runPairbeat } from '../../../src/cli/pairbeat/pairbeat.ts';
 import type { PairbeatServices } from '../../../src/cli/pairbeat/session.ts';
 import { parseConfiguration } from '../../../src/core/config/parse-configuration.ts';
@@ -68,13 +74,14 @@ describe('the import', () => {
     );
     expect(code).toBe(0);
     expect(written('ha.cf')).toContain(
-      'node left right\ncrm on\nkeepalive 1000ms\ndeadtime 5000ms\nudpport 5405\nucast a0 192.0.2.3\nucast a0 192.0.2.4\nudpport 5406\nucast6 b0 2001:db8::3\n',
+      'node left right\ncrm on\nkeepalive 1000ms\ndeadtime 5000ms\nudpport 5405\nucast a0 192.0.2.3\nucast a0 192.0.2.4\nucast6 b0 2001:db8::3\n',
     );
     expect(written('pairbeat.conf')).toContain('two_node on\nwait_for_all on\n');
     expect(written('authkeys')).toContain('1 aes256gcm ');
     expect(statSync(join(folder, 'out/authkeys')).mode & 0o777).toBe(0o600);
     expect(written('cib.xml')).toMatch(/<node id="3" uname="left">.*name="master-db" value="1001"/s);
     expect(written('cib.xml')).not.toMatch(/node_state|dc-version|dc-uuid/);
+    expect(out).toContain('Ring 1 uses UDP port 5405 instead of 5406');
     expect(out).toContain('totem.link_mode in line 6');
     expectUsableFiles();
   });

@@ -145,13 +145,24 @@ async function planNode(machine: Machine, request: SwitchRequest, cib: string): 
             return writeFile(machine, { path: `${scratch}/corosync.conf`, text, mode: '644' });
           },
           () => command(machine, to, ['corosync', '-t', '-c', `${scratch}/corosync.conf`]),
-          () => command(machine, to, ['crm_verify', '--verbose', '--xml-pipe'], cib),
+          () => verifyWithPacemaker(machine, cib),
         ];
   const checked = await inOrder(...copies.map((file) => () => writeFile(machine, file)), ...checks);
   await machine.run(['rm', '-rf', scratch]);
   if (!checked.ok) return checked;
   const enabled = await enabledServices(machine, otherThan(to.name));
   return enabled.ok ? success({ name: machine.name, files: files.value, enabled: enabled.value }) : enabled;
+}
+
+/** Pacemaker's crm_verify fails for mere warnings too, and a CIB without a status always has some. */
+async function verifyWithPacemaker(machine: Machine, cib: string): Promise<Result<unknown>> {
+  const ran = await machine.run([`${managers.Pacemaker.commands}/crm_verify`, '--verbose', '--xml-pipe'], cib);
+  if (!ran.ok || ran.value.code === 0) return ran;
+  const lines = `${ran.value.stderr}\n${ran.value.stdout}`.split('\n').filter((line) => line.trim() !== '');
+  const errors = lines.filter((line) => /\berror:|with errors|Errors found|schema validation/.test(line));
+  if (errors.length === 0 && lines.some((line) => /warning/i.test(line))) return ran;
+  const reason = (errors.length > 0 ? errors : lines).slice(0, 3).join(' / ');
+  return failure('switch-command-failed', { node: machine.name, command: 'crm_verify', reason });
 }
 
 async function filesFor(machine: Machine, { target, files }: SwitchRequest): Promise<Result<FileToWrite[]>> {

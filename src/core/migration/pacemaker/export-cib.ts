@@ -29,6 +29,8 @@ export function exportCib(original: RawElement, nodes: readonly string[], fencin
   const refusals: Problem[] = [];
   const remarks: Problem[] = [];
   removeRuntimeState(root);
+  // Without this, Pacemaker's crm_verify warns that it could not fence. A running Pacemaker sets the true value.
+  root.attributes['have-quorum'] = '1';
   numberNodes(root, nodes);
   for (const name of fencing === undefined ? [] : ['resources', 'constraints'])
     for (const element of ensureSection(toMutableTree(fencing!), name).children)

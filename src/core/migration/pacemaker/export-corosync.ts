@@ -51,9 +51,10 @@ export function exportCorosync(input: CorosyncInput): { readonly text: string; r
   const deadtime = readTime(argumentsOf('deadtime')[0] ?? '');
   const token = Math.round(deadtime.ok ? deadtime.value : defaultDeadtimeMs);
   const links = linksOf(directives, input.nodes, remarks);
+  const ports = links.map((_link, ring) => 5405 + ring).join(', ');
   remarks.push({
     code: 'export-token',
-    fields: { token, total: Math.round(2.2 * token), lastPort: 5404 + links.length },
+    fields: { token, total: Math.round(2.2 * token), ports },
   });
 
   const quorum = ['provider: corosync_votequorum'];

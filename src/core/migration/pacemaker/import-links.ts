@@ -1,6 +1,6 @@
 /**
  * Translates the rings of corosync.conf (called links with the transport knet) to the link lines of ha.cf, for
- * import-pacemaker.ts. Each link keeps Corosync's UDP port, so that the rules of a firewall stay valid.
+ * import-pacemaker.ts. The links use the UDP port of the first ring, which a firewall is likely to pass already.
  */
 import { failure, type Problem, type Result, success } from '../../base/result.ts';
 import { isOn, type Section, sectionsAt, valueAt } from './corosync-conf.ts';
@@ -54,6 +54,7 @@ export function importLinks(corosync: Section, facts: NetworkFacts): Result<{ li
   const transport = valueAt(corosync, 'totem.transport')?.toLowerCase() ?? (hasNetwork ? 'udp' : 'knet');
   const lines: string[] = [];
   const remarks: Problem[] = [];
+  let sharedPort: string | undefined;
   for (const [index, { number: ring, options, members: written }] of rings.entries()) {
     const members = written.map((member) => facts.resolved.get(member) ?? member);
     const odd = members.find((member) => !/^[\w.:%-]+$/.test(member));
@@ -64,9 +65,12 @@ export function importLinks(corosync: Section, facts: NetworkFacts): Result<{ li
     const port = valueAt(options, 'mcastport') ?? String(defaultPort + (transport === 'knet' ? ring : 0));
     if (!/^[1-9]\d*$/.test(port) || Number(port) > 65_535)
       return failure('corosync-value', { setting: 'mcastport', value: port });
-    lines.push(`udpport ${port}`);
+    if (index === 0) lines.push(`udpport ${port}`);
+    sharedPort ??= port;
 
     const group = transport === 'udp' ? valueAt(options, 'mcastaddr') : undefined;
+    if (group === undefined && port !== sharedPort)
+      remarks.push({ code: 'pacemaker-port', fields: { ring, port: sharedPort, before: port } });
     if (transport === 'udp' && isOn(valueAt(options, 'broadcast'))) {
       lines.push(`bcast ${device}`);
     } else if (group !== undefined) {
@@ -86,7 +90,7 @@ export function importLinks(corosync: Section, facts: NetworkFacts): Result<{ li
         });
     }
     if (valueAt(options, 'knet_transport')?.toLowerCase() === 'sctp')
-      remarks.push({ code: 'pacemaker-sctp', fields: { ring, port } });
+      remarks.push({ code: 'pacemaker-sctp', fields: { ring, port: sharedPort } });
   }
   return success({ lines, remarks });
 }
