@@ -11,7 +11,7 @@ import { ensureImage } from '../hosts/image.ts';
 const cache = '/var/tmp/pairbeat-kernel';
 /** `tiny-initramfs` only satisfies the kernel's dependency quickly. The initrd that boots is made from busybox. */
 const systemPackages = ['linux-image-amd64', 'tiny-initramfs', 'busybox-static', 'kmod', 'e2fsprogs', 'psmisc'];
-const recipePackages = ['drbd-utils', 'resource-agents', 'nginx', 'ipvsadm', 'ldirectord', 'qemu-guest-agent'];
+const recipePackages = ['drbd-utils', 'resource-agents', 'nginx', 'ipvsadm', 'ldirectord'];
 
 /** Builds what is missing, and returns the folder with `disk`, `vmlinux` and `initrd`. It needs the machine's network. */
 export async function ensureBootImage(): Promise<string> {
