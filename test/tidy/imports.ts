@@ -73,6 +73,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
  */
 const alsoAllowed: Readonly<Record<string, readonly string[]>> = {
   'src/admin/local': ['src/daemon', 'src/io', 'src/ports'],
+  'src/admin/local/switch': ['src/io'],
   'src/admin/local/witness': ['src/daemon', 'src/io', 'src/ports'],
   'src/cli/common/check': ['src/daemon'],
   'src/cli/heartbeat/daemon': ['src/daemon', 'src/io'],

@@ -5,6 +5,7 @@
  */
 import { mkdirSync, readFileSync, rmSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { QnetdWitness } from '../../../core/migration/pacemaker/import-pacemaker.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
@@ -42,10 +43,26 @@ export interface SwitchState {
 
 export const statePath = `${defaultDirectories.stateDir}/switch.json`;
 
+const parseState: JsonParser<SwitchState> = jsonParser({
+  type: 'object',
+  required: ['target', 'isGoingBack', 'step', 'nodes', 'wasInMaintenance', 'usesSbdDisk', 'snapshot'],
+  properties: {
+    target: { enum: ['Pacemaker', 'Pairbeat'] },
+    step: { enum: stepNames },
+    snapshot: { type: 'string' },
+    nodes: {
+      type: 'array',
+      minItems: 2,
+      maxItems: 2,
+      items: { type: 'object', required: ['name', 'files', 'enabled'] },
+    },
+  },
+});
+
 export function loadState(path = statePath): Result<SwitchState | undefined> {
   try {
-    const state = JSON.parse(readFileSync(path, 'utf8')) as SwitchState;
-    if (stepNames.includes(state.step) && state.nodes.length === 2) return success(state);
+    const state = parseState(readFileSync(path, 'utf8'));
+    if (state.ok) return state;
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code === 'ENOENT') return success(undefined);
   }
