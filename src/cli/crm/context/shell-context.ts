@@ -214,17 +214,18 @@ export class ShellContext {
     if (undo === 'merge') this.#undo.merge(source.value.name, undoEntry);
     return success({ ...committed, difference });
   }
+}
 
-  /** Like `commit`, but applies `edit` again to the newer version if another client has committed since `before`. */
-  commitEdit(
-    before: CibSnapshot,
-    edit: (cib: Cib) => Cib,
-    tool: string,
-    options?: CommitOptions,
-  ): Promise<Result<CommitOutcome>> {
-    const commit = (snapshot: CibSnapshot, after: Cib) => this.commit(snapshot, after, tool, options);
-    return commitEdit({ read: () => this.read(), commit }, before, (cib) => success(edit(cib)));
-  }
+/** Like `context.commit`, but applies `edit` again to the newer version if another client has committed since `before`. */
+export function commitShellEdit(
+  context: ShellContext,
+  before: CibSnapshot,
+  edit: (cib: Cib) => Cib,
+  tool: string,
+  options?: CommitOptions,
+): Promise<Result<CommitOutcome>> {
+  const commit = (snapshot: CibSnapshot, after: Cib) => context.commit(snapshot, after, tool, options);
+  return commitEdit({ read: () => context.read(), commit }, before, (cib) => success(edit(cib)));
 }
 
 export const shadowPath = ({ directories, terminal }: SystemAccess, name: string): string =>

@@ -23,7 +23,7 @@ import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { isForced } from '../context/check-call.ts';
 import type { Call, Level } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
-import { type ShellContext, shadowPath } from '../context/shell-context.ts';
+import { commitShellEdit, type ShellContext, shadowPath } from '../context/shell-context.ts';
 import { forceOption } from '../context/syntax.ts';
 import { dryRunText, withSnapshot } from './commit-change.ts';
 import { answerAfterWaiting } from './wait.ts';
@@ -240,7 +240,7 @@ function replaceConfiguration(call: Call, name: string, { configuration }: Cib):
   const { context, request } = call;
   // `withSnapshot` reads the current CIB. Only its configuration is replaced, and its status stays.
   return withSnapshot(call, async (snapshot) => {
-    const committed = await context.commitEdit(snapshot, (current) => ({ ...current, configuration }), request);
+    const committed = await commitShellEdit(context, snapshot, (current) => ({ ...current, configuration }), request);
     if (!committed.ok) return call.refuse(committed.problem);
     const { difference, notice } = committed.value;
     // `notice` is a warning that the commit is stored on this node only.

@@ -5,6 +5,7 @@
  *
  * `call.answer` prints a result, `call.refuse` a failure and `call.misuse` a usage error. Each returns the exit code.
  */
+
 import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { withAttributeChanges } from '../../../admin/attributes.ts';
@@ -14,6 +15,7 @@ import type { Result } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { isForced } from '../context/check-call.ts';
 import type { Call, Command } from '../context/command.ts';
+import { commitShellEdit } from '../context/shell-context.ts';
 import { flagsWithoutEffect, forceOption, type OptionSyntax } from '../context/syntax.ts';
 import { localNodeOf } from './pair-nodes.ts';
 
@@ -120,7 +122,9 @@ export const withClusterName = (cib: Cib, name: string): Cib =>
  */
 async function storeClusterName({ context, request }: Call, name: string): Promise<Result<unknown>> {
   const snapshot = await context.read();
-  return snapshot.ok ? context.commitEdit(snapshot.value, (cib) => withClusterName(cib, name), request) : snapshot;
+  return snapshot.ok
+    ? commitShellEdit(context, snapshot.value, (cib) => withClusterName(cib, name), request)
+    : snapshot;
 }
 
 /**

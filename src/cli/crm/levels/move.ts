@@ -13,6 +13,7 @@
  * prints the `message` (or `data`, with `--json`). A commit's `notice` is a warning that it is stored on this node
  * only.
  */
+
 import type { CibSnapshot } from '../../../admin/cib-session.ts';
 import { findNode, pairNodesOf, requireNode } from '../../../admin/nodes.ts';
 import {
@@ -33,6 +34,7 @@ import type { Cib } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call, Command } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
+import { commitShellEdit } from '../context/shell-context.ts';
 import { forceOption, type OptionSyntax } from '../context/syntax.ts';
 import { commitChange, withSnapshot } from './commit-change.ts';
 import { waitUntilSettled } from './wait.ts';
@@ -145,7 +147,7 @@ function moveRequestOf(
 async function moveOnce(call: Call, before: CibSnapshot, request: PlacementRequest): Promise<number> {
   const { context } = call;
   const { resource, node, role } = request;
-  const committed = await context.commitEdit(before, (cib) => moveResource(cib, request), call.request);
+  const committed = await commitShellEdit(context, before, (cib) => moveResource(cib, request), call.request);
   if (!committed.ok) return call.refuse(committed.problem);
   printWarning(context, committed.value.notice);
   // The constraint is also removed if the wait fails or is interrupted.
@@ -160,7 +162,7 @@ async function moveOnce(call: Call, before: CibSnapshot, request: PlacementReque
       const text = `${arrival}, but would move back at once. So the constraint ${constraint} stays until "crm resource clear ${resource}".\n`;
       return call.answer({ resource, node, constraint }, text);
     }
-    const cleared = await context.commitEdit(current, withoutConstraint, call.request, { undo: 'merge' });
+    const cleared = await commitShellEdit(context, current, withoutConstraint, call.request, { undo: 'merge' });
     if (!cleared.ok) return call.refuse(cleared.problem);
     if (hasArrived) return call.answer({ resource, node }, `${arrival} now. No constraint was left behind.\n`);
     return waitCode === exitCodes.ok ? call.refuse({ code: 'crm-did-not-move', fields: { resource, node } }) : waitCode;
