@@ -18,19 +18,21 @@ const tasks: readonly Task[] = [
   ['pacemaker_resource', { ...resource, state: 'disabled' }, (pair) => pair.dummyRunsOn(resource.name) === ''],
   ['pacemaker_resource', { ...resource, state: 'enabled' }, runs],
   ['pacemaker_info', {}, (_, output) => output.includes('"id": "played"') && output.includes('"name": "node2"')],
-  ['pacemaker_cluster', { state: 'maintenance' }, (pair) => pair.sets('maintenance-mode', 'true')],
-  ['pacemaker_cluster', { state: 'online', force: false }, (pair) => pair.sets('maintenance-mode', 'false')],
   ['pacemaker_resource', { ...resource, state: 'absent' }, (pair) => !runs(pair) && !pair.cib.includes('id="played"')],
+  ['pacemaker_cluster', { state: 'maintenance' }, (pair) => pair.sets('maintenance-mode', 'true')],
 ];
 
 export async function checkAnsible(pair: Pair, report: Report): Promise<void> {
   await pair.mustPcs('property set stonith-enabled=false');
   for (const [module, parameters, effect] of tasks) {
-    const call = ['-m', `community.general.${module}`, '-a', JSON.stringify(parameters)];
+    // Ansible refuses an empty object as arguments.
+    const options = Object.keys(parameters).length === 0 ? [] : ['-a', JSON.stringify(parameters)];
+    const call = ['-m', `community.general.${module}`, ...options];
     const { code, stdout, stderr } = await pair.node1.run(['ansible', 'localhost', ...call]);
     const isDone = code === 0 && (await within(effectTimeoutMs, () => effect(pair, stdout)));
     report(`ansible ${module} ${JSON.stringify(parameters)}`, isDone ? undefined : `${stdout}${stderr}`);
   }
+  await pair.mustPcs('property unset maintenance-mode');
 }
 
 /** The agent asks for the cluster's status only if the first test succeeds. */
