@@ -110,6 +110,11 @@ export async function runSetParameter(call: Call, cluster: ClusterView, id: stri
   // `--set-name` and `--nvpair` may name an ID that is malformed, or that another element has.
   if (call.options.has('set-name', 'nvpair') && isInvalid(changed) && !isInvalid(cib))
     return call.fail(exitCodes.configuration, 'The ID is in use or malformed');
+  for (const other of addresses.slice(1)) {
+    const former = readOption(cib, other);
+    if (former !== undefined && former !== value)
+      call.warn(`${other.owner} has its own ${name}=${former}, which is changed as well`);
+  }
   for (const warning of metaAttributeWarnings(changed, addresses[0]!, value)) call.warn(warning);
   const code = await commitEditedCib(call, cluster.tree, changed);
   if (code !== exitCodes.ok || call.options.has('quiet')) return code;
