@@ -82,11 +82,11 @@ async function outdateOrAwaitFencing(runDir: string, request: OutdateRequest, te
     if (codeOf(answer.problem) !== unreachable) return report(terminal, reason, codeOf(answer.problem));
     const status = await ask(runDir, 'status', {}, limit);
     if (!status.ok) return report(terminal, describeLine(status.problem), failed);
-    const { fencing, nodes } = status.value;
+    const { fencing, condition } = status.value;
     if (fencing === undefined)
       return report(terminal, `${reason} Fencing is not configured, so --wait-for-fencing has no effect.`, unreachable);
-    // A dead peer for which no fencing is requested has left the cluster in order.
-    const hasLeft = fencing.request === 'idle' && nodes.some((node) => !node.self && node.status === 'dead');
+    // That no fencing is requested proves nothing: this node may have lost the witness's vote, or be in maintenance.
+    const hasLeft = condition?.troubles.some(({ code }) => code === 'condition-peer-left') === true;
     if (fencing.request === 'confirmed' || hasLeft) return report(terminal, reason, unreachable);
     await sleep(pollMs);
   }

@@ -101,8 +101,13 @@ describe('drbd-peer-outdater --wait-for-fencing', () => {
     expect((await waitFor([answer(5)], [statusOf('waiting')], '1')).code).toBe(20);
   });
 
+  it('waits for a silent peer that this node does not fence, as after losing the vote', async () => {
+    expect((await waitFor([answer(5)], [statusOf('idle')], '1')).code).toBe(20);
+  });
+
   it('does not wait for a peer that has left, or for one that refuses', async () => {
-    expect(await waitFor([answer(5)], [statusOf('idle')])).toMatchObject({ code: 5, polls: 1 });
+    const left = success({ fencing: { request: 'idle' }, condition: { troubles: [{ code: 'condition-peer-left' }] } });
+    expect(await waitFor([answer(5)], [left])).toMatchObject({ code: 5, polls: 1 });
     expect(await waitFor([answer(6)], [statusOf('idle')])).toMatchObject({ code: 6, polls: 0 });
   });
 
