@@ -122,6 +122,22 @@ it.each([
   }
 });
 
+it('keeps a change that was committed after the peer had stopped', async () => {
+  const pair = new Pair();
+  pair.running.pacemaker.delete('b');
+  const snapshot = cibOf(true, 'a', true, 'b');
+  pair.pairbeat = { runsOn: 'b', prefers: 'b' };
+  await pair.run({ ...pair.state!, step: 'stop', snapshot });
+  expect(pair.state?.snapshot).toMatch(/<rsc_location [^>]*node="a"/);
+});
+
+it('writes no files under a new manager that already runs', async () => {
+  const pair = new Pair();
+  pair.running.pacemaker.clear();
+  pair.running.heartbeat.add('b');
+  expect(await pair.run({ ...pair.state!, step: 'install' })).toBe('switch-manager-runs');
+});
+
 it('sets the maintenance again if somebody has ended it before the stop', async () => {
   const pair = new Pair();
   expect(await pair.run({ ...pair.state!, step: 'stop' })).toBe('Pairbeat');

@@ -107,7 +107,11 @@ async function unmanage(context: StepContext): Promise<Result<unknown>> {
         : ['maintenance mode is off']),
       ...(isWhole ? unrestOf(now, names) : []),
     ]);
-    const saved = cib.ok && isWhole ? context.saveSnapshot(printCib(cib.value)) : cib;
+    if (!cib.ok) return cib;
+    if (state.isGoingBack) continue;
+    // Once a node has stopped, the status is incomplete. The other node can still have committed changes.
+    const snapshot = isWhole ? cib.value : { ...snapshotOf(context), configuration: cib.value.configuration };
+    const saved = context.saveSnapshot(printCib(snapshot));
     if (!saved.ok) return saved;
   }
   return success(undefined);
@@ -149,6 +153,9 @@ export function checkStopped(machines: readonly Machine[], manager: Manager): Pr
 async function install(context: StepContext): Promise<Result<unknown>> {
   const { from, to, machines, state } = context;
   if (state.isGoingBack) return success(undefined);
+  // A switch that was begun on the peer at the same time may have started the new manager.
+  const stopped = await checkStopped(machines, to);
+  if (!stopped.ok) return stopped;
   const cib = context.convertCib(snapshotOf(context));
   if (!cib.ok) return cib;
   const [user, group] = to.cibOwner;
