@@ -41,7 +41,7 @@ function run(script: string, args: string, codes: Readonly<Record<string, number
 echo "${name} $*" >>${machine}/calls
 case "${name} $*" in
 dpkg-query*Conffiles*) echo " ${machine}/etc/ha.d/resource.d/apache 0123" ;;
-dpkg-query*) echo "${answer}" ;;
+dpkg-query* | "systemctl is-active keepalived.service") echo "${answer}" ;;
 esac
 case "${name} $*" in ${cases.join(' ')} esac
 exit 0
@@ -67,7 +67,7 @@ exit 0
 }
 
 const touchesTheDaemon =
-  /^(heartbeat -[^s]|deb-systemd-invoke|systemctl (?!--system daemon-reload|try-restart pairbeat-serve))/;
+  /^(heartbeat -[^s]|deb-systemd-invoke|systemctl (?!is-active|--system daemon-reload|try-restart pairbeat-serve))/;
 
 describe('an upgrade', () => {
   it('stops nothing', () => expect(run('prerm', 'upgrade 0.2').calls).toEqual(['']));
@@ -107,6 +107,16 @@ describe('an installation', () => {
     const { calls } = run('postinst', 'configure', { 'heartbeat -s': 3 });
     expect(calls.filter((call) => touchesTheDaemon.test(call))).toEqual(['deb-systemd-invoke start heartbeat.service']);
     expect(existsSync(join(machine, 'run/pairbeat.installing'))).toBe(false);
+  });
+
+  it('neither starts nor enables the daemon beside another cluster manager', () => {
+    put('run/pairbeat.installing', '');
+    put('etc/ha.d/ha.cf', 'node a b');
+    const { calls, output } = run('postinst', 'configure', { 'heartbeat -s': 3 }, 'active');
+    expect(calls.filter((call) => touchesTheDaemon.test(call))).toEqual([
+      'systemctl --quiet disable heartbeat.service',
+    ]);
+    expect(output).toContain('keepalived runs here');
   });
 
   it('starts nothing without a configuration, and points to the examples', () => {

@@ -45,8 +45,12 @@ export function switchSteps(plan: SwitchPlan): Step[] {
   const firstIps = groups.flatMap(({ sides }) => sides[0].addresses[0]?.ip ?? []);
   return [
     {
-      text: 'Copy the files, and check them on both nodes.',
-      commands: [...on(nodes[plan.local], ...copies), ...nodes.flatMap((node) => on(node, 'pairbeat check'))],
+      text: 'Keep Pairbeat from starting beside keepalived after a reboot. Then copy the files, and check them on both nodes.',
+      commands: [
+        ...nodes.flatMap((node) => on(node, 'systemctl disable heartbeat')),
+        ...on(nodes[plan.local], ...copies),
+        ...nodes.flatMap((node) => on(node, 'pairbeat check')),
+      ],
     },
     {
       text: 'Test UDP port 694, on both nodes at the same time. If a firewall blocks it, both would take the addresses.',
@@ -100,7 +104,8 @@ export function wayBack(plan: SwitchPlan): Step {
     text: 'To go back to keepalived, from any step. The addresses are down until keepalived has elected a master.',
     commands: [
       ...[passive, active].flatMap((node) => on(node, 'systemctl disable --now heartbeat')),
-      ...[active, passive].flatMap((node) => on(node, 'systemctl enable --now keepalived')),
+      // A restart also ends a keepalived that the switch has suspended but not yet killed.
+      ...[active, passive].flatMap((node) => on(node, 'systemctl enable keepalived', 'systemctl restart keepalived')),
       // Only at its first start does a node keep an address for longer than the deadtime without its peer.
       ...[active, passive].flatMap((node) => on(node, 'find /var/lib/heartbeat -maxdepth 1 -type f -delete')),
     ],
