@@ -27,14 +27,14 @@ const haCf = [
   'ucast eth0 192.168.122.102',
   'bcast eth1',
   'keepalive 2',
-  'warntime 15',
-  'deadtime 30',
+  'warntime 30',
+  'deadtime 60',
   'initdead 600',
   'realtime off',
   'stonith_host * fence_strip delay=0',
 ];
 /** A fenced machine stays off, so that a case can look at the survivor alone. */
-const pairbeatConf = ['fence_action off', 'fence_delay 30', 'fence_timeout 120', 'status_timeout 120'];
+const pairbeatConf = ['fence_action off', 'fence_delay 15', 'fence_timeout 120', 'status_timeout 120'];
 
 /** Builds the archive in `folder` and returns its path. */
 export async function packPayload(folder: string, packages: readonly string[], suite: Configuration): Promise<string> {
