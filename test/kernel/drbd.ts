@@ -99,7 +99,8 @@ const crmMode: Mode = {
   },
   atBoot: loadModule,
   async switchOver({ active, standby }) {
-    await active.must('crm', 'resource', 'move', 'web', standby.name);
+    // Without --sticky the command gives up if the peer needs more than 5 s to confirm the commit, as in emulation.
+    await active.must('crm', 'resource', 'move', '--sticky', 'web', standby.name);
     await until('the peer is primary', async () => (await stateOf(standby)).includes('ro:Primary/'));
     await active.must('crm', 'resource', 'clear', 'web');
   },
