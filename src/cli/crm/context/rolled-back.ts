@@ -2,8 +2,10 @@
  * Finds the commits in a user's undo history that are no longer in effect, because the cluster rolled them back when
  * `crm confirm` did not come. The shell is not told of a rollback, so it compares the configurations.
  */
+
 import type { Cib } from '../../../core/cib/model.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
+import { comparableConfiguration } from './comparable-configuration.ts';
 import type { UndoEntry } from './undo-stack.ts';
 
 /** `entries` are oldest first. A rollback reverts the unconfirmed commit together with all later ones. */
@@ -22,15 +24,6 @@ export function rolledBackEntries(entries: readonly UndoEntry[], current: Cib): 
     following = befores[index];
   }
   return rolledBack;
-}
-
-/** The result ignores the order of XML attributes, because the cluster stores a commit with its own order. */
-export function comparableConfiguration({ configuration }: Cib): string {
-  return JSON.stringify(configuration, (_name, value: unknown) =>
-    typeof value === 'object' && value !== null && !Array.isArray(value)
-      ? Object.fromEntries(Object.entries(value).sort(([left], [right]) => (left < right ? -1 : 1)))
-      : value,
-  );
 }
 
 function configurationIn(document: string): string | undefined {

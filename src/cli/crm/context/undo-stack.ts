@@ -8,8 +8,8 @@ import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
-import { configurationDifferences } from '../../../core/cib/difference.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
+import { comparableConfiguration } from './comparable-configuration.ts';
 import type { SystemAccess } from './system-access.ts';
 
 const parseEntry: JsonParser<UndoEntry> = jsonParser({
@@ -39,7 +39,7 @@ const maxEntries = 20;
 
 function haveSameConfiguration(leftText: string, rightText: string): boolean {
   const [left, right] = [parseCib(leftText), parseCib(rightText)];
-  return left.ok && right.ok && configurationDifferences(left.value.cib, right.value.cib).length === 0;
+  return left.ok && right.ok && comparableConfiguration(left.value.cib) === comparableConfiguration(right.value.cib);
 }
 
 export class UndoStack {

@@ -13,7 +13,7 @@ export interface MoveOptions extends ImportOptions {
 export const moveOptions: ImportSource['options'] = [
   ['--cib <file>', 'pacemaker: read the CIB from this file (default: the running cluster)'],
   ['--dry-run', 'report and check, but change nothing'],
-  ['--switch', 'pacemaker: hand the running resources over on both nodes, or continue to'],
+  ['--switch', 'pacemaker: hand the running resources over on both nodes, or resume a switch'],
   ['--back', 'pacemaker: undo an unfinished switch'],
   ['--accept-actions', 'pacemaker: finish the switch even if resources then start, stop or move'],
   ['--peer <host>', "the peer's host name for ssh (default: its node name)"],
