@@ -8,19 +8,22 @@
 
 import type { Readable, Writable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
-import { failure, type Problem, type Result } from '../core/base/result.ts';
+import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import { describe } from '../messages/catalogue.ts';
 import {
   type CibCommit,
+  type CibPeer,
   type CibQuestion,
   type CibRead,
   type CibVersions,
   cibFrameBytesMax,
   isCibQuery,
+  type PeerCopy,
   readCibAnswer,
 } from '../protocol/cib-messages.ts';
 import type { CibCommitted, CibReading, CibSource } from './cib-source.ts';
 import { clientName } from './client-name.ts';
+import { waitForPeerCopy } from './peer-wait.ts';
 
 export interface PlannerConnection {
   readonly input: Readable;
@@ -32,6 +35,8 @@ export interface PlannerConnection {
 const answerTimeoutMs = 60_000;
 /** How long a command waits for one of the planner's places for clients. */
 const crowdedWaitMs = 30_000;
+/** The store waits only 5 s for the peer, because later commits queue behind it. A command then waits this much longer. */
+const slowPeerWaitMs = 30_000;
 
 export function sendCibRequest(
   { input, output, close }: PlannerConnection,
@@ -87,27 +92,34 @@ export function plannerCibSource(
       if (answer.ok || answer.problem.code !== 'too-many-clients' || performance.now() >= endMs) return answer;
     }
   };
+  const peerCopy = async (): Promise<Result<PeerCopy>> => {
+    const answer = (await send({ ask: 'peer' })) as Result<CibPeer>;
+    return answer.ok ? success(answer.value.peer) : answer;
+  };
+  const commit = async (request: CibQuestion): Promise<Result<CibCommitted>> => {
+    const answer = (await send(request)) as Result<CibCommit>;
+    if (!answer.ok || answer.value.notice?.fields['why'] !== 'slow') return toCommitted(answer);
+    const copy = await waitForPeerCopy(peerCopy, ['lacking'], slowPeerWaitMs);
+    return copy.ok && copy.value === 'stored' ? success({ version: answer.value.version }) : toCommitted(answer);
+  };
   return {
     name,
     isLive,
+    ...(isLive ? { peerCopy } : {}),
     async read() {
       const answer = (await send({ ask: 'read' })) as Result<CibRead>;
       return answer satisfies Result<CibReading>;
     },
     // `base` identifies the version that the caller read, and the commit is refused if that is no longer current.
     // `tool` is the command's name, for the configuration history.
-    async commit(text, base, tool, options): Promise<Result<CibCommitted>> {
-      return toCommitted((await send({ ask: 'commit', text, base, tool, ...options })) as Result<CibCommit>);
-    },
+    commit: (text, base, tool, options) => commit({ ask: 'commit', text, base, tool, ...options }),
     async versions(version) {
       const answer = await send({ ask: 'versions', ...(version === undefined ? {} : { version }) });
       // A planner of an earlier release takes the unknown request for a malformed one.
       if (!answer.ok && answer.problem.code === 'frame-malformed') return failure('versions-not-served');
       return answer as Result<CibVersions>;
     },
-    async confirm(tool) {
-      return toCommitted((await send({ ask: 'confirm', tool })) as Result<CibCommit>);
-    },
+    confirm: (tool) => commit({ ask: 'confirm', tool }),
   };
 }
 

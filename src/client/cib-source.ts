@@ -6,7 +6,7 @@
  * The CIB is the cluster's configuration in Pacemaker's XML format. In crm mode it takes the place of haresources.
  */
 import type { Result } from '../core/base/result.ts';
-import type { CibVersions, PendingCib } from '../protocol/cib-messages.ts';
+import type { CibVersions, PeerCopy, PendingCib } from '../protocol/cib-messages.ts';
 
 export interface CibReading {
   /** The whole document as XML, with its status section if there is one. */
@@ -46,6 +46,8 @@ export interface CibSource {
   confirm?(tool: string): Promise<Result<CibCommitted>>;
   /** Lists the stored versions, and with `version` also what that one changed. A file has no such method. */
   versions?(version?: string): Promise<Result<CibVersions>>;
+  /** Returns whether the peer has the current version. Only the running cluster has this method. */
+  peerCopy?(): Promise<Result<PeerCopy>>;
 }
 
 export interface CommitRequestOptions {

@@ -37,6 +37,11 @@ export const configurationStoreMessages: MessageTable = {
       },
     },
   },
+  'configuration-ban-unconfirmed': {
+    what: 'The constraint {constraint} is committed on this node, but the peer has neither stored it nor been fenced. If this node fails now, the peer can still promote the resource.',
+    advice:
+      'Find the cause with "pairbeat status". If DRBD holds its writes, run "drbdadm resume-io" once the peer has the constraint or is off.',
+  },
   'configuration-committed-at-peer': {
     what: 'Committed on the peer[ {peer}] only: {node} could not write it[ ({cause})].',
     meaning: 'The change is active on both nodes. {node} stores it as soon as its disk works again.',

@@ -29,12 +29,13 @@ import { newElement } from '../core/cib/xml/tree.ts';
 import { cibFromTree, cibToTree, parseCib, printCib } from '../core/cib/xml.ts';
 import type { CrmQuestion } from '../core/node/crm-plan.ts';
 import type { ConfigurationStore } from '../io/files/configuration-store.ts';
-import type { CibCommit, CibQuestion, CibRead, CibVersions } from '../protocol/cib-messages.ts';
+import type { CibAnswerValue, CibCommit, CibQuestion, CibRead } from '../protocol/cib-messages.ts';
 import { withNodes } from './cib-nodes.ts';
 import { committedText, readDocument } from './configuration-file.ts';
 import { hasFenceDevices } from './fence-devices.ts';
 import { checkOperatorChange } from './operator-change.ts';
 import { operatorView } from './operator-view.ts';
+import { peerCopyOf } from './peer-copy.ts';
 import { type VersionStore, versionHistory } from './version-history.ts';
 
 /** A confirmation is retried if another commit comes first. */
@@ -76,9 +77,13 @@ export class CibService {
     this.#options = options;
   }
 
-  async answer(question: CibQuestion, user: CibUser): Promise<Result<CibRead | CibCommit | CibVersions>> {
+  async answer(question: CibQuestion, user: CibUser): Promise<Result<CibAnswerValue>> {
     if (question.ask === 'read') return this.read(user);
     if (question.ask === 'versions') return versionHistory(this.#options.store, question.version);
+    if (question.ask === 'peer') {
+      const situation = await this.#options.situation();
+      return success({ peer: peerCopyOf(this.#options.store.state, situation) });
+    }
     const named = { ...question, tool: printableTool(question.tool) };
     const result = await (named.ask === 'confirm' ? this.#confirm(named, user) : this.#commit(named, user));
     // `ConfigurationManager` logs the commits that succeed, because tools are not their only source.

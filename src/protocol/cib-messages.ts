@@ -21,6 +21,8 @@ export type CibQuestion =
   | { readonly ask: 'read'; readonly client?: string }
   /** Lists the stored versions. With `version`, the answer also has what that one changed. */
   | { readonly ask: 'versions'; readonly client?: string; readonly version?: string }
+  /** Asks whether the peer has the current version. */
+  | { readonly ask: 'peer'; readonly client?: string }
   | {
       readonly ask: 'commit';
       readonly client?: string;
@@ -55,6 +57,16 @@ export interface CibCommit {
   readonly notice?: Problem;
 }
 
+/**
+ * Whether the peer has the current version (`stored`), or else why not. It is up (`lacking`), it is silent and has not
+ * been fenced (`unfenced`), or it has left, is off or needs no fencing (`absent`).
+ */
+export type PeerCopy = 'stored' | 'lacking' | 'unfenced' | 'absent';
+
+export interface CibPeer {
+  readonly peer: PeerCopy;
+}
+
 export interface CibVersions {
   /** Newest first, followed by the lost ones. */
   readonly versions: readonly ListedVersion[];
@@ -74,11 +86,15 @@ export interface ListedVersion {
 }
 
 /** Returns whether a request changes nothing. */
-export const isCibQuery = (question: CibQuestion): question is CibQuestion & { readonly ask: 'read' | 'versions' } =>
-  question.ask === 'read' || question.ask === 'versions';
+export const isCibQuery = (
+  question: CibQuestion,
+): question is CibQuestion & { readonly ask: 'read' | 'versions' | 'peer' } =>
+  question.ask === 'read' || question.ask === 'versions' || question.ask === 'peer';
+
+export type CibAnswerValue = CibRead | CibCommit | CibVersions | CibPeer;
 
 export type CibAnswer =
-  | { readonly ok: true; readonly value: CibRead | CibCommit | CibVersions }
+  | { readonly ok: true; readonly value: CibAnswerValue }
   | { readonly ok: false; readonly problem: Problem };
 
 /** Parses a request. Returns `undefined` if it is malformed or unknown to this release. */
@@ -87,7 +103,7 @@ export function readCibQuestion(line: string): CibQuestion | undefined {
   const { ask, client, text, base, tool, confirmWithinMs, version } = question ?? {};
   if (client !== undefined && typeof client !== 'string') return undefined;
   const who = client === undefined ? {} : { client };
-  if (ask === 'read') return { ask, ...who };
+  if (ask === 'read' || ask === 'peer') return { ask, ...who };
   if (ask === 'versions' && version === undefined) return { ask, ...who };
   if (ask === 'versions')
     return typeof version === 'string' && version.length <= 300 ? { ask, ...who, version } : undefined;

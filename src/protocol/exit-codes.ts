@@ -128,6 +128,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'configuration-busy': 'try-again',
   'configuration-locked': 'try-again',
   'configuration-not-in-sync': 'timeout',
+  'configuration-ban-unconfirmed': 'timeout',
   'configuration-weak-key': 'not-configured',
   'configuration-outcome-unknown': 'indeterminate',
   'crm-option-unsafe': 'configuration',

@@ -99,7 +99,7 @@ const crmMode: Mode = {
   },
   atBoot: loadModule,
   async switchOver({ active, standby }) {
-    // Without --sticky the command gives up if the peer needs more than 5 s to confirm the commit, as in emulation.
+    // Without --sticky the command gives up if the commit or the move takes as long as it can in emulation.
     await active.must('crm', 'resource', 'move', '--sticky', 'web', standby.name);
     await until('the peer is primary', async () => (await stateOf(standby)).includes('ro:Primary/'));
     await active.must('crm', 'resource', 'clear', 'web');

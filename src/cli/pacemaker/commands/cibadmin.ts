@@ -42,6 +42,7 @@ import {
   replace,
 } from './cib-changes.ts';
 import { applyCheckedPatch, diskDigest, wireDigest } from './cib-patch.ts';
+import { waitForPromotionBan } from './promotion-ban.ts';
 import { readInputText } from './xml-input.ts';
 
 interface ParsedCib {
@@ -331,7 +332,11 @@ export async function commitValidTree(call: Call, tree: OpenTree): Promise<numbe
   if (isRefused(parsed.value)) return refuseInvalid(call, reasonsToRefuse(parsed.value.cib));
   const schema = tree.root.attributes['validate-with'] ?? '';
   if (schema !== tree.cib.attributes['validate-with'] && isUnknownSchema(schema)) return refuseInvalid(call, []);
-  if (call.options.has('bump') || tree.source.isLive || tree.source.isStored) return commitEditedTree(call, tree);
+  if (tree.source.isLive) {
+    const code = await commitEditedTree(call, tree);
+    return code === exitCodes.ok ? waitForPromotionBan(call, tree) : code;
+  }
+  if (call.options.has('bump') || tree.source.isStored) return commitEditedTree(call, tree);
   // A cluster numbers its versions itself. In a file, only a change of the configuration raises the epoch.
   const [before, after] = [cibToTree(tree.cib), cibToTree(parsed.value.cib)];
   if (canonicalText(before) === canonicalText(after)) return exitCodes.ok;
