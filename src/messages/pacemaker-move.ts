@@ -202,7 +202,8 @@ const exportRemarks: MessageTable = {
   'export-qdevice': {
     what: 'The witness {host} becomes a quorum device, which needs certificates of its own.',
     meaning: 'Until corosync-qdevice runs, a lone node has no quorum, and nothing fails over.',
-    advice: 'Set it up with corosync-qdevice-net-certutil, and enable corosync-qdevice.service.',
+    advice:
+      'Before the switch, install corosync-qdevice on both nodes, and create the certificates with corosync-qdevice-net-certutil. The switch then starts the service.',
   },
   'export-etcd': {
     what: 'Corosync cannot use etcd, so the witness is left out.',
@@ -265,6 +266,20 @@ const switchProblems: MessageTable = {
   'switch-not-at-rest': {
     what: '{manager} is not at rest: {reasons}.',
     advice: 'Bring both nodes online, clean up failed resources, and run the command again.',
+  },
+  'switch-unconfirmed': {
+    what: 'A commit is not confirmed, and its rollback would also revert a change of the maintenance mode.',
+    advice: 'Run "{crm} confirm", or wait for the rollback. Then run the command again.',
+  },
+  'switch-watchdog-stays': {
+    what: 'The watchdog {device} of {node} cannot be disarmed (nowayout), so stopping {manager} would reset the node.',
+    advice: 'Load its driver with nowayout=0, and reboot one node after the other. Then run the command again.',
+  },
+  'switch-qdevice-missing': {
+    what: '{node} is not connected to the quorum device.',
+    meaning: 'If its peer fails, it has no quorum, and nothing fails over.',
+    advice:
+      'Install corosync-qdevice, create its certificates with corosync-qdevice-net-certutil, and run "systemctl enable --now corosync-qdevice". Check it with "corosync-qdevice-tool -s".',
   },
   'switch-found-elsewhere': {
     what: '{manager} does not find the resources as they were[; missing: {lost}][; new: {added}].',

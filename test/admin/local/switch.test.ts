@@ -2,13 +2,17 @@
 import { basename } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Machine } from '../../../src/admin/local/switch/machine.ts';
+import { type Manager, managers } from '../../../src/admin/local/switch/managers.ts';
 import { runSwitch, turnBack } from '../../../src/admin/local/switch/run-switch.ts';
 import type { SwitchState } from '../../../src/admin/local/switch/switch-state.ts';
 import { md5 } from '../../../src/admin/preview/prepare-simulation.ts';
+import { pendingText } from '../../../src/cli/crm/levels/confirm.ts';
 import { failure, success } from '../../../src/core/base/result.ts';
+import type { PendingCib } from '../../../src/protocol/cib-messages.ts';
 
 type Service = 'pacemaker' | 'heartbeat';
 const names = ['a', 'b'];
+const pending = { who: 'root', tool: 'crm', leftMs: 60_000 } as PendingCib;
 
 function cibOf(isInMaintenance: boolean, runsOn: string, hasScore: boolean, prefers = 'a'): string {
   const states = names.map((name, at) => {
@@ -34,6 +38,13 @@ class Pair {
   readonly violations: string[] = [];
   /** What Pairbeat finds and wants. */
   pairbeat = { runsOn: 'a', prefers: 'a' };
+  /** The state files of the agents, by `NODE DIRECTORY`. */
+  readonly agentFiles = new Map([[`a ${managers.Pacemaker.agentDirectory}`, ['web.state']]]);
+  /** Commands that fail, as `NODE COMMAND`. */
+  failing: RegExp | undefined;
+  /** Returns whether Pairbeat has a commit that awaits `crm confirm`. */
+  hasPendingCommit = (): boolean => false;
+  readonly log: string[] = [];
   commands = 0;
   failsAt = 0;
   state: SwitchState | undefined = {
@@ -49,11 +60,18 @@ class Pair {
   /** Returns the output of a command, or undefined if it fails. */
   #answer(node: string, [path = '', ...words]: readonly string[]): string | undefined {
     const program = basename(path);
+    const line = [node, program, ...words].join(' ');
+    this.log.push(line);
+    if (this.failing?.test(line)) return undefined;
+    if (program === 'find' && words.includes('-delete')) this.agentFiles.delete(`${node} ${words[0]}`);
+    if (program === 'cp')
+      this.agentFiles.set(`${node} ${words[3]}`, this.agentFiles.get(`${node} ${words[2]!.slice(0, -2)}`) ?? []);
     if (program === 'systemctl') return this.#systemctl(node, words);
     if (program === 'pidof' || program === 'heartbeat') return undefined;
     if (!path.startsWith('/')) return '';
     const service = path.startsWith('/usr/sbin/') ? 'pacemaker' : 'heartbeat';
     if (!this.running[service].has(node)) return undefined;
+    if (program === 'crm' && this.hasPendingCommit()) return pendingText({ pending });
     if (program === 'crm_attribute') this.maintenance[service] = words.at(-1) === 'true';
     if (program === 'attrd_updater') this.hasScore[service] = true;
     const { runsOn, prefers } = service === 'heartbeat' ? this.pairbeat : { runsOn: 'a', prefers: 'a' };
@@ -99,6 +117,19 @@ class Pair {
     return result.ok ? result.value : result.problem.code;
   }
 
+  /** Lets Pairbeat run the resources, and begins a switch to Pacemaker. */
+  leavePairbeat(enabled = ['heartbeat']): this {
+    Object.assign(this.running, { pacemaker: new Set(), heartbeat: new Set(names) });
+    Object.assign(this.maintenance, { pacemaker: true, heartbeat: false });
+    Object.assign(this.hasScore, { pacemaker: false, heartbeat: true });
+    this.state = { ...this.state!, target: 'Pacemaker', nodes: names.map((name) => ({ name, files: [], enabled })) };
+    return this;
+  }
+
+  agentFilesOf({ agentDirectory }: Manager): string[][] {
+    return names.map((name) => this.agentFiles.get(`${name} ${agentDirectory}`) ?? []);
+  }
+
   expectManagedBy(service: Service): void {
     expect(this.violations).toEqual([]);
     expect([this.running[service].size, this.maintenance[service], this.hasScore[service]]).toEqual([2, false, true]);
@@ -119,6 +150,7 @@ it.each([
       manager,
     );
     pair.expectManagedBy(service);
+    expect(pair.agentFilesOf(managers[manager]), `command ${failsAt}`).toEqual([['web.state'], []]);
   }
 });
 
@@ -152,4 +184,65 @@ it.each([
   expect(await pair.run()).toBe(code);
   expect(pair.maintenance.heartbeat).toBe(true);
   expect(await pair.run(pair.state, true)).toBe('Pairbeat');
+});
+
+async function stoppedBeforeLastStep(): Promise<Pair> {
+  const pair = Object.assign(new Pair(), { pairbeat: { runsOn: 'a', prefers: 'b' } });
+  expect(await pair.run()).toBe('switch-would-act');
+  return pair;
+}
+
+it.each([/^a ls .*corosync/, /^b systemctl cat .*pacemaker/])(
+  'does not go back to a manager that has been removed (%s fails), and can still continue',
+  async (failing) => {
+    const pair = Object.assign(await stoppedBeforeLastStep(), { failing });
+    expect(await pair.run(turnBack(pair.state!))).toBe('switch-not-installed');
+    expect([pair.running.heartbeat.size, pair.state?.isGoingBack]).toEqual([2, false]);
+    expect(await pair.run(pair.state, true)).toBe('Pairbeat');
+  },
+);
+
+it('continues although the pacemaker.service of pairbeat-crm is active', async () => {
+  const pair = Object.assign(await stoppedBeforeLastStep(), { failing: /^. (ls|test) .*sbin.corosync/ });
+  pair.running.pacemaker.add('b');
+  expect(await pair.run(pair.state, true)).toBe('Pairbeat');
+});
+
+it("gives the agents' present state files to the first manager on the way back", async () => {
+  const pair = await stoppedBeforeLastStep();
+  pair.agentFiles.delete(`a ${managers.Pairbeat.agentDirectory}`);
+  pair.agentFiles.set(`b ${managers.Pairbeat.agentDirectory}`, ['web.state']);
+  expect(await pair.run(turnBack(pair.state!))).toBe('Pacemaker');
+  expect(pair.agentFilesOf(managers.Pacemaker)).toEqual([[], ['web.state']]);
+});
+
+it.each([
+  ['before the switch', (): boolean => true, false],
+  ['just before the maintenance begins', (pair: Pair): boolean => pair.maintenance.heartbeat, true],
+])('does not stop Pairbeat with an unconfirmed commit from %s', async (_when, isPending, isInMaintenance) => {
+  const pair = new Pair().leavePairbeat();
+  pair.hasPendingCommit = () => isPending(pair);
+  expect(await pair.run()).toBe('switch-unconfirmed');
+  expect([pair.running.heartbeat.size, pair.maintenance.heartbeat]).toEqual([2, isInMaintenance]);
+  pair.hasPendingCommit = () => false;
+  expect(await pair.run()).toBe('Pacemaker');
+  pair.expectManagedBy('pacemaker');
+});
+
+it('does not end the maintenance if a rollback would begin it again', async () => {
+  const pair = Object.assign(new Pair(), { hasPendingCommit: () => true });
+  expect(await pair.run()).toBe('switch-unconfirmed');
+  expect(pair.maintenance.heartbeat).toBe(true);
+});
+
+it.each([
+  ['enables and starts', ['heartbeat'], undefined, ['enable', 'start']],
+  ['only starts, if Pairbeat did not start at boot,', [], undefined, ['start']],
+  ['leaves alone, without certificates,', ['heartbeat'], /nssdb/, []],
+  ['leaves alone, if it is not installed,', ['heartbeat'], /cat corosync-qdevice/, []],
+  ['leaves alone, without a quorum device,', ['heartbeat'], /grep .*model/, []],
+])('%s corosync-qdevice', async (_what, enabled, failing, verbs) => {
+  const pair = Object.assign(new Pair().leavePairbeat(enabled), { failing });
+  expect(await pair.run()).toBe('Pacemaker');
+  expect(pair.log.flatMap((line) => /^b systemctl (enable|start) .*qdevice/.exec(line)?.[1] ?? [])).toEqual(verbs);
 });

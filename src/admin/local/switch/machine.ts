@@ -16,16 +16,21 @@ export interface Outcome {
 
 export interface Machine {
   readonly name: string;
-  /** Fails only if the node cannot be reached. */
+  /** Fails if the node cannot be reached, or the program does not end by itself. A missing program has the code 127. */
   run(argv: readonly string[], input?: string): Promise<Result<Outcome>>;
 }
 
-const timeoutMs = 180_000;
+/** A shell reports a program that it cannot run with 126 or 127, and one that was killed with a higher code. */
+const answerCodeMax = 125;
 
-export function thisMachine(name: string): Machine {
+const commandFailure = (node: string, argv: readonly string[], reason: string): Result<never> =>
+  failure('switch-command-failed', { node, command: argv.slice(0, 3).join(' '), reason });
+
+export function thisMachine(name: string, timeoutMs = 180_000): Machine {
   return {
     name,
-    async run([program = '', ...words], input = '') {
+    async run(argv, input = '') {
+      const [program = '', ...words] = argv;
       // With one of these variables, the commands would work on a file instead of the cluster.
       const env = { CIB_file: undefined, CIB_shadow: undefined };
       const ran = await execa(program, words, {
@@ -35,6 +40,8 @@ export function thisMachine(name: string): Machine {
         reject: false,
         stripFinalNewline: false,
       });
+      if (ran.timedOut) return commandFailure(name, argv, `it did not end within ${timeoutMs / 1000} s`);
+      if (ran.signal !== undefined) return commandFailure(name, argv, `it was killed by ${ran.signal}`);
       return success({
         code: ran.exitCode ?? 127,
         stdout: ran.stdout ?? '',
@@ -49,20 +56,41 @@ export function remoteMachine(name: string, host: string): Machine {
   return { name, run: (argv, input) => ssh({ host }, argv.map(quote).join(' '), input, 'any') };
 }
 
+async function runUpTo(
+  codeMax: number,
+  machine: Machine,
+  argv: readonly string[],
+  input?: string,
+): Promise<Result<Outcome>> {
+  const ran = await machine.run(argv, input);
+  if (!ran.ok || ran.value.code <= codeMax) return ran;
+  const { code, stdout, stderr } = ran.value;
+  return commandFailure(machine.name, argv, lastLines(stderr || stdout) || `exit code ${code}`);
+}
+
 /** Returns the standard output of a program that must succeed. */
 export async function outputOf(machine: Machine, argv: readonly string[], input?: string): Promise<Result<string>> {
-  const ran = await machine.run(argv, input);
-  if (!ran.ok) return ran;
-  const { code, stdout, stderr } = ran.value;
-  if (code === 0) return success(stdout);
-  const reason = lastLines(stderr || stdout) || `exit code ${code}`;
-  return failure('switch-command-failed', { node: machine.name, command: argv.slice(0, 3).join(' '), reason });
+  const ran = await runUpTo(0, machine, argv, input);
+  return ran.ok ? success(ran.value.stdout) : ran;
 }
+
+/** Runs a program whose exit code is an answer. A program that could not run, or was killed, has given none. */
+export const ask = (machine: Machine, argv: readonly string[], input?: string): Promise<Result<Outcome>> =>
+  runUpTo(answerCodeMax, machine, argv, input);
 
 /** Returns whether a program such as `test` succeeds. */
 export async function holds(machine: Machine, argv: readonly string[]): Promise<Result<boolean>> {
-  const ran = await machine.run(argv);
+  const ran = await ask(machine, argv);
   return ran.ok ? success(ran.value.code === 0) : ran;
+}
+
+/** Returns whether all the programs succeed. */
+export async function allHold(machine: Machine, ...commands: readonly (readonly string[])[]): Promise<Result<boolean>> {
+  for (const argv of commands) {
+    const answer = await holds(machine, argv);
+    if (!answer.ok || !answer.value) return answer;
+  }
+  return success(true);
 }
 
 export type Action = () => Promise<Result<unknown>>;

@@ -2,12 +2,12 @@
  * What the switch must know about each of the two cluster managers. Both have commands of the same names, and both are
  * installed during a switch, so every command is called by its full path.
  */
-import { type Result, success } from '../../../core/base/result.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
 import { productFile } from '../../../io/system/product-files.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
-import { type Machine, outputOf } from './machine.ts';
+import { allHold, holds, type Machine, outputOf } from './machine.ts';
 
 export type ManagerName = 'Pacemaker' | 'Pairbeat';
 
@@ -71,6 +71,25 @@ export async function queryCib(machine: Machine, manager: Manager): Promise<Resu
   return parsed.ok ? success(parsed.value.cib) : parsed;
 }
 
+export async function checkInstalled(machine: Machine, manager: Manager): Promise<Result<unknown>> {
+  const programs = manager.name === 'Pacemaker' ? ['corosync', 'crm_simulate'] : ['cibadmin'];
+  const isInstalled = await allHold(
+    machine,
+    ['ls', ...programs.map((program) => `${manager.commands}/${program}`)],
+    ['systemctl', 'cat', ...manager.services],
+  );
+  if (!isInstalled.ok || isInstalled.value) return isInstalled;
+  return failure('switch-not-installed', { manager: manager.name, node: machine.name });
+}
+
+/** Fails while a commit awaits `crm confirm`. Its rollback would also revert every later change of the maintenance mode. */
+export async function checkConfirmed(machine: Machine, manager: Manager): Promise<Result<unknown>> {
+  if (manager.name !== 'Pairbeat') return success(undefined);
+  const status = await command(machine, manager, ['crm', 'status']);
+  if (!status.ok || !/^The last commit is not confirmed/m.test(status.value)) return status;
+  return failure('switch-unconfirmed', { crm: `${manager.commands}/crm` });
+}
+
 const activeStateOf = (machine: Machine, manager: Manager): Promise<Result<string>> =>
   outputOf(machine, ['systemctl', 'show', '--value', '--property=ActiveState', mainServiceOf(manager)]);
 
@@ -84,8 +103,12 @@ export async function isChanging(machine: Machine, manager: Manager): Promise<Re
 export async function isRunning(machine: Machine, manager: Manager): Promise<Result<boolean>> {
   const state = await activeStateOf(machine, manager);
   if (!state.ok) return state;
-  if (!/^(inactive|failed)$/m.test(state.value)) return success(true);
+  const isPacemaker = manager.name === 'Pacemaker';
+  if (!/^(inactive|failed)$/m.test(state.value)) {
+    // Once Corosync is removed, pacemaker.service is that of the package pairbeat-crm, and runs no daemon.
+    const isReal = isPacemaker ? await holds(machine, ['test', '-e', `${manager.commands}/corosync`]) : success(true);
+    if (!isReal.ok || isReal.value) return isReal;
+  }
   // The daemon may have been started without systemd.
-  const found = await machine.run(manager.name === 'Pacemaker' ? ['pidof', 'pacemaker-controld'] : ['heartbeat', '-s']);
-  return found.ok ? success(found.value.code === 0) : found;
+  return holds(machine, isPacemaker ? ['pidof', 'pacemaker-controld'] : ['heartbeat', '-s']);
 }

@@ -12,6 +12,7 @@ import { testPort } from '../witness/server-access.ts';
 import { actionsAfterMaintenance, isInMaintenance, unrestOf, withoutFailCounts } from './cluster-checks.ts';
 import {
   addressesOf,
+  ask,
   type FileToWrite,
   holds,
   inOrder,
@@ -22,10 +23,21 @@ import {
   thisMachine,
   writeFile,
 } from './machine.ts';
-import { command, isRunning, type Manager, type ManagerName, managers, otherThan, queryCib } from './managers.ts';
+import {
+  checkConfirmed,
+  checkInstalled,
+  command,
+  isRunning,
+  type Manager,
+  type ManagerName,
+  managers,
+  otherThan,
+  queryCib,
+} from './managers.ts';
 import { enabledServices } from './services.ts';
 import { checkStopped } from './steps.ts';
 import { type NodePlan, type SwitchState, statePath } from './switch-state.ts';
+import { checkWatchdog } from './watchdog.ts';
 
 export interface SwitchRequest {
   readonly target: ManagerName;
@@ -60,7 +72,9 @@ export async function prepareSwitch(request: SwitchRequest): Promise<Result<Swit
   const machines = machinesOf(hosts);
   const usable = await inOrder(
     () => onEach(machines, (machine) => checkNode(machine, from, to)),
+    () => onEach(machines, (machine) => checkWatchdog(machine, from)),
     () => checkStopped(machines, to),
+    () => checkConfirmed(machines[0], from),
     async () => (witness === undefined ? success(undefined) : testPort(witness.address)),
   );
   if (!usable.ok) return usable;
@@ -116,15 +130,10 @@ async function checkNode(machine: Machine, from: Manager, to: Manager): Promise<
   const name = await nodeNameOf(machine, from);
   if (!name.ok) return name;
   if (name.value !== machine.name) return failure('switch-wrong-node', { found: name.value, expected: machine.name });
-  const programs = to.name === 'Pacemaker' ? ['corosync', 'crm_simulate'] : ['cibadmin'];
-  const isInstalled = await holds(machine, ['ls', ...programs.map((program) => `${to.commands}/${program}`)]);
-  const hasUnits = await holds(machine, ['systemctl', 'cat', ...to.services]);
+  const installed = await checkInstalled(machine, to);
+  if (!installed.ok) return installed;
   const hasRecord = await holds(machine, ['test', '-e', statePath]);
-  if (!isInstalled.ok || !hasUnits.ok || !hasRecord.ok)
-    return [isInstalled, hasUnits, hasRecord].find(({ ok }) => !ok)!;
-  if (!isInstalled.value || !hasUnits.value)
-    return failure('switch-not-installed', { manager: to.name, node: machine.name });
-  return hasRecord.value ? failure('switch-on-peer', { node: machine.name }) : hasRecord;
+  return hasRecord.ok && hasRecord.value ? failure('switch-on-peer', { node: machine.name }) : hasRecord;
 }
 
 /** Returns the files for one node, after the new manager has accepted them there. */
@@ -156,7 +165,7 @@ async function planNode(machine: Machine, request: SwitchRequest, cib: string): 
 
 /** Pacemaker's crm_verify fails for mere warnings too, and a CIB without a status always has some. */
 async function verifyWithPacemaker(machine: Machine, cib: string): Promise<Result<unknown>> {
-  const ran = await machine.run([`${managers.Pacemaker.commands}/crm_verify`, '--verbose', '--xml-pipe'], cib);
+  const ran = await ask(machine, [`${managers.Pacemaker.commands}/crm_verify`, '--verbose', '--xml-pipe'], cib);
   if (!ran.ok || ran.value.code === 0) return ran;
   const lines = `${ran.value.stderr}\n${ran.value.stdout}`.split('\n').filter((line) => line.trim() !== '');
   const errors = lines.filter((line) => /\berror:|with errors|Errors found|schema validation/.test(line));

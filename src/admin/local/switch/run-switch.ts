@@ -7,8 +7,8 @@ import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
-import type { Machine } from './machine.ts';
-import { type ManagerName, managers, otherThan } from './managers.ts';
+import { type Machine, onEach } from './machine.ts';
+import { checkInstalled, type ManagerName, managers, otherThan } from './managers.ts';
 import { type StepContext, steps } from './steps.ts';
 import { type StepName, type SwitchState, stepNames } from './switch-state.ts';
 
@@ -28,8 +28,14 @@ const pollMs = 1000;
 /** Returns the state in which the way back begins. */
 export function turnBack(state: SwitchState): SwitchState {
   if (state.isGoingBack) return state;
+  const returnsAgentFiles = stepNames.indexOf(state.step) >= stepNames.indexOf('start');
   // The first manager has not been stopped yet, so only its maintenance is left to end.
-  return { ...state, isGoingBack: true, step: state.step === 'maintenance' ? 'manage' : 'maintenance' };
+  return {
+    ...state,
+    isGoingBack: true,
+    returnsAgentFiles,
+    step: state.step === 'maintenance' ? 'manage' : 'maintenance',
+  };
 }
 
 /** Returns the manager that runs the resources at the end. */
@@ -42,6 +48,9 @@ export async function runSwitch(initial: SwitchState, environment: SwitchEnviron
     state = { ...state, ...change };
     return environment.save(state);
   };
+  // This comes before the record changes, so that a switch whose way back is refused can still be continued.
+  const installed = await onEach(machines, (machine) => checkInstalled(machine, to));
+  if (!installed.ok) return installed;
   // A node may have rebooted during an interruption, and has then lost its manager and its attributes.
   const first = stepNames.indexOf(state.step === 'probe' || state.step === 'manage' ? 'start' : state.step);
   for (const step of stepNames.slice(first)) {

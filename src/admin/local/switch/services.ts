@@ -3,16 +3,15 @@
  * drop-ins of the managed units name.
  */
 import { type Result, success } from '../../../core/base/result.ts';
-import { holds, ifExists, inOrder, type Machine, outputOf, runAll } from './machine.ts';
+import { ask, holds, ifExists, inOrder, type Machine, outputOf, runAll } from './machine.ts';
 import { type Manager, mainServiceOf } from './managers.ts';
-
-const qdevice = 'corosync-qdevice';
+import { qdevice } from './qdevice.ts';
 
 /** Returns the services of a manager that start at boot. */
 export async function enabledServices(machine: Machine, manager: Manager): Promise<Result<string[]>> {
   const enabled: string[] = [];
   for (const service of [...manager.services, manager.sbdService, ...(manager.name === 'Pacemaker' ? [qdevice] : [])]) {
-    const state = await machine.run(['systemctl', 'is-enabled', service]);
+    const state = await ask(machine, ['systemctl', 'is-enabled', service]);
     if (!state.ok) return state;
     if (/^enabled$/m.test(state.value.stdout)) enabled.push(service);
   }
@@ -56,13 +55,6 @@ export async function stopHelpers(machine: Machine, manager: Manager): Promise<R
     if (!stopped.ok) return stopped;
   }
   return success(undefined);
-}
-
-/** Starts Corosync's client of the quorum device, if corosync.conf has a device and the node has certificates for it. */
-export async function startQdevice(machine: Machine): Promise<Result<void>> {
-  const hasDevice = await holds(machine, ['grep', '-Eq', '^\\s*model:\\s*net', '/etc/corosync/corosync.conf']);
-  if (!hasDevice.ok || !hasDevice.value) return hasDevice.ok ? success(undefined) : hasDevice;
-  return ifExists(machine, '/etc/corosync/qdevice/net/nssdb', ['systemctl', 'start', qdevice]);
 }
 
 /**

@@ -20,8 +20,9 @@ import {
   unrestOf,
 } from './cluster-checks.ts';
 import { holds, ifExists, inOrder, type Machine, onEach, outputOf, runAll, writeFile } from './machine.ts';
-import { command, isChanging, isRunning, type Manager, mainServiceOf, queryCib } from './managers.ts';
-import { admit, handOverUnits, lockOut, startQdevice, stopHelpers } from './services.ts';
+import { checkConfirmed, command, isChanging, isRunning, type Manager, mainServiceOf, queryCib } from './managers.ts';
+import { startQdevice } from './qdevice.ts';
+import { admit, handOverUnits, lockOut, stopHelpers } from './services.ts';
 import type { NodePlan, StepName, SwitchState } from './switch-state.ts';
 
 export interface StepContext {
@@ -99,7 +100,13 @@ async function unmanage(context: StepContext): Promise<Result<unknown>> {
   for (const machine of machines.filter((_machine, at) => running.value[at])) {
     const before = await awaitCib(context, machine, from, () => []);
     if (!before.ok) return before;
-    const set = isInMaintenance(before.value) ? before : await setMaintenance(machine, from, true);
+    const set = await inOrder(
+      () => checkConfirmed(machine, from),
+      // Somebody may commit between the first check and the beginning of the maintenance.
+      ...(isInMaintenance(before.value)
+        ? []
+        : [() => setMaintenance(machine, from, true), () => checkConfirmed(machine, from)]),
+    );
     if (!set.ok) return set;
     const cib = await awaitCib(context, machine, from, (now) => [
       ...(isInMaintenance(now)
@@ -149,17 +156,18 @@ export function checkStopped(machines: readonly Machine[], manager: Manager): Pr
   });
 }
 
-/** Writes the new manager's files. The way back needs none, because those of the first manager were not touched. */
+/** Writes the new manager's files. The way back needs only those of the agents, because the others were not touched. */
 async function install(context: StepContext): Promise<Result<unknown>> {
   const { from, to, machines, state } = context;
-  if (state.isGoingBack) return success(undefined);
+  if (state.isGoingBack && !state.returnsAgentFiles) return success(undefined);
   // A switch that was begun on the peer at the same time may have started the new manager.
   const stopped = await checkStopped(machines, to);
   if (!stopped.ok) return stopped;
+  if (state.isGoingBack) return onEach(machines, (machine) => handOverAgentFiles(machine, from, to));
   const cib = context.convertCib(snapshotOf(context));
   if (!cib.ok) return cib;
   const [user, group] = to.cibOwner;
-  const { cibDirectory, agentDirectory } = to;
+  const { cibDirectory } = to;
   return onEach(machines, (machine) =>
     inOrder(
       ...planOf(context, machine).files.map((file) => () => writeFile(machine, file)),
@@ -174,24 +182,27 @@ async function install(context: StepContext): Promise<Result<unknown>> {
         ]),
       () => outputOf(machine, ['install', '-d', '-m', '750', '-o', user, '-g', group, cibDirectory]),
       () => writeFile(machine, { path: `${cibDirectory}/cib.xml`, text: cib.value, mode: '600', owner: to.cibOwner }),
-      // Files from this manager's last time would make its probes find resources that have moved since.
-      () =>
-        runAll(
-          machine,
-          ['mkdir', '-p', agentDirectory],
-          ['find', agentDirectory, '-xdev', '-mindepth', '1', '-delete'],
-        ),
-      () => ifExists(machine, from.agentDirectory, ['cp', '-a', '--link', `${from.agentDirectory}/.`, agentDirectory]),
+      () => handOverAgentFiles(machine, from, to),
     ),
+  );
+}
+
+function handOverAgentFiles(machine: Machine, from: Manager, { agentDirectory }: Manager): Promise<Result<void>> {
+  return inOrder(
+    // Files from this manager's last time would make its probes find resources that have moved since.
+    () =>
+      runAll(machine, ['mkdir', '-p', agentDirectory], ['find', agentDirectory, '-xdev', '-mindepth', '1', '-delete']),
+    () => ifExists(machine, from.agentDirectory, ['cp', '-a', '--link', `${from.agentDirectory}/.`, agentDirectory]),
   );
 }
 
 function start(context: StepContext): Promise<Result<void>> {
   const { from, to, machines, state } = context;
-  const servicesToEnable = ({ enabled }: NodePlan): readonly string[] => {
-    if (state.isGoingBack) return enabled;
-    const startsAtBoot = enabled.some((service) => `${service}.service` === mainServiceOf(from));
-    return [...(startsAtBoot ? to.services : []), ...(state.usesSbdDisk ? [to.sbdService] : [])];
+  const startedAtBoot = ({ enabled }: NodePlan): boolean =>
+    enabled.some((service) => `${service}.service` === mainServiceOf(from));
+  const servicesToEnable = (plan: NodePlan): readonly string[] => {
+    if (state.isGoingBack) return plan.enabled;
+    return [...(startedAtBoot(plan) ? to.services : []), ...(state.usesSbdDisk ? [to.sbdService] : [])];
   };
   return inOrder(
     () => checkStopped(machines, from),
@@ -199,7 +210,10 @@ function start(context: StepContext): Promise<Result<void>> {
     ...to.services.map(
       (service) => () => onEach(machines, (machine) => outputOf(machine, ['systemctl', 'start', service])),
     ),
-    () => onEach(to.name === 'Pacemaker' ? machines : [], startQdevice),
+    () =>
+      onEach(to.name === 'Pacemaker' ? machines : [], (machine) =>
+        startQdevice(machine, !state.isGoingBack && startedAtBoot(planOf(context, machine))),
+      ),
   );
 }
 
@@ -267,6 +281,7 @@ async function manage(context: StepContext): Promise<Result<unknown>> {
   }
   if (state.wasInMaintenance) return cib;
   return inOrder(
+    () => checkConfirmed(machines[0], to),
     () => setMaintenance(machines[0], to, false),
     () => awaitProbes(context),
   );

@@ -29,6 +29,8 @@ export interface SwitchState {
   /** The manager that the user asked for. On the way back, the other one is started. */
   readonly target: ManagerName;
   readonly isGoingBack: boolean;
+  /** Whether the way back began after the second manager could start. Its agents' state files are then the current ones. */
+  readonly returnsAgentFiles?: boolean;
   /** The step that has begun, or is next. */
   readonly step: StepName;
   /** This node comes first. */

@@ -14,6 +14,7 @@ import {
 } from '../../../admin/local/switch/conversion.ts';
 import { type ManagerName, otherThan } from '../../../admin/local/switch/managers.ts';
 import { machinesOf, prepareSwitch } from '../../../admin/local/switch/prepare-switch.ts';
+import { qdeviceRemarks } from '../../../admin/local/switch/qdevice.ts';
 import { lockSwitch, runSwitch, turnBack } from '../../../admin/local/switch/run-switch.ts';
 import {
   loadState,
@@ -77,10 +78,10 @@ export async function runMove(move: Move): Promise<number> {
   });
 }
 
-const reportOf = ({ nodes, remarks }: Conversion): object => ({
-  nodes,
-  remarks: remarks.map((remark) => ({ ...remark, ...describe(remark) })),
-});
+const described = (remarks: readonly Problem[]): object[] =>
+  remarks.map((remark) => ({ ...remark, ...describe(remark) }));
+
+const reportOf = ({ nodes, remarks }: Conversion): object => ({ nodes, remarks: described(remarks) });
 
 const remarksText = ({ terminal }: Invocation, { remarks }: Conversion): string =>
   `What will behave differently:\n${remarks.map((remark) => remarkText(terminal, remark)).join('')}\n`;
@@ -154,10 +155,16 @@ async function guideSwitch(move: Move): Promise<number> {
   }
   if (!options.back && options.output === undefined) retire(move.defaultFolder);
   const { wasInMaintenance } = state;
-  return succeed(invocation, { manager: finished.value, maintenance: wasInMaintenance }, () => {
+  const remarks = finished.value === 'Pacemaker' ? await qdeviceRemarks(machinesOf(nodes)) : [];
+  const data = { manager: finished.value, maintenance: wasInMaintenance, remarks: described(remarks) };
+  return succeed(invocation, data, () => {
+    const left =
+      remarks.length === 0
+        ? ''
+        : `\nWhat is left to do:\n${remarks.map((remark) => remarkText(terminal, remark)).join('')}`;
     const maintenance = wasInMaintenance ? ' The cluster is in maintenance mode, as it was before.' : '';
     const check = finished.value === 'Pairbeat' ? 'pairbeat status' : 'crm_mon -1';
-    return `${finished.value} runs the resources.${maintenance} Check it with "${check}".\n`;
+    return `${finished.value} runs the resources.${maintenance} Check it with "${check}".\n${left}`;
   });
 }
 
