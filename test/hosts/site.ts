@@ -13,6 +13,8 @@ export interface SitePlan {
   readonly cgroup: string;
 }
 
+type HostFactory = (number: number, name: string) => Promise<Host>;
+
 const names = ['node1', 'node2'] as const;
 /** On a file system that only the lab sees. */
 const home = '/run/hosts';
@@ -24,8 +26,16 @@ export class Site {
   readonly hosts: readonly [Host, Host];
   readonly network: Network;
   readonly strip: PowerStrip;
+  readonly #create: HostFactory;
 
-  private constructor(packageFile: string, hosts: readonly [Host, Host], network: Network, strip: PowerStrip) {
+  private constructor(
+    packageFile: string,
+    hosts: readonly [Host, Host],
+    network: Network,
+    strip: PowerStrip,
+    create: HostFactory,
+  ) {
+    this.#create = create;
     this.packageFile = packageFile;
     this.hosts = hosts;
     this.network = network;
@@ -39,8 +49,7 @@ export class Site {
     for (const folder of [shared, cgroups]) mkdirSync(folder, { recursive: true });
     await must(['mount', '-t', 'cgroup2', 'cgroup2', cgroups]);
     const network = await Network.up();
-    const create = async (number: 1 | 2): Promise<Host> => {
-      const name = names[number - 1]!;
+    const create = async (number: number, name: string): Promise<Host> => {
       const plan = { name, number, image, shared, folder: join(home, name), cgroup: join(cgroups, cgroup, name) };
       const host = await Host.create(plan, network);
       const known = names.map((other, index) => `${addressOf(index + 1, 'eth0')} ${other}\n`);
@@ -48,9 +57,16 @@ export class Site {
       installFenceAgent(host);
       return host;
     };
-    const hosts = [await create(1), await create(2)] as const;
+    const hosts = [await create(1, names[0]), await create(2, names[1])] as const;
     await Promise.all(hosts.map((host) => host.powerOn()));
-    return new Site(packageFile, hosts, network, await PowerStrip.up(hosts));
+    return new Site(packageFile, hosts, network, await PowerStrip.up(hosts), create);
+  }
+
+  /** Boots a third host, for a witness. It is not on the power strip. */
+  async bootThirdHost(name: string): Promise<Host> {
+    const host = await this.#create(3, name);
+    await host.powerOn();
+    return host;
   }
 
   peerOf(host: Host): Host {

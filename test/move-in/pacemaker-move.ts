@@ -7,13 +7,20 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { within } from '../hosts/commands.ts';
 import { enterHosts } from '../hosts/enter.ts';
 import type { Site } from '../hosts/site.ts';
-import { databaseAddress, packages, postgresBin, startPacemakerPair, webAddress } from './pacemaker-pair.ts';
+import {
+  databaseAddress,
+  type PairOptions,
+  packages,
+  postgresBin,
+  startPacemakerPair,
+  webAddress,
+} from './pacemaker-pair.ts';
 
 export interface Move {
   readonly site: Site;
   check(what: string, holds: boolean): void;
-  /** Runs `pairbeat` on node1, where it must succeed. */
-  pairbeat(...words: string[]): Promise<void>;
+  /** Runs `pairbeat` on node1, where it must succeed, and returns its output. */
+  pairbeat(...words: string[]): Promise<string>;
   /** Begins a switch to Pairbeat, and kills it when it reaches the step. */
   killSwitchAt(step: string): Promise<void>;
   /** Checks that this service manages the untouched resources, and that the `idle` one is off. */
@@ -67,9 +74,14 @@ async function fingerprint(site: Site): Promise<string> {
   return JSON.stringify(parts);
 }
 
-async function playUnderLoad(site: Site, check: Move['check'], story: (move: Move) => Promise<void>): Promise<void> {
+async function playUnderLoad(
+  site: Site,
+  check: Move['check'],
+  story: (move: Move) => Promise<void>,
+  options: PairOptions,
+): Promise<void> {
   const [node1, node2] = site.hosts;
-  await startPacemakerPair(site);
+  await startPacemakerPair(site, options);
   await site.installBesidePacemaker();
   const isReady = async (): Promise<boolean> =>
     (await node1.run(['crm_attribute', '-N', 'node2', '-n', 'master-db', '-Gq'])).stdout.trim() === '1000' &&
@@ -86,13 +98,11 @@ async function playUnderLoad(site: Site, check: Move['check'], story: (move: Mov
     const { code, stdout } = await node2.run([...psql, '-c', 'insert into writes default values returning n']);
     return code === 0 ? stdout : undefined;
   }, 500);
-  const pairbeat = async (...words: string[]): Promise<number> => {
+  const pairbeat = async (...words: string[]): Promise<string> => {
     const { code, stdout, stderr } = await node1.run(['pairbeat', ...words], { timeoutMs: 600_000 });
     console.log(`# pairbeat ${words.join(' ')}\n${stdout}${stderr}`);
-    return code;
-  };
-  const must = async (...words: string[]): Promise<void> => {
-    if ((await pairbeat(...words)) !== 0) throw new Error('The command failed.');
+    if (code !== 0) throw new Error('The command failed.');
+    return stdout;
   };
   const killSwitchAt = async (step: string): Promise<void> => {
     const unit = `switch-until-${step}`;
@@ -141,7 +151,7 @@ async function playUnderLoad(site: Site, check: Move['check'], story: (move: Mov
     check('no resource was restarted, and no node fenced', (await fingerprint(site)) === before);
   };
 
-  await story({ site, check, pairbeat: must, killSwitchAt, checkManager });
+  await story({ site, check, pairbeat, killSwitchAt, checkManager });
 
   const [answers, writes] = await Promise.all([endWeb(), endWrites()]);
   check(
@@ -152,14 +162,18 @@ async function playUnderLoad(site: Site, check: Move['check'], story: (move: Mov
   check(`all ${writes.length} writes succeeded, and are stored`, !writes.includes(undefined) && rows === writes.length);
 }
 
-export function playOnPacemakerPair(moduleUrl: string, story: (move: Move) => Promise<void>): Promise<never> {
+export function playOnPacemakerPair(
+  moduleUrl: string,
+  story: (move: Move) => Promise<void>,
+  options: PairOptions = {},
+): Promise<never> {
   return enterHosts(moduleUrl, { packageFile: process.argv[2], packages }, async (site) => {
     const results: boolean[] = [];
     const check = (what: string, holds: boolean): void => {
       console.log(`${holds ? 'ok    ' : 'FAILED'} ${what}`);
       results.push(holds);
     };
-    await playUnderLoad(site, check, story).catch((error: Error) => check(error.message, false));
+    await playUnderLoad(site, check, story, options).catch((error: Error) => check(error.message, false));
     const failed = results.filter((holds) => !holds).length;
     if (failed > 0) site.keepLogs('/var/tmp/pairbeat-move-in', ['/var/log/pacemaker', '/etc/corosync']);
     console.log(`${results.length - failed} passed, ${failed} failed`);

@@ -6,12 +6,15 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot, within } from '../hosts/commands.ts';
+import type { Host } from '../hosts/host.ts';
 import { addressOf } from '../hosts/network.ts';
 import type { Site } from '../hosts/site.ts';
 
 export const packages = [
   'pacemaker',
   'corosync',
+  'corosync-qdevice',
+  'corosync-qnetd',
   'pacemaker-cli-utils',
   'resource-agents',
   'resource-agents-paf',
@@ -62,14 +65,44 @@ const sections = {
 
 const webUnit = `[Service]\nExecStart=/usr/bin/node -e "require('http').createServer((_, response) => response.end(String(process.pid))).listen(80)"\n`;
 
-export async function startPacemakerPair(site: Site): Promise<void> {
+export interface PairOptions {
+  /** Whether a quorum device on a third host replaces `two_node`. */
+  readonly hasQdevice?: boolean;
+}
+
+/** Starts corosync-qnetd on a third host, and gives both nodes a certificate that it has signed. */
+async function startQnetd(site: Site): Promise<Host> {
   const [node1, node2] = site.hosts;
+  const server = await site.bootThirdHost('arbiter');
+  const [serverFiles, nodeFiles] = ['/etc/corosync/qnetd/nssdb', '/etc/corosync/qdevice/net/nssdb'];
+  const certutil = 'corosync-qdevice-net-certutil';
+  server.write('/etc/default/corosync-qnetd', 'COROSYNC_QNETD_OPTIONS="-s req"\n');
+  await within(60_000, async () => (await server.run(['systemctl', 'start', 'corosync-qnetd', 'ssh'])).code === 0);
+  await server.must(['cp', `${serverFiles}/qnetd-cacert.crt`, '/mnt/shared']);
+  await site.both((host) => host.must([certutil, '-i', '-c', '/mnt/shared/qnetd-cacert.crt']));
+  await node1.must([certutil, '-r', '-n', 'lab']);
+  await node1.must(['cp', `${nodeFiles}/qdevice-net-node.crq`, '/mnt/shared']);
+  await server.must(['corosync-qnetd-certutil', '-s', '-c', '/mnt/shared/qdevice-net-node.crq', '-n', 'lab']);
+  await server.must(['cp', `${serverFiles}/cluster-lab.crt`, '/mnt/shared']);
+  await node1.must([certutil, '-M', '-c', '/mnt/shared/cluster-lab.crt']);
+  await node1.must(['cp', `${nodeFiles}/qdevice-net-node.p12`, '/mnt/shared']);
+  await node2.must([certutil, '-m', '-c', '/mnt/shared/qdevice-net-node.p12']);
+  return server;
+}
+
+export async function startPacemakerPair(site: Site, { hasQdevice }: PairOptions): Promise<void> {
+  const [node1, node2] = site.hosts;
+  const qnetd = hasQdevice ? await startQnetd(site) : undefined;
+  const quorum =
+    qnetd === undefined
+      ? 'two_node: 1'
+      : `device {\nmodel: net\nvotes: 1\nnet {\nhost: ${qnetd.address}\ntls: on\nalgorithm: ffsplit\n}\n}`;
   // The node IDs are not the ones that Pairbeat would choose.
   const nodes = site.hosts.map(
     ({ name, number }) =>
       `node {\nname: ${name}\nnodeid: ${9 - number}\nring0_addr: ${name}\nring1_addr: ${addressOf(number, 'eth1')}\n}\n`,
   );
-  const corosync = `totem {\nversion: 2\ncluster_name: lab\ntransport: knet\ntoken: 15000\n}\nnodelist {\n${nodes.join('')}}\nquorum {\nprovider: corosync_votequorum\ntwo_node: 1\n}\nlogging {\nto_syslog: yes\n}\n`;
+  const corosync = `totem {\nversion: 2\ncluster_name: lab\ntransport: knet\ntoken: 15000\n}\nnodelist {\n${nodes.join('')}}\nquorum {\nprovider: corosync_votequorum\n${quorum}\n}\nlogging {\nto_syslog: yes\n}\n`;
   await site.both(async (host) => {
     host.write('/etc/corosync/corosync.conf', corosync);
     host.write('/etc/systemd/system/web.service', webUnit);
@@ -96,11 +129,20 @@ export async function startPacemakerPair(site: Site): Promise<void> {
       '/var/lib/postgresql/paf-hba.conf',
       `host all postgres 192.168.122.0/24 trust\n${host.read('/var/lib/postgresql/paf-hba.conf')}`,
     );
-    await host.must(['systemctl', 'enable', '--now', 'corosync', 'pacemaker', 'ssh']);
+    await host.must([
+      'systemctl',
+      'enable',
+      '--now',
+      'corosync',
+      'pacemaker',
+      'ssh',
+      ...(hasQdevice ? ['corosync-qdevice'] : []),
+    ]);
   });
   node1.write('/root/.ssh/config', 'StrictHostKeyChecking accept-new\n', 0o600);
   await node1.must(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', '/root/.ssh/id_ed25519']);
-  node2.write('/root/.ssh/authorized_keys', node1.read('/root/.ssh/id_ed25519.pub'), 0o600);
+  for (const host of [node2, qnetd])
+    host?.write('/root/.ssh/authorized_keys', node1.read('/root/.ssh/id_ed25519.pub'), 0o600);
 
   await node1.must(['/root/create-database.sh', 'secret']);
   await node2.must(['/root/copy-from-primary.sh', node1.address]);

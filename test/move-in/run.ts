@@ -7,7 +7,7 @@ import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
 import { parseArgs } from 'node:util';
 
-const cases = ['pacemaker', 'pacemaker-stay', 'keepalived'];
+const cases = ['pacemaker', 'pacemaker-stay', 'pacemaker-qdevice', 'keepalived'];
 
 const { values, positionals } = parseArgs({ options: { package: { type: 'string' } }, allowPositionals: true });
 const unknown = positionals.find((name) => !cases.includes(name));
