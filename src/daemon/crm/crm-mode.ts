@@ -109,13 +109,16 @@ export class CrmMode {
     this.#outlooks = new OutlookCache({
       situation: () => this.#situation(),
       activity: () => this.#activity(),
-      ask: (question) => parts.planner.requestOutlook(question, this.#isTwoNode()),
+      isTwoNode: () => this.#isTwoNode(),
+      ask: (question, isTwoNode) => parts.planner.requestOutlook(question, isTwoNode),
       nowMs: () => parts.nowUs() / usPerMs,
     });
   }
 
+  /** With a witness, `two_node` has no effect: a lone node takes over only with the vote, and then has quorum. */
   #isTwoNode(): boolean {
-    return this.#running?.live.configuration.tuning.twoNode === true;
+    const configuration = this.#running?.live.configuration;
+    return configuration?.witness !== undefined || configuration?.tuning.twoNode === true;
   }
 
   #activity(): 'planning' | 'acting' | 'idle' {

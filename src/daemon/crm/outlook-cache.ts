@@ -14,7 +14,9 @@ export interface OutlookCacheParts {
   readonly situation: () => CrmQuestion | undefined;
   /** `planning`: the core waits for a plan. `acting`: a plan or an operation is in progress. */
   readonly activity: () => 'planning' | 'acting' | 'idle';
-  readonly ask: (question: CrmQuestion) => void;
+  /** Whether one node alone would have quorum. A reload can change that. */
+  readonly isTwoNode: () => boolean;
+  readonly ask: (question: CrmQuestion, isTwoNode: boolean) => void;
   readonly nowMs: () => number;
 }
 
@@ -57,7 +59,8 @@ export class OutlookCache {
     const { situation, activity, ask, nowMs } = this.#parts;
     const question = situation();
     if (question === undefined) return;
-    const basis = basisOf(question);
+    const isTwoNode = this.#parts.isTwoNode();
+    const basis = `${isTwoNode} ${basisOf(question)}`;
     const atMs = nowMs();
     const { request, outlook } = this.#known ?? {};
     if (request?.basis === basis && atMs - request.atMs < (outlook?.recheckInMs ?? Number.POSITIVE_INFINITY)) {
@@ -68,7 +71,7 @@ export class OutlookCache {
     if (this.#pending !== undefined && atMs - this.#pending.atMs < retryMs) return;
     if (activity() === 'planning' || (activity() === 'acting' && atMs - this.#outdatedSinceMs < deferMs)) return;
     this.#pending = { id: ++this.#lastId, basis, atMs };
-    ask({ ...question, id: this.#lastId });
+    ask({ ...question, id: this.#lastId }, isTwoNode);
   }
 
   /** Resolves when the outlook is as current as it can be made within a moment. */

@@ -4,6 +4,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { EngineEvent } from '../../../src/core/engine.ts';
+import type { CrmQuestion } from '../../../src/core/node/crm-plan.ts';
 import {
   createLiveConfiguration,
   type LiveConfiguration,
@@ -11,6 +12,7 @@ import {
 import { CrmMode, type CrmModeParts, withResources } from '../../../src/daemon/crm/crm-mode.ts';
 import { PendingAttributes } from '../../../src/io/files/pending-attributes.ts';
 import type { AgentHost } from '../../../src/ports/agents.ts';
+import type { Outlook } from '../../../src/ports/outlook.ts';
 import type { Configured, PendingAttribute, PlannerHandlers } from '../../../src/ports/planner.ts';
 import { baseHaCf, parse } from '../../core/config/parsing.ts';
 import { engineOf } from '../fake-daemon.ts';
@@ -20,6 +22,8 @@ let fed: string[];
 let folder: string;
 /** The values of the pending attributes in each call to the planner. */
 let pendingValues: string[][];
+/** For each request of an outlook, whether a lone node was said to have quorum. */
+let assumedQuorum: boolean[];
 let crm: CrmMode;
 const resource = { id: 'web', agent: 'ocf:heartbeat:Dummy', call: 'c1', startTimeoutMs: 1000, stopTimeoutMs: 1000 };
 const configured: Configured = {
@@ -39,7 +43,10 @@ const crmMode = (more: Partial<CrmModeParts> = {}): CrmMode => {
     open,
     setPendingAttributes,
     requestPlan() {},
-    requestOutlook() {},
+    requestOutlook({ id }: CrmQuestion, isTwoNode: boolean) {
+      assumedQuorum.push(isTwoNode);
+      handlers.assessed(id, {} as Outlook);
+    },
     reload() {},
     setPairState() {},
     fromPeer() {},
@@ -54,6 +61,7 @@ const crmMode = (more: Partial<CrmModeParts> = {}): CrmMode => {
 beforeEach(() => {
   vi.useFakeTimers();
   fed = [];
+  assumedQuorum = [];
   pendingValues = [];
   folder = mkdtempSync(join(tmpdir(), 'pairbeat-owed-'));
   crm = crmMode();
@@ -117,6 +125,20 @@ it('passes permanent attributes to the planner, and leaves uncommitted ones to t
   handlers.attributesSettled([1]);
   void crmMode().open();
   expect(pendingValues.at(-1)).toEqual([]);
+});
+
+it('expects a lone node to have quorum despite two_node off, as soon as a reload has added a witness', async () => {
+  const plain = parse({ haCf: `${baseHaCf}crm on\n` }).configuration!;
+  crm = crmMode({ nowUs: () => Date.now() * 1000 });
+  void crm.open();
+  handlers.configured(configured);
+  const live = createLiveConfiguration(crm.apply({ ...plain, tuning: { ...plain.tuning, twoNode: false } }));
+  connect(live);
+  await vi.advanceTimersByTimeAsync(10_000);
+  const witness = { kind: 'qnetd', addresses: ['192.0.2.9:5403'], name: 'pair', credentialsDirectory: folder } as const;
+  live.replace({ ...live.configuration, witness });
+  await vi.advanceTimersByTimeAsync(10_000);
+  expect(assumedQuorum).toEqual([false, true]);
 });
 
 it('does not retry a failed stop, because the CIB decides what follows', () => {
