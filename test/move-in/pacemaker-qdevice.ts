@@ -29,6 +29,7 @@ await playOnPacemakerPair(
     await checkManager('heartbeat', ours, 'corosync-qdevice');
     check('the same server is the witness', (await pairbeat('witness', 'status')).includes('192.168.122.103:5403'));
     check('Pairbeat is healthy and protected', /(?<!UN)PROTECTED/.test(await pairbeat('status')));
+    check('the files cause no warning about two_node', !(await pairbeat('check')).includes('two_node'));
 
     await node2.must([`${ours}/crm`, 'configure'], { input: 'property cluster-delay=61s\ncommit --confirm 1h\n' });
     const refused = await node1.run(['pairbeat', 'export', 'pacemaker', '--switch', '--json']);

@@ -246,3 +246,10 @@ it.each([
   expect(await pair.run()).toBe('Pacemaker');
   expect(pair.log.flatMap((line) => /^b systemctl (enable|start) .*qdevice/.exec(line)?.[1] ?? [])).toEqual(verbs);
 });
+
+it('removes "two_node off" from a node only when it has the witness, which then decides on quorum', async () => {
+  const pair = Object.assign(new Pair(), { failing: /^b grep -q \^witness/ });
+  expect(await pair.run({ ...pair.state!, witness: { address: 'arbiter:5403' } })).toBe('Pairbeat');
+  const changes = pair.log.filter((line) => /^. (sed .*two_node off|pairbeat reload)/.test(line));
+  expect(changes.map((line) => line.split(' ', 2).join(' '))).toEqual(['a sed', 'a pairbeat']);
+});

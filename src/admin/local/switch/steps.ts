@@ -19,11 +19,12 @@ import {
   systemdUnitsOf,
   unrestOf,
 } from './cluster-checks.ts';
-import { holds, ifExists, inOrder, type Machine, onEach, outputOf, runAll, writeFile } from './machine.ts';
+import { ifExists, inOrder, type Machine, onEach, outputOf, runAll, writeFile } from './machine.ts';
 import { checkConfirmed, command, isChanging, isRunning, type Manager, mainServiceOf, queryCib } from './managers.ts';
 import { startQdevice } from './qdevice.ts';
 import { admit, handOverUnits, lockOut, stopHelpers } from './services.ts';
 import type { NodePlan, StepName, SwitchState } from './switch-state.ts';
+import { addWitness } from './witness.ts';
 
 export interface StepContext {
   readonly state: SwitchState;
@@ -246,12 +247,7 @@ async function probe(context: StepContext): Promise<Result<unknown>> {
     );
   });
   if (!restored.ok || state.witness === undefined || state.isGoingBack) return restored;
-
-  const hasWitness = await holds(machines[0], ['grep', '-q', '^witness ', '/etc/ha.d/pairbeat.conf']);
-  if (!hasWitness.ok || hasWitness.value) return hasWitness;
-  const { address, watchdog } = state.witness;
-  const options = ['--peer', state.nodes[1]?.host ?? '', ...(watchdog === undefined ? [] : ['--watchdog', watchdog])];
-  return outputOf(machines[0], ['pairbeat', 'witness', 'add', 'qnetd', address, ...options]);
+  return addWitness(machines, state.witness, state.nodes[1]?.host ?? '');
 }
 
 /** Ends the maintenance, if that changes nothing. */
