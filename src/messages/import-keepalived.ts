@@ -99,6 +99,11 @@ const refusals: MessageTable = {
     advice:
       'Name the nodes with --nodes. In a copy of the file, use their host names in the conditions, and remove the lines of other nodes.',
   },
+  'keepalived-names-swapped': {
+    what: '{file} is the configuration of this host, {host}, but would be read as that of {peer}.',
+    meaning,
+    advice: 'Name the nodes with --nodes, in the order of the files.',
+  },
   'keepalived-one-sided': {
     what: '{file}:{line}: {name} has no counterpart in the same instance or sync group of {peer}.',
     meaning: `Both nodes must have the same instances, sync groups and addresses. ${meaning}`,
@@ -114,6 +119,15 @@ const remarks: MessageTable = {
   'keepalived-names-assumed': {
     what: 'The nodes are assumed to be called {first} and {second}, in the order of the files.',
     advice: 'If "uname -n" prints other names, repeat the import with --nodes FIRST,SECOND --replace.',
+  },
+  'keepalived-host-unnamed': {
+    what: 'This host is called {host}, but the nodes are {first} and {second}.',
+    advice:
+      'If it is one of them, repeat the import with --replace, and with the names that "uname -n" prints in --nodes.',
+  },
+  'keepalived-same-file': {
+    what: '{file} was read for both nodes.',
+    advice: "If the peer's file differs, repeat the import with --replace, and with a copy of it as the second file.",
   },
   'keepalived-peer-assumed': {
     what: '{file}:{line}: {peer} is assumed to have the same settings for {name}, with priority {priority}.',

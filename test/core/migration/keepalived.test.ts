@@ -135,7 +135,47 @@ describe('addresses and priorities', () => {
   });
 });
 
+describe('the order of the files and names', () => {
+  const installed = '/etc/keepalived/keepalived.conf';
+  const from = (ip: string): string => instance(`unicast_src_ip ${ip}`);
+  function outcome(sources: Parameters<typeof importKeepalived>[0], names: [string, string]): string {
+    const result = importKeepalived(sources, names, machine);
+    return result.ok ? `imported ${result.value.remarks.map(describeLine).join(' ')}` : describeLine(result.problem);
+  }
+
+  it("refuses to read a file with this host's address as the peer's", () => {
+    const sources = [filesOf('a', from('10.0.0.1')), filesOf('b', from('10.0.0.2'))] as const;
+    expect(outcome(sources, ['lb2', 'lb1'])).toContain(
+      'a is the configuration of this host, lb1, but would be read as that of lb2',
+    );
+    expect(outcome(sources, ['lb1', 'lb2'])).toMatch(/^imported/);
+  });
+
+  it("refuses to read the installed file as the peer's, unless it describes both nodes", () => {
+    const own = filesOf(installed, instance('priority 150'));
+    expect(outcome([filesOf('b', instance()), own], ['lb1', 'lb2'])).toContain('would be read as that of lb2');
+    expect(outcome([own], ['lb2', 'lb1'])).toContain('would be read as that of lb2');
+    expect(outcome([filesOf(installed, instance('@lb1 priority 150'))], ['lb2', 'lb1'])).toMatch(/^imported/);
+  });
+
+  it('remarks if the installed file is imported, and neither node has the name of this host', () => {
+    expect(outcome([filesOf(installed, instance())], ['lbl', 'lb2'])).toContain('This host is called lb1');
+    expect(outcome([filesOf('a', instance())], ['lbl', 'lb2'])).not.toContain('This host');
+  });
+
+  it('remarks if one file without conditions is named twice', () => {
+    const twice = (text: string): string => outcome([filesOf('a', text), filesOf('a', text)], ['lb1', 'lb2']);
+    expect(twice(instance())).toContain('a was read for both nodes');
+    expect(twice(instance('@lb1 priority 150'))).not.toContain('for both nodes');
+  });
+});
+
 describe('checks, notify scripts and mail', () => {
+  it('quotes an argument that looks like an option of the check', () => {
+    const { pairbeatConf } = imported(script('script "/opt/probe timeout=5 --x=1"') + instance(tracked));
+    expect(pairbeatConf).toContain("/opt/probe 'timeout=5' --x=1");
+  });
+
   const checks = (first: string, second?: string): string[] =>
     lines(imported(first, second).pairbeatConf)
       .slice(1)

@@ -63,7 +63,8 @@ export function userOf(names: readonly string[], place: Place, report: Report): 
 /** Quotes the words for pairbeat.conf. */
 export function printCommand(command: readonly string[]): string {
   const quoted = (word: string): string => {
-    if (/^[\w@%+=:,./-]+$/.test(word)) return word;
+    // Without quotes, a word such as `timeout=5` would be reported as a misplaced option of the line.
+    if (/^[\w@%+=:,./-]+$/.test(word) && !/^[a-z]+=/i.test(word)) return word;
     return word.includes("'") ? `"${word.replace(/["\\]/g, '\\$&')}"` : `'${word}'`;
   };
   return command.map(quoted).join(' ');

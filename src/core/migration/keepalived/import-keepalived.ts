@@ -7,6 +7,7 @@ import { failure, type Problem, type Result, success } from '../../base/result.t
 import { renderFinding } from '../../config/messages/render-finding.ts';
 import { parseConfiguration } from '../../config/parse-configuration.ts';
 import type { MachineFacts } from './commands.ts';
+import { verifyFileOwners } from './file-owners.ts';
 import { haCfText, haresourcesText, pairbeatConfText } from './files.ts';
 import { isConditionFor, type KeepalivedFiles } from './lines.ts';
 import { linkLines } from './links.ts';
@@ -52,6 +53,7 @@ export function importKeepalived(
   }
   if (report.refusal !== undefined) return { ok: false, problem: report.refusal };
 
+  verifyFileOwners(sources, nodes, machine, report);
   const groups = pairGroups(nodes, report);
   const links = linkLines(groups, names, machine, report);
   if (report.refusal !== undefined) return { ok: false, problem: report.refusal };
