@@ -10,6 +10,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import type { Problem } from '../../core/base/result.ts';
 import { agentEnvironment } from '../../io/agents/agent-environment.ts';
 import type { HostSettings } from '../../io/agents/host-settings.ts';
+import { explainShebangFault } from '../../io/agents/shebang.ts';
 import { type ProcessResult, runAgentProcess } from '../../io/process/agent-process.ts';
 import { resetOutOfMemoryScore } from '../../io/process/oom-score.ts';
 import { summarizeOutput } from '../../io/process/output-summary.ts';
@@ -84,7 +85,7 @@ async function runHook(call: HookCall, settings: HostSettings): Promise<ProcessR
     return { kind: 'not-started', reason: `there is no ${missing}`, isTransient: false };
   }
   const userVariables = user && { USER: user.name, LOGNAME: user.name, HOME: user.home ?? '/' };
-  return runAgentProcess({
+  const result = await runAgentProcess({
     file: call.file,
     args: call.args,
     // `hook` takes the place of the operation ID that marks an agent's processes.
@@ -94,6 +95,9 @@ async function runHook(call: HookCall, settings: HostSettings): Promise<ProcessR
     // The agent host may be protected from the OOM killer, and hooks must not inherit that protection.
     started: resetOutOfMemoryScore,
   }).ended;
+  if (result.kind !== 'not-started' || result.isTransient) return result;
+  // The system reports "no such file" if the `#!` line names a missing interpreter or has a Windows line ending.
+  return { ...result, reason: explainShebangFault(call.file) ?? result.reason };
 }
 
 function outcomeOf(call: HookCall, result: ProcessResult): HookOutcome {

@@ -32,8 +32,10 @@ export interface HostFacts {
   /** Looks a name up in /etc/hosts. */
   readonly addressOf?: (name: string) => string | undefined;
   readonly fileKind?: (path: string) => FileKind;
-  /** Returns why a hook or check may not be run as that user, or `''` if there is no such executable. */
+  /** Returns why the program of a `check` or `notify` line may not be run as that user. */
   readonly whyNotRun?: (path: string, user: string | undefined) => string | undefined;
+  /** Returns what is wrong with the `#!` line of a script. */
+  readonly interpreterFault?: (path: string) => string | undefined;
   readonly userExists?: (name: string) => boolean;
   readonly groupExists?: (name: string) => boolean;
   /** Returns true if a built-in agent or a script in resource.d or init.d implements this resource type. */

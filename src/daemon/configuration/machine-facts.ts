@@ -13,12 +13,11 @@ import { builtInAgentTypes } from '../../core/config/parse/resource.ts';
 import { printIPv6, readIPv6 } from '../../core/config/syntax/ipv6.ts';
 import { addressRefusal } from '../../io/agents/address-check.ts';
 import { installedFallbackFor, missingOcfAgent, parameterFaults } from '../../io/agents/parameter-check.ts';
-import { shebangFault } from '../../io/agents/shebang.ts';
+import { explainShebangFault, shebangFault } from '../../io/agents/shebang.ts';
 import { missingFenceProgram } from '../../io/fencing/find-device.ts';
 import { readSbdSettings } from '../../io/fencing/sbd-settings.ts';
 import { machineAddresses } from '../../io/netlink/machine-addresses.ts';
-import { findUserId } from '../../io/system/users.ts';
-import { whyNotRun } from '../hooks/hook-list.ts';
+import { refusalOf } from '../checks/program-call.ts';
 import { readFenceFile } from './fence-file.ts';
 import { missingDependency } from './script-dependencies.ts';
 import { examineCredentials } from './witness-credentials.ts';
@@ -31,6 +30,7 @@ type MachineFacts = Pick<
   | 'addressOf'
   | 'fileKind'
   | 'whyNotRun'
+  | 'interpreterFault'
   | 'userExists'
   | 'groupExists'
   | 'scriptExists'
@@ -61,7 +61,8 @@ export function machineFacts(haDirectory: string): MachineFacts {
     ...(servicePort === undefined ? {} : { servicePort }),
     addressOf: (name) => hosts.get(name.toLowerCase()),
     fileKind: readFileKind,
-    whyNotRun: (path, user) => whyNotRun(path, user === undefined ? undefined : findUserId(user)),
+    whyNotRun: (file, user) => refusalOf({ file, ...(user === undefined ? {} : { user }) }),
+    interpreterFault: explainShebangFault,
     // Users may come from a directory service, which is not queried. They are checked only if the machine uses none.
     ...(usesOnlyFiles() ? { userExists: (name) => users.has(name), groupExists: (name) => groups.has(name) } : {}),
     ...haCfMode(haDirectory),

@@ -87,8 +87,9 @@ function keyOf(word: Word, { groups, reporter }: TrackingContext): string {
 
 function verifyProgram({ file, user, group }: Program, place: Place, { host, reporter }: TrackingContext): void {
   const reason = host.whyNotRun?.(file, user);
-  if (reason !== undefined)
-    reporter.report('check-program-unusable', place, { file, reason: reason || 'there is no such executable' });
+  const fault = reason === undefined ? host.interpreterFault?.(file) : undefined;
+  if (reason !== undefined) reporter.report('check-program-unusable', place, { file, reason });
+  if (fault !== undefined) reporter.report('check-program-interpreter', place, { reason: fault });
   if (user !== undefined && host.userExists?.(user) === false)
     reporter.report('check-user-unknown', place, { kind: 'user', name: user });
   if (group !== undefined && host.groupExists?.(group) === false)

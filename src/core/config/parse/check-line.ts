@@ -70,7 +70,7 @@ function parseCheck(context: ParserContext, parts: Parts): void {
     isReversed: options.boolean('reverse') ?? false,
   };
   if (options.word('interface') === undefined) {
-    const subject = programOf(context, parts, options);
+    const subject = programOf(context, parts, options, checkOptions);
     if (subject !== undefined) result.checks.push({ ...scope, value: { ...settings, subject } });
     return;
   }
@@ -92,7 +92,7 @@ function parseNotify(context: ParserContext, parts: Parts): void {
   const name = options.text('name', /^.{1,128}$/, 'a name of at most 128 characters');
   const isGroup = options.text('type', /^(?:instance|group)$/i, 'INSTANCE or GROUP')?.toUpperCase() === 'GROUP';
   const hasArguments = options.boolean('arguments') ?? true;
-  const program = programOf(context, parts, options);
+  const program = programOf(context, parts, options, notifyOptions);
   if (program === undefined) return;
   const named = name === undefined ? {} : { name };
   result.notifications.push({
@@ -119,13 +119,22 @@ function scopeOf(place: Word, options: LineOptions): TrackingScope {
   };
 }
 
-function programOf({ reporter }: ParserContext, { command, lacks }: Parts, options: LineOptions): Program | undefined {
+function programOf(
+  { reporter }: ParserContext,
+  { command, lacks }: Parts,
+  options: LineOptions,
+  known: readonly string[],
+): Program | undefined {
   const [user, group] = options.text('user', /^[^\s:]+(?::[^\s:]+)?$/, 'USER or USER:GROUP')?.split(':') ?? [];
   const [file, ...args] = command;
   if (file === undefined) lacks('program');
   else if (!file.text.startsWith('/')) reporter.report('check-program-path', file);
   if (file === undefined || !file.text.startsWith('/')) return undefined;
   if (args.some(({ text, isQuoted }) => !isQuoted && shellSyntax.test(text))) reporter.report('check-no-shell', file);
+  const late = known.find((name) =>
+    args.some(({ text, isQuoted }) => !isQuoted && text.toLowerCase().startsWith(`${name}=`)),
+  );
+  if (late !== undefined) reporter.report('check-option-late', file, { option: late });
   return {
     file: file.text,
     args: args.map(({ text }) => text),

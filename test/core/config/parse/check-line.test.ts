@@ -48,6 +48,8 @@ it.each([
   ['check web for=10.0.0.99 /bin/true', 'check-group-unknown'],
   ['check web node=node3 /bin/true', 'check-node-unknown'],
   ['check web /bin/ps ax | grep web', 'check-no-shell'],
+  ['check web /bin/pidof web fall=2', 'check-option-late'],
+  ['notify all /bin/true arguments=no', 'check-option-late'],
   ['check web /bin/true\ncheck web /bin/false', 'check-twice'],
   [Array.from({ length: 33 }, (_, n) => `check c${n} /bin/true`).join('\n'), 'check-too-many'],
   ['priority 10.0.0.50 150', 'arguments-missing'],
@@ -55,6 +57,10 @@ it.each([
   ['notify /bin/true', 'notify-states'],
 ])('reports case %#', (text, code) => {
   expect(findingsOf(text).map((finding) => finding.code)).toEqual([code]);
+});
+
+it('passes an argument that is quoted, or is no option of its line, without a warning', () => {
+  expect(findingsOf('check web /bin/probe "timeout=2" name=web --fall=2')).toEqual([]);
 });
 
 it('shows no arguments in findings or changes, but notices that they have changed', () => {

@@ -24,6 +24,11 @@ export const checkTexts = {
     advice: ({ nearest, known }) => (nearest === '' ? `The options are ${known}.` : `Did you mean ${nearest}?`),
   },
   'check-option-value': { ...error, problem: ({ option, expected }) => `${option}= must be ${expected}` },
+  'check-option-late': {
+    ...warning,
+    problem: ({ option }) => `${option}= follows the program, so it is an argument and not an option of this line`,
+    advice: () => 'Write the options before the program. Quote an argument that is meant for the program.',
+  },
   'check-program-path': {
     ...error,
     problem: () => 'this word is neither an option nor the full path of a program',
@@ -39,6 +44,11 @@ export const checkTexts = {
     ...warning,
     problem: ({ file, reason }) => `${file} cannot be run: ${reason}. A check of it fails on this node`,
     advice: () => 'It must be executable, belong to root or to the user of user=, and be writable by nobody else.',
+  },
+  'check-program-interpreter': {
+    ...warning,
+    problem: ({ reason }) => `the first line of this script keeps it from running: ${reason}`,
+    advice: () => 'Correct that on both nodes. A check that cannot run fails, and can move its groups.',
   },
   'check-user-unknown': {
     ...warning,
