@@ -139,5 +139,8 @@ export const controlMessages = {
     meaning: 'Commands cannot reach the daemon through it.',
     advice: 'Check that the run directory belongs to root and that its file system is writable.',
   },
-  'operator-request': { what: '{who} asked: {verb}[ {scope}][ {group}].' },
+  'operator-request': {
+    what: '{who} asked: {verb}[ {scope}][ {group}][ ({dryRun})].',
+    values: { dryRun: { true: 'dry run', false: '' } },
+  },
 } as const satisfies MessageTable;

@@ -7,6 +7,7 @@ import { ask, connect } from '../../../src/client/connection.ts';
 import { failure, success } from '../../../src/core/base/result.ts';
 import { createControlServer } from '../../../src/daemon/control/control-server.ts';
 import { peerCredentials } from '../../../src/io/system/peer-credentials.ts';
+import { describeLine } from '../../../src/messages/catalogue.ts';
 import { type FakeDaemon, startFakeDaemon, temporaryDirectory } from '../../cli/fake-daemon.ts';
 
 const daemons: FakeDaemon[] = [];
@@ -175,6 +176,13 @@ describe('a request', () => {
       { code: 'operator-request', fields: { verb: 'standby', who: named, scope: 'local' } },
     ]);
     expect(daemon.asked[0]?.who).toBe(who);
+  });
+
+  it('is logged as a dry run if it is one', async () => {
+    const daemon = await fake({}, { credentials: peerCredentials });
+    for (const args of [{ dryRun: true }, { dryRun: false }, {}]) await ask(daemon.runDir, 'reload', args);
+    const asked = daemon.logged.map((line) => describeLine(line).replace(/.* asked: /, ''));
+    expect(asked).toEqual(['reload (dry run).', 'reload.', 'reload.']);
   });
 
   it('that sets the attribute "terminate" requires root, because it fences a node', async () => {
