@@ -234,13 +234,20 @@ const switchProblems: MessageTable = {
   'switch-running': { what: 'Another switch is running on this node.', advice: 'Wait until it has ended.' },
   'switch-unfinished': { what: 'An earlier switch is unfinished.', advice: 'Continue it with "{command}".' },
   'switch-on-peer': { what: 'A switch that began on {node} is unfinished.', advice: 'Continue it there, or go back.' },
+  'switch-instead-of-start': {
+    what: 'A switch of the cluster manager that began on {node} is unfinished.',
+    advice:
+      'Do not start heartbeat by hand. On {node}, run the same command again, or with --back instead of --switch.',
+  },
+  'switch-done': { what: 'This node already runs {manager}.', meaning: 'There is nothing to switch.' },
   'switch-none': {
     what: 'This node has no unfinished switch.',
     advice: 'Run --back on the node on which the switch began. To undo a finished one, run "{command} --switch".',
   },
   'switch-record-unreadable': {
     what: 'The record of the switch, {path}, cannot be read.',
-    advice: 'Find out which manager runs, and finish the switch by hand. Then remove the file.',
+    advice:
+      'Find out which manager runs, and finish the switch by hand. Then remove the file, and switch-begun-on beside it on both nodes.',
   },
   'switch-interrupted': { what: 'The switch was interrupted.' },
   'switch-wrong-node': {

@@ -6,7 +6,15 @@ await playOnPacemakerPair(import.meta.url, async ({ site, check, pairbeat, killS
   const [node1, node2] = site.hosts;
   await pairbeat('import', 'pacemaker');
   await killSwitchAt('install');
+  const switchAgain = async (): Promise<string> =>
+    (await node2.run(['pairbeat', 'import', 'pacemaker', '--switch'])).stderr;
+  check('the peer names the node of the unfinished switch', (await switchAgain()).includes('began on node1'));
+  check(
+    'so does its status',
+    (await node2.run(['pairbeat', 'status'])).stderr.replace(/\s+/g, ' ').includes('began on node1'),
+  );
   await pairbeat('import', 'pacemaker', '--switch');
+  check('a second switch has nothing to do', (await switchAgain()).includes('already runs Pairbeat'));
   await sleep(monitorRoundMs);
   await checkManager('heartbeat', ours, 'pacemaker');
   const status = await node1.run(['pairbeat', 'status']);

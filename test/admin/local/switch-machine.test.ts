@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { holds, type Machine, thisMachine } from '../../../src/admin/local/switch/machine.ts';
 import { isRunning, managers } from '../../../src/admin/local/switch/managers.ts';
+import { checkStartingPoint } from '../../../src/admin/local/switch/prepare-switch.ts';
 import { qdeviceRemarks } from '../../../src/admin/local/switch/qdevice.ts';
 import { enabledServices } from '../../../src/admin/local/switch/services.ts';
 import { checkWatchdog } from '../../../src/admin/local/switch/watchdog.ts';
@@ -71,4 +72,17 @@ it('reports each node that is not connected to its quorum device', async () => {
     answering('without a device', {}),
   ]);
   expect(remarks.map(({ fields }) => fields['node'])).toEqual(['refused', 'stopped']);
+});
+
+it.each([
+  ['pacemaker.service', undefined, undefined],
+  ['pacemaker.service', 'b', undefined],
+  ['heartbeat.service', undefined, 'switch-done'],
+  ['heartbeat.service', 'b', 'switch-on-peer'],
+  ['nothing', 'b', 'switch-on-peer'],
+  ['nothing', undefined, 'switch-manager-stopped'],
+])('judges a new switch to Pairbeat where %s runs, and the marker names %s', async (service, begunOn, code) => {
+  const machine = answering('a', { [service]: 'active\n', show: 'inactive\n' });
+  const checked = await checkStartingPoint(machine, 'Pairbeat', begunOn);
+  expect(checked.ok ? undefined : checked.problem.code).toBe(code);
 });

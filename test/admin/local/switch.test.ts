@@ -3,6 +3,7 @@ import { basename } from 'node:path';
 import { expect, it } from 'vitest';
 import type { Machine } from '../../../src/admin/local/switch/machine.ts';
 import { type Manager, managers } from '../../../src/admin/local/switch/managers.ts';
+import { markerPathIn } from '../../../src/admin/local/switch/marker.ts';
 import { runSwitch, turnBack } from '../../../src/admin/local/switch/run-switch.ts';
 import type { SwitchState } from '../../../src/admin/local/switch/switch-state.ts';
 import { md5 } from '../../../src/admin/preview/prepare-simulation.ts';
@@ -44,6 +45,8 @@ class Pair {
   failing: RegExp | undefined;
   /** Returns whether Pairbeat has a commit that awaits `crm confirm`. */
   hasPendingCommit = (): boolean => false;
+  /** The nodes that have the marker of an unfinished switch. */
+  readonly marked = new Set<string>();
   readonly log: string[] = [];
   commands = 0;
   failsAt = 0;
@@ -64,6 +67,8 @@ class Pair {
     this.log.push(line);
     if (this.failing?.test(line)) return undefined;
     if (program === 'find' && words.includes('-delete')) this.agentFiles.delete(`${node} ${words[0]}`);
+    if (program === 'dd' && words[0] === `of=${markerPathIn()}`) this.marked.add(node);
+    if (program === 'rm' && words.includes(markerPathIn())) this.marked.delete(node);
     if (program === 'cp')
       this.agentFiles.set(`${node} ${words[3]}`, this.agentFiles.get(`${node} ${words[2]!.slice(0, -2)}`) ?? []);
     if (program === 'systemctl') return this.#systemctl(node, words);
@@ -133,7 +138,7 @@ class Pair {
   expectManagedBy(service: Service): void {
     expect(this.violations).toEqual([]);
     expect([this.running[service].size, this.maintenance[service], this.hasScore[service]]).toEqual([2, false, true]);
-    expect(this.state).toBeUndefined();
+    expect([this.state, this.marked.size]).toEqual([undefined, 0]);
   }
 }
 
@@ -202,12 +207,6 @@ it.each([/^a ls .*corosync/, /^b systemctl cat .*pacemaker/])(
   },
 );
 
-it('continues although the pacemaker.service of pairbeat-crm is active', async () => {
-  const pair = Object.assign(await stoppedBeforeLastStep(), { failing: /^. (ls|test) .*sbin.corosync/ });
-  pair.running.pacemaker.add('b');
-  expect(await pair.run(pair.state, true)).toBe('Pairbeat');
-});
-
 it("gives the agents' present state files to the first manager on the way back", async () => {
   const pair = await stoppedBeforeLastStep();
   pair.agentFiles.delete(`a ${managers.Pairbeat.agentDirectory}`);
@@ -252,4 +251,8 @@ it('removes "two_node off" from a node only when it has the witness, which then 
   expect(await pair.run({ ...pair.state!, witness: { address: 'arbiter:5403' } })).toBe('Pairbeat');
   const changes = pair.log.filter((line) => /^. (sed .*two_node off|pairbeat reload)/.test(line));
   expect(changes.map((line) => line.split(' ', 2).join(' '))).toEqual(['a sed', 'a pairbeat']);
+});
+
+it('marks both nodes while the switch is unfinished', async () => {
+  expect([...(await stoppedBeforeLastStep()).marked].sort()).toEqual(names);
 });

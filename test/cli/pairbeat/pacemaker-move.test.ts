@@ -212,3 +212,17 @@ describe('the export', () => {
     expect(written('cib.xml')).toContain('value="192.0.2.50"');
   });
 });
+
+it('mentions an unfinished switch in the status of a node without a daemon', async () => {
+  const status = (): Promise<Run> =>
+    run((terminal) => runPairbeat(['status'], terminal, { version: '0' } as PairbeatServices), {
+      columns: 400,
+      environment: { PAIRBEAT_RUN_DIR: folder, PAIRBEAT_STATE_DIR: folder },
+    });
+  const before = await status();
+  writeFileSync(join(folder, 'switch-begun-on'), 'left\n');
+  const after = await status();
+  expect(before.error).not.toContain('unfinished');
+  expect(after.error).toContain('A switch of the cluster manager that began on left is unfinished');
+  expect(after.code).toBe(before.code);
+});

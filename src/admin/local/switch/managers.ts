@@ -103,12 +103,7 @@ export async function isChanging(machine: Machine, manager: Manager): Promise<Re
 export async function isRunning(machine: Machine, manager: Manager): Promise<Result<boolean>> {
   const state = await activeStateOf(machine, manager);
   if (!state.ok) return state;
-  const isPacemaker = manager.name === 'Pacemaker';
-  if (!/^(inactive|failed)$/m.test(state.value)) {
-    // Once Corosync is removed, pacemaker.service is that of the package pairbeat-crm, and runs no daemon.
-    const isReal = isPacemaker ? await holds(machine, ['test', '-e', `${manager.commands}/corosync`]) : success(true);
-    if (!isReal.ok || isReal.value) return isReal;
-  }
+  if (!/^(inactive|failed)$/m.test(state.value)) return success(true);
   // The daemon may have been started without systemd.
-  return holds(machine, isPacemaker ? ['pidof', 'pacemaker-controld'] : ['heartbeat', '-s']);
+  return holds(machine, manager.name === 'Pacemaker' ? ['pidof', 'pacemaker-controld'] : ['heartbeat', '-s']);
 }

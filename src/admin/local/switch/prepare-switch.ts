@@ -60,6 +60,23 @@ export function machinesOf(nodes: readonly Pick<NodePlan, 'name' | 'host'>[]): r
   return [here!, peer!];
 }
 
+/** Fails if the old manager does not run on this node, with the likely reason. `begunOn` is from the marker. */
+export async function checkStartingPoint(
+  machine: Machine,
+  target: ManagerName,
+  begunOn: string | undefined,
+): Promise<Result<unknown>> {
+  const from = otherThan(target);
+  const runs = await isRunning(machine, from);
+  if (!runs.ok || runs.value) return runs;
+  if (begunOn !== undefined) return failure('switch-on-peer', { node: begunOn });
+  const isDone = await isRunning(machine, managers[target]);
+  if (!isDone.ok) return isDone;
+  return isDone.value
+    ? failure('switch-done', { manager: target })
+    : failure('switch-manager-stopped', { manager: from.name, node: machine.name });
+}
+
 export async function prepareSwitch(request: SwitchRequest): Promise<Result<SwitchState>> {
   const { target, usesSbdDisk, witness } = request;
   const [from, to] = [otherThan(target), managers[target]];

@@ -7,8 +7,9 @@ import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
-import { type Machine, onEach } from './machine.ts';
+import { type Machine, onEach, outputOf } from './machine.ts';
 import { checkInstalled, type ManagerName, managers, otherThan } from './managers.ts';
+import { markerPathIn } from './marker.ts';
 import { type StepContext, steps } from './steps.ts';
 import { type StepName, type SwitchState, stepNames } from './switch-state.ts';
 
@@ -76,6 +77,8 @@ export async function runSwitch(initial: SwitchState, environment: SwitchEnviron
     const done = await steps[step](context);
     if (!done.ok) return interrupted.aborted ? failure('switch-interrupted') : done;
   }
+  const unmarked = await onEach(machines, (machine) => outputOf(machine, ['rm', '-f', markerPathIn()]));
+  if (!unmarked.ok) return unmarked;
   const removed = environment.save(undefined);
   return removed.ok ? success(to.name) : removed;
 }

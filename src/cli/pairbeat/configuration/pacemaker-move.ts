@@ -12,8 +12,10 @@ import {
   readConversion,
   writeConversion,
 } from '../../../admin/local/switch/conversion.ts';
+import { thisMachine } from '../../../admin/local/switch/machine.ts';
 import { type ManagerName, otherThan } from '../../../admin/local/switch/managers.ts';
-import { machinesOf, prepareSwitch } from '../../../admin/local/switch/prepare-switch.ts';
+import { switchBegunOn } from '../../../admin/local/switch/marker.ts';
+import { checkStartingPoint, machinesOf, prepareSwitch } from '../../../admin/local/switch/prepare-switch.ts';
 import { qdeviceRemarks } from '../../../admin/local/switch/qdevice.ts';
 import { lockSwitch, runSwitch, turnBack } from '../../../admin/local/switch/run-switch.ts';
 import {
@@ -120,6 +122,8 @@ async function guideSwitch(move: Move): Promise<number> {
   if (state === undefined && options.back)
     return fail(invocation, { code: 'switch-none', fields: { command: commandFor(otherThan(target).name) } });
   if (state === undefined) {
+    const usable = await checkStartingPoint(thisMachine('this node'), target, switchBegunOn());
+    if (!usable.ok) return fail(invocation, usable.problem);
     const converted = await move.convert();
     if (!converted.ok) return refuse(invocation, converted.problem);
     progress(`${remarksText(invocation, converted.value)}Checking both nodes\n`);

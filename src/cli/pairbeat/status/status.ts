@@ -3,13 +3,15 @@
  * exit code reflects the health of the pair. status-text.ts formats the text.
  */
 import type { Command } from 'commander';
+import { switchBegunOn } from '../../../admin/local/switch/marker.ts';
 import { ask, connect } from '../../../client/connection.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { describe } from '../../../messages/catalogue.ts';
+import type { Directories } from '../../../protocol/directories.ts';
 import { conditionCodes, exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { pause } from '../../common/pause.ts';
-import { fail, type Invocation, succeed } from '../../common/report.ts';
+import { fail, type Invocation, printProblem, succeed } from '../../common/report.ts';
 import { wrap } from '../../common/text.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { statusText } from './status-text.ts';
@@ -26,14 +28,20 @@ export function addStatus(program: Command, session: Session): void {
     .addHelpText('after', exitCodesHelp);
   withCommonOptions(command).action(async (options: CommonOptions & { readonly watch?: boolean }) => {
     const invocation = invocationOf(session, 'status', options);
-    const { runDir } = directoriesOf(session, options);
-    session.finish(options.watch ? await watch(invocation, runDir) : await once(invocation, runDir));
+    const directories = directoriesOf(session, options);
+    session.finish(options.watch ? await watch(invocation, directories.runDir) : await once(invocation, directories));
   });
 }
 
-async function once(invocation: Invocation, runDir: string): Promise<number> {
+async function once(invocation: Invocation, { runDir, stateDir }: Directories): Promise<number> {
   const answer = await ask(runDir, 'status', {});
-  if (!answer.ok) return fail(invocation, answer.problem);
+  if (!answer.ok) {
+    const code = fail(invocation, answer.problem);
+    const node = switchBegunOn(stateDir);
+    if (node !== undefined && !invocation.json)
+      printProblem(invocation.terminal, 'pairbeat status', { code: 'switch-instead-of-start', fields: { node } });
+    return code;
+  }
   const status = answer.value;
   const isAlwaysZero = status.configuration.statusExitCode === 'zero';
   // `condition.state` is the daemon's summary of the pair's health. `conditionCodes` gives the codes in the help above.
