@@ -16,6 +16,9 @@ export const fencingMessages: MessageTable = {
     what: '{peer} is lost and must be fenced before its resources are started here.',
     meaning: 'The first attempt begins after {delayMs} ms.',
   },
+  'fence-delay-skipped': {
+    what: 'The fence device reports that {peer} has no power, so the fencing begins without the delay.',
+  },
   'fencing-failed-stop': {
     what: '{peer} failed to stop a resource, and the configuration requires fencing after a failed stop.',
     meaning: 'Its resources start here once a device has confirmed that it is off.',

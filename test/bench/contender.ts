@@ -27,6 +27,8 @@ export interface Contender {
   readonly settled: (lab: Lab) => Promise<void>;
   /** Returns whether the host says PROTECTED. It is present if that is part of the result. */
   readonly isProtected?: (host: Host) => Promise<boolean>;
+  /** Returns how long the fence agent ran in the host's last takeover. It is present if the contender fences. */
+  readonly fencingMs?: (host: Host) => Promise<number>;
   /** Ends what the contender has started outside the hosts. */
   readonly close?: () => Promise<void>;
 }

@@ -23,6 +23,8 @@ export interface Sample {
   readonly stallMs: number;
   /** Whether the survivor said PROTECTED just before a crash, if the contender tells. */
   readonly wasProtected?: boolean | undefined;
+  /** How long the fence agent ran after a crash, if the contender fences. */
+  readonly fencingMs?: number | undefined;
 }
 
 export interface Standing {
@@ -99,8 +101,9 @@ export class Bench {
     await this.probe.steady({ owner: 'node2', timeoutMs: this.patienceMs() });
     const crash = await this.sample('crash', atUs);
     await sleep(this.timers.keepaliveMs * 2);
+    const fencingMs = await this.contender.fencingMs?.(this.lab.host('node2'));
     await node1.boot();
-    return [{ ...crash, wasProtected }, await this.failback()];
+    return [{ ...crash, wasProtected, fencingMs }, await this.failback()];
   }
 
   private async stopCycle(): Promise<Sample[]> {

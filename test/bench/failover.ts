@@ -15,6 +15,7 @@ import { keepalived } from './keepalived.ts';
 import { pacemaker } from './pacemaker.ts';
 import { pairbeat, pairbeatBuild } from './pairbeat.ts';
 import { pairbeatCrm, pairbeatCrmBuild } from './pairbeat-crm.ts';
+import { fencedContender } from './pairbeat-fenced.ts';
 import { witnessContenders } from './pairbeat-witness.ts';
 import { summarize } from './statistics.ts';
 
@@ -30,6 +31,7 @@ interface Options {
   readonly crm?: boolean;
   readonly pacemaker?: boolean;
   readonly witness?: boolean;
+  readonly fencing?: boolean;
   readonly json?: boolean;
 }
 
@@ -46,6 +48,8 @@ interface Row {
   readonly stallMs: number;
   /** With a witness: the runs in which the survivor said PROTECTED just before the crash. */
   readonly protectedRuns?: number;
+  /** With a fence device: how long its agent ran, for each of `outagesMs`. */
+  readonly fencingsMs?: readonly number[];
 }
 
 const program = new Command('bench:failover')
@@ -68,6 +72,11 @@ const program = new Command('bench:failover')
       events: ['crash'],
     }),
   )
+  .addOption(
+    new Option('--fencing', 'measure a pair with a fence device instead; by default a crash at 500/6000')
+      .conflicts('witness')
+      .implies({ timers: ['500/6000'], events: ['crash'] }),
+  )
   .option('--only <product...>', 'only these products')
   .option('--json', 'one JSON document instead of a table');
 
@@ -77,6 +86,7 @@ await enterLab(import.meta.url, async () => {
   for (const text of options.timers) rows.push(...(await measure(parseTimers(text), options)));
   if (options.json) console.log(JSON.stringify({ apiVersion: '1', loadAverage: loadAverage(), rows }, null, 2));
   else printTable(rows);
+  if (options.fencing && !options.json) printFencingTable(rows);
   return 0;
 });
 
@@ -102,16 +112,27 @@ async function measure(timers: Timers, options: Options): Promise<Row[]> {
 }
 
 function chosen(options: Options): ContenderFactory[] {
-  const { only, crm = false, peers = false, pacemaker: withPacemaker = false, witness = false } = options;
+  const {
+    only,
+    crm = false,
+    peers = false,
+    pacemaker: withPacemaker = false,
+    witness = false,
+    fencing = false,
+  } = options;
+  const isPlain = !witness && !fencing;
   const hasBaseline = options.baseline !== undefined;
   const baselineBin = resolve(options.baseline ?? '', 'bin');
   const all: ReadonlyArray<readonly [ContenderFactory, boolean]> = [
-    [pairbeat, !witness],
-    [pairbeatBuild('baseline', baselineBin), hasBaseline],
-    [pairbeatCrm, crm && !witness],
+    [pairbeat, isPlain],
+    [pairbeatBuild('baseline', baselineBin), hasBaseline && !fencing],
+    [pairbeatCrm, crm && isPlain],
+    [fencedContender('pairbeat-fenced', 'haresources'), fencing],
+    [fencedContender('pairbeat-crm-fenced', 'crm'), fencing && crm],
+    [fencedContender('baseline-fenced', 'haresources', baselineBin), fencing && hasBaseline],
     ...witnessContenders('haresources').map((factory) => [factory, witness] as const),
     ...witnessContenders('crm').map((factory) => [factory, witness && crm] as const),
-    [pairbeatCrmBuild('baseline-crm', baselineBin), hasBaseline && crm],
+    [pairbeatCrmBuild('baseline-crm', baselineBin), hasBaseline && crm && !fencing],
     [keepalived, peers],
     [heartbeat3, peers],
     [pacemaker, withPacemaker],
@@ -130,6 +151,7 @@ function rowsOf(bench: Bench, samples: readonly Sample[], timers: Timers): Row[]
     const protection = counted.some(({ wasProtected }) => wasProtected !== undefined)
       ? { protectedRuns: counted.filter(({ wasProtected }) => wasProtected).length }
       : {};
+    const fencingsMs = counted.flatMap(({ fencingMs }) => fencingMs ?? []);
     return counted.length === 0
       ? []
       : [
@@ -142,6 +164,7 @@ function rowsOf(bench: Bench, samples: readonly Sample[], timers: Timers): Row[]
             strayed,
             stallMs,
             ...protection,
+            ...(fencingsMs.length > 0 ? { fencingsMs } : {}),
           },
         ];
   });
@@ -179,6 +202,20 @@ function printTable(rows: readonly Row[]): void {
     ...(showsProtection ? ['runs PROTECTED before'] : []),
   ];
   console.log(formatTable(header, cells, 3));
+}
+
+/** Prints each crash's outage in relation to the aim: the deadtime, the fence agent's time, and 100 ms. */
+function printFencingTable(rows: readonly Row[]): void {
+  const range = (values: readonly number[]): string => {
+    const { medianMs, minMs, maxMs } = summarize(values);
+    return `${medianMs} (${minMs} to ${maxMs})`;
+  };
+  const cells = rows.flatMap(({ product, deadtimeMs, outagesMs, fencingsMs }) => {
+    if (fencingsMs === undefined) return [];
+    const shares = outagesMs.map((outageMs, run) => (100 * outageMs) / (deadtimeMs + fencingsMs[run]! + 100));
+    return [[product, range(fencingsMs), range(shares)]];
+  });
+  console.log(`\n${formatTable(['product', 'fence agent ms', 'outage, % of deadtime + agent + 100 ms'], cells)}`);
 }
 
 /**

@@ -28,6 +28,7 @@ import { runCommand } from './commands.ts';
 import type { NodeEffect } from './effects.ts';
 import type { NodeEvent } from './events.ts';
 import { fenceDeviceProbed, fenceDevicesChanged, probeFenceDevices } from './fencing/devices.ts';
+import { askAboutLatePeer } from './fencing/late-peer.ts';
 import { keepRule, recordRule } from './fencing/pair-rule.ts';
 import { recordContact } from './fencing/predecessor.ts';
 import { heardFencedPeer, isOfFencedIncarnation, recordProof } from './fencing/proof.ts';
@@ -184,7 +185,9 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       return peerDoesNotHearUs(state);
     case 'stall':
       return handleStall(state, event);
-    // A late keepalive changes no decision.
+    case 'peerLate':
+      return askAboutLatePeer(state);
+    // A keepalive that has arrived late changes no decision.
     case 'lateHeartbeat':
       return;
     case 'linkState':

@@ -124,6 +124,8 @@ export type PeerEvent =
    * This node has stalled for longer than its deadtime. It must release its groups before it processes anything else.
    */
   | { readonly type: 'stall'; readonly nowUs: Microseconds; readonly gapUs: Microseconds }
+  /** The peer's keepalive is overdue, but its deadtime has not passed. */
+  | { readonly type: 'peerLate'; readonly nowUs: Microseconds }
   /** A keepalive has arrived late, `intervalMs` after the previous one. This is only a warning. */
   | {
       readonly type: 'lateHeartbeat';

@@ -18,6 +18,7 @@ import { detourDeadline } from './liveness/detour.ts';
 import { beginDetour } from './liveness/detour-requests.ts';
 import { acceptPersistedGeneration, pendingDeadline, persistWhenDue } from './liveness/generation.ts';
 import { updateGuardianIdentity } from './liveness/guardian-report.ts';
+import { lateDeadline, reportLatePeer } from './liveness/lateness.ts';
 import { markAllLinksDown } from './liveness/link-state.ts';
 import { advertiseDeadtime, resetPendingDeadtime } from './liveness/own-deadtime.ts';
 import { askForDrain, judgeAfterDrain, silenceDeadline } from './liveness/silence.ts';
@@ -89,6 +90,8 @@ export function transportDeadline(state: TransportState): Microseconds | undefin
   let deadline = state.nextKeepaliveUs;
   const silence = silenceDeadline({ state });
   if (silence !== undefined && silence < deadline) deadline = silence;
+  const late = lateDeadline(state);
+  if (late !== undefined && late < deadline) deadline = late;
   const detour = detourDeadline(state);
   if (detour !== undefined && detour < deadline) deadline = detour;
   // A new generation of the peer may be waiting for the previous incarnation to end, before it is written to disk.
@@ -207,7 +210,8 @@ function beginKeepalives(context: StepContext): void {
 
 /**
  * Does whatever is due: storing the peer's new generation, starting the detour, the keepalive with the check of each
- * link's datagram size, rate-limited messages, link-test probes, the check for silence, and requests for lost messages.
+ * link's datagram size, rate-limited messages, link-test probes, the checks for lateness and silence, and requests for
+ * lost messages.
  */
 function runTimers(context: StepContext): void {
   if (context.state.peer !== undefined) persistWhenDue(context, context.state.peer);
@@ -215,6 +219,7 @@ function runTimers(context: StepContext): void {
   if (sendDueKeepalive(context)) checkPaths(context);
   flushOutbox(context);
   sendDueProbes(context);
+  reportLatePeer(context);
   // If the peer seems silent, the daemon is asked to read all waiting packets first, and answers with `socketsDrained`.
   askForDrain(context);
   if (context.state.peer !== undefined) requestMissing(context, context.state.peer);

@@ -168,6 +168,8 @@ export interface TransportPeer {
   status: string;
   deadtimeMs: number;
   lastStatusUs: Microseconds;
+  /** The value of `lastStatusUs` when the peer was last reported as late. */
+  lateAfterStatusUs?: Microseconds;
   lastStatusSequence: number;
   /** When its last full status arrived. A short status lacks the resource states, and shows only that it is alive. */
   completeStatusUs: Microseconds;

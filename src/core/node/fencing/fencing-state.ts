@@ -144,6 +144,8 @@ export interface FencingState {
    * peer stops using that device.
    */
   survivedGeneration: number;
+  /** The last query for the power of a peer that was late (late-peer.ts). */
+  lateQuery?: LateQuery;
   /** Present once either node has had an SBD device. */
   sbd?: SbdState;
   /** Present once either node has had a device that may fence storage. */
@@ -225,6 +227,14 @@ export interface ManualConfirmation {
   limitUs: Microseconds;
   /** Set once the administrator has insisted, to the number of attempts that the current request had made by then. */
   attemptsBeforeInsisting: number | undefined;
+}
+
+export interface LateQuery {
+  readonly askedUs: Microseconds;
+  /** When the peer had last been heard. Once it is heard again, the answers are outdated. */
+  readonly peerHeardUs: Microseconds;
+  /** `off` if a device has reported that, and none has reported `on`. */
+  power: FencePower;
 }
 
 export interface SeenPower {

@@ -75,12 +75,14 @@ export function hasPowerAgain({ fencing }: NodeState): boolean {
   return proof !== undefined && power?.is === 'on' && power.repliedUs > proof.confirmedUs;
 }
 
-/** Stores a device's reply as the last known power state, and as its answer to a `confirm-off` in progress. */
+/** Stores a device's reply as the last known power state, and as its answer to a `confirm-off` or about a late peer. */
 export function powerAnswered(state: NodeState, device: string, answer: FencePower): void {
   const { fencing } = state;
   if (!trustedDevices(state).includes(device)) return;
   // The status of these devices is that of a slot on a disk or of a reservation, and says nothing about the power.
   const is = isSbdDevice(state, device) || cutsOnlyStorage(state, device) ? 'unknown' : answer;
   fencing.confirmation?.answers?.set(device, is);
-  if (is !== 'unknown') fencing.power = { is, device, repliedUs: state.nowUs };
+  if (is === 'unknown') return;
+  fencing.power = { is, device, repliedUs: state.nowUs };
+  if (fencing.lateQuery !== undefined && fencing.lateQuery.power !== 'on') fencing.lateQuery.power = is;
 }

@@ -28,6 +28,7 @@ import { cutsOnlyStorage } from '../storage-access.ts';
 import { cancelAttempt, settleCancelledAttempt } from './cancelled-attempt.ts';
 import { noteHealth } from './devices.ts';
 import { type FenceAttempt, type FencePhase, fencePhaseOf, type SeenPower } from './fencing-state.ts';
+import { isLatePeerOff } from './late-peer.ts';
 import { hasLeftResourcesRunning, isFencingSuspended, noteSparedPeer } from './maintenance.ts';
 import { type ConfirmOff, confirmOff, settleConfirmation } from './manual-confirmation.ts';
 import { settleOrder } from './order.ts';
@@ -278,6 +279,7 @@ function settleWaiting(state: NodeState): void {
   // The trusted devices are those that are not disabled after a false confirmation.
   if (options.fencing === undefined || trustedDevices(state).length === 0) return withoutDevice(state);
   endAlarm(state, 'fencing-no-device');
+  if (fencing.attempts === 0 && state.nowUs < fencing.dueUs && isLatePeerOff(state)) skipDelay(state);
   // The power query for a manual confirmation goes first.
   if (
     state.nowUs < fencing.dueUs ||
@@ -290,6 +292,14 @@ function settleWaiting(state: NodeState): void {
     fencing.attempt = undefined;
   }
   startAttempt(state);
+}
+
+function skipDelay(state: NodeState): void {
+  // The attempt is already overdue if it only waits for a device that an earlier attempt occupies.
+  if (state.fencing.heldUpUs !== undefined) return;
+  wakeAt(state, state.nowUs);
+  const message = { code: 'fence-delay-skipped', fields: { peer: state.options.peer } };
+  state.effects.push({ type: 'log', level: 'notice', message });
 }
 
 function withoutDevice(state: NodeState): void {

@@ -22,20 +22,18 @@ import { decodeAddresses } from '../codec/peer-addresses.ts';
 import { isShortStatus } from '../codec/short-status.ts';
 import { smallestLimit } from '../reliability/datagram-size.ts';
 import type { StepContext, TransportPeer, TransportState } from '../state.ts';
+import { lateAfterUs } from './lateness.ts';
 
 /**
  * Returns when the detour must begin. Only silence on the configured links counts. It begins after warntime, and at the
  * latest after half of the shorter of the two nodes' deadtimes.
  */
 export function detourDeadline(state: TransportState): Microseconds | undefined {
-  const { peer, detour, options, ownDeadtime } = state;
+  const { peer, detour, options } = state;
   if (peer === undefined || detour.active || options.detour !== true || peer.addresses.length === 0) return undefined;
   let heardUs = state.startedUs;
   for (const { lastHeardUs } of peer.links.values()) heardUs = Math.max(heardUs, lastHeardUs);
-  const { warntimeMs, keepaliveMs } = options.timing;
-  const halfMs = Math.floor(Math.min(peer.deadtimeMs, ownDeadtime.deadtimeMs) / 2);
-  // A very short warntime must not start the detour after every keepalive.
-  return heardUs + Math.min(Math.max(warntimeMs, 1.5 * keepaliveMs), halfMs) * usPerMs;
+  return heardUs + lateAfterUs(state, peer);
 }
 
 /** Returns the addresses to which a message is sent in addition to the links. */
