@@ -1,8 +1,9 @@
 /** The benchmark contenders with a fence device: one address, the lab's power switch, and the default `fence_delay`. */
+import { eventually } from '../../src/demo/lab/expect.ts';
+import type { Host } from '../../src/demo/lab/host.ts';
 import { Pair } from '../../src/demo/lab/pair.ts';
 import { installPowerSwitch } from '../../src/demo/lab/power-switch.ts';
 import { writeCib } from '../lab/crm.lab.test.ts';
-import { untilProtected } from '../lab/witness/server.ts';
 import { type ContenderFactory, sharedAddress } from './contender.ts';
 import { contenderOf, missingBuild } from './pairbeat.ts';
 import { addressCib } from './pairbeat-crm.ts';
@@ -25,10 +26,16 @@ export function fencedContender(name: string, mode: 'haresources' | 'crm', binDi
       };
       const pair = new Pair(lab, options, binDirectory);
       if (isCrm) for (const host of lab.hosts) writeCib(host, fencedCib);
+      const isProtected = async (host: Host): Promise<boolean> =>
+        (await pair.status(host))?.protection.state === 'PROTECTED';
       return {
         ...contenderOf(name, pair),
-        settled: () => pair.settled().then(() => untilProtected(pair)),
-        isProtected: async (host) => (await pair.status(host))?.protection.state === 'PROTECTED',
+        async settled() {
+          await pair.settled();
+          for (const host of lab.hosts)
+            await eventually(`${host.name} says PROTECTED`, () => isProtected(host), Boolean);
+        },
+        isProtected,
         async fencingMs(host) {
           const phase = (await pair.status(host))?.lastFailover?.phases.find((one) => one.name === 'fence');
           if (phase === undefined) throw new Error(`${name} has not reported how long the fencing took`);

@@ -53,7 +53,7 @@ export const fencingTests: readonly LabTest[] = [
     const atUs = node1.crash();
     await probe.steady({ owner: 'node2' });
     const outage = await probe.outage(atUs);
-    context.note(`outage ${ms(outage.ms)}, of it ${delayMs} ms delay`);
+    context.note(`outage ${ms(outage.ms)}`);
     expectEqual(strikes(scene), ['node2 node1'], 'who struck whom');
     expectTrue(
       outage.toUs >= power.requests[0]!.doneUs!,
