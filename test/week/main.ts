@@ -1,5 +1,5 @@
 /** `npm run test:week`: draws operator actions and accidents from a seed, and applies them to the installed package. */
-import { cpSync, mkdtempSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
 import { enterHosts } from '../hosts/enter.ts';
@@ -7,8 +7,8 @@ import type { Site } from '../hosts/site.ts';
 import { type WitnessKind, witnessKinds } from '../lab/witness/server.ts';
 import { drawEvents, roundLength, shortWeek, witnessRoundLength } from './draw.ts';
 import { describeEvent, type WeekEvent } from './events.ts';
-import type { Violation } from './judge.ts';
-import { Overdue, Pair } from './pair.ts';
+import { Pair } from './pair.ts';
+import { judgeStage, keepEvidence, lastIdleWindowMs, reportVerdict, wholeNumber } from './run.ts';
 import { recoveryBound, timing } from './timing.ts';
 import { runEvent, type Verdict } from './week.ts';
 import { startWeekWitness } from './witness.ts';
@@ -27,8 +27,6 @@ interface Options {
   readonly json?: true;
 }
 
-/** A pause between two bursts of a storm can fill the short window after an event, but hardly this one. */
-const lastIdleWindowMs = 5000;
 const searchedEventsMax = 100_000;
 
 const options = new Command('npm run test:week --')
@@ -53,11 +51,6 @@ const options = new Command('npm run test:week --')
   .parse()
   .opts<Options>();
 
-function wholeNumber(text: string): number {
-  if (/^[1-9]\d{0,8}$/.test(text)) return Number(text);
-  throw new InvalidArgumentError('It must be a whole number from 1 to 999999999.');
-}
-
 function pattern(text: string): RegExp {
   try {
     return new RegExp(text);
@@ -78,31 +71,9 @@ function chooseEvents(): Map<number, WeekEvent> {
 
 const say = (line: string): void => void (options.json ? process.stderr : process.stdout).write(`${line}\n`);
 
-function report({ number, event, target, seconds, violations, refusals, wasCutShort }: Verdict): void {
-  const result = violations.length === 0 ? 'ok    ' : 'FAILED';
-  say(`${result} ${String(number).padStart(3)} ${seconds.toFixed(1).padStart(5)} s  ${event} [${target}]`);
-  if (wasCutShort) say('         cut short: a further node stalled or was fenced');
-  for (const refusal of refusals.slice(0, 3)) say(`         repeated: ${refusal.replaceAll('\n', ' ')}`);
-  for (const { check, text } of violations) say(`         ${check}: ${text}`);
-}
-
-/** Runs the start or the end of the week, and returns its violations. */
-async function judgeStage(pair: Pair, name: string, stage: () => Promise<void>): Promise<Violation[]> {
-  const violations: Violation[] = [];
-  await stage().catch((error: unknown) => {
-    if (!(error instanceof Overdue)) throw error;
-    violations.push({ check: error.check, text: error.message });
-  });
-  violations.push(...pair.observer.takeViolations());
-  for (const { check, text } of violations) say(`FAILED ${name}\n         ${check}: ${text}`);
-  return violations;
-}
-
 function keepLogs(site: Site): string {
   const folder = resolve(options.keep ?? mkdtempSync(`/var/tmp/pairbeat-week-${options.seed}-`));
-  site.keepLogs(folder);
-  cpSync(site.shared, folder, { recursive: true, filter: (path) => !path.endsWith('.deb') });
-  say(`The ledger, the logs and the state of both nodes are in ${folder}.`);
+  keepEvidence(site, folder, say);
   return folder;
 }
 
@@ -113,16 +84,16 @@ async function runWeek(site: Site): Promise<number> {
   const witness = options.witness && (await startWeekWitness(site, options.witness));
   const pair = new Pair(site, options.bound * 1000, witness);
   const verdicts: Verdict[] = [];
-  const outsideEvents = await judgeStage(pair, 'the start of the pair', () => pair.start());
+  const outsideEvents = await judgeStage(pair, 'the start of the pair', () => pair.start(), say);
   let isHealthy = outsideEvents.length === 0;
   for (const [number, event] of chosen) {
     if (!isHealthy) break;
     const verdict = await runEvent(pair, number, event, number % options.trialEvery === 0);
     verdicts.push(verdict);
-    report(verdict);
+    reportVerdict(verdict, say);
     isHealthy = verdict.hasRecovered;
   }
-  if (isHealthy) outsideEvents.push(...(await judgeStage(pair, 'the end', () => pair.settle(lastIdleWindowMs))));
+  if (isHealthy) outsideEvents.push(...(await judgeStage(pair, 'the end', () => pair.settle(lastIdleWindowMs), say)));
   await witness?.server.close();
 
   const passed = verdicts.filter(({ violations }) => violations.length === 0).length;
