@@ -21,7 +21,7 @@ import {
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { copyrightFile } from './copyright.ts';
-import { crmPathOf, foldersOf, privateBinFolder, productFolder } from './layout.ts';
+import { crmPathOf, foldersOf, privateBinFolder, productFolder, queryCommands, queryScript } from './layout.ts';
 
 interface Manifest {
   readonly version: string;
@@ -108,7 +108,12 @@ function addPrograms({ bin }: Manifest): void {
     // Use the Node.js that the package depends on, whatever is first in the user's PATH.
     writeFileSync(program, readFileSync(program, 'utf8').replace('#!/usr/bin/env node', '#!/usr/bin/node'));
     chmodSync(program, 0o755);
-    for (const folder of folders) link(program, join(tree, folder, name));
+    for (const folder of folders) {
+      const file = join(tree, folder, name);
+      mkdirSync(dirname(file), { recursive: true });
+      if (queryCommands.includes(name)) writeFileSync(file, queryScript(name), { mode: 0o755 });
+      else link(program, file);
+    }
   }
 }
 

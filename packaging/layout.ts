@@ -54,6 +54,13 @@ export const foldersOf: Readonly<Record<string, readonly string[]>> = {
   stonith_admin: [privateBinFolder],
 };
 
+/** The commands that are installed as a script, which lets a running planner answer queries (src/commands/query.sh). */
+export const queryCommands: readonly string[] = ['cibadmin', 'crm_mon', 'crm_node', 'crm_resource'];
+
+/** Returns that script. It names the folder `dist`, because following a link to find it would cost another process. */
+export const queryScript = (name: string, dist = `${productFolder}/dist`): string =>
+  `#!/bin/sh\nset -- '${dist}' ${name} "$@"\n. "$1/commands/query.sh"\n`;
+
 /** The programs that Debian's Pacemaker does not keep in /usr/sbin. pcs calls them by these paths. */
 const otherCrmFolders: Readonly<Record<string, string>> = { 'pacemaker-fenced': '/usr/lib/pacemaker' };
 

@@ -192,24 +192,25 @@ async function bundleSingle(name, runs) {
 }
 
 /**
- * Writes the commands that agents find first in their PATH. Those that monitors call are the shell script `quick.sh`,
- * which mostly avoids starting Node.js. The others only start the real program.
+ * Writes the commands that agents find first in their PATH. Those that monitors call mostly avoid starting Node.js: they
+ * are the script `quick.sh`, or ask the planner through `query.sh`. The others only start the real program.
  */
 function writeAgentCommands() {
   const folder = here('../dist/commands/');
   rmSync(folder, { recursive: true, force: true });
   mkdirSync(folder, { recursive: true });
+  for (const name of ['query.sh', 'query.pl']) cpSync(here(`../src/commands/${name}`), `${folder}${name}`);
   const quick = readFileSync(here('../src/commands/quick.sh'), 'utf8');
-  const quickNames = ['attrd_updater', 'cibadmin', 'crm_attribute', 'crm_master', 'crm_mon', 'crm_node', 'pacemakerd'];
-  const others = Object.keys(manifest.bin).filter((name) =>
-    /^(?:crm|cib|stonith|pacemaker|attrd|iso8601|ha_logger)/.test(name),
-  );
-  for (const name of others) {
-    const text = quickNames.includes(name)
-      ? quick
-      : `#!/bin/sh\nself=$0\n[ ! -L "$self" ] || self=$(readlink -f "$self")\nexec "\${PAIRBEAT_NODE:-node}" "\${self%/*}/../bin/${name}.js" "$@"\n`;
-    writeFileSync(`${folder}${name}`, text, { mode: 0o755 });
-  }
+  const head = '#!/bin/sh\nself=$0\n[ ! -L "$self" ] || self=$(readlink -f "$self")\n';
+  const scriptOf = (name) => {
+    if (['attrd_updater', 'crm_attribute', 'crm_master', 'crm_node', 'pacemakerd'].includes(name)) return quick;
+    if (['cibadmin', 'crm_mon', 'crm_resource'].includes(name))
+      return `${head}set -- "\${self%/*}/.." ${name} "$@"\n. "$1/commands/query.sh"\n`;
+    return `${head}exec "\${PAIRBEAT_NODE:-node}" "\${self%/*}/../bin/${name}.js" "$@"\n`;
+  };
+  for (const name of Object.keys(manifest.bin))
+    if (/^(?:crm|cib|stonith|pacemaker|attrd|iso8601|ha_logger)/.test(name))
+      writeFileSync(`${folder}${name}`, scriptOf(name), { mode: 0o755 });
 }
 
 /** Removes the output of earlier builds. Running programs have already read their files. */

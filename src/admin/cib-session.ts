@@ -23,7 +23,7 @@ import {
   walk,
 } from '../core/cib/mutable-tree.ts';
 import { writeXml } from '../core/cib/xml/write.ts';
-import { cibToTree, parseCib, printCib } from '../core/cib/xml.ts';
+import { cibFromTree, cibToTree, parseCib, printCib } from '../core/cib/xml.ts';
 import { withAttributeOrderOf } from './attribute-order.ts';
 import { CommitRetries } from './commit-retries.ts';
 
@@ -70,6 +70,12 @@ export async function readSnapshot(source: CibSource): Promise<Result<CibSnapsho
 }
 
 export async function readTree(source: CibSource): Promise<Result<OpenTree>> {
+  if (source.readRoot !== undefined) {
+    const root = await source.readRoot();
+    return root.ok
+      ? success({ cib: cibFromTree(root.value), root: toMutableTree(root.value), base: '', source })
+      : root;
+  }
   const snapshot = await readSnapshot(source);
   if (!snapshot.ok) return snapshot;
   const { cib, root, base } = snapshot.value;

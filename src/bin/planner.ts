@@ -20,7 +20,7 @@ if (directory === undefined || node === undefined) {
   process.exit(2);
 }
 const names = { node, ...(peer === undefined ? {} : { peer }) };
-// The code for `crm_mon` and `cibadmin` is loaded on first use, because most agents never call them.
-await runPlanner(directory, names, async (words, read, file) =>
-  (await import('../cli/pacemaker/run-in-process.ts')).runInProcess(words, read, file),
+// The code of the commands is loaded on first use, because many clusters never call them.
+await runPlanner(directory, names, async (query, context) =>
+  (await import('../cli/pacemaker/run-in-process.ts')).runInProcess(query, context),
 );

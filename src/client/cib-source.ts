@@ -6,6 +6,7 @@
  * The CIB is the cluster's configuration in Pacemaker's XML format. In crm mode it takes the place of haresources.
  */
 import type { Result } from '../core/base/result.ts';
+import type { RawElement } from '../core/cib/model.ts';
 import type { CibVersions, PeerCopy, PendingCib } from '../protocol/cib-messages.ts';
 
 export interface CibReading {
@@ -34,6 +35,8 @@ export interface CibSource {
   /** Present if this source is the CIB on this node's disk, which is used while the daemon is not running. */
   readonly isStored?: true;
   read(): Promise<Result<CibReading>>;
+  /** Returns the document as a tree. Only the source inside the planner has this method, which saves printing and parsing. */
+  readRoot?(): Promise<Result<RawElement>>;
   /**
    * Replaces the whole document atomically. Fails with `configuration-stale` if another client has committed since
    * `base` was read. `tool` is the command's name, for the configuration history.

@@ -1,10 +1,9 @@
 #!/bin/sh
-# The fast path of attrd_updater, crm_attribute, crm_master, crm_node, cibadmin, crm_mon and pacemakerd. The build installs this script
-# under each of these names, first in the PATH of resource agents, so that a monitor operation starts no Node.js process.
+# The fast path of attrd_updater, crm_attribute, crm_master, crm_node and pacemakerd. The build installs this script under each of these
+# names, first in the PATH of resource agents, so that a monitor operation starts no Node.js process.
 #
-# A value is read from a small file that the daemon keeps in $run/known, and a change is written to the daemon's FIFO. `cibadmin -Q` and
-# `crm_mon -1` are answered by the planner, which has the CIB. Every other command line, and every one that needs a warning or an error
-# message, is passed to the full program (run_full).
+# A value is read from a small file that the daemon keeps in $run/known, and a change is written to the daemon's FIFO. Every other
+# command line, and every one that needs a warning or an error message, is passed to the full program (run_full).
 name=${0##*/}
 run=${PAIRBEAT_RUN_DIR:-/run/heartbeat}
 fifo=${PAIRBEAT_STATE_DIR:-/var/lib/heartbeat}/fifo
@@ -21,30 +20,6 @@ case "$name $*" in
   'pacemakerd -$' | 'pacemakerd --version')
     printf 'Pacemaker 2.1.5\nProvided by Pairbeat, compatible with that version\n'
     exit 0 ;;
-esac
-
-# Sends the command line to the planner, which writes the output into a file named after this process ID.
-ask_planner() {
-  asked=$run/asked
-  read -r pid 2>/dev/null <"$run/heartbeat.pid"
-  [ -n "$pid" ] && [ -d "/proc/$pid" ] && [ -w "$asked/questions" ] && [ ! -e "$asked/$$" ] && [ -z "$CIB_shadow" ] || run_full "$@"
-  # CIB_file may be a pipe, which can be read only once, so it is copied.
-  if [ -n "$CIB_file" ]; then
-    (umask 077 && cat "$CIB_file" >"$asked/$$.cib") || run_full "$@"
-    CIB_file=$asked/$$.cib
-  fi
-  printf '%s\n' "$$ $name $*" 1<>"$asked/questions"
-  tries=0
-  while [ $tries -lt 200 ]; do
-    [ ! -e "$asked/$$" ] || exec cat "$asked/$$"
-    tries=$((tries + 1))
-    sleep 0.01
-  done
-  run_full "$@"
-}
-case "$name $*" in
-  'cibadmin -Q' | 'cibadmin --query') [ -z "$CIB_file" ] || run_full "$@"; ask_planner "$@" ;;
-  'crm_mon -1' | 'crm_mon -1 --output-as=xml' | 'crm_mon -1 --as-xml' | 'crm_mon -1 -X') ask_planner "$@" ;;
 esac
 
 # The option letters that this script handles: those that take a value, and those that do not.

@@ -66,6 +66,7 @@ import { startWarmUp } from './startup/background-warm-up.ts';
 import { createHostCache, type HostCache } from './state/host-cache.ts';
 import type { Records } from './state/records.ts';
 import type { RunRecord } from './state/run-record.ts';
+import { membershipReport } from './status/membership-report.ts';
 import { buildStatus, configurationReport } from './status/status-report.ts';
 import { TroubleWatch } from './status/trouble-watch.ts';
 import { createMachineSupervision, type MachineSupervision } from './supervision/machine-supervision.ts';
@@ -408,6 +409,7 @@ export class RunningNode {
       history: this.#parts.history,
       status: () => this.#status(),
       whenStatusIsCurrent: () => this.#parts.crm?.whenOutlookIsCurrent(),
+      membership: () => membershipReport(this.#parts.engine.node),
       configuration: () => configurationReport(this.#parts.engine.node),
       linkTest: (durationMs) => linkTester.run(durationMs),
       linkQuality: () => meter.report(),

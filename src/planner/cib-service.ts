@@ -99,20 +99,39 @@ export class CibService {
   }
 
   async read(user: CibUser): Promise<Result<CibRead>> {
-    const { state } = this.#options.store;
-    // `unwritten` is a version that is active but not yet on this node's disk.
-    if (state.condition === 'unreadable' && state.unwritten === undefined) return failure('configuration-unreadable');
+    if (this.#isUnreadable) return failure('configuration-unreadable');
     const situation = await this.#options.situation();
     const fields = { base: this.#baseFor(user), ...this.#pendingConfirmation() };
-    const document = this.#active?.document ?? state.rejected;
-    const text = document === undefined ? emptyCibText : new TextDecoder().decode(document);
-    const parsed = parseCib(text);
+    const shown = this.#shownCib(user.isRoot, situation);
+    if (shown.ok) return success({ text: printCib(shown.value), ...fields });
     // Root gets an unparsable document as it is, in order to repair it.
-    if (!parsed.ok) return user.isRoot ? success({ text, ...fields }) : parsed;
+    return user.isRoot ? success({ text: this.#storedText(), ...fields }) : shown;
+  }
+
+  /** Returns the CIB that `read` would print, for a command that runs inside the planner. */
+  async readParsed(isRoot: boolean, withStatus: boolean): Promise<Result<Cib>> {
+    if (this.#isUnreadable) return failure('configuration-unreadable');
+    return this.#shownCib(isRoot, withStatus ? await this.#options.situation() : undefined);
+  }
+
+  get #isUnreadable(): boolean {
+    const { state } = this.#options.store;
+    // `unwritten` is a version that is active but not yet on this node's disk.
+    return state.condition === 'unreadable' && state.unwritten === undefined;
+  }
+
+  #storedText(): string {
+    const document = this.#active?.document ?? this.#options.store.state.rejected;
+    return document === undefined ? emptyCibText : new TextDecoder().decode(document);
+  }
+
+  #shownCib(isRoot: boolean, situation: CrmQuestion | undefined): Result<Cib> {
+    const parsed = parseCib(this.#storedText());
+    if (!parsed.ok) return parsed;
     const named = withNodes(withSchemaNamed(parsed.value.cib), this.#options.nodes);
     const cib = situation === undefined ? named : this.#options.withStatus(named, situation);
     const complete: Cib = { ...cib, attributes: { ...cib.attributes, ...this.#originAttributes() } };
-    return success({ text: printCib(user.isRoot ? complete : operatorView(complete)), ...fields });
+    return success(isRoot ? complete : operatorView(complete));
   }
 
   get #active(): LoadedVersion | undefined {

@@ -15,11 +15,12 @@
 import { createHash } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { isDeepStrictEqual } from 'node:util';
-import type { Problem, Result } from '../core/base/result.ts';
+import type { Problem } from '../core/base/result.ts';
 import { pairEnablingAcls } from '../core/cib/access-control.ts';
 import { configurationDigest } from '../core/cib/digest.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { secretsInTree } from '../core/cib/secret.ts';
+import { activeVersion } from '../core/cib/store/state.ts';
 import { cibFromTree, cibToTree } from '../core/cib/xml.ts';
 import type { CrmQuestion } from '../core/node/crm-plan.ts';
 import { lockDirectory } from '../io/files/directory-lock.ts';
@@ -31,8 +32,6 @@ import { encodePlannerLine, type FromPlanner, type ToPlanner } from '../io/plann
 import { shrinkWhenIdle } from '../io/system/heap.ts';
 import type { PlainFiles } from '../ports/plain-files.ts';
 import type { Configured } from '../ports/planner.ts';
-import type { CibRead } from '../protocol/cib-messages.ts';
-import { type AnswerCommand, serveAgentQueries } from './agent-queries.ts';
 import { prepareAlerts } from './alerts.ts';
 import { AttributeWriter } from './attribute-writer.ts';
 import { CallNames } from './call-name.ts';
@@ -45,6 +44,7 @@ import { outlookSteps } from './outlook.ts';
 import { writePermanentFiles } from './permanent-files.ts';
 import { PlanService } from './plan-service.ts';
 import { type PreparedConfiguration, prepareConfiguration } from './prepare-configuration.ts';
+import { type AnswerQuery, serveQueries } from './query-server.ts';
 import { withStatus } from './status-section.ts';
 
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
@@ -74,19 +74,13 @@ export class PlannerProcess {
   #preparedAtS = 0;
   /** Is set while a date rule may still change the configuration. */
   #recheckTimer: NodeJS.Timeout | undefined;
-  /** Answers the queries of agents inside this process. Without it, agents run the real commands. */
-  readonly #answerCommand: AnswerCommand | undefined;
-  #stopAgentQueries = (): void => undefined;
+  /** Runs read-only commands inside this process. Without it, there is no `query.sock`. */
+  readonly #answerQuery: AnswerQuery | undefined;
 
-  constructor(
-    files: PlainFiles,
-    names: NodeNames,
-    send: (message: FromPlanner) => void,
-    answerCommand?: AnswerCommand,
-  ) {
+  constructor(files: PlainFiles, names: NodeNames, send: (message: FromPlanner) => void, answerQuery?: AnswerQuery) {
     this.#names = names;
     this.#send = send;
-    this.#answerCommand = answerCommand;
+    this.#answerQuery = answerQuery;
     const sendToPeer = (body: Uint8Array): void => send({ type: 'toPeer', body: Buffer.from(body).toString('base64') });
     this.#configuration = new ConfigurationManager(files, {
       changed: (cib) => this.#configure(cib),
@@ -278,13 +272,15 @@ export class PlannerProcess {
       refused: (tool, user, problem) => service.logRefusal(tool, user, problem),
     });
     if (!served.ok) this.#send({ type: 'problem', problem: served.problem });
-    const failed = (problem: Problem): void => this.#send({ type: 'problem', problem });
-    // Agents call `crm_mon` and `cibadmin` often, and starting those is slow. `serveAgentQueries` answers such calls
-    // from this process through a FIFO, with the rights of root.
-    const read = (): Promise<Result<CibRead>> => service.read({ name: 'root', isRoot: true });
-    this.#stopAgentQueries();
-    if (this.#answerCommand !== undefined)
-      this.#stopAgentQueries = serveAgentQueries({ runDir, read, answer: this.#answerCommand, failed });
+    if (this.#answerQuery === undefined) return;
+    const queries = await serveQueries({
+      runDir,
+      access,
+      answer: this.#answerQuery,
+      read: (isRoot, withStatus) => service.readParsed(isRoot, withStatus),
+      cibBytes: () => (activeVersion(store.state)?.document ?? store.state.rejected)?.length ?? 0,
+    });
+    if (!queries.ok) this.#send({ type: 'problem', problem: queries.problem });
   }
 
   #requestSituation(): Promise<CrmQuestion | undefined> {
@@ -305,7 +301,7 @@ export class PlannerProcess {
 /** The planner of a killed daemon may still be finishing its last request, and hold the lock. */
 const lockTimeoutMs = 8000;
 
-export async function runPlanner(directory: string, names: NodeNames, answerCommand?: AnswerCommand): Promise<void> {
+export async function runPlanner(directory: string, names: NodeNames, answerQuery?: AnswerQuery): Promise<void> {
   // The planner is idle most of the time, so its heap is shrunk one second after the last call of `noteActivity`.
   const noteActivity = shrinkWhenIdle();
   // Every piece of work involves a message to the daemon, so sending one marks the process as active.
@@ -319,7 +315,7 @@ export async function runPlanner(directory: string, names: NodeNames, answerComm
   if (!prepared.ok) return exitWithProblem(send, prepared.problem);
   const lock = await lockDirectory(directory, lockTimeoutMs);
   if (lock === undefined) return exitWithProblem(send, { code: 'configuration-locked', fields: { directory } });
-  const planner = new PlannerProcess(createPlainFiles(directory), names, send, answerCommand);
+  const planner = new PlannerProcess(createPlainFiles(directory), names, send, answerQuery);
   await planner.open();
   // These report the files that were renamed while the directory was made private.
   for (const problem of prepared.value) send({ type: 'problem', problem });

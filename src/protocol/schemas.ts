@@ -9,7 +9,7 @@ import type { FromSchema } from 'json-schema-to-ts';
 import type { HistoryEvent } from '../core/journal/history/event.ts';
 import type { FenceProbeReport } from './fence-probe.ts';
 import type { LinkTestReport } from './link-test.ts';
-import type { FailoverReport, StatusReport } from './status.ts';
+import type { FailoverReport, MembershipReport, StatusReport } from './status.ts';
 import type { Verb } from './verbs.ts';
 import type { LinkQuality } from './web-api.ts';
 
@@ -61,6 +61,7 @@ export const argumentSchemas = {
     properties: { sinceMs: { type: 'integer', minimum: 0 }, count: { type: 'integer', minimum: 1, maximum: 200 } },
     additionalProperties: false,
   },
+  membership: nothing,
   // The links are probed only while this is asked every few seconds.
   linkQuality: nothing,
   // Streams the status twice a second. With `prompt` it comes as often as its cost allows, with `historyRevision`.
@@ -203,6 +204,7 @@ export interface VerbArguments {
   readonly timeline: FromSchema<Schemas['timeline']>;
   readonly history: FromSchema<Schemas['history']>;
   readonly watch: FromSchema<Schemas['watch']>;
+  readonly membership: FromSchema<Schemas['membership']>;
   readonly linkQuality: FromSchema<Schemas['linkQuality']>;
   readonly linkTest: FromSchema<Schemas['linkTest']>;
   readonly recordDrill: FromSchema<Schemas['recordDrill']>;
@@ -237,6 +239,7 @@ export interface VerbResults {
   readonly timeline: TimelineReport;
   /** The events are oldest first. `nextMs` is present if there are more, and is the `sinceMs` of the next page. */
   readonly history: { readonly events: readonly HistoryEvent[]; readonly nextMs?: number };
+  readonly membership: MembershipReport;
   readonly linkQuality: readonly LinkQuality[];
   /** `historyRevision` changes with each event of the history. */
   readonly watch: StatusReport & { readonly historyRevision?: string };

@@ -325,3 +325,10 @@ export interface MonitoringReport {
     readonly ageMs?: number;
   }[];
 }
+
+/** The part of the status that `crm_node` needs. Its cost to the daemon does not depend on the number of resources. */
+export interface MembershipReport {
+  readonly node: string;
+  readonly nodes: readonly Pick<NodeReport, 'name' | 'status'>[];
+  readonly quorum?: Pick<QuorumReport, 'quorate'>;
+}

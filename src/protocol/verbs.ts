@@ -23,6 +23,10 @@ export interface VerbDefinition {
 
 export const verbs = {
   status: { rights: 'read', summary: 'return the state of both nodes, the links, the resources and the protection' },
+  membership: {
+    rights: 'read',
+    summary: 'return the names and states of both nodes, and whether this node has quorum',
+  },
   parameters: { rights: 'read', summary: 'return the effective value of every scalar directive' },
   timeline: { rights: 'read', summary: 'return the recent journal entries and failovers' },
   watch: { rights: 'read', summary: 'stream the status: one line per change and per batch of keepalives' },

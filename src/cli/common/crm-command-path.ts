@@ -13,6 +13,8 @@ import { dirname, join } from 'node:path';
 const mention =
   /(?<=(?<![=\\[,]|": ?)["`]|\b[Rr]un:?\s+|\b(?:[Tt]ry|[Ss]ee|[Uu]se|[Tt]ype|with): +)(?:crm(?=\s+(?!mode\b|respawn\b|on\b|off\b|yes\b|no\b|true\b|false\b)[a-z-])|(?:crm_[a-z]+|cibadmin|stonith_admin)(?=\s+-))/g;
 
+export const mentionsCommand = (text: string): boolean => text.search(mention) >= 0;
+
 /**
  * Returns `text` with the full path of each command that the PATH does not lead to. `program` is the running file, such as
  * /usr/lib/pairbeat/dist/bin/pairbeat.js or a link to it. An installation with npm has no private folder, and keeps the text.

@@ -22,7 +22,7 @@ import type {
   TimelineReport,
   VerbArguments,
 } from '../../protocol/schemas.ts';
-import type { StatusReport } from '../../protocol/status.ts';
+import type { MembershipReport, StatusReport } from '../../protocol/status.ts';
 import { verbs } from '../../protocol/verbs.ts';
 import type { LinkQuality } from '../../protocol/web-api.ts';
 import type { Driver } from '../driver/driver.ts';
@@ -38,6 +38,7 @@ export interface ControlHandlerOptions {
   readonly driver: Driver;
   readonly administration: Administration;
   readonly status: () => StatusReport;
+  readonly membership: () => MembershipReport;
   readonly configuration: () => ConfigurationReport;
   readonly linkTest: (durationMs: number) => Promise<Result<LinkTestReport>>;
   readonly linkQuality: () => readonly LinkQuality[];
@@ -93,6 +94,8 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
         return Promise.resolve(args.immediately === true ? undefined : options.whenStatusIsCurrent?.()).then(() =>
           success(statusFor(caller, options.status())),
         );
+      case 'membership':
+        return Promise.resolve(success(options.membership()));
       case 'parameters':
         return Promise.resolve(success(options.parameters()));
       case 'timeline': {

@@ -26,6 +26,7 @@ function handlerWith(progress: CommandProgress = done()) {
     configuration: () => ({ node: 'node1', digest: 'ab', meaning: ['keepalive 1'] }),
     probeFence: () => Promise.resolve(failure('fencing-not-configured')),
     switchOnPeer: vi.fn(),
+    membership: vi.fn(),
     linkQuality: () => [],
     linkTest: () => Promise.resolve(failure('link-test-running')),
     reloadKeys,

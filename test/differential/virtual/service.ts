@@ -24,6 +24,7 @@ import { createDriver } from '../../../src/daemon/driver/driver.ts';
 import { EventHistory } from '../../../src/daemon/history/event-history.ts';
 import { defaultWeightAndSite } from '../../../src/daemon/state/host-cache.ts';
 import { openRecords } from '../../../src/daemon/state/records.ts';
+import { membershipReport } from '../../../src/daemon/status/membership-report.ts';
 import { buildStatus, configurationReport } from '../../../src/daemon/status/status-report.ts';
 import { TroubleWatch } from '../../../src/daemon/status/trouble-watch.ts';
 import { statusLine } from '../../../src/daemon/supervision/status-line.ts';
@@ -250,6 +251,7 @@ export class Service {
       ...{ driver, nowMs, self: name, peer, status },
       whenStatusIsCurrent: () => crm?.whenOutlookIsCurrent(),
       probeFence: () => prober.run(),
+      membership: () => membershipReport(engine.node),
       configuration: () => configurationReport(engine.node),
     } as ControlHandlerOptions);
     const model = () => (this.#hasEnded || configuration.alerting.targets.length === 0 ? undefined : status().cluster);

@@ -168,8 +168,8 @@ export class Call {
   async openRunning(): Promise<Result<CibSource>> {
     const source = await this.open();
     // `isLive` means that the CIB comes from the running cluster, and not from a file. A file that the user named is
-    // also accepted.
-    const isNamed = selectedCibFile(this.terminal.environment) !== undefined;
+    // also accepted, as is one whose contents the planner has received.
+    const isNamed = selectedCibFile(this.terminal.environment) !== undefined || this.terminal.cluster !== undefined;
     return !source.ok || source.value.isLive || isNamed ? source : failure(notRunning, { directory: this.runDir });
   }
 
@@ -184,6 +184,15 @@ export class Call {
   }
 }
 
+function optionTableOf({ optionTable }: CrmCommand): OptionTable {
+  const ownNames = optionTable.map(({ long }) => long);
+  return [...optionTable, ...commonOptions.filter(({ long }) => !ownNames.includes(long))];
+}
+
+/** With `equalsAfterLetter`, `-n=value` means `-n value`, as in Pacemaker's tools. */
+export const parseCommandLine = (command: CrmCommand, argv: readonly string[]): Result<ParsedOptions> =>
+  parseOptions(argv, optionTableOf(command), { equalsAfterLetter: true });
+
 /** Parses the command line, answers `--help` and `--version`, and otherwise runs the command. Returns the exit code. */
 export async function runCrmCommand(
   name: string,
@@ -191,10 +200,8 @@ export async function runCrmCommand(
   argv: readonly string[],
   terminal: Terminal,
 ): Promise<number> {
-  const ownNames = command.optionTable.map(({ long }) => long);
-  const optionTable = [...command.optionTable, ...commonOptions.filter(({ long }) => !ownNames.includes(long))];
-  // With `equalsAfterLetter`, `-n=value` means `-n value`, as in Pacemaker's tools.
-  const parsed = parseOptions(argv, optionTable, { equalsAfterLetter: true });
+  const optionTable = optionTableOf(command);
+  const parsed = parseCommandLine(command, argv);
   if (!parsed.ok) {
     terminal.error(`${name}: ${parsed.problem.fields['reason']}\n`);
     return exitCodes.usage;

@@ -14,7 +14,7 @@ import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
 import { commitEditedCib } from '../../common/pacemaker/commit.ts';
 import { element } from '../../common/pacemaker/element.ts';
-import { isMember, statusOf } from './membership.ts';
+import { isMember, membershipOf } from './membership.ts';
 
 /** Returns the CIB's node IDs by name. Scripts pass these IDs to other commands. */
 async function idsOf(call: Call): Promise<ReadonlyMap<string, string>> {
@@ -58,10 +58,12 @@ export const crmNode: CrmCommand = {
       return exitCodes.usage;
     }
     // `controller` is the Pacemaker component that the error message names.
-    const status = await statusOf(call, 'controller');
+    const status = await membershipOf(call, 'controller');
     // A number is the exit code after the daemon could not be reached.
     if (typeof status === 'number') return status;
-    const ids = await idsOf(call);
+    // Reading the CIB takes longer than all the rest, so it is skipped if the output has no ID.
+    const printsIds = call.isXml || !['name', 'partition', 'quorum'].includes(query.long);
+    const ids = printsIds ? await idsOf(call) : new Map<string, string>();
     // A node without an ID in the CIB, as in haresources mode, is numbered by its place in alphabetical order.
     const nodes = status.nodes
       .toSorted((first, second) => (first.name < second.name ? -1 : 1))

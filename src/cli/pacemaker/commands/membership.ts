@@ -2,7 +2,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { ask } from '../../../client/connection.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { StatusReport } from '../../../protocol/status.ts';
+import type { MembershipReport, StatusReport } from '../../../protocol/status.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 
 const pollMs = 100;
@@ -13,7 +13,18 @@ const pollMs = 100;
  */
 export async function statusOf(call: Call, component: string): Promise<StatusReport | number> {
   const status = await ask(call.runDir, 'status', {});
-  if (status.ok) return status.value;
+  return status.ok ? status.value : reportNotConnected(call, component);
+}
+
+/** Like `statusOf`, but returns only the nodes and the quorum, which costs the daemon much less. */
+export async function membershipOf(call: Call, component: string): Promise<MembershipReport | number> {
+  const membership = await ask(call.runDir, 'membership', {});
+  if (membership.ok) return membership.value;
+  // The daemon of an earlier release does not know this verb.
+  return membership.problem.code === 'unknown-verb' ? statusOf(call, component) : reportNotConnected(call, component);
+}
+
+function reportNotConnected(call: Call, component: string): number {
   call.printError(`error: Could not connect to ${component}: Connection refused`);
   return exitCodes.disconnected;
 }
@@ -22,7 +33,8 @@ export async function statusOf(call: Call, component: string): Promise<StatusRep
  * Returns whether the node is alive. Heartbeat's status `up` means that it is still starting, and `active` that it has
  * started.
  */
-export const isMember = ({ status }: StatusReport['nodes'][number]): boolean => status === 'active' || status === 'up';
+export const isMember = ({ status }: MembershipReport['nodes'][number]): boolean =>
+  status === 'active' || status === 'up';
 
 /**
  * Returns whether a keepalive of the peer arrives from now on. A peer that has just been cut off stays a member until
