@@ -1,87 +1,99 @@
 /**
- * `npm run bench:commands` measures short commands without a daemon against an empty Node.js program. With `--beside
- * DIRECTORY` (dist/bin of another build), that build's commands alternate with these. It then measures the commands
- * that agents call in their monitors.
+ * `npm run bench:commands` measures short commands, each in turn with its yardstick:
+ *
+ * - Commands that start Node.js, against an empty Node.js program. With `--beside DIRECTORY` (dist/bin of another build),
+ *   that build's commands alternate with these.
+ * - `crm_mon` and `cibadmin` on a file, against Pacemaker's.
+ * - The commands that agents call in their monitors, against `/bin/true`.
+ * - The read-only commands on a running pair, against those of a running Pacemaker pair (commands-live.ts).
  */
-import { spawnSync } from 'node:child_process';
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { dirname, join } from 'node:path';
 import { Command } from 'commander';
-import { formatTable } from '../../src/demo/lab/table.ts';
+import { enterLab } from '../../src/demo/lab/enter.ts';
 import { createAttributeFiles } from '../../src/io/files/attribute-files.ts';
-import { summarize } from './statistics.ts';
+import { productFile } from '../../src/io/system/product-files.ts';
+import { missingPrograms } from '../pacemaker/real-pacemaker.ts';
+import { type Comparison, printComparisons, timeCommands } from './command-times.ts';
+import { compareLiveQueries, dummyCib } from './commands-live.ts';
 
-const here = fileURLToPath(new URL('../../bin', import.meta.url));
-const commands = [
-  ['heartbeat', '-s'],
-  ['pairbeat', 'status'],
-  ['cl_status', 'hbstatus'],
-  ['hb_standby', '-h'],
-  ['crm_simulate', '--version'],
-] as const;
-
-const { runs, beside } = new Command('bench:commands')
-  .option('--runs <number>', 'of each command', '15')
+const options = new Command('bench:commands')
+  .option('--runs <number>', 'of each command', '21')
+  .option('--resources <number>', 'in the configuration', '20')
   .option('--beside <directory>', 'dist/bin of another build')
+  .option('--only <part>', '"local" needs no lab and no Pacemaker; "live" is the rest')
   .parse()
-  .opts<{ runs: string; beside?: string }>();
+  .opts<{ runs: string; resources: string; beside?: string; only?: string }>();
+const [runs, resources] = [Number(options.runs), Number(options.resources)];
+const missing = missingPrograms();
 
-const empty = mkdtempSync(join(tmpdir(), 'pairbeat-commands-'));
-const environment = { ...process.env, PAIRBEAT_RUN_DIR: empty, PAIRBEAT_STATE_DIR: empty, PAIRBEAT_HA_DIR: empty };
-const builds = beside === undefined ? [here] : [here, beside];
-const tried = [
-  { name: 'Node.js alone', argv: ['-e', '0'] },
-  ...commands.flatMap(([program, argument]) =>
+if (options.only === 'local') await measureLocal();
+else if (missing.length > 0) throw new Error(`Not installed: ${missing.join(', ')}. Use --only local.`);
+else
+  await enterLab(import.meta.url, async () => {
+    if (options.only !== 'live') await measureLocal();
+    printComparisons(`live, ${resources} resources`, 'Pacemaker', await compareLiveQueries(resources, runs));
+    return 0;
+  });
+
+async function measureLocal(): Promise<void> {
+  const folder = mkdtempSync(join(tmpdir(), 'pairbeat-commands-'));
+  try {
+    await measureStarts(folder);
+    await measureMonitors(folder);
+  } finally {
+    rmSync(folder, { recursive: true });
+  }
+}
+
+async function measureStarts(folder: string): Promise<void> {
+  const [file, empty] = [join(folder, 'cib.xml'), join(folder, 'empty.cjs')];
+  writeFileSync(file, dummyCib(resources));
+  writeFileSync(empty, '');
+  const here = productFile('dist/bin');
+  const variables = `PAIRBEAT_RUN_DIR=${folder} PAIRBEAT_STATE_DIR=${folder} PAIRBEAT_HA_DIR=${folder} CIB_file=${file}`;
+  const lineOf = (build: string, command: string): string =>
+    `${variables} node ${build}/${command.replace(' ', '.js ')}`;
+  const onFile = ['crm_mon -1', 'cibadmin -Q', 'crm_resource --list', 'crm status'];
+  // These report that no daemon runs, with an exit code that is not 0.
+  const withoutDaemon = ['heartbeat -s', 'pairbeat status', 'cl_status hbstatus', 'hb_standby all'];
+  const builds = options.beside === undefined ? [here] : [here, options.beside];
+  const starts = [...onFile, 'crm_simulate --version', ...withoutDaemon].flatMap((command) =>
     builds.map((build) => ({
-      name: `${program} ${argument}${build === here ? '' : ' (other build)'}`,
-      argv: [join(build, `${program}.js`), argument],
+      name: `${command}${build === here ? '' : ' (other build)'}`,
+      own: `${lineOf(build, command)}${withoutDaemon.includes(command) ? ' || true' : ''}`,
+      other: `node ${empty}`,
     })),
-  ),
-].map((one) => ({ ...one, tookMs: [] as number[] }));
+  );
+  printComparisons('starts Node.js', 'Node.js', await compare(starts));
+  if (missing.length > 0) return;
+  const pairs = onFile
+    .slice(0, 2)
+    .map((name) => ({ name, own: lineOf(here, name), other: `CIB_file=${file} /usr/sbin/${name}` }));
+  printComparisons(`CIB_file, ${resources} resources`, 'Pacemaker', await compare(pairs));
+}
 
-for (let run = 0; run < Number(runs); run += 1)
-  for (const { argv, tookMs } of tried) {
-    const began = performance.now();
-    spawnSync(process.execPath, argv, { stdio: 'ignore', env: environment });
-    tookMs.push(performance.now() - began);
-  }
-rmSync(empty, { recursive: true });
+/** Fills the folder with the files that a running daemon keeps in its run directory. */
+async function measureMonitors(folder: string): Promise<void> {
+  writeFileSync(join(folder, 'heartbeat.pid'), `${process.pid}\n`);
+  const files = createAttributeFiles(join(folder, 'known'), { self: 'node1', peer: 'node2' }, (error) => {
+    throw error;
+  });
+  files.write({ node: 'node1', name: 'master-db', value: '5' });
+  const monitors = ['crm_node -n', 'attrd_updater -n master-db -Q', 'crm_attribute --promotion -v 5'].map((name) => ({
+    name,
+    own: `PAIRBEAT_RUN_DIR=${folder} OCF_RESOURCE_INSTANCE=db ${productFile('dist/commands')}/${name}`,
+    other: '/bin/true',
+  }));
+  printComparisons('called by an agent', '/bin/true', await compare(monitors));
+}
 
-const alone = summarize(tried[0]!.tookMs).medianMs;
-const rows = tried.map(({ name, tookMs }) => {
-  const { medianMs, minMs, maxMs } = summarize(tookMs);
-  return [name, `${medianMs}`, `${minMs}`, `${maxMs}`, (medianMs / alone).toFixed(2)];
-});
-console.log(formatTable(['command', 'median ms', 'min', 'max', 'of Node.js'], rows));
-
-/** A run directory with the files that a running daemon keeps. */
-const running = mkdtempSync(join(tmpdir(), 'pairbeat-monitors-'));
-writeFileSync(join(running, 'heartbeat.pid'), `${process.pid}\n`);
-const files = createAttributeFiles(join(running, 'known'), { self: 'node1', peer: 'node2' }, (error) => {
-  throw error;
-});
-files.write({ node: 'node1', name: 'master-db', value: '5' });
-const quick = fileURLToPath(new URL('../../commands', import.meta.url));
-const monitors = [
-  ['/bin/true'],
-  [join(quick, 'crm_node'), '-n'],
-  [join(quick, 'attrd_updater'), '-n', 'master-db', '-Q'],
-  [join(quick, 'crm_attribute'), '--promotion', '-v', '5'],
-].map((argv) => ({ argv, tookMs: [] as number[] }));
-for (let run = 0; run < Number(runs); run += 1)
-  for (const { argv, tookMs } of monitors) {
-    const began = performance.now();
-    const [program = '', ...words] = argv;
-    const env = { ...environment, PAIRBEAT_RUN_DIR: running, OCF_RESOURCE_INSTANCE: 'db' };
-    const { status } = spawnSync(program, words, { stdio: 'ignore', env });
-    if (status !== 0) throw new Error(`${argv.join(' ')} ended with ${status}`);
-    tookMs.push(performance.now() - began);
-  }
-rmSync(running, { recursive: true });
-const monitorRows = monitors.map(({ argv, tookMs }) => {
-  const { medianMs, minMs, maxMs } = summarize(tookMs);
-  return [[argv[0]!.split('/').at(-1), ...argv.slice(1)].join(' '), `${medianMs}`, `${minMs}`, `${maxMs}`];
-});
-console.log(formatTable(['called by an agent', 'median ms', 'min', 'max'], monitorRows));
+async function compare(pairs: readonly { name: string; own: string; other: string }[]): Promise<Comparison[]> {
+  const lines = pairs.flatMap(({ own, other }) => [own, other]);
+  const rounds: number[][] = [];
+  for (let run = 0; run < runs; run += 1)
+    rounds.push(await timeCommands(lines, `${dirname(process.execPath)}:/usr/bin:/bin`));
+  const timesOf = (line: number): number[] => rounds.map((round) => round[line]!);
+  return pairs.map(({ name }, index) => ({ name, ownMs: timesOf(2 * index), otherMs: timesOf(2 * index + 1) }));
+}

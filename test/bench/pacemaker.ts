@@ -7,7 +7,7 @@ import type { Contender, ContenderFactory, Timers } from './contender.ts';
 import { addressCib } from './pairbeat-crm.ts';
 
 /** The nodes' addresses on the lab's private network. */
-const places = [
+export const places = [
   { name: 'node1', address: '192.168.1.6' },
   { name: 'node2', address: '192.168.1.8' },
 ];
