@@ -24,7 +24,15 @@ const sample = here('warm-up.cib.xml');
 const single = {
   'simulate-process': [['simulate', '--cib', sample, '--steps', '--json']],
   'crm-simulate-process': [['-x', sample, '-S']],
-  'crm-command-process': [['crm_mon', '-1']],
+  'crm-command-process': [
+    ['crm_resource', '--list'],
+    ['crm_diff', '--original', sample, '--new', sample],
+  ],
+  'crm-query-process': [
+    ['crm_mon', '-1'],
+    ['crm_mon', '-1', '--output-as=xml'],
+    ['cibadmin', '-Q'],
+  ],
   'crm-process': [
     ['-c', sample, 'configure', 'show'],
     ['-c', sample, 'status'],
@@ -100,9 +108,34 @@ async function bundlePrograms() {
     },
   });
   removeStaleFiles(new Set(Object.keys(metafile.outputs).map((path) => path.slice(path.lastIndexOf('/') + 1))));
+  await bundleLaunchers();
   for (const path of Object.values(manifest.bin))
     writeVersionCheck(path.slice(path.lastIndexOf('/') + 1, -'.js'.length));
   writeFileSync(`${output}LICENSES.txt`, licensesOf(Object.keys(metafile.inputs)));
+}
+
+/**
+ * Builds the entry points that only start a single-file program again, without shared chunks. Each further module that
+ * Node.js has to load costs more than a millisecond.
+ */
+async function bundleLaunchers() {
+  const startsBundle = /from '\.\/(?:crm-command|cached-bundle)\.ts'/;
+  const otherPrograms = {
+    name: 'other-programs',
+    setup: ({ onResolve }) =>
+      onResolve({ filter: /\.ts$/ }, ({ kind, path }) =>
+        kind === 'dynamic-import' ? { path: path.replace(/\.ts$/, '.js'), external: true } : undefined,
+      ),
+  };
+  await build({
+    ...common,
+    entryPoints: Object.keys(manifest.bin)
+      .map((name) => `${sources}${name}.ts`)
+      .filter((file) => startsBundle.test(readFileSync(file, 'utf8'))),
+    outdir: output,
+    format: 'esm',
+    plugins: [otherPrograms],
+  });
 }
 
 /**

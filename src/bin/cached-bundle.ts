@@ -4,13 +4,16 @@
  * would otherwise be much of the command's run time. V8 rejects a cache from another version of Node.js, and then
  * compiles as usual.
  */
-import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
-import { createRequire } from 'node:module';
-import { fileURLToPath } from 'node:url';
-import { setFlagsFromString } from 'node:v8';
-import { Script } from 'node:vm';
+import type { Script } from 'node:vm';
 import { exitCodes } from '../protocol/exit-codes.ts';
+
+// An `import` would evaluate every lazy property of these modules, and so load dozens of others.
+const { createHash } = process.getBuiltinModule('node:crypto');
+const { existsSync, readFileSync } = process.getBuiltinModule('node:fs');
+const { createRequire } = process.getBuiltinModule('node:module');
+const { fileURLToPath } = process.getBuiltinModule('node:url');
+const { setFlagsFromString } = process.getBuiltinModule('node:v8');
+const vm = process.getBuiltinModule('node:vm');
 
 /** Runs the bundle. It returns false if the build has made none, and the caller then imports the modules normally. */
 export async function runBundle(name: string): Promise<boolean> {
@@ -50,7 +53,7 @@ function compile(path: string): Script {
   tuneForOneRun();
   const source = sourceOf(path);
   const cachedData = compiledOf(path, source);
-  return new Script(source, { filename: path, ...(cachedData === undefined ? {} : { cachedData }) });
+  return new vm.Script(source, { filename: path, ...(cachedData === undefined ? {} : { cachedData }) });
 }
 
 const digestBytes = 32;

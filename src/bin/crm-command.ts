@@ -6,5 +6,6 @@ import { runBundle } from './cached-bundle.ts';
 
 export async function runPacemakerCommand(name: string): Promise<void> {
   process.argv.splice(2, 0, name);
-  if (!(await runBundle('crm-command-process'))) await import('./crm-command-process.ts');
+  const bundle = name === 'crm_mon' || name === 'cibadmin' ? 'crm-query-process' : 'crm-command-process';
+  if (!(await runBundle(bundle))) await import('./crm-command-process.ts');
 }
