@@ -4,6 +4,7 @@
  * Deleting a running resource stops the service and loses its definition in one step, so a single mistyped name could
  * do both. `crm configure` uses this check to refuse such a deletion unless it is forced, as crmsh does.
  */
+import { derived } from '../core/base/derived.ts';
 import type { Cib, RawElement } from '../core/cib/model.ts';
 import { previewCluster } from './preview/preview.ts';
 import { locationsOf } from './resource-locations.ts';
@@ -14,26 +15,33 @@ export interface RunningResource {
 }
 
 /**
- * Returns the primitives and clones that are in `before` but not in `after`, and that are running. A resource that the
- * cluster is about to stop anyway does not count. Neither does a group, because its members keep running without it,
- * nor a resource that only got another ID.
- * @param cib - the cluster's current CIB, with its status section.
- * @param before - the `<configuration>` element before the change.
+ * Returns the IDs of the primitives and clones that are in `before` but not in `after`. A group does not count, because
+ * its members keep running without it. Neither does a resource that only got another ID.
+ * @param before - the `<configuration>` element before the change, or an element with the parts that were removed.
  */
-export function deletedRunningResources(cib: Cib, before: RawElement, after: RawElement): readonly RunningResource[] {
+export function deletedResources(before: RawElement, after: RawElement): readonly string[] {
   const previous = resourcesIn(before);
   const remaining = resourcesIn(after);
   const added = [...remaining].filter(([id]) => !previous.has(id));
   const addedDefinitions = new Set(added.map(([, resource]) => definitionOf(resource)));
-  const deleted = [...previous].filter(
-    ([id, resource]) => !remaining.has(id) && !addedDefinitions.has(definitionOf(resource)),
-  );
-  if (deleted.length === 0) return [];
-  const preview = previewCluster(cib);
+  return [...previous]
+    .filter(([id, resource]) => !remaining.has(id) && !addedDefinitions.has(definitionOf(resource)))
+    .map(([id]) => id);
+}
+
+/** It is cached, because a script may delete thousands of resources, one in each line. */
+const previewOf = derived((cib: Cib) => previewCluster(cib));
+
+/**
+ * Returns those of the resources that are running. One that the cluster is about to stop anyway does not count.
+ * @param cib - the cluster's current CIB, with its status section.
+ */
+export function runningResources(cib: Cib, ids: readonly string[]): readonly RunningResource[] {
+  const preview = previewOf(cib);
   if (!preview.ok) return [];
   const { decision, after: planned } = preview.value.simulation;
-  return deleted
-    .map(([id]) => ({ id, nodes: locationsOf(decision.cluster, id).map(({ node }) => node) }))
+  return ids
+    .map((id) => ({ id, nodes: locationsOf(decision.cluster, id).map(({ node }) => node) }))
     .filter(({ id, nodes }) => nodes.length > 0 && locationsOf(planned, id).length > 0);
 }
 

@@ -171,6 +171,7 @@ export class Shell {
     // `checkCall` parses the arguments. It returns an exit code if they are wrong, or if `--dry-run` forbids the run.
     const checked = checkCall(command, call);
     if (typeof checked === 'number') return checked;
+    this.context.readingForDeletions = undefined;
     // A cluster that uses haresources has no CIB, so a command about it is translated to its equivalent there, or
     // refused. For any other command or cluster, `runInHaresourcesMode` returns undefined.
     return (await runInHaresourcesMode(level, command.keyword, checked)) ?? command.run(checked);

@@ -8,20 +8,57 @@ import { idsOf, referringElements } from './identified-parts.ts';
 import type { Attributes, Cib, RawElement } from './model.ts';
 import { cibFromTree, cibToTree } from './xml.ts';
 
+type IdSet = Pick<ReadonlySet<string>, 'has'>;
+
 /** Returns `base` as a valid ID, or the first free one of `base-0`, `base-1` and so on. */
-export function newId(taken: ReadonlySet<string>, base: string): string {
-  const id = wellFormedId(base);
-  return taken.has(id) ? numberedId(taken, id, 0) : id;
+export function newId(taken: IdSet, base: string): string {
+  return new IdGenerator(taken).named(base);
 }
 
 /**
  * Returns the first free `base-N`, counting from `from`. Resource sets and alert recipients are always numbered like
  * this.
  */
-export function numberedId(taken: ReadonlySet<string>, base: string, from: number): string {
-  let number = from;
-  while (taken.has(`${base}-${number}`)) number += 1;
-  return `${base}-${number}`;
+export function numberedId(taken: IdSet, base: string, from: number): string {
+  return new IdGenerator(taken).numbered(base, from);
+}
+
+/** Generates IDs that differ from each other, and from those that were taken before. */
+class IdGenerator {
+  readonly #taken: IdSet;
+  readonly #reserved = new Set<string>();
+  /** The number at which the search continues for each base, because one constraint may have thousands of sets. */
+  readonly #nextNumbers = new Map<string, number>();
+
+  constructor(taken: IdSet) {
+    this.#taken = taken;
+  }
+
+  /** Reserves the IDs that an element and its descendants already have. */
+  reserveIn({ name, attributes, children }: RawElement): void {
+    if (attributes['id'] !== undefined && !referringElements.has(name)) this.#reserved.add(attributes['id']);
+    for (const child of children) this.reserveIn(child);
+  }
+
+  named(base: string): string {
+    const id = wellFormedId(base);
+    return this.#reserve(id) ? id : this.numbered(id, 0);
+  }
+
+  numbered(base: string, from: number): string {
+    const key = `${from} ${base}`;
+    let number = this.#nextNumbers.get(key) ?? from;
+    while (!this.#reserve(`${base}-${number}`)) number += 1;
+    this.#nextNumbers.set(key, number + 1);
+    return `${base}-${number}`;
+  }
+
+  /** Returns false if the ID is not free. */
+  #reserve(id: string): boolean {
+    if (this.#taken.has(id) || this.#reserved.has(id)) return false;
+    this.#reserved.add(id);
+    return true;
+  }
 }
 
 export function pairId(setId: string, name: string): string {
@@ -45,40 +82,44 @@ function wellFormedId(base: string): string {
 /** Gives an ID to every part that needs one and has none. */
 export function completeIds(cib: Cib): Cib {
   const root = cibToTree(cib);
-  const completed = withIds(root, { owner: '', section: '' }, idsOf(cib));
+  const completed = withIds(root, { owner: '', section: '' }, new IdGenerator(idsOf(cib)));
   // The second argument supplies the comments before and after the root element, which the tree lacks.
   return completed === root ? cib : cibFromTree(completed, cib);
 }
 
 /** Gives an ID to every element of a tree that needs one and has none. */
 export function completeElementIds(root: RawElement): RawElement {
-  const taken = new Set<string>();
-  const collect = ({ name, attributes, children }: RawElement): void => {
-    if (attributes['id'] !== undefined && !referringElements.has(name)) taken.add(attributes['id']);
-    for (const child of children) collect(child);
-  };
-  collect(root);
-  return withIds(root, { owner: '', section: '' }, taken);
+  return completeChildIds([root], { owner: '', section: '' }, new Set())[0]!;
 }
 
-interface ParentContext {
+/** Does the same for new children of an element. `taken` has the IDs in the rest of the tree. */
+export function completeChildIds(children: readonly RawElement[], parent: ParentContext, taken: IdSet): RawElement[] {
+  const ids = new IdGenerator(taken);
+  for (const child of children) ids.reserveIn(child);
+  return children.map((child) => withIds(child, parent, ids));
+}
+
+/** Returns the context of an element's children. `owner` is the owner in the element's own context. */
+export function parentContextOf(element: RawElement, owner: string, id = element.attributes['id']): ParentContext {
+  return { owner: ownerName(element, id) ?? owner, section: element.name };
+}
+
+export interface ParentContext {
   /** The ID of the nearest enclosing element that has one. For a node, it is the node's name. */
   readonly owner: string;
   /** The name of the parent element. */
   readonly section: string;
 }
 
-function withIds(element: RawElement, parent: ParentContext, taken: Set<string>): RawElement {
+function withIds(element: RawElement, parent: ParentContext, ids: IdGenerator): RawElement {
   const { attributes } = element;
   const given = attributes['id'];
   const generated =
-    given === undefined && attributes['id-ref'] === undefined ? generateId(element, parent, taken) : undefined;
-  if (generated !== undefined) taken.add(generated);
-  const id = given ?? generated;
-  const inside: ParentContext = { owner: ownerName(element, id) ?? parent.owner, section: element.name };
+    given === undefined && attributes['id-ref'] === undefined ? generateId(element, parent, ids) : undefined;
+  const inside = parentContextOf(element, parent.owner, given ?? generated);
   let changed = generated !== undefined;
   const children = element.children.map((child) => {
-    const next = withIds(child, inside, taken);
+    const next = withIds(child, inside, ids);
     if (next !== child) changed = true;
     return next;
   });
@@ -115,34 +156,30 @@ const suffixes: Readonly<Record<string, string>> = {
 };
 
 /** @returns undefined for an element that needs no ID, or whose ID only the user can choose. */
-function generateId(
-  element: RawElement,
-  { owner, section }: ParentContext,
-  taken: ReadonlySet<string>,
-): string | undefined {
+function generateId(element: RawElement, { owner, section }: ParentContext, ids: IdGenerator): string | undefined {
   const { name, attributes } = element;
   switch (name) {
     case 'cluster_property_set':
-      return newId(taken, 'cib-bootstrap-options');
+      return ids.named('cib-bootstrap-options');
     case 'nvpair':
-      return attributes['name'] === undefined ? undefined : newId(taken, pairId(owner, attributes['name']));
+      return attributes['name'] === undefined ? undefined : ids.named(pairId(owner, attributes['name']));
     case 'op':
-      return newId(taken, operationId(owner, attributes['name'] ?? '', attributes['interval']));
+      return ids.named(operationId(owner, attributes['name'] ?? '', attributes['interval']));
     case 'fencing-level':
-      return newId(taken, 'fencing');
+      return ids.named('fencing');
     case 'resource_set':
     case 'port-mapping':
     case 'storage-mapping':
     case 'acl_permission':
-      return numberedId(taken, owner, 0);
+      return ids.numbered(owner, 0);
     // Inside `<select_attributes>`, this element names a node attribute whose changes trigger an alert.
     case 'attribute':
-      return section === 'select_attributes' ? numberedId(taken, owner, 0) : undefined;
+      return section === 'select_attributes' ? ids.numbered(owner, 0) : undefined;
     case 'recipient':
-      return numberedId(taken, `${owner}-recipient`, 1);
+      return ids.numbered(`${owner}-recipient`, 1);
     default:
       return suffixes[name] === undefined
         ? undefined
-        : newId(taken, defaultSetIds[section] ?? `${owner}-${suffixes[name]}`);
+        : ids.named(defaultSetIds[section] ?? `${owner}-${suffixes[name]}`);
   }
 }

@@ -7,6 +7,7 @@
  *
  * The draft is the configuration, as an XML tree, with the changes that are not yet committed.
  */
+import { derived } from '../../../core/base/derived.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { optionNamed } from '../../../core/cib/options.ts';
 import { parseBoolean, parseDurationMs, parseRole } from '../../../core/cib/values.ts';
@@ -48,6 +49,8 @@ export function checkAgainstAgents(
   const errors: string[] = [];
   const warnings: string[] = [];
   const primitives = draft.objects().filter(({ name }) => name === 'primitive');
+  const firstUsers = new FirstUsers(draft, primitives);
+  const missingAgents = new Set<string>();
   for (const resource of primitives.filter(shouldCheck)) {
     const { class: agentClass = '', provider = '', type = '' } = agentAttributesOf(draft, resource);
     // The template is missing, so the agent is unknown. CIB validation reports the missing template.
@@ -56,15 +59,18 @@ export function checkAgainstAgents(
     errors.push(...targetRoleErrors(resource), ...operationErrors(resource));
     const facts = ask(agentClass, provider, type);
     if (facts === undefined) {
+      const agent = nameOf([agentClass, provider, type]);
+      if (missingAgents.has(agent)) continue;
+      missingAgents.add(agent);
       const similar = similarAgent(agentClass, type, list);
       const hint = similar === undefined ? '' : `; did you mean ${similar}?`;
-      errors.push(`${nameOf([agentClass, provider, type])}: no such resource agent${hint}`);
+      errors.push(`${agent}: no such resource agent${hint}`);
     } else if (isComplete(facts)) {
       const parameters = checkParameters(draft, resource, facts);
       errors.push(...parameters.errors);
       warnings.push(...parameters.warnings, ...operationWarnings(resource, facts));
       for (const { name, unique } of facts.parameters)
-        if (unique === true) errors.push(...uniquenessErrors(draft, primitives, resource, name));
+        if (unique === true) errors.push(...uniquenessErrors(firstUsers, resource, name));
     }
   }
   return { errors, warnings };
@@ -119,7 +125,7 @@ function checkParameters(draft: Draft, resource: RawElement, facts: AgentFacts):
   // The parameters of a group or clone reach all its members, so one that this agent does not know is no error.
   const parent = draft.parentOf(id);
   const parents = parent === undefined ? [] : [draft.parentOf(idOf(parent)), parent];
-  const inherited = parents.flatMap((owner) => (owner === undefined ? [] : childrenOf(owner, 'instance_attributes')));
+  const inherited = parents.flatMap((owner) => (owner === undefined ? [] : inheritedPairsOf(owner)));
   const values = Object.fromEntries(
     [...inherited, ...pairs].map(({ attributes: { name = '', value = '' } }) => [name, value]),
   );
@@ -136,6 +142,9 @@ function checkParameters(draft: Draft, resource: RawElement, facts: AgentFacts):
     warnings: fault === undefined ? [] : [`${id}: it could not start: ${fault}`],
   };
 }
+
+/** It is cached, because each member of a long group asks for it. */
+const inheritedPairsOf = derived((container: RawElement) => childrenOf(container, 'instance_attributes'));
 
 const nameOf = (parts: readonly string[]): string => parts.filter((part) => part !== '').join(':');
 
@@ -169,25 +178,46 @@ const isSimilarName = (left: string, right: string): boolean =>
  * Returns an error if a parameter that the agent declares unique, such as an address, is repeated in this primitive or
  * has the same value in an earlier primitive of that agent. Only the later of two primitives is reported.
  */
-function uniquenessErrors(draft: Draft, all: readonly RawElement[], resource: RawElement, name: string): string[] {
-  const valuesIn = (item: RawElement): string[] =>
-    childrenOf(item, 'instance_attributes').flatMap(({ attributes }) =>
-      attributes['name'] === name && attributes['value'] !== undefined ? [attributes['value']] : [],
-    );
-  const agentName = (item: RawElement): string => {
-    const { class: agentClass, provider, type } = agentAttributesOf(draft, item);
-    return `${agentClass}:${provider}:${type}`;
-  };
-  const own = valuesIn(resource);
+function uniquenessErrors(firstUsers: FirstUsers, resource: RawElement, name: string): string[] {
+  const own = valuesOf(resource, name);
   const twice = own.find((value, at) => own.indexOf(value) !== at);
-  const before = all.slice(0, all.indexOf(resource));
-  const other = before.find(
-    (item) => agentName(item) === agentName(resource) && valuesIn(item).some((value) => own.includes(value)),
-  );
+  const other = firstUsers.before(resource, name);
   const [first, value] = twice === undefined ? [other, own[0]] : [resource, twice];
   if (first === undefined) return [];
   const advice = twice === undefined ? '' : '; define the value only once';
   return [`Resources ${idOf(first)},${idOf(resource)} violate uniqueness for parameter "${name}": "${value}"${advice}`];
+}
+
+const valuesOf = (resource: RawElement, name: string): string[] =>
+  childrenOf(resource, 'instance_attributes').flatMap(({ attributes }) =>
+    attributes['name'] === name && attributes['value'] !== undefined ? [attributes['value']] : [],
+  );
+
+/** An index of the first primitive that gives each value to each parameter of each agent. */
+class FirstUsers {
+  readonly #draft: Draft;
+  readonly #primitives: readonly RawElement[];
+  readonly #places = new Map<string, number>();
+
+  constructor(draft: Draft, primitives: readonly RawElement[]) {
+    this.#draft = draft;
+    this.#primitives = primitives;
+    for (const [at, primitive] of [...primitives.entries()].reverse())
+      for (const { attributes } of childrenOf(primitive, 'instance_attributes'))
+        this.#places.set(this.#keyOf(primitive, attributes['name'], attributes['value']), at);
+  }
+
+  /** Returns the first earlier primitive of the same agent that shares a value of this parameter. */
+  before(resource: RawElement, name: string): RawElement | undefined {
+    const places = valuesOf(resource, name).map((value) => this.#places.get(this.#keyOf(resource, name, value))!);
+    const first = this.#primitives[places.reduce((least, at) => Math.min(least, at), Infinity)];
+    return first === resource ? undefined : first;
+  }
+
+  #keyOf(primitive: RawElement, name: string | undefined, value: string | undefined): string {
+    const { class: agentClass, provider, type } = agentAttributesOf(this.#draft, primitive);
+    return JSON.stringify([agentClass, provider, type, name, value]);
+  }
 }
 
 /** Returns an error for each ticket constraint that needs fencing while fencing is disabled. */

@@ -16,7 +16,7 @@
 import type { RawElement } from '../../../core/cib/model.ts';
 import { parseBoolean, parseRole } from '../../../core/cib/values.ts';
 import { type Cursor, type Remark, StatementError } from './cursor.ts';
-import { type Draft, isResource, sectionOf } from './draft.ts';
+import { type Draft, idsInside, isResource, sectionOf } from './draft.ts';
 import { element, idOf, isId } from './elements.ts';
 import { propertyValue } from './properties.ts';
 import { dropReferences, rename } from './references.ts';
@@ -72,8 +72,7 @@ export const edits: readonly Edit[] = [
       cursor.requireArguments(2);
       const from = cursor.take('id', '<object>');
       const to = cursor.take('new id', '<new id>');
-      // `settings` are the sets of cluster properties, resource defaults and operation defaults.
-      const isSettings = draft.settings().some((set) => idOf(set) === from);
+      const isSettings = draft.sectionOfSettings(from) !== undefined;
       if (!isSettings && existing(draft, from).name === 'node') throw new StatementError('cannot rename nodes');
       if (!isId(to)) cursor.failAtPrevious(`Invalid id "${to}"`, '<new id>');
       if (draft.find(to) !== undefined) throw new StatementError(`${to}: id is already in use`);
@@ -155,41 +154,31 @@ function existing(draft: Draft, id: string): RawElement {
  * is gone.
  */
 function deleteObject(draft: Draft, id: string, remarks: Remark[]): void {
-  const settings = (['crm_config', 'rsc_defaults', 'op_defaults'] as const).find((section) =>
-    draft.childrenOf(section).some((set) => idOf(set) === id),
-  );
-  if (settings !== undefined) {
-    const left = draft.childrenOf(settings).filter((set) => idOf(set) !== id);
-    return draft.setChildren(settings, left);
-  }
+  const settings = draft.sectionOfSettings(id);
+  if (settings !== undefined) return draft.remove(settings, id);
   if (id === 'fencing_topology' && draft.childrenOf('fencing-topology').length > 0)
     return draft.setChildren('fencing-topology', []);
   const found = existing(draft, id);
   if (!isResource(found)) {
-    const section = sectionOf(found.name);
-    draft.setChildren(
-      section,
-      draft.childrenOf(section).filter((object) => object !== found),
-    );
+    draft.remove(sectionOf(found.name), idOf(found));
     // A resource may have the same name as a node, and references to that resource must stay.
     if (found.name !== 'node')
       for (const text of dropReferences(draft, id, undefined)) remarks.push({ level: 'INFO', text });
     return;
   }
   if (found.name === 'template')
-    for (const created of draft.objects().filter(({ attributes }) => attributes['template'] === id)) {
+    for (const created of draft.mentioning('resources', id).filter(({ attributes }) => attributes['template'] === id)) {
       remarks.push({ level: 'INFO', text: `hanging primitive:${idOf(created)} deleted` });
       deleteObject(draft, idOf(created), remarks);
     }
   // The members of a deleted group or clone stay, and the first one inherits its constraints.
   const formerMembers = found.name === 'bundle' ? [] : found.children.filter(isResource);
   // Detaching also removes containers that become empty, such as the clone of a deleted group. Their references go too.
-  const before = draft.objects().map(idOf);
+  const before = [...draft.containerIdsOf(id).toReversed(), id, ...idsInside(found)];
   draft.detach(id);
   for (const item of formerMembers) draft.add(item);
-  const left = new Set(draft.objects().map(idOf));
   const successor = formerMembers[0] === undefined ? undefined : idOf(formerMembers[0]);
-  for (const gone of before.filter((item) => !left.has(item)))
+  for (const gone of before.filter((item) => !draft.has(item)))
     for (const text of dropReferences(draft, gone, successor)) remarks.push({ level: 'INFO', text });
 }
 
@@ -273,12 +262,11 @@ function setValue(draft: Draft, cursor: Cursor): undefined {
   const value = cursor.take('value', '<value>');
   const [id = '', ...rest] = path.split('.');
   const name = rest.pop() ?? '';
-  for (const section of ['crm_config', 'rsc_defaults', 'op_defaults'] as const) {
-    const at = draft.childrenOf(section).findIndex((set) => idOf(set) === id);
-    if (at < 0) continue;
-    const set = rest.length === 0 ? withValue(draft.childrenOf(section)[at]!, name, value) : undefined;
+  const section = draft.sectionOfSettings(id);
+  if (section !== undefined) {
+    const set = rest.length === 0 ? withValue(draft.findIn(section, id)!, name, value) : undefined;
     if (set === undefined) throw new StatementError(`configure.set: Attribute not found: ${path}`);
-    draft.setChildren(section, draft.childrenOf(section).with(at, set));
+    draft.put(set, section);
     return undefined;
   }
   const found = draft.find(id);

@@ -4,7 +4,9 @@
  *
  * Parsers create inner elements without IDs. The draft generates those when the statement is applied.
  */
+import { derived } from '../../../core/base/derived.ts';
 import type { Attributes, RawElement } from '../../../core/cib/model.ts';
+import { append } from '../../../core/scheduler/collections.ts';
 
 export function element(
   name: string,
@@ -35,11 +37,26 @@ export const shortScore = (score: string): string => score.replace(/^([+-]?)INFI
 
 export const isId = (text: string): boolean => /^[\p{L}_][\p{L}\p{N}\p{M}_.-]*$/u.test(text);
 
-/**
- * Returns a text that is equal for equal elements, whatever the order of their attributes. A child's text is a
- * substring of its parent's, so `includes` tests whether a tree contains an element.
- */
-export function comparableText({ name, attributes, children }: RawElement): string {
+/** Returns whether a tree contains an element that equals this one, whatever the order of their attributes. */
+export function containsElement(tree: RawElement, wanted: RawElement): boolean {
+  const text = comparableText(wanted);
+  const candidates = elementsIn(tree).get(keyOf(wanted)) ?? [];
+  return candidates.some((candidate) => candidate === wanted || comparableText(candidate) === text);
+}
+
+const keyOf = (part: RawElement): string => `${part.name} ${idOf(part)}`;
+
+const elementsIn = derived((tree: RawElement): ReadonlyMap<string, readonly RawElement[]> => {
+  const found = new Map<string, RawElement[]>();
+  const visit = (part: RawElement): void => {
+    append(found, keyOf(part), part);
+    for (const child of part.children) visit(child);
+  };
+  visit(tree);
+  return found;
+});
+
+function comparableText({ name, attributes, children }: RawElement): string {
   const sorted = Object.entries(attributes).sort(([left], [right]) => (left < right ? -1 : 1));
   return `<${name} ${JSON.stringify(sorted)}${children.map(comparableText).join('')}>`;
 }

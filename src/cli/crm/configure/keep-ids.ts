@@ -10,6 +10,7 @@
 import { maskedValue } from '../../../core/base/secret.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { isMaskedFormOf, shownValueOf } from '../../../core/cib/secret.ts';
+import { append } from '../../../core/scheduler/collections.ts';
 import { defaultAttributes } from './default-attributes.ts';
 import { refuseMaskedValues } from './masked-values.ts';
 
@@ -21,14 +22,12 @@ export function keepIds(known: RawElement, created: RawElement): RawElement {
 }
 
 function merge(known: RawElement, created: RawElement): RawElement {
-  const used = new Set<RawElement>();
+  const takeSamePart = partsOf(known);
+  // Masked recipients look alike, and are matched by their order. That fails if one has been added or removed.
+  const isAmbiguous = known.children.filter(isHidden).length !== created.children.filter(isHidden).length;
   const children = created.children.map((child) => {
-    const same = known.children.find(
-      (candidate) => !used.has(candidate) && isSamePart(candidate, child) && isHidden(candidate) === isHidden(child),
-    );
-    if (same === undefined) return child;
-    used.add(same);
-    return isAmbiguous(child, known, created) ? child : merge(same, child);
+    const same = takeSamePart(child);
+    return same === undefined || (isAmbiguous && isAnonymous(child)) ? child : merge(same, child);
   });
   const { id } = known.attributes;
   const value = isMaskedFormOf(created.attributes['value'], known) ? known.attributes['value'] : undefined;
@@ -53,19 +52,30 @@ function merge(known: RawElement, created: RawElement): RawElement {
 const isHidden = (element: RawElement): boolean =>
   element.name === 'recipient' && shownValueOf(element) === maskedValue;
 
-/** Masked recipients look alike, and are matched by their order. That fails if one has been added or removed. */
-function isAmbiguous(child: RawElement, known: RawElement, created: RawElement): boolean {
-  if (child.name !== 'recipient' || child.attributes['value'] !== maskedValue || 'id' in child.attributes) return false;
-  return known.children.filter(isHidden).length !== created.children.filter(isHidden).length;
-}
+const isAnonymous = ({ name, attributes }: RawElement): boolean =>
+  name === 'recipient' && attributes['value'] === maskedValue && !('id' in attributes);
 
 /**
- * Returns whether two inner elements define the same thing. It compares identifying attributes, such as the name, and
- * ignores values.
+ * Returns a function that finds the first child of `known` that defines the same thing as a new part. If that part has
+ * an ID, the child must have it too. Each child is returned only once.
  */
-function isSamePart(left: RawElement, right: RawElement): boolean {
-  if (left.name !== right.name) return false;
-  const identifying = ['id-ref', 'name', 'interval', 'role', 'attribute', 'operation'] as const;
-  if (right.attributes['id'] !== undefined && left.attributes['id'] !== right.attributes['id']) return false;
-  return identifying.every((name) => left.attributes[name] === right.attributes[name]);
+function partsOf(known: RawElement): (part: RawElement) => RawElement | undefined {
+  const candidates = new Map<string, RawElement[]>();
+  // The lists are in reverse order, so that the first child can be taken from the end.
+  for (const child of known.children.toReversed())
+    for (const id of new Set([undefined, child.attributes['id']])) append(candidates, identityOf(child, id), child);
+  const used = new Set<RawElement>();
+  return (part) => {
+    const list = candidates.get(identityOf(part, part.attributes['id'])) ?? [];
+    let same = list.pop();
+    while (same !== undefined && used.has(same)) same = list.pop();
+    if (same !== undefined) used.add(same);
+    return same;
+  };
 }
+
+const identifying = ['id-ref', 'name', 'interval', 'role', 'attribute', 'operation'] as const;
+
+/** Returns a text that is equal for inner elements that define the same thing, whatever their values. */
+const identityOf = (part: RawElement, id: string | undefined): string =>
+  JSON.stringify([part.name, id, isHidden(part), identifying.map((name) => part.attributes[name])]);

@@ -50,25 +50,27 @@ export function load(
   const remarks: Remark[] = [];
   const statements = withComments(logicalLines(text));
   const definedIds = statements.flatMap(({ line }) => idsDefinedBy(line.text));
-  const repeatedIds = new Set(definedIds.filter((id, index) => definedIds.indexOf(id) !== index));
+  const defined = new Set<string>();
+  const repeatedIds = new Set<string>();
+  for (const id of definedIds) (defined.has(id) ? repeatedIds : defined).add(id);
   for (const id of repeatedIds)
     remarks.push({ level: 'WARNING', text: `${id} is defined more than once; the last definition is used` });
-  const deletions = editedIds.filter((id) => !definedIds.includes(id)).map((id) => `delete ${quoted(id)}`);
-  let pending = [...statements, ...withComments(logicalLines(deletions.join('\n')))];
+  const deletions = new Set(editedIds.filter((id) => !defined.has(id)).map((id) => `delete ${quoted(id)}`));
+  let pending = [...statements, ...withComments(logicalLines([...deletions].join('\n')))];
   let faults: FileError[] = [];
   for (let last = -1; pending.length > 0 && pending.length !== last; ) {
     last = pending.length;
     faults = [];
     pending = pending.filter(({ line, comments }) => {
       // Deleting one object may already have deleted another, such as its constraints.
-      const isDeleted = deletions.includes(line.text) && reader.draft.find(splitCommand(line.text)[1]!) === undefined;
+      const isDeleted = deletions.has(line.text) && reader.draft.find(splitCommand(line.text)[1]!) === undefined;
       if (isDeleted) return false;
       const answer = reader.run(line.text);
       if (answer.error !== undefined) {
         faults.push({ line, fault: answer.error });
         return true;
       }
-      remarks.push(...answer.remarks);
+      for (const remark of answer.remarks) remarks.push(remark);
       // Attaches the comment lines to the object that the statement has just defined.
       reader.comment(line.text, comments);
       return false;
@@ -103,10 +105,8 @@ function inPreviousOrder(configuration: RawElement, before: RawElement): RawElem
   );
   const sections = configuration.children.map((section) => {
     const previousIds = before.children.find(({ name }) => name === section.name)?.children.map(idOf) ?? [];
-    const indexOf = (object: RawElement): number => {
-      const index = previousIds.indexOf(idOf(object));
-      return index < 0 ? previousIds.length : index;
-    };
+    const places = new Map(previousIds.map((id, at) => [id, at] as const).reverse());
+    const indexOf = (object: RawElement): number => places.get(idOf(object)) ?? previousIds.length;
     const children = [...section.children].sort((left, right) => indexOf(left) - indexOf(right));
     // The fencing levels come from a single statement, and keep the order that it gives them.
     return section.name === 'fencing-topology' ? section : { ...section, children };
@@ -139,7 +139,7 @@ function loadXml(session: ConfigureSession, method: LoadMethod, text: string): r
 function mergeXml(draft: Draft, loaded: Draft): void {
   for (const object of loaded.topLevelObjects()) draft.put(object);
   for (const section of ['crm_config', 'rsc_defaults', 'op_defaults', 'fencing-topology'] as const) {
-    for (const child of loaded.childrenOf(section)) draft.put(child, section);
+    for (const child of loaded.childrenOf(section)) if (child.name !== '#comment') draft.put(child, section);
   }
 }
 

@@ -3,17 +3,20 @@
  * A secret is restored wherever it is clear which one is meant: by `keep-ids.ts` for the parts of an object, and here for
  * elements that have an ID. Any other stars in the place of a secret are refused, also in a new object.
  */
+
+import { derived } from '../../../core/base/derived.ts';
 import { maskedValue } from '../../../core/base/secret.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { isMaskedFormOf } from '../../../core/cib/secret.ts';
 import { StatementError } from './cursor.ts';
 
-/** Returns `changed` with the secrets of the elements of the same ID in `former`. The last of those trees wins. */
+/** Returns `changed` with the secrets of the elements of the same ID in `former`. The first of those trees wins. */
 export function restoreMaskedValues(changed: RawElement, former: readonly RawElement[]): RawElement {
-  const known = new Map(former.flatMap(withValue).map((element) => [element.attributes['id'], element]));
+  const values = former.map(valuesIn);
+  const formerWithId = (id: string): RawElement | undefined => values.find(({ byId }) => byId.has(id))?.byId.get(id);
   const restore = (element: RawElement): RawElement => {
     const { id, value } = element.attributes;
-    const old = id === undefined || !hasStars(element) ? undefined : known.get(id);
+    const old = id === undefined || !hasStars(element) ? undefined : formerWithId(id);
     if (old === undefined) return { ...element, children: element.children.map(restore) };
     const restored = isMaskedFormOf(value, old) ? { value: old.attributes['value']! } : {};
     const result = {
@@ -25,11 +28,17 @@ export function restoreMaskedValues(changed: RawElement, former: readonly RawEle
     return result;
   };
   const restored = restore(changed);
-  const existing = new Set(former.flatMap(maskedIn).map(identityOf));
-  const added = maskedIn(restored).find((element) => !existing.has(identityOf(element)) && hidesSecret(element));
+  const isExisting = (element: RawElement): boolean => values.some(({ masked }) => masked.has(identityOf(element)));
+  const added = maskedIn(restored).find((element) => !isExisting(element) && hidesSecret(element));
   if (added !== undefined) throw new StatementError(refusalOf(added));
   return restored;
 }
+
+/** Indexes the elements of a tree that have a value. All statements of a file look them up in the same tree. */
+const valuesIn = derived((tree: RawElement) => ({
+  byId: new Map(withValue(tree).map((element) => [element.attributes['id'], element])),
+  masked: new Set(maskedIn(tree).map(identityOf)),
+}));
 
 const identityOf = ({ attributes: { id, name, value } }: RawElement): string => JSON.stringify([id, name, value]);
 

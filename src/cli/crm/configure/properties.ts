@@ -70,31 +70,29 @@ export function changeProperties(draft: Draft, cursor: Cursor): void {
   // The scope selects the table of option names. That of clones includes the meta attributes of all resources.
   const scope = section === 'crm_config' ? 'cluster' : 'clone';
   const wanted = idOf(set) || defaultSetId;
-  const sets = draft.childrenOf(section);
-  const at = sets.findIndex((item) => idOf(item) === wanted);
-  const known = sets[at];
+  const known = draft.findIn(section, wanted);
   if (known === undefined) {
     const created = { ...set, attributes: { ...set.attributes, id: wanted } };
     // While `load` replaces the configuration, the pairs take their IDs and masked passwords from the previous set.
-    draft.setChildren(section, [...sets, draft.withPreviousIds(created)]);
+    draft.add(draft.withPreviousIds(created), section);
     return;
   }
-  const children = set.children.reduce((merged, pair) => mergePair(merged, pair, scope), [...known.children]);
-  draft.setChildren(section, sets.with(at, { ...known, children }));
+  draft.put({ ...known, children: mergePairs(known.children, set.children, scope) }, section);
 }
 
-/** Adds a pair, or replaces the pair for the same option, which may be present under its other name. */
-function mergePair(children: RawElement[], pair: RawElement, scope: OptionScope): RawElement[] {
-  const optionOf = ({ attributes }: RawElement): string => canonicalName(scope, attributes['name'] ?? '');
-  const at = children.findIndex(
-    (child) => child.name === 'nvpair' && pair.name === 'nvpair' && optionOf(child) === optionOf(pair),
-  );
-  const known = children[at];
-  if (known === undefined) return [...children, pair];
-  return children.with(
-    at,
-    element('nvpair', { ...known.attributes, name: pair.attributes['name'], value: pair.attributes['value'] }),
-  );
+/** Adds each pair, or replaces the pair for the same option, which may be present under its other name. */
+function mergePairs(known: readonly RawElement[], pairs: readonly RawElement[], scope: OptionScope): RawElement[] {
+  const optionOf = ({ name, attributes }: RawElement): string | undefined =>
+    name === 'nvpair' ? canonicalName(scope, attributes['name'] ?? '') : undefined;
+  const merged = [...known];
+  const places = new Map(known.map((child, at) => [optionOf(child), at] as const).reverse());
+  for (const pair of pairs) {
+    const at = pair.name === 'nvpair' ? places.get(optionOf(pair)) : undefined;
+    const { name, value } = pair.attributes;
+    if (at === undefined) places.set(optionOf(pair), merged.push(pair) - 1);
+    else merged[at] = element('nvpair', { ...merged[at]!.attributes, name, value });
+  }
+  return merged;
 }
 
 export const settingsOf = (keyword: string): Section | undefined => sectionsByKeyword[keyword]?.section;

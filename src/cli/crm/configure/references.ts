@@ -10,28 +10,15 @@ import { newId } from '../../../core/cib/ids.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
 import type { Draft } from './draft.ts';
+import { referenceAttributes } from './element-tree.ts';
 import { element, idOf } from './elements.ts';
-
-const referenceAttributes = ['rsc', 'with-rsc', 'first', 'then', 'template', 'reference', 'id-ref'] as const;
 
 /**
  * Renames an object and every reference to it.
  * @returns the constraints that changed, each as `order:o1`.
  */
 export function rename(draft: Draft, from: string, to: string): string[] {
-  const before = draft.childrenOf('constraints');
-  const renamed = (part: RawElement): RawElement => {
-    const attributes = { ...part.attributes };
-    if (attributes['id'] === from) attributes['id'] = to;
-    for (const name of referenceAttributes) if (attributes[name] === from) attributes[name] = to;
-    const { devices } = attributes;
-    if (devices !== undefined)
-      attributes['devices'] = devices
-        .split(',')
-        .map((device) => (device === from ? to : device))
-        .join(',');
-    return { ...part, attributes, children: part.children.map(renamed) };
-  };
+  const changed = draft.mentioning('constraints', from).map(titleOf);
   for (const section of [
     'crm_config',
     'rsc_defaults',
@@ -43,8 +30,20 @@ export function rename(draft: Draft, from: string, to: string): string[] {
     'acls',
     'alerts',
   ] as const)
-    draft.setChildren(section, draft.childrenOf(section).map(renamed));
-  return before.filter((part) => JSON.stringify(renamed(part)) !== JSON.stringify(part)).map(titleOf);
+    draft.changeMentioning(section, from, (object) => [renamed(object, from, to)]);
+  return changed;
+}
+
+/** Parts that do not mention the ID remain the same objects, so that the draft need not index them again. */
+function renamed(part: RawElement, from: string, to: string): RawElement {
+  const changes: Record<string, string> = {};
+  for (const name of ['id', ...referenceAttributes]) if (part.attributes[name] === from) changes[name] = to;
+  const devices = part.attributes['devices']?.split(',');
+  if (devices?.includes(from)) changes['devices'] = devices.map((device) => (device === from ? to : device)).join(',');
+  const attributes = Object.keys(changes).length === 0 ? part.attributes : { ...part.attributes, ...changes };
+  const children = part.children.map((child) => renamed(child, from, to));
+  const isSame = attributes === part.attributes && children.every((child, at) => child === part.children[at]);
+  return isSame ? part : { ...part, attributes, children };
 }
 
 /** Returns a constraint's kind and ID, such as `order:o1`. */
@@ -57,12 +56,12 @@ const titleOf = (constraint: RawElement): string => `${constraint.name.replace(/
  */
 export function dropReferences(draft: Draft, id: string, successor: string | undefined): string[] {
   const changes: string[] = [];
-  const constraints = draft.childrenOf('constraints').flatMap((constraint) => {
+  draft.changeMentioning('constraints', id, (constraint) => {
     const changed =
-      successor === undefined ? withoutResource(draft, constraint, id) : [withSuccessor(constraint, id, successor)];
+      successor === undefined ? withoutResource(draft, constraint, id) : [renamed(constraint, id, successor)];
     // "Hanging" is crmsh's word for a constraint that has lost a resource that it needs.
     if (changed.length === 0) changes.push(`hanging ${titleOf(constraint)} deleted`);
-    else if (JSON.stringify(changed) !== JSON.stringify([constraint]))
+    else if (changed[0] !== constraint)
       changes.push(
         successor === undefined
           ? `constraint ${titleOf(constraint)} updated`
@@ -70,24 +69,11 @@ export function dropReferences(draft: Draft, id: string, successor: string | und
       );
     return changed;
   });
-  draft.setChildren('constraints', constraints);
-  const tags = draft.childrenOf('tags').flatMap((tag) => {
+  draft.changeMentioning('tags', id, (tag) => {
     const children = tag.children.filter((reference) => idOf(reference) !== id);
-    return children.length === 0 ? [] : { ...tag, children };
+    return children.length === 0 ? [] : [{ ...tag, children }];
   });
-  draft.setChildren('tags', tags);
   return changes;
-}
-
-function withSuccessor(constraint: RawElement, id: string, successor: string): RawElement {
-  const attributes = { ...constraint.attributes };
-  for (const name of referenceAttributes) if (attributes[name] === id) attributes[name] = successor;
-  if (constraint.name === 'resource_ref' && attributes['id'] === id) attributes['id'] = successor;
-  return {
-    ...constraint,
-    attributes,
-    children: constraint.children.map((child) => withSuccessor(child, id, successor)),
-  };
 }
 
 /**
@@ -96,9 +82,11 @@ function withSuccessor(constraint: RawElement, id: string, successor: string): R
  */
 function withoutResource(draft: Draft, constraint: RawElement, id: string): readonly RawElement[] {
   if (referenceAttributes.some((name) => constraint.attributes[name] === id)) return [];
-  if (!membersOf(constraint.children).includes(id)) return [constraint];
+  if (!constraint.children.some((child) => isSet(child) && hasMember(child, id))) return [constraint];
   const children = constraint.children.map((child) =>
-    isSet(child) ? { ...child, children: child.children.filter((member) => idOf(member) !== id) } : child,
+    isSet(child) && hasMember(child, id)
+      ? { ...child, children: child.children.filter((member) => idOf(member) !== id) }
+      : child,
   );
   const emptied = children.findIndex(isEmptySet);
   const isAntiColocation = constraint.name === 'rsc_colocation' && constraint.attributes['score']?.startsWith('-');
@@ -106,7 +94,7 @@ function withoutResource(draft: Draft, constraint: RawElement, id: string): read
   // Two sets that both avoid the deleted resource need not avoid each other, so they must not become neighbours.
   const [first] = simplified({ ...constraint, children: children.slice(0, emptied) });
   // If both halves remain, the second needs an ID of its own. `newId` appends a number to the original one.
-  const secondId = first === undefined ? idOf(constraint) : newId(new Set(draft.objects().map(idOf)), idOf(constraint));
+  const secondId = first === undefined ? idOf(constraint) : newId(draft, idOf(constraint));
   const second = simplified(
     element(constraint.name, { ...constraint.attributes, id: secondId }, children.slice(emptied)),
   );
@@ -117,7 +105,7 @@ function withoutResource(draft: Draft, constraint: RawElement, id: string): read
 function simplified(constraint: RawElement): readonly RawElement[] {
   const children = constraint.children.filter((child) => !isEmptySet(child));
   const relatesResources = constraint.name === 'rsc_colocation' || constraint.name === 'rsc_order';
-  const memberCount = membersOf(children).length;
+  const memberCount = children.filter(isSet).reduce((sum, set) => sum + set.children.filter(isMember).length, 0);
   if (memberCount < (relatesResources ? 2 : 1)) return [];
   const smaller = { ...constraint, children };
   return [relatesResources && memberCount === 2 ? (asPair(smaller) ?? smaller) : smaller];
@@ -138,7 +126,9 @@ function asPair({ name, attributes, children }: RawElement): RawElement | undefi
   // The members of an unordered set, `( a b )`, do not depend on each other.
   if (isOneSet && parseBoolean(children[0]!.attributes['sequential']) === false) return undefined;
   const members = children.flatMap((set) =>
-    membersOf([set]).map((id) => ({ id, role: set.attributes['role'], action: set.attributes['action'] })),
+    set.children
+      .filter(isMember)
+      .map((member) => ({ id: idOf(member), role: set.attributes['role'], action: set.attributes['action'] })),
   );
   const [earlier, later] = [members[0]!, members[1]!];
   if (name === 'rsc_order')
@@ -165,7 +155,9 @@ const isSet = ({ name }: RawElement): boolean => name === 'resource_set';
 
 /** A set with an `id-ref` has no members of its own, but is not empty. */
 const isEmptySet = (child: RawElement): boolean =>
-  isSet(child) && child.attributes['id-ref'] === undefined && membersOf([child]).length === 0;
+  isSet(child) && child.attributes['id-ref'] === undefined && !child.children.some(isMember);
 
-const membersOf = (children: readonly RawElement[]): readonly string[] =>
-  children.filter(isSet).flatMap((set) => set.children.filter(({ name }) => name === 'resource_ref').map(idOf));
+const isMember = ({ name }: RawElement): boolean => name === 'resource_ref';
+
+const hasMember = (set: RawElement, id: string): boolean =>
+  set.children.some((child) => idOf(child) === id && isMember(child));

@@ -135,17 +135,17 @@ export interface Container {
 export function readGroup(cursor: Cursor): Container {
   cursor.requireArguments(2);
   const id = readId(cursor);
-  const members: string[] = [];
+  const members = new Set<string>();
   for (;;) {
     cursor.expect('<primitive>');
     if (cursor.isAtEnd || !isId(cursor.nextWord) || /^(params|meta|utilization)$/i.test(cursor.nextWord)) break;
     const member = cursor.take('resource');
-    if (members.includes(member)) cursor.failAtPrevious(`child ${member} listed more than once in group ${id}`);
-    members.push(member);
+    if (members.has(member)) cursor.failAtPrevious(`child ${member} listed more than once in group ${id}`);
+    members.add(member);
   }
-  if (members.length === 0) cursor.fail('Expected resource');
+  if (members.size === 0) cursor.fail('Expected resource');
   const { attributes, children } = readParts(cursor, false);
-  return { element: element('group', { id, ...attributes }, children), members };
+  return { element: element('group', { id, ...attributes }, children), members: [...members] };
 }
 
 export function readClone(cursor: Cursor): Container {

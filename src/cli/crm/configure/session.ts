@@ -16,7 +16,7 @@ import { maskedValue } from '../../../core/base/secret.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import { Cursor, type Expected, type Remark, StatementError } from './cursor.ts';
-import { Draft, isResource, isSection } from './draft.ts';
+import { Draft, idsInside, isResource, isSection } from './draft.ts';
 import { editNamed, edits } from './edits.ts';
 import { idOf } from './elements.ts';
 import { expectedText } from './expected.ts';
@@ -88,10 +88,10 @@ export class ConfigureSession {
   }
 
   get isChanged(): boolean {
-    // The tree is immutable, and every change gives the draft a new root.
-    return this.draft.root !== this.committed;
+    return !this.draft.isStill(this.committed);
   }
 
+  /** Runs one line. Until the next one, `draft.undo()` reverts it. */
   run(line: string): LineResult {
     // Refuses typographic quotation marks and invisible characters, which come from pasted text.
     const unexpected = findUnexpectedCharacter(line);
@@ -136,7 +136,7 @@ export class ConfigureSession {
   expectedAfter(line: string): readonly Expected[] {
     const words = splitStatement(line) ?? [];
     const typed = words[0]?.text.toLowerCase() ?? '';
-    const before = this.draft.root;
+    this.draft.begin();
     const statement = statementNamed(typed);
     const edit = editNamed(typed);
     // A cursor hands the words to a parser, and records which words it would have accepted next. `true` marks the line
@@ -149,36 +149,35 @@ export class ConfigureSession {
     } catch (error) {
       if (!(error instanceof StatementError)) throw error;
     }
-    this.draft.restore(before);
+    this.draft.undo();
     return cursor.isAtEnd ? cursor.expected : [];
   }
 
   /** Attaches comment lines to the object that the statement `line` has just defined. */
   comment(line: string, comments: readonly string[]): void {
-    const id = splitWords(line)?.[1]?.text.replace(/:$/, '') ?? '';
     if (comments.length === 0) return;
+    const id = splitWords(line)?.[1]?.text.replace(/:$/, '') ?? '';
     const elements = comments.map((text) => ({ name: '#comment', attributes: {}, children: [], text }));
     const commented = (object: RawElement): RawElement => ({ ...object, children: [...elements, ...object.children] });
     const object = this.draft.find(id);
     if (object !== undefined) return this.draft.replace(idOf(object), commented(object));
-    for (const section of ['crm_config', 'rsc_defaults', 'op_defaults'] as const) {
-      const at = this.draft.childrenOf(section).findIndex((set) => idOf(set) === id);
-      const set = this.draft.childrenOf(section)[at];
-      if (set !== undefined)
-        return this.draft.setChildren(section, this.draft.childrenOf(section).with(at, commented(set)));
-    }
+    const section = this.draft.sectionOfSettings(id);
+    if (section !== undefined) this.draft.put(commented(this.draft.findIn(section, id)!), section);
   }
 
   #atomically(act: (remarks: Remark[]) => string | undefined, line: string): LineResult {
-    const before = this.draft.root;
+    const { draft } = this;
+    draft.begin();
     const remarks: Remark[] = [];
     try {
       const output = act(remarks) ?? '';
-      if (line.includes(maskedValue))
-        this.draft.restore(restoreMaskedValues(this.draft.root, [this.#options.previous ?? before, before]));
+      if (line.includes(maskedValue)) {
+        const { before } = draft.changes();
+        draft.changeAdded((added) => restoreMaskedValues(added, [before, this.#options.previous ?? before]));
+      }
       return { ...done, output, remarks };
     } catch (error) {
-      this.draft.restore(before);
+      draft.undo();
       if (!(error instanceof StatementError)) throw error;
       return failed(toLineError(error, line));
     }
@@ -188,13 +187,12 @@ export class ConfigureSession {
     const object = readXmlStatement(line, this.#options.previous);
     // The XML is a whole section, such as `<rsc_defaults>`. Its children are added to that section of the draft.
     if (isSection(object.name)) {
-      for (const set of object.children)
-        this.draft.setChildren(object.name, [...this.draft.childrenOf(object.name), set]);
+      for (const set of object.children) this.draft.add(set, object.name);
       return undefined;
     }
     const known = this.draft.find(idOf(object));
     // A resource inside the new element may already exist at the top level.
-    for (const id of idsInside(object)) if (this.draft.parentOf(id) === undefined) this.draft.detach(id);
+    for (const id of idsInside(object)) if (this.draft.containerIdsOf(id).length === 0) this.draft.detach(id);
     if (known === undefined) this.draft.add(object);
     else if (this.#options.replacesExisting === true && known.name === object.name)
       this.draft.replace(idOf(object), object);
@@ -223,8 +221,7 @@ export class ConfigureSession {
     const found = draft.find(created.name === 'node' ? (created.attributes['uname'] ?? '') : id);
     // A resource may have the same name as a node.
     const known = found?.name === 'node' && created.name !== 'node' ? undefined : found;
-    const nodeWithSameId =
-      created.name === 'node' ? draft.childrenOf('nodes').find((item) => idOf(item) === id) : undefined;
+    const nodeWithSameId = created.name === 'node' ? draft.findIn('nodes', id) : undefined;
     if (known === undefined && nodeWithSameId !== undefined)
       throw new StatementError(duplicateIdMessage(keyword, id, nodeWithSameId));
     if (known === undefined) draft.add(draft.withPreviousIds(created));
@@ -257,8 +254,9 @@ export class ConfigureSession {
         throw new StatementError(`${id}: a ${keyword} cannot contain ${member}, which is a ${found.name}`);
     }
     // Members that the new definition leaves out become top-level resources.
+    const kept = new Set(members);
     const formerMembers = known?.children.filter(
-      (child) => /^(primitive|group)$/.test(child.name) && !members.includes(idOf(child)),
+      (child) => /^(primitive|group)$/.test(child.name) && !kept.has(idOf(child)),
     );
     const inside = members.map((member) => draft.detach(member)!);
     const created = known === undefined ? draft.withPreviousIds(element) : keepIds(known, element);
@@ -342,9 +340,6 @@ const withExistingNodeId = (known: RawElement, created: RawElement): RawElement 
   created.attributes['id'] === created.attributes['uname']
     ? { ...created, attributes: { ...created.attributes, id: idOf(known) } }
     : created;
-
-const idsInside = ({ children }: RawElement): string[] =>
-  children.filter(isResource).flatMap((child) => [idOf(child), ...idsInside(child)]);
 
 /** Returns a resource's kind and ID, such as `group:g`. */
 const titleOf = ({ name, attributes }: RawElement): string => `${name === 'master' ? 'ms' : name}:${attributes['id']}`;

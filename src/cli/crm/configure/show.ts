@@ -19,7 +19,7 @@ import { writeXml } from '../../../core/cib/xml/write.ts';
 import type { PrintOptions } from './attribute-sets.ts';
 import { type Cursor, StatementError } from './cursor.ts';
 import type { Draft } from './draft.ts';
-import { comparableText, idOf } from './elements.ts';
+import { containsElement, idOf } from './elements.ts';
 import { settingsOf } from './properties.ts';
 import { survivesRoundTrip } from './round-trip.ts';
 import { type Statement, statementNamed, statements } from './statements.ts';
@@ -83,7 +83,7 @@ const filters: Readonly<Record<string, (draft: Draft, wanted: string) => readonl
  * intersection.
  */
 function selection(draft: Draft, committed: RawElement, cursor: Cursor): Pick<ShowOptions, 'selected' | 'hides'> {
-  let found: readonly RawElement[] | undefined;
+  let found: Set<RawElement> | undefined;
   const hides: RegExp[] = [];
   const words = ['changed', '<object>', ...Object.keys(filters).map((filter) => `${filter}:`), 'obscure:'];
   for (cursor.expect(...words); !cursor.isAtEnd; cursor.expect(...words)) {
@@ -94,13 +94,12 @@ function selection(draft: Draft, committed: RawElement, cursor: Cursor): Pick<Sh
       continue;
     }
     const isNarrowed = cursor.takeKeyword('and') !== undefined;
-    const chosen = objectsMatching(draft, committed, cursor.take('id', ...words));
-    found =
-      isNarrowed && found !== undefined
-        ? found.filter((object) => chosen.includes(object))
-        : [...new Set([...(found ?? []), ...chosen])];
+    const chosen = new Set(objectsMatching(draft, committed, cursor.take('id', ...words)));
+    if (found === undefined) found = chosen;
+    else if (isNarrowed) found = new Set([...found].filter((object) => chosen.has(object)));
+    else for (const object of chosen) found.add(object);
   }
-  return { selected: found, hides };
+  return { selected: found && [...found], hides };
 }
 
 function objectsMatching(draft: Draft, committed: RawElement, word: string): readonly RawElement[] {
@@ -122,10 +121,8 @@ function objectsMatching(draft: Draft, committed: RawElement, word: string): rea
 }
 
 function changedObjects(draft: Draft, committed: RawElement): readonly RawElement[] {
-  // This text of a tree contains the text of each of its elements, so an object that is not found in it has changed.
-  const before = comparableText(committed);
   return [...draft.objects(), ...draft.settings(), ...draft.childrenOf('fencing-topology')].filter(
-    (object) => !before.includes(comparableText(object)),
+    (object) => !containsElement(committed, object),
   );
 }
 

@@ -23,7 +23,8 @@ import {
   withAdvisedTimeouts,
 } from './agents.ts';
 import type { Remark } from './cursor.ts';
-import { comparableText, element, idOf } from './elements.ts';
+import { idsInside } from './draft.ts';
+import { containsElement, element, idOf } from './elements.ts';
 import { ConfigureSession } from './session.ts';
 
 export interface ValidationResult {
@@ -66,11 +67,8 @@ export class WorkingCopy {
    */
   validate({ askAgent, agents }: InstalledAgents, isWhole = false): ValidationResult {
     const { draft, committed } = this.session;
-    // `committed` is the configuration without the draft's changes. The `comparableText` of an element contains those
-    // of its descendants, so `includes` finds an unchanged object.
-    const before = isWhole ? '' : comparableText(committed);
-    const isChanged = (object?: RawElement): boolean =>
-      object !== undefined && !before.includes(comparableText(object));
+    // `committed` is the configuration without the draft's changes.
+    const isChanged = (object?: RawElement): boolean => object !== undefined && !containsElement(committed, object);
     const shouldCheck = (resource: RawElement): boolean => {
       const { template } = resource.attributes;
       return isWhole || isChanged(resource) || (template !== undefined && isChanged(draft.find(template)));
@@ -80,12 +78,12 @@ export class WorkingCopy {
     const characters = checkCharacters(draft.root);
     if (!characters.ok) return { errors: [describe(characters.problem).what], remarks: [] };
     const findings = validateCib(parsed.value.cib);
-    const known = isWhole ? [] : warningsIn(committed);
+    const known = new Set(isWhole ? [] : warningsIn(committed));
     const errors = hasCibErrors(findings)
       ? findings.filter(({ severity }) => severity === 'error').map((finding) => describe(finding).what)
       : [];
     const agentCheck = checkAgainstAgents(draft, askAgent, agents.list, shouldCheck);
-    const validationWarnings = warningsOf(findings, agentCheck.warnings).filter((text) => !known.includes(text));
+    const validationWarnings = warningsOf(findings, new Set(agentCheck.warnings)).filter((text) => !known.has(text));
     return {
       // `failedContainers` reports groups, clones and bundles whose statements failed, since their members would run
       // separately. `ticketErrors` reports ticket constraints that need fencing while it is disabled.
@@ -99,9 +97,8 @@ export class WorkingCopy {
 
   /** Implements `validate-all`: checks a primitive, or all primitives inside a group or clone, against their agents. */
   checkResource(resource: RawElement, { askAgent, agents }: InstalledAgents): AgentCheckResult {
-    const contains = (parent: RawElement, primitive: RawElement): boolean =>
-      parent === primitive || parent.children.some((child) => contains(child, primitive));
-    return checkAgainstAgents(this.session.draft, askAgent, agents.list, (primitive) => contains(resource, primitive));
+    const ids = new Set([idOf(resource), ...idsInside(resource)]);
+    return checkAgainstAgents(this.session.draft, askAgent, agents.list, (primitive) => ids.has(idOf(primitive)));
   }
 
   /**
@@ -127,7 +124,7 @@ export class WorkingCopy {
 
 const warningsIn = (configuration: RawElement): readonly string[] => {
   const parsed = parseCib(writeXml(element('cib', {}, [configuration])));
-  return parsed.ok ? warningsOf(validateCib(parsed.value.cib), []) : [];
+  return parsed.ok ? warningsOf(validateCib(parsed.value.cib), new Set()) : [];
 };
 
 /**
@@ -135,11 +132,11 @@ const warningsIn = (configuration: RawElement): readonly string[] => {
  * misspelt property.
  * @param agentWarnings - the warnings of the agent check. One that is among them is not repeated.
  */
-const warningsOf = (findings: readonly CibFinding[], agentWarnings: readonly string[]): readonly string[] =>
+const warningsOf = (findings: readonly CibFinding[], agentWarnings: ReadonlySet<string>): readonly string[] =>
   findings
     .filter(({ severity, fields }) => {
       const same = `${fields['owner']}: unknown attribute '${fields['option']}'`;
-      return severity === 'warning' && !agentWarnings.includes(same);
+      return severity === 'warning' && !agentWarnings.has(same);
     })
     .map((finding) => [describe(finding).what, describe(finding).meaning].filter(Boolean).join(' '));
 

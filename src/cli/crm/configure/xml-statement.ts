@@ -10,7 +10,7 @@ import { parseCib } from '../../../core/cib/xml.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { StatementError } from './cursor.ts';
 import { isSection, sectionOf } from './draft.ts';
-import { comparableText } from './elements.ts';
+import { containsElement } from './elements.ts';
 
 /**
  * Parses the line into an element, which is an object or a whole section.
@@ -39,9 +39,8 @@ export function readXmlStatement(line: string, former?: RawElement): RawElement 
   if (!isWhole && section !== undefined && section.children.length > 1)
     throw new StatementError('syntax in xml: Expected one element', word);
   if (object === undefined) throw new StatementError('syntax in xml: Expected an element', word);
-  // `comparableText` ignores the order of attributes, and a child's text is a substring of its parent's. An element
-  // that was already there is accepted, so that an old error in it does not block an edit of something else.
-  if (former !== undefined && comparableText(former).includes(comparableText(object))) return object;
+  // An element that was already there is accepted, so that an old error in it does not block an edit of something else.
+  if (former !== undefined && containsElement(former, object)) return object;
   const fault = validateCib(parsed.value.cib).find(
     ({ code, severity }) => severity === 'error' && !referenceFindingCode.test(code),
   );

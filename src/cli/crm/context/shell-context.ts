@@ -91,6 +91,11 @@ export class ShellContext {
    * `isOvertaken` instead of failing, and the statement is run again.
    */
   repetition: { readonly retries: CommitRetries; isOvertaken: boolean } | undefined;
+  /**
+   * The CIB against which a script checks its deletions. Consecutive statements share one reading. Every other command
+   * discards it, because that command may start or stop a resource, or wait.
+   */
+  readingForDeletions: Result<CibSnapshot> | undefined;
   /** The hypothetical cluster state that the `cibstatus` level has built. */
   scenario: Cib | undefined;
   readonly #undo: UndoStack;

@@ -32,7 +32,7 @@ import { printPaged, printRemarks, reportLineError, sourceOfLine } from '../cont
 import type { ShellContext } from '../context/shell-context.ts';
 import { simulationFlags } from '../context/syntax.ts';
 import { commit, previewOf, previewText } from './configure-commit.ts';
-import { deletionWarnings, keepRunningResources } from './configure-deletion.ts';
+import { deletionWarnings, undoIfRunning } from './configure-deletion.ts';
 import { editDraft, filterDraft, selection } from './configure-edit.ts';
 import { confirm } from './confirm.ts';
 
@@ -200,11 +200,10 @@ export async function runConfigureLine(context: ShellContext, line: string): Pro
     return reportLineError(context, { message: describe(workingCopy.problem).what }, sourceOfLine(line));
   const { session } = workingCopy.value;
   session.isSorted = context.options.preferences['sort-elements'] === 'yes';
-  const before = session.draft.root;
   const { output, error, remarks } = session.run(line);
   if (error !== undefined) return reportLineError(context, error, sourceOfLine(line));
   // `erase`, and `delete` without `force`, are reverted if they have removed a running resource.
-  const refusal = isUnforcedDeletion(line) ? await keepRunningResources(context, session.draft, before) : undefined;
+  const refusal = isUnforcedDeletion(line) ? await undoIfRunning(context, session.draft) : undefined;
   if (refusal !== undefined) return reportLineError(context, refusal, sourceOfLine(line));
   // `crm --json` with a single statement: the commit that follows prints the warnings, in its one JSON document.
   if (context.deferredRemarks !== undefined && session.isChanged) {
