@@ -158,17 +158,17 @@ it('limits a clone to a thousand instances, and reports that', async () => {
   expect(out).toContain('more instances than the limit of 1000');
 });
 
-it('reports a chain of colocations that is too long, instead of crashing', async () => {
+it('evaluates a chain of colocations that is longer than the call stack', async () => {
   const length = 3000;
   const names = Array.from({ length }, (_, index) => `r${index}`);
   const chain = names
     .slice(1)
     .map((name, index) => `<rsc_colocation id="c${index}" rsc="${names[index]}" with-rsc="${name}" score="INFINITY"/>`);
-  const { code, error } = await simulate(
+  const { code, out } = await simulate(
     '--cib',
     saved('chain.xml', cibOf(names.map(dummy).join(''), chain.join(''))),
     ...now,
   );
-  expect(code).not.toBe(0);
-  expect(error).toContain('a chain that is too long to evaluate');
-});
+  expect(code).toBe(0);
+  expect(out).toContain('r2999');
+}, 120_000);

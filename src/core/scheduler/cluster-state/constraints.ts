@@ -6,6 +6,7 @@
 
 import { compilePosixPattern } from '../../base/posix-pattern.ts';
 import { primitivesIn } from '../../cib/ignored-settings.ts';
+import { primitiveWithId } from '../../cib/lookup.ts';
 import type {
   ColocationConstraint,
   Constraint,
@@ -182,7 +183,7 @@ class ConstraintReader {
   }
 
   #params({ name }: Resource): ReadonlyMap<string, string> {
-    const written = this.#cibReader.cib.configuration.resources.flatMap(primitivesIn).find(({ id }) => id === name);
+    const written = primitiveWithId(this.#cibReader.cib, name);
     // `pairs` evaluates the attribute sets and their rules into one map of names and values.
     return this.#cibReader.pairs(written?.params ?? []);
   }

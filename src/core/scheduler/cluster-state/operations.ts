@@ -3,7 +3,8 @@
  * scheduler uses the result to plan monitors and to react to failures. The planner (the process that stores the CIB)
  * uses it for the timeouts that it sends to the daemon.
  */
-import { primitivesIn } from '../../cib/ignored-settings.ts';
+
+import { allPrimitives, finderBy } from '../../cib/lookup.ts';
 import type { Operation, Primitive, Template } from '../../cib/model.ts';
 import { optionNamed } from '../../cib/options.ts';
 import { parseBoolean, parseDurationMs, parseRole } from '../../cib/values.ts';
@@ -54,6 +55,8 @@ export function operationValues(operation: Operation, cibReader: CibReader, agen
   return cibReader.pairs(cibReader.cib.configuration.operationDefaults, about, values);
 }
 
+const findOwner = finderBy(({ operationsId }: Primitive | Template) => [operationsId]);
+
 /** Returns the operations of a definition. With `<operations id-ref>`, they are those of the referenced element. */
 export function operationsOf(
   { operations, operationsIdRef }: Primitive | Template,
@@ -61,8 +64,7 @@ export function operationsOf(
 ): readonly Operation[] {
   if (operationsIdRef === undefined) return operations;
   const { resources, templates } = cib.configuration;
-  const primitives = resources.flatMap(primitivesIn);
-  const same = [...primitives, ...templates].find(({ operationsId }) => operationsId === operationsIdRef);
+  const same = findOwner(allPrimitives(resources), operationsIdRef) ?? findOwner(templates, operationsIdRef);
   return same?.operations ?? operations;
 }
 

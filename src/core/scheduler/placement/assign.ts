@@ -15,6 +15,7 @@
  * promotion.
  */
 
+import { type Recursion, runRecursion } from '../../base/recursion.ts';
 import { infinity } from '../../cib/values.ts';
 import { isPassiveDevice } from '../cluster-state/nodes.ts';
 import { sortedBy } from '../collections.ts';
@@ -63,11 +64,11 @@ export function assignResources(cluster: ClusterState): Placement {
   const residents = residentsOf(cluster);
   const stoppedBy = ({ assignments }: Placement): Primitive[] =>
     residents.filter((resident) => assignments.get(resident)?.node === undefined);
-  const evicted = stoppedBy(placement);
-  if (evicted.length === 0) return placement;
+  const evicted = new Set(stoppedBy(placement));
+  if (evicted.size === 0) return placement;
   const repeated = assignAll(cluster, residents);
   const stillEvicted = stoppedBy(repeated);
-  const isBetter = stillEvicted.length < evicted.length && stillEvicted.every((resident) => evicted.includes(resident));
+  const isBetter = stillEvicted.length < evicted.size && stillEvicted.every((resident) => evicted.has(resident));
   return isBetter ? repeated : placement;
 }
 
@@ -98,7 +99,7 @@ function assignAll(
   for (const resident of residents) state.capacity?.reserve(resident);
   for (const [dependent, colocation] of banned) state.table.banEverywhere(dependent, colocationReason(colocation));
   const placer = new Placer(state);
-  for (const resource of assignmentOrder(state)) placer.assign(resource);
+  for (const resource of assignmentOrder(state)) runRecursion(placer.assign(resource));
 
   const unmet = placer.unmetColocations().filter(([dependent]) => !banned.some(([other]) => other === dependent));
   if (unmet.length > 0) return assignAll(cluster, residents, [...banned, ...unmet]);
@@ -123,6 +124,9 @@ function assignmentOrder(state: PlacementState): readonly Resource[] {
   });
 }
 
+/** A chain of colocations may be longer than the call stack allows. The result is a node index, if there is one. */
+type Assigning = Recursion<number | undefined>;
+
 class Placer {
   readonly #state: PlacementState;
   /** Resources whose assignment has begun. This ends the recursion in a cycle of colocations. */
@@ -135,13 +139,14 @@ class Placer {
   }
 
   /** Assigns a top-level resource, after its primaries. */
-  assign(resource: Resource): void {
-    if (this.#visited.has(resource)) return;
+  *assign(resource: Resource): Assigning {
+    if (this.#visited.has(resource)) return undefined;
     this.#visited.add(resource);
     if (resource.kind === 'clone') {
-      this.#assignPrimaries(resource);
-      assignClone(this.#state, resource, (instance, context) => this.#assignMembers(instance, context));
-    } else this.#assignMembers(resource);
+      yield* this.#assignPrimaries(resource);
+      assignClone(this.#state, resource, (instance, context) => runRecursion(this.#assignMembers(instance, context)));
+    } else yield* this.#assignMembers(resource);
+    return undefined;
   }
 
   /**
@@ -162,35 +167,36 @@ class Placer {
    * Assigns the primaries of `resource`, one by one. Each assignment narrows the nodes left to `resource`, and later
    * primaries see the narrowed scores, so that they end up on a node where `resource` can join all of them.
    */
-  #assignPrimaries(resource: Resource): void {
+  *#assignPrimaries(resource: Resource): Assigning {
     const { table, colocations } = this.#state;
     const narrowed = table.withUnavailableBanned(colocations.ownScores(resource));
     for (const colocation of colocations.primariesOf(resource)) {
-      this.assign(topLevelOf(colocation.primary));
+      yield this.assign(topLevelOf(colocation.primary));
       // A clone is not narrowed, because it can have an instance with each of its primaries.
       if (resource.kind === 'clone' || !isApplicable(this.#state, colocation)) continue;
       applyColocation(this.#state, colocation, narrowed);
-      colocations.narrowedScores.set(resource, narrowed);
+      colocations.narrowScores(resource, narrowed);
     }
+    return undefined;
   }
 
   /** Assigns a primitive, or all members of a group. Returns the node index of the first. */
-  #assignMembers(resource: Primitive | Group, context?: CloneContext): number | undefined {
+  *#assignMembers(resource: Primitive | Group, context?: CloneContext): Assigning {
     if (resource.kind === 'group')
       recordFinalScores(this.#state, resource, context?.scores ?? this.#state.table.totalsOf(resource));
     const laterContext = context && contextForLaterMembers(context);
-    const nodeIndexes = primitivesOf(resource).map((member, index) =>
-      this.#assignPrimitive(member, index === 0 ? context : laterContext),
-    );
+    const nodeIndexes: (number | undefined)[] = [];
+    for (const [index, member] of primitivesOf(resource).entries())
+      nodeIndexes.push(yield* this.#assignPrimitive(member, index === 0 ? context : laterContext));
     return nodeIndexes[0];
   }
 
-  #assignPrimitive(primitive: Primitive, context?: CloneContext): number | undefined {
+  *#assignPrimitive(primitive: Primitive, context?: CloneContext): Assigning {
     const state = this.#state;
     const { table, cluster } = state;
     for (const [nodeIndex, { unavailable }] of cluster.nodes.entries())
       if (unavailable !== undefined) table.ban(primitive, nodeIndex, unavailable);
-    this.#assignPrimaries(primitive);
+    yield* this.#assignPrimaries(primitive);
     this.#noteAssumedColocations(primitive, context);
 
     const evaluation = evaluateNodes(state, primitive, context);
@@ -199,7 +205,7 @@ class Placer {
       else table.add(primitive, nodeIndex, score, why);
     }
     recordFinalScores(state, primitive, evaluation.scores);
-    state.colocations.narrowedScores.set(primitive, evaluation.scores);
+    state.colocations.narrowScores(primitive, evaluation.scores);
 
     const assignment = assignmentFor(state, primitive, evaluation, context);
     state.assignments.set(primitive, assignment);

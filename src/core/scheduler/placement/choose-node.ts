@@ -47,12 +47,10 @@ export function evaluateNodes(state: PlacementState, primitive: Primitive, conte
   const ownScores = state.table.withUnavailableBanned(colocations.ownScores(primitive));
   const scores = context === undefined ? ownScores : withCloneScores(ownScores, context);
 
-  const { parent } = primitive;
-  const laterMembers = parent?.kind === 'group' ? parent.members.slice(parent.members.indexOf(primitive) + 1) : [];
   // A colocation is applicable once its primary has been assigned, unless it concerns only promotion.
   const contributions = [...colocations.primariesOf(primitive), ...(context?.primaries ?? [])]
     .filter((colocation) => isApplicable(state, colocation))
-    .flatMap((colocation) => applyColocation(state, colocation, scores, laterMembers));
+    .flatMap((colocation) => applyColocation(state, colocation, scores, primitive));
 
   const withDependents = colocations.withDependents(primitive, scores, context?.dependents);
 
@@ -70,6 +68,11 @@ export function evaluateNodes(state: PlacementState, primitive: Primitive, conte
   };
 }
 
+function membersAfter(member: Primitive): readonly Primitive[] {
+  const { parent } = member;
+  return parent?.kind === 'group' ? parent.members.slice(parent.members.indexOf(member) + 1) : [];
+}
+
 const withCloneScores = (scores: NodeScores, context: CloneContext): NodeScores =>
   addNodeScores(scores, context.scores).map((score, nodeIndex) => (context.isExcluded(nodeIndex) ? -infinity : score));
 
@@ -77,22 +80,23 @@ const withCloneScores = (scores: NodeScores, context: CloneContext): NodeScores 
  * Changes the dependent's `scores` in place, according to where the primary of `colocation` is assigned. Returns the
  * changes.
  *
- * @param laterMembers - the members that follow the dependent in its group.
+ * @param member - the dependent, if the members that follow it in its group count too.
  */
 export function applyColocation(
   state: PlacementState,
   colocation: Colocation,
   scores: NodeScores,
-  laterMembers: readonly Primitive[] = [],
+  member?: Primitive,
 ): Contribution[] {
   const why = colocationReason(colocation);
   const allNodes = [...scores.keys()];
   const isPreference = Math.abs(colocation.score) < infinity;
+  const laterMembers = isPreference && member !== undefined ? membersAfter(member) : [];
   const hasNodeForGroup = (tried: NodeScores): boolean =>
     allNodes.some(
       (nodeIndex) =>
         isEligible(tried[nodeIndex]!) &&
-        laterMembers.every((member) => isEligible(state.table.totalsOf(member)[nodeIndex]!)),
+        laterMembers.every((later) => isEligible(state.table.totalsOf(later)[nodeIndex]!)),
     );
 
   const contributions: Contribution[] = [];

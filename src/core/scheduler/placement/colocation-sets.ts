@@ -12,11 +12,13 @@
  * member.
  */
 
+import { type Recursion, runRecursion } from '../../base/recursion.ts';
 import { compareText } from '../../base/types.ts';
 import { infinity } from '../../cib/values.ts';
 import { append, sortedBy } from '../collections.ts';
 import { type ClusterState, type Colocation, type Resource, started } from '../model.ts';
 import { primitivesOf } from '../resource-queries.ts';
+import { concatenated, keepsNodeEligible, type ScoreSeries, seriesOf, withSeries } from './score-series.ts';
 import { addNodeScores, isEligible, type NodeScores, type ScoreTable } from './score-table.ts';
 
 export class ColocationSets {
@@ -24,13 +26,20 @@ export class ColocationSets {
    * The scores that a resource passes on, where they differ from its own totals. While its primaries are being
    * assigned, these are its scores narrowed by their nodes. Once it is assigned, they are the scores that decided.
    */
-  readonly narrowedScores = new Map<Resource, NodeScores>();
+  readonly #narrowedScores = new Map<Resource, NodeScores>();
   readonly #table: ScoreTable;
   readonly #byPrimary = new Map<Resource, Colocation[]>();
   readonly #byDependent = new Map<Resource, Colocation[]>();
 
+  /** The results of `#seriesBehind`, for each resource by `variantOf`. */
+  readonly #series = new Map<Resource, Map<string, ScoreSeries | undefined>>();
+  /** For each resource, the resources whose entries in `#series` contain its scores directly. */
+  readonly #readers = new Map<Resource, Resource[]>();
+
   constructor(cluster: ClusterState, table: ScoreTable) {
     this.#table = table;
+    table.onChange = (resource) =>
+      this.#forgetScoresOf(resource.kind === 'group' ? [resource, ...resource.members.slice(0, 1)] : [resource]);
     for (const resource of cluster.resources) this.#addGroupColocations(resource);
     for (const colocation of inProcessingOrder(cluster.colocations, 'dependent'))
       append(this.#byPrimary, colocation.primary, colocation);
@@ -70,7 +79,13 @@ export class ColocationSets {
 
   /** Returns the scores that `resource` passes on to the resources colocated with it. */
   currentScores(resource: Resource): NodeScores {
-    return this.narrowedScores.get(resource) ?? this.ownScores(resource);
+    return this.#narrowedScores.get(resource) ?? this.ownScores(resource);
+  }
+
+  /** Sets the scores that `resource` passes on from now on. The caller must call this again if it changes them. */
+  narrowScores(resource: Resource, scores: NodeScores): void {
+    this.#narrowedScores.set(resource, scores);
+    this.#forgetScoresOf([resource]);
   }
 
   /** Returns the scores of `resource` without those of other resources. A group's scores count for its first member. */
@@ -85,7 +100,7 @@ export class ColocationSets {
   withDependents(resource: Resource, scores = this.ownScores(resource), extraDependents = noColocations): NodeScores {
     let total = scores;
     for (const colocation of [...this.dependentsOf(resource), ...extraDependents])
-      total = this.addColocated(colocation, total, [resource]);
+      total = this.addColocated(colocation, total, resource);
     return total;
   }
 
@@ -97,7 +112,7 @@ export class ColocationSets {
     const representative = (resource.kind === 'group' ? resource.members.at(-1) : undefined) ?? resource;
     let total = this.withDependents(representative);
     for (const colocation of this.primariesOf(representative))
-      total = this.#table.withUnavailableBanned(this.addColocated(colocation, total, [representative], 1, 'primary'));
+      total = this.#table.withUnavailableBanned(this.addColocated(colocation, total, representative, 'primary'));
     return total;
   }
 
@@ -105,34 +120,85 @@ export class ColocationSets {
    * Returns `scores` plus the weighted scores of the resource at one end of `colocation`, and recursively of the
    * resources behind it in the same direction.
    *
-   * @param path - the resource whose scores these are, then the resources visited since. It ends the recursion in a cycle.
-   * @param sign - -1 behind a negative colocation, where preferences count in reverse.
+   * @param receiver - the resource whose scores these are.
    * @param end - the end of the colocation whose scores are added.
    */
   addColocated(
     colocation: Colocation,
     scores: NodeScores,
-    path: readonly Resource[],
-    sign = 1,
+    receiver: Resource,
     end: ColocationEnd = 'dependent',
   ): NodeScores {
-    const [receiver] = path as [Resource];
-    const source = colocation[end];
-    if (path.includes(source, 1)) return scores;
-    if (end === 'dependent' && !hasInfluence(colocation)) return scores;
+    const walk = { end, sign: 1, isForClone: receiver.kind === 'clone' };
+    return runRecursion(this.#addAlong(colocation, scores, walk, new Set()));
+  }
 
-    const signedScore = sign * colocation.score;
-    const weighted = this.weighted({ ...colocation, score: signedScore }, this.currentScores(source));
-    // A clone as a whole gives up no node for another resource. Each instance decides that for itself.
-    const counted = receiver.kind === 'clone' ? weighted.map((score) => Math.max(0, score)) : weighted;
+  /** @param path - the resources on the way from the receiver. It ends the recursion in a cycle. */
+  *#addAlong(colocation: Colocation, scores: NodeScores, walk: Walk, path: Set<Resource>): Recursion<NodeScores> {
+    const source = colocation[walk.end];
+    const counted = path.has(source) ? undefined : this.#countedScores(colocation, walk);
+    if (counted === undefined) return scores;
     let total = addNodeScores(scores, counted);
+    const available = this.#table.withUnavailableBanned(total);
     // A resource that would leave the receiver no node is ignored, together with the resources behind it.
-    if (!this.#table.withUnavailableBanned(total).some(isEligible)) return scores;
+    if (!available.some(isEligible)) return scores;
+    const following = this.#colocationsBehind(source, walk);
+    if (following.length === 0) return total;
 
-    const longerPath = [...path, source];
-    for (const next of end === 'primary' ? this.primariesOf(source) : this.dependentsOf(source))
-      total = this.addColocated(next, total, longerPath, Math.sign(signedScore), end);
+    // If none of the resources behind the source would be ignored, their scores can be added in one step.
+    const onward = walkBehind(colocation, walk);
+    const series = runRecursion(this.#seriesBehind(source, onward));
+    const atOnce = series !== undefined && keepsNodeEligible(available, series) ? withSeries(total, series) : undefined;
+    if (atOnce !== undefined) return atOnce;
+
+    path.add(source);
+    for (const next of following) total = yield this.#addAlong(next, total, onward, path);
+    path.delete(source);
     return total;
+  }
+
+  /** Returns the scores that `#addAlong` adds for the resources behind this one, or undefined if it meets a cycle. */
+  *#seriesBehind(resource: Resource, walk: Walk): Recursion<ScoreSeries | undefined> {
+    const known = this.#series.get(resource) ?? new Map<string, ScoreSeries | undefined>();
+    const variant = variantOf(walk);
+    if (known.has(variant)) return known.get(variant);
+    // A cycle comes back to this entry before it has its value.
+    this.#series.set(resource, known.set(variant, undefined));
+    let series = seriesOf(this.#table.nodes.map(() => 0));
+    for (const colocation of this.#colocationsBehind(resource, walk)) {
+      const counted = this.#countedScores(colocation, walk);
+      if (counted === undefined) continue;
+      const source = colocation[walk.end];
+      const behind = yield this.#seriesBehind(source, walkBehind(colocation, walk));
+      if (behind === undefined) return undefined;
+      append(this.#readers, source, resource);
+      series = concatenated(concatenated(series, seriesOf(counted)), behind);
+    }
+    known.set(variant, series);
+    return series;
+  }
+
+  /** Discards every series that contains the scores of these resources. */
+  #forgetScoresOf(changed: Resource[]): void {
+    for (const resource of changed) {
+      for (const reader of this.#readers.get(resource) ?? []) if (this.#series.delete(reader)) changed.push(reader);
+      this.#readers.delete(resource);
+    }
+  }
+
+  #colocationsBehind(resource: Resource, { end }: Walk): readonly Colocation[] {
+    return end === 'primary' ? this.primariesOf(resource) : this.dependentsOf(resource);
+  }
+
+  /** Returns the weighted scores of the resource at the far end of a colocation, or undefined if they do not count. */
+  #countedScores(colocation: Colocation, { end, sign, isForClone }: Walk): NodeScores | undefined {
+    if (end === 'dependent' && !hasInfluence(colocation)) return undefined;
+    const weighted = this.weighted(
+      { ...colocation, score: sign * colocation.score },
+      this.currentScores(colocation[end]),
+    );
+    // A clone as a whole gives up no node for another resource. Each instance decides that for itself.
+    return isForClone ? weighted.map((score) => Math.max(0, score)) : weighted;
   }
 
   /** Returns `scores` multiplied by the colocation's score as a fraction of INFINITY. */
@@ -156,6 +222,19 @@ export class ColocationSets {
 }
 
 type ColocationEnd = 'primary' | 'dependent';
+
+/** The direction in which colocations are followed, and how the scores found there count. */
+interface Walk {
+  readonly end: ColocationEnd;
+  /** It is -1 behind a negative colocation, where preferences count in reverse. */
+  readonly sign: number;
+  /** Whether the resource that receives the scores is a clone. */
+  readonly isForClone: boolean;
+}
+
+const variantOf = ({ end, sign, isForClone }: Walk): string => `${end} ${sign} ${isForClone}`;
+
+const walkBehind = ({ score }: Colocation, walk: Walk): Walk => (score < 0 ? { ...walk, sign: -walk.sign } : walk);
 
 const noColocations: readonly Colocation[] = [];
 

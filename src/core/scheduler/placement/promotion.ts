@@ -197,7 +197,7 @@ function nodeTotals(
     if (colocation.primaryRole !== promoted) continue;
     // Given zeros, `addColocated` returns only the weighted scores of the dependent and of those that depend on it.
     // Its last argument names the receiver of the scores, and ends the recursion in a cycle.
-    const changed = addNodeScores(totals, colocations.addColocated(colocation, zeros, clone.instances.slice(0, 1)));
+    const changed = addNodeScores(totals, colocations.addColocated(colocation, zeros, clone.instances[0] ?? clone));
     // A node on which the dependent cannot run becomes the last choice, but stays possible.
     totals = changed.map((score, nodeIndex) => (score < 0 ? Math.min(totals[nodeIndex]!, 1) : score));
   }

@@ -18,6 +18,8 @@ export class ScoreTable {
   readonly nodeIndexes: ReadonlyMap<Node, number>;
   /** All contributions, in the order in which they were added. */
   readonly entries: ScoreEntry[] = [];
+  /** It is called after the totals of a resource have changed. */
+  onChange: ((resource: Resource) => void) | undefined;
   readonly #totals = new Map<Resource, NodeScores>();
   readonly #lastBans = new Map<Resource, Reason>();
   readonly #promotionEntries = new Map<Resource, ScoreEntry[]>();
@@ -32,6 +34,7 @@ export class ScoreTable {
     this.entries.push({ resource, node: this.nodes[nodeIndex]!, score, why });
     const totals = this.totalsOf(resource);
     totals[nodeIndex] = addScores(totals[nodeIndex]!, score);
+    this.onChange?.(resource);
   }
 
   /** Adds -INFINITY, and remembers the reason in case the resource ends up without a node. */

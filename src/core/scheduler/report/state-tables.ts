@@ -3,6 +3,7 @@
  * `online+standby`, and the role of each resource on each node. `simulate.ts` builds these tables before and after a
  * transition. The status commands share the rules for nodes.
  */
+import { derived } from '../../base/derived.ts';
 import { infinity, parseScore } from '../../cib/values.ts';
 import { type ClusterState, type Node, type Primitive, promoted, type Resource } from '../model.ts';
 import { enclosingClone, hasFailed, hasLeft, historyName, primitivesOf, topLevelOf } from '../resource-queries.ts';
@@ -67,10 +68,11 @@ export function nodeHealth({ options, cib }: ClusterState, { attributes }: Node)
 export function resourceTable({ primitives }: ClusterState, isAfterTransition = false): ResourceTable {
   const resources: Record<string, Record<string, string>> = {};
   const flags: Record<string, Set<string>> = {};
+  const hidesParts = derived(isHidden);
   for (const primitive of primitives) {
     const { active, parent } = primitive;
     if (primitive.removed && active.length === 0) continue;
-    if (isHidden(topLevelOf(primitive)) || (parent?.kind === 'group' && isHidden(parent))) continue;
+    if (hidesParts(topLevelOf(primitive)) || (parent?.kind === 'group' && hidesParts(parent))) continue;
     const name = historyName(primitive);
     resources[name] ??= {};
     flags[name] ??= new Set();

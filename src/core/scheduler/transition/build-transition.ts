@@ -49,7 +49,7 @@ export function buildTransition(cluster: ClusterState, placement: Placement): De
   // dependencies are removed and the graph is resolved again.
   const unnecessary = unnecessaryStopDependencies(graph, resolutions);
   if (unnecessary.size > 0) {
-    for (const dependency of unnecessary) dependencies.splice(dependencies.indexOf(dependency), 1);
+    for (const dependency of dependencies.splice(0)) if (!unnecessary.has(dependency)) dependencies.push(dependency);
     resolutions = resolveActions(actions, dependencies);
   }
   // The start of a resource that keeps running or migrates takes part in the ordering, but calls no agent.

@@ -99,7 +99,7 @@ function applyUpdates(updates: readonly FlagUpdate[], round: number): FlagUpdate
   }
   const next: FlagUpdate[] = [];
   for (const { needed, prevented, whenNeeded, whenBlocked } of changed) {
-    if (needed?.round === round) next.push(...whenNeeded.map(updateFrom));
+    if (needed?.round === round) for (const watcher of whenNeeded) next.push(updateFrom(watcher));
     if (needed === undefined || prevented === undefined) continue;
     for (const watcher of whenBlocked) {
       watcher.tolerance -= 1;

@@ -43,7 +43,7 @@ function sortTopologically(
   let ready = scheduled.filter((action) => unmetCount.get(action) === 0);
   while (ready.length > 0) {
     ready.sort(byKey);
-    transition.push(...ready);
+    for (const action of ready) transition.push(action);
     const next: Action[] = [];
     for (const action of ready)
       for (const successor of successors.get(action) ?? []) {
