@@ -48,8 +48,11 @@ const ipmiCommands = [
   ['stonith', 'cluster-glue'],
 ];
 
-/** Pacemaker's crm_simulate, for comparing decisions and speed. Its package starts no cluster. */
-const crmSimulateCommands = [['crm_simulate', 'pacemaker-cli-utils']];
+/** Pacemaker's crm_simulate, for comparing decisions and speed. Its package starts no cluster. GNU time measures both. */
+const crmSimulateCommands = [
+  ['crm_simulate', 'pacemaker-cli-utils'],
+  ['/usr/bin/time', 'time'],
+];
 
 /** Pacemaker itself, to check that it runs the CIBs that Pairbeat exports. */
 const pacemakerCommands = [

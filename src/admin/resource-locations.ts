@@ -2,7 +2,9 @@
  * Reports where a resource is active and which options apply to it, as the scheduler reads them from a CIB. Commands
  * use this to find the node to move a resource away from, and to check that a change has had its effect.
  */
+import { derived } from '../core/base/derived.ts';
 import type { Cib } from '../core/cib/model.ts';
+import { append } from '../core/scheduler/collections.ts';
 import { type ClusterState, promoted, type Resource } from '../core/scheduler/model.ts';
 import { primitivesOf } from '../core/scheduler/resource-queries.ts';
 import { previewCluster } from './preview/preview.ts';
@@ -17,8 +19,14 @@ export interface ResourceLocation {
 export function instancesOf({ resourceById }: ClusterState, id: string): readonly Resource[] {
   const resource = resourceById.get(id);
   if (resource !== undefined) return [resource];
-  return [...resourceById.values()].filter((instance) => withoutInstanceNumber(instance.id) === id);
+  return instancesById(resourceById).get(id) ?? [];
 }
+
+const instancesById = derived((resources: ClusterState['resourceById']): ReadonlyMap<string, readonly Resource[]> => {
+  const instances = new Map<string, Resource[]>();
+  for (const instance of resources.values()) append(instances, withoutInstanceNumber(instance.id), instance);
+  return instances;
+});
 
 /** Returns the nodes on which a resource, or any member of it, is active. An unknown resource has none. */
 export function locationsOf(cluster: ClusterState, id: string): readonly ResourceLocation[] {

@@ -3,7 +3,9 @@
  * they agree on what a resource is: a primitive, group or clone at any depth, but not a constraint or node with that
  * ID. A tag stands for the resources that it lists.
  */
+import { derived } from '../core/base/derived.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
+import { finderBy } from '../core/cib/lookup.ts';
 import type { Cib, Primitive, ResourceDefinition } from '../core/cib/model.ts';
 
 /** The failure for an unknown name. `kind` is the noun for the message, such as "resource" or "node". */
@@ -20,9 +22,14 @@ export const primitivesWithin = (resource: ResourceDefinition): readonly Primiti
   [resource, ...descendantsOf(resource)].filter((part) => part.kind === 'primitive');
 
 export function findDefinition({ configuration }: Cib, id: string): ResourceDefinition | undefined {
-  const all = configuration.resources.flatMap((resource) => [resource, ...descendantsOf(resource)]);
-  return all.find((resource) => resource.id === id);
+  return findById(allDefinitions(configuration.resources), id);
 }
+
+const allDefinitions = derived((resources: readonly ResourceDefinition[]) =>
+  resources.flatMap((resource) => [resource, ...descendantsOf(resource)]),
+);
+const findById = finderBy(({ id }: ResourceDefinition) => [id]);
+const findByDescendant = finderBy((resource: ResourceDefinition) => descendantsOf(resource).map(({ id }) => id));
 
 /** Returns the resource with this ID, or the resources of the tag with this ID. */
 export function resourcesNamed(cib: Cib, id: string): Result<readonly ResourceDefinition[]> {
@@ -49,7 +56,7 @@ export function expandTags(cib: Cib, ids: readonly string[]): Result<readonly st
 
 /** Returns the top-level clone or group that contains the resource, if there is one. */
 export const outermostParentOf = ({ configuration }: Cib, id: string): ResourceDefinition | undefined =>
-  configuration.resources.find((resource) => descendantsOf(resource).some((part) => part.id === id));
+  findByDescendant(configuration.resources, id);
 
 /** Returns the group and the clone that contain the resource, the innermost first. */
 export function parentsOf(cib: Cib, id: string): ResourceDefinition[] {

@@ -3,6 +3,7 @@
  * sections "Operations", "Migration Summary" and "Failed Resource Actions" of `crm_mon` and `crm status`.
  */
 
+import { finderBy } from '../../../core/cib/lookup.ts';
 import type { Cib, RecordedOperation, ResourceHistory } from '../../../core/cib/model.ts';
 import type { ClusterState, Primitive } from '../../../core/scheduler/model.ts';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
@@ -91,8 +92,10 @@ export function historiesIn(cib: Cib, cluster: ClusterState): NodeHistory[] {
 
 /** Finds the primitive of a history entry. Old versions of Pacemaker added `:N` to the instances of every clone. */
 const primitiveOf = ({ primitives }: ClusterState, { id }: ResourceHistory): Primitive | undefined =>
-  primitives.find((candidate) => candidate.id === id || historyName(candidate) === id) ??
-  primitives.find((candidate) => historyName(candidate) === id.replace(/:\d+$/, ''));
+  findByAnyName(primitives, id) ?? findByHistoryName(primitives, id.replace(/:\d+$/, ''));
+
+const findByAnyName = finderBy((primitive: Primitive) => [primitive.id, historyName(primitive)]);
+const findByHistoryName = finderBy((primitive: Primitive) => [historyName(primitive)]);
 
 const numberIn = ({ attributes }: RecordedOperation, name: string): number => Number(attributes[name] ?? '0') || 0;
 

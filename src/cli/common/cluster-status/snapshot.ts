@@ -5,6 +5,7 @@
 
 import type { ClusterView } from '../../../admin/cluster-view.ts';
 import type { StatusView } from '../../../admin/status-view.ts';
+import { constraintWithId } from '../../../core/cib/lookup.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { infinity } from '../../../core/cib/values.ts';
 import { CibReader } from '../../../core/scheduler/cluster-state/cib-reader.ts';
@@ -76,8 +77,8 @@ function bansIn({ locations, cib }: ClusterState): Ban[] {
 }
 
 /** Returns the ID of the constraint's first rule, which Pacemaker shows instead of the constraint's own ID. */
-function ruleOf({ configuration }: Cib, id: string): string | undefined {
-  const constraint = configuration.constraints.find((candidate) => candidate.id === id);
+function ruleOf(cib: Cib, id: string): string | undefined {
+  const constraint = constraintWithId(cib, id);
   return constraint?.kind === 'location' ? constraint.rules[0]?.id : undefined;
 }
 

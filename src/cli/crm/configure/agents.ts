@@ -46,8 +46,9 @@ export function checkAgainstAgents(
   list: ListAgents,
   shouldCheck: (resource: RawElement) => boolean,
 ): AgentCheckResult {
-  const errors: string[] = [];
-  const warnings: string[] = [];
+  // These are lists of lists, because one primitive may have more messages than a call can have arguments.
+  const errors: (readonly string[])[] = [];
+  const warnings: (readonly string[])[] = [];
   const primitives = draft.objects().filter(({ name }) => name === 'primitive');
   const firstUsers = new FirstUsers(draft, primitives);
   const missingAgents = new Set<string>();
@@ -55,8 +56,8 @@ export function checkAgainstAgents(
     const { class: agentClass = '', provider = '', type = '' } = agentAttributesOf(draft, resource);
     // The template is missing, so the agent is unknown. CIB validation reports the missing template.
     if (type === '') continue;
-    warnings.push(...metaAttributeWarnings(resource));
-    errors.push(...targetRoleErrors(resource), ...operationErrors(resource));
+    warnings.push(metaAttributeWarnings(resource));
+    errors.push(targetRoleErrors(resource), operationErrors(resource));
     const facts = ask(agentClass, provider, type);
     if (facts === undefined) {
       const agent = nameOf([agentClass, provider, type]);
@@ -64,16 +65,16 @@ export function checkAgainstAgents(
       missingAgents.add(agent);
       const similar = similarAgent(agentClass, type, list);
       const hint = similar === undefined ? '' : `; did you mean ${similar}?`;
-      errors.push(`${agent}: no such resource agent${hint}`);
+      errors.push([`${agent}: no such resource agent${hint}`]);
     } else if (isComplete(facts)) {
       const parameters = checkParameters(draft, resource, facts);
-      errors.push(...parameters.errors);
-      warnings.push(...parameters.warnings, ...operationWarnings(resource, facts));
+      errors.push(parameters.errors);
+      warnings.push(parameters.warnings, operationWarnings(resource, facts));
       for (const { name, unique } of facts.parameters)
-        if (unique === true) errors.push(...uniquenessErrors(firstUsers, resource, name));
+        if (unique === true) errors.push(uniquenessErrors(firstUsers, resource, name));
     }
   }
-  return { errors, warnings };
+  return { errors: errors.flat(), warnings: warnings.flat() };
 }
 
 const metaAttributeWarnings = (resource: RawElement): string[] =>

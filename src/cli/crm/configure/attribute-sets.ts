@@ -55,7 +55,7 @@ export function readSet(cursor: Cursor, name: string, names: Expected, id?: stri
   while (cursor.takeKeyword('rule') !== undefined) children.push(readRule(cursor));
   // An agent's parameter may lack a value. `property` has its own message for a missing one.
   const needsValues = name !== 'instance_attributes' && name !== 'cluster_property_set';
-  children.push(...readPairs(cursor, names, { needsValues }));
+  for (const pair of readPairs(cursor, names, { needsValues })) children.push(pair);
   // `scoreOf` converts to the CIB's spelling, such as `inf` to INFINITY. A word that is no score is kept as typed.
   return element(name, { id: given, score: score === undefined ? undefined : (scoreOf(score) ?? score) }, children);
 }

@@ -234,8 +234,8 @@ export class Draft {
 
   /** Replaces the object with this ID, also inside a group or clone. It does nothing if there is no such object. */
   replace(id: string, replacement: RawElement): void {
-    const node = this.#nodesWithId(id).find((item) => isObject(item) && item.element.name === replacement.name);
-    if (node !== undefined) this.#changing().replace(node, [replacement]);
+    for (const node of this.#nodesWithId(id))
+      if (isObject(node) && node.element.name === replacement.name) this.#changing().replace(node, [replacement]);
   }
 
   /** Removes a direct child of a section. It does nothing if there is no such child. */
@@ -254,6 +254,8 @@ export class Draft {
     const containers = this.#containersOf(id);
     this.#changing().remove(node);
     for (const container of containers) if (!findChild(container, isResource)) this.#tree.remove(container);
+    // An `xml` statement can define a resource a second time.
+    this.detach(id);
     return elementOf(node);
   }
 

@@ -41,7 +41,7 @@ export function readSets(cursor: Cursor, qualifier: Qualifier): RawElement[] {
   const close = (): void => {
     if (open === undefined) return;
     if (open.items.length === 0) cursor.fail('Empty resource set');
-    sets.push(...setsFrom(open, qualifier));
+    for (const set of setsFrom(open, qualifier)) sets.push(set);
     open = undefined;
   };
   for (;;) {

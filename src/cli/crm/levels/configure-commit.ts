@@ -50,7 +50,9 @@ export async function commit(call: Call): Promise<number> {
     );
   if (after === undefined || (errors.length > 0 && !isForced))
     return options.json ? call.answer({ errors, warnings }, '', exitCodes.error) : exitCodes.error;
-  const preview = previewOf(snapshot, after.cib);
+  // A script prints the preview only as JSON, or in a dry run.
+  const isPreviewed = options.json || options.dryRun || context.prompt !== undefined;
+  const preview = isPreviewed ? previewOf(snapshot, after.cib) : emptyPreview;
   if (options.dryRun) return call.answer({ ...preview, warnings }, previewText(preview));
   if (context.prompt !== undefined && !options.json) {
     system.terminal.out(previewText(preview));
@@ -122,6 +124,8 @@ interface CommitPreview {
   readonly idle: readonly string[];
 }
 
+const emptyPreview: CommitPreview = { difference: [], actions: [], stops: [], outages: [], idle: [] };
+
 /**
  * Runs the scheduler on the old and the new CIB, and keeps the actions that only the new one causes. The list of
  * changes is limited to 40 lines.
@@ -130,7 +134,7 @@ export function previewOf({ cib }: Pick<CibSnapshot, 'cib'>, after: Cib): Commit
   const difference = differenceLines(configurationDifferences(cib, after), 40);
   const [old, next] = [previewCluster(cib), previewCluster(after)];
   // If the scheduler cannot run on one of the CIBs, the preview lists only the changes.
-  if (!old.ok || !next.ok) return { difference, actions: [], stops: [], outages: [], idle: [] };
+  if (!old.ok || !next.ok) return { ...emptyPreview, difference };
   const actions = actionsCausedBy(old.value, next.value);
   return {
     difference,
@@ -141,17 +145,20 @@ export function previewOf({ cib }: Pick<CibSnapshot, 'cib'>, after: Cib): Commit
   };
 }
 
+/** One explanation may follow a chain of constraints through the whole configuration. */
+const explainedMax = 40;
+
 /**
  * Explains why new resources would not start. This is how a new user learns that nothing starts without a fence device.
  */
 function notStartedIn({ configuration }: Cib, after: Cib, next: Preview): readonly string[] {
   const known = new Set(configuration.resources.map(({ id }) => id));
   const fresh = after.configuration.resources.filter(({ id }) => !known.has(id));
-  const explanations = fresh
-    .filter(({ id }) => locationsOf(next.simulation.after, id).length === 0)
-    .flatMap(({ id }) => explainPlacement(next, id) ?? []);
+  const idle = fresh.filter(({ id }) => locationsOf(next.simulation.after, id).length === 0);
+  const explanations = idle.slice(0, explainedMax).flatMap(({ id }) => explainPlacement(next, id) ?? []);
+  const more = idle.length > explainedMax ? [`${idle.length - explainedMax} more resources will not start.`] : [];
   const advice = new Set(explanations.flatMap((why) => (why.advice === undefined ? [] : [`-> ${why.advice}`])));
-  return [...explanations.map(({ sentence }) => sentence), ...advice];
+  return [...explanations.map(({ sentence }) => sentence), ...more, ...advice];
 }
 
 export function previewText({ difference, actions, outages, idle }: CommitPreview): string {

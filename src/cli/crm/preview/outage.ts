@@ -3,8 +3,11 @@
  * It adds up the actions from its stop to its start, with all that they wait for, such as a fencing or the start of an
  * earlier group member. The usual time uses their last recorded durations, and the longest time their timeouts.
  */
-import type { Cib, Operation, Primitive } from '../../../core/cib/model.ts';
+
+import { finderBy, primitiveWithId } from '../../../core/cib/lookup.ts';
+import type { Cib, Operation, ResourceHistory } from '../../../core/cib/model.ts';
 import { parseDurationMs } from '../../../core/cib/values.ts';
+import { append } from '../../../core/scheduler/collections.ts';
 import type { Action, Decision } from '../../../core/scheduler/model.ts';
 import type { ActionEntry } from '../../../core/scheduler/report/report.ts';
 
@@ -30,13 +33,14 @@ export function outagesOf(decision: Decision, actions: readonly ActionEntry[]): 
   const { cib } = decision.cluster;
   const longest = timesOf(decision, (action) => timeoutMsOf(cib, action));
   const usual = timesOf(decision, (action) => usualMsOf(cib, action));
+  const actionsByName = new Map<string | undefined, Action[]>();
+  for (const action of decision.transition)
+    for (const name of new Set([action.resource?.id, action.resource?.name])) append(actionsByName, name, action);
   // `from` is the node on which the resource runs before the action. It is null if the resource does not run.
   return actions
     .filter(({ action, from }) => interrupting.has(action) && from !== null)
     .flatMap(({ resource = '', instance, from }): Outage[] => {
-      const own = decision.transition.filter(({ resource: subject }) =>
-        [subject?.id, subject?.name].includes(instance ?? resource),
-      );
+      const own = actionsByName.get(instance ?? resource) ?? [];
       const stop = own.find(({ task, node }) => task === 'stop' && node?.name === from);
       const start = own.find(({ task }) => task === 'start');
       // A resource that stays stopped has no outage with an end, and no client notices that a fence device moves.
@@ -62,7 +66,10 @@ type Times = ReadonlyMap<Action, { readonly beginMs: number; readonly endMs: num
 function timesOf({ transition, after }: Decision, durationMsOf: (action: Action) => number): Times {
   const times = new Map<Action, { beginMs: number; endMs: number }>();
   for (const action of transition) {
-    const beginMs = Math.max(0, ...(after.get(action) ?? []).map((earlier) => times.get(earlier)?.endMs ?? 0));
+    const beginMs = (after.get(action) ?? []).reduce(
+      (endMs, earlier) => Math.max(endMs, times.get(earlier)?.endMs ?? 0),
+      0,
+    );
     const takesTime = !action.implied && timedTasks.has(action.task);
     times.set(action, { beginMs, endMs: beginMs + (takesTime ? durationMsOf(action) : 0) });
   }
@@ -78,16 +85,8 @@ function timeoutMsOf(cib: Cib, { task, resource }: Action): number {
 const usualMsOf = (cib: Cib, { task, resource, node }: Action): number =>
   lastDurationMs(cib, resource?.name ?? '', task, node?.name) ?? Number.NaN;
 
-function primitiveNamed({ configuration }: Cib, id: string): Primitive | undefined {
-  const primitives = configuration.resources.flatMap((resource) => {
-    const child = resource.kind === 'clone' ? resource.child : resource;
-    return child.kind === 'group' ? child.members : child.kind === 'primitive' ? [child] : [];
-  });
-  return primitives.find((candidate) => candidate.id === id);
-}
-
 function operationTimeoutMs(cib: Cib, id: string, task: string): number {
-  const operation = primitiveNamed(cib, id)?.operations.find(({ name }) => name === task);
+  const operation = primitiveWithId(cib, id)?.operations.find(({ name }) => name === task);
   return timeoutOf(operation) ?? defaultTimeout(cib) ?? defaultTimeoutMs;
 }
 
@@ -100,11 +99,13 @@ function defaultTimeout({ configuration }: Cib): number | undefined {
   return value === undefined ? undefined : parseDurationMs(value);
 }
 
+const findHistory = finderBy(({ id }: ResourceHistory) => [id]);
+
 /** Returns how long an operation last took, preferably on `node`, or else on any node. */
 function lastDurationMs({ status }: Cib, id: string, task: string, node: string | undefined): number | undefined {
   const nodes = [...status.nodes].sort((left, right) => Number(right.uname === node) - Number(left.uname === node));
   for (const { history } of nodes) {
-    const operations = history.filter((candidate) => candidate.id === id).flatMap((candidate) => candidate.operations);
+    const operations = findHistory(history, id)?.operations ?? [];
     const durationMs = operations.find(({ attributes }) => attributes['operation'] === task)?.attributes['exec-time'];
     if (durationMs !== undefined && Number(durationMs) > 0) return Number(durationMs);
   }

@@ -162,6 +162,9 @@ function find(place: MutableElement, input: MutableElement): MutableElement | un
 const isSame = (first: MutableElement, other: MutableElement): boolean =>
   first.name === other.name && first.attributes['id'] === other.attributes['id'];
 
+/** Returns a text that is equal for the elements that `isSame` matches. */
+const keyOf = ({ name, attributes }: MutableElement): string => JSON.stringify([name, attributes['id']]);
+
 /**
  * Merges `input` into `existing`. The input's attributes win, children with the same name and ID are merged, and others
  * are added.
@@ -170,11 +173,15 @@ export function merge(existing: MutableElement, input: MutableElement): void {
   // A value such as `value++` or `value+=5` is added to the existing one.
   for (const [name, value] of Object.entries(input.attributes))
     existing.attributes[name] = applyIncrement(name, value, existing.attributes[name]);
+  const known = new Map(existing.children.map((child) => [keyOf(child), child] as const).reverse());
   for (const child of input.children) {
-    const same = existing.children.find((candidate) => isSame(candidate, child));
+    const same = known.get(keyOf(child));
     if (same !== undefined) merge(same, child);
     else if (sectionNames.has(child.name)) merge(ensureChild(existing, child.name), child);
-    else existing.children.push(child);
+    else {
+      existing.children.push(child);
+      known.set(keyOf(child), child);
+    }
   }
 }
 

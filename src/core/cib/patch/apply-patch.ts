@@ -7,7 +7,7 @@
  */
 import type { RawElement } from '../model.ts';
 import { type MutableElement, toMutableTree } from '../mutable-tree.ts';
-import { commentName } from '../xml/tree.ts';
+import { ChildIndex } from './child-index.ts';
 import { versionNames } from './create-patch.ts';
 
 /** The input is `malformed` if it is no patch of format 2, and `unfit` if an element that it changes is missing. */
@@ -49,12 +49,13 @@ export function applyPatch(root: MutableElement, patch: RawElement): PatchRefusa
   if (patch.name !== 'diff' || patch.attributes['format'] !== '2') return 'malformed';
   const document: MutableElement = { name: '', attributes: {}, children: [root] };
   const insertions: Insertion[] = [];
-  const moved: Place[] = [];
+  const moved = new Map<MutableElement, MutableElement>();
+  const children = new ChildIndex();
   for (const change of patch.children.filter(({ name }) => name === 'change')) {
     const { operation, path, position: written = '' } = change.attributes;
     if (path === undefined) return 'malformed';
     const position = /^\d+$/.test(written) ? Number(written) : undefined;
-    const place = findPlace(document, path, operation === 'delete' ? position : undefined);
+    const place = findPlace(children, document, path, operation === 'delete' ? position : undefined);
     // What is to be deleted may be gone already.
     if (place === undefined && operation === 'delete') continue;
     if (place === undefined) return 'unfit';
@@ -62,21 +63,21 @@ export function applyPatch(root: MutableElement, patch: RawElement): PatchRefusa
     if (operation === 'modify') {
       const result = childNamed(change, 'change-result')?.children[0];
       if (result === undefined) return 'malformed';
+      if (at.attributes['id'] !== result.attributes['id']) children.forget(parent);
       at.attributes = { ...result.attributes };
     } else if (operation === 'create') {
       for (const [index, child] of change.children.entries())
         insertions.push({ parent: at, element: toMutableTree(child), position: (position ?? atEnd) + index });
     } else if (at === root) return 'unfit';
-    else if (operation === 'delete') detach(place);
+    else if (operation === 'delete') children.remove(parent, at);
     else if (operation === 'move') {
-      if (moved.some((other) => other.at === at)) return 'malformed';
-      moved.push(place);
+      if (moved.has(at)) return 'malformed';
+      moved.set(at, parent);
       insertions.push({ parent, element: at, position: position ?? atEnd });
     } else return 'unfit';
   }
-  const stillThere = moved.filter(({ at, parent }) => parent.children.includes(at));
-  if (stillThere.length < moved.length) return 'unfit';
-  for (const place of moved) detach(place);
+  for (const [at, parent] of moved) if (!children.remove(parent, at)) return 'unfit';
+  children.applyRemovals();
   for (const { parent, element, position } of insertions.sort((first, other) => first.position - other.position))
     parent.children.splice(position, 0, element);
   return undefined;
@@ -85,10 +86,13 @@ export function applyPatch(root: MutableElement, patch: RawElement): PatchRefusa
 /** The position of an element for which the patch gives none. It is beyond every list. */
 const atEnd = 2 ** 40;
 
-const detach = ({ at, parent }: Place): void => void parent.children.splice(parent.children.indexOf(at), 1);
-
 /** Follows a path such as `/cib/configuration/tags/tag[@id='web']`. `position` selects among the last step's matches. */
-function findPlace(document: MutableElement, path: string, position: number | undefined): Place | undefined {
+function findPlace(
+  children: ChildIndex,
+  document: MutableElement,
+  path: string,
+  position: number | undefined,
+): Place | undefined {
   const step = /\/([^/[]+)(?:\[@id=(?:'([^']*)'|"([^"]*)")\])?/y;
   let place: Place | undefined;
   while (step.lastIndex < path.length) {
@@ -98,11 +102,8 @@ function findPlace(document: MutableElement, path: string, position: number | un
     const id = single ?? double;
     const parent = place?.at ?? document;
     const wanted = step.lastIndex === path.length ? position : undefined;
-    const at = parent.children.find((child, index) =>
-      child.name === commentName
-        ? name === 'comment' && (wanted ?? index) === index
-        : child.name === name && (id === undefined || child.attributes['id'] === id),
-    );
+    const at =
+      (name === 'comment' ? children.findComment(parent, wanted) : undefined) ?? children.find(parent, name!, id);
     if (at === undefined) return undefined;
     place = { at, parent };
   }
