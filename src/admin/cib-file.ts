@@ -4,12 +4,13 @@
  */
 
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import type { CibSource } from '../client/cib-source.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import { emptyCibText } from '../core/cib/empty.ts';
 import { parseCib } from '../core/cib/xml.ts';
-import { readText } from '../core/config/syntax/decode-text.ts';
+import { inputBytesMax, reasonOf } from '../io/files/bounded-input.ts';
+import { readConfigurationText } from './input-text.ts';
 import { rewriteFile, withFileLock } from './rewrite-file.ts';
 
 /** Only the owner may read a new file, because a CIB contains passwords. */
@@ -19,9 +20,9 @@ const mode = 0o600;
 export function cibFile(path: string): CibSource {
   const textNow = (): Result<string> => {
     try {
-      return success(existsSync(path) ? readText(readFileSync(path)) : emptyCibText);
+      return success(existsSync(path) ? readConfigurationText(path) : emptyCibText);
     } catch (error) {
-      return failure('cib-file-unreadable', { path, error: (error as NodeJS.ErrnoException).code ?? String(error) });
+      return failure('cib-file-unreadable', { path, error: reasonOf(error) });
     }
   };
   return {
@@ -32,6 +33,9 @@ export function cibFile(path: string): CibSource {
       return text.ok ? success({ text: text.value, base: baseOf(text.value) }) : text;
     },
     async commit(text, base) {
+      // A larger file could not be read again.
+      const [bytes, limit] = [Buffer.byteLength(text), inputBytesMax.configuration];
+      if (bytes > limit) return failure('configuration-too-large', { bytes, limit });
       const parsed = parseCib(text);
       if (!parsed.ok) return parsed;
       const written = await withFileLock(path, () => {

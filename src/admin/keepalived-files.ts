@@ -3,7 +3,8 @@
  * the patterns of `include`, and looks up programs, users and addresses. The translation itself is pure
  * (src/core/migration/keepalived).
  */
-import { existsSync, readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
+
+import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { type Result, success } from '../core/base/result.ts';
@@ -11,6 +12,7 @@ import { maxFileBytes } from '../core/config/parse-configuration.ts';
 import { readText } from '../core/config/syntax/decode-text.ts';
 import type { MachineFacts } from '../core/migration/keepalived/commands.ts';
 import type { KeepalivedFiles } from '../core/migration/keepalived/lines.ts';
+import { readBounded } from '../io/files/bounded-input.ts';
 
 export const keepalivedDirectory = '/etc/keepalived';
 const maxEntries = 20_000;
@@ -40,7 +42,7 @@ function read(path: string): ReturnType<KeepalivedFiles['read']> {
     const entry = statSync(path);
     if (!entry.isFile()) return refused('it is not a regular file');
     if (entry.size > maxFileBytes) return refused(`it is larger than ${maxFileBytes} bytes`);
-    return success({ text: readText(readFileSync(path)), identity: realpathSync(path) });
+    return success({ text: readText(readBounded(path, maxFileBytes)), identity: realpathSync(path) });
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code ?? '';
     return refused(reasons[code] ?? code);

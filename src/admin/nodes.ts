@@ -3,14 +3,14 @@
  * node is one that the CIB still contains but that ha.cf no longer names. Node names are host names, so case does not
  * matter.
  */
-import { readFileSync } from 'node:fs';
+
 import { join } from 'node:path';
 import { ask } from '../client/connection.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { Cib } from '../core/cib/model.ts';
-import { readText } from '../core/config/syntax/decode-text.ts';
 import { formerNodeAttribute } from '../core/scheduler/cluster-state/nodes.ts';
 import type { Directories } from '../protocol/directories.ts';
+import { readSettingsText } from './input-text.ts';
 import { noSuchObject } from './resources.ts';
 
 /** A node's ID and name, spelled as in the CIB. */
@@ -48,7 +48,7 @@ export async function readMemberNames({ haDir, runDir }: Pick<Directories, 'haDi
   const status = await ask(runDir, 'status', {});
   const running = status.ok ? status.value.nodes.map(({ name }) => name) : [];
   try {
-    return { running, configured: nodesInHaCf(readText(readFileSync(join(haDir, 'ha.cf')))) };
+    return { running, configured: nodesInHaCf(readSettingsText(join(haDir, 'ha.cf'))) };
   } catch {
     return { running, configured: [] };
   }

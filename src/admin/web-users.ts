@@ -1,15 +1,17 @@
 /** Reads and changes the file of the web page's accounts, for `pairbeat web-user`. */
-import { chownSync, readFileSync, statSync } from 'node:fs';
+
+import { chownSync, statSync } from 'node:fs';
 import { failure, type Result, success } from '../core/base/result.ts';
+import { inputBytesMax, readBounded, reasonOf } from '../io/files/bounded-input.ts';
 import { type Account, accountsText, parseAccounts } from '../protocol/web-accounts.ts';
 import { replaceFile } from './replace-file.ts';
 
 /** A missing file has no accounts. Problem codes: web-users-unreadable, web-users-malformed. */
 export function readAccounts(path: string): Result<readonly Account[]> {
   try {
-    return parseAccounts(readFileSync(path, 'utf8'), path);
+    return parseAccounts(readBounded(path, inputBytesMax.settings).toString(), path);
   } catch (error) {
-    const { code = String(error) } = error as NodeJS.ErrnoException;
+    const code = reasonOf(error);
     return code === 'ENOENT' ? success([]) : failure('web-users-unreadable', { path, error: code });
   }
 }

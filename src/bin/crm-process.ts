@@ -3,7 +3,6 @@
  * resource agents and other programs. The build makes one bundle of this file, which crm.ts starts.
  */
 
-// `spawnDetached` starts a process that must outlive this one, so it does not use execa.
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
@@ -16,6 +15,8 @@ import { runCrm } from '../cli/crm/crm.ts';
 import { productVersion } from '../daemon/version.ts';
 import { agentMetadata, installedAgents } from '../io/agents/agent-catalogue.ts';
 import { installedAgent } from '../io/agents/agent-metadata.ts';
+// `spawnDetached` starts a process that must outlive this one, so it does not use execa.
+import { inputBytesMax, tooLarge } from '../io/files/bounded-input.ts';
 import { directoriesFrom } from '../protocol/directories.ts';
 import { handleOutputErrors } from './output-errors.ts';
 import { ownPrograms } from './own-programs.ts';
@@ -77,10 +78,17 @@ async function run(program: string, argv: readonly string[], output: 'inherit' |
       stdout: output,
       stderr: 'inherit',
       stripFinalNewline: false,
+      maxBuffer: inputBytesMax.configuration,
       // With `cleanup`, execa would install a SIGINT handler of its own.
       cleanup: false,
       reject: false,
     });
+    if (result.isMaxBuffer) {
+      terminal.error(
+        `ERROR: The output of ${program} was discarded: ${tooLarge(inputBytesMax.configuration).message}\n`,
+      );
+      return { code: 1, output: '' };
+    }
     const hasRun = result.exitCode !== undefined || result.signal !== undefined;
     if (hasRun) return { code: result.exitCode ?? 1, output: result.stdout ?? '' };
     terminal.error(`ERROR: ${program} cannot be started: ${result.code ?? result.originalMessage}\n`);

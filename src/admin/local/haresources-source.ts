@@ -3,6 +3,7 @@
  * and fence devices, and which scripts exist on this machine. Unlike the daemon's loader, it reads haresources even if
  * ha.cf selects crm mode, and accepts the files of other machines. Only the parts that the import needs must be valid.
  */
+
 import { accessSync, constants, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Result, success } from '../../core/base/result.ts';
@@ -14,13 +15,14 @@ import { findingSentence } from '../../core/config/messages/render-finding.ts';
 import type { FenceLine } from '../../core/config/parse/fence-line.ts';
 import { parseHaCf, parsePairbeatConf } from '../../core/config/parse/ha-cf.ts';
 import { parseHaresources } from '../../core/config/parse/haresources.ts';
-import { readText } from '../../core/config/syntax/decode-text.ts';
 import { normalizeText } from '../../core/config/syntax/normalize-text.ts';
 import type { HaresourcesCluster } from '../../core/migration/import-cib.ts';
 import type { InstalledScripts } from '../../core/migration/resource.ts';
 import { readFenceFile } from '../../daemon/configuration/fence-file.ts';
 import { installedSoftware } from '../../io/agents/installed-software.ts';
 import { readOcfParameters } from '../../io/agents/ocf-parameters.ts';
+import { InputTooLarge } from '../../io/files/bounded-input.ts';
+import { readSettingsText } from '../input-text.ts';
 
 export interface HaresourcesSource {
   readonly cluster: HaresourcesCluster;
@@ -29,20 +31,23 @@ export interface HaresourcesSource {
 }
 
 /**
- * `groupsText` stands in for haresources. Problem codes: import-file-missing, import-nodes, import-haresources-invalid.
+ * `groupsText` stands in for haresources. Problem codes: file-not-readable, import-file-missing, import-nodes, import-haresources-invalid.
  */
 export function readHaresourcesCluster(haDir: string, groupsText?: string): Result<HaresourcesSource> {
   // The parsers write their errors and warnings to a reporter. Those in this one are discarded.
   const reporter = createReporter();
+  let oversized: { readonly path: string; readonly error: string } | undefined;
   const read = (file: ConfigurationFile): string | undefined => {
     try {
-      return normalizeText(file, readText(readFileSync(join(haDir, file))), reporter).text;
-    } catch {
+      return normalizeText(file, readSettingsText(join(haDir, file)), reporter).text;
+    } catch (error) {
+      if (error instanceof InputTooLarge) oversized = { path: join(haDir, file), error: error.message };
       return undefined;
     }
   };
   const haCf = read('ha.cf');
   const haresources = groupsText ?? read('haresources');
+  if (oversized !== undefined) return failure('file-not-readable', oversized);
   const missing = haCf === undefined ? 'ha.cf' : 'haresources';
   if (haCf === undefined || haresources === undefined)
     return failure('import-file-missing', { path: join(haDir, missing) });

@@ -5,17 +5,17 @@
  */
 
 import type { createHash } from 'node:crypto';
-import { readFileSync } from 'node:fs';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { parseDateS } from '../../core/cib/dates.ts';
 import type { Cib } from '../../core/cib/model.ts';
 import { type CibFinding, validateCib } from '../../core/cib/validate.ts';
 import { parseCib } from '../../core/cib/xml.ts';
-import { readText } from '../../core/config/syntax/decode-text.ts';
 import type { Environment } from '../../core/scheduler/model.ts';
 import { type Simulation, simulate } from '../../core/scheduler/simulate.ts';
 import { type Injection, inject } from '../../core/scheduler/simulation/inject.ts';
 import { type OperationSpec, parseOperationSpec } from '../../core/scheduler/simulation/operation-spec.ts';
+import { reasonOf } from '../../io/files/bounded-input.ts';
+import { readConfigurationOption } from '../input-text.ts';
 import { findNode } from '../nodes.ts';
 import { openCib } from '../open-cib.ts';
 import { utcOffsetS } from './time-zone.ts';
@@ -57,9 +57,6 @@ export interface PreparedSimulation {
   /** The scheduler's decision, and the state of the cluster after its actions. */
   readonly simulation: Simulation;
 }
-
-/** The CIB of a large cluster has a few megabytes, so larger input cannot be a CIB. */
-const inputLimitBytes = 64 * 1024 * 1024;
 
 export async function prepareSimulation(request: SimulationRequest): Promise<Result<PreparedSimulation>> {
   const text = request.cluster === undefined ? await readInput(request.file) : await readCluster(request.cluster);
@@ -134,12 +131,9 @@ async function readCluster(environment: Readonly<Record<string, string | undefin
 
 async function readInput(file: string): Promise<Result<string>> {
   try {
-    const bytes = file === '-' ? await readStandardInput() : readFileSync(file);
-    if (bytes.length > inputLimitBytes)
-      return failure('simulate-input-unreadable', { file, reason: `more than ${inputLimitBytes} bytes` });
-    return success(readText(bytes));
+    return success(await readConfigurationOption(file));
   } catch (error) {
-    const code = error instanceof Error && 'code' in error ? String(error.code) : String(error);
+    const code = reasonOf(error);
     return failure('simulate-input-unreadable', { file, reason: reasons[code] ?? code });
   }
 }
@@ -149,17 +143,6 @@ const reasons: Readonly<Record<string, string>> = {
   EACCES: 'permission denied',
   EISDIR: 'it is a directory',
 };
-
-async function readStandardInput(): Promise<Buffer> {
-  const chunks: Buffer[] = [];
-  let bytes = 0;
-  for await (const chunk of process.stdin) {
-    chunks.push(chunk as Buffer);
-    bytes += (chunk as Buffer).length;
-    if (bytes > inputLimitBytes) break;
-  }
-  return Buffer.concat(chunks);
-}
 
 function timeOf(text: string | undefined, cib: Cib): Result<number> {
   if (text !== undefined) {

@@ -9,13 +9,13 @@
  * yet committed.
  */
 
-import { readFileSync } from 'node:fs';
 import { CommitRetries } from '../../admin/commit-retries.ts';
-import { readText } from '../../core/config/syntax/decode-text.ts';
+import { readConfigurationStream, readConfigurationText } from '../../admin/input-text.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import { terminalsForRuns } from '../common/repeated-output.ts';
+import { exceededLimit } from './configure/text-limits.ts';
 import { logicalLines } from './configure/tokenize.ts';
-import { printError } from './context/output.ts';
+import { printError, reportLineError, sourceOfLine } from './context/output.ts';
 import { loadPreferences } from './context/preferences.ts';
 import { ShellContext } from './context/shell-context.ts';
 import type { SystemAccess } from './context/system-access.ts';
@@ -86,7 +86,8 @@ async function runOnce(
   if (input.isTTY === true && read.script !== '-') return runInteractive(shell);
   // Read the CIB before waiting for input, so that the commit detects changes that others make in the meantime.
   if (shell.level === configure) await context.workingCopy();
-  const text = await textFrom(input);
+  const text = await readScript(shell, 'standard input', () => readConfigurationStream(input));
+  if (text === undefined) return exitCodes.error;
   // A level without a command and without input, such as "crm history" in a script, prints the level's help.
   if (text.trim() === '' && read.words.length > 0) return shell.run('help');
   return runText(shell, text);
@@ -102,21 +103,27 @@ const lineOf = (words: readonly string[]): string =>
 const asWord = (text: string): string =>
   text === '' || /[\s"'\\#]/.test(text) ? `"${text.replace(/(["\\])/g, '\\$1')}"` : text;
 
-async function textFrom(input: NodeJS.ReadableStream): Promise<string> {
-  const chunks: Buffer[] = [];
-  for await (const chunk of input) chunks.push(Buffer.from(chunk));
-  return readText(Buffer.concat(chunks));
+/** Returns undefined after it has reported why the script cannot be read. */
+async function readScript(
+  { context }: Shell,
+  name: string,
+  read: () => string | Promise<string>,
+): Promise<string | undefined> {
+  let message: string | undefined;
+  try {
+    const text = await read();
+    message = exceededLimit(text);
+    if (message === undefined) return text;
+  } catch (error) {
+    message = `could not open ${name}: ${(error as Error).message}`;
+  }
+  reportLineError(context, { message }, sourceOfLine(''));
+  return undefined;
 }
 
 async function runScript(shell: Shell, script: string): Promise<number> {
-  let text: string;
-  try {
-    text = readText(readFileSync(script));
-  } catch (error) {
-    shell.context.system.terminal.error(`ERROR: could not open ${script}: ${(error as Error).message}\n`);
-    return exitCodes.error;
-  }
-  return runText(shell, text);
+  const text = await readScript(shell, script, () => readConfigurationText(script));
+  return text === undefined ? exitCodes.error : runText(shell, text);
 }
 
 /**

@@ -1,10 +1,12 @@
 /** The options of the web page's server, and the check that they can work together. */
+
 import { X509Certificate } from 'node:crypto';
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { BlockList, isIPv6 } from 'node:net';
 import { basename, join } from 'node:path';
 import { createSecureContext } from 'node:tls';
 import { failure, type Result, success } from '../../core/base/result.ts';
+import { inputBytesMax, readBounded } from '../../io/files/bounded-input.ts';
 import type { WebSettings } from '../../protocol/serve-options.ts';
 import { type Account, accountNameOf, createAccount } from '../../protocol/web-accounts.ts';
 import type { DemoView, SignIn } from '../../protocol/web-api.ts';
@@ -61,7 +63,7 @@ function loadTls({ tls: files, environment = process.env }: WebSettings): Result
   if (files === undefined) return success(undefined);
   try {
     const key = readKey(files.keyFile, environment['CREDENTIALS_DIRECTORY']);
-    const pair = { cert: readFileSync(files.certificateFile), key };
+    const pair = { cert: readBounded(files.certificateFile, inputBytesMax.settings), key };
     createSecureContext(pair);
     return success({ ...pair, certificate: new X509Certificate(pair.cert) });
   } catch (error) {
@@ -72,10 +74,11 @@ function loadTls({ tls: files, environment = process.env }: WebSettings): Result
 /** A key that only root may read is taken from the systemd credential of the same name, as pairbeat-web has one. */
 function readKey(path: string, credentials: string | undefined): Buffer {
   try {
-    return readFileSync(path);
+    return readBounded(path, inputBytesMax.settings);
   } catch (error) {
     const copy = credentials && join(credentials, basename(path));
-    if ((error as NodeJS.ErrnoException).code === 'EACCES' && copy && existsSync(copy)) return readFileSync(copy);
+    if ((error as NodeJS.ErrnoException).code === 'EACCES' && copy && existsSync(copy))
+      return readBounded(copy, inputBytesMax.settings);
     throw error;
   }
 }

@@ -2,12 +2,14 @@
  * The result of converting a configuration from or to Pacemaker, and the directory that holds it. The files are not
  * written to their final places, because a node that rebooted would then start both cluster managers.
  */
-import { existsSync, mkdirSync, readFileSync, statSync } from 'node:fs';
+
+import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import type { QnetdWitness } from '../../../core/migration/pacemaker/import-pacemaker.ts';
+import { readBounded } from '../../../io/files/bounded-input.ts';
 import { replaceFile } from '../../replace-file.ts';
 
 export interface Conversion {
@@ -34,7 +36,7 @@ export function readInput(path: string, bytesMax = settingsBytesMax): Result<str
     const stats = statSync(path);
     if (!stats.isFile()) return unreadable(stats.isDirectory() ? 'it is a directory' : 'it is not a regular file');
     if (stats.size > bytesMax) return unreadable(`it is larger than ${bytesMax >> 20} MiB`);
-    return success(readText(readFileSync(path)));
+    return success(readText(readBounded(path, bytesMax)));
   } catch (error) {
     const { code = String(error) } = error as NodeJS.ErrnoException;
     return unreadable(code === 'ENOENT' ? 'it does not exist' : code);

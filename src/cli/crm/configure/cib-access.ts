@@ -4,7 +4,7 @@
  * that the report prints. Nothing is ever committed.
  */
 
-import { readFileSync } from 'node:fs';
+import { readConfigurationText } from '../../../admin/input-text.ts';
 import { type OpenCibOptions, openCib } from '../../../admin/open-cib.ts';
 import { selectedCibFile } from '../../../admin/shadows.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
@@ -12,7 +12,7 @@ import { maskText } from '../../../core/base/secret.ts';
 import { emptyCibText } from '../../../core/cib/empty.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
-import { readText } from '../../../core/config/syntax/decode-text.ts';
+import { reasonOf } from '../../../io/files/bounded-input.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { CibAccess } from '../../../protocol/prove-report.ts';
 import { load } from './load.ts';
@@ -57,9 +57,9 @@ function readFiles(files: readonly string[]): Reading {
 
 function readFile(path: string): Result<string> {
   try {
-    return success(readText(readFileSync(path)));
+    return success(readConfigurationText(path));
   } catch (error) {
-    return failure('cib-file-unreadable', { path, error: (error as NodeJS.ErrnoException).code ?? String(error) });
+    return failure('cib-file-unreadable', { path, error: reasonOf(error) });
   }
 }
 

@@ -17,11 +17,15 @@ import { Draft } from './draft.ts';
 import { idOf } from './elements.ts';
 import { ConfigureSession, type LineError } from './session.ts';
 import { statementNamed } from './statements.ts';
+import { exceededLimit } from './text-limits.ts';
 import { type Line, logicalLines, quoted, splitCommand, splitWords } from './tokenize.ts';
 import { configurationIn, emptyConfiguration } from './working-copy.ts';
 
 export type LoadMethod = 'update' | 'replace' | 'push';
 export const isLoadMethod = (word: string): word is LoadMethod => /^(update|replace|push)$/.test(word);
+
+/** The place of an error that concerns the whole text. */
+const noLine: Line = { text: '', parts: [] };
 
 export interface FileError {
   readonly line: Line;
@@ -40,6 +44,8 @@ export function load(
   editedIds: readonly string[] = [],
 ): { readonly faults: readonly FileError[]; readonly remarks: readonly Remark[] } {
   if (text.trimStart().startsWith('<')) return { faults: loadXml(session, method, text), remarks: [] };
+  const message = exceededLimit(text);
+  if (message !== undefined) return { faults: [{ line: noLine, fault: { message } }], remarks: [] };
   const before = session.draft.root;
   // The statements run in a separate session, so that a failure leaves the caller's draft untouched.
   // A statement may redefine an existing object, and takes its inner IDs and masked passwords from `previous`.
@@ -125,7 +131,7 @@ function withoutFollowUpErrors(faults: readonly FileError[]): readonly FileError
 }
 
 function loadXml(session: ConfigureSession, method: LoadMethod, text: string): readonly FileError[] {
-  const line: Line = { text: '', parts: [] };
+  const line = noLine;
   const parsed = parseCib(text);
   if (!parsed.ok) return [{ line, fault: { message: describe(parsed.problem).what } }];
   const configuration = configurationIn(parsed.value.positions.root);

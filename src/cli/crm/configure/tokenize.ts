@@ -12,6 +12,8 @@ export interface Word {
   readonly length: number;
 }
 
+const ordinary = /[^\s"'\\]*/y;
+
 /** Splits a line into words. Returns undefined if a quotation mark is not closed. */
 export function splitWords(line: string): readonly Word[] | undefined {
   const words: Word[] = [];
@@ -38,7 +40,13 @@ export function splitWords(line: string): readonly Word[] | undefined {
       if (quote === '"' && next !== '"' && next !== '\\') text += character;
       text += next;
       at += 1;
-    } else text += character;
+    } else {
+      // A run of ordinary characters is added at once, because a string that grows by single ones needs much memory.
+      ordinary.lastIndex = at + 1;
+      const end = at + 1 + ordinary.exec(line)![0].length;
+      text += line.slice(at, end);
+      at = end - 1;
+    }
   }
   if (quote !== '') return undefined;
   finish(line.length);

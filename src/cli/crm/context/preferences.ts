@@ -2,8 +2,10 @@
  * The user's preferences for the crm shell, such as the editor. They are loaded from `~/.config/pairbeat/crm.conf` at
  * the start, and changed and saved with the commands of the `options` level.
  */
-import { mkdirSync, readFileSync } from 'node:fs';
+
+import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
+import { inputBytesMax, readBounded } from '../../../io/files/bounded-input.ts';
 import type { SystemAccess } from './system-access.ts';
 
 interface Preference {
@@ -60,7 +62,7 @@ export function loadPreferences(system: SystemAccess): Preferences {
   const preferences = defaultPreferences();
   let text = '';
   try {
-    text = readFileSync(preferencesPath(system), 'utf8');
+    text = readBounded(preferencesPath(system), inputBytesMax.settings).toString();
   } catch {
     return preferences;
   }

@@ -6,8 +6,9 @@
  * `call.answer` prints a result, `call.refuse` a failure and `call.misuse` a usage error. Each returns the exit code.
  */
 
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
+import { readBounded } from '../../../io/files/bounded-input.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
 import { splitWords } from '../configure/tokenize.ts';
@@ -92,7 +93,7 @@ async function copyFile(call: Call): Promise<number> {
     const { size, mode: bits } = statSync(path);
     if (size > copiedBytesMax)
       return call.misuse(`${path} is larger than ${copiedBytesMax >> 20} MiB. Use rsync instead`);
-    bytes = readFileSync(path);
+    bytes = readBounded(path, copiedBytesMax);
     mode = (bits & 0o777).toString(8);
   } catch (error) {
     return call.refuse({ code: 'file-not-readable', fields: { path, error: (error as Error).message } });

@@ -8,11 +8,12 @@
  * The draft is the configuration with the changes that are not yet committed.
  */
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
+import { readConfigurationText } from '../../../admin/input-text.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
-import { readText } from '../../../core/config/syntax/decode-text.ts';
+import { reasonOf } from '../../../io/files/bounded-input.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { idOf } from '../configure/elements.ts';
 import { load } from '../configure/load.ts';
@@ -56,7 +57,8 @@ export async function editDraft(call: Call, { session }: WorkingCopy): Promise<n
     for (;;) {
       const code = await system.runProgram(program, [...argv, file]);
       if (code !== 0) return call.refuse({ code: 'crm-editor-failed', fields: { editor: program, code } });
-      const text = readText(readFileSync(file));
+      const text = readEditedFile(call, file);
+      if (typeof text === 'number') return text;
       if (text === before) return call.answer({ changed: false }, 'Nothing was changed.\n');
       if (await applyEditedText(context, session, { text, selected, file: 'configuration.crm' })) return exitCodes.ok;
       const again = await context.prompt?.('Edit it again? [y]es, [n]o, discard this edit: ');
@@ -64,6 +66,15 @@ export async function editDraft(call: Call, { session }: WorkingCopy): Promise<n
     }
   } finally {
     rmSync(folder, { recursive: true });
+  }
+}
+
+/** Returns the text, or the exit code after the error has been reported. */
+function readEditedFile(call: Call, path: string): string | number {
+  try {
+    return readConfigurationText(path);
+  } catch (error) {
+    return call.refuse({ code: 'file-not-readable', fields: { path, error: reasonOf(error) } });
   }
 }
 

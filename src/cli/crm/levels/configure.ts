@@ -16,9 +16,8 @@
  * `--dry-run`.
  */
 
-import { readFileSync } from 'node:fs';
+import { readConfigurationText, sourceNamed } from '../../../admin/input-text.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
-import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { isResource } from '../configure/draft.ts';
@@ -241,7 +240,7 @@ async function loadFile(call: Call, workingCopy: WorkingCopy): Promise<number> {
   if (file === '') return call.misuse('The file name is missing');
   let text: string;
   try {
-    text = readText(readFileSync(file === '-' ? 0 : file));
+    text = readConfigurationText(sourceNamed(file));
   } catch (error) {
     // Node appends the system call and the path, as in ", open 'web.crm'". The message below already names the file.
     const reason = (error as Error).message.replace(/, \w+( '.*')?$/, '');

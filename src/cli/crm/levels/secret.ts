@@ -3,12 +3,12 @@
  * can read in full and which travels encrypted, so both nodes always have the same one. Pacemaker instead stores the
  * value `lrm://` and keeps the password in a local file. `unstash` imports such a file when a cluster is migrated.
  */
-import { readFileSync } from 'node:fs';
+
 import { join } from 'node:path';
+import { readSettingsText } from '../../../admin/input-text.ts';
 import type { OptionAddress } from '../../../admin/resource-options.ts';
 import { success } from '../../../core/base/result.ts';
 import { isSecretName } from '../../../core/base/secret.ts';
-import { readText } from '../../../core/config/syntax/decode-text.ts';
 import type { Call, Command } from '../context/command.ts';
 import { commitChange, withSnapshot } from './commit-change.ts';
 import { changeResourceValue, readResourceValue } from './resource-values.ts';
@@ -71,7 +71,7 @@ function unstash(call: Call, address: OptionAddress): number | Promise<number> {
   const path = join(pacemakerSecretsDirectory, address.owner, address.name);
   let value: string;
   try {
-    value = readText(readFileSync(path)).replace(/\r?\n$/, '');
+    value = readSettingsText(path).replace(/\r?\n$/, '');
   } catch (error) {
     return call.refuse({ code: 'file-not-readable', fields: { path, error: (error as Error).message } });
   }

@@ -11,14 +11,13 @@
  * return the exit code.
  */
 
-import { readFileSync } from 'node:fs';
+import { readConfigurationText } from '../../../admin/input-text.ts';
 import { actionsCausedBy, actionText, type Preview, previewCluster } from '../../../admin/preview/preview.ts';
 import { locationsOf } from '../../../admin/resource-locations.ts';
 import { isOperationName, noSuchObject, primitivesWithin } from '../../../admin/resources.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
-import { readText } from '../../../core/config/syntax/decode-text.ts';
 import type { Injection } from '../../../core/scheduler/simulation/inject.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { load } from '../configure/load.ts';
@@ -210,7 +209,7 @@ function previewPingLoss(cib: Cib, target: string): Result<Preview> {
 function previewFile(call: Call, file: string, { status }: Cib, root: RawElement): Result<Preview> | number {
   let text: string;
   try {
-    text = readText(readFileSync(file));
+    text = readConfigurationText(file);
   } catch (error) {
     return call.refuse({ code: 'file-not-readable', fields: { path: file, error: (error as Error).message } });
   }

@@ -3,12 +3,11 @@
  * every rule that it shows, and reads only the exit code. As in Pacemaker, only a rule with exactly one date expression
  * can be judged, and its other expressions are ignored.
  */
-import { readFileSync } from 'node:fs';
+import { readConfigurationOption } from '../../../admin/input-text.ts';
 import { utcOffsetS } from '../../../admin/preview/time-zone.ts';
 import { parseDateRange, parseDateS, partsOfDate } from '../../../core/cib/dates.ts';
 import type { DateExpression, Rule } from '../../../core/cib/model.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
-import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { References } from '../../../core/scheduler/cluster-state/attribute-sets.ts';
 import { ruleHolds } from '../../../core/scheduler/cluster-state/rules.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -64,7 +63,7 @@ async function readInput(call: Call): Promise<string | number> {
   if (inline !== undefined && inline !== '-') return inline;
   if (inline === '-') {
     try {
-      return readText(readFileSync(0));
+      return await readConfigurationOption('-');
     } catch (error) {
       call.printError(`${call.name}: Cannot read standard input: ${(error as Error).message}`);
       return exitCodes['bad-data'];

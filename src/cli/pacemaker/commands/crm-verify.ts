@@ -3,7 +3,8 @@
  * the exit code, and only `-V` lists the errors. Unsupported options leave a CIB valid, and are always warned of.
  */
 
-import { readFileSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
+import { readConfigurationText } from '../../../admin/input-text.ts';
 import { md5 } from '../../../admin/preview/prepare-simulation.ts';
 import { utcOffsetS } from '../../../admin/preview/time-zone.ts';
 import { ask } from '../../../client/connection.ts';
@@ -11,8 +12,8 @@ import type { Cib } from '../../../core/cib/model.ts';
 import { unsupportedSettingsIn, warningAbout } from '../../../core/cib/unsupported-settings.ts';
 import { hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
-import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { readClusterState } from '../../../core/scheduler/cluster-state/read-cluster-state.ts';
+import { InputTooLarge, standardInput } from '../../../io/files/bounded-input.ts';
 import { describe, describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
@@ -99,9 +100,10 @@ async function readInput(call: Call): Promise<string | number> {
   const file = options.get('xml-file') ?? (options.has('xml-pipe') ? '/dev/stdin' : undefined);
   if (file !== undefined) {
     try {
-      return readText(readFileSync(file));
-    } catch {
-      call.printError(`${call.name}: Couldn't parse input file: ${file}`);
+      return readConfigurationText(options.has('xml-file') ? file : standardInput);
+    } catch (error) {
+      const reason = error instanceof InputTooLarge ? `: ${error.message}` : '';
+      call.printError(`${call.name}: Couldn't parse input file: ${file}${reason}`);
       return exitCodes.error;
     }
   }

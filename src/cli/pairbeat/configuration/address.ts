@@ -6,14 +6,16 @@
  * `succeed` and `fail` print a result or a problem as text or JSON, as the `invocation` says, and return the exit code.
  * `session.finish` sets it as that of the command.
  */
-import { copyFileSync, readFileSync, renameSync, statSync } from 'node:fs';
+
+import { copyFileSync, renameSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
+import { readSettingsText } from '../../../admin/input-text.ts';
 import { replaceFile } from '../../../admin/replace-file.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { addAddress, type HaresourcesEdit, removeAddress } from '../../../core/config/edit-haresources.ts';
-import { readText } from '../../../core/config/syntax/decode-text.ts';
+import { reasonOf } from '../../../io/files/bounded-input.ts';
 import { reloadText } from '../../../protocol/reload-text.ts';
 import { fail, succeed } from '../../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
@@ -92,7 +94,7 @@ interface EditedFile {
 function editFile(path: string, edit: (text: string) => Result<HaresourcesEdit>, dryRun: boolean): Result<EditedFile> {
   const backup = `${path}.before`;
   try {
-    const before = readText(readFileSync(path));
+    const before = readSettingsText(path);
     const edited = edit(before);
     if (!edited.ok) return edited;
     const { text, group } = edited.value;
@@ -105,6 +107,6 @@ function editFile(path: string, edit: (text: string) => Result<HaresourcesEdit>,
     }
     return success({ group, line, backup });
   } catch (error) {
-    return failure('file-not-writable', { path, error: (error as NodeJS.ErrnoException).code ?? String(error) });
+    return failure('file-not-writable', { path, error: reasonOf(error) });
   }
 }

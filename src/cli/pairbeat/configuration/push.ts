@@ -6,13 +6,14 @@
  * Differences never show keys or fence passwords.
  */
 
-import { readFileSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
+import { readSettingsText } from '../../../admin/input-text.ts';
 import { lastLines, ssh } from '../../../admin/ssh.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { sourceOf } from '../../../core/config/syntax/lexer.ts';
 import { withoutSecrets } from '../../../core/config/syntax/mask-secrets.ts';
+import { InputTooLarge } from '../../../io/files/bounded-input.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
 
 export const pushedFiles = ['ha.cf', 'haresources', 'authkeys', 'pairbeat.conf'] as const;
@@ -36,7 +37,9 @@ export interface Target {
 export async function comparePush(haDir: string, target: Target): Promise<Result<readonly FileDifference[]>> {
   const differences: FileDifference[] = [];
   for (const name of pushedFiles) {
-    const local = readLocal(haDir, name);
+    const read = readLocal(haDir, name);
+    if (!read.ok) return read;
+    const local = read.value;
     const remote = await readRemote(target, name);
     if (!remote.ok) return remote;
     if (local === remote.value) continue;
@@ -58,7 +61,9 @@ export async function comparePush(haDir: string, target: Target): Promise<Result
 export async function push(haDir: string, target: Target, names: readonly FileName[]): Promise<Result<string>> {
   const paths = names.map((name) => shellQuote(join(target.directory, name)));
   for (const [at, name] of names.entries()) {
-    const text = readLocal(haDir, name) ?? '';
+    const read = readLocal(haDir, name);
+    if (!read.ok) return read;
+    const text = read.value ?? '';
     const remote = await ssh(target, `stat -L -c %a ${paths[at]} 2>/dev/null || echo 644`);
     if (!remote.ok) return remote;
     const mode = modeFor(name, haDir, remote.value.stdout).toString(8);
@@ -110,11 +115,14 @@ function modeFor(name: FileName, haDir: string, remote: string): number {
   return (local & Number.parseInt(remote.trim() || '644', 8) & 0o644) | 0o600;
 }
 
-function readLocal(haDir: string, name: string): string | undefined {
+/** A file that cannot be opened counts as missing. One that is too large is an error. */
+function readLocal(haDir: string, name: string): Result<string | undefined> {
+  const path = join(haDir, name);
   try {
-    return readText(readFileSync(join(haDir, name)));
-  } catch {
-    return undefined;
+    return success(readSettingsText(path));
+  } catch (error) {
+    if (error instanceof InputTooLarge) return failure('file-not-readable', { path, error: error.message });
+    return success(undefined);
   }
 }
 

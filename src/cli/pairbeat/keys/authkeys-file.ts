@@ -2,12 +2,14 @@
  * Reads and replaces the authkeys file for `pairbeat rotate-key`. Reading does not follow symbolic links. Writing is
  * atomic, so after a crash the file is either the old one or the new one.
  */
-import { closeSync, constants, fstatSync, openSync, readFileSync } from 'node:fs';
+
+import { closeSync, constants, fstatSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { replaceFile } from '../../../admin/replace-file.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { maxAuthkeysBytes } from '../../../core/config/parse/authkeys.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
+import { readBounded } from '../../../io/files/bounded-input.ts';
 
 export interface AuthkeysOnDisk {
   readonly path: string;
@@ -22,7 +24,7 @@ export function readAuthkeys(haDir: string): Result<AuthkeysOnDisk> {
     try {
       const { size } = fstatSync(file);
       if (size > maxAuthkeysBytes) return failure('file-not-readable', { path, error: `${size} bytes` });
-      return success({ path, text: readText(readFileSync(file)) });
+      return success({ path, text: readText(readBounded(file, maxAuthkeysBytes)) });
     } finally {
       closeSync(file);
     }

@@ -2,10 +2,11 @@
  * Reads the files and the password that the options of `pairbeat witness add` name. A password comes from a file or a
  * prompt, because other users can see a command line.
  */
-import { readFileSync } from 'node:fs';
+import { sourceNamed } from '../../../admin/input-text.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { CredentialName } from '../../../core/config/runtime/witness.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
+import { inputBytesMax, readBounded, reasonOf } from '../../../io/files/bounded-input.ts';
 import { askSecret } from '../../common/secret-prompt.ts';
 import type { Terminal } from '../../common/terminal.ts';
 
@@ -45,9 +46,9 @@ const usage = (reason: string): Result<never> => failure('usage', { reason });
 
 function readFile(path: string): Result<Uint8Array> {
   try {
-    return success(readFileSync(path === '-' ? 0 : path));
+    return success(readBounded(sourceNamed(path), inputBytesMax.settings));
   } catch (error) {
-    return failure('witness-file-unreadable', { path, error: (error as NodeJS.ErrnoException).code ?? String(error) });
+    return failure('witness-file-unreadable', { path, error: reasonOf(error) });
   }
 }
 

@@ -5,12 +5,12 @@
  * The hidden action `step` is what `add` and `remove` run on the peer over ssh.
  */
 
-import { text } from 'node:stream/consumers';
 import type { Command } from 'commander';
 import type { NodeProblem, PairOptions } from '../../../admin/local/witness/pair-change.ts';
 import type { WitnessChoice } from '../../../admin/local/witness/steps.ts';
 import { isWitnessInEffect } from '../../../admin/witness-state.ts';
 import { ask } from '../../../client/connection.ts';
+import { inputBytesMax, readBoundedStream, reasonOf } from '../../../io/files/bounded-input.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
@@ -189,7 +189,14 @@ async function showStatus({ invocation, pair }: Call): Promise<number> {
 async function step({ invocation, pair }: Call): Promise<number> {
   const { localNode } = await import('../../../admin/local/witness/local-node.ts');
   const { answerStep } = await import('../../../admin/local/witness/remote-node.ts');
-  const answer = await answerStep(localNode(pair.runDir), process.stdin.isTTY ? '' : await text(process.stdin));
+  let request = '';
+  try {
+    // A request carries several files of credentials.
+    if (!process.stdin.isTTY) request = String(await readBoundedStream(process.stdin, inputBytesMax.configuration));
+  } catch (error) {
+    return fail(invocation, { code: 'file-not-readable', fields: { path: 'standard input', error: reasonOf(error) } });
+  }
+  const answer = await answerStep(localNode(pair.runDir), request);
   if (!answer.ok) return fail(invocation, answer.problem);
   invocation.terminal.out(answer.value);
   return exitCodes.ok;

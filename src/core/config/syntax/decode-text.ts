@@ -13,7 +13,7 @@ export const byteOrderMark = '\ufeff';
 export function decodeText(bytes: Uint8Array): string {
   const wide = wideEncoding(bytes);
   if (wide !== undefined) return byteOrderMark + new TextDecoder(wide).decode(bytes);
-  return readUtf8(bytes) ?? linesOf(bytes).map(decodeLine).join('\n');
+  return readUtf8(bytes) ?? decodeMixed(bytes);
 }
 
 /** Detects UTF-16 by its byte-order mark, or by zero bytes in every second position of the first two characters. */
@@ -34,37 +34,44 @@ function readUtf8(bytes: Uint8Array): string | undefined {
   }
 }
 
-function linesOf(bytes: Uint8Array): Uint8Array[] {
-  const lines: Uint8Array[] = [];
-  let from = 0;
-  for (let end = bytes.indexOf(0x0a); end >= 0; end = bytes.indexOf(0x0a, from)) {
-    lines.push(bytes.subarray(from, end));
-    from = end + 1;
-  }
-  lines.push(bytes.subarray(from));
-  return lines;
-}
-
-/**
- * Decodes one line. Different editors may have changed the same file, so each line, and if necessary each character, is
- * decoded separately.
- */
-function decodeLine(bytes: Uint8Array): string {
-  const whole = readUtf8(bytes);
-  if (whole !== undefined) return whole;
-  let text = '';
+/** Decodes each character separately, because different editors may have changed the same file. */
+function decodeMixed(bytes: Uint8Array): string {
+  const parts: string[] = [];
   for (let at = 0; at < bytes.length; ) {
-    const length = lengthOfCharacter(bytes[at]!);
-    const character = at + length <= bytes.length ? readUtf8(bytes.subarray(at, at + length)) : undefined;
-    text += character ?? String.fromCharCode(escapedByteBase + bytes[at]!);
-    at += character === undefined ? 1 : length;
+    const codes: number[] = [];
+    while (at < bytes.length && codes.length < charactersPerPart) {
+      const code = codePointAt(bytes, at);
+      codes.push(code ?? escapedByteBase + bytes[at]!);
+      at += code === undefined ? 1 : lengthOfCharacter(bytes[at]!);
+    }
+    parts.push(String.fromCodePoint(...codes));
   }
-  return text;
+  return parts.join('');
 }
 
-/**
- * Returns the length of a UTF-8 sequence from its first byte. An invalid first byte gives 1, and then fails to decode.
- */
+/** A function call takes only a limited number of arguments. */
+const charactersPerPart = 4096;
+
+/** The lowest code point for each length of a UTF-8 sequence. A longer form of a lower one is invalid. */
+const lowestCodePoints = [0, 0, 0x80, 0x800, 0x10000];
+
+/** Returns undefined if no valid UTF-8 sequence begins here. */
+function codePointAt(bytes: Uint8Array, at: number): number | undefined {
+  const first = bytes[at]!;
+  if (first < 0x80) return first;
+  if (first < 0xc0 || first > 0xf4) return undefined;
+  const length = lengthOfCharacter(first);
+  let code = first & (0x7f >> length);
+  for (let offset = 1; offset < length; offset++) {
+    const next = bytes[at + offset] ?? 0;
+    if ((next & 0xc0) !== 0x80) return undefined;
+    code = (code << 6) | (next & 0x3f);
+  }
+  const isSurrogate = code >= 0xd800 && code <= 0xdfff;
+  return code < lowestCodePoints[length]! || code > 0x10ffff || isSurrogate ? undefined : code;
+}
+
+/** Returns the length of a UTF-8 sequence from its first byte. */
 function lengthOfCharacter(first: number): number {
   if (first >= 0xf0) return 4;
   if (first >= 0xe0) return 3;
@@ -76,13 +83,25 @@ function lengthOfCharacter(first: number): number {
  */
 const escapedByteBase = 0xdc00;
 
-export const escapedByte = /[\udc80-\udcff]/;
+export const escapedByte = /[\udc80-\udcff]/u;
 
 /** Replaces the escaped bytes by their characters in Windows-1252, which is the most likely encoding. */
 export function decodeEscapedBytes(text: string): string {
-  return text.replace(/[\udc80-\udcff]/g, (character) =>
-    oneByte.decode(Uint8Array.of(character.charCodeAt(0) - escapedByteBase)),
-  );
+  if (!escapedByte.test(text)) return text;
+  const upperHalf = oneByte.decode(Uint8Array.from({ length: 0x80 }, (_, at) => 0x80 + at));
+  const parts: string[] = [];
+  for (let at = 0; at < text.length; ) {
+    const codes: number[] = [];
+    while (at < text.length && codes.length < charactersPerPart) {
+      // The second half of a surrogate pair may look like an escaped byte, so a pair is read as one code point.
+      const code = text.codePointAt(at)!;
+      const byte = code - escapedByteBase;
+      codes.push(byte >= 0x80 && byte <= 0xff ? upperHalf.charCodeAt(byte - 0x80) : code);
+      at += code > 0xffff ? 2 : 1;
+    }
+    parts.push(String.fromCodePoint(...codes));
+  }
+  return parts.join('');
 }
 
 /**
