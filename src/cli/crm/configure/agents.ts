@@ -173,6 +173,7 @@ export function similarAgent(agentClass: string, type: string, list: ListAgents)
 
 /** Ignores case, and allows one differing character in a name of at least four. */
 const isSimilarName = (left: string, right: string): boolean =>
+  Math.abs(left.length - right.length) <= 1 &&
   editDistance(left.toLowerCase(), right.toLowerCase()) <= Math.min(1, Math.floor(left.length / 4));
 
 /**

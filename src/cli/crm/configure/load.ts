@@ -90,7 +90,7 @@ export function load(
 /** Returns the IDs of the resources, constraints and other objects that a statement defines. Nodes are left out. */
 function idsDefinedBy(line: string): readonly string[] {
   if (/^\s*xml\s/i.test(line))
-    return [...line.matchAll(/<(?!resource_ref|obj_ref|role)[\w-]+\s(?:[^>]*?\s)?id="([^"]*)"/g)].map(
+    return [...line.matchAll(/<(?!resource_ref|obj_ref|role)[\w-]+\s(?:[^<>]*?\s)?id="([^"]*)"/g)].map(
       (match) => match[1]!,
     );
   const [keyword = '', id] = splitCommand(line);

@@ -37,8 +37,9 @@ export function findUnexpectedCharacter(line: string): UnexpectedCharacter | und
     const message = `Character ${characterCode(line, illegal)} cannot be stored in the configuration; remove it`;
     return { message, at: illegal, length: 1 };
   }
+  if (!/[\u0080-\uffff]/.test(line)) return undefined;
   // Quoted text is overwritten instead of removed, so that the offsets stay the same.
-  const unquoted = line.replace(/\\.|"(?:\\.|[^"\\])*"|'[^']*'/gs, (text) => '_'.repeat(text.length));
+  const unquoted = line.replace(/\\.|"[^"\\]*(?:\\.[^"\\]*)*"|'[^']*'/gs, (text) => '_'.repeat(text.length));
   for (const { pattern, kind, advice } of checks) {
     const at = unquoted.search(pattern);
     if (at >= 0) return { message: `${kind} ${characterCode(line, at)} in column ${at + 1}; ${advice}`, at, length: 1 };

@@ -12,17 +12,20 @@ export interface Word {
   readonly length: number;
 }
 
-const ordinary = /[^\s"'\\]*/y;
+/** For each kind of open quotation, the characters that stand for themselves. */
+const literals: Readonly<Record<string, RegExp>> = { '': /[^\s"'\\]*/y, '"': /[^"\\]*/y, "'": /[^']*/y };
 
 /** Splits a line into words. Returns undefined if a quotation mark is not closed. */
 export function splitWords(line: string): readonly Word[] | undefined {
   const words: Word[] = [];
-  let text = '';
+  // A word is joined from whole runs of characters, because a string that grows by single ones needs much memory.
+  let pieces: string[] = [];
   let begin = -1;
   let quote = '';
   const finish = (end: number): void => {
-    if (begin >= 0) words.push({ text, at: begin, length: end - begin });
-    text = '';
+    if (begin < 0) return;
+    words.push({ text: pieces.join(''), at: begin, length: end - begin });
+    pieces = [];
     begin = -1;
   };
   for (let at = 0; at < line.length; at++) {
@@ -37,15 +40,15 @@ export function splitWords(line: string): readonly Word[] | undefined {
     else if (character === '\\' && quote !== "'" && at + 1 < line.length) {
       const next = line[at + 1]!;
       // Inside double quotes, a backslash is literal unless it precedes a double quote or another backslash.
-      if (quote === '"' && next !== '"' && next !== '\\') text += character;
-      text += next;
+      if (quote === '"' && next !== '"' && next !== '\\') pieces.push(character);
+      pieces.push(next);
       at += 1;
     } else {
-      // A run of ordinary characters is added at once, because a string that grows by single ones needs much memory.
-      ordinary.lastIndex = at + 1;
-      const end = at + 1 + ordinary.exec(line)![0].length;
-      text += line.slice(at, end);
-      at = end - 1;
+      const run = literals[quote]!;
+      run.lastIndex = at + 1;
+      run.test(line);
+      pieces.push(line.slice(at, run.lastIndex));
+      at = run.lastIndex - 1;
     }
   }
   if (quote !== '') return undefined;
