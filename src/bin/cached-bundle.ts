@@ -12,7 +12,6 @@ const { createHash } = process.getBuiltinModule('node:crypto');
 const { existsSync, readFileSync } = process.getBuiltinModule('node:fs');
 const { createRequire } = process.getBuiltinModule('node:module');
 const { fileURLToPath } = process.getBuiltinModule('node:url');
-const { setFlagsFromString } = process.getBuiltinModule('node:v8');
 const vm = process.getBuiltinModule('node:vm');
 
 /** Runs the bundle. It returns false if the build has made none, and the caller then imports the modules normally. */
@@ -50,7 +49,7 @@ const sourceOf = (path: string): string =>
   `(function (exports, require, module, __filename) {${readFileSync(path, 'utf8')}\n})`;
 
 function compile(path: string): Script {
-  tuneForOneRun();
+  if (path.endsWith('simulate-process.bundle.cjs')) tuneForOneRun();
   const source = sourceOf(path);
   const cachedData = compiledOf(path, source);
   return new vm.Script(source, { filename: path, ...(cachedData === undefined ? {} : { cachedData }) });
@@ -70,8 +69,13 @@ function compiledOf(path: string, source: string): Buffer | undefined {
   return digestOf(source).equals(bytes.subarray(0, digestBytes)) ? bytes.subarray(digestBytes) : undefined;
 }
 
-/** Sets V8 flags for a short run. They depend on the version, because V8 reports unknown flags on standard error. */
+/**
+ * Sets V8 flags for one run of the scheduler. They depend on the version, because V8 reports unknown flags on standard
+ * error. Other commands are faster without them: after any change of flags, V8 rejects the cached code of Node's own
+ * modules.
+ */
 function tuneForOneRun(): void {
+  const { setFlagsFromString } = process.getBuiltinModule('node:v8');
   // No function runs more than a few thousand times, so optimizing it would cost more than it saves.
   const late = process.versions.node.startsWith('20.')
     ? ['--interrupt-budget=2000000']
