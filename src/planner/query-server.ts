@@ -3,14 +3,13 @@
  * resource agents. It already has the CIB and the code, so the caller starts no Node.js process.
  * `protocol/query-messages.ts` describes the protocol.
  *
- * The planner is the process in crm mode that stores the CIB and runs the scheduler. That work comes first: queries run
- * one at a time, and the daemon's messages are read between any two. A query that is refused, surplus or malformed gets
- * no reply. The client then runs the full program, which also prints the reason for a refusal.
+ * The planner is the process in crm mode that stores the CIB and runs the scheduler. That work comes first
+ * (`query-queue.ts`). A query that is refused, surplus or malformed gets no reply. The client then runs the full
+ * program, which also prints the reason for a refusal.
  */
 import { rmSync, statSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { setImmediate as nextTurn } from 'node:timers/promises';
 import { type Result, success } from '../core/base/result.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { admitClient, type ClientAccess, type ClientUser } from '../core/config/runtime/client-access.ts';
@@ -18,7 +17,6 @@ import { groupIdOf, listenAt } from '../io/system/listen.ts';
 import { credentialsOf } from '../io/system/peer-credentials.ts';
 import { productFile } from '../io/system/product-files.ts';
 import {
-  encodeQueryReply,
   type Query,
   type QueryContext,
   type QueryReply,
@@ -26,6 +24,7 @@ import {
   querySocket,
   readQuery,
 } from '../protocol/query-messages.ts';
+import { QueryQueue } from './query-queue.ts';
 
 /** Returns what the full program would print, or undefined to decline. */
 export type AnswerQuery = (query: Query, context: QueryContext) => Promise<QueryReply | undefined>;
@@ -118,39 +117,4 @@ function receive(client: Socket, received: (query: Query | undefined) => void): 
     missingBytes = (missingBytes ?? Number(head)) - (chunk.length - head.length);
     if (missingBytes <= 0) finish(missingBytes === 0 ? readQuery(Buffer.concat(pieces)) : undefined);
   });
-}
-
-interface WaitingQuery {
-  readonly client: Socket;
-  readonly isRoot: boolean;
-  readonly run: () => Promise<QueryReply | undefined>;
-}
-
-/** Runs one query at a time. Root's come first, because resource agents wait for them. */
-class QueryQueue {
-  #waiting: WaitingQuery[] = [];
-  #isRunning = false;
-
-  add(client: Socket, isRoot: boolean, run: WaitingQuery['run']): void {
-    this.#waiting.push({ client, isRoot, run });
-    if (!this.#isRunning) void this.#runAll();
-  }
-
-  remove(client: Socket): void {
-    this.#waiting = this.#waiting.filter((query) => query.client !== client);
-  }
-
-  async #runAll(): Promise<void> {
-    this.#isRunning = true;
-    while (this.#waiting.length > 0) {
-      const { client, run } = this.#waiting.find(({ isRoot }) => isRoot) ?? this.#waiting[0]!;
-      this.remove(client);
-      // A fault in a command must not end the planner. The full program will meet it too, and report it.
-      const reply = await run().catch(() => undefined);
-      if (reply === undefined) client.destroy();
-      else client.end(encodeQueryReply(reply));
-      await nextTurn();
-    }
-    this.#isRunning = false;
-  }
 }

@@ -10,7 +10,7 @@ import { cibFile } from '../../../../src/admin/cib-file.ts';
 import { agentsOfThisMachine } from '../../../../src/bin/installed-agents.ts';
 import { runCrmCommand } from '../../../../src/cli/common/pacemaker/command.ts';
 import { crmCommands } from '../../../../src/cli/pacemaker/all-crm-commands.ts';
-import { success } from '../../../../src/core/base/result.ts';
+import { failure, success } from '../../../../src/core/base/result.ts';
 import { startFakeDaemon } from '../../fake-daemon.ts';
 import { healthy } from '../../fixtures.ts';
 import { type Run, run } from '../../run-command.ts';
@@ -314,6 +314,16 @@ it('crm_node -R removes a node from the CIB', async () => {
     true,
   ]);
   expect((await call('crm_node -f -R former', sample)).code).toBe(105);
+});
+
+it('crm_node reads the whole status from the daemon of an earlier release', async () => {
+  const membership = failure('unknown-verb', { verb: 'membership', known: 'status' });
+  const daemon = await startFakeDaemon({ status: success(healthy), membership });
+  const printed = await run((terminal) => runCrmCommand('crm_node', crmCommands['crm_node']!, ['-p'], terminal), {
+    environment: { PAIRBEAT_RUN_DIR: daemon.runDir },
+  });
+  await daemon.end();
+  expect(printed).toMatchObject({ code: 0, out: 'node1 node2 \n' });
 });
 
 it('crm_node -R of a node that the running daemon names is passed to the daemon, as in earlier releases', async () => {
