@@ -1,122 +1,150 @@
 /**
- * `npm run bench:idle` measures the CPU time and memory of an idle daemon and agent host, with one group, one link and
- * two ping nodes. It compares them with a minimal Node.js program that only exchanges signed datagrams, because on a
- * virtual machine both vary by a factor of two from day to day.
+ * `npm run bench:idle` measures the CPU time and memory of all processes of an idle node (`idle-setups.ts`). It compares
+ * the CPU time with that of a minimal Node.js program that only exchanges signed datagrams. On a virtual machine both
+ * vary by a factor of two within minutes, so the pairs and that program run at the same time, and each ratio comes from
+ * one period.
  */
-import { join } from 'node:path';
-import { Command } from 'commander';
+import { basename, join, resolve } from 'node:path';
+import { Command, Option } from 'commander';
 import { enterLab } from '../../src/demo/lab/enter.ts';
-import type { Host } from '../../src/demo/lab/host.ts';
-import { createLab } from '../../src/demo/lab/lab.ts';
+import { createLab, type Lab } from '../../src/demo/lab/lab.ts';
 import { sleep } from '../../src/demo/lab/machine.ts';
-import { Pair } from '../../src/demo/lab/pair.ts';
+import { formatTable } from '../../src/demo/lab/table.ts';
 import { realtimeNodeFlags } from '../../src/io/system/replace-process.ts';
-import { sharedAddress } from './contender.ts';
+import { setups, startIdlePair } from './idle-setups.ts';
+import { cpuTimeMs, type Memory, memoryOf } from './process-costs.ts';
+import { summarize } from './statistics.ts';
 
 interface Options {
   readonly seconds: string;
+  readonly runs: string;
   readonly keepalive: readonly string[];
+  readonly setup: readonly string[];
+  readonly baseline?: string;
   readonly json?: boolean;
 }
 
-interface Cost {
-  readonly process: 'daemon' | 'host';
-  readonly cpuPercent: number;
-  readonly rssMb: number;
-  readonly pssMb: number;
+/** The processes of node1 in one lab. */
+interface Subject {
+  readonly name: string;
+  readonly processes: readonly { readonly program: string; readonly pid: number }[];
+}
+
+interface Row extends Memory {
+  readonly keepaliveMs: number;
+  readonly setup: string;
+  /** The CPU time of all processes, as a multiple of the bare program's. */
+  readonly ratio: { readonly median: number; readonly min: number; readonly max: number };
+  /** The mean over all periods, in per cent of a core, for each program. */
+  readonly cpuPercent: Readonly<Record<string, number>>;
 }
 
 /** The wait for the first garbage collections and for JIT compilation. */
-const warmUpMs = 5000;
+const warmUpMs = 10_000;
 
 const program = new Command('bench:idle')
-  .description('processor time and memory of an idle node')
-  .option('--seconds <number>', 'how long to measure', '15')
-  .option('--keepalive <ms...>', 'keepalives in milliseconds, one run each', ['1000', '10'])
+  .description('CPU time and memory of an idle node')
+  .option('--seconds <number>', 'the length of one period', '10')
+  .option('--runs <number>', 'how many periods', '5')
+  .option('--keepalive <ms...>', 'keepalives in milliseconds', ['1000', '10'])
+  .addOption(
+    new Option('--setup <name...>', 'the pairs')
+      .choices(Object.keys(setups))
+      .default(['haresources', 'crm', 'haresources-pings', 'crm-pings']),
+  )
+  .option('--baseline <dist>', 'also measure the build in this dist directory')
   .option('--json', 'one JSON document');
 
 await enterLab(import.meta.url, async () => {
   const options = program.parse().opts<Options>();
-  const results: { keepaliveMs: number; costs: Cost[]; bareNodePercent: number }[] = [];
-  for (const keepalive of options.keepalive) {
-    const costs = await measure(Number(keepalive), Number(options.seconds));
-    const together = costs.reduce((sum, { cpuPercent }) => sum + cpuPercent, 0);
-    const bareNodePercent = await measureBareNode(keepalive, Number(options.seconds));
-    results.push({ keepaliveMs: Number(keepalive), costs, bareNodePercent });
-    if (options.json) continue;
-    for (const cost of costs) console.log(describe(Number(keepalive), cost));
-    const beside = `${(together / bareNodePercent).toFixed(1)} times the ${bareNodePercent.toFixed(2)} % of bare Node.js`;
-    console.log(`keepalive ${keepalive} ms: together ${together.toFixed(2)} % of a core, ${beside}`);
-  }
-  if (options.json) console.log(JSON.stringify({ apiVersion: '1', results }, null, 2));
+  const rows: Row[] = [];
+  for (const keepalive of options.keepalive) rows.push(...(await measure(Number(keepalive), options)));
+  console.log(options.json ? JSON.stringify({ apiVersion: '1', rows }, null, 2) : tableOf(rows));
   return 0;
 });
 
-async function measure(keepaliveMs: number, seconds: number): Promise<Cost[]> {
-  const lab = await createLab();
+async function measure(keepaliveMs: number, options: Options): Promise<Row[]> {
+  const cleanUps: (() => unknown)[] = [];
+  const builds = [undefined, ...(options.baseline === undefined ? [] : [resolve(options.baseline, 'bin')])];
   try {
-    const pair = new Pair(lab, {
+    const bareLab = await createLab();
+    cleanUps.push(() => bareLab.close());
+    await startBareProgram(bareLab, keepaliveMs);
+    const labs = new Map<string, Lab>();
+    for (const name of options.setup)
+      for (const build of builds) {
+        const setup = setups[name]!();
+        const lab = await createLab(setup.labOptions);
+        cleanUps.push(() => lab.close(), setup.close ?? (() => undefined));
+        await startIdlePair(setup, lab, keepaliveMs, build);
+        labs.set(build === undefined ? name : `${name}, baseline`, lab);
+      }
+    await sleep(warmUpMs);
+    const subjects = [subjectOf('bare Node.js', bareLab), ...[...labs].map(([name, lab]) => subjectOf(name, lab))];
+    return await compare(subjects, keepaliveMs, options);
+  } finally {
+    for (const cleanUp of cleanUps.reverse()) await cleanUp();
+  }
+}
+
+async function startBareProgram(lab: Lab, keepaliveMs: number): Promise<void> {
+  const argv = [process.execPath, ...realtimeNodeFlags, join(import.meta.dirname, 'bare-keepalives-main.js')];
+  await lab.host('node1').spawn([...argv, '192.168.1.8', String(keepaliveMs)]);
+  await lab.host('node2').spawn([...argv, '192.168.1.6', String(keepaliveMs)]);
+}
+
+/** Between fork and exec, a child has the arguments of its parent. So only the first process of each program counts. */
+function subjectOf(name: string, lab: Lab): Subject {
+  const found = lab
+    .host('node1')
+    .processes()
+    .map(({ argv, pid }) => ({ program: basename(argv.find((word) => word.endsWith('.js')) ?? '', '.js'), pid }))
+    // This program delivers one alert and exits.
+    .filter(({ program }) => program !== '' && program !== 'pairbeat');
+  return {
+    name,
+    processes: found.filter((one, at) => found.findIndex(({ program }) => program === one.program) === at),
+  };
+}
+
+/** The first subject is the bare program. */
+async function compare(subjects: readonly Subject[], keepaliveMs: number, { runs, seconds }: Options): Promise<Row[]> {
+  const read = (): number[][] => subjects.map(({ processes }) => processes.map(({ pid }) => cpuTimeMs(pid)));
+  const readings = [read()];
+  const beganMs = performance.now();
+  for (let run = 0; run < Number(runs); run++) {
+    await sleep(Number(seconds) * 1000);
+    readings.push(read());
+  }
+  const elapsedMs = performance.now() - beganMs;
+  const usedInPeriods = (subject: number): number[] => {
+    const totals = readings.map((reading) => reading[subject]!.reduce((sum, ms) => sum + ms, 0));
+    return totals.slice(1).map((total, period) => total - totals[period]!);
+  };
+  const bare = usedInPeriods(0);
+  return subjects.map(({ name, processes }, subject) => {
+    const { medianMs, minMs, maxMs } = summarize(usedInPeriods(subject).map((ms, period) => ms / bare[period]!));
+    const [first, last] = [readings[0]![subject]!, readings.at(-1)![subject]!];
+    const percents = processes.map(({ program }, at) => [program, (100 * (last[at]! - first[at]!)) / elapsedMs]);
+    return {
       keepaliveMs,
-      deadtimeMs: Math.max(3 * keepaliveMs, 300),
-      haresources: `node1 IPaddr::${sharedAddress}/24/eth0\n`,
-      authkeys: 'auth 1\n1 sha256 benchmark-only-key-of-some-length\n',
-    });
-    await pair.startBoth();
-    const host = lab.host('node1');
-    const report = await pair.status(host);
-    if (report === undefined) throw new Error('the daemon does not answer');
-    await sleep(warmUpMs);
-    const pids = { daemon: report.pid, host: report.hostPid };
-    const before = { daemon: await runTimeMs(host, pids.daemon), host: await runTimeMs(host, pids.host) };
-    const beganMs = performance.now();
-    await sleep(seconds * 1000);
-    const costs: Cost[] = [];
-    for (const process of ['daemon', 'host'] as const) {
-      const ranMs = (await runTimeMs(host, pids[process])) - before[process];
-      const cpuPercent = (100 * ranMs) / (performance.now() - beganMs);
-      costs.push({ process, cpuPercent, ...(await memoryOf(host, pids[process])) });
-    }
-    return costs;
-  } finally {
-    await lab.close();
-  }
+      setup: name,
+      ratio: { median: medianMs, min: minMs, max: maxMs },
+      cpuPercent: Object.fromEntries(percents),
+      ...memoryOf(processes.map(({ pid }) => pid)),
+    };
+  });
 }
 
-async function measureBareNode(keepaliveMs: string, seconds: number): Promise<number> {
-  const lab = await createLab();
-  try {
-    const [host, peer] = [lab.host('node1'), lab.host('node2')];
-    const argv = [process.execPath, ...realtimeNodeFlags, join(import.meta.dirname, 'bare-keepalives-main.js')];
-    const bare = await host.spawn([...argv, '192.168.1.8', keepaliveMs]);
-    await peer.spawn([...argv, '192.168.1.6', keepaliveMs]);
-    await sleep(warmUpMs);
-    const pid = Number(bare.output());
-    const beforeMs = await runTimeMs(host, pid);
-    const beganMs = performance.now();
-    await sleep(seconds * 1000);
-    return (100 * ((await runTimeMs(host, pid)) - beforeMs)) / (performance.now() - beganMs);
-  } finally {
-    await lab.close();
-  }
-}
-
-/**
- * Returns the CPU time of all threads in nanosecond resolution. The ticks of /proc/PID/stat are too coarse for an idle
- * process.
- */
-async function runTimeMs(host: Host, pid: number): Promise<number> {
-  const { stdout } = await host.exec(['sh', '-c', 'cat /proc/"$1"/task/*/schedstat', 'sh', String(pid)]);
-  const lines = stdout.trim().split('\n');
-  return lines.reduce((sum, line) => sum + Number(line.split(' ')[0]) / 1e6, 0);
-}
-
-async function memoryOf(host: Host, pid: number): Promise<{ readonly rssMb: number; readonly pssMb: number }> {
-  const { stdout } = await host.exec(['cat', `/proc/${pid}/smaps_rollup`]);
-  const megabytes = (name: string): number =>
-    Math.round(Number(new RegExp(`^${name}:\\s+(\\d+) kB`, 'm').exec(stdout)?.[1]) / 1024);
-  return { rssMb: megabytes('Rss'), pssMb: megabytes('Pss') };
-}
-
-function describe(keepaliveMs: number, { process, cpuPercent, rssMb, pssMb }: Cost): string {
-  return `keepalive ${keepaliveMs} ms: ${process} ${cpuPercent.toFixed(2)} % of a core, ${rssMb} MB RSS, ${pssMb} MB PSS`;
+function tableOf(rows: readonly Row[]): string {
+  const cells = rows.map(({ keepaliveMs, setup, ratio, cpuPercent, rssMb }) => [
+    `${keepaliveMs} ms`,
+    setup,
+    `${ratio.median} (${ratio.min} to ${ratio.max})`,
+    `${rssMb}`,
+    Object.entries(cpuPercent)
+      .map(([name, percent]) => `${name} ${percent.toFixed(3)}`)
+      .join(', '),
+  ]);
+  return formatTable(['keepalive', 'setup', 'CPU, times bare', 'RSS MB', 'CPU, % of a core'], cells);
 }

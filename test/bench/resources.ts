@@ -1,34 +1,41 @@
 /**
  * `npm run bench:resources` measures a pair with many stock Dummy resources: the time from the configuring command
  * until the last one runs, the delay of keepalives meanwhile, and the memory afterwards. With `--pacemaker`, it then
- * runs Pacemaker with the same file and command.
+ * runs Pacemaker with the same file and command. With `--all-features`, it also measures a pair that has a fence device,
+ * a witness, checks and alerts (`all-features.ts`).
  */
-import { readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { Command } from 'commander';
 import { enterLab } from '../../src/demo/lab/enter.ts';
 import { eventually } from '../../src/demo/lab/expect.ts';
 import type { Host } from '../../src/demo/lab/host.ts';
-import { createLab, type Lab } from '../../src/demo/lab/lab.ts';
+import { createLab, type Lab, type LabOptions } from '../../src/demo/lab/lab.ts';
 import { sleep } from '../../src/demo/lab/machine.ts';
 import { punctualNodeFlags } from '../../src/demo/lab/measuring-child.ts';
 import { program as own, Pair } from '../../src/demo/lab/pair.ts';
 import type { LabProcess } from '../../src/demo/lab/processes.ts';
 import { formatTable } from '../../src/demo/lab/table.ts';
+import { fenceDevice, planAllFeatures } from './all-features.ts';
 import type { Timers } from './contender.ts';
 import { pacemaker as realPacemaker } from './pacemaker.ts';
+import { type Memory, memoryOf } from './process-costs.ts';
 import { round } from './statistics.ts';
 
 interface Options {
   readonly resources: string;
   readonly keepalive: string;
   readonly pacemaker?: boolean;
+  readonly allFeatures?: boolean;
   readonly json?: boolean;
 }
 
 interface Product {
   readonly name: string;
+  readonly labOptions?: LabOptions;
+  readonly hasFenceDevice?: boolean;
   readonly start: (lab: Lab) => Promise<void>;
+  readonly close?: () => Promise<void>;
   readonly command: (name: string, ...args: readonly string[]) => readonly string[];
   /** Recognizes the product's processes by their command lines. */
   readonly isOwn: (argv: readonly string[]) => boolean;
@@ -43,11 +50,6 @@ interface Row {
   readonly hosts: readonly Memory[];
 }
 
-interface Memory {
-  readonly rssMb: number;
-  readonly pssMb: number;
-}
-
 /** The time for the processes to become idle after the start. */
 const restMs = 5000;
 /** Memory varies with the garbage of monitors, so it is read once a second and the maximum counts. */
@@ -57,6 +59,7 @@ const options = new Command('bench:resources')
   .option('--resources <number>', 'how many', '300')
   .option('--keepalive <ms>', 'keepalive in milliseconds', '100')
   .option('--pacemaker', 'measure Pacemaker in the same run')
+  .option('--all-features', 'also measure a pair with a fence device, a witness, checks and alerts')
   .option('--json', 'one JSON document')
   .parse()
   .opts<Options>();
@@ -79,6 +82,21 @@ const pairbeat: Product = {
   isOwn: (argv) => argv.some((word) => word.includes('/dist/bin/')),
 };
 
+function pairbeatWithAllFeatures(): Product {
+  const features = planAllFeatures();
+  return {
+    ...pairbeat,
+    name: 'pairbeat, all features',
+    labOptions: features.labOptions,
+    hasFenceDevice: true,
+    async start(lab) {
+      const authkeys = 'auth 1\n1 sha256 benchmark-only-key-of-some-length\n';
+      await new Pair(lab, { ...timers, authkeys, ...(await features.install(lab)) }).startBoth();
+    },
+    close: features.close,
+  };
+}
+
 const pacemaker: Product = {
   name: 'pacemaker',
   async start(lab) {
@@ -94,6 +112,7 @@ await enterLab(import.meta.url, async () => {
   const reason = options.pacemaker === true ? realPacemaker.unavailable(timers) : undefined;
   if (reason !== undefined) process.stderr.write(`pacemaker: skipped (${reason})\n`);
   const products = options.pacemaker === true && reason === undefined ? [pairbeat, pacemaker] : [pairbeat];
+  if (options.allFeatures === true) products.push(pairbeatWithAllFeatures());
   const rows: Row[] = [];
   for (const product of products) rows.push(await measure(product, Number(options.resources)));
   if (options.json)
@@ -103,12 +122,12 @@ await enterLab(import.meta.url, async () => {
 });
 
 async function measure(product: Product, count: number): Promise<Row> {
-  const lab = await createLab();
+  const lab = await createLab(product.labOptions);
   try {
     await product.start(lab);
     const listener = await listen(lab);
     const node1 = lab.host('node1');
-    for (const [section, text] of sectionsOf(count)) {
+    for (const [section, text] of sectionsOf(count, product.hasFenceDevice === true)) {
       const path = `/run/${section}.xml`;
       await node1.exec(['tee', path], { input: text });
     }
@@ -128,6 +147,7 @@ async function measure(product: Product, count: number): Promise<Row> {
     const longestSilenceMs = longestSilence(listener.output(), beganMs, endedMs);
     return { product: product.name, startedS: round((endedMs - beganMs) / 1000), longestSilenceMs, hosts };
   } finally {
+    await product.close?.();
     await lab.close();
   }
 }
@@ -138,19 +158,19 @@ async function configure({ name, command }: Product, host: Host, section: string
   if (code !== 0) throw new Error(`${name}: cibadmin ended with ${code}: ${stderr}`);
 }
 
-function sectionsOf(count: number): ReadonlyArray<readonly [section: string, text: string]> {
+function sectionsOf(count: number, isFenced: boolean): ReadonlyArray<readonly [section: string, text: string]> {
   const dummies = Array.from(
     { length: count },
     (_, at) => `<primitive id="d${at}" class="ocf" provider="pacemaker" type="Dummy">
 <instance_attributes id="d${at}-i"><nvpair id="d${at}-state" name="state" value="/run/bench-d${at}.state"/></instance_attributes>
 <operations><op id="d${at}-monitor" name="monitor" interval="10s" timeout="20s"/></operations></primitive>`,
   );
-  const option = '<nvpair id="cib-bootstrap-options-stonith-enabled" name="stonith-enabled" value="false"/>';
+  const option = `<nvpair id="cib-bootstrap-options-stonith-enabled" name="stonith-enabled" value="${isFenced}"/>`;
   const set = `<cluster_property_set id="cib-bootstrap-options">${option}</cluster_property_set>`;
   return [
     ['constraints', '<constraints/>\n'],
     ['crm_config', `<crm_config>${set}</crm_config>\n`],
-    ['resources', `<resources>${dummies.join('\n')}</resources>\n`],
+    ['resources', `<resources>${dummies.join('\n')}${isFenced ? fenceDevice : ''}</resources>\n`],
   ];
 }
 
@@ -198,15 +218,6 @@ async function readMemory({ hosts }: Lab, { isOwn }: Product): Promise<Memory[]>
     await sleep(1000);
   }
   return read;
-}
-
-function memoryOf(pids: readonly number[]): Memory {
-  const texts = pids.map((pid) => readFileSync(`/proc/${pid}/smaps_rollup`, 'utf8'));
-  const megabytes = (name: string): number => {
-    const sizes = texts.map((text) => Number(new RegExp(`^${name}:\\s+(\\d+) kB`, 'm').exec(text)?.[1] ?? 0));
-    return Math.round(sizes.reduce((sum, size) => sum + size, 0) / 1024);
-  };
-  return { rssMb: megabytes('Rss'), pssMb: megabytes('Pss') };
 }
 
 function print(rows: readonly Row[]): void {

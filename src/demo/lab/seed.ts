@@ -16,6 +16,8 @@ export interface SeedOptions {
   readonly baud?: number;
   /** Link lines that replace `bcast eth0`. */
   readonly links?: readonly string[];
+  /** Lines that replace the `ping` and the `ping_group` line. */
+  readonly pings?: readonly string[];
   /** A haresources text that replaces the address and the web server. */
   readonly haresources?: string;
   readonly authkeys?: string;
@@ -44,8 +46,7 @@ export function seedConfiguration(options: SeedOptions): HostConfiguration {
     `auto_failback ${options.autoFailback ?? 'on'}`,
     'node node1',
     'node node2',
-    'ping 192.168.12.237',
-    'ping_group group1 192.168.12.120 192.168.12.237',
+    ...(options.pings ?? ['ping 192.168.12.237', 'ping_group group1 192.168.12.120 192.168.12.237']),
     'compression bz2',
     'compression_threshold 2',
     ...(options.extra ?? []),
