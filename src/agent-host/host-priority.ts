@@ -12,7 +12,7 @@
  */
 
 import { setRealtime } from '../io/system/realtime.ts';
-import { checkIntervalMs, createRealtimeGuard } from '../io/system/realtime-guard.ts';
+import { createRealtimeGuard, repeatChecks } from '../io/system/realtime-guard.ts';
 import { restoreNice } from '../io/system/start-priority.ts';
 import type { GuardianSettings } from '../ports/agents.ts';
 import type { Clock } from '../ports/clock.ts';
@@ -35,7 +35,7 @@ export function createHostPriority(
     pids: () => ({ daemon: daemonPid(), 'agent host': process.pid }),
     dropped: (subject) => log('error', { code: 'realtime-dropped', fields: { subject } }),
   });
-  let checks: NodeJS.Timeout | undefined;
+  let stopChecks = (): void => {};
   return {
     apply({ realtime, realtimePriority }) {
       // The host was launched with nice -20 so that it starts quickly. Without real-time priority it returns to normal.
@@ -43,8 +43,8 @@ export function createHostPriority(
       const done = setRealtime(realtimePriority);
       if (!done.ok) return log('warning', done.problem);
       // `apply` may be called again with new settings, and only one timer must run the guard.
-      clearInterval(checks);
-      checks = setInterval(guard.check, checkIntervalMs).unref();
+      stopChecks();
+      stopChecks = repeatChecks(guard.check);
       // If this user may not exceed the daemon's priority, the call fails and the host stays at that level.
       void warmedUp.then(() => setRealtime(Math.min(highestPriority, realtimePriority + 1)));
     },

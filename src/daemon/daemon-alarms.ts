@@ -17,16 +17,21 @@ export interface DaemonAlarms {
   list(): readonly DaemonAlarm[];
 }
 
-export function createDaemonAlarms(clock: Pick<Clock, 'nowUs'>): DaemonAlarms {
+/** `changed` is called when an alarm begins or ends. */
+export function createDaemonAlarms(clock: Pick<Clock, 'nowUs'>, changed?: () => void): DaemonAlarms {
   const alarms = new Map<string, DaemonAlarm>();
   return {
     set(code, subjects, fields = {}) {
-      for (const [key, { problem }] of alarms)
-        if (problem.code === code && !subjects.includes(String(problem.fields['subject']))) alarms.delete(key);
+      for (const [key, { problem }] of alarms) {
+        if (problem.code !== code || subjects.includes(String(problem.fields['subject']))) continue;
+        alarms.delete(key);
+        changed?.();
+      }
       for (const subject of subjects) {
         const key = `${code} ${subject}`;
-        if (!alarms.has(key))
-          alarms.set(key, { problem: { code, fields: { ...fields, subject } }, sinceUs: clock.nowUs() });
+        if (alarms.has(key)) continue;
+        alarms.set(key, { problem: { code, fields: { ...fields, subject } }, sinceUs: clock.nowUs() });
+        changed?.();
       }
     },
     list: () => [...alarms.values()],

@@ -32,6 +32,7 @@ import type { Ping } from '../ports/ping.ts';
 import type { Directories } from '../protocol/directories.ts';
 import type { KeysReport } from '../protocol/schemas.ts';
 import type { StatusReport } from '../protocol/status.ts';
+import { Activity } from './activity.ts';
 import { type Alerts, createAlerts, deferredAlerts } from './alerts/alerts.ts';
 import { AlertWatcher } from './alerts/watcher.ts';
 import { Checks } from './checks/checks.ts';
@@ -104,6 +105,7 @@ const exitFault = 70;
 
 export class RunningNode {
   readonly #parts: NodeParts;
+  readonly #activity = new Activity();
   readonly #driver: Driver;
   readonly #hooks: Hooks;
   readonly #alerts: Alerts;
@@ -135,6 +137,7 @@ export class RunningNode {
 
   constructor(parts: NodeParts) {
     this.#parts = parts;
+    const activity = this.#activity;
     this.#pidFiles = pidFilesOf(parts.directories.runDir);
     this.#hooks = createHooks({
       configuration: () => parts.configuration,
@@ -153,11 +156,12 @@ export class RunningNode {
         void this.#driver.command({ verb: 'attribute', name, ...(value === undefined ? {} : { value }) }, 'a check'),
     });
     this.#startStop = createStartStop(parts.configuration.directory, parts.host, parts.log);
-    this.#supervision = createMachineSupervision(parts, () => this.#status());
+    this.#supervision = createMachineSupervision({ ...parts, activity }, () => this.#status());
     const { self, peer } = parts.engine.node.options;
     this.#fenceProber = createFenceProber(parts.configuration, peer, parts.host);
     this.#diskFencing = createDiskFencing({
       ...parts,
+      activity,
       node: () => parts.engine.node,
       feed: (event) => this.#driver.feed({ to: 'node', event }),
     });
@@ -169,6 +173,7 @@ export class RunningNode {
     });
     this.#alerts = createAlerts({
       ...parts,
+      activity,
       configuration: () => parts.configuration,
       runDir: parts.directories.runDir,
       disk: createDurableFiles(parts.directories.stateDir),
@@ -185,8 +190,9 @@ export class RunningNode {
       witness: this.#witness,
       // Alerts, the debug log and crm mode observe the core by wrapping the recorder that writes the journal.
       journal: afterSteps(alerts.wrapJournal(withDebugTrace(parts.recorder, parts.log)), () => {
-        parts.crm?.afterStep();
         parts.history.afterStep();
+        if (!activity.afterStep(parts.engine)) return;
+        parts.crm?.afterStep();
         this.#notifier.afterStep();
       }),
       loadAverage: () => readLoadAverage(),
@@ -213,6 +219,7 @@ export class RunningNode {
     });
     parts.history.connect(parts.engine, this.#driver);
     this.#troubleWatch = new TroubleWatch({
+      activity,
       engine: parts.engine,
       driver: this.#driver,
       alarms: () =>
@@ -286,9 +293,10 @@ export class RunningNode {
     this.#booted = true;
     this.#checks.update();
     this.#notifier.begin(connected.value.inventory.map(({ group }) => group));
+    this.#notifier.afterStep();
     // The agent host's reports were queued until the boot, and are delivered now.
     this.#hostEvents.begin();
-    this.#parts.crm?.connect({ ...this.#parts, driver: this.#driver });
+    this.#parts.crm?.connect({ ...this.#parts, driver: this.#driver, activity: this.#activity });
     this.#troubleWatch.begin();
     this.#diskFencing.open();
     this.#openScriptFifo();

@@ -12,6 +12,7 @@ import type { Disk } from '../../ports/disk.ts';
 import type { Log } from '../../ports/log.ts';
 import { type Alert, reportsProblem } from '../../protocol/alerts.ts';
 import type { ClusterModel } from '../../protocol/cluster-model.ts';
+import type { Activity } from '../activity.ts';
 import { guardedReport } from '../reporting-guard.ts';
 import { agentCall } from './agent-call.ts';
 import { attemptDelivery, type DeliveryParts, type MessageTarget, recipientKey } from './delivery.ts';
@@ -25,6 +26,7 @@ export interface AlertsOptions extends DeliveryParts {
   readonly nowMs: () => number;
   /** Builds the model of the cluster's state, whose verdict is watched. */
   readonly model?: () => ClusterModel | undefined;
+  readonly activity: Activity;
   readonly log: Log;
 }
 

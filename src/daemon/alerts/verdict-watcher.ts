@@ -9,6 +9,7 @@
 import type { Disk } from '../../ports/disk.ts';
 import { type Alert, type VerdictAlert, verdictConditions } from '../../protocol/alerts.ts';
 import type { ClusterModel, Verdict } from '../../protocol/cluster-model.ts';
+import type { Activity } from '../activity.ts';
 
 type Condition = VerdictAlert['condition'];
 
@@ -17,12 +18,15 @@ export interface VerdictWatcherParts {
   /** Returns undefined while nobody would get the alert, which saves building the model. */
   readonly model: () => ClusterModel | undefined;
   readonly send: (alert: Alert) => void;
+  readonly activity: Activity;
   readonly disk: Disk;
   readonly nowMs: () => number;
 }
 
-/** The model is polled, because the scheduler's answers change it without a step of the core. */
-const pollMs = 3000;
+/** How often the model is built after a change. */
+const intervalMs = 3000;
+/** Time alone can also change the verdict, for example when an operation becomes overdue. */
+const idleIntervalMs = 60_000;
 export const steadyMs = 15_000;
 /** A changed condition is reported after this time even if it never becomes steady, as when a start hangs. */
 export const unsteadyMaxMs = 180_000;
@@ -37,7 +41,7 @@ const headlines: Readonly<Record<Condition, string>> = {
 };
 
 /** Starts watching, and returns the function that ends it. */
-export function watchVerdict({ node, model, send, disk, nowMs }: VerdictWatcherParts): () => void {
+export function watchVerdict({ node, model, send, activity, disk, nowMs }: VerdictWatcherParts): () => void {
   let reported: Condition | undefined;
   /** Present while the condition differs from the reported one. */
   let change: { readonly condition: Condition; readonly sinceMs: number; readonly steadySinceMs: number } | undefined;
@@ -47,7 +51,7 @@ export function watchVerdict({ node, model, send, disk, nowMs }: VerdictWatcherP
     reported ??= verdictConditions.find((condition) => condition === stored);
   });
 
-  function poll(): void {
+  function judge(): void {
     const current = model();
     const condition = current === undefined ? undefined : conditionOf(current.verdict);
     if (current === undefined || condition === undefined || condition === (reported ?? 'healthy')) {
@@ -66,8 +70,13 @@ export function watchVerdict({ node, model, send, disk, nowMs }: VerdictWatcherP
     void disk.write(fileName, new TextEncoder().encode(condition));
   }
 
-  const timer = setInterval(poll, pollMs).unref();
-  return () => clearInterval(timer);
+  return activity.follow({
+    intervalMs,
+    run() {
+      judge();
+      return change === undefined ? idleIntervalMs : intervalMs;
+    },
+  });
 }
 
 function conditionOf({ state, canFailOver }: Verdict): Condition {

@@ -36,6 +36,7 @@ import type { AgentHost } from '../../ports/agents.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { AgentCall, Configured, Planner } from '../../ports/planner.ts';
+import type { Activity } from '../activity.ts';
 import type { LiveConfiguration } from '../configuration/live-configuration.ts';
 import type { Driver } from '../driver/driver.ts';
 import { nodeSettings } from '../engine-factory.ts';
@@ -48,7 +49,7 @@ import { StoreLink } from './store-link.ts';
  * How long the daemon's start waits for the configuration. After that, the node joins the cluster without resources.
  */
 const firstAnswerMs = 10_000;
-/** The interval at which the precomputed failover plan is checked and, if outdated, recomputed. */
+/** The interval at which, after a change, the precomputed failover plan is checked and, if outdated, recomputed. */
 const planRefreshIntervalMs = 1000;
 
 /** The planner's messages that are no errors. With `configuration-caught-up`, a version has reached the disk late. */
@@ -83,6 +84,7 @@ export interface RunningDaemonParts {
   readonly host: Pick<AgentHost, 'reconfigure'>;
   readonly live: LiveConfiguration;
   readonly engine: Engine;
+  readonly activity: Activity;
 }
 
 export class CrmMode {
@@ -92,7 +94,7 @@ export class CrmMode {
   #configured: Configured | undefined;
   #calls: Readonly<Record<string, AgentCall>> = {};
   #onFirstAnswer = (): void => undefined;
-  #planRefreshTimer: NodeJS.Timeout | undefined;
+  #stopRefreshing = (): void => undefined;
   readonly #failoverPlans: FailoverPlanCache;
   readonly #outlooks: OutlookCache;
 
@@ -169,8 +171,12 @@ export class CrmMode {
         // core.
         planned: (plan) => {
           if (!this.#failoverPlans.acceptPlan(plan)) this.#feedNode({ type: 'planned', nowUs: nowUs(), plan });
+          this.#running?.activity.noteChange();
         },
-        assessed: (id, outlook) => this.#outlooks.accept(id, outlook),
+        assessed: (id, outlook) => {
+          this.#outlooks.accept(id, outlook);
+          this.#running?.activity.noteChange();
+        },
         situation: () => this.#situationForTools(),
         // The planner has committed these queued attributes, or has rejected them for good.
         attributesSettled: (ids) => {
@@ -205,22 +211,26 @@ export class CrmMode {
   }
 
   /** Connects to the running node after it has booted. */
-  connect({ driver, host, live, engine }: RunningDaemonParts): void {
+  connect({ driver, host, live, engine, activity }: RunningDaemonParts): void {
     const { planner, nowUs } = this.#parts;
-    this.#running = { driver, host, live, engine };
+    this.#running = { driver, host, live, engine, activity };
     this.#link = new StoreLink({ planner, engine, hashes: nodeHashes, driver, nowUs });
     this.#link.reportPairState();
-    this.#planRefreshTimer = setInterval(() => {
-      // The failover plan is requested first, because a takeover may wait for it.
-      this.#failoverPlans.refresh();
-      this.#outlooks.refresh();
-    }, planRefreshIntervalMs).unref();
+    this.#stopRefreshing = activity.follow({ intervalMs: planRefreshIntervalMs, run: () => this.#refreshPlans() });
     // The configuration arrived after the start had stopped waiting for it.
     if (this.#configured !== undefined && live.configuration.crm !== this.#configured.configuration)
       this.#activateConfiguration();
   }
 
-  /** Called after each step of the core. */
+  /** Returns the time until a plan is due without a change, for example because of a time-based rule. */
+  #refreshPlans(): number {
+    // The failover plan is requested first, because a takeover may wait for it.
+    this.#failoverPlans.refresh();
+    this.#outlooks.refresh();
+    return Math.min(this.#failoverPlans.msUntilDue, this.#outlooks.msUntilDue);
+  }
+
+  /** Called after each step of the core that may have changed the state of the pair. */
   afterStep(): void {
     this.#link?.reportPairState();
   }
@@ -309,7 +319,7 @@ export class CrmMode {
   }
 
   close(): void {
-    clearInterval(this.#planRefreshTimer);
+    this.#stopRefreshing();
     this.#parts.planner.close();
   }
 }

@@ -35,7 +35,7 @@ export class FailoverPlanCache {
     this.#parts = parts;
   }
 
-  /** Requests a new plan if the situation has changed or the cached plan has expired. It is called periodically. */
+  /** Requests a new plan if the situation has changed or the cached plan has expired. It is called after changes. */
   refresh(): void {
     const withPeerGone = this.#isBusy ? undefined : withoutPeer(this.#parts.situation(), this.#parts.isTwoNode());
     if (withPeerGone === undefined) return;
@@ -46,6 +46,12 @@ export class FailoverPlanCache {
     this.#lastId = question.id;
     this.#plan = undefined;
     this.#parts.ask(question);
+  }
+
+  /** The time until the cached plan expires. It is infinite if there is none, or if it never expires. */
+  get msUntilDue(): number {
+    const { plan, sinceMs = 0 } = this.#plan ?? {};
+    return sinceMs + (plan?.recheckInMs ?? Number.POSITIVE_INFINITY) - this.#parts.nowMs();
   }
 
   /** Receives a plan from the planner. Returns false if it answers a request of the core, and so must be passed on. */
@@ -78,9 +84,7 @@ export class FailoverPlanCache {
 
   /** Returns true if the plan's recheck time has passed, for example because of a time-based rule. */
   #isExpired(): boolean {
-    if (this.#plan === undefined) return false;
-    const { plan, sinceMs } = this.#plan;
-    return plan.recheckInMs !== undefined && this.#parts.nowMs() - sinceMs >= plan.recheckInMs;
+    return this.msUntilDue <= 0;
   }
 }
 

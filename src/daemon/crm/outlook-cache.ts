@@ -54,7 +54,14 @@ export class OutlookCache {
     return outdatedMs > graceMs + 2 * this.#known.tookMs ? undefined : this.#known.outlook;
   }
 
-  /** Requests a new outlook if the known one is outdated. It is called periodically. */
+  /** The time until `refresh` has work to do, if the situation stays the same. It may be infinite. */
+  get msUntilDue(): number {
+    if (this.#known === undefined || this.#outdatedSinceMs !== undefined) return 0;
+    const { request, outlook } = this.#known;
+    return request.atMs + (outlook.recheckInMs ?? Number.POSITIVE_INFINITY) - this.#parts.nowMs();
+  }
+
+  /** Requests a new outlook if the known one is outdated. It is called after changes, and when it is due. */
   refresh(): void {
     const { situation, activity, ask, nowMs } = this.#parts;
     const question = situation();

@@ -14,6 +14,7 @@ import { SbdObserver, sbdCommand } from '../../io/fencing/sbd-observer.ts';
 import { readSbdSettings } from '../../io/fencing/sbd-settings.ts';
 import { runOnOwnDevice, type UnfenceReport } from '../../io/fencing/unfence.ts';
 import type { Clock } from '../../ports/clock.ts';
+import type { Activity } from '../activity.ts';
 
 const observeIntervalMs = 1000;
 
@@ -22,6 +23,7 @@ export interface DiskFencingParts {
   readonly configuration: Pick<Configuration, 'fencing' | 'directory' | 'localNode'>;
   readonly node: () => NodeState;
   readonly feed: (event: NodeEvent) => void;
+  readonly activity: Activity;
   readonly clock: Pick<Clock, 'nowUs'>;
 }
 
@@ -32,7 +34,7 @@ export interface DiskFencing {
   close(): void;
 }
 
-export function createDiskFencing({ configuration, node, feed, clock }: DiskFencingParts): DiskFencing {
+export function createDiskFencing({ configuration, node, feed, activity, clock }: DiskFencingParts): DiskFencing {
   const nowMs = (): number => clock.nowUs() / 1000;
   // These programs need none of the helper tools of cluster-glue scripts.
   const environment = { toolsDir: '/usr/sbin', marker: `own node ${process.pid}`, nowMs };
@@ -42,20 +44,30 @@ export function createDiskFencing({ configuration, node, feed, clock }: DiskFenc
     defaultDisks: () => readSbdSettings().disks,
     nowMs,
   });
-  let timer: NodeJS.Timeout | undefined;
+  let stopObserving = (): void => {};
+  let isObserving = false;
   let isClosed = false;
 
   async function observe(): Promise<void> {
-    if (needsSbd(node())) {
-      const observation = await observer.observe(configuration.fencing?.devices ?? []);
-      if (!isClosed && !isDeepStrictEqual(observation, node().fencing.sbd?.own))
-        feed({ type: 'sbdObserved', nowUs: clock.nowUs(), observation });
-    }
-    if (!isClosed) timer = setTimeout(() => void observe(), observeIntervalMs).unref();
+    isObserving = true;
+    const observation = await observer.observe(configuration.fencing?.devices ?? []);
+    isObserving = false;
+    if (!isClosed && !isDeepStrictEqual(observation, node().fencing.sbd?.own))
+      feed({ type: 'sbdObserved', nowUs: clock.nowUs(), observation });
+  }
+
+  /** The `sbd` daemon is polled, because it reports its state to nobody. */
+  function observeIfNeeded(): number | undefined {
+    if (!needsSbd(node())) return undefined;
+    if (!isObserving) void observe();
+    return observeIntervalMs;
   }
 
   return {
-    open: () => void observe(),
+    open() {
+      observeIfNeeded();
+      stopObserving = activity.follow({ intervalMs: observeIntervalMs, run: observeIfNeeded });
+    },
     unfence({ id, device: name, action, timeoutMs }) {
       const device = configuration.fencing?.ownDevices?.find((candidate) => candidate.name === name);
       // The node machine forgets a request when its device is removed.
@@ -69,7 +81,7 @@ export function createDiskFencing({ configuration, node, feed, clock }: DiskFenc
     },
     close() {
       isClosed = true;
-      clearTimeout(timer);
+      stopObserving();
     },
   };
 }

@@ -5,12 +5,14 @@
  * They have the type of the messages between the configuration stores, but another field. An earlier release drops such
  * a message silently, whereas it would pass an unknown type to the hooks in rc.d.
  */
+import { isDeepStrictEqual } from 'node:util';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { usPerMs } from '../../core/base/types.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { storeMessageType } from '../../core/transport/auth/store-messages.ts';
 import { type Message, textOf } from '../../core/transport/codec/message.ts';
 import type { Log } from '../../ports/log.ts';
+import type { Activity } from '../activity.ts';
 import type { Driver } from '../driver/driver.ts';
 import { guardedReport } from '../reporting-guard.ts';
 
@@ -30,12 +32,15 @@ export interface PeerTroublesParts {
   readonly engine: { readonly node: NodeState };
   readonly driver: Pick<Driver, 'feed'>;
   readonly own: () => readonly NodeTrouble[];
+  readonly activity: Activity;
   readonly nowUs: () => number;
   readonly log: Log;
 }
 
 const fieldName = 'troubles';
 const checkIntervalMs = 1000;
+/** A few troubles have no event, such as a certificate that nears its end, or a monitor that takes too long. */
+const idleIntervalMs = 10_000;
 /** A list is repeated at this interval, and expires after three, so that a lost message has no lasting effect. */
 const repeatMs = 10_000;
 const troublesMax = 8;
@@ -61,7 +66,7 @@ interface Exchanged<Content> {
 
 export class PeerTroubles {
   readonly #parts: PeerTroublesParts;
-  #timer: NodeJS.Timeout | undefined;
+  #stopSending = (): void => {};
   #sent: Exchanged<string> = { content: '[]', generation: 0, atMs: 0 };
   #received: Exchanged<readonly NodeTrouble[]> = { content: [], generation: 0, atMs: 0 };
 
@@ -71,11 +76,15 @@ export class PeerTroubles {
 
   begin(): void {
     const send = guardedReport('the list of troubles for the peer', this.#parts.log, () => this.#send());
-    this.#timer = setInterval(send, checkIntervalMs).unref();
+    const run = (): number => {
+      send();
+      return idleIntervalMs;
+    };
+    this.#stopSending = this.#parts.activity.follow({ intervalMs: checkIntervalMs, run });
   }
 
   close(): void {
-    clearInterval(this.#timer);
+    this.#stopSending();
   }
 
   /** The troubles that the peer currently reports. */
@@ -89,7 +98,9 @@ export class PeerTroubles {
     const body = textOf(message, fieldName);
     if (body === undefined) return false;
     const troubles = parseTroubles(Buffer.from(body, 'base64').toString());
-    if (troubles.ok) this.#received = this.#stamped(troubles.value);
+    if (!troubles.ok) return true;
+    if (!isDeepStrictEqual(troubles.value, this.list)) this.#parts.activity.noteChange();
+    this.#received = this.#stamped(troubles.value);
     return true;
   }
 
@@ -99,7 +110,9 @@ export class PeerTroubles {
     if (peer.presence !== 'up' || peer.product !== 'pairbeat') return;
     const troubles = own().slice(0, troublesMax);
     const content = JSON.stringify(troubles.map((one) => ({ ...one, text: one.text.slice(0, textLengthMax) })));
-    if (content === this.#sent.content && (troubles.length === 0 || this.#isCurrent(this.#sent, repeatMs))) return;
+    const isRecent = this.#isCurrent(this.#sent, repeatMs - checkIntervalMs);
+    if (content !== this.#sent.content) this.#parts.activity.noteChange();
+    else if (troubles.length === 0 || isRecent) return;
     this.#sent = this.#stamped(content);
     const fields = [
       { name: 't', value: storeMessageType },

@@ -3,6 +3,7 @@
  * status reads them from here.
  */
 
+import { isDeepStrictEqual } from 'node:util';
 import type { Problem } from '../../core/base/result.ts';
 import { usPerMs } from '../../core/base/types.ts';
 import type { Engine } from '../../core/engine.ts';
@@ -10,6 +11,7 @@ import type { Message } from '../../core/transport/codec/message.ts';
 import type { AgentDirectories } from '../../io/agents/script-lookup.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Outlook } from '../../ports/outlook.ts';
+import type { Activity } from '../activity.ts';
 import type { Driver } from '../driver/driver.ts';
 import { findMissingScripts } from './missing-scripts.ts';
 import { ownTroubles } from './own-troubles.ts';
@@ -21,6 +23,7 @@ export interface TroubleWatchParts extends WitnessWatchParts {
   readonly driver: Pick<Driver, 'feed'>;
   readonly alarms: () => readonly Problem[];
   readonly crm: { readonly outlook: Outlook | undefined } | undefined;
+  readonly activity: Activity;
   readonly places: AgentDirectories;
   readonly nowUs: () => number;
   readonly log: Log;
@@ -87,7 +90,9 @@ export class TroubleWatch {
   async #checkScripts(): Promise<void> {
     const groups = this.#parts.engine.node.groups.map(({ configuration }) => configuration);
     // A directory that cannot be read leaves the last result in place, and must not end the daemon.
-    this.#missingScripts = await findMissingScripts(groups, this.#parts.places).catch(() => this.#missingScripts);
+    const missing = await findMissingScripts(groups, this.#parts.places).catch(() => this.#missingScripts);
+    if (!isDeepStrictEqual(missing, this.#missingScripts)) this.#parts.activity.noteChange();
+    this.#missingScripts = missing;
     if (!this.#isClosed) this.#timer = setTimeout(() => void this.#checkScripts(), scriptCheckIntervalMs).unref();
   }
 }

@@ -58,7 +58,7 @@ export class WitnessWatch {
     clearTimeout(this.#timer);
   }
 
-  /** The ages count from the first call that found the cause. The exchange with the peer calls this every second. */
+  /** The ages count from the first call that found the cause. The exchange with the peer calls this soon after each change. */
   troubles(): WitnessTroubles {
     const whyUnenforced = this.#whyUnenforced();
     const nowUs = this.#parts.nowUs();

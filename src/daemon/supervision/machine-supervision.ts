@@ -20,6 +20,7 @@ import type { Journal } from '../../io/journal/journal.ts';
 import type { AgentHost, AgentHostHandlers } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { StatusReport } from '../../protocol/status.ts';
+import type { Activity } from '../activity.ts';
 import { createDaemonAlarms, type DaemonAlarm } from '../daemon-alarms.ts';
 import { guardedReport } from '../reporting-guard.ts';
 import type { RunRecord } from '../state/run-record.ts';
@@ -50,6 +51,7 @@ export interface MachineSupervisionParts extends PriorityParts {
   readonly engine: Engine;
   readonly host: Pick<AgentHost, 'setRespawnPrograms' | 'retryRespawnPrograms'>;
   readonly clock: Clock;
+  readonly activity: Activity;
   readonly journal: Pick<Journal, 'trouble'>;
   readonly runRecord: Pick<RunRecord, 'alarms' | 'acknowledgeCrashes'>;
 }
@@ -63,12 +65,13 @@ export function createMachineSupervision(
   status: () => StatusReport,
 ): MachineSupervision {
   const { configuration, engine, host, clock, journal, runRecord } = parts;
-  const alarms = createDaemonAlarms(clock);
+  const alarms = createDaemonAlarms(clock, () => parts.activity.noteChange());
   const respawnPrograms = createRespawnPrograms(host, alarms);
   const line = guardedReport('the status line', parts.log, () => statusLine(status()));
   const systemd = createSystemdNotifier({
     clock,
     keepaliveMs: configuration.timing.keepaliveMs,
+    activity: parts.activity,
     status: () => line() ?? 'UNKNOWN: the status cannot be built; see the log',
   });
   let watchdog: WatchdogView | undefined;

@@ -7,7 +7,7 @@
  */
 import type { Configuration } from '../../core/config/configuration.ts';
 import { setRealtime } from '../../io/system/realtime.ts';
-import { checkIntervalMs, createRealtimeGuard } from '../../io/system/realtime-guard.ts';
+import { createRealtimeGuard, repeatChecks } from '../../io/system/realtime-guard.ts';
 import { restoreNice } from '../../io/system/start-priority.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
@@ -38,11 +38,10 @@ export function applyPriority(parts: PriorityParts, alarms: DaemonAlarms, hostPi
     dropped: (subject) => log.write('error', { code: 'realtime-dropped', fields: { subject } }),
     restored: (subject) => log.write('notice', { code: 'realtime-restored', fields: { subject } }),
   });
-  const check = (): void => {
-    guard.check();
+  repeatChecks(() => {
+    const nextInMs = guard.check();
     // The alarm is raised for each process that has lost the priority at present, and cleared for the others.
     alarms.set('realtime-dropped', guard.suspended());
-  };
-  check();
-  setInterval(check, checkIntervalMs).unref();
+    return nextInMs;
+  });
 }

@@ -8,6 +8,7 @@
 import { maskEmbeddedSecrets } from '../../core/base/secret.ts';
 import { notifyServiceManager, watchdogIntervalMs } from '../../io/system/notify.ts';
 import type { Clock } from '../../ports/clock.ts';
+import type { Activity } from '../activity.ts';
 
 export interface SystemdNotifier {
   /** Called after each keepalive. */
@@ -19,6 +20,8 @@ export interface SystemdNotifierOptions {
   readonly keepaliveMs: number;
   /** Returns the status line. It is called at most once per second, and less often if it is slow. */
   readonly status: () => string;
+  /** Without it, the line is also built while nothing changes. */
+  readonly activity?: Activity;
   readonly notify?: (state: string) => void;
   /**
    * Half of systemd's watchdog timeout, or undefined if that watchdog is off. If the property is absent altogether, the
@@ -28,6 +31,8 @@ export interface SystemdNotifierOptions {
 }
 
 const statusIntervalUs = 1_000_000;
+/** Time alone can also change the line, for example when an operation becomes overdue. */
+const idleStatusIntervalMs = 30_000;
 /** With very many resources the status takes milliseconds. It may use one part in this many of the daemon's time. */
 const statusTimeShare = 500;
 /** However slow the status is, the line must not freeze for long. */
@@ -50,6 +55,13 @@ export function createSystemdNotifier(options: SystemdNotifierOptions): SystemdN
   const intervalMs = requestedMs === undefined ? undefined : Math.max(requestedMs, neededMs);
   if (requestedMs !== undefined && intervalMs !== requestedMs) notify(`WATCHDOG_USEC=${neededMs * 2 * 1000}`);
 
+  let mayHaveChanged = true;
+  const noteChange = (): number => {
+    mayHaveChanged = true;
+    return idleStatusIntervalMs;
+  };
+  if (hasReader) options.activity?.follow({ intervalMs: statusIntervalUs / 1000, run: noteChange });
+
   const updateStatus = (): void => {
     const beganUs = clock.nowUs();
     const line = status();
@@ -70,7 +82,8 @@ export function createSystemdNotifier(options: SystemdNotifierOptions): SystemdN
         lastWatchdogUs = nowUs;
         notify('WATCHDOG=1');
       }
-      if (nowUs < statusDueUs) return;
+      if (nowUs < statusDueUs || !mayHaveChanged) return;
+      mayHaveChanged = options.activity === undefined;
       statusDueUs = nowUs + statusIntervalUs;
       // The step that sent this keepalive may still have resources to start, which must not wait for the line.
       setImmediate(updateStatus);

@@ -31,13 +31,20 @@ export interface RealtimeGuardOptions {
 }
 
 export interface RealtimeGuard {
-  /** Must be called every `checkIntervalMs`. */
-  check(): void;
+  /** Returns the time in milliseconds after which it must be called again. */
+  check(): number;
   /** The processes that have lost real-time priority, through either guard. */
   suspended(): readonly GuardedProcess[];
 }
 
-export const checkIntervalMs = 1000;
+const checkIntervalMs = 1000;
+/**
+ * The interval while both processes are idle. An idle process needs at least 5 s to count as busy, so the longer
+ * interval does not delay the drop of one that enters an endless loop.
+ */
+const idleCheckIntervalMs = 4000;
+/** A process is idle if it was runnable for less than this during the whole window. */
+const idleRunnableUs = 200_000;
 /** A process is busy if it uses this share of one CPU over the window. */
 const busyShare = 0.5;
 const windowUs = 10_000_000;
@@ -125,9 +132,29 @@ export function createRealtimeGuard(options: RealtimeGuardOptions): RealtimeGuar
         watched.set(name, process);
         checkProcess(name, process, { ...scheduling, atUs: options.nowUs() });
       }
+      if (![...watched.values()].every(isIdle)) return checkIntervalMs;
+      // Samples that are far apart would lengthen the window, and so raise the limit. They hold next to no CPU time.
+      for (const process of watched.values()) process.samples = process.samples.slice(-1);
+      return idleCheckIntervalMs;
     },
     suspended: () => [...watched].flatMap(([name, { suspension }]) => (suspension === undefined ? [] : [name])),
   };
+}
+
+/** Calls `check` now, and then whenever it asks for it. Returns the function that ends this. */
+export function repeatChecks(check: RealtimeGuard['check']): () => void {
+  let timer: NodeJS.Timeout;
+  const run = (): void => {
+    timer = setTimeout(run, check()).unref();
+  };
+  run();
+  return () => clearTimeout(timer);
+}
+
+function isIdle({ samples, suspension }: Watched): boolean {
+  const [oldest, newest] = [samples[0], samples.at(-1)];
+  if (suspension !== undefined || oldest === undefined || newest === undefined || oldest === newest) return false;
+  return newest.cpuUs - oldest.cpuUs + newest.waitUs - oldest.waitUs < idleRunnableUs;
 }
 
 function suspend(process: Watched, priority: number, nowUs: number): void {

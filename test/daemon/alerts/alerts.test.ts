@@ -1,4 +1,5 @@
 /** Tests the delivery of alerts: to agents with Pacemaker's variables, and to a local mail server and web server. */
+
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer as createWebServer, type IncomingMessage } from 'node:http';
 import { createServer } from 'node:net';
@@ -9,6 +10,7 @@ import { alertsWaitingMax, createHookRunner, type HookRunner } from '../../../sr
 import { sendMail, serverOf } from '../../../src/cli/pairbeat/alerts/mail.ts';
 import { callWebhook } from '../../../src/cli/pairbeat/alerts/webhook.ts';
 import type { Problem } from '../../../src/core/base/result.ts';
+import { Activity } from '../../../src/daemon/activity.ts';
 import { createAlerts, deferredAlerts } from '../../../src/daemon/alerts/alerts.ts';
 import type { HookCall } from '../../../src/ports/agents.ts';
 import type { Alert, Message } from '../../../src/protocol/alerts.ts';
@@ -65,6 +67,7 @@ async function sendAlert(
   if (configuration === undefined) throw new Error(JSON.stringify(findings));
   const log = { write: (_level: string, message: Problem) => void logged.push(message) };
   const sent = createAlerts({
+    activity: new Activity(),
     configuration: () => configuration,
     host: { runHook },
     log,

@@ -1,9 +1,11 @@
 /** Tests the retries of mails and webhooks on fake timers. A function stands in for the sender process. */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { failure, type Problem } from '../../../src/core/base/result.ts';
+import { Activity } from '../../../src/daemon/activity.ts';
 import { createAlerts } from '../../../src/daemon/alerts/alerts.ts';
 import { alertLifetimeMs, alertsWaitingMax } from '../../../src/daemon/alerts/outbox.ts';
 import { type Receipt, writeReceipt } from '../../../src/io/files/alert-receipt.ts';
@@ -43,6 +45,7 @@ function daemon(answer: (message: Message) => Receipt | undefined, disk: Disk = 
     ended?.();
   }
   const alerts = createAlerts({
+    activity: new Activity(),
     configuration: () => state.configuration,
     host: { runHook },
     log: { write: (_level, problem) => void logged.push(problem) },

@@ -1,5 +1,7 @@
 /** Tests the damping of alerts about the verdict. `test/outputs` compares them with the other outputs on a whole pair. */
+
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { Activity } from '../../../src/daemon/activity.ts';
 import { steadyMs, unsteadyMaxMs, watchVerdict } from '../../../src/daemon/alerts/verdict-watcher.ts';
 import type { ClusterModel, Verdict } from '../../../src/protocol/cluster-model.ts';
 import { memoryDisk } from './alerts-fixture.ts';
@@ -18,9 +20,11 @@ function watching(disk = memoryDisk()) {
   let model: ClusterModel | undefined;
   const texts: string[] = [];
   const send = ({ text }: { text: string }): void => void texts.push(text);
-  const stop = watchVerdict({ node: 'node1', model: () => model, send, disk, nowMs: Date.now });
+  const activity = new Activity();
+  const stop = watchVerdict({ activity, node: 'node1', model: () => model, send, disk, nowMs: Date.now });
   async function hold(verdict: Verdict, milliseconds: number, state = 'running'): Promise<void> {
     model = { nodes: [], resources: [{ on: { node1: { state } } }] as never, verdict };
+    activity.noteChange();
     await vi.advanceTimersByTimeAsync(milliseconds);
   }
   return { hold, texts, stop };
@@ -56,4 +60,13 @@ it('after a restart, does not repeat the problem but gives the all-clear', async
   await hold(down, longMs);
   await hold(healthy, longMs);
   expect(texts).toEqual(['the cluster is healthy again']);
+});
+
+it('builds the model once a minute while nothing changes', async () => {
+  const model = vi.fn(() => ({ nodes: [], resources: [], verdict: healthy }));
+  watchVerdict({ activity: new Activity(), node: 'node1', model, send() {}, disk: memoryDisk(), nowMs: Date.now });
+  await vi.advanceTimersByTimeAsync(30_000);
+  model.mockClear();
+  await vi.advanceTimersByTimeAsync(600_000);
+  expect(model).toHaveBeenCalledTimes(10);
 });

@@ -1,10 +1,12 @@
 /** Tests how the daemon handles the planner's answers, including late ones and those after an error. */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { EngineEvent } from '../../../src/core/engine.ts';
 import type { CrmQuestion } from '../../../src/core/node/crm-plan.ts';
+import { Activity } from '../../../src/daemon/activity.ts';
 import {
   createLiveConfiguration,
   type LiveConfiguration,
@@ -75,7 +77,13 @@ function connect(live: LiveConfiguration): void {
   const feed = ({ event }: EngineEvent): void => void fed.push(event.type);
   const reconfigure = ({ calls = {} }: Parameters<AgentHost['reconfigure']>[0]): void =>
     void fed.push(`calls ${Object.keys(calls)}`);
-  crm.connect({ driver: { feed }, live, host: { reconfigure }, engine: engineOf(live.configuration) });
+  crm.connect({
+    activity: new Activity(),
+    driver: { feed },
+    live,
+    host: { reconfigure },
+    engine: engineOf(live.configuration),
+  });
 }
 
 it('applies a configuration that arrives after the start has stopped waiting', async () => {

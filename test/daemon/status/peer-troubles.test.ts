@@ -1,6 +1,8 @@
 /** A bug in the list of troubles must not end the daemon. */
+
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { NodeState } from '../../../src/core/node/state.ts';
+import { Activity } from '../../../src/daemon/activity.ts';
 import { PeerTroubles } from '../../../src/daemon/status/peer-troubles.ts';
 
 it('logs a lasting error once, and sends the troubles when it is over', () => {
@@ -11,6 +13,7 @@ it('logs a lasting error once, and sends the troubles when it is over', () => {
   const feed = vi.fn();
   let isBroken = true;
   new PeerTroubles({
+    activity: new Activity(),
     engine: { node: node as NodeState },
     driver: { feed },
     nowUs: () => 0,

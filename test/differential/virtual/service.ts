@@ -10,6 +10,7 @@ import type { DatagramLink } from '../../../src/core/config/configuration.ts';
 import { type WatchdogView, watchdogTimeoutSeconds } from '../../../src/core/config/runtime/watchdog.ts';
 import { tuningFor } from '../../../src/core/config/tuning.ts';
 import type { NodeEvent } from '../../../src/core/node/events.ts';
+import { Activity } from '../../../src/daemon/activity.ts';
 import { watchVerdict } from '../../../src/daemon/alerts/verdict-watcher.ts';
 import { AlertWatcher } from '../../../src/daemon/alerts/watcher.ts';
 import { guardianSettingsOf } from '../../../src/daemon/configuration/guardian-settings.ts';
@@ -186,7 +187,9 @@ export class Service {
     const host = virtualAgentHost(settings, clock, machine, after);
     const ignored = (): void => undefined;
     const send = (alert: Alert): void => void this.alerts.push(alert);
-    const journal = { event: ignored, effect: ignored, milestone: ignored, settled: () => crm?.afterStep() };
+    const activity = new Activity();
+    const afterStep = (): void => void (activity.afterStep(engine) && crm?.afterStep());
+    const journal = { event: ignored, effect: ignored, milestone: ignored, settled: afterStep };
     const driver = createDriver(engine, {
       ...{ clock, log, network, host, records, fault },
       witness: {
@@ -213,10 +216,11 @@ export class Service {
       ask: (question) => crm?.ask(question),
       storeMessage: (message) => void (watch.receive(message) || crm?.fromPeer(message)),
       exit: () => after(1, () => this.end()),
-      ...(history === undefined ? {} : historyPorts(history, engine, () => crm?.afterStep())),
+      ...(history === undefined ? {} : historyPorts(history, engine, afterStep)),
     });
     history?.connect(engine, driver);
     const watch: TroubleWatch = new TroubleWatch({
+      activity,
       engine,
       driver,
       crm,
@@ -255,7 +259,7 @@ export class Service {
       configuration: () => configurationReport(engine.node),
     } as ControlHandlerOptions);
     const model = () => (this.#hasEnded || configuration.alerting.targets.length === 0 ? undefined : status().cluster);
-    watchVerdict({ node: name, model, send, nowMs, disk: this.#disk('alerts') });
+    watchVerdict({ activity, node: name, model, send, nowMs, disk: this.#disk('alerts') });
     const caller = { rights: 'admin', isOperator: true, who: 'root', gone: new AbortController().signal };
     own.control = (verb, args) =>
       handle(...([verb, args, caller] as Parameters<typeof handle>)) as Promise<Result<unknown>>;
@@ -290,7 +294,7 @@ export class Service {
     });
     driver.boot(hello, { ...records, firstStart });
     events.begin();
-    crm?.connect({ driver, host, live, engine });
+    crm?.connect({ driver, host, live, engine, activity });
     watch.begin();
   }
 }

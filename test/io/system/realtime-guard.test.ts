@@ -114,3 +114,22 @@ it('clears the alarm about an agent host that has exited', () => {
   inDaemon.check();
   expect(inDaemon.suspended()).toEqual([]);
 });
+
+it.each([0, 0.5, 1, 2, 3, 3.5])('checks idle processes less often, and still ends a loop in time (%s)', (offset) => {
+  const loopFromUs = (101 + offset) * 1e6;
+  let idleChecks = 0;
+  for (let delayMs = 1000; events.length === 0 && nowUs < 2 * loopFromUs; delayMs = inHost.check()) {
+    nowUs += delayMs * 1000;
+    processes.get(daemonPid)!.cpuUs = Math.max(0, nowUs - loopFromUs);
+    if (nowUs < loopFromUs) idleChecks++;
+  }
+  expect(idleChecks).toBeLessThan(30);
+  expect(nowUs - loopFromUs).toBeLessThan(6e6);
+});
+
+it('does not take a pause between two bursts for idleness', () => {
+  pass(3, daemonPid, { cpu: 1 }, [inHost]);
+  pass(4, daemonPid, {}, [inHost]);
+  pass(3, daemonPid, { cpu: 1 }, [inHost]);
+  expect(events).toEqual(['9 s: daemon dropped by the host']);
+});
