@@ -58,7 +58,7 @@ function withAllFeatures(): Setup {
   const cib = addressCib
     .replace('value="false"', 'value="true"')
     .replace('</resources>', `${dummies.join('\n')}${fenceDevice}</resources>`);
-  return { ...planAllFeatures(), cib, resources: manyResources + 1, deadtimeMinMs: 3000 };
+  return { ...planAllFeatures(), cib, resources: manyResources + 1, deadtimeMinMs: 10_000 };
 }
 
 /** Starts the pair, and resolves when its resources run. `binDirectory` selects another build. */
