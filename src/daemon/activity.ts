@@ -16,7 +16,7 @@ export interface Follower {
  * Followers keep running for this long after a change. That covers their grace periods, and the consequences that
  * arrive without a step of the core.
  */
-export const activeMs = 10_000;
+export const activeMs = 6000;
 /** The limit of `setTimeout` is 24 days. */
 const longestDelayMs = 86_400_000;
 

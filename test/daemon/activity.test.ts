@@ -18,7 +18,7 @@ function following(neededInMs?: number) {
 it('runs for a while after a change, and then has no timer', () => {
   const { activity, runs } = following();
   vi.advanceTimersByTime(100_000);
-  expect([runs.length, runs.at(-1), vi.getTimerCount()]).toEqual([10, activeMs, 0]);
+  expect([runs.length, runs.at(-1), vi.getTimerCount()]).toEqual([activeMs / 1000, activeMs, 0]);
   activity.noteChange();
   vi.advanceTimersByTime(1000);
   expect(runs.at(-1)).toBe(101_000);
