@@ -1,5 +1,5 @@
 /**
- * The interfaces through which the driver (`driver.ts`) reaches the outside world. `running-node.ts` supplies the real
+ * The interfaces through which the driver (`driver.ts`) reaches the outside world. `node-components.ts` supplies the real
  * ones, and tests supply fakes.
  *
  * The driver is the daemon's main loop: it feeds events to the pure core, and executes the effects that the core

@@ -1,6 +1,6 @@
 /**
  * Combines the daemon's duties apart from resources: the `respawn` and `failfast` programs, the state of the watchdog,
- * notifications to systemd, the real-time priority, and the alarms about these and about the disk. `running-node.ts`
+ * notifications to systemd, the real-time priority, and the alarms about these and about the disk. The driver
  * calls it after each keepalive, and the status includes its report.
  *
  * The agent host, the separate process that runs resource agents, runs those programs (`services`) and feeds the

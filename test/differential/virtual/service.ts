@@ -1,6 +1,6 @@
 /**
  * One run of the cluster service on a virtual machine. It wires the daemon's real parts together as `start-daemon.ts` and
- * `running-node.ts` do, in either mode, but without sockets, signals, hooks and a journal.
+ * `node-components.ts` do, in either mode, but without sockets, signals, hooks and a journal.
  */
 
 import { writeFileSync } from 'node:fs';

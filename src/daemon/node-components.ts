@@ -1,0 +1,303 @@
+/**
+ * Creates the components of the running daemon and connects them. The network, the agent host and the operator's
+ * commands all feed the driver, which runs the core. `running-node.ts` starts and stops the components in order.
+ *
+ * The core is the daemon's pure logic, which takes events and returns effects. The agent host is the separate process
+ * that runs resource agents. It outlives the daemon, and its guardian stops the resources if the daemon dies or hangs.
+ */
+import { failure, type Problem, type Result, success } from '../core/base/result.ts';
+import type { EngineEvent } from '../core/engine.ts';
+import { peerStatus } from '../core/node/cluster-events.ts';
+import { createDurableFiles } from '../io/files/durable-file.ts';
+import { readLoadAverage } from '../io/system/load.ts';
+import { withoutStartTimeout } from '../io/system/notify.ts';
+import { connectWitness } from '../io/witness/connection.ts';
+import type { AgentHostHandlers, HostHello } from '../ports/agents.ts';
+import type { KeysReport } from '../protocol/schemas.ts';
+import type { StatusReport } from '../protocol/status.ts';
+import { Activity } from './activity.ts';
+import { type Alerts, createAlerts, deferredAlerts } from './alerts/alerts.ts';
+import { AlertWatcher } from './alerts/watcher.ts';
+import { Checks } from './checks/checks.ts';
+import { Notifier } from './checks/notifier.ts';
+import { guardianCredentialsOf, guardianSettingsOf } from './configuration/guardian-settings.ts';
+import { type Administration, createAdministration } from './control/cluster-administration.ts';
+import type { ControlServer } from './control/control-server.ts';
+import { createFenceProber, type FenceProber } from './control/fence-probe.ts';
+import { afterSteps } from './crm/store-link.ts';
+import { type AgentHostEvents, createAgentHostEvents } from './driver/agent-host-events.ts';
+import { createDiskFencing, type DiskFencing } from './driver/disk-fencing.ts';
+import { createDriver, type Driver } from './driver/driver.ts';
+import { createNetworkEvents, type NetworkEvents } from './driver/network-events.ts';
+import { createHooks, type Hooks } from './hooks/hooks.ts';
+import { createStartStop, type StartStop } from './hooks/start-stop.ts';
+import { withDebugTrace } from './journal/debug-trace.ts';
+import type { NodeParts } from './node-parts.ts';
+import { pidFilesOf } from './pid-files.ts';
+import { type ChangeKeysOptions, changeKeys } from './reload/change-keys.ts';
+import { type ConfigurationChange, createConfigurationChange } from './reload/configuration-change.ts';
+import { createHostCache, type HostCache } from './state/host-cache.ts';
+import { buildStatus } from './status/status-report.ts';
+import { TroubleWatch } from './status/trouble-watch.ts';
+import { createMachineSupervision, type MachineSupervision } from './supervision/machine-supervision.ts';
+import { productVersion } from './version.ts';
+import { WitnessLink } from './witness-link.ts';
+
+/** What the components need of `running-node.ts`. */
+export interface LifeCycle {
+  /** Ends the daemon after its resources have stopped. */
+  readonly leave: (code: number, keepHost: boolean) => void;
+  /** Ends the daemon at once, after a broken invariant. */
+  readonly fault: (error: unknown) => void;
+  /** Returns undefined until the control sockets are open. */
+  readonly control: () => ControlServer | undefined;
+}
+
+export class NodeComponents {
+  readonly #parts: NodeParts;
+  readonly #lifeCycle: LifeCycle;
+  readonly activity = new Activity();
+  readonly driver: Driver;
+  readonly #hooks: Hooks;
+  readonly alerts: Alerts;
+  readonly checks: Checks;
+  readonly notifier: Notifier;
+  /** Runs the optional script `resource.d/startstop` before and after the daemon's start and stop. */
+  readonly startStop: StartStop;
+  /** Heartbeat's file `hostcache`, with the weight and site of each node. */
+  readonly #hostCache: HostCache;
+  readonly hostEvents: AgentHostEvents;
+  readonly administration: Administration;
+  readonly #failedLinks = new Set<string>();
+  readonly pidFiles: readonly string[];
+  /** Looks after the respawn programs, the watchdog device and the scheduling priority. */
+  readonly supervision: MachineSupervision;
+  readonly troubleWatch: TroubleWatch;
+  readonly fenceProber: FenceProber;
+  /** Observes the `sbd` daemon, and unfences this node. */
+  readonly diskFencing: DiskFencing;
+  /** Carries out reloads and restarts in place. */
+  readonly change: ConfigurationChange;
+  readonly networkEvents: NetworkEvents;
+  readonly witness: WitnessLink;
+  /** The process ID of the agent host, or 0 before its greeting. */
+  hostPid = 0;
+
+  constructor(parts: NodeParts, lifeCycle: LifeCycle) {
+    this.#parts = parts;
+    this.#lifeCycle = lifeCycle;
+    const { activity } = this;
+    this.pidFiles = pidFilesOf(parts.directories.runDir);
+    this.#hooks = createHooks({
+      configuration: () => parts.configuration,
+      host: parts.host,
+      // Without a peer, the hooks in rc.d get HA_DONTASK, so that they do not wait for its answer.
+      alone: () => parts.engine.node.peer.presence !== 'up',
+      log: parts.log,
+    });
+    this.notifier = new Notifier({ ...parts, node: () => parts.engine.node });
+    this.checks = new Checks({
+      ...parts,
+      network: () => this.networkEvents.view(),
+      nowMs: () => parts.clock.nowUs() / 1000,
+      attributes: () => parts.engine.node.attributes.own,
+      setAttribute: (name, value) =>
+        void this.driver.command({ verb: 'attribute', name, ...(value === undefined ? {} : { value }) }, 'a check'),
+    });
+    this.startStop = createStartStop(parts.configuration.directory, parts.host, parts.log);
+    this.supervision = createMachineSupervision({ ...parts, activity }, () => this.status());
+    const { self, peer } = parts.engine.node.options;
+    this.fenceProber = createFenceProber(parts.configuration, peer, parts.host);
+    this.diskFencing = createDiskFencing({
+      ...parts,
+      activity,
+      node: () => parts.engine.node,
+      feed: (event) => this.driver.feed({ to: 'node', event }),
+    });
+    this.#hostCache = createHostCache({
+      stateDir: parts.directories.stateDir,
+      nodes: [self, peer],
+      uuidOf: (node) => (node === self ? parts.engine.node.options.uuid : parts.engine.node.peer.uuid),
+      log: parts.log,
+    });
+    this.alerts = createAlerts({
+      ...parts,
+      activity,
+      configuration: () => parts.configuration,
+      runDir: parts.directories.runDir,
+      disk: createDurableFiles(parts.directories.stateDir),
+      nowMs: () => parts.clock.nowUs() / 1000,
+      model: () => this.status().cluster,
+    });
+    const alerts = new AlertWatcher(parts.engine, deferredAlerts(this.alerts.send, parts.log));
+    this.witness = new WitnessLink(
+      () => parts.configuration.witness,
+      (witness) => connectWitness(witness, { self, peer }, { onExit: (problem) => parts.log.write('error', problem) }),
+    );
+    this.driver = createDriver(parts.engine, {
+      ...parts,
+      witness: this.witness,
+      // Alerts, the debug log and crm mode observe the core by wrapping the recorder that writes the journal.
+      journal: afterSteps(alerts.wrapJournal(withDebugTrace(parts.recorder, parts.log)), () => {
+        parts.history.afterStep();
+        if (!activity.afterStep(parts.engine)) return;
+        parts.crm?.afterStep();
+        this.notifier.afterStep();
+      }),
+      loadAverage: () => readLoadAverage(),
+      unfence: (effect) => this.diskFencing.unfence(effect),
+      // The guardian needs the deadtime that the peer applies to this node, and the identity under which it reports to
+      // the peer if this daemon dies.
+      ownDeadtime: (deadtimeMs) =>
+        parts.host.reconfigure({ guardianSettings: guardianSettingsOf(parts.configuration, deadtimeMs) }),
+      guardianIdentity: (identity) => parts.host.setGuardianCredentials(guardianCredentialsOf(identity, parts)),
+      // Crm mode: requests for a plan, and the peer's messages that replicate the CIB, go to the scheduler's process.
+      ask: (question) => parts.crm?.ask(question),
+      storeMessage: (message) => {
+        if (!this.troubleWatch.receive(message)) parts.crm?.fromPeer(message);
+      },
+      historyMessage: (message) => parts.history.fromPeer(message),
+      attributeChanged: alerts.wrapAttributeListener(parts.attributeChanged),
+      clusterEvent: (event) => {
+        this.#hostCache.onClusterEvent(event);
+        this.#hooks.onClusterEvent(event);
+      },
+      keepaliveSent: () => this.supervision.keepaliveSent(),
+      exit: lifeCycle.leave,
+      fault: lifeCycle.fault,
+    });
+    parts.history.connect(parts.engine, this.driver);
+    this.troubleWatch = new TroubleWatch({
+      activity,
+      engine: parts.engine,
+      driver: this.driver,
+      alarms: () =>
+        [...this.supervision.report().alarms, ...parts.history.lostCommits.alarms(), ...this.notifier.alarms].map(
+          ({ problem }) => problem,
+        ),
+      witness: () => parts.configuration.witness,
+      watchdog: () => this.supervision.report().watchdog,
+      crm: parts.crm,
+      places: { haDir: parts.directories.haDir, initDir: '/etc/init.d', ocfRoot: '/usr/lib/ocf' },
+      nowUs: () => parts.clock.nowUs(),
+      log: parts.log,
+    });
+    this.hostEvents = createAgentHostEvents((event) => this.driver.feed(event), parts.clock);
+    this.networkEvents = createNetworkEvents({ ...parts, watch: parts.networkWatch, driver: this.driver });
+    this.change = createConfigurationChange({
+      ...parts,
+      driver: { ...this.driver, feed: (event) => this.#feedChange(event) },
+      hooks: this.#hooks,
+      pidFiles: this.pidFiles,
+      reloadKeys: (options) => this.reloadKeys(options),
+      openPing: () => this.openPing(),
+      fault: lifeCycle.fault,
+    });
+    this.administration = createAdministration({
+      self,
+      peer,
+      peerStatus: () => peerStatus(parts.engine.node),
+      hostCache: this.#hostCache,
+      command: (command, who) => this.driver.command(command, who),
+      log: parts.log,
+    });
+  }
+
+  /**
+   * Feeds an event from a reload, and then evaluates the network again, because the new configuration may use other
+   * devices.
+   */
+  #feedChange(event: EngineEvent): void {
+    this.driver.feed(event);
+    if (event.event.type !== 'reconfigure') return;
+    setImmediate(() => {
+      this.networkEvents.reevaluate();
+      this.checks.update();
+      this.witness.update();
+    });
+  }
+
+  async openLinks(): Promise<Result<void>> {
+    const { network, clock, log } = this.#parts;
+    const failed = (link: string, problem: Problem): void => {
+      this.#failedLinks.add(link);
+      log.write('warning', { code: problem.code, fields: { ...problem.fields, link } });
+    };
+    const opened = await network.open({
+      datagram: (link, bytes, source) =>
+        this.driver.feed({ to: 'transport', event: { type: 'datagram', nowUs: clock.nowUs(), link, bytes, source } }),
+      linkProblem: failed,
+      linkRecovered: (link) => {
+        this.#failedLinks.delete(link);
+        log.write('notice', { code: 'link-recovered', fields: { link } });
+      },
+    });
+    if (!opened.ok) return opened;
+    for (const { link, problem } of opened.value)
+      log.write('warning', { code: problem.code, fields: { ...problem.fields, link } });
+    return success(undefined);
+  }
+
+  openPing(): void {
+    const { ping, clock, engine, log } = this.#parts;
+    const targets = engine.node.reach.nodes.flatMap((node) => node.options.targets);
+    const problems = ping.open(targets, {
+      answered: (address) =>
+        this.driver.feed({ to: 'node', event: { type: 'pingAnswer', nowUs: clock.nowUs(), address } }),
+      problem: (problem) => log.write('warning', problem),
+    });
+    for (const problem of problems) log.write('warning', problem);
+  }
+
+  async connectHost(): Promise<Result<HostHello>> {
+    const { host, clock, configuration, log } = this.#parts;
+    const handlers: AgentHostHandlers = {
+      ...this.hostEvents.handlers,
+      ready: (hello) => {
+        this.hostPid = hello.hostPid;
+        this.hostEvents.handlers.ready(hello);
+      },
+      ...this.supervision.handlers,
+      ...this.fenceProber.handlers((event) => this.driver.feed({ to: 'node', event }), clock),
+      // The agent host asks for this before it resets the machine.
+      syncLog: () => log.save(),
+    };
+    try {
+      // systemd's start timeout is extended during this wait. `connect` detects by itself if the agent host is stuck.
+      const hello = await withoutStartTimeout(host.connect(guardianSettingsOf(configuration), handlers));
+      this.hostPid = hello.hostPid;
+      return success(hello);
+    } catch (error) {
+      return failure('host-start-failed', { reason: error instanceof Error ? error.message : String(error) });
+    }
+  }
+
+  /** Applies the current authkeys file. On failure nothing changes, and the reason is logged. */
+  reloadKeys(options: ChangeKeysOptions): Promise<Result<KeysReport>> {
+    const { directories, engine, log } = this.#parts;
+    return changeKeys({ haDir: directories.haDir, engine, log, feed: (event) => this.driver.feed(event) }, options);
+  }
+
+  status(): StatusReport {
+    const { clock, recorder, network } = this.#parts;
+    const nowUs = clock.nowUs();
+    const supervision = this.supervision.report();
+    return buildStatus({
+      ...this.#parts,
+      nowUs,
+      version: productVersion,
+      pid: process.pid,
+      hostPid: this.hostPid,
+      failedLinks: this.#failedLinks,
+      lastDrill: this.#parts.history.lastDrill.report(),
+      lastFailover: recorder.lastFailover(nowUs),
+      counters: { ...this.#lifeCycle.control()?.counters(), kernelDropped: network.dropped?.() ?? 0 },
+      weightAndSiteOf: (node) => this.#hostCache.weightAndSiteOf(node),
+      supervision: {
+        ...supervision,
+        alarms: [...supervision.alarms, ...this.#parts.history.lostCommits.alarms(), ...this.notifier.alarms],
+      },
+      troubles: this.troubleWatch.troubles,
+    });
+  }
+}

@@ -1,0 +1,86 @@
+/** Opens the interfaces through which other programs reach the daemon: the control sockets, and the FIFO for scripts. */
+import { join } from 'node:path';
+import { failure, type Result } from '../core/base/result.ts';
+import { hasClient } from '../core/node/clients/client-queries.ts';
+import { peerCredentials } from '../io/system/peer-credentials.ts';
+import { clientAccess } from './control/client-access.ts';
+import { createControlHandler } from './control/control-handler.ts';
+import { type ControlServer, createControlServer } from './control/control-server.ts';
+import { LinkQualityMeter } from './control/link-quality.ts';
+import { createLinkTester } from './control/link-test.ts';
+import { openScriptFifo } from './control/script-messages.ts';
+import type { NodeComponents } from './node-components.ts';
+import type { NodeParts } from './node-parts.ts';
+import { membershipReport } from './status/membership-report.ts';
+import { configurationReport } from './status/status-report.ts';
+import { productVersion } from './version.ts';
+
+export interface ControlledNode {
+  readonly isBooted: () => boolean;
+  /** Requests a clean stop. */
+  readonly stop: () => void;
+  readonly fault: (error: unknown) => void;
+}
+
+export function openControlSockets(
+  parts: NodeParts,
+  components: NodeComponents,
+  node: ControlledNode,
+): Promise<Result<ControlServer>> {
+  const { directories, configuration, log, clock, recorder, engine } = parts;
+  const begin = (durationMs: number): void =>
+    components.driver.feed({ to: 'transport', event: { type: 'linkTest', nowUs: clock.nowUs(), durationMs } });
+  const meter = new LinkQualityMeter({ transport: engine.transport, begin, nowMs: () => clock.nowUs() / 1000 });
+  const linkTester = createLinkTester(configuration, engine.transport, begin, meter);
+  const handle = createControlHandler({
+    driver: { ...components.driver, requestStop: node.stop },
+    administration: components.administration,
+    self: engine.node.options.self,
+    peer: engine.node.options.peer,
+    hasClient: (name) => hasClient(engine.node, name),
+    retryRespawnPrograms: () => components.supervision.retry(),
+    nowMs: () => Math.round(clock.nowUs() / 1000),
+    msUntilKeepalive: () => (engine.transport.nextKeepaliveUs - clock.nowUs()) / 1000,
+    parameters: () => configuration.parameters,
+    reload: (options) => components.change.reload(options),
+    restart: (who) => components.alerts.save().then(() => components.change.restart(who)),
+    timeline: (count) => recorder.timeline(clock.nowUs(), count),
+    history: parts.history,
+    status: () => components.status(),
+    whenStatusIsCurrent: () => parts.crm?.whenOutlookIsCurrent(),
+    membership: () => membershipReport(parts.engine.node),
+    configuration: () => configurationReport(parts.engine.node),
+    linkTest: (durationMs) => linkTester.run(durationMs),
+    linkQuality: () => meter.report(),
+    reloadKeys: (options) => components.reloadKeys(options),
+    probeFence: () => components.fenceProber.run(),
+    switchOnPeer: () => components.fenceProber.switchOn(),
+  });
+  return createControlServer({
+    runDir: directories.runDir,
+    node: configuration.localNode,
+    version: productVersion,
+    log,
+    fault: node.fault,
+    credentials: peerCredentials,
+    access: clientAccess(configuration.clients),
+    areOperatorsReadOnly: () => parts.crm?.areOperatorsReadOnly === true,
+    // The sockets are open a moment before the node knows what already runs here.
+    handle: (...call) => (node.isBooted() ? handle(...call) : Promise.resolve(failure('daemon-starting'))),
+  });
+}
+
+/** Returns the function that closes the FIFO. */
+export function openFifo(parts: NodeParts, components: NodeComponents): () => void {
+  const { directories, log, clock, crm } = parts;
+  return openScriptFifo({
+    file: join(directories.stateDir, 'fifo'),
+    driver: components.driver,
+    administration: components.administration,
+    // Queues a permanent attribute from an agent, to be committed to the CIB.
+    keepPermanent: crm === undefined ? undefined : (request) => crm.keepPermanent(request),
+    received: parts.attributeReceived,
+    log,
+    nowMs: () => Math.round(clock.nowUs() / 1000),
+  });
+}
