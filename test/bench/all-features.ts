@@ -1,6 +1,6 @@
 /**
  * The configuration of a benchmark's pair in crm mode with every feature that costs memory or CPU time while nothing
- * happens: a fence device, an etcd witness with TLS, checks, a notify script and alerts. The event history is always on.
+ * happens: a fence device, an etcd witness with TLS, checks and alerts. The event history is always on.
  */
 import type { Lab, LabOptions } from '../../src/demo/lab/lab.ts';
 import { installPowerSwitch } from '../../src/demo/lab/power-switch.ts';
@@ -21,7 +21,6 @@ export const fenceDevice = `<primitive id="switch" class="stonith" type="fence_l
 const lines = [
   'check program interval=2s /bin/true',
   'check carrier interface=eth0',
-  'notify all /bin/true',
   'alert_agent /bin/true',
   // Nothing listens on this port of the lab host, so the alerts stay in the outbox, and their delivery is retried.
   'alert_webhook http://127.0.0.1:8099/alerts',

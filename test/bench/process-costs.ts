@@ -4,6 +4,8 @@ import { readdirSync, readFileSync } from 'node:fs';
 export interface Memory {
   readonly rssMb: number;
   readonly pssMb: number;
+  /** The part of PSS that is not shared. The rest is mostly Node.js itself, and shrinks with each other user of it. */
+  readonly anonymousMb: number;
 }
 
 /** Returns the CPU time of all threads. The clock ticks of /proc/PID/stat would be too coarse for an idle process. */
@@ -19,5 +21,5 @@ export function memoryOf(pids: readonly number[]): Memory {
     const sizes = texts.map((text) => Number(new RegExp(`^${name}:\\s+(\\d+) kB`, 'm').exec(text)?.[1] ?? 0));
     return Math.round(sizes.reduce((sum, size) => sum + size, 0) / 1024);
   };
-  return { rssMb: megabytes('Rss'), pssMb: megabytes('Pss') };
+  return { rssMb: megabytes('Rss'), pssMb: megabytes('Pss'), anonymousMb: megabytes('Anonymous') };
 }

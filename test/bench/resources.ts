@@ -229,6 +229,12 @@ function print(rows: readonly Row[]): void {
     `${longestSilenceMs ?? ''}`,
     most(hosts, ({ rssMb }) => rssMb),
     most(hosts, ({ pssMb }) => pssMb),
+    most(hosts, ({ anonymousMb }) => anonymousMb),
   ]);
-  console.log(formatTable(['product', 'resources', 'started in s', 'longest silence ms', 'RSS MB', 'PSS MB'], cells));
+  console.log(
+    formatTable(
+      ['product', 'resources', 'started in s', 'longest silence ms', 'RSS MB', 'PSS MB', 'anonymous MB'],
+      cells,
+    ),
+  );
 }
