@@ -7,7 +7,7 @@ import type { Problem } from '../../core/base/result.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { Engine } from '../../core/engine.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
-import { protectionOf } from '../../core/node/status/protection.ts';
+import { protectionOf, takeoverObstacle } from '../../core/node/status/protection.ts';
 import { describe } from '../../messages/catalogue.ts';
 import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { Survival, VerdictReason } from '../../protocol/cluster-model.ts';
@@ -37,7 +37,9 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
   const { engine, groups, alarms, outline, outlook, troubles } = inputs;
   const { node } = engine;
   const listed = modelResources(node, groups, outline);
-  const losses = lossesOf({ node, outline, outlook, troubles }, listed);
+  const { self, peer } = node.options;
+  const takeoverObstacles = new Map([self, peer].map((name) => [name, takeoverObstacle(node, name)]));
+  const losses = lossesOf({ node, outline, outlook, troubles, takeoverObstacles }, listed);
   const problems = problemsOf(losses);
   // Failed starts and stops are left out here, because they count for each resource.
   const pair = protectionOf(node, []);

@@ -10,7 +10,7 @@ import { peerStatementOf } from '../../core/node/ownership/facts.ts';
 import { servedHere } from '../../core/node/ping/carrier-view.ts';
 import { peerReach, reachReport } from '../../core/node/ping/reach.ts';
 import type { NodeState } from '../../core/node/state.ts';
-import { groupObstacle, takeoverObstacle } from '../../core/node/status/protection.ts';
+import { groupObstacle } from '../../core/node/status/protection.ts';
 import { wouldKeepLease } from '../../core/node/status/witness-protection.ts';
 import type { Outline, Outlook } from '../../ports/outlook.ts';
 import { isSetToStandby, type ListedResource } from './model-resources.ts';
@@ -24,6 +24,8 @@ export interface SurvivalFacts {
   readonly outline: Outline | undefined;
   readonly troubles: Troubles | undefined;
   readonly outlook: Outlook | undefined;
+  /** What keeps each node from taking over any resource, by its name. */
+  readonly takeoverObstacles: ReadonlyMap<string, Problem | undefined>;
 }
 
 /**
@@ -32,7 +34,7 @@ export interface SurvivalFacts {
  * field `resources`.
  */
 export function obstacleToSurvival(
-  { node, outline, outlook, troubles }: SurvivalFacts,
+  { node, outline, outlook, troubles, takeoverObstacles }: SurvivalFacts,
   resource: ListedResource,
   groups: readonly GroupState[],
   lost: string,
@@ -44,7 +46,7 @@ export function obstacleToSurvival(
     fields: { lost, survivor, ...fields },
   });
   if (!resource.servingOn.includes(survivor)) {
-    const obstacle = takeoverObstacle(node, survivor);
+    const obstacle = takeoverObstacles.get(survivor);
     if (obstacle !== undefined) return obstacle;
     if (!resource.managed) return unmanagedObstacle(node, resource, groups, { lost, survivor });
     // The scheduler would say the same, but only once the standby has taken effect.
