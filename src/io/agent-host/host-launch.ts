@@ -14,6 +14,7 @@ import { appendingFlags, readPlainFile } from '../files/plain-file.ts';
 import { isStillRunning, type ProcessIdentity, signal } from '../process/process-identity.ts';
 import { noOptimizerFlags } from '../system/compiler-flags.ts';
 import { credentialsOf } from '../system/peer-credentials.ts';
+import { childEnvironment } from '../system/process-environment.ts';
 import { productFile } from '../system/product-files.ts';
 import { raiseStartPriority } from '../system/start-priority.ts';
 import { type HostFiles, hostFiles } from './host-files.ts';
@@ -55,7 +56,7 @@ export function launchHost(
   try {
     const child = spawn(process.execPath, [...nodeFlags, entry, runDir], {
       cwd: '/',
-      env: { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LANG: 'C' },
+      env: childEnvironment,
       detached: true,
       stdio: ['ignore', log ?? 'ignore', log ?? 'ignore'],
     });

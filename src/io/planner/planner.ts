@@ -14,6 +14,7 @@ import type { CrmQuestion } from '../../core/node/crm-plan.ts';
 import type { PairState, PendingAttribute, Planner, PlannerHandlers } from '../../ports/planner.ts';
 import { createBackoff } from '../system/backoff.ts';
 import { type HangWatch, hangLimits, samplerOf, watchForHang } from '../system/hang-watch.ts';
+import { childEnvironment } from '../system/process-environment.ts';
 import { productFile } from '../system/product-files.ts';
 import { raiseStartPriority } from '../system/start-priority.ts';
 import { parseFromPlanner } from './message-schemas.ts';
@@ -105,7 +106,7 @@ export function createPlanner(options: PlannerOptions): Planner {
       [...nodeFlags, entry, options.directory, options.node, ...(options.peer === undefined ? [] : [options.peer])],
       {
         cwd: '/',
-        env: { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LANG: 'C' },
+        env: childEnvironment,
         stdio: ['pipe', 'pipe', 'inherit'],
       },
     );

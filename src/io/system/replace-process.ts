@@ -8,6 +8,7 @@
  */
 import { noOptimizerFlags } from './compiler-flags.ts';
 import { loadKoffi } from './koffi.ts';
+import { allocatorEnvironment } from './process-environment.ts';
 
 /**
  * The daemon's V8 flags. The young generation is small, for short pauses. Bytecode is never flushed, because a takeover
@@ -53,7 +54,7 @@ export function execAgain(script: string, args: readonly string[]): void {
     const fcntl = library.func('int fcntl(int fd, int command, int argument)');
     for (const descriptor of [0, 1, 2]) fcntl(descriptor, setDescriptorFlags, 0);
     const execve = library.func('int execve(const char *path, const char **argv, const char **envp)');
-    const environment = Object.entries({ ...process.env, [marker]: '1' }).map(
+    const environment = Object.entries({ ...allocatorEnvironment, ...process.env, [marker]: '1' }).map(
       ([name, value]) => `${name}=${value ?? ''}`,
     );
     execve(process.execPath, [process.execPath, ...realtimeNodeFlags, script, ...args, null], [...environment, null]);

@@ -14,6 +14,7 @@ import type { WitnessAnswer } from '../../core/lease/witness-request.ts';
 import type { Witness, WitnessIdentity } from '../../ports/witness.ts';
 import { createBackoff } from '../system/backoff.ts';
 import { type HangWatch, hangLimits, samplerOf, watchForHang } from '../system/hang-watch.ts';
+import { childEnvironment } from '../system/process-environment.ts';
 import { productFile } from '../system/product-files.ts';
 import { encodeLine, monotonicMs, parseFromClient } from './messages.ts';
 
@@ -95,7 +96,7 @@ export function connectWitness(
     try {
       started = spawn(process.execPath, [...nodeFlags, entry], {
         cwd: '/',
-        env: { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LANG: 'C' },
+        env: childEnvironment,
         stdio: ['pipe', 'pipe', 'inherit'],
       });
     } catch (error) {
