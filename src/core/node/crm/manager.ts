@@ -76,7 +76,13 @@ import { basisOf, isQuiet, questionFor, situationOf } from './question.ts';
 import { handleFailCountRequest } from './set-failures.ts';
 import { clearShutdownLocks, settleShutdownLocks } from './shutdown-lock.ts';
 import { setStandby } from './standby.ts';
-import { instancesToSuspend, suspendedMonitorsOn, suspendMonitors } from './suspended-monitors.ts';
+import {
+  instancesToSuspend,
+  suspendedMonitorsOn,
+  suspendForPromotions,
+  suspendMonitors,
+  suspendOwnMonitors,
+} from './suspended-monitors.ts';
 import { crmTraits } from './traits.ts';
 
 const recheckTimer = 'crm recheck';
@@ -193,7 +199,7 @@ export function handlePlan(state: NodeState, plan: CrmPlan): void {
   // The same question is not asked again, even if the plan changes nothing.
   crm.settledBasis = basis;
   // The promotable instances that the plan demotes or stops are not monitored meanwhile.
-  crm.suspendedMonitors = instancesToSuspend(state, plan);
+  crm.suspendedMonitors = instancesToSuspend(state, crm, plan);
   setNotifyVariables(state, plan.notifications ?? {});
   // The IDs of notification calls belong to one plan, so those of the previous plan are dropped.
   forgetCalls(crm);
@@ -299,19 +305,20 @@ function coordinate(state: NodeState, crm: CrmState): void {
   // This checks off the notifications of aborted plans that the peer has delivered by now.
   settlePendingNotifications(state, crm);
   if (crm.plan !== undefined && !waitsForScores(state, crm, crm.plan)) executePlan(state, crm, crm.plan);
+  if (crm.plan !== undefined) suspendForPromotions(state, crm, crm.plan);
   // An offer orders the peer to start a group. It is withdrawn once it is taken up, or no task needs it any more.
   withdrawOffers(state, crm.plan);
 
   // `isQuiet` means that no action is in progress on either node, so that the answer will still fit when it arrives.
   const isReadyToPlan = crm.plan === undefined && hasSameConfiguration(state) && isQuiet(state);
   const mayResumeMonitors = crm.plan === undefined && (crm.suspendedMonitors?.length ?? 0) > 0;
-  if (!isReadyToPlan && !mayResumeMonitors) return suspendMonitors(state, suspendedMonitorsOn(crm, state.options.self));
+  if (!isReadyToPlan && !mayResumeMonitors) return suspendOwnMonitors(state, crm);
   const question = questionFor(state, crm);
   const basis = basisOf(question);
   // If no further answer will come, the monitors would otherwise stay suspended for good.
   if (!hasSameConfiguration(state) || crm.settledBasis === basis) crm.suspendedMonitors = [];
-  suspendMonitors(state, suspendedMonitorsOn(crm, state.options.self));
   if (isReadyToPlan) askPlanner(state, crm, question, basis);
+  suspendOwnMonitors(state, crm);
 }
 
 /**

@@ -81,7 +81,7 @@ function startChecks(state: NodeState): void {
       const watch = watches[index]!;
       const { check, dueUs } = watch;
       if (check !== undefined) freeSlots--;
-      // Monitors are suspended while a plan is about to demote or stop the instance.
+      // Monitors are suspended while a plan is about to promote, demote or stop the instance.
       if (dueUs !== undefined && dueUs <= state.nowUs && group.isMonitorSuspended !== true)
         due.push({ group, watch, index, dueUs });
     }

@@ -102,8 +102,11 @@ export function handlePeerGone(state: NodeState): void {
   const withRole = new Set(state.groups.map(({ configuration }) => configuration.roleOf));
   for (const group of state.groups) {
     // The monitor of a promotable instance sets its promotion score, so it runs at once instead of at its next
-    // interval.
-    if (withRole.has(group.configuration.key)) checkResourceNow(state, group, 0);
+    // interval. It is suspended until the manager has decided whether it would delay a takeover.
+    if (withRole.has(group.configuration.key)) {
+      checkResourceNow(state, group, 0);
+      group.isMonitorSuspended = true;
+    }
     group.disputedSinceUs = undefined;
     // The delay after failed starts ends too, so that the new attempt is made at once.
     endBackOff(state, group, 'start');

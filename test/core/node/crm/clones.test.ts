@@ -77,10 +77,18 @@ describe('a promotable clone', () => {
     expect(node.changes).toEqual([`stop ${role}#0`, 'stop db#0']);
   });
 
-  it('is monitored at once for its promotion score when the peer is lost', () => {
+  it('is monitored for its promotion score as soon as the planner has answered after the loss of the peer', () => {
+    const pair = score(new Pair(promotable), 'node1', '10');
+    const node = pair.nodes.node2.forget();
+    pair.cutPower('node1').rounds(1);
+    expect(node.operations).toContain('status db#0');
+  });
+
+  it('is monitored after the loss of the peer although the planner has exited', () => {
     const pair = score(new Pair(promotable), 'node1', '10');
     const node = pair.nodes.node2.forget();
     pair.cutPower('node1');
+    node.dispatch({ type: 'plannerLost' });
     expect(node.operations).toContain('status db#0');
   });
 
@@ -129,6 +137,49 @@ describe('a database that exits when it is demoted', () => {
     expect(node.changes.filter((change) => !change.startsWith('notify'))).toEqual([`stop ${role}#0`, 'stop db#0']);
     expect(node.state.crm?.failures).toEqual([]);
     expect(pair.held[home]).toEqual([]);
+  });
+
+  /** Lets the notifications on `at` end slowly, and returns its operations before the promotion. */
+  function operationsUntilPromotion(pair: Pair, at: Name): string[] {
+    const node = pair.nodes[at];
+    for (let call = 0; call < 12; call++) {
+      pair.rounds(45);
+      for (const operation of node.held) node.result(operation, 'done');
+    }
+    expect(isPromoted(pair, at)).toBe(true);
+    // The monitors have resumed.
+    expect(node.operations.at(-1)).toBe('status db#0');
+    return node.operations.slice(0, node.operations.indexOf(`start ${role}#0`));
+  }
+
+  function pairWithSuccessor(home: Name): Pair {
+    const pair = new Pair(cibOf(`<clone id="all">${notified}${dummy('db', operations)}</clone>`));
+    for (const node of Object.values(pair.nodes))
+      node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
+    score(score(pair, home, '10'), other(home), '5').rounds(150);
+    const successor = pair.nodes[other(home)];
+    successor.answer = ({ action }) => (action === 'status' ? 'running' : action === 'notify' ? 'hold' : 'done');
+    return pair;
+  }
+
+  it.each(['node1', 'node2'] as const)('is taken over from %s without a monitor between the notifications', (home) => {
+    const pair = pairWithSuccessor(home);
+    const node = pair.nodes[home];
+    node.answer = ({ action, group }) => {
+      if (action === 'stop' && group === role) setDampenedAttribute(node.state, 'db-status', 'STOP', 0);
+      return action === 'status' ? 'running' : 'done';
+    };
+    setDampenedAttribute(node.state, 'standby', 'on', 0);
+    pair.nodes[other(home)].forget();
+    const operations = operationsUntilPromotion(pair, other(home));
+    expect(operations.slice(operations.indexOf('notify db#0'))).toEqual(Array(5).fill('notify db#0'));
+  });
+
+  it.each(['node1', 'node2'] as const)('is taken over from the lost %s without a monitor first', (home) => {
+    const pair = pairWithSuccessor(home);
+    pair.off.add(home);
+    pair.nodes[other(home)].pass(300).forget().silent();
+    expect(operationsUntilPromotion(pair, other(home))).not.toContain('status db#0');
   });
 
   it('is monitored again once the plan has ended', () => {
