@@ -1,11 +1,19 @@
-/** Tests docs/recipes/postgresql with the stock agent and the distribution's PostgreSQL. */
+/** Tests docs/recipes/postgresql with its wrapper, the stock agent and the distribution's PostgreSQL. */
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually } from '../../../src/demo/lab/expect.ts';
 import type { Host } from '../../../src/demo/lab/host.ts';
 import { seedAddress } from '../../../src/demo/lab/seed.ts';
 import type { LabTest } from '../runner.ts';
-import { attribute, type DatabasePair, databaseTest, must, recipeFile, runScript } from './database-pair.ts';
+import {
+  attribute,
+  type DatabasePair,
+  databaseTest,
+  must,
+  recipeFile,
+  runScript,
+  usePrivateAgents,
+} from './database-pair.ts';
 
 const psql = '/usr/lib/postgresql/15/bin/psql';
 const password = 'replication';
@@ -24,12 +32,14 @@ export const write = (port: number): string =>
 export const postgresql: DatabasePair = {
   recipe: 'postgresql',
   needs: [psql, '/usr/lib/ocf/resource.d/heartbeat/pgsql'],
-  /** Creates a private database directory that survives a power cut. */
+  /** Creates a private database directory that survives a power cut, and installs the recipe's agent. */
   async prepare(host) {
     const directory = join(host.storage, 'postgresql');
     mkdirSync(directory, { recursive: true });
     await must(host, 'chown', 'postgres:postgres', directory);
     await must(host, 'mount', '--bind', directory, '/var/lib/postgresql');
+    await usePrivateAgents(host);
+    await must(host, 'install', '-D', recipeFile('postgresql', 'pgsql'), '/usr/lib/ocf/resource.d/recipe/pgsql');
   },
   create: ({ node1 }) => runScript(node1, 'postgresql', 'create-database.sh', '192.168.1.0/24', password),
   isCopied: true,

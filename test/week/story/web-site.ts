@@ -64,6 +64,7 @@ export class WebSite {
       host.write('/etc/default/fcgiwrap', 'DAEMON_OPTS="-c 4"\n');
       for (const name of ['create-database.sh', 'copy-from-primary.sh'])
         host.write(`/root/${name}`, this.#recipe(name), 0o755);
+      host.write('/usr/lib/ocf/resource.d/recipe/pgsql', this.#recipe('pgsql'), 0o755);
     }
     await node1.must(['/root/create-database.sh', '192.168.122.0/24', password]);
     await site.both((host) => host.must(['systemctl', 'start', 'heartbeat']));
