@@ -106,6 +106,8 @@ export class Host extends EventEmitter {
       const boot = this.#boot;
       if (boot !== undefined) {
         this.freeze();
+        // The peer may ask the power strip before the processes have been removed.
+        this.#hasPower = false;
         await this.#network.detach(this.number);
         // Killing pid 1 alone would let the others run for a moment after the thaw.
         if (this.#boot === boot) for (const pid of processesBeside(boot.init)) signal(pid, 'SIGKILL');
