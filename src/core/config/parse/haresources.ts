@@ -11,7 +11,6 @@
 import { isNonEmpty } from '../../base/non-empty.ts';
 import type { NodeName } from '../../base/types.ts';
 import { groupKey, nodeName } from '../../base/types.ts';
-import type { GroupConfiguration } from '../configuration.ts';
 import type { Place, Reporter } from '../findings.ts';
 import { wholeFile } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';
@@ -19,15 +18,12 @@ import { clusterAddressGroups, clusterAddressType, readClusterAddress } from '..
 import type { Line, Word } from '../syntax/lexer.ts';
 import { maxLineLength, splitLines, splitWords, withoutComment } from '../syntax/lexer.ts';
 import { nearestNode } from '../syntax/nearest-node.ts';
+import { addressOf, EarlierGroups, type ParsedGroup } from './earlier-groups.ts';
 import { isReadable } from './ha-cf.ts';
 import { parseResource } from './resource.ts';
 import { checkSourceAddresses } from './source-address.ts';
 
-export interface ParsedGroup {
-  readonly group: GroupConfiguration;
-  /** The group's resources as written, with their positions for findings. The node name is not included. */
-  readonly words: readonly Word[];
-}
+export type { ParsedGroup };
 
 /** Returns the groups of the file. If `nodes` is empty because ha.cf names none, node names are not checked. */
 export function parseHaresources(
@@ -36,15 +32,16 @@ export function parseHaresources(
   host: HostFacts,
   reporter: Reporter,
 ): ParsedGroup[] {
-  const groups: ParsedGroup[] = [];
+  const groups = new EarlierGroups();
   for (const parts of logicalLines(text, reporter)) {
     const group = parseGroup(parts, groups, nodes, host, reporter);
-    if (group !== undefined) groups.push(...splitClusterAddress(group, groups, nodes, reporter));
+    if (group !== undefined)
+      for (const part of splitClusterAddress(group, groups.all, nodes, reporter)) groups.add(part);
   }
   // A file whose groups all have errors is not reported as empty as well.
   const hasErrors = reporter.findings.some(({ file, severity }) => file === 'haresources' && severity === 'error');
-  if (groups.length === 0 && !hasErrors) reporter.report('groups-missing', wholeFile('haresources'));
-  return groups;
+  if (groups.all.length === 0 && !hasErrors) reporter.report('groups-missing', wholeFile('haresources'));
+  return groups.all;
 }
 
 /** Yields the physical lines of each logical line. A comment line between groups is skipped, even if it ends in `\`. */
@@ -97,7 +94,7 @@ function groupWords(parts: readonly Line[], reporter: Reporter): Word[] {
 
 function parseGroup(
   parts: readonly Line[],
-  groups: readonly ParsedGroup[],
+  groups: EarlierGroups,
   nodes: readonly NodeName[],
   host: HostFacts,
   reporter: Reporter,
@@ -124,7 +121,15 @@ function parseGroup(
     reporter.report('group-empty', first, { node: owner });
     return undefined;
   }
-  const duplicate = checkKey(key, words, groups, reporter);
+  const duplicate = checkKey(
+    key,
+    words,
+    groups.matching(
+      key.text,
+      words.map(({ text }) => text),
+    ),
+    reporter,
+  );
   const resources = words
     .map((word) => parseResource(word, host, reporter))
     .filter((resource) => resource !== undefined);
@@ -133,7 +138,7 @@ function parseGroup(
   if (!duplicate) checkShared(words, owner, groups, reporter);
   // Every resource of the line has been reported as an error.
   if (!isNonEmpty(resources)) return undefined;
-  return { group: { key: groupKey(key.text), index: groups.length, owner, resources }, words };
+  return { group: { key: groupKey(key.text), index: groups.all.length, owner, resources }, words };
 }
 
 /**
@@ -194,16 +199,11 @@ function matchesAsPattern(key: string, text: string): boolean {
  * Reports resources that also occur in an earlier group. An address in groups of different nodes is an error, because
  * both nodes would configure it.
  */
-function checkShared(
-  words: readonly Word[],
-  owner: NodeName,
-  groups: readonly ParsedGroup[],
-  reporter: Reporter,
-): void {
+function checkShared(words: readonly Word[], owner: NodeName, groups: EarlierGroups, reporter: Reporter): void {
   for (const word of words) {
     // One `CLUSTERIP` line yields several groups, but gets only one finding.
     const lines = new Set<number>();
-    for (const other of groups) {
+    for (const other of groups.withResource(word.text)) {
       const place = findShared(word, other);
       if (place === undefined || lines.has(place.line)) continue;
       lines.add(place.line);
@@ -226,13 +226,4 @@ function findShared(word: Word, other: ParsedGroup): Place | undefined {
   return other.words.find((candidate) =>
     address === undefined ? candidate.text === word.text : addressOf(candidate.text) === address,
   );
-}
-
-/**
- * Returns the IPv4 address in `10.0.0.1/24/eth0`, `IPaddr::10.0.0.1/24`, `IPaddr2::10.0.0.1` or
- * `CLUSTERIP::10.0.0.1/24`.
- */
-function addressOf(written: string): string | undefined {
-  const match = /^(?:(?:IPaddr2?|CLUSTERIP)::)?(\d+\.\d+\.\d+\.\d+)(?:\/|::|$)/.exec(written);
-  return match?.[1];
 }
