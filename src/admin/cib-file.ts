@@ -5,11 +5,11 @@
 
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
+import { inputBytesMax, reasonOf } from '../client/bounded-input.ts';
 import type { CibSource } from '../client/cib-source.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import { emptyCibText } from '../core/cib/empty.ts';
 import { parseCib } from '../core/cib/xml.ts';
-import { inputBytesMax, reasonOf } from '../io/files/bounded-input.ts';
 import { readConfigurationText } from './input-text.ts';
 import { rewriteFile, withFileLock } from './rewrite-file.ts';
 

@@ -1,6 +1,7 @@
 /** Reads and decodes the text files of commands, each kind up to its limit. The functions throw as `readBounded` does. */
+
+import { inputBytesMax, readBounded, readBoundedStream, standardInput } from '../client/bounded-input.ts';
 import { readText } from '../core/config/syntax/decode-text.ts';
-import { inputBytesMax, readBounded, readBoundedStream, standardInput } from '../io/files/bounded-input.ts';
 
 /** Reads a file such as `ha.cf`. */
 export const readSettingsText = (path: string): string => readText(readBounded(path, inputBytesMax.settings));

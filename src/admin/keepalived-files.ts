@@ -7,12 +7,12 @@
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
 import { hostname, networkInterfaces } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
+import { readBounded } from '../client/bounded-input.ts';
 import { type Result, success } from '../core/base/result.ts';
 import { maxFileBytes } from '../core/config/parse-configuration.ts';
 import { readText } from '../core/config/syntax/decode-text.ts';
 import type { MachineFacts } from '../core/migration/keepalived/commands.ts';
 import type { KeepalivedFiles } from '../core/migration/keepalived/lines.ts';
-import { readBounded } from '../io/files/bounded-input.ts';
 
 export const keepalivedDirectory = '/etc/keepalived';
 const maxEntries = 20_000;

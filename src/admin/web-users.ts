@@ -1,8 +1,8 @@
 /** Reads and changes the file of the web page's accounts, for `pairbeat web-user`. */
 
 import { chownSync, statSync } from 'node:fs';
+import { inputBytesMax, readBounded, reasonOf } from '../client/bounded-input.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
-import { inputBytesMax, readBounded, reasonOf } from '../io/files/bounded-input.ts';
 import { type Account, accountsText, parseAccounts } from '../protocol/web-accounts.ts';
 import { replaceFile } from './replace-file.ts';
 

@@ -12,11 +12,11 @@ import { replaceFile } from '../admin/replace-file.ts';
 import { processTerminal } from '../cli/common/terminal.ts';
 import type { SystemAccess } from '../cli/crm/context/system-access.ts';
 import { runCrm } from '../cli/crm/crm.ts';
+// `spawnDetached` starts a process that must outlive this one, so it does not use execa.
+import { inputBytesMax, tooLarge } from '../client/bounded-input.ts';
 import { productVersion } from '../daemon/version.ts';
 import { agentMetadata, installedAgents } from '../io/agents/agent-catalogue.ts';
 import { installedAgent } from '../io/agents/agent-metadata.ts';
-// `spawnDetached` starts a process that must outlive this one, so it does not use execa.
-import { inputBytesMax, tooLarge } from '../io/files/bounded-input.ts';
 import { directoriesFrom } from '../protocol/directories.ts';
 import { handleOutputErrors } from './output-errors.ts';
 import { ownPrograms } from './own-programs.ts';

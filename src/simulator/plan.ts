@@ -4,8 +4,8 @@
  * JSON file, edited and run again.
  */
 
+import { readFileSync } from 'node:fs';
 import { type JsonParser, type JsonResult, jsonParser } from '../core/base/json.ts';
-import { inputBytesMax, readBounded } from '../io/files/bounded-input.ts';
 import type { Fault } from './faults/fault.ts';
 import { describeFault } from './faults/injector.ts';
 import { faultNames } from './faults/kinds.ts';
@@ -82,7 +82,7 @@ const emptyPlan: Plan = {
 };
 
 export function loadPlan(file: string): Plan {
-  return planOf(valueOrThrow(parseWrittenPlan(readBounded(file, inputBytesMax.settings).toString())));
+  return planOf(valueOrThrow(parseWrittenPlan(readFileSync(file, 'utf8'))));
 }
 
 /** Formats a plan as JSON with one fault per line, so that faults are easy to delete. */

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, describe, expect, it } from 'vitest';
 import { exceededLimit, statementLimits } from '../../src/cli/crm/configure/text-limits.ts';
-import { InputTooLarge, inputBytesMax, readBounded } from '../../src/io/files/bounded-input.ts';
+import { InputTooLarge, inputBytesMax, readBounded } from '../../src/client/bounded-input.ts';
 import { emptyPair } from '../bench/size-shapes.ts';
 
 const folder = mkdtempSync(join(tmpdir(), 'pairbeat-limits-'));

@@ -6,6 +6,7 @@
 
 import { accessSync, constants, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { InputTooLarge } from '../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { nodeName } from '../../core/base/types.ts';
 import { effectiveFailback, effectiveTuning } from '../../core/config/build-configuration.ts';
@@ -21,7 +22,6 @@ import type { InstalledScripts } from '../../core/migration/resource.ts';
 import { readFenceFile } from '../../daemon/configuration/fence-file.ts';
 import { installedSoftware } from '../../io/agents/installed-software.ts';
 import { readOcfParameters } from '../../io/agents/ocf-parameters.ts';
-import { InputTooLarge } from '../../io/files/bounded-input.ts';
 import { readSettingsText } from '../input-text.ts';
 
 export interface HaresourcesSource {

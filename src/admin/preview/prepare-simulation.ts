@@ -5,6 +5,7 @@
  */
 
 import type { createHash } from 'node:crypto';
+import { reasonOf } from '../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { parseDateS } from '../../core/cib/dates.ts';
 import type { Cib } from '../../core/cib/model.ts';
@@ -14,7 +15,6 @@ import type { Environment } from '../../core/scheduler/model.ts';
 import { type Simulation, simulate } from '../../core/scheduler/simulate.ts';
 import { type Injection, inject } from '../../core/scheduler/simulation/inject.ts';
 import { type OperationSpec, parseOperationSpec } from '../../core/scheduler/simulation/operation-spec.ts';
-import { reasonOf } from '../../io/files/bounded-input.ts';
 import { readConfigurationOption } from '../input-text.ts';
 import { findNode } from '../nodes.ts';
 import { openCib } from '../open-cib.ts';

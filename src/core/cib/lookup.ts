@@ -10,12 +10,17 @@ import type { Cib, Constraint, Primitive, ResourceDefinition } from './model.ts'
 export function finderBy<Item>(
   keysOf: (item: Item) => readonly (string | undefined)[],
 ): (items: readonly Item[], key: string) => Item | undefined {
-  const indexOf = derived((items: readonly Item[]) => {
-    const index = new Map<string | undefined, Item>();
-    for (const item of items) for (const key of keysOf(item)) if (!index.has(key)) index.set(key, item);
-    return index;
-  });
-  return (items, key) => indexOf(items).get(key);
+  // `derived` would keep the last list alive, and with it a whole status of the cluster in the planner.
+  const indexes = new WeakMap<readonly Item[], Map<string | undefined, Item>>();
+  return (items, wanted) => {
+    let index = indexes.get(items);
+    if (index === undefined) {
+      index = new Map();
+      for (const item of items) for (const key of keysOf(item)) if (!index.has(key)) index.set(key, item);
+      indexes.set(items, index);
+    }
+    return index.get(wanted);
+  };
 }
 
 /** Returns the primitives of a list of resources, including those in groups and clones. */

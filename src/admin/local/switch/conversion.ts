@@ -5,11 +5,11 @@
 
 import { existsSync, mkdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
+import { readBounded } from '../../../client/bounded-input.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import type { QnetdWitness } from '../../../core/migration/pacemaker/import-pacemaker.ts';
-import { readBounded } from '../../../io/files/bounded-input.ts';
 import { replaceFile } from '../../replace-file.ts';
 
 export interface Conversion {

@@ -7,12 +7,12 @@
 import { readConfigurationText } from '../../../admin/input-text.ts';
 import { type OpenCibOptions, openCib } from '../../../admin/open-cib.ts';
 import { selectedCibFile } from '../../../admin/shadows.ts';
+import { reasonOf } from '../../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { maskText } from '../../../core/base/secret.ts';
 import { emptyCibText } from '../../../core/cib/empty.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
-import { reasonOf } from '../../../io/files/bounded-input.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { CibAccess } from '../../../protocol/prove-report.ts';
 import { load } from './load.ts';

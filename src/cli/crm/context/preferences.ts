@@ -5,7 +5,7 @@
 
 import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { inputBytesMax, readBounded } from '../../../io/files/bounded-input.ts';
+import { inputBytesMax, readBounded } from '../../../client/bounded-input.ts';
 import type { SystemAccess } from './system-access.ts';
 
 interface Preference {

@@ -8,7 +8,7 @@
 
 import { statSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { readBounded } from '../../../io/files/bounded-input.ts';
+import { readBounded } from '../../../client/bounded-input.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
 import { splitWords } from '../configure/tokenize.ts';

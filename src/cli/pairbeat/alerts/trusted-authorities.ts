@@ -4,7 +4,7 @@
  */
 
 import { rootCertificates } from 'node:tls';
-import { inputBytesMax, readBounded } from '../../../io/files/bounded-input.ts';
+import { inputBytesMax, readBounded } from '../../../client/bounded-input.ts';
 import type { Message } from '../../../protocol/alerts.ts';
 
 export function trustedAuthorities({ caFile }: Message): { readonly ca?: string[] } {

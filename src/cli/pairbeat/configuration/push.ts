@@ -10,10 +10,10 @@ import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSettingsText } from '../../../admin/input-text.ts';
 import { lastLines, ssh } from '../../../admin/ssh.ts';
+import { InputTooLarge } from '../../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { sourceOf } from '../../../core/config/syntax/lexer.ts';
 import { withoutSecrets } from '../../../core/config/syntax/mask-secrets.ts';
-import { InputTooLarge } from '../../../io/files/bounded-input.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
 
 export const pushedFiles = ['ha.cf', 'haresources', 'authkeys', 'pairbeat.conf'] as const;

@@ -6,10 +6,10 @@
 import { closeSync, constants, fstatSync, openSync } from 'node:fs';
 import { join } from 'node:path';
 import { replaceFile } from '../../../admin/replace-file.ts';
+import { readBounded } from '../../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { maxAuthkeysBytes } from '../../../core/config/parse/authkeys.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
-import { readBounded } from '../../../io/files/bounded-input.ts';
 
 export interface AuthkeysOnDisk {
   readonly path: string;

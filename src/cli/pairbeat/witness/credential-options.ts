@@ -3,10 +3,10 @@
  * prompt, because other users can see a command line.
  */
 import { sourceNamed } from '../../../admin/input-text.ts';
+import { inputBytesMax, readBounded, reasonOf } from '../../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { CredentialName } from '../../../core/config/runtime/witness.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
-import { inputBytesMax, readBounded, reasonOf } from '../../../io/files/bounded-input.ts';
 import { askSecret } from '../../common/secret-prompt.ts';
 import type { Terminal } from '../../common/terminal.ts';
 
