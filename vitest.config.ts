@@ -26,7 +26,7 @@ export default defineConfig({
         test: {
           name: 'isolated',
           include: ['test/**/*.test.ts'],
-          exclude: ['test/lab/**/*.lab.test.ts', 'node_modules/**', ...shared],
+          exclude: ['test/**/*.lab.test.ts', 'node_modules/**', ...shared],
         },
       },
     ],

@@ -269,7 +269,7 @@ export class ConfigurationManager {
   }
 }
 
-function parseNames(text: string): NodeNames | undefined {
+export function parseNames(text: string): NodeNames | undefined {
   const match = /^\{"node":"([^"\\]{1,255})","peer":"([^"\\]{1,255})"\}\n$/.exec(text);
   return match === null ? undefined : { node: match[1]!, peer: match[2]! };
 }

@@ -4,6 +4,7 @@
  */
 
 import { currentLabMode, enterLab, labAvailability } from '../../src/demo/lab/enter.ts';
+import { contractTests } from '../contract/contract.lab.test.ts';
 import { addressTests } from './agents/address.lab.test.ts';
 import { clusterAddressTests } from './agents/clusterip.lab.test.ts';
 import { sourceAddressTests } from './agents/source-address.lab.test.ts';
@@ -87,6 +88,7 @@ const allTests = [
   ...recorderTests,
   ...secretTests,
   ...pageCommandTests,
+  ...contractTests,
   ...selectedWitnessTests,
 ];
 const tests = (args.includes('--short') ? shortTests : allTests).filter(
