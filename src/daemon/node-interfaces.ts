@@ -1,8 +1,11 @@
 /** Opens the interfaces through which other programs reach the daemon: the control sockets, and the FIFO for scripts. */
+import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Result } from '../core/base/result.ts';
 import { hasClient } from '../core/node/clients/client-queries.ts';
 import { peerCredentials } from '../io/system/peer-credentials.ts';
+import { cibSocket } from '../protocol/cib-messages.ts';
+import { querySocket } from '../protocol/query-messages.ts';
 import { clientAccess } from './control/client-access.ts';
 import { createControlHandler } from './control/control-handler.ts';
 import { type ControlServer, createControlServer } from './control/control-server.ts';
@@ -83,4 +86,9 @@ export function openFifo(parts: NodeParts, components: NodeComponents): () => vo
     log,
     nowMs: () => Math.round(clock.nowUs() / 1000),
   });
+}
+
+/** Called at a clean stop. Commands take a socket that refuses connections for a planner that restarts, and wait for it. */
+export function removePlannerSockets(runDir: string): void {
+  for (const { name } of [cibSocket, querySocket]) rmSync(join(runDir, name), { force: true });
 }

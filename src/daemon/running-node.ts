@@ -14,7 +14,7 @@ import { endProcess } from '../io/system/end-process.ts';
 import { notifyServiceManager } from '../io/system/notify.ts';
 import type { ControlServer } from './control/control-server.ts';
 import { NodeComponents } from './node-components.ts';
-import { openControlSockets, openFifo } from './node-interfaces.ts';
+import { openControlSockets, openFifo, removePlannerSockets } from './node-interfaces.ts';
 import type { NodeParts } from './node-parts.ts';
 import { removePidFiles, writePidFiles } from './pid-files.ts';
 import { handleSignals } from './signals.ts';
@@ -154,6 +154,7 @@ export class RunningNode {
     network.close();
     components.networkEvents.close();
     this.#parts.crm?.close();
+    removePlannerSockets(this.#parts.directories.runDir);
     components.troubleWatch.close();
     components.diskFencing.close();
     this.#closeFifo();

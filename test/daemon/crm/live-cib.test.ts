@@ -113,6 +113,13 @@ it('reads and changes the stored configuration of a stopped cluster, which then 
   expect(status.groups.map(({ key }) => key)).toEqual(['web']);
 });
 
+it('removes the socket at a clean stop, so that commands do not wait for a planner', async () => {
+  await begin();
+  await vi.waitUntil(() => existsSync(join(runDir, 'cib.sock')), { timeout: 100_000 });
+  await end();
+  expect(existsSync(join(runDir, 'cib.sock'))).toBe(false);
+});
+
 it('shows an attribute that a script has just set, through every command', async () => {
   const stored = storedCib(stateDir, join(bin, 'planner.js'));
   const { text: first, base } = valueIn(await stored.read());
