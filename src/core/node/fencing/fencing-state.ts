@@ -233,8 +233,8 @@ export interface LateQuery {
   readonly askedUs: Microseconds;
   /** When the peer had last been heard. Once it is heard again, the answers are outdated. */
   readonly peerHeardUs: Microseconds;
-  /** `off` if a device has reported that, and none has reported `on`. */
-  power: FencePower;
+  /** The latest answer of each device. */
+  readonly answers: Map<string, FencePower>;
 }
 
 export interface SeenPower {

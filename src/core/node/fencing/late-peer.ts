@@ -10,6 +10,7 @@ import { type NodeState, needsProof, stageOf } from '../state.ts';
 import { isFencingSuspended } from './maintenance.ts';
 import { askPower } from './power.ts';
 import { delayBeforeFirstAttemptMs } from './precedence.ts';
+import type { FencePower } from './settings.ts';
 
 /** The least time between two queries, so that a bad link does not keep the devices busy. */
 const pauseUs = 2 * usPerSecond;
@@ -20,12 +21,24 @@ export function askAboutLatePeer(state: NodeState): void {
   // With a witness, the vote decides which node fences, and there is no delay.
   if (state.lease !== undefined || delayBeforeFirstAttemptMs(state) === 0) return;
   if (fencing.lateQuery !== undefined && nowUs < fencing.lateQuery.askedUs + pauseUs) return;
-  fencing.lateQuery = { askedUs: nowUs, peerHeardUs: peer.lastHeardUs, power: 'unknown' };
+  fencing.lateQuery = { askedUs: nowUs, peerHeardUs: peer.lastHeardUs, answers: new Map() };
   askPower(state);
 }
 
-/** Returns whether the devices have reported the peer as off, and it has not been heard since they were asked. */
-export function isLatePeerOff({ fencing: { lateQuery }, peer }: NodeState): boolean {
+/** Called when the delay begins. A device can need a moment to notice that the power is gone. */
+export function askAgainIfPeerWasOn(state: NodeState): void {
+  if (answersOf(state).includes('on')) askPower(state);
+}
+
+/** Returns whether a device has reported the peer as off, and none contradicts it. */
+export function isLatePeerOff(state: NodeState): boolean {
+  const answers = answersOf(state);
+  return answers.includes('off') && !answers.includes('on');
+}
+
+/** Returns the devices' latest answers, unless the peer has been heard since they were asked. */
+function answersOf({ fencing: { lateQuery }, peer }: NodeState): FencePower[] {
   // After a stall of this node the peer is not `silent` but unknown, and may have booted long ago.
-  return peer.presence === 'silent' && lateQuery?.power === 'off' && lateQuery.peerHeardUs === peer.lastHeardUs;
+  const isCurrent = peer.presence === 'silent' && lateQuery?.peerHeardUs === peer.lastHeardUs;
+  return isCurrent ? [...lateQuery.answers.values()] : [];
 }

@@ -84,5 +84,5 @@ export function powerAnswered(state: NodeState, device: string, answer: FencePow
   fencing.confirmation?.answers?.set(device, is);
   if (is === 'unknown') return;
   fencing.power = { is, device, repliedUs: state.nowUs };
-  if (fencing.lateQuery !== undefined && fencing.lateQuery.power !== 'on') fencing.lateQuery.power = is;
+  fencing.lateQuery?.answers.set(device, is);
 }

@@ -28,7 +28,7 @@ import { cutsOnlyStorage } from '../storage-access.ts';
 import { cancelAttempt, settleCancelledAttempt } from './cancelled-attempt.ts';
 import { noteHealth } from './devices.ts';
 import { type FenceAttempt, type FencePhase, fencePhaseOf, type SeenPower } from './fencing-state.ts';
-import { isLatePeerOff } from './late-peer.ts';
+import { askAgainIfPeerWasOn, isLatePeerOff } from './late-peer.ts';
 import { hasLeftResourcesRunning, isFencingSuspended, noteSparedPeer } from './maintenance.ts';
 import { type ConfirmOff, confirmOff, settleConfirmation } from './manual-confirmation.ts';
 import { settleOrder } from './order.ts';
@@ -262,6 +262,7 @@ function begin(state: NodeState, delayMs: number): void {
   step(state, { type: 'needed' });
   endAlarm(state, 'waiting-for-peer');
   wakeAt(state, state.nowUs + delayMs * usPerMs);
+  if (delayMs > 0) askAgainIfPeerWasOn(state);
   const code = fencing.mustFencePeer ? 'fencing-failed-stop' : 'fencing-needed';
   const message = { code, fields: { peer: options.peer, delayMs } };
   // An order has already been logged.

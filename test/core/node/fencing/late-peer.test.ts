@@ -55,7 +55,7 @@ it.each([
   ['on', 'off'],
 ] as const)('waits if one device reports %s and the other %s', (...answers) => {
   const { pair } = delayedPair({ devices: twoDevices });
-  const left = [...answers];
+  const left = [...answers, ...answers];
   pair.power = () => left.shift() ?? 'unknown';
   pair.crash('node1').run(delayMs);
   expect(pair.operations).toEqual([]);
@@ -67,6 +67,16 @@ it('ends the delay when a slow device reports OFF after the deadtime', () => {
   pair.crash('node1').run(1000);
   pair.sendEvent('node2', { type: 'fenceDeviceProbed', device: 'ipmi', ok: true, detail: '', power: 'off' }).run(200);
   expect(pair.operations).toContain('node2 start vip#0');
+});
+
+it('asks once more at the deadtime if a device still reported ON when the peer was late', () => {
+  const { pair } = delayedPair();
+  const answers = ['on', 'off'] as const;
+  let asked = 0;
+  pair.power = () => answers[asked++] ?? 'unknown';
+  pair.crash('node1').run(1000);
+  expect(pair.operations).toContain('node2 start vip#0');
+  expect(asked).toBe(2);
 });
 
 it('forgets a report of OFF when the peer is heard again', () => {
