@@ -28,7 +28,11 @@ const sample = readFileSync(join(folder, 'cib.xml'), 'utf8');
 let daemon: FakeDaemon;
 
 beforeAll(async () => {
-  daemon = await startFakeDaemon({ status: success(healthy), clientStatus: success({ state: 'online' }) });
+  daemon = await startFakeDaemon({
+    status: success(healthy),
+    membership: success(healthy),
+    clientStatus: success({ state: 'online' }),
+  });
 });
 beforeEach(() => {
   writeFileSync(cibFile, sample);
@@ -56,7 +60,7 @@ function call(line: string, ...more: string[]): Promise<Run> {
   return run((terminal) => dispatch(name, [...argv, ...more], terminal), { environment, columns: 200 });
 }
 
-const requests = () => daemon.asked.filter(({ verb }) => verb !== 'status');
+const requests = () => daemon.asked.filter(({ verb }) => verb !== 'status' && verb !== 'membership');
 
 it.each([
   ...Object.keys(crmCommands).map((name): [string, number, string] => [`${name} surplus`, 64, 'surplus']),

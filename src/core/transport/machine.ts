@@ -18,7 +18,7 @@ import { detourDeadline } from './liveness/detour.ts';
 import { beginDetour } from './liveness/detour-requests.ts';
 import { acceptPersistedGeneration, pendingDeadline, persistWhenDue } from './liveness/generation.ts';
 import { updateGuardianIdentity } from './liveness/guardian-report.ts';
-import { lateDeadline, reportLatePeer } from './liveness/lateness.ts';
+import { reportLatePeer } from './liveness/lateness.ts';
 import { markAllLinksDown } from './liveness/link-state.ts';
 import { advertiseDeadtime, resetPendingDeadtime } from './liveness/own-deadtime.ts';
 import { askForDrain, judgeAfterDrain, silenceDeadline } from './liveness/silence.ts';
@@ -90,8 +90,6 @@ export function transportDeadline(state: TransportState): Microseconds | undefin
   let deadline = state.nextKeepaliveUs;
   const silence = silenceDeadline({ state });
   if (silence !== undefined && silence < deadline) deadline = silence;
-  const late = lateDeadline(state);
-  if (late !== undefined && late < deadline) deadline = late;
   const detour = detourDeadline(state);
   if (detour !== undefined && detour < deadline) deadline = detour;
   // A new generation of the peer may be waiting for the previous incarnation to end, before it is written to disk.

@@ -73,12 +73,12 @@ afterEach(() => {
   rmSync(folder, { recursive: true });
 });
 
-function connect(live: LiveConfiguration): void {
+function connect(live: LiveConfiguration, activity = new Activity()): void {
   const feed = ({ event }: EngineEvent): void => void fed.push(event.type);
   const reconfigure = ({ calls = {} }: Parameters<AgentHost['reconfigure']>[0]): void =>
     void fed.push(`calls ${Object.keys(calls)}`);
   crm.connect({
-    activity: new Activity(),
+    activity,
     driver: { feed },
     live,
     host: { reconfigure },
@@ -141,10 +141,13 @@ it('expects a lone node to have quorum despite two_node off, as soon as a reload
   void crm.open();
   handlers.configured(configured);
   const live = createLiveConfiguration(crm.apply({ ...plain, tuning: { ...plain.tuning, twoNode: false } }));
-  connect(live);
+  const activity = new Activity();
+  connect(live, activity);
   await vi.advanceTimersByTimeAsync(10_000);
   const witness = { kind: 'qnetd', addresses: ['192.0.2.9:5403'], name: 'pair', credentialsDirectory: folder } as const;
   live.replace({ ...live.configuration, witness });
+  // In the daemon, a reload is a step of the core.
+  activity.noteChange();
   await vi.advanceTimersByTimeAsync(10_000);
   expect(assumedQuorum).toEqual([false, true]);
 });

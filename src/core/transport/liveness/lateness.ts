@@ -10,17 +10,16 @@ export function lateAfterUs({ options, ownDeadtime }: TransportState, peer: Tran
   return Math.min(Math.max(warntimeMs, 1.5 * keepaliveMs), halfMs) * usPerMs;
 }
 
-/** Returns when the peer will be late. Each silence is reported once. */
-export function lateDeadline(state: TransportState): Microseconds | undefined {
-  const { peer } = state;
-  if (peer?.heard !== 'up' || peer.lateAfterStatusUs === peer.lastStatusUs) return undefined;
-  // If the deadtime is less than three keepalives, half of it can pass between two that are on time.
-  return peer.lastStatusUs + Math.max(lateAfterUs(state, peer), 1.5 * state.options.timing.keepaliveMs * usPerMs);
-}
-
+/**
+ * Reports each silence once. It needs no timer of its own: the detour begins at the same time, and without the detour,
+ * this node's next keepalive is soon enough.
+ */
 export function reportLatePeer({ state, nowUs, effects }: StepContext): void {
-  const deadline = lateDeadline(state);
-  if (state.peer === undefined || deadline === undefined || nowUs < deadline) return;
-  state.peer.lateAfterStatusUs = state.peer.lastStatusUs;
+  const { peer, options } = state;
+  if (peer?.heard !== 'up' || peer.lateAfterStatusUs === peer.lastStatusUs) return;
+  // If the deadtime is less than three keepalives, half of it can pass between two that are on time.
+  const afterUs = Math.max(lateAfterUs(state, peer), 1.5 * options.timing.keepaliveMs * usPerMs);
+  if (nowUs < peer.lastStatusUs + afterUs) return;
+  peer.lateAfterStatusUs = peer.lastStatusUs;
   effects.push({ type: 'toNode', event: { type: 'peerLate', nowUs } });
 }
