@@ -1,14 +1,14 @@
 /**
  * The entry point of `npm test`, which works on a fresh clone with only Node.js and npm.
  *
- * By default it runs the short forms of the simulator and the lab. With LAB=required, as in `.ci/run`, it runs both in
- * full, and short runs of `test:web` and `test:week`. The last line adds up the counts of all parts. A part that prints
+ * By default it takes a few minutes: it runs the quick unit tests, and the short forms of the simulator and the lab. With
+ * LAB=required, as in `.ci/run`, it runs all three in full, and short runs of `test:web` and `test:week`. The last line adds up the counts of all parts. A part that prints
  * no count, or fails without a failed test, counts as one failure.
  */
 import { spawn } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 import {
   chromiumCommands,
   ensureBuild,
@@ -31,11 +31,16 @@ ensureSystemPackages(isWhole ? [...hostsCommands, ...stockAgents, ...witnessComm
 if (isWhole) withHeartbeat3();
 ensureBuild();
 
+/** The unit tests of the short run. The other folders start daemons and servers, or simulate for minutes. */
+const quickFolders = ['core', 'scheduler', 'scenarios', 'protocol', 'planner', 'cli', 'resource-agents', 'contract'];
+/** These explore state spaces or measure growth, and take more than seven seconds each. */
+const slowFiles = ['gate', 'lease-model', 'witnessed-pair', 'group-machine', 'mixed-pair', 'growth'];
+
 const parts = [
   ['type check', typeCheck],
-  ['unit, contract and scenario tests', unitTests],
   ...(isWhole
     ? [
+        ['unit, contract and scenario tests', unitTests],
         ['simulator', () => countingScript('sim')],
         ['simulator with a witness', () => countingScript('sim', ['--witness', '--seeds', '40'])],
         ['simulator with a witness in crm mode', () => countingScript('sim', ['--witness', '--crm', '--seeds', '15'])],
@@ -43,7 +48,7 @@ const parts = [
         ['web page, in a browser', () => countingScript('test:web', ['--short'])],
         ['bad week, on two hosts with systemd', () => countingScript('test:week', ['--short'])],
       ]
-    : [['simulator, and the first tests of the lab beside it', simulatorAndLab]]),
+    : [['quick unit tests and simulator, and the first tests of the lab beside them', quickTests]]),
 ];
 const total = { passed: 0, failed: 0, skipped: 0 };
 /** The failures are repeated at the end, because a CI system may show only the end of the output. */
@@ -57,6 +62,7 @@ for (const [name, part] of parts) {
   console.log(`--- ${name}: ${sentence(count)} (${((Date.now() - started) / 1000).toFixed(1)} s)`);
 }
 for (const failure of failures) console.log(`FAILED ${failure}`);
+if (!isWhole) console.log('\nThis was the short run. "LAB=required npm test" runs all tests, in about 45 minutes.');
 console.log(`\n${sentence(total)}`);
 process.exitCode = total.failed === 0 && total.passed > 0 ? 0 : 1;
 
@@ -65,11 +71,11 @@ async function typeCheck() {
   return { passed: 0, failed: code === 0 ? 0 : 1, skipped: 0 };
 }
 
-async function unitTests() {
+async function unitTests(files = []) {
   const file = join(scratch, 'vitest.json');
   const vitest = join(root, 'node_modules', 'vitest', 'vitest.mjs');
   const reporters = ['--reporter=dot', '--reporter=json', `--outputFile.json=${file}`];
-  const { code } = await run(process.execPath, [vitest, 'run', ...reporters]);
+  const { code } = await run(process.execPath, [vitest, 'run', ...reporters, ...files]);
   return explained(code, countVitest(file));
 }
 
@@ -94,16 +100,25 @@ function countVitest(file) {
 }
 
 /**
- * Runs the simulator and the lab at the same time, because the lab mostly waits. The lab's output is printed
- * afterwards.
+ * Runs the lab at the same time as the other tests, because it mostly waits. Its output is printed afterwards.
  */
-async function simulatorAndLab() {
+async function quickTests() {
   const lab = countingScript('test:lab', ['--short'], () => undefined);
-  const count = await countingScript('sim', ['--seeds', '200']);
-  add(count, await countingScript('sim', ['--witness', '--seeds', '15']));
+  const count = await unitTests(quickFiles());
+  add(count, await countingScript('sim', ['--seeds', '20']));
+  add(count, await countingScript('sim', ['--witness', '--seeds', '4']));
   const { output, ...ofLab } = await lab;
   process.stdout.write(output);
   return add(count, ofLab);
+}
+
+function quickFiles() {
+  const isQuick = (file) => /(?<!\.lab)\.test\.ts$/.test(file) && !slowFiles.includes(basename(file, '.test.ts'));
+  return quickFolders
+    .flatMap((folder) =>
+      readdirSync(join(root, 'test', folder), { recursive: true }).map((file) => join('test', folder, file)),
+    )
+    .filter(isQuick);
 }
 
 function add(sum, count) {
