@@ -104,7 +104,7 @@ async function unmanage(context: StepContext): Promise<Result<unknown>> {
     if (!before.ok) return before;
     const set = await inOrder(
       () => checkConfirmed(machine, from),
-      // Somebody may commit between the first check and the beginning of the maintenance.
+      // An administrator may commit between the first check and the beginning of the maintenance.
       ...(isInMaintenance(before.value)
         ? []
         : [() => setMaintenance(machine, from, true), () => checkConfirmed(machine, from)]),
@@ -145,7 +145,7 @@ function stop(context: StepContext): Promise<Result<void>> {
           () => lockOut(machine, to),
         ),
       ),
-    // Somebody may have ended the maintenance, or changed the configuration, since the previous step.
+    // An administrator may have ended the maintenance, or changed the configuration, since the previous step.
     () => unmanage(context),
     // The peer stops first, so that this node sees it leave cleanly.
     ...machines.toReversed().map((machine) => () => outputOf(machine, ['systemctl', 'stop', mainServiceOf(from)])),

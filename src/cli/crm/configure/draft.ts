@@ -63,7 +63,7 @@ export class Draft {
   /** The configuration with which the tree began. */
   #initial: RawElement;
   #builtTree: ElementTree | undefined;
-  /** It is undefined after a change, until somebody asks for `root`. */
+  /** A change clears this cache, and the next read of `root` fills it. */
   #root: RawElement | undefined;
   #rootAtBegin: RawElement | undefined;
   readonly #previous: Draft | undefined;
