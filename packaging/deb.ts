@@ -1,6 +1,6 @@
 /**
  * Builds the Debian packages `pairbeat` and `pairbeat-crm` (`npm run deb`). It arranges the output of `npm pack` in Debian's
- * layout in a temporary folder, and runs Debian's tools on it. `npm run deb -- pairbeat-0.1.0.tgz` uses an existing
+ * layout in a temporary folder, and runs Debian's tools on it. `npm run deb -- pairbeat-1.0.0.tgz` uses an existing
  * packed file.
  */
 import { spawnSync } from 'node:child_process';
