@@ -4,7 +4,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '../../src/demo/lab/expect.ts';
+import { ask } from '../../src/client/connection.ts';
+import { eventually, waitTimeoutMs } from '../../src/demo/lab/expect.ts';
 import type { Host } from '../../src/demo/lab/host.ts';
 import type { Lab, LabOptions } from '../../src/demo/lab/lab.ts';
 import { Pair } from '../../src/demo/lab/pair.ts';
@@ -112,6 +113,7 @@ async function playOn(pair: Pair, { name, stages }: Scenario, subject: Subject):
   await pair.settled();
   node2.crash();
   await untilServing(pair, node1);
+  if (isAtLeast(subject.release, '1.0.0')) await untilHistoryHasCrash(node1);
   await perform('alone');
 
   node1.pause();
@@ -131,4 +133,14 @@ async function untilServing(pair: Pair, host: Host): Promise<void> {
     return groups.length > 0 && groups.every(({ holdings }) => holdings[host.name] === 'running');
   };
   await eventually(`${host.name} runs the service`, isServing, Boolean, undefined, 100);
+}
+
+/** The history gets a failover some seconds after its last start, and a fast machine would ask before that. */
+async function untilHistoryHasCrash(host: Host): Promise<void> {
+  const hasCrash = async (): Promise<boolean> => {
+    const query = { sinceMs: 0, count: 200 };
+    const answer = await ask(host.path('/run/heartbeat'), 'history', query, { timeoutMs: waitTimeoutMs });
+    return answer.ok && answer.value.events.some(({ failover }) => failover?.kind === 'crash');
+  };
+  await eventually(`the history of ${host.name} has the failover`, hasCrash, Boolean, undefined, 100);
 }

@@ -118,6 +118,7 @@ export const crmStages: Stages = {
       'GET /api/explain?resource=vip',
       'GET /api/what-if?event=split',
       'GET /api/difference?version=0.1',
+      'verb membership',
     ],
   },
   alone: {
