@@ -28,7 +28,7 @@ import { runCommand } from './commands.ts';
 import type { NodeEffect } from './effects.ts';
 import type { NodeEvent } from './events.ts';
 import { fenceDeviceProbed, fenceDevicesChanged, probeFenceDevices } from './fencing/devices.ts';
-import { askAboutLatePeer } from './fencing/late-peer.ts';
+import { askAboutLatePeer, askAboutLivePeer } from './fencing/late-peer.ts';
 import { keepRule, recordRule } from './fencing/pair-rule.ts';
 import { recordContact } from './fencing/predecessor.ts';
 import { heardFencedPeer, isOfFencedIncarnation, recordProof } from './fencing/proof.ts';
@@ -160,6 +160,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       // Hearing a run of the peer's daemon that was confirmed to be off only raises an alarm.
       if (isOfFencedIncarnation(state, event.generation, event.uuid)) return heardFencedPeer(state);
       peerHeard(state, event);
+      askAboutLivePeer(state);
       if (!event.returning) return;
       // The peer is back after a silence, in which it may have taken over. So this node reports again which groups it
       // holds, and announces their addresses.

@@ -45,8 +45,9 @@ function simulateStarts(node: NodeState, first: NodeEvent): ReloadStartReport[] 
       nowUs = Math.max(nowUs, dueUs);
     }
     for (const effect of stepNode(node, event ?? { type: 'timer', nowUs })) {
-      // With `power`, the probe asks the device whether the peer is powered off.
-      if (effect.type === 'fence' || (effect.type === 'probeFenceDevice' && effect.power === true)) fenced = true;
+      // With `power`, the probe asks the device whether the peer is powered off. For a peer that is up, that only tests the device.
+      const asksIfOff = effect.type === 'probeFenceDevice' && effect.power === true && node.peer.presence !== 'up';
+      if (effect.type === 'fence' || asksIfOff) fenced = true;
       const group = startedBy(effect);
       if (group !== undefined && !starts.some((start) => start.group === group)) starts.push({ group, fenced });
       const answer = answerTo(effect, nowUs);

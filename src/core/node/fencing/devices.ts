@@ -12,6 +12,7 @@ import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { healthOf } from './fencing-state.ts';
+import { askAboutLivePeer } from './late-peer.ts';
 import { powerAnswered } from './power.ts';
 import type { FencingSettings } from './settings.ts';
 
@@ -60,6 +61,7 @@ function requestProbes(state: NodeState, settings: FencingSettings, devices: Fen
       timeoutMs: settings.timeoutMs,
     });
   }
+  if (devices.length > 0) askAboutLivePeer(state);
 }
 
 /** Handles a probe's result. `power` is the peer's power state, and is present only if the probe asked for it. */
@@ -98,6 +100,7 @@ export function noteHealth(state: NodeState, device: string, ok: boolean, detail
 export function distrustDevice(state: NodeState, device: string): void {
   const { peer } = state.options;
   const detail = `it said that ${peer} was off, and ${peer} was alive`;
+  state.fencing.reportedOn?.delete(device);
   state.fencing.devices.set(device, { state: 'lied', repliedUs: state.nowUs, detail });
   const problem = { code: 'fence-device-lied', fields: { device, peer } };
   raiseAlarm(state, problem, device);
@@ -122,6 +125,7 @@ function forgetOthers(state: NodeState, named: ReadonlySet<string>): void {
   for (const device of [...state.fencing.devices.keys()]) {
     if (named.has(device)) continue;
     state.fencing.devices.delete(device);
+    state.fencing.reportedOn?.delete(device);
     endAlarm(state, 'fence-device-failing', device);
     endAlarm(state, 'fence-device-lied', device);
   }

@@ -146,6 +146,8 @@ export interface FencingState {
   survivedGeneration: number;
   /** The last query for the power of a peer that was late (late-peer.ts). */
   lateQuery?: LateQuery;
+  /** The devices that have reported the peer as on (late-peer.ts). A checkpoint of an earlier release lacks this. */
+  readonly reportedOn?: Set<string>;
   /** Present once either node has had an SBD device. */
   sbd?: SbdState;
   /** Present once either node has had a device that may fence storage. */
@@ -203,6 +205,7 @@ export function createFencing(): FencingState {
     cancelled: undefined,
     lastFenced: undefined,
     survivedGeneration: 0,
+    reportedOn: new Set(),
   };
 }
 

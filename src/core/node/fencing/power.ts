@@ -39,11 +39,15 @@ export function trustedDevices(state: NodeState): string[] {
     );
 }
 
-/** Asks every usable device for the peer's power state. Each reply reaches `powerAnswered`. */
-export function askPower(state: NodeState): void {
+/** The status of other devices is that of a slot on a disk or of a reservation, and says nothing about the power. */
+export const knowsPower = (state: NodeState, device: string): boolean =>
+  !isSbdDevice(state, device) && !cutsOnlyStorage(state, device);
+
+/** Asks devices for the peer's power state, by default every usable one. Each reply reaches `powerAnswered`. */
+export function askPower(state: NodeState, devices = trustedDevices(state)): void {
   const { fencing, peer } = state.options;
   if (fencing === undefined) return;
-  for (const device of trustedDevices(state))
+  for (const device of devices)
     state.effects.push({
       type: 'probeFenceDevice',
       device,
@@ -79,10 +83,10 @@ export function hasPowerAgain({ fencing }: NodeState): boolean {
 export function powerAnswered(state: NodeState, device: string, answer: FencePower): void {
   const { fencing } = state;
   if (!trustedDevices(state).includes(device)) return;
-  // The status of these devices is that of a slot on a disk or of a reservation, and says nothing about the power.
-  const is = isSbdDevice(state, device) || cutsOnlyStorage(state, device) ? 'unknown' : answer;
+  const is = knowsPower(state, device) ? answer : 'unknown';
   fencing.confirmation?.answers?.set(device, is);
   if (is === 'unknown') return;
   fencing.power = { is, device, repliedUs: state.nowUs };
-  fencing.lateQuery?.answers.set(device, is);
+  if (is === 'on') fencing.reportedOn?.add(device);
+  if (fencing.reportedOn?.has(device) !== false) fencing.lateQuery?.answers.set(device, is);
 }

@@ -1,6 +1,6 @@
 /** The node that would wait for `fence_delay` asks its devices about a late peer, and skips the delay if that is off. */
 import { expect, it } from 'vitest';
-import { hasLogged, type Pair, pairWith } from './fenced-pair.ts';
+import { fencing, hasLogged, type Pair, pairWith } from './fenced-pair.ts';
 
 const delayMs = 3000;
 const twoDevices = [
@@ -101,4 +101,43 @@ it('asks only on the node that would wait, and at most every two seconds', () =>
     pair.run(300);
   }
   expect(queried).toEqual(['node1', 'node1', 'node1']);
+});
+
+/** Lets node2's device watch an outlet that is always off, while node1's device works and takes 500 ms. */
+function watchWrongOutlet(pair: Pair): Pair {
+  const { power } = pair;
+  pair.power = (target) => (target === 'node1' ? 'off' : power(target));
+  pair.device = (by) => ({ kills: by === 'node1', says: 'confirmed', afterMs: by === 'node1' ? 500 : 20 });
+  return pair;
+}
+
+it('waits in a partition if its device has never reported the peer as on', () => {
+  const pair = watchWrongOutlet(pairWith({ delayMs }, 'off'));
+  pair.boot('node1').boot('node2').run(5000);
+  expect(pair.operations).toContain('node1 start vip#0');
+  pair.timeline.length = 0;
+  pair.network = () => false;
+  pair.run(2 * delayMs);
+  expect(pair.operations.filter((operation) => operation.startsWith('node2'))).toEqual([]);
+});
+
+it('skips the delay on a node that booted while its peer was off', () => {
+  const pair = pairWith({ fixedDelayMs: delayMs }, 'off');
+  pair.boot('node2').run(1000).boot('node1').run(5000);
+  pair.crash('node1').run(1000);
+  expect(hasLogged(pair, 'node2', 'fence-delay-skipped')).toBe(true);
+});
+
+it.each([
+  ['on', true],
+  ['off', false],
+] as const)('asks a device that a reload has changed, and after %s skips the delay: %s', (answer, isSkipped) => {
+  const pair = pairWith({ delayMs });
+  const devices = fencing.devices.map((device) => ({ ...device, isNew: true as const }));
+  const settings = { ...pair.members.node2.engine.node.options, fencing: { ...fencing, delayMs, devices } };
+  pair.power = () => answer;
+  pair.sendEvent('node2', { type: 'reconfigure', settings }).run(500);
+  pair.power = () => 'off';
+  pair.crash('node1').run(1000);
+  expect(hasLogged(pair, 'node2', 'fence-delay-skipped')).toBe(isSkipped);
 });
