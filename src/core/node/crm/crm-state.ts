@@ -103,7 +103,7 @@ export interface CrmState extends UnmanagedAtPeerStore {
   /** The generation of the peer to which `fence` applies. */
   fenceListGeneration: number;
   /** The instances whose monitors the last plan suspends until the next answer (suspended-monitors.ts). */
-  suspendedMonitors?: readonly { readonly instance: string; readonly node: string }[];
+  suspendedMonitors?: readonly { readonly instance: string; readonly node: string; readonly untilUs?: Microseconds }[];
   /**
    * The notification calls on this node by ID. A value holds the operation in flight and, as `signature`, the text that
    * identifies equal calls. It is `undefined` once the call has finished. `postNotified` names the instance if the

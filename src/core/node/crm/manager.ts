@@ -264,8 +264,9 @@ function outdatedHere(state: NodeState): Pick<CrmReport, 'outdated'> {
   return outdated.length === 0 ? {} : { outdated };
 }
 
-function suspendedMonitorsAtPeer({ options }: NodeState, crm: CrmState): Pick<CrmReport, 'suspendedMonitors'> {
-  const suspendedMonitors = crm.coordinator === options.self ? suspendedMonitorsOn(crm, options.peer) : [];
+function suspendedMonitorsAtPeer(state: NodeState, crm: CrmState): Pick<CrmReport, 'suspendedMonitors'> {
+  const { options } = state;
+  const suspendedMonitors = crm.coordinator === options.self ? suspendedMonitorsOn(state, crm, options.peer) : [];
   return suspendedMonitors.length === 0 ? {} : { suspendedMonitors };
 }
 

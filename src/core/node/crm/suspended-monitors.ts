@@ -4,11 +4,14 @@
  * to its own instances, and lists the peer's in its keepalives, so that the peer suspends those.
  *
  * The same applies to an instance that a plan promotes after notifications, once that plan has begun. Each notification
- * would wait for a monitor that is running, and clients wait for the promotion.
+ * would wait for a monitor that is running, and clients wait for the promotion. That suspension has a time
+ * limit, because the promotion may wait for a slow resource, or for a fencing that never succeeds.
  *
  * The planner is the process that stores the CIB and runs the scheduler. The coordinator is the node that runs the
  * scheduler's plan (Pacemaker's DC).
  */
+import { arm } from '../../base/timers.ts';
+import { usPerSecond } from '../../base/types.ts';
 import type { CrmPlan } from '../crm-plan.ts';
 import { findGroup } from '../groups/find-group.ts';
 import type { NodeState } from '../state.ts';
@@ -16,11 +19,15 @@ import type { CrmState, RunningPlan } from './crm-state.ts';
 
 type Suspended = NonNullable<CrmState['suspendedMonitors']>;
 
+const beforePromotionMaxUs = 15 * usPerSecond;
+/** The start of the name of each suspension's timer. It has no handler, and wakes the daemon at the limit. */
+const timer = 'crm suspended monitors';
+
 const promotableInstances = ({ groups }: NodeState): string[] =>
   groups.flatMap(({ configuration }) => configuration.roleOf ?? []);
 
-const isSuspended = ({ suspendedMonitors = [] }: CrmState, { instance, node }: Suspended[number]): boolean =>
-  suspendedMonitors.some((suspended) => suspended.instance === instance && suspended.node === node);
+const suspensionOf = ({ suspendedMonitors = [] }: CrmState, { instance, node }: Suspended[number]) =>
+  suspendedMonitors.find((suspended) => suspended.instance === instance && suspended.node === node);
 
 /**
  * Returns the promotable instances that a new plan demotes or stops. A demotion is a `stop` of the Promoted role, whose
@@ -33,13 +40,23 @@ export function instancesToSuspend(state: NodeState, crm: CrmState, plan: CrmPla
     const instance = findGroup(state, resource)?.configuration.roleOf ?? resource;
     return task === 'stop' && withRole.has(instance) ? [{ instance, node }] : [];
   });
-  return [...stopping, ...notifiedPromotions(state, plan).filter((promotion) => isSuspended(crm, promotion))];
+  const continued = notifiedPromotions(state, plan).flatMap((promotion) => suspensionOf(crm, promotion) ?? []);
+  return [...stopping, ...continued.map((suspension) => withLimit(state, suspension))];
+}
+
+function withLimit({ timers, nowUs }: NodeState, suspension: Suspended[number]): Suspended[number] {
+  if (suspension.untilUs !== undefined) return suspension;
+  const untilUs = nowUs + beforePromotionMaxUs;
+  arm(timers, `${timer} ${suspension.instance} ${suspension.node}`, untilUs);
+  return { ...suspension, untilUs };
 }
 
 /** Adds the instances that the plan promotes. Until it has begun, it may be waiting for the scores of their monitors. */
 export function suspendForPromotions(state: NodeState, crm: CrmState, plan: RunningPlan): void {
   if (plan.begun.size === 0) return;
-  const added = notifiedPromotions(state, plan).filter((promotion) => !isSuspended(crm, promotion));
+  const added = notifiedPromotions(state, plan)
+    .filter((promotion) => suspensionOf(crm, promotion) === undefined)
+    .map((promotion) => withLimit(state, promotion));
   if (added.length > 0) crm.suspendedMonitors = [...(crm.suspendedMonitors ?? []), ...added];
 }
 
@@ -60,12 +77,23 @@ function notifiedPromotions(state: NodeState, { tasks, notifications = {} }: Crm
  */
 export function suspendOwnMonitors(state: NodeState, crm: CrmState): void {
   const mayTakeOver = state.peer.presence !== 'up' && crm.pendingQuestion !== undefined && crm.unanswered === 0;
-  suspendMonitors(state, mayTakeOver ? promotableInstances(state) : suspendedMonitorsOn(crm, state.options.self));
+  suspendMonitors(
+    state,
+    mayTakeOver ? promotableInstances(state) : suspendedMonitorsOn(state, crm, state.options.self),
+  );
 }
 
 /** Returns the instances whose monitors are suspended on the node `name`. */
-export const suspendedMonitorsOn = ({ suspendedMonitors = [] }: CrmState, name: string): string[] => [
-  ...new Set(suspendedMonitors.flatMap(({ instance, node }) => (node === name ? [instance] : []))),
+export const suspendedMonitorsOn = (
+  { nowUs }: NodeState,
+  { suspendedMonitors = [] }: CrmState,
+  name: string,
+): string[] => [
+  ...new Set(
+    suspendedMonitors.flatMap(({ instance, node, untilUs }) =>
+      node === name && (untilUs === undefined || nowUs < untilUs) ? [instance] : [],
+    ),
+  ),
 ];
 
 /** Suspends the monitors of exactly these instances on this node, and resumes all others. */

@@ -2,6 +2,7 @@
 import { describe, expect, it } from 'vitest';
 import { setDampenedAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
+import { fencing } from '../fencing/fenced-pair.ts';
 import { type Name, other, Pair } from './pair.ts';
 
 const meta = (name: string, value: string): string =>
@@ -180,6 +181,17 @@ describe('a database that exits when it is demoted', () => {
     pair.off.add(home);
     pair.nodes[other(home)].pass(300).forget().silent();
     expect(operationsUntilPromotion(pair, other(home))).not.toContain('status db#0');
+  });
+
+  it('is monitored again if the promotion waits for a fencing that does not succeed', () => {
+    const clone = `<clone id="all">${notified}${dummy('db', operations)}</clone>`;
+    const pair = new Pair(cibOf(clone, { 'stonith-enabled': 'true' }), 'node1', false, { fencing });
+    for (const node of Object.values(pair.nodes))
+      node.answer = ({ action }) => (action === 'status' ? 'running' : 'done');
+    score(score(pair, 'node1', '10'), 'node2', '5').rounds(150);
+    const survivor = pair.cutPower('node1').rounds(5).nodes.node2;
+    expect(survivor.forget().pass(14_000).operations).toEqual([]);
+    expect(new Set(survivor.pass(2000).operations)).toEqual(new Set(['status db#0']));
   });
 
   it('is monitored again once the plan has ended', () => {
