@@ -211,6 +211,8 @@ async function strike(scene: Scene, { accident, lastsMs }: Of<'accident'>): Prom
   if (accident === 'pulled-cable') {
     scene.repairLater(() => network.plug(target, 'eth0'));
     await network.pull(target, 'eth0');
+    // A daemon ignores a lost carrier for a deadtime. Until then it rightly says that the pair can fail over.
+    await sleep(reactionTime(timing));
     return scene.expectService(other);
   }
   if (accident === 'short-hang' || accident === 'short-split') {
