@@ -15,18 +15,29 @@ const clients = 3;
 /** The distance between the number ranges of two clients. */
 const apart = 100_000_000;
 
-/** The client's shell loop. Each output line has a time, and an acknowledged number or `-`. */
+/**
+ * The client's shell loop. Each output line has a time, and an acknowledged number or `-`. The time is that of the
+ * reply, because a batch that a crash interrupts ends only with its timeout.
+ */
 const loop = (write: string): string => `
 number=$2
+note() {
+  read -r seconds rest < /proc/uptime
+  echo "$seconds $1"
+}
 while :; do
   numbers=$(seq "$number" $((number + ${batch} - 1)))
   number=$((number + ${batch}))
-  answered=$(${write})
-  read -r seconds rest < /proc/uptime
-  set -- "$1" $answered
-  count=$(($# - 1))
-  for one in $answered; do echo "$seconds $one"; done >> "$1"
-  [ "$count" = ${batch} ] || echo "$seconds -" >> "$1"
+  (${write}) | {
+    count=0
+    while read -r answered; do
+      for one in $answered; do
+        note "$one"
+        count=$((count + 1))
+      done
+    done
+    [ "$count" = ${batch} ] || note -
+  } >> "$1"
   sleep 0.2
 done`;
 
@@ -126,6 +137,6 @@ class Notes {
 export function told(stalls: readonly Stall[]): string {
   const seconds = stalls.map((stall) => stall.seconds).toSorted((one, other) => one - other);
   const errors = stalls.reduce((sum, stall) => sum + stall.errors, 0);
-  const median = seconds[Math.floor(seconds.length / 2)] ?? 0;
-  return `${stalls.length} times, no write for ${median.toFixed(1)} s (median), ${(seconds.at(-1) ?? 0).toFixed(1)} s at most, ${errors} errors`;
+  const [median, least, most] = [Math.floor(seconds.length / 2), 0, -1].map((at) => (seconds.at(at) ?? 0).toFixed(1));
+  return `${stalls.length} times, no write for ${median} s (median), ${least} s at least, ${most} s at most, ${errors} errors`;
 }
