@@ -3,7 +3,7 @@
 # names, first in the PATH of resource agents, so that a monitor operation starts no Node.js process.
 #
 # A value is read from a small file that the daemon keeps in $run/known, and a change is written to the daemon's FIFO. Every other
-# command line, and every one that needs a warning or an error message, is passed to the full program (run_full).
+# command line, and every one that needs an error message or a warning about its arguments, is passed to the full program (run_full).
 name=${0##*/}
 run=${PAIRBEAT_RUN_DIR:-/run/heartbeat}
 fifo=${PAIRBEAT_STATE_DIR:-/var/lib/heartbeat}/fifo
@@ -270,6 +270,14 @@ ${node:+node=$node
 # Opening the FIFO for reading and writing cannot block, even if the daemon has just died.
 printf '%s<<<\n' "$text" 1<>"$fifo"
 
+# Like the full program, this says when the peer lacks a permanent change. An agent may depend on that warning.
+exit_changed() {
+  if [ "$kind" != reboot ] && read -r peer <"$known/peer" && [ -n "$peer" ] && [ ! -e "$known/reboot/$peer/#member" ]; then
+    echo "$name: warning: Committed on this node only, not on $peer: the peer is not a member." >&2
+  fi
+  exit 0
+}
+
 # Wait until the change is active. A database agent records here that it continues alone before it answers clients, so a permanent
 # change must be stored on both nodes when this script exits.
 spins=200 tries=0 triesMax=400
@@ -278,7 +286,7 @@ spins=200 tries=0 triesMax=400
 taken=''
 while [ $tries -lt $triesMax ]; do
   if [ -n "$pending" ] && [ -e "$pending" ]; then taken=1
-  elif read_active && [ "$task" = update ] && [ "$found" = "$value" ]; then exit 0
+  elif read_active && [ "$task" = update ] && [ "$found" = "$value" ]; then exit_changed
   elif [ "$task" = delete ] && [ ! -e "$file" ]; then exit 0
   elif [ -n "$taken" ]; then break
   elif is_received; then exit 0; fi

@@ -172,6 +172,7 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
   });
 
   it('reads a permanent attribute, and sends a change to be committed', async () => {
+    files.write({ node: 'node2', name: '#member', value: '1' });
     mkdirSync(join(folder, 'known/forever/node1'), { recursive: true });
     writeFileSync(join(folder, 'known/forever/node1/site'), 'cellar\n');
     expect(await call('crm_attribute -N node1 -l forever -n site -G -q')).toBe('cellar\n0');
@@ -187,7 +188,13 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
     expect(await call('crm_attribute -N node1 -l forever -n nope -G')).toMatch(/105$/);
   });
 
+  it('warns that a permanent change is on this node only while the peer is not a member', async () => {
+    mkdirSync(join(folder, 'known/forever/node1'), { recursive: true });
+    expect(await call('crm_attribute -N node1 -l forever -n db-alone -v 1')).toMatch(/this node only, not on node2.*\n0$/);
+  });
+
   it('does not exit before a permanent change is committed', async () => {
+    files.write({ node: 'node2', name: '#member', value: '1' });
     mkdirSync(join(folder, 'known/forever/node1'), { recursive: true });
     commits = false;
     const ended = call('crm_attribute -N node1 -l forever -n db-status -v DISCONNECT').then((end) => ({
@@ -231,6 +238,7 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
   });
 
   it('reads what redis and mysql keep among the options of the cluster', async () => {
+    files.write({ node: 'node2', name: '#member', value: '1' });
     mkdirSync(join(folder, 'known/crm_config'), { recursive: true });
     writeFileSync(join(folder, 'known/crm_config/db_REPL_INFO'), 'node1\n');
     const asked = 'crm_attribute --type crm_config --name db_REPL_INFO -s redis_replication';
