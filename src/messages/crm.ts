@@ -26,7 +26,8 @@ export const crmMessages: MessageTable = {
     what: 'The cluster configuration has {resources} resource instances, and the limit is {limit}.',
     meaning:
       'The configuration is not used. Each instance of a clone and each Promoted role counts as one. Resources keep running under the last valid configuration, if there was one.',
-    advice: 'Lower clone-max, or combine related services into one systemd target or one script.',
+    advice:
+      'Remove resources, or combine related services into one systemd target or one script. If a clone has more instances than it needs, lower its clone-max.',
   },
   'crm-whole-node': {
     what: 'In crm mode, a handover always moves all resources of a node.',

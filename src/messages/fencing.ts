@@ -14,7 +14,7 @@ export const fencingMessages: MessageTable = {
   },
   'fencing-needed': {
     what: '{peer} is lost and must be fenced before its resources are started here.',
-    meaning: 'The first attempt begins after {delayMs} ms.',
+    meaning: 'The first attempt begins after at most {delayMs} ms.',
   },
   'fence-delay-skipped': {
     what: 'The fence device reports that {peer} has no power, so the fencing begins without the delay.',
