@@ -185,6 +185,8 @@ export class PlannerProcess {
         return this.#attributeWriter.setPending(message.attributes);
       case 'reload':
         return this.#configuration.reload();
+      case 'ping':
+        return this.#send({ type: 'pong' });
       case 'situation':
         this.#situationRequests.get(message.id)?.(message.situation);
         return;
@@ -304,10 +306,10 @@ const lockTimeoutMs = 8000;
 export async function runPlanner(directory: string, names: NodeNames, answerQuery?: AnswerQuery): Promise<void> {
   // The planner is idle most of the time, so its heap is shrunk one second after the last call of `noteActivity`.
   const noteActivity = shrinkWhenIdle();
-  // Every piece of work involves a message to the daemon, so sending one marks the process as active.
+  // Every piece of work involves a message to the daemon, so sending one marks the process as active. A ping is no work.
   const send = (message: FromPlanner): void => {
     process.stdout.write(encodePlannerLine(message));
-    noteActivity();
+    if (message.type !== 'pong') noteActivity();
   };
   // The iterator is created now, so that it buffers the lines that arrive while the store is being opened.
   const lines = createInterface({ input: process.stdin })[Symbol.asyncIterator]();

@@ -21,6 +21,8 @@ export type ToPlanner =
   | { readonly type: 'assess'; readonly question: CrmQuestion; readonly isTwoNode: boolean }
   /** Makes the planner read the configuration from disk again. */
   | { readonly type: 'reload' }
+  /** Tests whether the planner still reads and answers. */
+  | { readonly type: 'ping' }
   /** Whether the peer is up or fenced, and the other facts that the replication of the CIB needs. */
   | { readonly type: 'pair'; readonly pair: PairState }
   /** A message from the peer's planner. `body` is in Base64, as in `toPeer`. */
@@ -44,6 +46,8 @@ export type FromPlanner =
   | { readonly type: 'assessed'; readonly id: number; readonly outlook?: Outlook }
   /** Requests the daemon's current view of both nodes, for a tool that reads the status. */
   | { readonly type: 'requestSituation'; readonly id: number }
+  /** The reply to `ping`. */
+  | { readonly type: 'pong' }
   /** The attributes from `pendingAttributes` that have been committed, or finally rejected. */
   | { readonly type: 'settled'; readonly ids: readonly number[] }
   /** A message that the daemon relays to the peer's planner. The two planners replicate the CIB this way. */

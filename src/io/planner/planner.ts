@@ -13,7 +13,7 @@ import type { ClientAccess } from '../../core/config/runtime/client-access.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';
 import type { PairState, PendingAttribute, Planner, PlannerHandlers } from '../../ports/planner.ts';
 import { createBackoff } from '../system/backoff.ts';
-import { type HangWatch, hangLimits, samplerOf, watchForHang } from '../system/hang-watch.ts';
+import { type HangWatch, type HangWatchOptions, hangLimits, samplerOf, watchForHang } from '../system/hang-watch.ts';
 import { childEnvironment } from '../system/process-environment.ts';
 import { productFile } from '../system/product-files.ts';
 import { raiseStartPriority } from '../system/start-priority.ts';
@@ -58,7 +58,9 @@ export function createPlanner(options: PlannerOptions): Planner {
   let handlers: PlannerHandlers | undefined;
   let child: ChildProcess | undefined;
   /** Set while a plan is outstanding. */
-  let hangWatch: HangWatch | undefined;
+  let planWatch: HangWatch | undefined;
+  /** Set while a planner runs. Commands and the peer's commits need the planner even when no plan is outstanding. */
+  let pingWatch: HangWatch | undefined;
   /**
    * The pause before the restart of a planner that ran for less than `shortRunMs`. By default it is 1 s for the first
    * three such runs, and then 2, 4, 8 and 16 s. The count begins anew after 30 s without one.
@@ -94,9 +96,18 @@ export function createPlanner(options: PlannerOptions): Planner {
   };
 
   const stopWaiting = (): void => {
-    hangWatch?.stop();
-    hangWatch = undefined;
+    planWatch?.stop();
+    planWatch = undefined;
   };
+
+  const watch = (target: ChildProcess, options: Pick<HangWatchOptions, 'ask'> = {}): HangWatch =>
+    watchForHang({
+      ...options,
+      sample: samplerOf(target.pid),
+      // The planner hangs once it has been stopped, has slept, or has used the CPU for this long without answering.
+      limits: hangLimits(answerTimeoutMs),
+      hangs: (reason) => killChild(target, `no answer within ${answerTimeoutMs} ms: ${reason}`),
+    });
 
   const startChild = (): void => {
     restartTimer = undefined;
@@ -111,6 +122,7 @@ export function createPlanner(options: PlannerOptions): Planner {
       },
     );
     child = started;
+    pingWatch = watch(started, { ask: () => send({ type: 'ping' }) });
     // The planner gets nice -20 and keeps it after its start, because a takeover can wait for a plan.
     if (started.pid !== undefined) raiseStartPriority(started.pid);
     started.stdin.on('error', () => undefined);
@@ -134,12 +146,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     const current = child;
     unsentQuestion = current === undefined ? question : undefined;
     if (current === undefined) return;
-    hangWatch ??= watchForHang({
-      sample: samplerOf(current.pid),
-      // The planner hangs once it has been stopped, has slept, or has used the CPU for this long without answering.
-      limits: hangLimits(answerTimeoutMs),
-      hangs: (reason) => killChild(current, `no answer within ${answerTimeoutMs} ms: ${reason}`),
-    });
+    planWatch ??= watch(current);
     send({ type: 'ask', question });
   };
 
@@ -158,6 +165,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     else if (message.type === 'problem') handlers?.problem(message.problem);
     else if (message.type === 'toPeer') handlers?.toPeer(Buffer.from(message.body, 'base64'));
     else if (message.type === 'assessed') handlers?.assessed(message.id, message.outlook);
+    else if (message.type === 'pong') pingWatch?.answered();
     else if (message.type === 'settled') handlers?.attributesSettled(message.ids);
     else if (message.type === 'requestSituation') {
       // A command such as crm_mon has asked the planner for the status, and only the daemon knows what runs where.
@@ -178,6 +186,7 @@ export function createPlanner(options: PlannerOptions): Planner {
     if (child !== target) return;
     child = undefined;
     stopWaiting();
+    pingWatch?.stop();
     if (handlers === undefined) return;
     // A planner that has run for a while did not crash because of its configuration, so it is restarted at once.
     const wasShort = performance.now() - startedAtMs < shortRunMs;
@@ -212,6 +221,7 @@ export function createPlanner(options: PlannerOptions): Planner {
       handlers = undefined;
       clearTimeout(restartTimer);
       stopWaiting();
+      pingWatch?.stop();
       // The planner exits at the end of its input, and the daemon does not wait for that.
       child?.stdin?.end();
       child?.unref();

@@ -100,3 +100,46 @@ it.each([
   rmSync(directory, { recursive: true });
   expect(outcome).toBe(expected);
 });
+
+/** Answers three pings, and then runs `failure`. Nobody asks it for a plan. */
+const failingWhenIdle = (failure: string) => `
+import { createInterface } from 'node:readline';
+let pings = 0;
+for await (const line of createInterface({ input: process.stdin })) {
+  if (JSON.parse(line).type !== 'ping') continue;
+  pings += 1;
+  if (pings <= 3) process.stdout.write(JSON.stringify({ type: 'pong' }) + '\\n' + JSON.stringify({ type: 'settled', ids: [] }) + '\\n');
+  else ${failure};
+}
+`;
+
+it.each([
+  ['is stopped', "process.kill(process.pid, 'SIGSTOP')"],
+  ['is busy and does not answer', 'for (;;)'],
+  ['is idle and does not answer', ''],
+])('replaces a planner that %s while no plan is outstanding', async (reason, failure) => {
+  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
+  const entry = join(directory, 'failing.mjs');
+  writeFileSync(entry, failingWhenIdle(failure));
+  const access = { users: [], groups: [] } as never;
+  const planner = createPlanner({
+    ...{ directory, node: 'node1', peer: 'node2', runDir: directory, access },
+    ...{ entry, answerTimeoutMs: 800 },
+  });
+  let answers = 0;
+  const outcome = await new Promise<string>((resolve) => {
+    planner.open({
+      configured: () => undefined,
+      planned: () => undefined,
+      situation: () => undefined,
+      assessed: () => undefined,
+      attributesSettled: () => void (answers += 1),
+      toPeer: () => undefined,
+      problem: () => undefined,
+      lost: resolve,
+    });
+  });
+  planner.close();
+  rmSync(directory, { recursive: true });
+  expect({ answers, outcome }).toEqual({ answers: 3, outcome: `no answer within 800 ms: it ${reason}` });
+});
