@@ -190,7 +190,9 @@ describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a mon
 
   it('warns that a permanent change is on this node only while the peer is not a member', async () => {
     mkdirSync(join(folder, 'known/forever/node1'), { recursive: true });
-    expect(await call('crm_attribute -N node1 -l forever -n db-alone -v 1')).toMatch(/this node only, not on node2.*\n0$/);
+    expect(await call('crm_attribute -N node1 -l forever -n db-alone -v 1')).toMatch(
+      /this node only, not on node2.*\n0$/,
+    );
   });
 
   it('does not exit before a permanent change is committed', async () => {

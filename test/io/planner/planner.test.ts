@@ -133,7 +133,9 @@ it.each([
       planned: () => undefined,
       situation: () => undefined,
       assessed: () => undefined,
-      attributesSettled: () => void (answers += 1),
+      attributesSettled() {
+        answers += 1;
+      },
       toPeer: () => undefined,
       problem: () => undefined,
       lost: resolve,
