@@ -285,7 +285,7 @@ function serve(
     releaseFailed: () => watchdog.stopFeeding(),
     onlyUnmanagedLeft: () => enforcer.onlyUnmanagedLeft(),
     // Fencing attempts are cancelled, because the daemon that wanted them is dead or hangs.
-    deadlinePassed: () => fencer.endAll(),
+    deadlinePassed: () => fencer.endAllButDeviceTests(),
     nothingLeft: () => exitUnless(() => sessions.current() !== undefined),
     isConnected: () => sessions.current() !== undefined,
   });

@@ -58,6 +58,11 @@ export interface Fencer {
    * are killed at once, and their promises still resolve.
    */
   endAll(): void;
+  /**
+   * Does the same for a daemon that has stalled and may continue, but lets the probes that only test a device finish.
+   * They are harmless, and the daemon would not repeat them before its probe interval has passed.
+   */
+  endAllButDeviceTests(): void;
 }
 
 /** The limit on concurrent attempts over all devices. Probes have a separate limit of the same size. */
@@ -89,6 +94,7 @@ export function createFencer(system: FencerSystem): Fencer {
    * not be cancelled.
    */
   const activeRuns = new Set<FenceRun>();
+  const deviceTests = new WeakSet<FenceRun>();
   const byAttempt = new Map<number, FenceRun>();
 
   const queueOf = (device: string): DeviceQueue => {
@@ -285,6 +291,7 @@ export function createFencer(system: FencerSystem): Fencer {
           end();
         },
       };
+      if (power !== true && switchOn !== true) deviceTests.add(preemptible);
       const report = await withinLimit<ProbeReport>(
         probes,
         preemptible,
@@ -306,6 +313,10 @@ export function createFencer(system: FencerSystem): Fencer {
 
     endAll() {
       for (const run of activeRuns) run.end();
+    },
+
+    endAllButDeviceTests() {
+      for (const run of activeRuns) if (!deviceTests.has(run)) run.end();
     },
   };
 }

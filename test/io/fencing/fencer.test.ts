@@ -2,7 +2,7 @@
  * Tests the rules for all fence devices: one action at a time, attempts before probes, no leftover processes, and no
  * secrets in the output.
  */
-import { chmodSync, readFileSync } from 'node:fs';
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
 import { nodeName } from '../../../src/core/base/types.ts';
@@ -36,6 +36,24 @@ describe('the fencer', () => {
     await soon(() => expect(bench.lines('actions')).toEqual(['monitor']));
     expect(await bench.fence('off')).toMatchObject({ outcome: 'confirmed' });
     expect(await probe).toBeUndefined();
+  });
+
+  test('lets the test of a device finish when the daemon stalls', async () => {
+    const wait = 'until [ -e $D/go ]; do sleep 0.02; done';
+    bench.device('fence_a', 'ip=x', `${agentHead(all)}case $action in monitor) ${wait} ;; esac`);
+    const probe = bench.probe(60_000);
+    await soon(() => expect(bench.lines('actions')).toEqual(['monitor']));
+    bench.fencer.endAllButDeviceTests();
+    writeFileSync(join(bench.directory, 'go'), '');
+    expect(await probe).toMatchObject({ ok: true });
+  });
+
+  test('cancels an attempt when the daemon stalls', async () => {
+    bench.device('fence_a', 'ip=x', `${agentHead(all)}case $action in off) exec sleep 1000 ;; esac`);
+    const attempt = bench.fence('off', 1_000_000);
+    await soon(() => expect(bench.lines('actions')).toEqual(['off']));
+    bench.fencer.endAllButDeviceTests();
+    expect(await attempt).toMatchObject({ outcome: 'unknown' });
   });
 
   test('preempts any number of waiting probes, which do not count against the limit on attempts', async () => {
