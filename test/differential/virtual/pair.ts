@@ -140,6 +140,8 @@ export class VirtualPair {
     void Promise.allSettled([work]).then(() => {
       isDone = true;
     });
+    // A command loads its module in real time. On a busy machine, the whole virtual limit could pass meanwhile.
+    await vi.dynamicImportSettled();
     if (!(await this.within(2 * boundMs, () => isDone, 10))) throw new Error(`A command hangs.\n${this.log}`);
     return work;
   }
