@@ -133,8 +133,10 @@ it('shows an attribute that a script has just set, through every command', async
   };
   const attribute = join(bin, '../commands/crm_attribute');
   const wanted = ['-N', 'node1', '-l', 'forever', '-n', 'db-status'];
+  // The peer of this node never starts.
+  const committedHereOnly = /^crm_attribute: warning: Committed on this node only, not on node2\b.*\n0$/;
   for (const value of ['DISCONNECT', 'STREAMING|ASYNC', 'LATEST']) {
-    expect(call(attribute, ...wanted, '-v', value)).toBe('0');
+    expect(call(attribute, ...wanted, '-v', value)).toMatch(committedHereOnly);
     expect(call(attribute, ...wanted, '-G', '-q')).toBe(`${value}\n0`);
   }
   // This command queries the planner.
