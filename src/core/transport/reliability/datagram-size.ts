@@ -40,6 +40,15 @@ export function smallestLimit({ paths }: TransportState): number {
   return wireLimits.datagramBytes;
 }
 
+const shortestKeepaliveForSuspicionMs = 50;
+
+/**
+ * Returns whether missing keepalives are taken as a sign of a small MTU. The remedy takes about five times as many
+ * datagrams. With a very short keepalive, a node that was merely busy could not process them, and would never recover.
+ */
+export const isSizeSuspectedAtSilence = ({ options }: TransportState): boolean =>
+  options.timing.keepaliveMs >= shortestKeepaliveForSuspicionMs;
+
 /**
  * After this time without a complete status, a link is suspected of dropping large datagrams. It is warntime, but at
  * most half of the shorter deadtime and at least one and a half keepalives.
@@ -65,7 +74,7 @@ export function needsShortStatus(state: TransportState, statusBytes: number): bo
  */
 export function mayNeedSmallDatagrams(state: TransportState): boolean {
   const { peer, nowUs, startedUs } = state;
-  if (peer === undefined || largeMessages(state) === 'whole') return false;
+  if (peer === undefined || largeMessages(state) === 'whole' || !isSizeSuspectedAtSilence(state)) return false;
   // `hearsUs` is true if the peer's last status said that it receives our packets.
   return peer.heard === 'never'
     ? nowUs - startedUs >= sizeSuspicionUs(state)

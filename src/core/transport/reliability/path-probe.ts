@@ -21,7 +21,7 @@ import { netstringBytes } from '../codec/netstring.ts';
 import type { VerifiedPacket } from '../codec/packet-header.ts';
 import { sendControl, sendKeepalive, sendPadded } from '../send.ts';
 import type { StepContext, TransportPeer } from '../state.ts';
-import { largeMessages, sizeSuspicionUs } from './datagram-size.ts';
+import { isSizeSuspectedAtSilence, largeMessages, sizeSuspicionUs } from './datagram-size.ts';
 import type { Attempts, Path } from './path-state.ts';
 import { maySend } from './send-rate.ts';
 
@@ -45,8 +45,8 @@ export function checkPaths(context: StepContext): void {
     // A serial line is a byte stream, and has no MTU.
     if (options.serialLinks?.includes(link) === true) continue;
     const path = pathOf(context, link);
-    if (nowUs - Math.max(path.completeStatusUs, peer.contactSinceUs) >= sizeSuspicionUs(state))
-      askForSmall(context, peer, link, path);
+    const isStatusMissing = nowUs - Math.max(path.completeStatusUs, peer.contactSinceUs) >= sizeSuspicionUs(state);
+    if (isStatusMissing && isSizeSuspectedAtSilence(state)) askForSmall(context, peer, link, path);
     if (path.narrow !== undefined && nowUs >= path.narrow.nextUs) probe(context, peer, link, path.narrow);
   }
 }

@@ -272,6 +272,32 @@ describe('when the MTU shrinks while the pair runs and keepalives still fit', ()
   });
 });
 
+describe('with a keepalive of 10 ms', () => {
+  const timing = { ...optionsFor('node1').timing, keepaliveMs: 10, warntimeMs: 15, deadtimeMs: 30 };
+  const running = (): Pair => pairOn(1232, { timing, detour: true }, 300).start('node1', 'node2').run(ms(500));
+
+  it('a silence does not multiply the datagrams, which would keep a busy peer silent', () => {
+    const pair = running();
+    const { network } = pair;
+    const before = pair.recorded.length;
+    pair.network = () => [];
+    pair.run(ms(400));
+    pair.network = network;
+    pair.run(ms(100));
+    const messages = pair.recorded.slice(before).map(({ bytes }) => messageIn(bytes));
+    expect(silences(pair)).toHaveLength(2);
+    expect(new Set(messages.map((message) => textOf(message, 't')))).not.toContain('NS_pbsize');
+    expect(messages.filter((message) => textOf(message, 'pbshort') === '1')).toHaveLength(0);
+  });
+
+  it('a commit still arrives on a path that carries only the keepalives', () => {
+    const pair = running();
+    pair.network = ({ bytes }) => (bytes.length > 972 ? [] : [100]);
+    pair.send('node1', messageOf('pbcib', { data: reportOf(3000) }));
+    expect(pair.run(ms(500)).delivered('node2', 'pbcib', 'data')).toEqual([reportOf(3000)]);
+  });
+});
+
 describe('a peer that does not read parts', () => {
   function mixed(): Pair {
     const pair = pairOn(Number.POSITIVE_INFINITY);
