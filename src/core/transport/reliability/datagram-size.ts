@@ -70,7 +70,7 @@ export function needsShortStatus(state: TransportState, statusBytes: number): bo
 
 /**
  * Returns whether contact is missing in either direction. The cause may be a small MTU, and the peer may then be unable
- * to ask for small datagrams.
+ * to ask for small datagrams. With a very short keepalive, the result is always false (`isSizeSuspectedAtSilence`).
  */
 export function mayNeedSmallDatagrams(state: TransportState): boolean {
   const { peer, nowUs, startedUs } = state;
