@@ -36,8 +36,8 @@ export function createSequenceWindow(last: number): SequenceWindow {
 }
 
 /**
- * Classifies and records a sequence number. Only a `duplicate` must not be processed. `firstRequestUs` returns when a
- * skipped number is first to be requested.
+ * Classifies and records a sequence number. Only a `duplicate` must not be processed. `firstRequestUs` returns when the
+ * skipped numbers are first to be requested.
  */
 export function takeSequence(
   window: SequenceWindow,
@@ -55,11 +55,14 @@ export function takeSequence(
     window.last = sequence;
     return 'lost-track';
   }
-  for (let absent = window.last + 1; absent < sequence; absent++) {
-    window.missing.set(absent, { nextRequestUs: firstRequestUs(), requests: 0 });
-  }
+  if (jumped > 0) noteGap(window, sequence, firstRequestUs());
   window.last = sequence;
   return jumped === 0 ? 'next' : 'ahead';
+}
+
+/** Marks the numbers before `sequence` as missing. They are due at the same time, so that one request covers them. */
+function noteGap({ last, missing }: SequenceWindow, sequence: number, nextRequestUs: Microseconds): void {
+  for (let absent = last + 1; absent < sequence; absent++) missing.set(absent, { nextRequestUs, requests: 0 });
 }
 
 /** Adds the number to `filled`, and drops the oldest entry if the set is over its limit. */

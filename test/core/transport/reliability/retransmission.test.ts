@@ -70,6 +70,7 @@ describe('retransmission between Pairbeat nodes', () => {
     const lostUs = pair.nowUs;
     pair.run(ms(15));
     expect(pair.delivered('node2', 'resource', 'n').toSorted()).toEqual(['1', '2', '3', '4']);
+    expect(requests(pair)).toHaveLength(1);
     for (const { atUs } of requests(pair)) {
       expect(atUs - lostUs).toBeGreaterThanOrEqual(ms(5));
       expect(atUs - lostUs).toBeLessThanOrEqual(ms(10) + 100);
