@@ -19,6 +19,7 @@ import type { NodeParts } from './node-parts.ts';
 import { removePidFiles, writePidFiles } from './pid-files.ts';
 import { handleSignals } from './signals.ts';
 import { startWarmUp } from './startup/background-warm-up.ts';
+import { prepareBoot } from './startup/prepare-boot.ts';
 
 /**
  * EX_SOFTWARE, the exit code after a broken invariant. The service manager restarts the daemon, and meanwhile the
@@ -74,6 +75,9 @@ export class RunningNode {
     // `adopted`: the agent host is that of an earlier daemon, so resources may be running.
     if (connected.value.adopted) warmUp.continueInBackground();
     else await Promise.all([warmUp.done, components.startStop.run('pre-start')]);
+    const network = connected.value.adopted
+      ? components.networkEvents.open()
+      : await prepareBoot(components, this.#parts.network);
     components.supervision.applyPriority(() => components.hostPid);
     // After `heartbeat -R`, the peer still applies the longer deadtime of the restart, until a keepalive announces the
     // configured one.
@@ -82,7 +86,7 @@ export class RunningNode {
     if (isLonger) components.change.advertise(promisedMs);
     // `begin` records that this daemon runs, and returns whether the previous one crashed, stopped or restarted.
     const persisted = { ...this.#parts.records, predecessor: this.#parts.runRecord.begin() };
-    components.driver.boot(connected.value, persisted, components.networkEvents.open());
+    components.driver.boot(connected.value, persisted, network);
     if (isLonger) components.change.advertise(this.#parts.configuration.timing.deadtimeMs);
     this.#booted = true;
     components.checks.update();
