@@ -358,8 +358,12 @@ function listsDifferFromPeer({ peer, published }: NodeState): boolean {
   return peer.presence === 'up' && peer.report?.lists !== undefined && peer.report.lists !== published.listsDigest;
 }
 
-/** Raises an alarm while a configured resource cannot become active because the peer has it in another group. */
+/**
+ * Raises an alarm while a configured resource cannot become active because the peer has it in another group. In crm
+ * mode that needs no administrator: it lasts only until both nodes have received the same commit.
+ */
 function updateElsewhereAlarm(state: NodeState, group: GroupState, resource: ResourceConfiguration): void {
+  if (!traitsOf(state).regroupsResources) return;
   const subject = `${group.configuration.key} ${resource.written}`;
   const otherGroup = isActiveAndHeld(group, resource) ? undefined : otherGroupAtPeer(state, group, resource);
   if (otherGroup === undefined) return endAlarm(state, 'resource-elsewhere', subject);

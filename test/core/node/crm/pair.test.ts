@@ -46,6 +46,16 @@ it('treats identical resources without parameters as separate resources', () => 
   expect([...pair.held.node1, ...pair.held.node2].sort()).toEqual(['a', 'b', 'c', 'd']);
 });
 
+it('does not warn about haresources while only the peer has received a commit that adds an identical resource', () => {
+  const pair = new Pair(cibOf(dummy('a')));
+  pair
+    .rounds(6)
+    .reload('node1', cibOf(dummy('a') + dummy('b')))
+    .rounds(4);
+  expect(pair.nodes.node2.logged).not.toContain('resource-elsewhere');
+  expect(pair.nodes.node2.alarms).toEqual([]);
+});
+
 describe('an address', () => {
   const carefulStarts = ({ nodes }: Pair, node: Name) =>
     nodes[node]
