@@ -190,6 +190,11 @@ describe('findings of ha.cf', () => {
     expect(spots(parseAdded('deadtime 5\n'))).not.toContain('ha.cf:7:10 guardian-little-room');
   });
 
+  test('a deadtime that is too short for the fallback to small packets gets a warning', () => {
+    expect(spots(parseAdded('keepalive 10ms\ndeadtime 99ms\n'))).toContain('ha.cf:8:10 deadtime-needs-mtu');
+    expect(spots(parseAdded('keepalive 10ms\ndeadtime 100ms\n')).join()).not.toContain('deadtime-needs-mtu');
+  });
+
   test('a script that may still be stopping when the peer starts it gets a warning, an address does not', () => {
     const short = { haCf: `${baseHaCf}keepalive 100ms\ndeadtime 9\n` };
     const haresources = 'node1 10.0.0.1/24 httpd\nnode2 nginx\n';

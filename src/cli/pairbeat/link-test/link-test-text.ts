@@ -7,6 +7,7 @@
  * `answered`. Separately, it counts the peer's messages that were `heard` here, out of the number `expected`.
  * `sidePort` is the UDP port of a test without the daemon.
  */
+import { shortestDeadtimeForFallbackMs } from '../../../core/config/runtime/small-packets.ts';
 import { wireLimits } from '../../../core/transport/codec/limits.ts';
 import type { LinkTestLink, LinkTestReport } from '../../../protocol/link-test.ts';
 import type { Terminal } from '../../common/terminal.ts';
@@ -95,7 +96,7 @@ function judgeSize(
     };
   const carries = passesBytes >= wireLimits.smallDatagramBytes;
   const effect = carries
-    ? `The nodes fall back to packets of ${wireLimits.smallDatagramBytes} bytes, after a delay of up to half a deadtime.`
+    ? `The nodes fall back to packets of ${wireLimits.smallDatagramBytes} bytes, after a delay of up to half a deadtime. With a deadtime below ${shortestDeadtimeForFallbackMs} ms they do not.`
     : `The nodes need packets of at least ${wireLimits.smallDatagramBytes} bytes.`;
   return {
     carries,

@@ -13,6 +13,7 @@ import { wholeFile } from '../findings.ts';
 import { booleanValue, numberValue } from '../parse/directive-value.ts';
 import type { ParsedDirectives } from '../parse/parsed-directives.ts';
 import { guardianMarginMs } from '../runtime/guardian-margin.ts';
+import { fallsBackAtSilence, shortestDeadtimeForFallbackMs } from '../runtime/small-packets.ts';
 import { printTime } from '../syntax/values.ts';
 
 /** An `initdead` below this may expire before the network is up after a boot. Heartbeat warns at the same value. */
@@ -76,6 +77,11 @@ export function checkTiming(haCf: ParsedDirectives, tuning: ParsedDirectives, re
   if (timing.warntimeMs >= deadtimeMs) reporter.report('warntime-above-deadtime', place('warntime'), fields);
   else if (timing.warntimeMs <= keepaliveMs)
     reporter.report('warntime-below-keepalive', place('warntime', 'keepalive'), fields);
+  if (!fallsBackAtSilence(deadtimeMs))
+    reporter.report('deadtime-needs-mtu', place('deadtime'), {
+      deadtime: fields.deadtime,
+      smallest: printTime(shortestDeadtimeForFallbackMs),
+    });
   checkGuardian(tuning, keepaliveMs, deadtimeMs, place('deadtime'), reporter);
 }
 

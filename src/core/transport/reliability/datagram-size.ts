@@ -7,6 +7,7 @@
  * The detour is a route to the peer's other addresses, used when the heartbeat links fail.
  */
 import { type LinkId, usPerMs } from '../../base/types.ts';
+import { fallsBackAtSilence } from '../../config/runtime/small-packets.ts';
 import { wireLimits } from '../codec/limits.ts';
 import { detourLink } from '../detour-state.ts';
 import type { TransportState } from '../state.ts';
@@ -40,14 +41,9 @@ export function smallestLimit({ paths }: TransportState): number {
   return wireLimits.datagramBytes;
 }
 
-const shortestKeepaliveForSuspicionMs = 50;
-
-/**
- * Returns whether missing keepalives are taken as a sign of a small MTU. The remedy takes about five times as many
- * datagrams. With a very short keepalive, a node that was merely busy could not process them, and would never recover.
- */
+/** Returns whether missing keepalives are taken as a sign of a small MTU. */
 export const isSizeSuspectedAtSilence = ({ options }: TransportState): boolean =>
-  options.timing.keepaliveMs >= shortestKeepaliveForSuspicionMs;
+  fallsBackAtSilence(options.timing.deadtimeMs);
 
 /**
  * After this time without a complete status, a link is suspected of dropping large datagrams. It is warntime, but at
@@ -70,7 +66,7 @@ export function needsShortStatus(state: TransportState, statusBytes: number): bo
 
 /**
  * Returns whether contact is missing in either direction. The cause may be a small MTU, and the peer may then be unable
- * to ask for small datagrams. With a very short keepalive, the result is always false (`isSizeSuspectedAtSilence`).
+ * to ask for small datagrams. With a very short deadtime, the result is always false (`isSizeSuspectedAtSilence`).
  */
 export function mayNeedSmallDatagrams(state: TransportState): boolean {
   const { peer, nowUs, startedUs } = state;

@@ -11,12 +11,12 @@ const names = ['node1', 'node2'] as const;
 const capabilities = ['parts'];
 const reportOf = (bytes: number, letter = 'r'): string => letter.repeat(bytes);
 
-function advertise(pair: Pair, name: Name, report: string, immediately = false): void {
+function advertise(pair: Pair, name: Name, report: string, immediately = false, deadtimeMs = 300): void {
   const fields: Field[] = [
     { name: 'pbgrp', value: report },
     { name: 'pbaddr', value: `694 192.0.2.${name.at(-1)}` },
   ];
-  pair.give(name, { type: 'advertise', nowUs: pair.nowUs, status: 'active', deadtimeMs: 300, fields, immediately });
+  pair.give(name, { type: 'advertise', nowUs: pair.nowUs, status: 'active', deadtimeMs, fields, immediately });
 }
 
 /** Both nodes have a report of `reportBytes` before they start; the network carries `limit` bytes. */
@@ -272,7 +272,24 @@ describe('when the MTU shrinks while the pair runs and keepalives still fit', ()
   });
 });
 
-describe('with a keepalive of 10 ms', () => {
+it.each([
+  [10, 100],
+  [40, 1000],
+])(
+  'a pair with a keepalive of %i ms and a deadtime of %i ms stays together at an MTU of 576',
+  (keepaliveMs, deadtimeMs) => {
+    const timing = { ...optionsFor('node1').timing, keepaliveMs, warntimeMs: deadtimeMs / 2, deadtimeMs };
+    const pair = pairOn(1232, { timing }, 300);
+    for (const name of names) advertise(pair, name, reportOf(300), false, deadtimeMs);
+    pair.start('node1', 'node2').run(ms(500));
+    pair.network = ({ bytes }) => (bytes.length > 548 ? [] : [100]);
+    pair.run(ms(3 * deadtimeMs));
+    expect(silences(pair)).toEqual([]);
+    expect(pair.members.node1.state.paths.get(linkA)?.narrow).toBeDefined();
+  },
+);
+
+describe('with a deadtime of 30 ms', () => {
   const timing = { ...optionsFor('node1').timing, keepaliveMs: 10, warntimeMs: 15, deadtimeMs: 30 };
   const running = (): Pair => pairOn(1232, { timing, detour: true }, 300).start('node1', 'node2').run(ms(500));
 

@@ -166,6 +166,14 @@ export const haCfTexts = {
       `warntime ${warntime} is not longer than keepalive ${keepalive}: every keepalive is logged as late`,
     advice: () => 'Use about half of deadtime.',
   },
+  'deadtime-needs-mtu': {
+    severity: 'warning',
+    heartbeat: 'ignores',
+    problem: ({ deadtime }) =>
+      `with deadtime ${deadtime}, the nodes do not fall back to small keepalives: if the links have an MTU below 1280, each node may declare the other dead`,
+    advice: ({ smallest }) =>
+      `Make sure that every link has an MTU of 1280 or more ("pairbeat link-test" measures it), or use a deadtime of at least ${smallest}.`,
+  },
   'guardian-little-room': {
     severity: 'warning',
     heartbeat: 'ignores',
