@@ -75,7 +75,7 @@ export class RunningNode {
     // `adopted`: the agent host is that of an earlier daemon, so resources may be running.
     if (connected.value.adopted) warmUp.continueInBackground();
     else await Promise.all([warmUp.done, components.startStop.run('pre-start')]);
-    const network = connected.value.adopted
+    const reachability = connected.value.adopted
       ? components.networkEvents.open()
       : await prepareBoot(components, this.#parts.network);
     components.supervision.applyPriority(() => components.hostPid);
@@ -86,7 +86,7 @@ export class RunningNode {
     if (isLonger) components.change.advertise(promisedMs);
     // `begin` records that this daemon runs, and returns whether the previous one crashed, stopped or restarted.
     const persisted = { ...this.#parts.records, predecessor: this.#parts.runRecord.begin() };
-    components.driver.boot(connected.value, persisted, network);
+    components.driver.boot(connected.value, persisted, reachability);
     if (isLonger) components.change.advertise(this.#parts.configuration.timing.deadtimeMs);
     this.#booted = true;
     components.checks.update();
