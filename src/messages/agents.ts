@@ -40,7 +40,7 @@ export const agentMessages: MessageTable = {
     what: 'An address of {group} ({resource}) is used by two machines: {hardwareAddress} answers for it too.',
     meaning: 'Clients reach either machine at random. The peer may not have released the address.',
     advice:
-      'Find the machine with that hardware address and remove the address from it. Then run "pairbeat cleanup", which ends this alarm.',
+      'Find the machine with that hardware address and remove the address from it. Then run "pairbeat cleanup {group}", which ends this alarm.',
   },
   'address-in-use': {
     what: 'An address is already in use[: {ip}][: {resource}][; {hardware} answers for it][ on {nic}][; {hardwareAddress} answers for it].',

@@ -257,7 +257,7 @@ describe('a stall', () => {
 });
 
 describe('problems that are detected later', () => {
-  it('an address conflict raises an alarm, and the group keeps running', () => {
+  it('an address conflict raises an alarm until a cleanup of the group, which keeps running', () => {
     const node = LoneNode.settled();
     const conflict = {
       operationId: 1,
@@ -268,6 +268,9 @@ describe('problems that are detected later', () => {
     node.dispatch({ type: 'addressConflict', conflict });
     expect(node.alarms).toContain('address-shared vip');
     expect(node.logged).toEqual(['address-shared']);
+    expect(node.states).toBe('running stopped');
+    node.dispatch({ type: 'command', requestId: 1, command: { verb: 'cleanup', group: vip.key }, who: 'root' });
+    expect(node.alarms).toEqual([]);
     expect(node.states).toBe('running stopped');
   });
 
