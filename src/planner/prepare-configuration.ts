@@ -111,11 +111,12 @@ function stopRulesOf(
   const stoppedEarlier = stopPrerequisites(cluster, keys);
   const prerequisites = localPrerequisites(cluster, keys);
   return Object.fromEntries(
-    resources.map(({ id, stopTimeoutMs: timeoutMs, isUnmanaged }) => {
+    resources.map(({ id, stopTimeoutMs: timeoutMs, isUnmanaged, isShared }) => {
       const dependsOn = prerequisites.get(id);
       const optionalFields = {
         ...(dependsOn === undefined ? {} : { dependsOn }),
         ...(isUnmanaged ? { isUnmanaged } : {}),
+        ...(isShared ? { isShared } : {}),
       };
       return [id, { after: stoppedEarlier.get(id) ?? [], timeoutMs, ...optionalFields }];
     }),

@@ -167,6 +167,20 @@ describe.each([true, false])('with fencing: %s', (hasFencing) => {
     expect(pair.pass(6).end().actions).toEqual([]);
   });
 
+  it.each([
+    ['runs a managed instance', 'maintenance of node1', [0]],
+    ['starts without its configuration too', 'maintenance-mode', [0, 1]],
+  ] as const)(
+    'a daemon without its configuration keeps an unmanaged clone instance if the peer %s',
+    (_, kind, indexes) => {
+      const pair = new Pair(replicated(), hasFencing, kind);
+      const mends = indexes.map((index) => accidents['stop']!(pair.world.machines[index]!));
+      pair.pass(2).configuredInMs = 3000;
+      for (const mend of mends) mend();
+      expect(pair.pass(6).end().actions).toEqual([]);
+    },
+  );
+
   it('maintenance ends while the node is stopped: its resources are not started, and are kept when it returns', () => {
     const pair = new Pair(replicated(), hasFencing);
     const mend = accidents['stop']!(pair.node1);

@@ -63,7 +63,7 @@ export interface ManagerTraits {
   /** `crm explain` can say why a resource runs nowhere, so the status refers to it. */
   readonly explainsIdleResources: boolean;
 
-  /** Returns whether the configuration is known and orders the stops of different groups (groups/stop-order.ts). */
+  /** Returns whether the node knows an order for the stops of different groups (groups/stop-order.ts). */
   readonly hasStopOrder: (state: NodeState) => boolean;
   /**
    * Returns whether a cleanup probes a resource whose stop failed, instead of repeating the stop at once. A cleanup is

@@ -120,7 +120,8 @@ export class AgentHost {
     this.sender.daemonConnected(daemon.guardianCredentials);
     // `isLeftRunning` marks the unmanaged resources, which the guardian does not stop.
     const inventory = markLeftRunning([...this.inventory.values()], this.stopOrder);
-    const stopOrder = inventory.some(({ isLeftRunning }) => isLeftRunning) ? this.stopOrder : undefined;
+    const needsOrder = !this.#machine.isConfigured || inventory.some(({ isLeftRunning }) => isLeftRunning);
+    const stopOrder = needsOrder ? this.stopOrder : undefined;
     // A daemon repeats its last order in its greeting to a new host.
     const { lease } = daemon.leaseOrder ?? this.leasing?.enforcer ?? {};
     const hello = {

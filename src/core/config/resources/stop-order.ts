@@ -12,6 +12,8 @@ export interface StopOrderEntry {
   readonly dependsOn?: readonly string[];
   /** The resource is in maintenance or has `is-managed=false`, so it is left running. */
   readonly isUnmanaged?: true;
+  /** The resource may run on both nodes. A new daemon needs to know that before it has the CIB. */
+  readonly isShared?: true;
 }
 
 export type StopOrderTable = Readonly<Record<string, StopOrderEntry>>;

@@ -13,6 +13,7 @@
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
 import { stopGroup } from '../groups/group-driver.ts';
 import { isUnmanaged, staysRunning } from '../groups/maintenance.ts';
+import { knownStopOrder } from '../known-stop-order.ts';
 import { digestDigits } from '../ownership/crm-report.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
@@ -34,7 +35,7 @@ export function stopInOrderOnLeave(state: NodeState): void {
   if (isPlanned && !peerReport.stops.some((key) => isUnmanaged(state, { key }))) return;
   // The list is reversed, so that resources without an order between them stop from the last configured to the first.
   const held = state.groups.filter((group) => isYetToStop(group) && !staysRunning(state, group)).toReversed();
-  const [next] = inStopOrder(new Set(held.map(({ key }) => key)), state.options.crm?.stopOrder);
+  const [next] = inStopOrder(new Set(held.map(({ key }) => key)), knownStopOrder(state));
   const group = held.find(({ key }) => key === next);
   // If the next resource is still starting or stopping, a later call continues. The argument `stopped` is its state
   // afterwards, which does not invite the peer to start it.
@@ -52,7 +53,7 @@ export function stopsForLeavingPeer(state: NodeState, crm: CrmState): string[] {
   // The scheduler goes first: wait until it has answered for the current state of the cluster. `settledBasis` is the
   // state that it last answered for, as text.
   if (crm.settledBasis !== basisOf(questionFor(state, crm))) return [];
-  const table = state.options.crm?.stopOrder;
+  const table = knownStopOrder(state);
   const held = new Set(
     report.groups.filter((group) => isYetToStop(group) && group.staysRunning !== true).map(({ key }) => key),
   );

@@ -11,9 +11,11 @@
  * - The coordinator is the node that runs the scheduler's plan (Pacemaker's DC).
  * - A trait is a named difference between the two modes.
  */
+
 import { type CrmConfiguration, isUnmanagedIn } from '../../config/crm-configuration.ts';
 import { type StopOrderTable, withRemovedResources } from '../../config/resources/stop-order.ts';
 import type { GroupState } from '../groups/group-state.ts';
+import { knownStopOrder } from '../known-stop-order.ts';
 import type { ManagerTraits } from '../manager-traits.ts';
 import type { NodeSettings } from '../settings.ts';
 import type { NodeState } from '../state.ts';
@@ -43,7 +45,7 @@ export const crmTraits: ManagerTraits = {
   // The status refers to `crm explain` for a resource that runs nowhere.
   explainsIdleResources: true,
   // The CIB's constraints determine in which order different resources stop.
-  hasStopOrder: hasConfiguration,
+  hasStopOrder: (state) => hasConfiguration(state) || knownStopOrder(state) !== undefined,
   // A cleanup probes a resource whose stop failed instead of stopping it again, and is also sent to the peer.
   probesOnCleanup: hasConfiguration,
   forwardsCleanup: hasConfiguration,

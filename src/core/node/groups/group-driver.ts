@@ -25,6 +25,7 @@ import { heldStoppingBefore } from '../../config/resources/stop-order.ts';
 import type { AgentAction, InventoryEntry, Operation, OperationResult } from '../agents.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { StartEvidence } from '../evidence.ts';
+import { knownStopOrder } from '../known-stop-order.ts';
 import { mayRunAtPeer } from '../ownership/facts.ts';
 import { authorizeStart, evidenceForPart } from '../ownership/gate.ts';
 import { changeOwnership, unpublished } from '../ownership/ownership-record.ts';
@@ -166,11 +167,11 @@ export function handleGroupResult(state: NodeState, result: OperationResult): Op
  * Returns whether a dependent of the group still runs here, which happens if a probe found both running. S10 (order)
  * then applies to the stop.
  */
-function hasActiveDependents({ groups, options }: NodeState, { key }: GroupState): boolean {
+function hasActiveDependents(state: NodeState, { key }: GroupState): boolean {
   const isUp = ({ ownership }: GroupState): boolean =>
     ownership === 'running' || ownership === 'unknown' || ownership === 'stopping';
-  const up = new Set<string>(groups.filter(isUp).map((group) => group.key));
-  return heldStoppingBefore(key, up, options.crm?.stopOrder).length > 0;
+  const up = new Set<string>(state.groups.filter(isUp).map((group) => group.key));
+  return heldStoppingBefore(key, up, knownStopOrder(state)).length > 0;
 }
 
 /**
@@ -206,8 +207,8 @@ export function operationFor(state: NodeState, group: GroupState, index: number,
   const { startTimeoutMs, stopTimeoutMs } = configured ?? state.options;
   let timeoutMs = configured?.timeoutsMs?.[action] ?? crm?.defaultTimeoutMs ?? statusTimeoutMs;
   if (action === 'start') timeoutMs = startTimeoutMs;
-  // The stop order remembers the timeout of a resource that has been removed from the CIB.
-  const removed = configured === undefined ? crm?.stopOrder?.[group.key] : undefined;
+  // The stop order has the timeout if the resource has been removed from the CIB, or the CIB has not arrived yet.
+  const removed = configured === undefined ? knownStopOrder(state)?.[group.key] : undefined;
   if (action === 'stop') timeoutMs = removed?.timeoutMs ?? stopTimeoutMs;
   const variables =
     group.notifyVariables === undefined || action === 'status' ? {} : { metaAttributes: group.notifyVariables };

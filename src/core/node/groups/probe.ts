@@ -50,6 +50,7 @@ import { crmResource } from '../../config/crm-configuration.ts';
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
 import { type InventoryEntry, isNotRunningResult, type Operation, type OperationResult } from '../agents.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
+import { knownStopOrder } from '../known-stop-order.ts';
 import { factsFor, peerStatementOf } from '../ownership/facts.ts';
 import { effectiveOwner, evidenceForFound } from '../ownership/gate.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
@@ -290,6 +291,8 @@ function verdictFromPeerReport(state: NodeState, group: GroupState, probe: Probe
   const peerStatement = peerStatementOf(state, group) ?? peerHoldOfSameResource(state, group);
   // The peer does not list the group. In crm mode it has not applied the configuration yet.
   if (peerStatement === undefined) return traitsOf(state).replicatesConfiguration ? 'wait' : 'release';
+  // The peer's instance of a clone is no duplicate. The gate accepts both instances once this node has the CIB.
+  if (isHeld(peerStatement.ownership) && isCloneAwaitingCib(state, group)) return 'wait';
   // A peer that found nothing still reports the group as held until it has ended its probe.
   if (peerStatement.probeResult === 'probing' || peerStatement.probeResult === 'nothing') return 'wait';
   // The peer saw both probe results before this node did, and has already decided to stop it.
@@ -307,6 +310,10 @@ function verdictFromPeerReport(state: NodeState, group: GroupState, probe: Probe
   if (peerStatement.staysRunning === true) return 'wait';
   return isHeld(peerStatement.ownership) ? 'release' : 'keep';
 }
+
+/** Until the CIB arrives, only the previous daemon's stop order shows which resources may run on both nodes. */
+const isCloneAwaitingCib = ({ options, formerOrder }: NodeState, { key }: GroupState): boolean =>
+  options.awaitsCib === true && formerOrder?.[key]?.isShared === true;
 
 /** Returns whether this node keeps a group that both nodes found running. Both reach the same answer. */
 function winsTieBreak(
@@ -374,7 +381,7 @@ function findMissingDependency(
  * to wait.
  */
 function stopDependentsFirst(state: NodeState, base: GroupState): boolean {
-  const { groups, options } = state;
+  const { groups } = state;
   if (!traitsOf(state).hasStopOrder(state)) {
     // Without a stop order, the only known dependent is the Promoted role.
     const role = findHeldRole(state, base);
@@ -385,7 +392,7 @@ function stopDependentsFirst(state: NodeState, base: GroupState): boolean {
     !isUnmanaged(state, group) &&
     (group.ownership === 'running' ? group.unmanaged === undefined : group.probe !== undefined);
   const up = new Map<string, GroupState>(groups.flatMap((group) => (isUp(group) ? [[group.key, group]] : [])));
-  const dependents = heldStoppingBefore(base.key, new Set(up.keys()), options.crm?.stopOrder);
+  const dependents = heldStoppingBefore(base.key, new Set(up.keys()), knownStopOrder(state));
   for (const name of dependents) markForStop(state, up.get(name)!);
   return dependents.length > 0;
 }
@@ -401,7 +408,7 @@ function waitsForDependent(state: NodeState, base: GroupState): boolean {
       ? group.ownership === 'stopping' || group.ownership === 'unknown'
       : !group.probe.isReported || decideVerdict(state, group, group.probe) === 'release';
   const stopping = new Set<string>(state.groups.filter(isAboutToStop).map(({ key }) => key));
-  const table = state.options.crm?.stopOrder;
+  const table = knownStopOrder(state);
   // In a cycle of orders, the first resource waits for nothing.
   const earlier = inStopOrder(stopping, table);
   return heldStoppingBefore(base.key, stopping, table).some((key) => earlier.indexOf(key) < earlier.indexOf(base.key));

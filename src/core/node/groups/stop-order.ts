@@ -20,6 +20,7 @@
  */
 
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
+import { knownStopOrder } from '../known-stop-order.ts';
 import type { NodeState } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { findGroup } from './find-group.ts';
@@ -29,7 +30,7 @@ import { isUnmanaged } from './maintenance.ts';
 
 /** Marks for stopping every running resource that depends on one which is about to be stopped. */
 export function stopDependents(state: NodeState): void {
-  const { groups, options } = state;
+  const { groups } = state;
   if (!traitsOf(state).hasStopOrder(state)) return;
   const awaitsStop = ({ ownership, probe }: GroupState): boolean => ownership === 'unknown' && probe === undefined;
   const stopping = new Set<string>(groups.filter(awaitsStop).map(({ key }) => key));
@@ -39,7 +40,7 @@ export function stopDependents(state: NodeState): void {
   const held = new Set<string>(groups.filter(isUp).map(({ key }) => key));
   // The loop also visits the keys that it adds, so indirect dependents are included.
   for (const key of stopping)
-    for (const dependent of heldStoppingBefore(key, held, options.crm?.stopOrder)) stopping.add(dependent);
+    for (const dependent of heldStoppingBefore(key, held, knownStopOrder(state))) stopping.add(dependent);
   for (const group of groups)
     if (isUp(group) && stopping.has(group.key)) sendToGroup(state, group, { type: 'suspect' });
 }
@@ -91,7 +92,7 @@ export function waitingAmong(
   stoppingAtPeer: readonly string[] = [],
 ): ReadonlySet<string> {
   if (!traitsOf(state).hasStopOrder(state) || stopping.length + stoppingAtPeer.length < 2) return noGroups;
-  const stopOrder = state.options.crm?.stopOrder;
+  const stopOrder = knownStopOrder(state);
   const isUnordered = ({ key, configuration: { roleOf } }: GroupState): boolean =>
     roleOf === undefined && (stopOrder?.[key]?.after.length ?? 0) === 0;
   if (stopping.every(isUnordered)) return noGroups;

@@ -39,6 +39,18 @@ describe('a node that has stalled', () => {
     expect(stopsOf(node)).toEqual(['website', 'database', 'disk']);
   });
 
+  it("uses the previous daemon's order and timeouts until it has its configuration", () => {
+    const { crm, groups } = running(chain).state.options;
+    const inventory = groups.flatMap((group) => inventoryOf(group));
+    const node = new LoneNode({ groups: [], awaitsCib: true });
+    node.answer = holdStops;
+    node.boot({ adopted: true, inventory, stopOrder: crm!.stopOrder!, lastBeatUs: node.nowUs }).heard().peerReports();
+    expect(node.held).toEqual([]);
+    node.dispatch({ type: 'stall', gapUs: 1_000_000 });
+    expect(node.held.map(({ timeoutMs }) => timeoutMs)).toEqual([20_000]);
+    expect(stopsOf(node)).toEqual(['website', 'database', 'disk']);
+  });
+
   it('stops unrelated resources at the same time', () => {
     const node = running(dummy('disk') + dummy('mail'));
     const both = node.state.groups.filter(({ ownership }) => ownership === 'running').map(({ key }) => key);
@@ -180,5 +192,23 @@ describe('a daemon that was killed while it stopped removed resources', () => {
       node.dispatch({ type: 'reconfigure', settings: { ...node.state.options, crm: crm!, groups, awaitsCib: false } });
     node.heard().peerReports();
     expect(stopsOf(node)).toEqual(['website', 'database', 'disk']);
+  });
+});
+
+describe('a daemon without its configuration that finds unmanaged primitives which the peer runs', () => {
+  it('stops them without waiting for the configuration, in the former order', () => {
+    const { crm, groups } = running(chain).state.options;
+    const order = ['website', 'database', 'disk'];
+    const inventory = groups
+      .flatMap((group) => inventoryOf(group))
+      .map((entry) => ({ ...entry, isLeftRunning: true as const }));
+    const stopOrder = Object.fromEntries(
+      order.map((key) => [key, { ...crm!.stopOrder![key]!, isUnmanaged: true as const }]),
+    );
+    const node = new LoneNode({ groups: [], awaitsCib: true });
+    node.answer = (operation) => (operation.action === 'status' ? 'running' : holdStops(operation));
+    node.boot({ inventory, stopOrder }).heard();
+    node.peerReports({ website: 'running', database: 'running', disk: 'running' });
+    expect(stopsOf(node)).toEqual(order);
   });
 });
