@@ -307,6 +307,8 @@ export function settlePaused(state: NodeState): void {
   const isStopping = ({ ownership, probe: found }: GroupState): boolean =>
     isHeld(ownership) && ownership !== 'stopFailed' && found === undefined;
   if (state.groups.some(isStopping) || staysFenced(state)) return;
+  // The guardian cancels starts during a stall. Those are no failures of an agent, and must not delay the recovery.
+  for (const group of state.groups) endBackOff(state, group, 'start');
   state.rejoinAsked = true;
   state.effects.push({ type: 'rejoin' });
 }

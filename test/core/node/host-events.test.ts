@@ -228,6 +228,17 @@ describe('a stall', () => {
     expect(node.pass(1).states).toBe('running running');
   });
 
+  it('does not delay a start because the guardian has cancelled the earlier ones', () => {
+    const node = paused();
+    node.answer = ({ action }) => (action === 'start' ? 'hold' : 'done');
+    for (const generation of [101, 102, 103, 104]) {
+      node.dispatch({ type: 'rejoined', generation });
+      expect(node.pass(600).states).toBe('starting starting');
+      node.dispatch({ type: 'stall', gapUs: ms(900) });
+      for (const start of [...node.held]) node.result(start, 'failed', { reason: 'cancelled' });
+    }
+  });
+
   it('rejoins only after all stops have ended, even if one has failed', () => {
     const node = LoneNode.settled();
     node.answer = answering({ 'stop vip#1': 'hold' });
