@@ -1,6 +1,6 @@
 /**
  * Runs one contender in one lab through repeated failover cycles. Every cycle begins and ends with both nodes up and
- * the address on node1, so that contenders can alternate within one run.
+ * the address on node1, so that cycles can follow each other in any order.
  */
 import { createLab, type Lab } from '../../src/demo/lab/lab.ts';
 import { sleep } from '../../src/demo/lab/machine.ts';

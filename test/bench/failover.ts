@@ -1,7 +1,8 @@
 /**
  * `npm run bench:failover` measures a client's outage when a host crashes, hands over, is stopped or returns. With
- * `--peers`, the established products run too, alternating cycle by cycle, so that the machine's noise affects all of
- * them equally.
+ * `--peers`, the established products run too, alternating run by run, so that the machine's noise affects all of
+ * them equally. Only one lab is up at a time: with short timers, the real-time daemons and probes of three labs need
+ * almost two cores, and then every product has false failovers.
  */
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
@@ -91,24 +92,30 @@ await enterLab(import.meta.url, async () => {
 });
 
 async function measure(timers: Timers, options: Options): Promise<Row[]> {
-  const benches: Bench[] = [];
+  const label = `${timers.keepaliveMs}/${timers.deadtimeMs} ms`;
+  const samples = new Map<ContenderFactory, Sample[]>();
   for (const factory of chosen(options)) {
     const reason = factory.unavailable(timers);
-    if (reason === undefined)
-      benches.push(
-        await Bench.open(factory, timers, { restMs: Number(options.rest) * 1000, isWatched: options.observer }),
-      );
-    else note(`${factory.name} at ${timers.keepaliveMs}/${timers.deadtimeMs} ms: skipped (${reason})`);
+    if (reason === undefined) samples.set(factory, []);
+    else note(`${factory.name} at ${label}: skipped (${reason})`);
   }
-  const samples = new Map<Bench, Sample[]>(benches.map((bench) => [bench, []]));
-  for (let run = 0; run < Number(options.runs); run += 1) {
-    for (const event of options.events as Array<'crash' | 'standby' | 'stop'>) {
-      for (const bench of benches) samples.get(bench)!.push(...(await bench.cycle(event)));
+  for (let run = 1; run <= Number(options.runs); run += 1) {
+    for (const [factory, own] of samples) {
+      note(`${factory.name} at ${label}: run ${run} of ${options.runs}`);
+      own.push(...(await measureRun(factory, timers, options)));
     }
-    note(`${timers.keepaliveMs}/${timers.deadtimeMs} ms: run ${run + 1} of ${options.runs}`);
   }
-  for (const bench of benches) await bench.close();
-  return benches.flatMap((bench) => rowsOf(bench, samples.get(bench)!, timers));
+  return [...samples].flatMap(([{ name }, own]) => rowsOf(name, own, timers));
+}
+
+/** Starts a new pair, and measures each event once. */
+async function measureRun(factory: ContenderFactory, timers: Timers, options: Options): Promise<Sample[]> {
+  const bench = await Bench.open(factory, timers, { restMs: Number(options.rest) * 1000, isWatched: options.observer });
+  const samples: Sample[] = [];
+  for (const event of options.events as Array<'crash' | 'standby' | 'stop'>)
+    samples.push(...(await bench.cycle(event)));
+  await bench.close();
+  return samples;
 }
 
 function chosen(options: Options): ContenderFactory[] {
@@ -140,7 +147,7 @@ function chosen(options: Options): ContenderFactory[] {
   return all.filter(([{ name }, isAsked]) => only?.includes(name) ?? isAsked).map(([factory]) => factory);
 }
 
-function rowsOf(bench: Bench, samples: readonly Sample[], timers: Timers): Row[] {
+function rowsOf(product: string, samples: readonly Sample[], timers: Timers): Row[] {
   return benchEvents.flatMap((event) => {
     const own = samples.filter((sample) => sample.event === event);
     const doubleOwnerMs = own.reduce((sum, sample) => sum + sample.doubleOwnerMs, 0);
@@ -156,7 +163,7 @@ function rowsOf(bench: Bench, samples: readonly Sample[], timers: Timers): Row[]
       ? []
       : [
           {
-            product: bench.contender.name,
+            product,
             ...timers,
             event,
             outagesMs,
@@ -219,8 +226,8 @@ function printFencingTable(rows: readonly Row[]): void {
 }
 
 /**
- * Returns the ratio to keepalived with the same timers: to its crash for a crash, and to its clean stop for a planned
- * move.
+ * Returns the ratio to keepalived's median with the same timers: to its crash for a crash, and to its clean stop for a
+ * planned move.
  */
 function shareOfKeepalived(row: Row, rows: readonly Row[]): string {
   const event = row.event === 'crash' ? 'crash' : 'stop';
@@ -228,7 +235,9 @@ function shareOfKeepalived(row: Row, rows: readonly Row[]): string {
     (other) => other.product === keepalived.name && other.keepaliveMs === row.keepaliveMs && other.event === event,
   );
   if (peer === undefined || peer === row) return '';
-  return (summarize(row.outagesMs).medianMs / summarize(peer.outagesMs).medianMs).toFixed(2);
+  const share = (outageMs: number): string => (outageMs / summarize(peer.outagesMs).medianMs).toFixed(2);
+  const { medianMs, minMs, maxMs } = summarize(row.outagesMs);
+  return `${share(medianMs)} (${share(minMs)} to ${share(maxMs)})`;
 }
 
 function parseTimers(text: string): Timers {
