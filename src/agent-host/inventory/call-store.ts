@@ -77,7 +77,11 @@ export function createCallStore(
       return call === undefined ? [] : [[args[0]!, call] as const];
     });
     const next = settings.stopOrder ?? {};
-    const removedGroups = new Set(held.flatMap(({ group }) => (next[group] === undefined ? [group] : [])));
+    const removedGroups = new Set<string>(held.flatMap(({ group }) => (next[group] === undefined ? [group] : [])));
+    // An order may lead through resources that do not run here. The loop also visits the keys that it adds.
+    for (const key of removedGroups)
+      for (const dependent of stored.stopOrder[key]?.after ?? [])
+        if (next[dependent] === undefined) removedGroups.add(dependent);
     stored = {
       calls: { ...Object.fromEntries(former), ...settings.calls },
       // Running resources that the new order lacks keep their entries from the stored one.

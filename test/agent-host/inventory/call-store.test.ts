@@ -74,3 +74,11 @@ it('keeps the stop order of resources that are no longer configured', () => {
   const order = next({ ...settings('second', '81'), stopOrder: { disk: stops() } }).stopOrder;
   expect(order).toMatchObject({ disk: { after: ['web'] }, web: { after: [] } });
 });
+
+it('keeps an order that leads through resources on the peer, for a daemon without its configuration', () => {
+  const stops = (...after: string[]) => ({ after, timeoutMs: 1000 });
+  const chain = { disk: stops('database'), database: stops('cache'), cache: stops('web'), web: stops() };
+  const store = createCallStore(file(), () => [runsBy('first'), { ...runsBy('first'), group: groupKey('disk') }], fail);
+  store({ ...settings('first', '80'), stopOrder: { ...chain, unrelated: stops() } });
+  expect(store(initialHostSettings).stopOrder).toEqual(chain);
+});
