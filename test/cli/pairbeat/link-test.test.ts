@@ -124,3 +124,10 @@ it.each([
     expect(verdict?.meaning).toContain(text);
   },
 );
+
+it('fails a link with a low MTU if the deadtime is too short for the fallback to small packets', () => {
+  const links = [{ ...good, sizeLimit: { passesBytes: 548, dropsBytes: 1200 } }];
+  const judged = (deadtimeMs: number) => judgeLinks({ ...report, avoidsFragments: true, links, deadtimeMs })[0];
+  expect(judged(99)).toMatchObject({ carries: false, meaning: expect.stringContaining('declare each other dead') });
+  expect(judged(100)).toMatchObject({ carries: true });
+});

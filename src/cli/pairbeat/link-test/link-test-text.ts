@@ -7,7 +7,7 @@
  * `answered`. Separately, it counts the peer's messages that were `heard` here, out of the number `expected`.
  * `sidePort` is the UDP port of a test without the daemon.
  */
-import { shortestDeadtimeForFallbackMs } from '../../../core/config/runtime/small-packets.ts';
+import { fallsBackAtSilence, shortestDeadtimeForFallbackMs } from '../../../core/config/runtime/small-packets.ts';
 import { wireLimits } from '../../../core/transport/codec/limits.ts';
 import type { LinkTestLink, LinkTestReport } from '../../../protocol/link-test.ts';
 import type { Terminal } from '../../common/terminal.ts';
@@ -35,8 +35,7 @@ type Judgement = Omit<LinkVerdict, 'link'>;
 function judge(link: LinkTestLink, report: LinkTestReport): Judgement {
   const { peer, node } = report;
   const receives = link.heard > 0 || link.answered > 0;
-  // `product` is the software on the peer. It is unknown if no packet from the peer arrived at all. there was no
-  // contact with the peer at all.
+  // `product` is the software on the peer. It is unknown if no packet from the peer arrived at all.
   if (report.product === 'unknown' || (link.sent === 0 && !receives)) return dead(link, report);
   if (link.sent === 0) return judgeUnprobed(link, report);
   if (!receives && link.reached === 0) return dead(link, report);
@@ -94,15 +93,28 @@ function judgeSize(
       meaning: `${found} This does no harm: the nodes send at most ${wireLimits.datagramBytes} bytes per packet.`,
       advice: '',
     };
-  const carries = passesBytes >= wireLimits.smallDatagramBytes;
-  const effect = carries
-    ? `The nodes fall back to packets of ${wireLimits.smallDatagramBytes} bytes, after a delay of up to half a deadtime. With a deadtime below ${shortestDeadtimeForFallbackMs} ms they do not.`
-    : `The nodes need packets of at least ${wireLimits.smallDatagramBytes} bytes.`;
+  const { carries, effect } = judgeFallback(passesBytes, report.deadtimeMs);
   return {
     carries,
     word: 'low MTU',
     meaning: `${found} ${effect}`,
     advice: `Raise the MTU of the path to 1280 or more. ${repair}`,
+  };
+}
+
+/** Judges whether the nodes stay in contact over a link that passes only small packets. */
+function judgeFallback(passesBytes: number, deadtimeMs: number): { carries: boolean; effect: string } {
+  const { smallDatagramBytes } = wireLimits;
+  if (passesBytes < smallDatagramBytes)
+    return { carries: false, effect: `The nodes need packets of at least ${smallDatagramBytes} bytes.` };
+  if (!fallsBackAtSilence(deadtimeMs))
+    return {
+      carries: false,
+      effect: `With a deadtime below ${shortestDeadtimeForFallbackMs} ms, the nodes do not fall back to smaller keepalives, so they can declare each other dead.`,
+    };
+  return {
+    carries: true,
+    effect: `The nodes fall back to packets of ${smallDatagramBytes} bytes, after a delay of up to half a deadtime.`,
   };
 }
 
