@@ -33,7 +33,7 @@ import { adoptProof } from './fencing/proof.ts';
 import { noteFencedFromStorage, ownDevicesChanged, staysFenced } from './fencing/unfencing.ts';
 import { resetFencing } from './fencing/workflow.ts';
 import { armPeriodicAnnounce, releaseAddresses } from './groups/addresses.ts';
-import { endBackOff } from './groups/back-off.ts';
+import { endBackOff, skipDelay } from './groups/back-off.ts';
 import { adoptInventory, handleGroupResult, sendToGroup } from './groups/group-driver.ts';
 import { type GroupState, isListSettled } from './groups/group-state.ts';
 import { addLeftoverResources } from './groups/leftovers.ts';
@@ -307,8 +307,8 @@ export function settlePaused(state: NodeState): void {
   const isStopping = ({ ownership, probe: found }: GroupState): boolean =>
     isHeld(ownership) && ownership !== 'stopFailed' && found === undefined;
   if (state.groups.some(isStopping) || staysFenced(state)) return;
-  // The guardian cancels starts during a stall. Those are no failures of an agent, and must not delay the recovery.
-  for (const group of state.groups) endBackOff(state, group, 'start');
+  // The guardian cancels starts during a stall. They count as failed attempts, but must not delay the recovery.
+  for (const group of state.groups) skipDelay(state, group, 'start');
   state.rejoinAsked = true;
   state.effects.push({ type: 'rejoin' });
 }

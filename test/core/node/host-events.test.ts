@@ -235,8 +235,16 @@ describe('a stall', () => {
       node.dispatch({ type: 'rejoined', generation });
       expect(node.pass(600).states).toBe('starting starting');
       node.dispatch({ type: 'stall', gapUs: ms(900) });
-      for (const start of [...node.held]) node.result(start, 'failed', { reason: 'cancelled' });
+      for (const start of [...node.held]) node.result(start, 'unknown', { reason: 'cancelled' });
     }
+  });
+
+  it('keeps the count of failed starts, which limits the attempts of a promotion', () => {
+    const node = paused();
+    node.answer = ({ action }) => (action === 'start' ? 'failed' : 'done');
+    node.dispatch({ type: 'rejoined', generation: 101 });
+    node.pass(600).dispatch({ type: 'stall', gapUs: ms(900) });
+    expect(node.state.groups.map(({ backOff }) => backOff?.start?.failures)).toEqual([1, 1]);
   });
 
   it('rejoins only after all stops have ended, even if one has failed', () => {

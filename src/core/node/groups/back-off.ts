@@ -58,3 +58,11 @@ export function endBackOff(state: NodeState, group: GroupState, action: RetriedA
   group.backOff = { ...group.backOff, [action]: undefined };
   disarm(state.timers, timerOf(group, action));
 }
+
+/** Permits the next attempt at once. The count remains, so the delay after a further failure keeps growing. */
+export function skipDelay(state: NodeState, group: GroupState, action: RetriedAction): void {
+  const attempts = group.backOff?.[action];
+  if (attempts === undefined) return;
+  group.backOff = { ...group.backOff, [action]: { ...attempts, untilUs: state.nowUs } };
+  disarm(state.timers, timerOf(group, action));
+}
