@@ -4,7 +4,7 @@
  * and after maintenance. Until every resource has answered and the decision is made, the group is `unknown`. That state
  * counts as held, so the peer cannot start the group, and nothing is stopped either.
  *
- *   the peer holds it                  It is stopped here.
+ *   the peer holds it                  It is stopped here, unless it is a clone that may run on both nodes.
  *   the peer is up and does not        It is kept, and missing resources are started. If both nodes found it, the one with
  *                                      the address keeps it, and otherwise the owner.
  *   first start, peer never seen       It is kept unless another machine answers for its address. Missing resources are
@@ -209,8 +209,9 @@ export function settleProbe(state: NodeState, group: GroupState, mayStop: boolea
   // probed or started.
   const lacksDependency = typeof dependencies === 'object';
   if (verdict === 'release' || lacksDependency) {
-    if (!stopDependentsFirst(state, group) && mayStop && !waitsForDependent(state, group))
-      return release(state, group, dependencies);
+    const isNext = !stopDependentsFirst(state, group) && mayStop && !waitsForDependent(state, group);
+    // Unmanaged dependents may keep running, but a Promoted role cannot outlast its instance.
+    if (isNext && !demoteFirst(state, group)) return release(state, group, dependencies);
   } else if (verdict === 'keep' && dependencies === 'satisfied' && tryKeep(state, group, probe)) return;
   scheduleNextProbe(state, group, probe);
 }
@@ -291,7 +292,7 @@ function verdictFromPeerReport(state: NodeState, group: GroupState, probe: Probe
   const peerStatement = peerStatementOf(state, group) ?? peerHoldOfSameResource(state, group);
   // The peer does not list the group. In crm mode it has not applied the configuration yet.
   if (peerStatement === undefined) return traitsOf(state).replicatesConfiguration ? 'wait' : 'release';
-  // The peer's instance of a clone is no duplicate. The gate accepts both instances once this node has the CIB.
+  // The peer's instance of a clone is not a duplicate. The gate accepts both instances once this node has the CIB.
   if (isHeld(peerStatement.ownership) && isCloneAwaitingCib(state, group)) return 'wait';
   // A peer that found nothing still reports the group as held until it has ended its probe.
   if (peerStatement.probeResult === 'probing' || peerStatement.probeResult === 'nothing') return 'wait';
@@ -382,12 +383,8 @@ function findMissingDependency(
  */
 function stopDependentsFirst(state: NodeState, base: GroupState): boolean {
   const { groups } = state;
-  if (!traitsOf(state).hasStopOrder(state)) {
-    // Without a stop order, the only known dependent is the Promoted role.
-    const role = findHeldRole(state, base);
-    if (role !== undefined) markForStop(state, role);
-    return role !== undefined;
-  }
+  // Without a stop order, the only known dependent is the Promoted role.
+  if (!traitsOf(state).hasStopOrder(state)) return demoteFirst(state, base);
   const isUp = (group: GroupState): boolean =>
     !isUnmanaged(state, group) &&
     (group.ownership === 'running' ? group.unmanaged === undefined : group.probe !== undefined);
@@ -395,6 +392,13 @@ function stopDependentsFirst(state: NodeState, base: GroupState): boolean {
   const dependents = heldStoppingBefore(base.key, new Set(up.keys()), knownStopOrder(state));
   for (const name of dependents) markForStop(state, up.get(name)!);
   return dependents.length > 0;
+}
+
+/** Marks the Promoted role of `instance` for stopping. Returns whether it holds one, in which case it has to wait. */
+function demoteFirst(state: NodeState, instance: GroupState): boolean {
+  const role = findHeldRole(state, instance);
+  if (role !== undefined) markForStop(state, role);
+  return role !== undefined;
 }
 
 /**

@@ -1,8 +1,8 @@
 /**
  * Orders the stops that happen without a plan of the scheduler in crm mode: after a stall, a split brain or a probe,
  * and for removed resources. The order is the same as the guardian's, by S10 (order): dependents stop before the
- * resources that they depend on, and a role before its instance. It comes from the table `stopOrder` of the
- * configuration. In haresources mode groups are independent, and nothing here applies.
+ * resources that they depend on, and a role before its instance. known-stop-order.ts selects the table that
+ * holds it. In haresources mode groups are independent, and nothing here applies.
  *
  * Terms:
  * - In crm mode, a group is one resource or Promoted role.

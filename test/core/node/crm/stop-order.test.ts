@@ -212,3 +212,22 @@ describe('a daemon without its configuration that finds unmanaged primitives whi
     expect(stopsOf(node)).toEqual(order);
   });
 });
+
+describe('a daemon that finds an unmanaged promoted instance, of which the peer runs the only permitted one', () => {
+  const meta = ['promotable=true', 'clone-max=1', 'is-managed=false']
+    .map((pair) => pair.split('='))
+    .map(([name, value]) => `<nvpair id="${name}" name="${name}" value="${value}"/>`);
+  const clone = `<clone id="ms"><meta_attributes id="m">${meta.join('')}</meta_attributes>${dummy('db')}</clone>`;
+
+  it.each([true, false])('demotes it before it stops it (has its configuration: %s)', (hasCib) => {
+    const { crm, groups } = running(clone).state.options;
+    const inventory = groups
+      .flatMap((group) => inventoryOf(group))
+      .map((entry) => ({ ...entry, isLeftRunning: true as const }));
+    const node = new LoneNode(hasCib ? { crm: crm!, groups } : { groups: [], awaitsCib: true });
+    node.answer = (operation) => (operation.action === 'status' ? 'running' : holdStops(operation));
+    node.boot({ inventory, stopOrder: crm!.stopOrder! }).heard();
+    node.peerReports({ db: 'running', 'db#promoted': 'stopped' });
+    expect(stopsOf(node)).toEqual(['db#promoted', 'db']);
+  });
+});
