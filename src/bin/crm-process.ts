@@ -12,6 +12,7 @@ import { replaceFile } from '../admin/replace-file.ts';
 import { processTerminal } from '../cli/common/terminal.ts';
 import type { SystemAccess } from '../cli/crm/context/system-access.ts';
 import { runCrm } from '../cli/crm/crm.ts';
+import { ShellSignals } from '../cli/crm/shell-signals.ts';
 // `spawnDetached` starts a process that must outlive this one, so it does not use execa.
 import { inputBytesMax, tooLarge } from '../client/bounded-input.ts';
 import { productVersion } from '../daemon/version.ts';
@@ -25,21 +26,7 @@ const directories = directoriesFrom({}, process.env);
 // These commands print advice. The others may print the configuration, which must stay as it is.
 const givesAdvice = ['status', 'doctor', 'explain', 'what-if'].includes(process.argv[2] ?? '');
 const terminal = processTerminal(givesAdvice && !process.argv.includes('--json') ? 'prose' : 'data');
-// Aborting cancels the running command. The prompt's `interrupt` then makes a new controller for the next one.
-let interruption = new AbortController();
-terminal.interrupted.addEventListener('abort', () => interruption.abort());
-
-/** How long an interrupted command may take to undo its temporary changes. */
-const cleanupTimeoutMs = 30_000;
-// Closing the terminal acts like Ctrl-C. An interrupted "resource restart" can then still start the resource again.
-for (const [signal, number] of [
-  ['SIGHUP', 1],
-  ['SIGTERM', 15],
-] as const)
-  process.once(signal, () => {
-    interruption.abort();
-    setTimeout(() => process.exit(128 + number), cleanupTimeoutMs).unref();
-  });
+const signals = new ShellSignals();
 
 /**
  * Returns the command line for a program. Pairbeat's own programs are taken from this installation, whatever PATH
@@ -69,20 +56,19 @@ function releaseTerminal(): () => void {
 
 async function run(program: string, argv: readonly string[], output: 'inherit' | 'pipe', input?: string | Uint8Array) {
   const restoreTerminal = releaseTerminal();
-  // Ctrl-C is meant for the child. The shell continues with the child's exit code.
-  const ignore = (): void => undefined;
-  process.on('SIGINT', ignore);
   try {
-    const result = await execa(...commandFor(program, argv), {
-      ...(input === undefined ? { stdin: 'inherit' } : { input }),
-      stdout: output,
-      stderr: 'inherit',
-      stripFinalNewline: false,
-      maxBuffer: inputBytesMax.configuration,
-      // With `cleanup`, execa would install a SIGINT handler of its own.
-      cleanup: false,
-      reject: false,
-    });
+    const result = await signals.whileChildRuns(
+      execa(...commandFor(program, argv), {
+        ...(input === undefined ? { stdin: 'inherit' } : { input }),
+        stdout: output,
+        stderr: 'inherit',
+        stripFinalNewline: false,
+        maxBuffer: inputBytesMax.configuration,
+        // With `cleanup`, execa would install a SIGINT handler of its own.
+        cleanup: false,
+        reject: false,
+      }),
+    );
     if (result.isMaxBuffer) {
       terminal.error(
         `ERROR: The output of ${program} was discarded: ${tooLarge(inputBytesMax.configuration).message}\n`,
@@ -94,7 +80,6 @@ async function run(program: string, argv: readonly string[], output: 'inherit' |
     terminal.error(`ERROR: ${program} cannot be started: ${result.code ?? result.originalMessage}\n`);
     return { code: 127, output: '' };
   } finally {
-    process.off('SIGINT', ignore);
     restoreTerminal();
   }
 }
@@ -106,16 +91,14 @@ const environment: SystemAccess = {
   terminal: {
     ...terminal,
     get interrupted() {
-      return interruption.signal;
+      return signals.interrupted;
     },
   },
   input: process.stdin,
   output: process.stdout,
   version: productVersion,
-  interrupt: () => {
-    interruption.abort();
-    interruption = new AbortController();
-  },
+  interrupt: () => signals.interrupt(),
+  resume: () => signals.resume(),
   directories,
   localNode: hostname(),
   hasSystemd: existsSync('/run/systemd/system'),

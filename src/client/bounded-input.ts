@@ -3,6 +3,8 @@
  * /dev/zero is therefore refused at once, and cannot fill the memory of a node. docs/reference/limits.md lists the limits.
  */
 import { closeSync, fstatSync, openSync, readSync } from 'node:fs';
+import { addAbortSignal, type Readable } from 'node:stream';
+import { wasInterrupted } from './interruption.ts';
 
 const mebibyte = 1024 * 1024;
 
@@ -14,13 +16,12 @@ export const inputBytesMax = {
 } as const;
 
 /** The message is a clause that can follow "FILE cannot be read:". */
-export class InputTooLarge extends Error {}
+export class InputRefused extends Error {}
+export class InputTooLarge extends InputRefused {}
 
-/** Returns a short reason for an error of this file's functions: the system's error code, or the exceeded limit. */
+/** Returns a short reason for an error of this file's functions: the system's error code, or the refusal. */
 export const reasonOf = (error: unknown): string =>
-  error instanceof InputTooLarge ? error.message : ((error as NodeJS.ErrnoException).code ?? String(error));
-
-export const standardInput = 0;
+  error instanceof InputRefused ? error.message : ((error as NodeJS.ErrnoException).code ?? String(error));
 
 /** Reads a path or an open descriptor to its end. Throws `InputTooLarge`, or the errors of `open` and `read`. */
 export function readBounded(source: string | number, limitBytes: number): Buffer {
@@ -31,7 +32,7 @@ export function readBounded(source: string | number, limitBytes: number): Buffer
     if (size > limitBytes) throw tooLarge(limitBytes);
     const input = new Collector(limitBytes);
     const buffer = Buffer.allocUnsafe(chunkBytes);
-    for (let bytes = readChunk(file, buffer); bytes > 0; bytes = readChunk(file, buffer))
+    for (let bytes = readSync(file, buffer); bytes > 0; bytes = readSync(file, buffer))
       input.add(buffer.subarray(0, bytes));
     return input.bytes();
   } finally {
@@ -39,10 +40,23 @@ export function readBounded(source: string | number, limitBytes: number): Buffer
   }
 }
 
-/** Does the same for a stream. The event loop keeps running, so a signal can end the wait for a slow writer. */
-export async function readBoundedStream(stream: AsyncIterable<string | Buffer>, limitBytes: number): Promise<Buffer> {
+/**
+ * Does the same for a stream, and throws `InputRefused` after an interruption. Ctrl-C also ends the writer of a pipe,
+ * so the end of the stream does not prove that the input is complete.
+ */
+export async function readBoundedStream(
+  stream: Readable,
+  limitBytes: number,
+  interrupted: AbortSignal,
+): Promise<Buffer> {
   const input = new Collector(limitBytes);
-  for await (const chunk of stream) input.add(typeof chunk === 'string' ? Buffer.from(chunk) : chunk);
+  try {
+    for await (const chunk of addAbortSignal(interrupted, stream) as AsyncIterable<string | Buffer>)
+      input.add(typeof chunk === 'string' ? Buffer.from(chunk) : chunk);
+  } catch (error) {
+    if (!interrupted.aborted) throw error;
+  }
+  if (await wasInterrupted(interrupted)) throw new InputRefused('the command was interrupted');
   return input.bytes();
 }
 
@@ -50,19 +64,6 @@ export const tooLarge = (limitBytes: number): InputTooLarge =>
   new InputTooLarge(`it is larger than the limit of ${limitBytes / mebibyte} MiB (${limitBytes} bytes)`);
 
 const chunkBytes = 64 * 1024;
-const retryMs = 5;
-
-/** Node.js makes standard input non-blocking once `process.stdin` is used, so an empty pipe is read again. */
-function readChunk(file: number, buffer: Buffer): number {
-  for (let pauseMs = 0.05; ; pauseMs = Math.min(retryMs, 2 * pauseMs)) {
-    try {
-      return readSync(file, buffer);
-    } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'EAGAIN') throw error;
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, pauseMs);
-    }
-  }
-}
 
 /** Copies chunks into one buffer, so that the memory does not depend on how small the chunks are. */
 class Collector {

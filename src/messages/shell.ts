@@ -154,6 +154,12 @@ export const shellMessages: MessageTable = {
     what: 'The shadow CIB {path} cannot be written: {error}.',
     advice: 'Run the command as root, or set CIB_shadow_dir to a directory of your own.',
   },
+  'commit-interrupted': { what: 'The command was interrupted, so it did not commit the change.' },
+  'crm-input-empty': {
+    what: 'Standard input is empty, so the configuration was not replaced.',
+    meaning: 'The program that writes to the pipe has probably failed.',
+    advice: 'Check that program. To delete the whole configuration, repeat the command with "crm --force".',
+  },
   'crm-editor-failed': {
     what: 'The editor {editor} exited with {code}.',
     meaning: 'Your uncommitted changes are as they were before.',

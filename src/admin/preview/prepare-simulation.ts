@@ -58,8 +58,12 @@ export interface PreparedSimulation {
   readonly simulation: Simulation;
 }
 
-export async function prepareSimulation(request: SimulationRequest): Promise<Result<PreparedSimulation>> {
-  const text = request.cluster === undefined ? await readInput(request.file) : await readCluster(request.cluster);
+export async function prepareSimulation(
+  request: SimulationRequest,
+  interrupted: AbortSignal,
+): Promise<Result<PreparedSimulation>> {
+  const text =
+    request.cluster === undefined ? await readInput(request.file, interrupted) : await readCluster(request.cluster);
   if (!text.ok) return text;
   const parsed = parseCib(text.value);
   if (!parsed.ok) return parsed;
@@ -129,9 +133,9 @@ async function readCluster(environment: Readonly<Record<string, string | undefin
   return reading.ok ? success(reading.value.text) : reading;
 }
 
-async function readInput(file: string): Promise<Result<string>> {
+async function readInput(file: string, interrupted: AbortSignal): Promise<Result<string>> {
   try {
-    return success(await readConfigurationOption(file));
+    return success(await readConfigurationOption(file, interrupted));
   } catch (error) {
     const code = reasonOf(error);
     return failure('simulate-input-unreadable', { file, reason: reasons[code] ?? code });

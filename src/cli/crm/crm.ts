@@ -11,6 +11,7 @@
 
 import { CommitRetries } from '../../admin/commit-retries.ts';
 import { readConfigurationStream, readConfigurationText } from '../../admin/input-text.ts';
+import { wasInterrupted } from '../../client/interruption.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import { terminalsForRuns } from '../common/repeated-output.ts';
 import { exceededLimit } from './configure/text-limits.ts';
@@ -86,7 +87,9 @@ async function runOnce(
   if (input.isTTY === true && read.script !== '-') return runInteractive(shell);
   // Read the CIB before waiting for input, so that the commit detects changes that others make in the meantime.
   if (shell.level === configure) await context.workingCopy();
-  const text = await readScript(shell, 'standard input', () => readConfigurationStream(input));
+  const text = await readScript(shell, 'read standard input', () =>
+    readConfigurationStream(input, terminal.interrupted),
+  );
   if (text === undefined) return exitCodes.error;
   // A level without a command and without input, such as "crm history" in a script, prints the level's help.
   if (text.trim() === '' && read.words.length > 0) return shell.run('help');
@@ -106,7 +109,7 @@ const asWord = (text: string): string =>
 /** Returns undefined after it has reported why the script cannot be read. */
 async function readScript(
   { context }: Shell,
-  name: string,
+  attempt: string,
   read: () => string | Promise<string>,
 ): Promise<string | undefined> {
   let message: string | undefined;
@@ -115,14 +118,14 @@ async function readScript(
     message = exceededLimit(text);
     if (message === undefined) return text;
   } catch (error) {
-    message = `could not open ${name}: ${(error as Error).message}`;
+    message = `could not ${attempt}: ${(error as Error).message}`;
   }
   reportLineError(context, { message }, sourceOfLine(''));
   return undefined;
 }
 
 async function runScript(shell: Shell, script: string): Promise<number> {
-  const text = await readScript(shell, script, () => readConfigurationText(script));
+  const text = await readScript(shell, `open ${script}`, () => readConfigurationText(script));
   return text === undefined ? exitCodes.error : runText(shell, text);
 }
 
@@ -139,6 +142,10 @@ async function runText(shell: Shell, text: string): Promise<number> {
   // `logicalLines` joins a line that ends with a backslash to the next.
   for (const { text: line } of logicalLines(text)) {
     if (shell.hasQuit) break;
+    if (await wasInterrupted(context.system.terminal.interrupted)) {
+      const message = 'The script was interrupted. Its remaining lines and its uncommitted changes were discarded.';
+      return reportLineError(context, { message }, sourceOfLine(''));
+    }
     const draftBefore = context.editing;
     if ((await shell.run(line)) !== exitCodes.ok) {
       code = exitCodes.error;

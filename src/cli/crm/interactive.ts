@@ -62,7 +62,6 @@ export async function runInteractive(shell: Shell): Promise<number> {
     lines.setPrompt(shell.prompt);
     lines.prompt();
   };
-  // `system.interrupt` aborts only the running command. The next command gets a new abort signal.
   lines.on('SIGINT', () => {
     if (cancelQuestion !== undefined) cancelQuestion();
     else if (isBusy) system.interrupt();
@@ -84,6 +83,7 @@ export async function runInteractive(shell: Shell): Promise<number> {
       continue;
     }
     isBusy = true;
+    system.resume();
     await shell.run(continued + line);
     isBusy = false;
     continued = '';

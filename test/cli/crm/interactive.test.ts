@@ -50,6 +50,7 @@ it('completes words, asks questions, and keeps the draft after Ctrl-C', async ()
   await type(controlC, 'configure# ');
   await type(`primitive late Dummy \\${enter}`, '> ');
   await type(controlC, 'configure# ');
+  await type(`load update -${enter}`, 'name a file');
   await type(`show changed${enter}`, 'primitive db Dummy');
   await type(`quit${enter}`, 'Commit them?');
   await type(controlC, 'configure# ');

@@ -63,6 +63,7 @@ export class ShellFixture {
       output: new Writable({ write: (_chunk, _encoding, done) => done() }),
       version: '0',
       interrupt: () => {},
+      resume: () => {},
       directories: { haDir: join(home, 'ha.d'), stateDir: home, runDir: this.runDir, logDir: home },
       localNode: 'alpha',
       hasSystemd: this.hasSystemd,

@@ -8,6 +8,7 @@
 import { type ChangeKind, commitCib, commitTree, isUnchanged, type OpenTree } from '../../../admin/cib-session.ts';
 import { unsupportedOptionWarnings } from '../../../admin/option-warnings.ts';
 import type { CibCommitted } from '../../../client/cib-source.ts';
+import { wasInterrupted } from '../../../client/interruption.ts';
 import type { Result } from '../../../core/base/result.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import { cibToTree } from '../../../core/cib/xml.ts';
@@ -20,6 +21,8 @@ export async function commitEditedTree(
   tree: OpenTree,
   kind: ChangeKind = 'configuration',
 ): Promise<number> {
+  if (await wasInterrupted(call.terminal.interrupted))
+    return call.failWithProblem({ code: 'commit-interrupted', fields: {} });
   return reportCommit(call, await commitTree(tree, { tool: call.name, kind }), cibToTree(tree.cib), tree.root);
 }
 
@@ -31,6 +34,8 @@ export async function commitEditedCib(
   kind: ChangeKind = 'configuration',
 ): Promise<number> {
   if (isUnchanged(tree.cib, after)) return exitCodes.ok;
+  if (await wasInterrupted(call.terminal.interrupted))
+    return call.failWithProblem({ code: 'commit-interrupted', fields: {} });
   const committed = await commitCib(tree.source, tree, after, { tool: call.name, kind });
   return reportCommit(call, committed, tree.root, cibToTree(after));
 }

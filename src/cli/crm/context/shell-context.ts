@@ -12,7 +12,8 @@ import { type CibSnapshot, commitCib, commitEdit, commitTree, parseSnapshot } fr
 import type { CommitRetries } from '../../../admin/commit-retries.ts';
 import { shadowFile } from '../../../admin/shadows.ts';
 import type { CibReading, CibSource } from '../../../client/cib-source.ts';
-import { type Result, success } from '../../../core/base/result.ts';
+import { wasInterrupted } from '../../../client/interruption.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
@@ -46,6 +47,8 @@ export interface CommitOptions {
    * reverts the commit itself, and `merge` if the commit completes the command's previous one.
    */
   readonly undo?: 'skip' | 'merge';
+  /** Commits even after Ctrl-C, because the command must be able to revert a temporary change. */
+  readonly ignoresInterruption?: boolean;
   /**
    * The exact XML tree to commit. Without it, the tree is generated from the model, in the attribute order of the
    * previous version.
@@ -195,7 +198,7 @@ export class ShellContext {
     before: CibSnapshot,
     after: Cib,
     tool: string,
-    { token, root, undo, confirmWithinMs }: CommitOptions = {},
+    { token, root, undo, confirmWithinMs, ignoresInterruption }: CommitOptions = {},
   ): Promise<Result<CommitOutcome>> {
     const source = await this.source();
     if (!source.ok) return source;
@@ -203,6 +206,8 @@ export class ShellContext {
     const difference = differenceLines(configurationDifferences(before.cib, after), 40);
     const { epoch = '0' } = before.cib.attributes;
     if (this.options.dryRun) return success({ version: `${epoch} (nothing committed)`, difference });
+    if (!ignoresInterruption && (await wasInterrupted(this.system.terminal.interrupted)))
+      return failure('commit-interrupted');
     // The web page names its user. That is only a claim, so it goes with the tool, and `who` stays the Unix user.
     const webUser = this.system.terminal.environment['PAIRBEAT_WEB_USER'];
     const request = {

@@ -2,6 +2,7 @@
  * The interface through which the crm shell reaches the outside world: the terminal, the CIB, the installed agents and
  * other programs. The `crm` entry point in `src/bin` supplies the real implementation, and tests supply a fake.
  */
+import type { Readable } from 'node:stream';
 import type { CibSource } from '../../../client/cib-source.ts';
 import type { Result } from '../../../core/base/result.ts';
 import type { Directories } from '../../../protocol/directories.ts';
@@ -10,10 +11,12 @@ import type { AskAgent } from '../configure/agents.ts';
 
 export interface SystemAccess {
   readonly terminal: Terminal;
-  readonly input: NodeJS.ReadableStream & { readonly isTTY?: boolean };
+  readonly input: Readable & { readonly isTTY?: boolean };
   readonly output: NodeJS.WritableStream;
-  /** Aborts the current command, as Ctrl-C does. The next command gets a new abort signal. */
+  /** Aborts the current command, as Ctrl-C does. */
   interrupt(): void;
+  /** Gives the next command at the prompt a new abort signal. */
+  resume(): void;
   readonly version: string;
   readonly directories: Directories;
   /** The host name of this machine. */

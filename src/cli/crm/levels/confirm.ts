@@ -20,7 +20,7 @@ import { pause } from '../../common/pause.ts';
 import type { Call } from '../context/command.ts';
 import { comparableConfiguration } from '../context/comparable-configuration.ts';
 import { rolledBackEntries } from '../context/rolled-back.ts';
-import type { CibSnapshot, ShellContext } from '../context/shell-context.ts';
+import type { CibSnapshot, CommitOptions, ShellContext } from '../context/shell-context.ts';
 import { consequencesText } from '../preview/consequences.ts';
 import { answerAfterWaiting } from './wait.ts';
 
@@ -77,7 +77,7 @@ export async function rollBackUnlessConfirmed(call: Call, token: string, afterMs
   await pause(afterMs, system.terminal.interrupted);
   if (!undo.pending().includes(token)) return exitCodes.ok;
   rmSync(undo.pendingPath(token), { force: true });
-  return undoCommits(call, (entry) => entry.token === token);
+  return undoCommits(call, (entry) => entry.token === token, { ignoresInterruption: true });
 }
 
 /**
@@ -88,6 +88,7 @@ export async function rollBackUnlessConfirmed(call: Call, token: string, afterMs
 export async function undoCommits(
   call: Call,
   isSelected: (entries: { readonly token?: string }, fromEnd: number) => boolean,
+  options: CommitOptions = {},
 ): Promise<number> {
   const { context } = call;
   const snapshot = await context.read();
@@ -106,7 +107,7 @@ export async function undoCommits(
   if (!isLastCommitCurrent && !context.options.force)
     return call.refuse({ code: 'crm-changed-since', fields: { source: source.value.name } });
   const restored = { ...snapshot.value.cib, configuration: before.value.cib.configuration };
-  const done = await context.commit(snapshot.value, restored, 'crm undo');
+  const done = await context.commit(snapshot.value, restored, 'crm undo', options);
   if (!done.ok) return call.refuse(done.problem);
   if (!context.options.dryRun) {
     // The undo's own commit is dropped too, so that the next undo goes further back.

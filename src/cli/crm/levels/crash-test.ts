@@ -135,7 +135,10 @@ async function setStandby(
   // `nodes` selects the permanent node attributes, as opposed to those in the status section. `undefined` removes one.
   const changed = withAttributeChanges(cib, attributeChanges([node.value], 'nodes', 'standby', value));
   // The test reverts this commit itself, so it is not recorded for `crm undo`.
-  const done = await context.commit(snapshot.value, changed, request, { undo: 'skip' });
+  const done = await context.commit(snapshot.value, changed, request, {
+    undo: 'skip',
+    ignoresInterruption: value === undefined,
+  });
   if (!done.ok) return refuse(done.problem);
   // `notice` is the warning that the commit is stored on this node only.
   printWarning(context, done.value.notice);

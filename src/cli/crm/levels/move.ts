@@ -162,7 +162,10 @@ async function moveOnce(call: Call, before: CibSnapshot, request: PlacementReque
       const text = `${arrival}, but would move back at once. So the constraint ${constraint} stays until "crm resource clear ${resource}".\n`;
       return call.answer({ resource, node, constraint }, text);
     }
-    const cleared = await commitShellEdit(context, current, withoutConstraint, call.request, { undo: 'merge' });
+    const cleared = await commitShellEdit(context, current, withoutConstraint, call.request, {
+      undo: 'merge',
+      ignoresInterruption: true,
+    });
     if (!cleared.ok) return call.refuse(cleared.problem);
     if (hasArrived) return call.answer({ resource, node }, `${arrival} now. No constraint was left behind.\n`);
     return waitCode === exitCodes.ok ? call.refuse({ code: 'crm-did-not-move', fields: { resource, node } }) : waitCode;

@@ -14,7 +14,7 @@ export function restart(call: Call): Promise<number> {
   const steps: RestartSteps = {
     read: () => context.read(),
     // The start reverts the stop, so neither commit is recorded for `crm undo`.
-    commit: (before, after) => context.commit(before, after, request, { undo: 'skip' }),
+    commit: (before, after) => context.commit(before, after, request, { undo: 'skip', ignoresInterruption: true }),
     wait(committed) {
       // `notice` is a warning that the commit is stored on this node only.
       printWarning(context, committed.notice);

@@ -402,7 +402,9 @@ const inputTexts = new WeakMap<ParsedOptions, string | Error>();
 async function readInputElement(call: Call): Promise<Result<MutableElement | undefined>> {
   const { options } = call;
   const file = options.has('xml-pipe') ? '-' : options.get('xml-file');
-  const text = inputTexts.get(options) ?? (file === undefined ? options.get('xml-text') : await readInputText(file));
+  const text =
+    inputTexts.get(options) ??
+    (file === undefined ? options.get('xml-text') : await readInputText(file, call.terminal.interrupted));
   if (text === undefined) return success(undefined);
   inputTexts.set(options, text);
   if (text instanceof Error) call.printError(`cibadmin: Cannot read the input: ${text.message}`);

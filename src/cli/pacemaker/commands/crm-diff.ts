@@ -60,7 +60,7 @@ export const crmDiff: CrmCommand = {
   ],
   async run(call) {
     const { options } = call;
-    const piped = pipedDocuments();
+    const piped = pipedDocuments(call.terminal.interrupted);
     const original = await readDocument(call, 'first', options.get('original-string'), options.get('original'), piped);
     if (original === undefined) return exitCodes['bad-data'];
     const file = options.get('new') ?? options.get('patch');
@@ -106,7 +106,9 @@ async function readDocument(
 ): Promise<RawElement | undefined> {
   const isPiped = file === '-' || (file === undefined && call.options.has('stdin'));
   const missing = new Error('No option names it. See crm_diff --help.');
-  const text = inline ?? (isPiped ? await nextPiped() : file === undefined ? missing : await readInputText(file));
+  const text =
+    inline ??
+    (isPiped ? await nextPiped() : file === undefined ? missing : await readInputText(file, call.terminal.interrupted));
   const document = text instanceof Error ? text : readXml(text);
   if (!(document instanceof Error) && document.ok) return document.value.root;
   call.printError(`Could not parse the ${which} XML fragment`);
@@ -115,11 +117,11 @@ async function readDocument(
 }
 
 /** Returns a function that gives the next document on standard input. The second one is all that follows the first. */
-function pipedDocuments(): () => Promise<string | Error> {
+function pipedDocuments(interrupted: AbortSignal): () => Promise<string | Error> {
   let rest: string | undefined;
   return async () => {
     if (rest !== undefined) return rest;
-    const text = await readInputText('-');
+    const text = await readInputText('-', interrupted);
     if (text instanceof Error) return text;
     const end = readXml(text).ok ? text.length : endOfFirstDocument(text);
     rest = text.slice(end).trimStart();

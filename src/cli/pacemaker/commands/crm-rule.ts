@@ -63,7 +63,7 @@ async function readInput(call: Call): Promise<string | number> {
   if (inline !== undefined && inline !== '-') return inline;
   if (inline === '-') {
     try {
-      return await readConfigurationOption('-');
+      return await readConfigurationOption('-', call.terminal.interrupted);
     } catch (error) {
       call.printError(`${call.name}: Cannot read standard input: ${(error as Error).message}`);
       return exitCodes['bad-data'];

@@ -4,10 +4,10 @@
  */
 
 import { writeFileSync } from 'node:fs';
-import { readConfigurationText } from '../../../admin/input-text.ts';
+import { readConfigurationOption } from '../../../admin/input-text.ts';
 import { md5 } from '../../../admin/preview/prepare-simulation.ts';
 import { utcOffsetS } from '../../../admin/preview/time-zone.ts';
-import { InputTooLarge, standardInput } from '../../../client/bounded-input.ts';
+import { InputRefused } from '../../../client/bounded-input.ts';
 import { ask } from '../../../client/connection.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { unsupportedSettingsIn, warningAbout } from '../../../core/cib/unsupported-settings.ts';
@@ -100,9 +100,9 @@ async function readInput(call: Call): Promise<string | number> {
   const file = options.get('xml-file') ?? (options.has('xml-pipe') ? '/dev/stdin' : undefined);
   if (file !== undefined) {
     try {
-      return readConfigurationText(options.has('xml-file') ? file : standardInput);
+      return await readConfigurationOption(options.has('xml-file') ? file : '-', call.terminal.interrupted);
     } catch (error) {
-      const reason = error instanceof InputTooLarge ? `: ${error.message}` : '';
+      const reason = error instanceof InputRefused ? `: ${error.message}` : '';
       call.printError(`${call.name}: Couldn't parse input file: ${file}${reason}`);
       return exitCodes.error;
     }

@@ -2,5 +2,5 @@
 import { readConfigurationOption } from '../../../admin/input-text.ts';
 
 /** `-` is standard input. Returns the error if the file cannot be read or is too large. */
-export const readInputText = (file: string): Promise<string | Error> =>
-  readConfigurationOption(file).catch((error: Error) => error);
+export const readInputText = (file: string, interrupted: AbortSignal): Promise<string | Error> =>
+  readConfigurationOption(file, interrupted).catch((error: Error) => error);

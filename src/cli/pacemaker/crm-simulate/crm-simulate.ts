@@ -39,14 +39,14 @@ export async function runCrmSimulate(argv: readonly string[], terminal: Terminal
     terminal.out(ask === 'help' ? usage() : `Pairbeat ${version} (crm_simulate, as in Pacemaker 2.1)\n`);
     return exitCodes.ok;
   }
-  const done = await runSimulation(options.value, terminal.environment);
+  const done = await runSimulation(options.value, terminal);
   if (!done.ok) return refuse(terminal, done.problem, options.value, argv);
   return printResult(options.value, done.value, argv, terminal);
 }
 
 async function runSimulation(
   options: CrmSimulateOptions,
-  environment: Terminal['environment'],
+  { environment, interrupted }: Terminal,
 ): Promise<Result<PreparedSimulation>> {
   const { input } = options;
   if (input === undefined)
@@ -56,7 +56,10 @@ async function runSimulation(
   const request = requestOf(options, input.kind === 'live' ? 'the cluster' : input.file);
   if (!request.ok) return request;
   // With `cluster`, the CIB is read from the running cluster, which is found through these environment variables.
-  return prepareSimulation(input.kind === 'live' ? { ...request.value, cluster: environment } : request.value);
+  return prepareSimulation(
+    input.kind === 'live' ? { ...request.value, cluster: environment } : request.value,
+    interrupted,
+  );
 }
 
 function requestOf(options: CrmSimulateOptions, file: string): Result<SimulationRequest> {

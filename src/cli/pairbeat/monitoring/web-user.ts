@@ -5,6 +5,7 @@
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { readAccounts, writeAccounts } from '../../../admin/web-users.ts';
+import { inputBytesMax, readBoundedStream, reasonOf } from '../../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { operatorGroup } from '../../../protocol/sockets.ts';
@@ -118,7 +119,8 @@ function list(path: string): Result<Outcome> {
 async function readPassword(name: string, terminal: Terminal): Promise<Result<string>> {
   const refuse = (reason: string): Result<never> => failure('web-password-unusable', { reason });
   const isTyped = process.stdin.isTTY;
-  const password = isTyped ? await askSecret(`Password for ${name}: `, terminal) : await firstLineOfInput();
+  const password = isTyped ? await askSecret(`Password for ${name}: `, terminal) : await firstLineOfInput(terminal);
+  if (password instanceof Error) return refuse(reasonOf(password));
   if (password === undefined) return refuse('the prompt was interrupted');
   const { min, max } = passwordLength;
   const { length } = [...password];
@@ -127,11 +129,11 @@ async function readPassword(name: string, terminal: Terminal): Promise<Result<st
   return success(password);
 }
 
-async function firstLineOfInput(): Promise<string> {
-  let bytes = Buffer.alloc(0);
-  for await (const chunk of process.stdin) {
-    bytes = Buffer.concat([bytes, chunk as Buffer]);
-    if (bytes.length > 16 * passwordLength.max) break;
+async function firstLineOfInput({ interrupted }: Terminal): Promise<string | Error> {
+  try {
+    const bytes = await readBoundedStream(process.stdin, inputBytesMax.settings, interrupted);
+    return readText(bytes).split(/\r?\n/)[0] ?? '';
+  } catch (error) {
+    return error as Error;
   }
-  return readText(bytes).split(/\r?\n/)[0] ?? '';
 }

@@ -71,9 +71,12 @@ export async function runSimulate(options: SimulateOptions, session: SimulateSes
     });
   if (asPacemaker !== undefined) warn(invocation, '--as-pacemaker has no effect on the decisions');
   const request = requestOf(options.cib ?? 'the cluster', options);
-  const { environment } = session.terminal;
+  const { environment, interrupted } = session.terminal;
   // With `cluster`, the CIB is read from the running cluster, which is found through these environment variables.
-  const prepared = await prepareSimulation(options.cib === undefined ? { ...request, cluster: environment } : request);
+  const prepared = await prepareSimulation(
+    options.cib === undefined ? { ...request, cluster: environment } : request,
+    interrupted,
+  );
   if (!prepared.ok) {
     const isMissing = options.cib === undefined && prepared.problem.code === 'crm-simulate-no-live-cluster';
     const reason = 'A CIB is needed: --cib FILE, or a running cluster of crm mode.';

@@ -2,8 +2,7 @@
  * Reads the files and the password that the options of `pairbeat witness add` name. A password comes from a file or a
  * prompt, because other users can see a command line.
  */
-import { sourceNamed } from '../../../admin/input-text.ts';
-import { inputBytesMax, readBounded, reasonOf } from '../../../client/bounded-input.ts';
+import { inputBytesMax, readBounded, readBoundedStream, reasonOf } from '../../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { CredentialName } from '../../../core/config/runtime/witness.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
@@ -25,7 +24,7 @@ export async function readCredentialOptions(flags: CredentialFlags, terminal: Te
   for (const option of ['ca', 'cert', 'key'] as const) {
     const path = flags[option];
     if (path === undefined) continue;
-    const bytes = readFile(path);
+    const bytes = await readFile(path, terminal);
     if (!bytes.ok) return bytes;
     contents[`${option}.pem`] = bytes.value;
   }
@@ -35,7 +34,9 @@ export async function readCredentialOptions(flags: CredentialFlags, terminal: Te
   if (!/^[^\s:]+$/.test(user))
     return usage('--user takes only the name. Give the password at the prompt, or with --password-file.');
   const typed =
-    passwordFile === undefined ? await prompt(`Password of ${user} in etcd: `, terminal) : readFile(passwordFile);
+    passwordFile === undefined
+      ? await prompt(`Password of ${user} in etcd: `, terminal)
+      : await readFile(passwordFile, terminal);
   if (!typed.ok) return typed;
   const [password = ''] = readText(typed.value).split(/\r?\n/);
   if (password === '') return usage('The password is empty.');
@@ -44,9 +45,10 @@ export async function readCredentialOptions(flags: CredentialFlags, terminal: Te
 
 const usage = (reason: string): Result<never> => failure('usage', { reason });
 
-function readFile(path: string): Result<Uint8Array> {
+async function readFile(path: string, { interrupted }: Terminal): Promise<Result<Uint8Array>> {
   try {
-    return success(readBounded(sourceNamed(path), inputBytesMax.settings));
+    if (path === '-') return success(await readBoundedStream(process.stdin, inputBytesMax.settings, interrupted));
+    return success(readBounded(path, inputBytesMax.settings));
   } catch (error) {
     return failure('witness-file-unreadable', { path, error: reasonOf(error) });
   }

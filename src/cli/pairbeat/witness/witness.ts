@@ -192,7 +192,8 @@ async function step({ invocation, pair }: Call): Promise<number> {
   let request = '';
   try {
     // A request carries several files of credentials.
-    if (!process.stdin.isTTY) request = String(await readBoundedStream(process.stdin, inputBytesMax.configuration));
+    if (!process.stdin.isTTY)
+      request = String(await readBoundedStream(process.stdin, inputBytesMax.configuration, pair.interrupted));
   } catch (error) {
     return fail(invocation, { code: 'file-not-readable', fields: { path: 'standard input', error: reasonOf(error) } });
   }
