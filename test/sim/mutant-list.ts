@@ -127,7 +127,7 @@ export const mutants: readonly Mutant[] = [
   },
   {
     name: 'a resource found running at boot is kept although the peer runs it',
-    file: 'src/core/node/groups/probe.ts',
+    file: 'src/core/node/groups/probe-verdict.ts',
     find: "return isHeld(peerStatement.ownership) ? 'release' : 'keep';",
     replace: "return 'keep';",
     test: 'test/core/node/groups/probe.test.ts',

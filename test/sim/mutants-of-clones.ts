@@ -84,7 +84,7 @@ export const mutantsOfClones: readonly Mutant[] = [
   },
   {
     name: 'a probed resource keeps running although the peer runs it under another name',
-    file: 'src/core/node/groups/probe.ts',
+    file: 'src/core/node/groups/probe-verdict.ts',
     find: ' ?? peerHoldOfSameResource(state, group)',
     replace: '',
     test: 'test/core/node/groups/renaming/rename-group.test.ts',

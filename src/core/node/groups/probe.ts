@@ -4,12 +4,7 @@
  * and after maintenance. Until every resource has answered and the decision is made, the group is `unknown`. That state
  * counts as held, so the peer cannot start the group, and nothing is stopped either.
  *
- *   the peer holds it                  It is stopped here, unless it is a clone that may run on both nodes.
- *   the peer is up and does not        It is kept, and missing resources are started. If both nodes found it, the one with
- *                                      the address keeps it, and otherwise the owner.
- *   first start, peer never seen       It is kept unless another machine answers for its address. Missing resources are
- *                                      started after initdead.
- *   any other case                     It is stopped.
+ * probe-verdict.ts decides between keeping and stopping, and probe-stops.ts orders the stops.
  *
  * Crm mode also follows dependencies: a resource is kept only if those it depends on run here, and its dependents stop
  * before it.
@@ -21,39 +16,26 @@
  * - A group is a line of haresources, or one resource or Promoted role in crm mode.
  * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
  * - The guardian is the part of the agent host that stops the resources if the daemon dies or hangs.
- * - A report holds the group states that a node sends in every keepalive; the peer's is `fresh` if it was written for
- *   the current run of this daemon.
  * - The gate is the check that every start passes; it demands evidence that the peer does not run the group.
  * - A group's `wanted` is its latest configuration, and is `undefined` once it has been removed.
- * - The event `suspect` marks a group as possibly running, so that it gets stopped.
  * - To release a group means to stop it.
  * - In the report, a probe result is `probing`, `nothing`, `address` (the group's address runs there) or `service`
  *   (only other resources do).
- * - The owner is the node that haresources names for the group, or in crm mode the node that runs the scheduler's plan.
  * - The effect `keep` adds running resources to the inventory without calling an agent.
  * - In a `Probe`, `running` holds the indexes of the resources found running, `recorded` means that the inventory has
  *   the group, `isReported` that the finding has been logged, and `conflict` that another machine answers for its
  *   address.
  * - `firstStart` means that this node has no state from an earlier run.
- * - The peer's `presence` is `up`, `silent` (its deadtime has expired), `left` (it shut down cleanly) or `never` (not
- *   heard yet).
- * - A group with `isShared` is a clone instance, which may run on both nodes at once.
- * - `group.unmanaged` is set by the command `pairbeat unmanage`, whereas `isUnmanaged` tests whether the CIB leaves the
- *   resource unmanaged.
- * - `awaitsCib` means that a node in crm mode has not received its configuration yet.
  */
 
 import { arm } from '../../base/timers.ts';
-import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
+import { usPerSecond } from '../../base/types.ts';
 import type { ResourceConfiguration } from '../../config/configuration.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
-import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
 import { type InventoryEntry, isNotRunningResult, type Operation, type OperationResult } from '../agents.ts';
-import { endAlarm, raiseAlarm } from '../alarms.ts';
-import { knownStopOrder } from '../known-stop-order.ts';
+import { raiseAlarm } from '../alarms.ts';
 import { factsFor, peerStatementOf } from '../ownership/facts.ts';
-import { effectiveOwner, evidenceForFound } from '../ownership/gate.ts';
-import { isHeld } from '../ownership/ownership-state.ts';
+import { evidenceForFound } from '../ownership/gate.ts';
 import type { ProbeResult } from '../ownership/report-state.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { defersProbe } from '../storage-access.ts';
@@ -67,8 +49,10 @@ import { isGivingAway } from './handover-phase.ts';
 import { isAddress } from './is-address.ts';
 import { isUnmanaged } from './maintenance.ts';
 import { hasStandardStatus } from './monitor-state.ts';
-import { isBeingRenamed, peerHoldOfSameResource } from './renaming/identity.ts';
-import { findHeldRole, stopRoleFirst } from './roles.ts';
+import { endProbe, hasAddress, isProbedAsUnmanaged } from './probe-state.ts';
+import { demoteFirst, stopDependentsFirst, waitsForDependent } from './probe-stops.ts';
+import { decideVerdict, peerWaitUs } from './probe-verdict.ts';
+import { stopRoleFirst } from './roles.ts';
 import { type DependencyStatus, dependencyStatus } from './stop-order.ts';
 
 const reprobeIntervalUs = 5 * usPerSecond;
@@ -228,109 +212,6 @@ function scheduleNextProbe(state: NodeState, group: GroupState, probe: Probe): v
   arm(state.timers, 'found', nowUs < waitUntilUs ? Math.min(waitUntilUs, probe.nextProbeUs) : probe.nextProbeUs);
 }
 
-/** Ends the probe. If the group is still `unknown` afterwards, it is stopped like any group that may run. */
-export function endProbe(state: NodeState, group: GroupState): void {
-  group.probe = undefined;
-  endAlarm(state, 'found-running-kept', group.configuration.key);
-}
-
-type Verdict = 'wait' | 'keep' | 'release';
-
-/** Decides what becomes of a group that was found running, by the table at the top of this file. */
-function decideVerdict(state: NodeState, group: GroupState, probe: Probe): Verdict {
-  const { peer } = state;
-  if (stageOf(state) === 'leaving') return isUnmanaged(state, group) ? 'wait' : 'release';
-  if (probe.conflict) return 'release';
-  // Keeping it would start or promote a resource that may never have run here, even against a ban or its target role.
-  if (probe.hasTimedOut === true && !isUnmanaged(state, group)) return 'release';
-  // An unmanaged role may neither be demoted nor be adopted as promoted. It stays held, and is probed until it answers.
-  if (probe.hasTimedOut === true && group.configuration.roleOf !== undefined) return 'wait';
-  // In crm mode (`stopsProbedOrphans`), a resource that is no longer configured stops whatever the peer reports.
-  if (group.wanted === undefined && traitsOf(state).stopsProbedOrphans && !survivesRemoval(state, group))
-    return 'release';
-  const mayStillWait = state.nowUs < probe.sinceUs + peerWaitUs(state);
-  // The gate makes the final decision. A renamed instance first takes its new name, which waits for its demotion to
-  // end.
-  if (group.isShared) return group.wanted === undefined && isBeingRenamed(state, group) ? 'wait' : 'keep';
-  // An unmanaged resource is stopped only where S1 (single owner) demands it.
-  if (isProbedAsUnmanaged(state, group) && (peer.presence !== 'up' || !peer.fresh)) return 'keep';
-  const isFirstStartWithAddress = state.firstStart && hasAddress(probe, group.configuration.resources);
-  switch (peer.presence) {
-    case 'up':
-      if (!peer.fresh || peer.report === undefined) return mayStillWait || isFirstStartWithAddress ? 'wait' : 'release';
-      return verdictFromPeerReport(state, group, probe);
-    case 'never':
-      // The gate makes the final decision: not before initdead, and not without fencing where that is required.
-      if (isFirstStartWithAddress || mayKeepAddedGroup(state, group)) return 'keep';
-      return mayStillWait ? 'wait' : 'release';
-    default:
-      return mayKeepAddedGroup(state, group) ? 'keep' : 'release';
-  }
-}
-
-/**
- * Returns whether a group that is no longer configured may keep running, as it is or under a new name. `keepsRemoved`
- * is set by maintenance mode and by `stop-orphan-resources=false`.
- */
-const survivesRemoval = (state: NodeState, group: GroupState): boolean =>
-  state.options.crm?.keepsRemoved === true || state.options.awaitsCib === true || isBeingRenamed(state, group);
-
-/**
- * Returns whether the group was added or renamed by the configuration, and the gate is certain that the peer does not
- * run it.
- */
-function mayKeepAddedGroup(state: NodeState, group: GroupState): boolean {
-  // `isNew` is false once an added group is probed, and undefined for a group that was configured at boot.
-  if (group.isNew !== false) return false;
-  const peerReadsReports = true;
-  return evidenceForFound(factsFor(state, group), peerReadsReports).ok;
-}
-
-function verdictFromPeerReport(state: NodeState, group: GroupState, probe: Probe): Verdict {
-  // This is what the peer reports about the group or, after a rename in crm mode, about its resource under the other
-  // name.
-  const peerStatement = peerStatementOf(state, group) ?? peerHoldOfSameResource(state, group);
-  // The peer does not list the group. In crm mode it has not applied the configuration yet.
-  if (peerStatement === undefined) return traitsOf(state).replicatesConfiguration ? 'wait' : 'release';
-  // The peer's instance of a clone is not a duplicate. The gate accepts both instances once this node has the CIB.
-  if (isHeld(peerStatement.ownership) && isCloneAwaitingCib(state, group)) return 'wait';
-  // A peer that found nothing still reports the group as held until it has ended its probe.
-  if (peerStatement.probeResult === 'probing' || peerStatement.probeResult === 'nothing') return 'wait';
-  // The peer saw both probe results before this node did, and has already decided to stop it.
-  if (peerStatement.probeResult !== undefined && peerStatement.ownership === 'stopping') return 'wait';
-  if (peerStatement.probeResult !== undefined) {
-    probe.keepsHere = winsTieBreak(state, group, probe, peerStatement.probeResult, peerStatement.owner);
-    return probe.keepsHere ? 'wait' : 'release';
-  }
-  // Both nodes found it, and the peer is still releasing it. `keepsHere` remembers that this node won the tie-break
-  // above.
-  if (probe.keepsHere && (peerStatement.ownership === 'unknown' || peerStatement.ownership === 'stopping'))
-    return 'wait';
-  // The resource runs unmanaged on the peer (`staysRunning`). The peer does not monitor it, but probes it when it reads
-  // that it was found here (reprobe.ts).
-  if (peerStatement.staysRunning === true) return 'wait';
-  return isHeld(peerStatement.ownership) ? 'release' : 'keep';
-}
-
-/** Until the CIB arrives, only the previous daemon's stop order shows which resources may run on both nodes. */
-const isCloneAwaitingCib = ({ options, formerOrder }: NodeState, { key }: GroupState): boolean =>
-  options.awaitsCib === true && formerOrder?.[key]?.isShared === true;
-
-/** Returns whether this node keeps a group that both nodes found running. Both reach the same answer. */
-function winsTieBreak(
-  state: NodeState,
-  group: GroupState,
-  probe: Probe,
-  peerResult: ProbeResult,
-  ownerByPeer: string,
-): boolean {
-  const hasAddressHere = hasAddress(probe, group.configuration.resources);
-  const hasAddressAtPeer = peerResult === 'address';
-  if (hasAddressHere !== hasAddressAtPeer) return hasAddressHere;
-  // If the nodes name different owners, `effectiveOwner` picks the lower name.
-  return effectiveOwner(group.configuration.owner, ownerByPeer) === state.options.self;
-}
-
 /**
  * Keeps the group, or stops it if it lacks a resource that it depends on. Returns false if the gate does not permit
  * keeping it, or not yet.
@@ -361,9 +242,6 @@ function tryKeep(state: NodeState, group: GroupState, probe: Probe): boolean {
   return true;
 }
 
-const isProbedAsUnmanaged = (state: NodeState, group: GroupState): boolean =>
-  group.probe?.wasUnmanaged === true || isUnmanaged(state, group);
-
 /**
  * Returns a stopped service to the left of a running one. S10 (order): a service must not keep running while its file
  * system is mounted under it.
@@ -375,53 +253,6 @@ function findMissingDependency(
   const services = running.filter((index) => !isAddress(resources[index]!));
   const last = services.at(-1) ?? 0;
   return resources.find((resource, index) => index < last && !running.includes(index) && !isAddress(resource));
-}
-
-/**
- * Marks the dependents of `base` for stopping, by S10 (order). Returns whether there are any, in which case `base` has
- * to wait.
- */
-function stopDependentsFirst(state: NodeState, base: GroupState): boolean {
-  const { groups } = state;
-  // Without a stop order, the only known dependent is the Promoted role.
-  if (!traitsOf(state).hasStopOrder(state)) return demoteFirst(state, base);
-  const isUp = (group: GroupState): boolean =>
-    !isUnmanaged(state, group) &&
-    (group.ownership === 'running' ? group.unmanaged === undefined : group.probe !== undefined);
-  const up = new Map<string, GroupState>(groups.flatMap((group) => (isUp(group) ? [[group.key, group]] : [])));
-  const dependents = heldStoppingBefore(base.key, new Set(up.keys()), knownStopOrder(state));
-  for (const name of dependents) markForStop(state, up.get(name)!);
-  return dependents.length > 0;
-}
-
-/** Marks the Promoted role of `instance` for stopping. Returns whether it holds one, in which case it has to wait. */
-function demoteFirst(state: NodeState, instance: GroupState): boolean {
-  const role = findHeldRole(state, instance);
-  if (role !== undefined) markForStop(state, role);
-  return role !== undefined;
-}
-
-/**
- * Returns whether an unmanaged resource has to wait for a dependent to stop, by S10 (order). stop-order.ts ignores
- * unmanaged resources because most of them keep running, so those that must yield are ordered here.
- */
-function waitsForDependent(state: NodeState, base: GroupState): boolean {
-  if (!isProbedAsUnmanaged(state, base)) return false;
-  const isAboutToStop = (group: GroupState): boolean =>
-    group.probe === undefined
-      ? group.ownership === 'stopping' || group.ownership === 'unknown'
-      : !group.probe.isReported || decideVerdict(state, group, group.probe) === 'release';
-  const stopping = new Set<string>(state.groups.filter(isAboutToStop).map(({ key }) => key));
-  const table = knownStopOrder(state);
-  // In a cycle of orders, the first resource waits for nothing.
-  const earlier = inStopOrder(stopping, table);
-  return heldStoppingBefore(base.key, stopping, table).some((key) => earlier.indexOf(key) < earlier.indexOf(base.key));
-}
-
-/** Leaves the group `unknown` and without a probe, which makes the shared rules stop it (settle.ts). */
-function markForStop(state: NodeState, group: GroupState): void {
-  if (group.ownership === 'running') sendToGroup(state, group, { type: 'suspect' });
-  else endProbe(state, group);
 }
 
 function release(state: NodeState, group: GroupState, dependencies: DependencyStatus = 'satisfied'): void {
@@ -531,11 +362,5 @@ function mayRunAfterTimeout(state: NodeState, group: GroupState, { outcome }: Op
   const isPromotedAtPeer = state.peer.presence === 'up' && peerStatementOf(state, group)?.ownership === 'running';
   return roleOf === undefined || !isProbedAsUnmanaged(state, group) || !isPromotedAtPeer;
 }
-
-const hasAddress = ({ running }: Probe, resources: readonly ResourceConfiguration[]): boolean =>
-  running.some((index) => isAddress(resources[index]!));
-
-/** Returns how long a probed group waits for the peer's first report. */
-const peerWaitUs = ({ options }: NodeState): Microseconds => Math.min(options.deadtimeMs, options.initdeadMs) * usPerMs;
 
 const byNumber = (left: number, right: number): number => left - right;

@@ -1,0 +1,20 @@
+/** Reads and ends the probe of a group. probe.ts describes probes and their terms. */
+
+import type { ResourceConfiguration } from '../../config/configuration.ts';
+import { endAlarm } from '../alarms.ts';
+import type { NodeState } from '../state.ts';
+import type { GroupState, Probe } from './group-state.ts';
+import { isAddress } from './is-address.ts';
+import { isUnmanaged } from './maintenance.ts';
+
+/** Ends the probe. If the group is still `unknown` afterwards, it is stopped like any group that may run. */
+export function endProbe(state: NodeState, group: GroupState): void {
+  group.probe = undefined;
+  endAlarm(state, 'found-running-kept', group.configuration.key);
+}
+
+export const isProbedAsUnmanaged = (state: NodeState, group: GroupState): boolean =>
+  group.probe?.wasUnmanaged === true || isUnmanaged(state, group);
+
+export const hasAddress = ({ running }: Probe, resources: readonly ResourceConfiguration[]): boolean =>
+  running.some((index) => isAddress(resources[index]!));
