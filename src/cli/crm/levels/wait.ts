@@ -4,7 +4,7 @@
  *
  * The cluster has "settled" when no operation is in progress and none is planned.
  */
-import { actionText, pendingWorkOf, previewCluster } from '../../../admin/preview/preview.ts';
+import { actionText, type PendingWork, pendingWorkOf, previewCluster } from '../../../admin/preview/preview.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
 import type { Call } from '../context/command.ts';
@@ -12,6 +12,7 @@ import type { CommitOutcome } from '../context/shell-context.ts';
 import { absentPeer } from '../preview/absent-peer.ts';
 
 const pollMs = 250;
+const listedMax = 5;
 /** This is longer than the usual stop and start timeouts together, and short enough for a script. */
 const timeoutMs = 300_000;
 
@@ -57,9 +58,7 @@ export async function waitUntilSettled(call: Call): Promise<number> {
     // `previewCluster` runs the scheduler on a CIB without changing anything.
     const preview = snapshot.ok ? previewCluster(snapshot.value.cib) : snapshot;
     if (!preview.ok) return call.refuse(preview.problem);
-    const { inProgress, planned } = pendingWorkOf(preview.value);
-    const operations = inProgress.map(({ resource, operation }) => `${resource}: ${operation} in progress`);
-    const remaining = [...operations, ...planned.map(actionText)].join(', ');
+    const remaining = pendingWorkText(pendingWorkOf(preview.value));
     if (remaining === '') return exitCodes.ok;
     // A peer that has left cleanly is not fenced automatically, so that planned action would never happen.
     const peer = preview.value.simulation.report.actions.find(({ action }) => action === 'fence')?.node;
@@ -74,4 +73,15 @@ export async function waitUntilSettled(call: Call): Promise<number> {
     }
     await pause(pollMs, terminal.interrupted);
   }
+}
+
+function pendingWorkText({ inProgress, planned }: PendingWork): string {
+  // Until a probe has answered, the scheduler plans to start a resource that may already run.
+  const isProbing = inProgress.some(({ operation }) => operation === 'monitor');
+  const items = [
+    ...inProgress.map(({ resource, operation }) => `${resource}: ${operation} in progress`),
+    ...(isProbing ? [] : planned.map(actionText)),
+  ];
+  const more = items.length > listedMax ? ` and ${items.length - listedMax} more` : '';
+  return items.slice(0, listedMax).join(', ') + more;
 }

@@ -35,7 +35,7 @@ beforeEach(async () => {
 afterEach(() => fixture.remove());
 
 /** Runs a command on a live cluster, and interrupts it as soon as it waits. */
-async function crm(line: string): Promise<CrmResult> {
+async function crm(line: string, status = states): Promise<CrmResult> {
   const result = { out: '', error: '' };
   const interrupt = new AbortController();
   const system = fixture.systemAccess(
@@ -52,7 +52,7 @@ async function crm(line: string): Promise<CrmResult> {
     const reading = await file.read();
     if (!reading.ok) return reading;
     const text = reading.value.text
-      .replace(/<status\/>|<status>.*<\/status>/s, `<status>${states}</status>`)
+      .replace(/<status\/>|<status>.*<\/status>/s, `<status>${status}</status>`)
       .replace(/<cib (?![^>]*have-quorum)/, '<cib have-quorum="1" ');
     return success({ ...reading.value, text });
   };
@@ -78,6 +78,22 @@ it.each([
 ])('-w waits for the fencing of a peer that %s', async (_, status) => {
   daemon.status = status;
   expect((await crm('-w maintenance off')).error).toContain('waiting: beta is fenced');
+});
+
+it('-w lists five actions, and counts the others', async () => {
+  daemon.status = statusWith([], 'condition-peer-dead');
+  await fixture.crm(['configure'], Array.from({ length: 20 }, (_, index) => `primitive r${index} Dummy\n`).join(''));
+  expect((await crm('-w maintenance off')).error).toMatch(/^waiting: ([^,]+, ){4}[^,]+ and 18 more$/m);
+});
+
+it('-w announces no action that the result of a probe may cancel', async () => {
+  const probe = running.replace(
+    '"start" call-id="1" rc-code="0" op-status="0"',
+    '"monitor" call-id="-1" rc-code="193" op-status="-1"',
+  );
+  const alpha = `<node_state id="1" uname="alpha" in_ccm="true" crmd="online" join="member" expected="member"><lrm id="1"><lrm_resources>${probe}</lrm_resources></lrm></node_state>`;
+  daemon.status = statusWith([], 'condition-peer-dead');
+  expect((await crm('-w maintenance off', alpha)).error).toContain('waiting: web: monitor in progress\n');
 });
 
 it('explain starts with the reason why the plan is held back', async () => {
