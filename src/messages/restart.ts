@@ -6,8 +6,9 @@ import type { MessageTemplate } from './template.ts';
 
 export const restartMessages: Readonly<Record<string, MessageTemplate>> = {
   'daemon-crashed': {
-    what: 'The daemon on this node crashed or was killed, and was started again (crashes not yet acknowledged: {count}).',
-    advice: 'Look for the cause in the log and in "journalctl -u heartbeat". Then run "pairbeat cleanup" on this node.',
+    what: 'The daemon crashed or was killed, and was started again (crashes not yet acknowledged: {count}).',
+    advice:
+      'Look for the cause in the log and in "journalctl -u heartbeat". Then run "pairbeat cleanup" on the node where it crashed.',
   },
   'peer-remembered': {
     what: 'The previous daemon was in contact with {peer}. If {peer} sends no keepalive within {waitMs} ms, it is fenced.',
