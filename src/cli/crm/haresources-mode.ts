@@ -6,10 +6,7 @@
  * implementations in haresources/. Other commands that need the cluster are refused with an explanation.
  */
 
-import { existsSync } from 'node:fs';
-import { join } from 'node:path';
-import { ask } from '../../client/connection.ts';
-import { cibSocket } from '../../protocol/cib-messages.ts';
+import { statusInHaresourcesMode } from '../../client/haresources-status.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import type { Call, Level } from './context/command.ts';
 import type { ShellContext } from './context/shell-context.ts';
@@ -18,17 +15,11 @@ import { explainGroup } from './haresources/explain.ts';
 import { moveGroup } from './haresources/move.ts';
 import { whatIfForGroups } from './haresources/what-if.ts';
 
-/**
- * Returns the daemon's status if the shell works on a live cluster in haresources mode. The CIB socket exists only in
- * crm mode; if it is missing, the daemon is asked.
- */
+/** Returns the daemon's status if the shell works on a live cluster in haresources mode. */
 export async function haresourcesStatus({ options, shadow, system }: ShellContext): Promise<StatusReport | undefined> {
-  const { runDir } = system.directories;
   // With a CIB file or a shadow (a private copy of the CIB), the shell does not work on the cluster at all.
-  if (options.file !== undefined || shadow !== undefined || existsSync(join(runDir, cibSocket.name))) return undefined;
-  if (!existsSync(join(runDir, 'status.sock'))) return undefined;
-  const status = await ask(runDir, 'status', {});
-  return status.ok && status.value.resourceManager === 'haresources' ? status.value : undefined;
+  if (options.file !== undefined || shadow !== undefined) return undefined;
+  return statusInHaresourcesMode(system.directories.runDir);
 }
 
 /**

@@ -1,8 +1,11 @@
 /** Tests that crm commands are translated or refused on a cluster in haresources mode. */
 import { afterEach, beforeEach, expect, it } from 'vitest';
+import { statusCommand } from '../../../src/cli/common/cluster-status/print-status.ts';
+import { runCrmCommand } from '../../../src/cli/common/pacemaker/command.ts';
 import { runCrm } from '../../../src/cli/crm/crm.ts';
 import { success } from '../../../src/core/base/result.ts';
 import { type FakeDaemon, startFakeDaemon } from '../fake-daemon.ts';
+import { run } from '../run-command.ts';
 import { ShellFixture } from './shell-fixture.ts';
 import { statusFixture } from './status-fixture.ts';
 
@@ -49,6 +52,15 @@ it('refuses a command without an equivalent, and gives the reason', async () => 
   expect(code).not.toBe(0);
   expect(output).toContain('This pair runs in haresources mode');
   expect(shell.started).toEqual([]);
+});
+
+it('crm_mon names the mode as the reason why it cannot connect', async () => {
+  const crmMon = (runDir: string) =>
+    run((terminal) => runCrmCommand('crm_mon', statusCommand, [], terminal), {
+      environment: { PAIRBEAT_RUN_DIR: runDir },
+    });
+  expect(await crmMon(daemon.runDir)).toMatchObject({ code: 102, error: expect.stringContaining('haresources mode') });
+  expect((await crmMon(shell.folder)).error).not.toContain('haresources');
 });
 
 it('shows the links', async () => {

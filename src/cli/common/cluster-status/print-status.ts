@@ -10,6 +10,7 @@
 import { lstatSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { readCluster } from '../../../admin/cluster-view.ts';
 import { ask } from '../../../client/connection.ts';
+import { statusInHaresourcesMode } from '../../../client/haresources-status.ts';
 import type { Result } from '../../../core/base/result.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
@@ -248,12 +249,19 @@ export function writeStatusOutput(call: Call, text: string): boolean {
 const refused = 'Connection to cluster failed: Connection refused';
 
 /** Reports why the status could not be read. A stopped daemon gets Pacemaker's wording, which scripts look for. */
-function notConnected(call: Call, format: Format, { problem }: Extract<Result<never>, { ok: false }>): number {
+async function notConnected(
+  call: Call,
+  format: Format,
+  { problem }: Extract<Result<never>, { ok: false }>,
+): Promise<number> {
   const isOtherProblem = problem.code !== 'daemon-not-running';
   const text = isOtherProblem ? describeLine(problem) : refused;
   const code = isOtherProblem ? exitCodeOf(problem) : exitCodes.disconnected;
-  if (format !== 'xml') call.terminal.error(`crm_mon: ${text}\n`);
-  else {
+  if (format !== 'xml') {
+    call.terminal.error(`crm_mon: ${text}\n`);
+    if (!isOtherProblem && (await statusInHaresourcesMode(call.runDir)) !== undefined)
+      call.terminal.error('  -> This pair runs in haresources mode, which has no CIB. Use "pairbeat status".\n');
+  } else {
     const errors = element('errors', {}, [{ name: 'error', attributes: {}, children: [], text: `crm_mon: ${text}` }]);
     const status = element('status', { code, message: exitCodeText(code) }, [errors]);
     const head = { 'api-version': apiVersion, request: call.request };
