@@ -19,7 +19,7 @@ import { decideVerdict } from './probe-verdict.ts';
 import { findHeldRole } from './roles.ts';
 
 /**
- * Marks the dependents of `base` for stopping, by S10 (order). Returns whether there are any, in which case `base` has
+ * Marks all dependents of `base` for stopping, by S10 (order). Returns whether there are any, in which case `base` has
  * to wait.
  */
 export function stopDependentsFirst(state: NodeState, base: GroupState): boolean {
@@ -30,9 +30,15 @@ export function stopDependentsFirst(state: NodeState, base: GroupState): boolean
     !isUnmanaged(state, group) &&
     (group.ownership === 'running' ? group.unmanaged === undefined : group.probe !== undefined);
   const up = new Map<string, GroupState>(groups.flatMap((group) => (isUp(group) ? [[group.key, group]] : [])));
-  const dependents = heldStoppingBefore(base.key, new Set(up.keys()), knownStopOrder(state));
-  for (const name of dependents) markForStop(state, up.get(name)!);
-  return dependents.length > 0;
+  const upKeys = new Set(up.keys());
+  const dependents = new Set(heldStoppingBefore(base.key, upKeys, knownStopOrder(state)));
+  // The loop also visits the keys that it adds. In a cycle of orders they lead back to `base`.
+  for (const key of dependents) {
+    markForStop(state, up.get(key)!);
+    for (const next of heldStoppingBefore(key, upKeys, knownStopOrder(state)))
+      if (next !== base.key) dependents.add(next);
+  }
+  return dependents.size > 0;
 }
 
 /** Marks the Promoted role of `instance` for stopping. Returns whether it holds one, in which case it has to wait. */
@@ -62,5 +68,9 @@ export function waitsForDependent(state: NodeState, base: GroupState): boolean {
 /** Leaves the group `unknown` and without a probe, which makes the shared rules stop it (settle.ts). */
 function markForStop(state: NodeState, group: GroupState): void {
   if (group.ownership === 'running') sendToGroup(state, group, { type: 'suspect' });
-  else endProbe(state, group);
+  else if (group.probe !== undefined) {
+    endProbe(state, group);
+    // A peer that has found the group too then waits for this stop, instead of giving up its own copy.
+    group.releasedProbeResult = 'nothing';
+  }
 }

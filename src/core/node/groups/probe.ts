@@ -158,18 +158,19 @@ export function handleProbeResult(state: NodeState, result: OperationResult): bo
  * Returns the probe result for the report, as long as the decision is open or the group is being stopped because of it.
  */
 export function probeResultOf(group: GroupState): ProbeResult | undefined {
-  const { probe, configuration } = group;
-  if (probe === undefined) return group.ownership === 'stopping' ? group.releasedProbeResult : undefined;
+  const { probe, configuration, ownership } = group;
+  if (probe === undefined)
+    return ownership === 'stopping' || ownership === 'unknown' ? group.releasedProbeResult : undefined;
   if (probe.awaitsUnfencing === true || (!probe.isReported && probe.pending.length > 0)) return 'probing';
   if (probe.running.length === 0) return 'nothing';
   return hasAddress(probe, configuration.resources) ? 'address' : 'service';
 }
 
 /**
- * Keeps or stops a probed group once that can be decided, and otherwise probes it again later. `mayStop` is false while
+ * Keeps or stops a probed group once that can be decided, and otherwise probes it again later. `mayStop` gives false while
  * another group has to stop first.
  */
-export function settleProbe(state: NodeState, group: GroupState, mayStop: boolean): void {
+export function settleProbe(state: NodeState, group: GroupState, mayStop: (group: GroupState) => boolean): void {
   const { probe } = group;
   if (probe?.awaitsUnfencing === true) {
     if (!state.hostReady || defersProbe(state, group.key)) return;
@@ -193,7 +194,7 @@ export function settleProbe(state: NodeState, group: GroupState, mayStop: boolea
   // probed or started.
   const lacksDependency = typeof dependencies === 'object';
   if (verdict === 'release' || lacksDependency) {
-    const isNext = !stopDependentsFirst(state, group) && mayStop && !waitsForDependent(state, group);
+    const isNext = !stopDependentsFirst(state, group) && mayStop(group) && !waitsForDependent(state, group);
     // Unmanaged dependents may keep running, but a Promoted role cannot outlast its instance.
     if (isNext && !demoteFirst(state, group)) return release(state, group, dependencies);
   } else if (verdict === 'keep' && dependencies === 'satisfied' && tryKeep(state, group, probe)) return;
@@ -274,12 +275,12 @@ function release(state: NodeState, group: GroupState, dependencies: DependencySt
  * Ends a probe that found nothing running. If the agent host has the group in its inventory, the group is stopped
  * anyway, because only a stop removes the entry. That stop keeps the stop order, since a status may be wrong.
  */
-function settleNothingFound(state: NodeState, group: GroupState, mayStop: boolean): void {
+function settleNothingFound(state: NodeState, group: GroupState, mayStop: (group: GroupState) => boolean): void {
   // A resource that crashed while it was unmanaged gets its stop now, which removes what the crash has left behind.
   const hasCrashed =
     group.probe?.wasUnmanaged === true && !isUnmanaged(state, group) && traitsOf(state).awaitsRecovery(state, group);
   const isRecorded = group.probe?.recorded === true && (hasCrashed || !isProbedAsUnmanaged(state, group));
-  if (isRecorded && (stopDependentsFirst(state, group) || !mayStop)) return;
+  if (isRecorded && (stopDependentsFirst(state, group) || !mayStop(group))) return;
   // The administrator may have restarted it manually with the new parameters, so it is probed with those too
   // (`probeIfNew`).
   if (isProbedAsUnmanaged(state, group) && isOutdated(group)) group.isNew = true;

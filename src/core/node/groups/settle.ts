@@ -41,21 +41,26 @@ export function settleGroups(state: NodeState, manager: Manager): void {
   stopDependents(state);
   // These groups have to wait until their dependents have stopped.
   const waiting = waitingToStop(state);
+  // A probe can mark further groups for stopping, which `waiting` does not include.
+  let hasSettledProbe = false;
+  const mayStop = ({ key }: GroupState): boolean =>
+    !waiting.has(key) && !(hasSettledProbe && waitingToStop(state).has(key));
   // Whether the peer's report shows a live migration, which this node may have to take part in.
   const isPeerSending = isPeerMigrating(state);
   for (const group of state.groups) {
     // An unmanaged resource that the peer has found running may have been moved there manually, so it is probed again.
     reprobeFoundByPeer(state, group);
     const { ownership } = group;
-    const mayStop = !waiting.has(group.key);
     // `unknown` means that the group may run. Unless a probe is deciding on it, it is stopped. `isBackingOff` delays
     // the repetition of a failed stop, and `stopRoleFirst` demotes before it stops.
-    if (ownership === 'unknown' && group.probe !== undefined) settleProbe(state, group, mayStop);
-    else if (
+    if (ownership === 'unknown' && group.probe !== undefined) {
+      settleProbe(state, group, mayStop);
+      hasSettledProbe = true;
+    } else if (
       ownership === 'unknown' &&
       state.hostReady &&
       group.inFlight === undefined &&
-      mayStop &&
+      mayStop(group) &&
       !isBackingOff(state, group, 'stop')
     ) {
       stopRoleFirst(state, group, stageOf(state) === 'leaving' || isGivingAway(state, group) ? 'offered' : 'stopped');

@@ -16,7 +16,7 @@ import type { OwnershipState } from './ownership-state.ts';
 
 /**
  * The result of a probe as the peer sees it: still in progress, the group's address runs here, only other resources run
- * here, or nothing does.
+ * here, or nothing does. A node also reports `nothing` for a copy that it stops whatever the peer has found.
  */
 export type ProbeResult = 'probing' | 'address' | 'service' | 'nothing';
 

@@ -3,6 +3,7 @@
  */
 import { describe, expect, it } from 'vitest';
 import type { AgentAction } from '../../../../src/core/node/agents.ts';
+import { probeResultOf } from '../../../../src/core/node/groups/probe.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { inventoryOf, LoneNode } from '../lone-node.ts';
 import { Pair } from './pair.ts';
@@ -230,4 +231,16 @@ describe('a daemon that finds an unmanaged promoted instance, of which the peer 
     node.peerReports({ db: 'running', 'db#promoted': 'stopped' });
     expect(stopsOf(node)).toEqual(['db#promoted', 'db']);
   });
+});
+
+it('a dependent that waits for its stop keeps a probe result in the report, so that the peer keeps its own copy', () => {
+  const { options } = running(chain).state;
+  const node = new LoneNode(options);
+  node.answer = (operation) => (operation.action === 'status' ? 'running' : holdStops(operation));
+  node.boot().heard().peerReports({ disk: 'running' });
+  expect(node.state.groups.map((group) => [group.key, group.ownership, probeResultOf(group)])).toEqual([
+    ['disk', 'unknown', 'service'],
+    ['database', 'unknown', 'nothing'],
+    ['website', 'stopping', 'nothing'],
+  ]);
 });
