@@ -4,6 +4,7 @@
  * or is interrupted, so that a failed restart does not leave a resource disabled.
  */
 import type { CibCommitted } from '../client/cib-source.ts';
+import { wasInterrupted } from '../client/interruption.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { type CibSnapshot, type CommitSteps, commitEdit } from './cib-session.ts';
@@ -13,6 +14,7 @@ import { expandTags } from './resources.ts';
 
 /** How a front end reads, commits and waits. */
 export interface RestartSteps extends CommitSteps<CibCommitted> {
+  readonly interrupted: AbortSignal;
   /** Waits until the cluster has acted on the commit. Returns 0, or an exit code after it has reported a failure. */
   wait(committed: CibCommitted): Promise<number>;
 }
@@ -31,6 +33,7 @@ export async function restartResources(
   before: CibSnapshot,
   ids: readonly string[],
 ): Promise<Result<number>> {
+  if (await wasInterrupted(steps.interrupted)) return failure('commit-interrupted');
   let original = before.cib;
   const stopping = await commitEdit(steps, before, (cib) => {
     original = cib;

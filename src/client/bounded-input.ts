@@ -48,11 +48,14 @@ export async function readBoundedStream(
   stream: Readable,
   limitBytes: number,
   interrupted: AbortSignal,
+  isEnough: (bytes: Buffer) => boolean = () => false,
 ): Promise<Buffer> {
   const input = new Collector(limitBytes);
   try {
-    for await (const chunk of addAbortSignal(interrupted, stream) as AsyncIterable<string | Buffer>)
+    for await (const chunk of addAbortSignal(interrupted, stream) as AsyncIterable<string | Buffer>) {
       input.add(typeof chunk === 'string' ? Buffer.from(chunk) : chunk);
+      if (isEnough(input.bytes())) break;
+    }
   } catch (error) {
     if (!interrupted.aborted) throw error;
   }

@@ -156,7 +156,7 @@ export const shellMessages: MessageTable = {
   },
   'commit-interrupted': { what: 'The command was interrupted, so it did not commit the change.' },
   'crm-input-empty': {
-    what: 'Standard input is empty, so the configuration was not replaced.',
+    what: 'The pipe is empty, so the configuration was not replaced.',
     meaning: 'The program that writes to the pipe has probably failed.',
     advice: 'Check that program. To delete the whole configuration, repeat the command with "crm --force".',
   },

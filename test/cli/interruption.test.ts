@@ -33,13 +33,14 @@ function start(command: string) {
 
 /** The padding exceeds the buffer of the pipe, so the command is reading when the write ends. */
 const feed = (child: ReturnType<typeof start>, text: string) =>
-  new Promise((written) => child.stdin.write(text + `${' '.repeat(99)}\n`.repeat(9000), written));
+  new Promise((written) => child.stdin.write(text + ' '.repeat(900_000), written));
 
 async function expectInterrupted(child: ReturnType<typeof start>) {
   const { exitCode, all } = await child;
   expect(storedCib()).toBe(emptyPair);
   expect(exitCode).toBeGreaterThan(0);
   expect(all).toContain('interrupted');
+  expect(all).not.toContain('schema');
 }
 
 describe('an interrupted command changes nothing', { timeout: 60_000 }, () => {
@@ -48,7 +49,7 @@ describe('an interrupted command changes nothing', { timeout: 60_000 }, () => {
     ['crm configure load update -', 'SIGHUP', statement],
     ['crm configure', 'SIGTERM', statement],
     ['cibadmin -C -o resources -p', 'SIGINT', element],
-    ['pairbeat web-user add admin', 'SIGINT', 'half of a password\n'],
+    ['pairbeat web-user add admin', 'SIGINT', 'half of a password'],
   ] as const)('%s, when %s also ends its input', async (command, signal, text) => {
     const child = start(command);
     await feed(child, text);
@@ -107,10 +108,31 @@ describe('Ctrl-C while an editor runs', { timeout: 60_000 }, () => {
 it('replaces the configuration by an empty pipe only with --force', { timeout: 60_000 }, async () => {
   const refused = start('crm configure load replace -');
   refused.stdin.end();
-  expect(await refused).toMatchObject({ exitCode: 1, all: expect.stringContaining('Standard input is empty') });
+  expect(await refused).toMatchObject({ exitCode: 1, all: expect.stringContaining('The pipe is empty') });
   expect(storedCib()).toBe(emptyPair);
   const forced = start('crm --force configure load replace -');
   forced.stdin.end();
   expect((await forced).exitCode).toBe(0);
   expect(storedCib()).not.toBe(emptyPair);
+});
+
+it('refuses an empty pipe that has a name', { timeout: 60_000 }, async () => {
+  await execa('mkfifo', [join(folder, 'fifo')]);
+  const child = start('crm configure load replace fifo');
+  await (await open(join(folder, 'fifo'), 'w')).close();
+  expect((await child).exitCode).toBe(1);
+  expect(storedCib()).toBe(emptyPair);
+});
+
+it('outlasts the second SIGHUP of a closing terminal', { timeout: 60_000 }, async () => {
+  writeFileSync(join(folder, 'editor'), '#!/bin/sh\nkill -HUP $PPID; sleep 0.3; kill -HUP $PPID; exit 1\n', {
+    mode: 0o755,
+  });
+  expect((await start('crm configure edit')).exitCode).toBe(1);
+});
+
+it('takes a password from a pipe that never ends', { timeout: 60_000 }, async () => {
+  const child = start('pairbeat web-user add admin');
+  child.stdin.write('short\n'.repeat(10_000));
+  expect((await child).all).toContain('characters');
 });

@@ -84,6 +84,8 @@ export async function runInteractive(shell: Shell): Promise<number> {
     }
     isBusy = true;
     system.resume();
+    // After SIGTERM or SIGHUP the signal stays aborted.
+    if (system.terminal.interrupted.aborted) break;
     await shell.run(continued + line);
     isBusy = false;
     continued = '';

@@ -1,9 +1,7 @@
 /** Turns the signals that the crm shell receives into the abort signal of its current command. */
 import { constants } from 'node:os';
 import { deliverPendingSignals } from '../../client/interruption.ts';
-
-/** How long an interrupted command may take to undo its temporary changes. */
-const cleanupTimeoutMs = 30_000;
+import { onTermination } from '../common/termination.ts';
 
 export class ShellSignals {
   #command = new AbortController();
@@ -19,12 +17,10 @@ export class ShellSignals {
       else this.interrupt();
     });
     // Closing the terminal acts like Ctrl-C. An interrupted "resource restart" can then still start the resource again.
-    for (const signal of ['SIGHUP', 'SIGTERM'] as const)
-      process.once(signal, () => {
-        this.#isTerminating = true;
-        this.interrupt();
-        setTimeout(() => process.exit(128 + constants.signals[signal]), cleanupTimeoutMs).unref();
-      });
+    onTermination(() => {
+      this.#isTerminating = true;
+      this.interrupt();
+    });
   }
 
   get interrupted(): AbortSignal {

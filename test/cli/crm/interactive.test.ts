@@ -66,3 +66,15 @@ it('completes words, asks questions, and keeps the draft after Ctrl-C', async ()
   expect(await done).toBe(0);
   expect((await shell.crm(['configure', 'show', 'db'])).out).toBe('primitive db Dummy\n');
 });
+
+it('runs no further command after SIGTERM', async () => {
+  let screen = '';
+  const show = (text: string): void => {
+    screen += text;
+  };
+  const system = shell.systemAccess(show, show, ['configure show\n']);
+  const terminal = { ...system.terminal, interrupted: AbortSignal.abort() };
+  const input = Object.assign(system.input, { isTTY: true });
+  await runCrm(['-c', shell.cib], { ...system, terminal, input });
+  expect(screen).toBe('');
+});

@@ -16,6 +16,7 @@
  * `--dry-run`.
  */
 
+import { statSync } from 'node:fs';
 import { readConfigurationStream, readConfigurationText } from '../../../admin/input-text.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { describe } from '../../../messages/catalogue.ts';
@@ -238,20 +239,21 @@ async function loadFile(call: Call, workingCopy: WorkingCopy): Promise<number> {
   const [method = '', file = ''] = words[0] === 'xml' ? words.slice(1) : words;
   if (!isLoadMethod(method)) return call.misuse('The method must be update, replace or push');
   if (file === '') return call.misuse('The file name is missing');
-  const isPiped = file === '-';
-  if (isPiped && context.prompt !== undefined)
+  const isStandardInput = file === '-';
+  if (isStandardInput && context.prompt !== undefined)
     return call.misuse('At the prompt, name a file, or type the statements without "load"');
   const { input, terminal } = context.system;
   let text: string;
   try {
-    text = isPiped ? await readConfigurationStream(input, terminal.interrupted) : readConfigurationText(file);
+    text = isStandardInput ? await readConfigurationStream(input, terminal.interrupted) : readConfigurationText(file);
   } catch (error) {
     // Node appends the system call and the path, as in ", open 'web.crm'". The message below already names the file.
     const reason = (error as Error).message.replace(/, \w+( '.*')?$/, '');
-    const message = `could not ${isPiped ? 'read standard input' : `open ${file}`}: ${reason}`;
+    const message = `could not ${isStandardInput ? 'read standard input' : `open ${file}`}: ${reason}`;
     return reportLineError(context, { message }, sourceOfLine(call.line));
   }
-  if (isPiped && method !== 'update' && text.trim() === '' && !context.options.force)
+  const isEmptyPipe = text.trim() === '' && (isStandardInput || statSync(file, { throwIfNoEntry: false })?.isFIFO());
+  if (isEmptyPipe && method !== 'update' && !context.options.force)
     return call.refuse({ code: 'crm-input-empty', fields: {} });
   const { draft } = workingCopy.session;
   const before = draft.root;

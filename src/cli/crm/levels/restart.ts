@@ -12,6 +12,7 @@ import { waitAfterCommit } from './wait.ts';
 export function restart(call: Call): Promise<number> {
   const { context, words, request } = call;
   const steps: RestartSteps = {
+    interrupted: context.system.terminal.interrupted,
     read: () => context.read(),
     // The start reverts the stop, so neither commit is recorded for `crm undo`.
     commit: (before, after) => context.commit(before, after, request, { undo: 'skip', ignoresInterruption: true }),

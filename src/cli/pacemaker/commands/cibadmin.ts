@@ -259,6 +259,7 @@ async function change(call: Call, tree: OpenTree): Promise<number> {
   const { options } = call;
   const { root } = tree;
   const input = await readInputElement(call);
+  if (call.terminal.interrupted.aborted) return call.failWithProblem({ code: 'commit-interrupted', fields: {} });
   if (!input.ok) return refuseInvalid(call, [input.problem]);
   const xpath = options.get('xpath');
   if (options.has('bump') && (tree.source.isLive || tree.source.isStored))

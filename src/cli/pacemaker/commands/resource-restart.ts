@@ -11,6 +11,7 @@ import { type RestartSteps, restartResources } from '../../../admin/restart.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { type Call, parseMilliseconds } from '../../common/pacemaker/command.ts';
 import { pause } from '../../common/pause.ts';
+import { onTermination } from '../../common/termination.ts';
 import { usageError } from './argument-checks.ts';
 import { requestedNode } from './resource-placement.ts';
 
@@ -21,9 +22,15 @@ const defaultTimeoutMs = 3_600_000;
  * Returns at once for a CIB in a file, which does not change by itself. `isLive` means that the CIB comes from the
  * running cluster.
  */
-export async function runWait(call: Call, { tree: { source } }: ClusterView): Promise<number> {
+export const runWait = (call: Call, cluster: ClusterView): Promise<number> =>
+  waitUntilSettled(call, cluster, call.terminal.interrupted);
+
+async function waitUntilSettled(
+  call: Call,
+  { tree: { source } }: ClusterView,
+  interrupted: AbortSignal,
+): Promise<number> {
   if (!source.isLive) return exitCodes.ok;
-  const { interrupted } = call.terminal;
   const deadlineMs = Date.now() + (parseMilliseconds(call.options.get('timeout') ?? '') ?? defaultTimeoutMs);
   for (;;) {
     const snapshot = await readSnapshot(source);
@@ -53,18 +60,23 @@ export async function runRestart(call: Call, cluster: ClusterView, id: string): 
   // A restart changes the `target-role` of the whole clone, so it cannot be limited to one node or instance.
   if (activeNodes.length > 1 && (node !== undefined || resource !== id))
     return usageError(call, `${resource} can only be restarted on all nodes. For one node, use --ban and then --clear`);
+  const termination = new AbortController();
+  const interrupted = AbortSignal.any([call.terminal.interrupted, termination.signal]);
   const steps: RestartSteps = {
+    interrupted,
     read: () => readSnapshot(source),
     commit: (before, after) => commitCib(source, before, after, { tool: call.name }),
     // `notice` warns that the commit is on this node only. With `isHeldUp`, nothing happens until the peer has it.
     async wait({ notice, isHeldUp }) {
       if (notice !== undefined) call.terminal.error(`${call.name}: ${notice}\n`);
-      return isHeldUp ? exitCodes.error : runWait(call, cluster);
+      return isHeldUp ? exitCodes.error : waitUntilSettled(call, cluster, interrupted);
     },
   };
   const before = await steps.read();
+  const removeHandlers = onTermination(() => termination.abort());
   // This sets `target-role=Stopped`, waits, restores the former role and waits again. Its value is 0, or the exit code
   // of the wait that failed.
   const restarted = before.ok ? await restartResources(steps, before.value, [resource]) : before;
+  removeHandlers();
   return restarted.ok ? restarted.value : call.failWithProblem(restarted.problem);
 }

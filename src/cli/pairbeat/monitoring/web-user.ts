@@ -130,8 +130,10 @@ async function readPassword(name: string, terminal: Terminal): Promise<Result<st
 }
 
 async function firstLineOfInput({ interrupted }: Terminal): Promise<string | Error> {
+  // The input may never end, as with `yes PASSWORD`.
+  const isEnough = (bytes: Buffer): boolean => bytes.length > 16 * passwordLength.max && bytes.includes('\n');
   try {
-    const bytes = await readBoundedStream(process.stdin, inputBytesMax.settings, interrupted);
+    const bytes = await readBoundedStream(process.stdin, inputBytesMax.settings, interrupted, isEnough);
     return readText(bytes).split(/\r?\n/)[0] ?? '';
   } catch (error) {
     return error as Error;
