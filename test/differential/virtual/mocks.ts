@@ -11,4 +11,6 @@ vi.mock('../../../src/client/connection.ts', async (original) => ({
 // Fake timers do not reach this module.
 vi.mock('node:timers/promises', () => ({
   setTimeout: (ms: number) => new Promise((resolve) => setTimeout(resolve, ms)),
+  // Commands use this only to receive signals, and the virtual pair has none.
+  setImmediate: async () => undefined,
 }));
