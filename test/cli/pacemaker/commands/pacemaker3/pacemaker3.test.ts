@@ -5,7 +5,7 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { agentsOfThisMachine } from '../../../../../src/bin/installed-agents.ts';
 import { runCrmCommand } from '../../../../../src/cli/common/pacemaker/command.ts';
 import { crmCommands } from '../../../../../src/cli/pacemaker/all-crm-commands.ts';
@@ -53,6 +53,10 @@ const differences: Readonly<Record<string, Readonly<Record<string, number>>>> = 
   },
 };
 const ownExitCodes = new Map(Object.values(differences).flatMap((commands) => Object.entries(commands)));
+
+// The CIB has date rules, one of them on the local hour.
+beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'], now: new Date(2026, 11, 1, 12) }));
+afterAll(() => vi.useRealTimers());
 
 const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-pacemaker3-'));
 afterAll(() => rmSync(scratch, { recursive: true }));
