@@ -1,4 +1,4 @@
-/** Crm mode: maintenance ends after an administrator has started a second copy of every resource by hand. */
+/** Crm mode: maintenance ends after an administrator has started second copies of resources by hand. */
 import { describe, expect, it } from 'vitest';
 import { unmetConditions } from '../../src/simulator/checkers/l1-recovers.ts';
 import { plainSetup } from '../../src/simulator/world/setup.ts';
@@ -7,7 +7,12 @@ import { type CrmScene, chain, filesOf, replicated } from './crm-configurations.
 import { filesWith, type MaintenanceKind, plannerFor } from './crm-maintenance.ts';
 
 /** The seed varies the duration of the stops, and when each node applies the commit. */
-function endMaintenance(scene: CrmScene, seed: number) {
+function endMaintenance(
+  scene: CrmScene,
+  seed: number,
+  copies: readonly string[],
+  [home, other]: readonly [number, number] = [0, 1],
+) {
   const world = new World({
     seed,
     setup: { ...plainSetup, ...filesOf(scene), crm: true, serviceActionUs: [1000, 60_000] },
@@ -28,7 +33,7 @@ function endMaintenance(scene: CrmScene, seed: number) {
   for (const machine of machines) machine.powerOn();
   passMs(4000);
   commit('maintenance-mode');
-  for (const instance of [...truth.all(0)]) if (!runs(1, instance.group)) truth.start(1, instance);
+  for (const instance of [...truth.all(home)]) if (copies.includes(instance.group)) truth.start(other, instance);
 
   const earlyStops: string[] = [];
   const stopped: string[] = [];
@@ -54,6 +59,19 @@ describe.each([
   ['a promoted database', replicated(), ['vip', 'db#promoted']],
 ])('%s', (_, scene, stopped) => {
   it.each(seeds)('stops in order, and on one node only (seed %i)', (seed) => {
-    expect(endMaintenance(scene, seed)).toEqual({ earlyStops: [], stopped });
+    expect(endMaintenance(scene, seed, stopped)).toEqual({ earlyStops: [], stopped });
   });
 });
+
+describe.each([[['r1']], [['r0', 'r1']], [['r0', 'r1', 'r2', 'r3']]])(
+  'copies of %j on the node that wins a tie',
+  (copies) => {
+    const scene = { ...chain(4), constraints: '<rsc_location id="l" rsc="all" node="node2" score="100"/>' };
+
+    it.each([1, 2, 4, 5])('stop in order, whichever node ends maintenance first (seed %i)', (seed) => {
+      const { earlyStops, stopped } = endMaintenance(scene, seed, copies, [1, 0]);
+      expect(stopped).toEqual(expect.arrayContaining(copies));
+      expect(earlyStops).toEqual([]);
+    });
+  },
+);

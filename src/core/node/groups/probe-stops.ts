@@ -7,12 +7,14 @@
  *   resource unmanaged.
  */
 
+import { arm } from '../../base/timers.ts';
+import { usPerSecond } from '../../base/types.ts';
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
 import { knownStopOrder } from '../known-stop-order.ts';
 import type { NodeState } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { sendToGroup } from './group-driver.ts';
-import type { GroupState } from './group-state.ts';
+import type { GroupState, Probe } from './group-state.ts';
 import { isUnmanaged } from './maintenance.ts';
 import { endProbe, isProbedAsUnmanaged } from './probe-state.ts';
 import { decideVerdict } from './probe-verdict.ts';
@@ -63,6 +65,24 @@ export function waitsForDependent(state: NodeState, base: GroupState): boolean {
   // In a cycle of orders, the first resource waits for nothing.
   const earlier = inStopOrder(stopping, table);
   return heldStoppingBefore(base.key, stopping, table).some((key) => earlier.indexOf(key) < earlier.indexOf(base.key));
+}
+
+/** How much later than its peer a node is expected to apply a commit. */
+const commitLagUs = usPerSecond;
+
+/**
+ * Returns whether an unmanaged duplicate waits briefly, because unmanaged dependents run on top of it. The peer usually
+ * finds a duplicate because it has applied the end of maintenance first. Once this node has too, it stops them in order.
+ */
+export function waitsForEndOfMaintenance(state: NodeState, base: GroupState, { sinceUs }: Probe): boolean {
+  const untilUs = sinceUs + commitLagUs;
+  if (state.nowUs >= untilUs || !isUnmanaged(state, base)) return false;
+  const mayRun = ({ ownership, probe, configuration }: GroupState): boolean =>
+    (ownership === 'running' || probe !== undefined) && configuration.roleOf !== base.key;
+  const up = new Set<string>(state.groups.filter(mayRun).map(({ key }) => key));
+  if (heldStoppingBefore(base.key, up, knownStopOrder(state)).length === 0) return false;
+  arm(state.timers, `duplicate ${base.key}`, untilUs);
+  return true;
 }
 
 /** Leaves the group `unknown` and without a probe, which makes the shared rules stop it (settle.ts). */

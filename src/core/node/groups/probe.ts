@@ -50,7 +50,7 @@ import { isAddress } from './is-address.ts';
 import { isUnmanaged } from './maintenance.ts';
 import { hasStandardStatus } from './monitor-state.ts';
 import { endProbe, hasAddress, isProbedAsUnmanaged } from './probe-state.ts';
-import { demoteFirst, stopDependentsFirst, waitsForDependent } from './probe-stops.ts';
+import { demoteFirst, stopDependentsFirst, waitsForDependent, waitsForEndOfMaintenance } from './probe-stops.ts';
 import { decideVerdict, peerWaitUs } from './probe-verdict.ts';
 import { stopRoleFirst } from './roles.ts';
 import { type DependencyStatus, dependencyStatus } from './stop-order.ts';
@@ -194,7 +194,11 @@ export function settleProbe(state: NodeState, group: GroupState, mayStop: (group
   // probed or started.
   const lacksDependency = typeof dependencies === 'object';
   if (verdict === 'release' || lacksDependency) {
-    const isNext = !stopDependentsFirst(state, group) && mayStop(group) && !waitsForDependent(state, group);
+    const isNext =
+      !stopDependentsFirst(state, group) &&
+      mayStop(group) &&
+      !waitsForDependent(state, group) &&
+      !waitsForEndOfMaintenance(state, group, probe);
     // Unmanaged dependents may keep running, but a Promoted role cannot outlast its instance.
     if (isNext && !demoteFirst(state, group)) return release(state, group, dependencies);
   } else if (verdict === 'keep' && dependencies === 'satisfied' && tryKeep(state, group, probe)) return;

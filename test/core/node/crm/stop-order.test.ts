@@ -244,3 +244,21 @@ it('a dependent that waits for its stop keeps a probe result in the report, so t
     ['website', 'stopping', 'nothing'],
   ]);
 });
+
+it('an unmanaged duplicate under running dependents stops after a second, if the maintenance goes on', () => {
+  const { crm, groups } = new Pair(cibOf(chain, { 'maintenance-mode': 'true' })).nodes.node1.state.options;
+  const node = new LoneNode({ crm: crm!, groups });
+  const inventory = groups
+    .flatMap((group) => inventoryOf(group))
+    .map((entry) => ({ ...entry, isLeftRunning: true as const }));
+  node.answer = (operation) => (operation.action === 'status' ? 'running' : holdStops(operation));
+  node.boot({ inventory, stopOrder: crm!.stopOrder! }).heard();
+  const passTenths = (tenths: number) => {
+    for (let passed = 0; passed < tenths; passed += 1)
+      node.peerReports({ disk: 'running', database: 'stopped', website: 'stopped' }).pass(100);
+  };
+  passTenths(9);
+  expect(stopsOf(node)).toEqual([]);
+  passTenths(1);
+  expect(stopsOf(node)).toEqual(['disk']);
+});
