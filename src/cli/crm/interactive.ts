@@ -85,7 +85,10 @@ export async function runInteractive(shell: Shell): Promise<number> {
     isBusy = true;
     system.resume();
     // After SIGTERM or SIGHUP the signal stays aborted.
-    if (system.terminal.interrupted.aborted) break;
+    if (system.terminal.interrupted.aborted) {
+      lines.close();
+      return exitCodes.error;
+    }
     await shell.run(continued + line);
     isBusy = false;
     continued = '';

@@ -75,6 +75,6 @@ it('runs no further command after SIGTERM', async () => {
   const system = shell.systemAccess(show, show, ['configure show\n']);
   const terminal = { ...system.terminal, interrupted: AbortSignal.abort() };
   const input = Object.assign(system.input, { isTTY: true });
-  await runCrm(['-c', shell.cib], { ...system, terminal, input });
+  expect(await runCrm(['-c', shell.cib], { ...system, terminal, input })).toBe(1);
   expect(screen).toBe('');
 });
