@@ -8,8 +8,10 @@ import { defineConfig } from 'vitest/config';
  * change in the process. Every other test file gets its own process. That is necessary for tests that run the daemon, the
  * agent host or the simulator, and for tests that replace modules with `vi.mock`.
  */
-const shared = ['core', 'protocol', 'scheduler', 'scenarios', 'cli'].map((folder) => `test/${folder}/**/*.test.ts`);
-const crmShell = 'test/cli/crm/**/*.test.ts';
+const shared = ['unit/core', 'unit/protocol', 'compatibility/scheduler', 'simulation/scenarios', 'unit/cli'].map(
+  (folder) => `test/${folder}/**/*.test.ts`,
+);
+const crmShell = 'test/unit/cli/crm/**/*.test.ts';
 
 export default defineConfig({
   test: {
@@ -17,7 +19,7 @@ export default defineConfig({
     testTimeout: 300_000,
     hookTimeout: 300_000,
     maxWorkers: 2,
-    setupFiles: ['test/property-seed.ts'],
+    setupFiles: ['test/support/property-seed.ts'],
     projects: [
       { extends: true, test: { name: 'shared', include: shared, exclude: [crmShell], isolate: false } },
       { extends: true, test: { name: 'crm', include: [crmShell] } },

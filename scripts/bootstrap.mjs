@@ -16,7 +16,7 @@
  *     --with-witnesses      the servers that can be a witness: etcd and corosync-qnetd
  *     --with-chromium       the browser for the web page's tests
  *     --with-hosts          the tools that build the test hosts' image and the package
- *     --with-qemu           those tools, and what test/kernel needs for its virtual machines
+ *     --with-qemu           those tools, and what test/system/kernel needs for its virtual machines
  */
 import { spawn, spawnSync } from 'node:child_process';
 import { existsSync, lstatSync, readSync, statSync } from 'node:fs';
@@ -72,20 +72,20 @@ export const witnessCommands = [
   ['corosync-qnetd', 'corosync-qnetd'],
 ];
 
-/** The browser of test/web. The variable CHROMIUM may name another one. */
+/** The browser of test/system/web. The variable CHROMIUM may name another one. */
 export const chromiumCommands = process.env.CHROMIUM ? [] : [['chromium', 'chromium']];
 
 /** Other cluster managers that a benchmark measures with `--peers`. */
 const peerCommands = [['keepalived', 'keepalived']];
 
-/** Tools that build the image of the test hosts (test/hosts) and the Debian package that is installed on them. */
+/** Tools that build the image of the test hosts (test/system/hosts) and the Debian package that is installed on them. */
 export const hostsCommands = [
   ['debootstrap', 'debootstrap'],
   ['dpkg-buildpackage', 'dpkg-dev'],
   ['dh', 'debhelper'],
 ];
 
-/** QEMU, and the tools that make the disk and the initrd of the virtual machines (test/kernel). */
+/** QEMU, and the tools that make the disk and the initrd of the virtual machines (test/system/kernel). */
 const qemuCommands = [
   ['qemu-system-x86_64', 'qemu-system-x86'],
   ['qemu-img', 'qemu-utils'],

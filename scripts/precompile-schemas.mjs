@@ -3,7 +3,7 @@
  * load ajv's compiler.
  *
  * It finds the schemas by loading every module that calls `jsonParser` or `jsonValidator` (`src/core/base/json.ts`). A schema
- * that is declared inside a function would be missed, so `test/tidy` requires these calls to run when the module loads.
+ * that is declared inside a function would be missed, so `test/unit/tidy` requires these calls to run when the module loads.
  *
  * Each such module then carries the generated code of its own validators, so a program contains only those that it can use. The
  * code is a minified string that is evaluated on first use, because V8 skips over a string much faster than over code.

@@ -32,7 +32,16 @@ if (isWhole) withHeartbeat3();
 ensureBuild();
 
 /** The unit tests of the short run. The other folders start daemons and servers, or simulate for minutes. */
-const quickFolders = ['core', 'scheduler', 'scenarios', 'protocol', 'planner', 'cli', 'resource-agents', 'contract'];
+const quickFolders = [
+  'unit/core',
+  'compatibility/scheduler',
+  'simulation/scenarios',
+  'unit/protocol',
+  'unit/planner',
+  'unit/cli',
+  'unit/resource-agents',
+  'compatibility/contract',
+];
 /** These explore state spaces or measure growth, and take more than seven seconds each. */
 const slowFiles = ['gate', 'lease-model', 'witnessed-pair', 'group-machine', 'mixed-pair', 'growth'];
 

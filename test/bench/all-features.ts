@@ -5,7 +5,7 @@
 import type { Lab, LabOptions } from '../../src/demo/lab/lab.ts';
 import { installPowerSwitch } from '../../src/demo/lab/power-switch.ts';
 import type { SeedOptions } from '../../src/demo/lab/seed.ts';
-import { type LabWitness, planWitnessNetwork } from '../lab/witness/server.ts';
+import { type LabWitness, planWitnessNetwork } from '../system/lab/witness/server.ts';
 
 export interface Features {
   readonly labOptions: LabOptions;

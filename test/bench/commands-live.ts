@@ -10,7 +10,7 @@ import type { Host } from '../../src/demo/lab/host.ts';
 import { createLab, type Lab } from '../../src/demo/lab/lab.ts';
 import { Pair } from '../../src/demo/lab/pair.ts';
 import { productFile } from '../../src/io/system/product-files.ts';
-import { RealPacemaker } from '../pacemaker/real-pacemaker.ts';
+import { RealPacemaker } from '../compatibility/pacemaker/real-pacemaker.ts';
 import { type Comparison, timeCommands } from './command-times.ts';
 import { places } from './pacemaker.ts';
 

@@ -14,7 +14,7 @@ import { Command } from 'commander';
 import { enterLab } from '../../src/demo/lab/enter.ts';
 import { createAttributeFiles } from '../../src/io/files/attribute-files.ts';
 import { productFile } from '../../src/io/system/product-files.ts';
-import { missingPrograms } from '../pacemaker/real-pacemaker.ts';
+import { missingPrograms } from '../compatibility/pacemaker/real-pacemaker.ts';
 import { type Comparison, printComparisons, timeCommands } from './command-times.ts';
 import { compareLiveQueries, dummyCib } from './commands-live.ts';
 

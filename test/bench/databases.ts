@@ -1,11 +1,11 @@
 /**
  * `npm run bench:databases [-- --rounds N] [--deadtime MS] [--token MS] [--package FILE] [PRODUCT...]`: measures how long
  * PostgreSQL acknowledges no writes after a crash and in a switchover, with Pairbeat, Pacemaker and Patroni. The products
- * run one after another on the same whole hosts (test/hosts). It fails if an acknowledged write is lost.
+ * run one after another on the same whole hosts (test/system/hosts). It fails if an acknowledged write is lost.
  */
 import { parseArgs } from 'node:util';
-import { enterHosts } from '../hosts/enter.ts';
-import type { Site } from '../hosts/site.ts';
+import { enterHosts } from '../system/hosts/enter.ts';
+import type { Site } from '../system/hosts/site.ts';
 import { recordAgentCalls } from './databases/agent-calls.ts';
 import { boot, type Contender } from './databases/contender.ts';
 import { pacemaker } from './databases/pacemaker.ts';

@@ -2,7 +2,7 @@
 import { eventually, waitTimeoutMs } from '../../src/demo/lab/expect.ts';
 import type { Host } from '../../src/demo/lab/host.ts';
 import type { Lab } from '../../src/demo/lab/lab.ts';
-import { missingPrograms, RealPacemaker } from '../pacemaker/real-pacemaker.ts';
+import { missingPrograms, RealPacemaker } from '../compatibility/pacemaker/real-pacemaker.ts';
 import type { Contender, ContenderFactory, Timers } from './contender.ts';
 import { addressCib } from './pairbeat-crm.ts';
 

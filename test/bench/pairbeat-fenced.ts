@@ -3,7 +3,7 @@ import { eventually } from '../../src/demo/lab/expect.ts';
 import type { Host } from '../../src/demo/lab/host.ts';
 import { Pair } from '../../src/demo/lab/pair.ts';
 import { installPowerSwitch } from '../../src/demo/lab/power-switch.ts';
-import { writeCib } from '../lab/crm.lab.test.ts';
+import { writeCib } from '../system/lab/crm.lab.test.ts';
 import { type ContenderFactory, sharedAddress } from './contender.ts';
 import { contenderOf, missingBuild } from './pairbeat.ts';
 import { addressCib } from './pairbeat-crm.ts';

@@ -1,8 +1,8 @@
 /** The benchmark contenders with a witness: one address, which the kernel's lifetime protects, and a real server. */
 
 import { Pair } from '../../src/demo/lab/pair.ts';
-import { writeCib } from '../lab/crm.lab.test.ts';
-import { missingServer, planWitnessNetwork, untilProtected, witnessKinds } from '../lab/witness/server.ts';
+import { writeCib } from '../system/lab/crm.lab.test.ts';
+import { missingServer, planWitnessNetwork, untilProtected, witnessKinds } from '../system/lab/witness/server.ts';
 import { type ContenderFactory, sharedAddress } from './contender.ts';
 import { contenderOf, missingBuild } from './pairbeat.ts';
 import { addressCib } from './pairbeat-crm.ts';

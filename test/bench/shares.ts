@@ -11,8 +11,8 @@ import { createLab } from '../../src/demo/lab/lab.ts';
 import { type Machine, sleep } from '../../src/demo/lab/machine.ts';
 import { Pair } from '../../src/demo/lab/pair.ts';
 import { formatTable } from '../../src/demo/lab/table.ts';
-import { clientAddresses, giveAddresses, holdersOf, serve, startLoad } from '../lab/agents/shares.ts';
-import type { LoadReport } from '../lab/agents/shares-main.ts';
+import { clientAddresses, giveAddresses, holdersOf, serve, startLoad } from '../system/lab/agents/shares.ts';
+import type { LoadReport } from '../system/lab/agents/shares-main.ts';
 
 const address = '192.168.1.100';
 const deadtimeMs = 500;

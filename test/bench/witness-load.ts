@@ -14,7 +14,7 @@ import type { WitnessRequest } from '../../src/core/lease/witness-request.ts';
 import { formatTable } from '../../src/demo/lab/table.ts';
 import { openWitness } from '../../src/io/witness/open-witness.ts';
 import type { Witness } from '../../src/ports/witness.ts';
-import { startEtcd } from '../io/witness/etcd/etcd-server.ts';
+import { startEtcd } from '../unit/io/witness/etcd/etcd-server.ts';
 import { round, summarize } from './statistics.ts';
 
 function count(text: string): number {

@@ -1,6 +1,6 @@
 /**
  * Parses JSON text and validates it against a JSON schema. Every process reads its JSON files and messages through this
- * file, so that no unchecked value is ever cast to a type (`test/tidy` rejects any other `JSON.parse`).
+ * file, so that no unchecked value is ever cast to a type (`test/unit/tidy` rejects any other `JSON.parse`).
  *
  *     const parsePid = jsonParser({ type: 'object', properties: { pid: { type: 'integer' } }, required: ['pid'] });
  *     const result = parsePid(text); // result.value has the type { pid: number }

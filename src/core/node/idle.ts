@@ -4,7 +4,7 @@
  * updated. Such events are a repeated keepalive, a reply from a ping node that was alive, a successful monitor of a
  * healthy resource, and the timer for the next ping or monitor.
  *
- * This requires that every rule which depends on time alone arms a timer. `test/sim/at-rest.test.ts` also runs each
+ * This requires that every rule which depends on time alone arms a timer. `test/simulation/simulator/at-rest.test.ts` also runs each
  * such step in full and compares the results.
  *
  * A step is the handling of one event, and a full step applies all rules. `linkViewVersion` counts changes in the

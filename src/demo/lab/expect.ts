@@ -4,7 +4,7 @@
 import { inspect } from 'node:util';
 import { sleep } from './machine.ts';
 
-/** The error for an exceeded limit. The runner repeats such a test if the machine stalled (test/lab/runner.ts). */
+/** The error for an exceeded limit. The runner repeats such a test if the machine stalled (test/system/lab/runner.ts). */
 export class LimitExceeded extends Error {}
 
 export function expectTrue(condition: boolean, sentence: string, ...values: readonly unknown[]): void {

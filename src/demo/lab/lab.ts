@@ -1,6 +1,6 @@
 /**
  * A lab: cluster hosts, a client and an observer on one or more bridges. By default it has the network of the seed
- * configuration. It works only inside `enterLab`. test/lab/README.md explains its use.
+ * configuration. It works only inside `enterLab`. test/system/lab/README.md explains its use.
  */
 
 import { currentLabMode } from './enter.ts';

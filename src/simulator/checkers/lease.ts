@@ -6,7 +6,7 @@
  * - a pair that reports protection by its witness really has the enforcement for it.
  *
  * `s2-true-evidence.ts` compares each start with what runs on the peer. The rules that need a known sequence of faults
- * are checked at the end of a run, in test/sim/witness-trials.ts.
+ * are checked at the end of a run, in test/simulation/simulator/witness-trials.ts.
  */
 import { usPerMs } from '../../core/base/types.ts';
 import { staysRunning } from '../../core/node/groups/maintenance.ts';

@@ -1,7 +1,7 @@
 /** Records the calls of the resource agents and the fence agent in the same way under each cluster manager. */
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import type { Site } from '../../hosts/site.ts';
+import type { Site } from '../../system/hosts/site.ts';
 import type { Span } from './phases.ts';
 
 const agents = {

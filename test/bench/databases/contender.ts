@@ -1,6 +1,6 @@
 /** What `npm run bench:databases` needs of a product that keeps PostgreSQL available on the two test hosts. */
-import { within } from '../../hosts/commands.ts';
-import type { Host } from '../../hosts/host.ts';
+import { within } from '../../system/hosts/commands.ts';
+import type { Host } from '../../system/hosts/host.ts';
 
 export const postgresBin = '/usr/lib/postgresql/17/bin';
 

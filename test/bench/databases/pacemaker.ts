@@ -1,6 +1,6 @@
 /** Pacemaker with Corosync as the cluster manager of the PostgreSQL recipe. */
-import { addressOf } from '../../hosts/network.ts';
-import type { Site } from '../../hosts/site.ts';
+import { addressOf } from '../../system/hosts/network.ts';
+import type { Site } from '../../system/hosts/site.ts';
 import { type Contender, lastLoggedAtMs } from './contender.ts';
 import { recipePair } from './recipe-pair.ts';
 

@@ -1,7 +1,7 @@
 /** Pairbeat as the cluster manager of the PostgreSQL recipe. */
 import { readdirSync } from 'node:fs';
 import { bootTimeUs } from '../../../src/demo/lab/libc.ts';
-import type { Site } from '../../hosts/site.ts';
+import type { Site } from '../../system/hosts/site.ts';
 import { type Contender, nowMs } from './contender.ts';
 import { pairbeatCommands, recipePair } from './recipe-pair.ts';
 

@@ -1,6 +1,6 @@
 /** Patroni on both nodes in synchronous mode, with one etcd on a third host. */
-import type { Host } from '../../hosts/host.ts';
-import type { Site } from '../../hosts/site.ts';
+import type { Host } from '../../system/hosts/host.ts';
+import type { Site } from '../../system/hosts/site.ts';
 import { boot, type Contender, lastLoggedAtMs, postgresBin, until } from './contender.ts';
 
 /** The minimum values in "Dynamic Configuration Settings" of Patroni's documentation. */

@@ -1,7 +1,7 @@
 /** Crashes and moves the primary of one contender under a writing client, and measures each outage. */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Host } from '../../hosts/host.ts';
-import type { Site } from '../../hosts/site.ts';
+import type { Host } from '../../system/hosts/host.ts';
+import type { Site } from '../../system/hosts/site.ts';
 import { agentCalls } from './agent-calls.ts';
 import { type Contender, nowMs, query, until } from './contender.ts';
 import { divide, type Span } from './phases.ts';

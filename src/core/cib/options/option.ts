@@ -31,7 +31,7 @@ export interface OptionDefinition {
 }
 
 /**
- * What Pairbeat does with an option. An honoured one has its effect, which test/core/cib/honoured-options.test.ts
+ * What Pairbeat does with an option. An honoured one has its effect, which test/unit/core/cib/honoured-options.test.ts
  * proves. One that is not needed is accepted silently. An unsupported one causes a warning (unsupported-settings.ts).
  */
 export type Mark =

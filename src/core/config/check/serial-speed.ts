@@ -13,7 +13,7 @@ import { effectiveTiming } from './timing.ts';
 
 const bitsPerByte = 10;
 /**
- * The maximum size of a keepalive without its signature and groups. `test/core/config/parse/links.test.ts` measures it.
+ * The maximum size of a keepalive without its signature and groups. `test/unit/core/config/parse/links.test.ts` measures it.
  */
 const fixedBytes = 480;
 /** The size of the signature or authentication tag as text, by method. */

@@ -1,7 +1,7 @@
 /**
  * The table of all findings, whose entries are in `findings/`. A finding is an error, warning or note about a
  * configuration file. Each entry has the text, the severity, and the reaction of the packaged Heartbeat 3.0.6 to the
- * same file, which `test/core/config/heartbeat-verdicts.json` records. The codes and the names of their fields are
+ * same file, which `test/unit/core/config/heartbeat-verdicts.json` records. The codes and the names of their fields are
  * stable. docs/reference/findings.md is generated from this table.
  */
 

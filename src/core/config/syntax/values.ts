@@ -1,6 +1,6 @@
 /**
  * Parses the values in ha.cf and pairbeat.conf: times, booleans, integers and IPv4 addresses. The syntax is what
- * Heartbeat 3.0.6 was observed to accept (`test/core/config/heartbeat-verdicts.json`). Where Heartbeat accepts a
+ * Heartbeat 3.0.6 was observed to accept (`test/unit/core/config/heartbeat-verdicts.json`). Where Heartbeat accepts a
  * malformed value, such as `10x` for 10, it is read the same way and marked `isIrregular`, so that the caller can warn.
  */
 

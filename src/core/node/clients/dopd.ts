@@ -4,7 +4,7 @@
  * format, the peer's agent host runs `drbdadm outdate`, and the reply is the exit code that DRBD expects from a
  * fence-peer handler.
  *
- * As observed with Heartbeat's dopd (test/data/heartbeat-3.0.6), drbdadm's exit codes 0, 5 and 17 become 4, 3 and 6,
+ * As observed with Heartbeat's dopd (test/support/data/heartbeat-3.0.6), drbdadm's exit codes 0, 5 and 17 become 4, 3 and 6,
  * and all others 20. If a live peer does not reply, Heartbeat's dopd returns 5 (unreachable, which DRBD takes as dead).
  * Pairbeat returns 20, so that DRBD waits.
  *

@@ -2,7 +2,7 @@
  * Speaks the protocol of Heartbeat's ipfail, if the peer runs Heartbeat 3. Two Pairbeat nodes put their ping counts in
  * their keepalives instead.
  *
- * As observed between two Heartbeat nodes (test/data/heartbeat-3.0.6), a node sends its count of live ping nodes when
+ * As observed between two Heartbeat nodes (test/support/data/heartbeat-3.0.6), a node sends its count of live ping nodes when
  * it changes. The peer replies `abort_giveup` if the counts are equal, or `you_are_dead` if its own is higher. The
  * receiver of `you_are_dead` hands its resources over after two keepalives.
  *

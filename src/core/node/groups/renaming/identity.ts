@@ -1,6 +1,6 @@
 /**
  * The interface of this folder, which holds all the logic for renaming resources. The rest of the node machine
- * identifies a group by its `key`, and imports nothing from the folder but this file (test/tidy/shared-code.test.ts
+ * identifies a group by its `key`, and imports nothing from the folder but this file (test/unit/tidy/shared-code.test.ts
  * checks that).
  *
  * A resource whose name alone changes keeps running. For a while the peer, the peer's guardian, the agent host or the

@@ -1,0 +1,45 @@
+/**
+ * `npm run test:pcs [-- --package FILE] [--only everyday|others]`: runs Debian 13's unmodified pcs, Ansible's Pacemaker
+ * modules and the calls of Checkmk's agent against a pair on whole hosts, and checks the effect of each command.
+ */
+import { parseArgs } from 'node:util';
+import { enterHosts } from '../../system/hosts/enter.ts';
+import { furtherOperations } from './further-operations.ts';
+import { attempt, type Operation } from './operation.ts';
+import { everydayOperations } from './operations.ts';
+import { checkAnsible, checkCheckmk, type Report } from './other-clients.ts';
+import { Pair } from './pair.ts';
+
+const { values } = parseArgs({ options: { package: { type: 'string' }, only: { type: 'string' } } });
+const packages = ['pcs', 'ansible', 'resource-agents', 'nginx-light', 'iputils-ping'];
+const counts = { passed: 0, failed: 0 };
+
+const report: Report = (what, failure) => {
+  counts[failure === undefined ? 'passed' : 'failed'] += 1;
+  console.log(`${failure === undefined ? 'ok    ' : 'FAILED'} ${what}`);
+  if (failure !== undefined) console.log(failure.trim().slice(0, 1500).replace(/^/gm, '         '));
+};
+
+async function checkPcs(pair: Pair, kind: string, operations: readonly Operation[]): Promise<void> {
+  let working = 0;
+  for (const operation of operations) {
+    const [command, , details] = operation;
+    const failure = await attempt(pair, operation);
+    if (failure === undefined) working += 1;
+    if (!details?.isUnsupported) report(`pcs ${command}`, failure);
+    else report(`pcs ${command} is refused`, failure?.startsWith('exit code') ? undefined : 'It reported success.');
+  }
+  console.log(`${working} of ${operations.length} ${kind} operations of pcs work.`);
+}
+
+await enterHosts(import.meta.url, { packages, packageFile: values.package }, async (site) => {
+  const pair = await Pair.start(site);
+  if (values.only !== 'everyday') {
+    await checkCheckmk(pair, report);
+    await checkAnsible(pair, report);
+    await checkPcs(pair, 'further', furtherOperations);
+  }
+  if (values.only !== 'others') await checkPcs(pair, 'everyday', everydayOperations());
+  console.log(`${counts.passed} passed, ${counts.failed} failed`);
+  return counts.failed === 0 ? 0 : 1;
+});

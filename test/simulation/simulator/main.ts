@@ -1,0 +1,101 @@
+/**
+ * The simulator's command line:
+ *
+ *     npm run sim                                     the standard batch
+ *     npm run sim -- --seeds N | --minutes M | --hours H   [--first S] [--jobs J] [--stop] [--json] [--save FILE [--resume]]
+ *     npm run sim -- --seed S   [--trace | --trace-all] [--hashes] [--faults FILE|JSON] [--shrink]
+ *     npm run sim -- --merge FILE FILE ...            add up the results that --save wrote
+ *
+ * `--crm` selects crm mode, and `--witness` pairs with a witness.
+ * Each seed is one deterministic run. The exit code is 1 after a violation, or if a batch of
+ * at least the standard size misses its coverage.
+ */
+
+import { availableParallelism } from 'node:os';
+import { parseArgs } from 'node:util';
+import { nodeHashes as realHashes } from '../../../src/io/system/hashes.ts';
+import { type Extent, type ManyOptions, mergeFiles, runMany } from './batch.ts';
+import { witnessSeedsFrom } from './draw-witness.ts';
+import { lives } from './modes.ts';
+import { jsonReport, textReport } from './report.ts';
+import { runOne } from './single-seed.ts';
+import type { Totals } from './totals.ts';
+import { checksOf, standardOf } from './verdict.ts';
+
+const { values, positionals } = parseArgs({
+  allowPositionals: true,
+  options: {
+    seeds: { type: 'string' },
+    first: { type: 'string' },
+    crm: { type: 'boolean', default: false },
+    witness: { type: 'boolean', default: false },
+    minutes: { type: 'string' },
+    hours: { type: 'string' },
+    jobs: { type: 'string', default: String(availableParallelism()) },
+    stop: { type: 'boolean', default: false },
+    json: { type: 'boolean', default: false },
+    save: { type: 'string' },
+    resume: { type: 'boolean', default: false },
+    merge: { type: 'boolean', default: false },
+    seed: { type: 'string' },
+    trace: { type: 'boolean', default: false },
+    'trace-all': { type: 'boolean', default: false },
+    hashes: { type: 'boolean', default: false },
+    faults: { type: 'string' },
+    shrink: { type: 'boolean', default: false },
+    'real-mac': { type: 'boolean', default: false },
+  },
+});
+
+const manager = values.crm ? 'crm' : 'haresources';
+
+/** Moves a seed into the range of the pairs with a witness, if those were asked for. */
+const seedOf = (given: number): number =>
+  values.witness && given < witnessSeedsFrom ? given + witnessSeedsFrom : given;
+
+async function main(): Promise<number> {
+  if (values.seed !== undefined) return runOne(seedOf(Number(values.seed)), lives[manager], oneOptions());
+  const totals = values.merge ? mergeFiles(positionals) : await runMany(manyOptions());
+  return report(totals);
+}
+
+function oneOptions() {
+  const { trace, hashes, faults, shrink } = values;
+  const traceAll = values['trace-all'];
+  return { trace: trace || traceAll, traceAll, listHashes: hashes, faults, shrink, ...hashesOption() };
+}
+
+function manyOptions(): ManyOptions {
+  const { jobs, stop, save, resume } = values;
+  const realMac = values['real-mac'];
+  const first = seedOf(Number(values.first ?? lives[manager].firstSeed));
+  return { first, manager, extent: extent(), jobs: Number(jobs), stop, save, resume, realMac };
+}
+
+function extent(): Extent {
+  const { minutes, hours } = values;
+  if (minutes !== undefined) return { minutes: Number(minutes) };
+  if (hours !== undefined) return { hours: Number(hours) };
+  return { seeds: Number(values.seeds ?? standardOf(values).seeds) };
+}
+
+function hashesOption() {
+  return values['real-mac'] ? { hashes: realHashes } : {};
+}
+
+/** Prints the result. Each requirement counts as one test. */
+function report(totals: Totals): number {
+  const asked = standardOf(values);
+  const checks = checksOf(totals, totals.seeds >= asked.seeds ? asked : undefined);
+  if (!values.json) for (const line of textReport(totals)) console.log(line);
+  for (const { problems } of checks) for (const line of problems) console.log(line);
+  const failed = checks.filter(({ ok }) => !ok);
+  if (values.json) console.log(JSON.stringify(jsonReport(totals)));
+  else {
+    for (const { text, ok } of checks) console.log(`${ok ? 'ok    ' : 'FAILED'} ${text}`);
+    console.log(`${checks.length - failed.length} passed, ${failed.length} failed`);
+  }
+  return failed.length === 0 ? 0 : 1;
+}
+
+process.exitCode = await main();

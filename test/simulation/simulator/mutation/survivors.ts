@@ -1,0 +1,213 @@
+/**
+ * Lists the generated mutants that no test catches, each with a judgement. `npm run sim:mutants -- --generated` fails
+ * on a survivor that is not listed, and reports entries that are now caught or no longer exist.
+ */
+export interface Judgement {
+  /** The key of the mutant, as `guards.ts` defines it. */
+  readonly mutant: string;
+  /**
+   * `equivalent`: no run can distinguish the mutant from the product. `harmless`: it differs only in something that the
+   * product does not promise, such as a log line or a tie on one microsecond. `open`: it should be caught, and is not.
+   */
+  readonly judgement: 'equivalent' | 'harmless' | 'open';
+  readonly why: string;
+}
+
+export const survivors: readonly Judgement[] = [
+  {
+    mutant: 'src/core/node/ownership/gate.ts effectiveOwner: ownerByUs < ownerByPeer => ownerByUs <= ownerByPeer',
+    judgement: 'equivalent',
+    why: 'If both names are the same, it does not matter which one is returned.',
+  },
+  {
+    mutant:
+      'src/core/node/membership/membership.ts peerHeard: event.generation !== peer.generation || event.uuid !== peer.uuid => true',
+    judgement: 'harmless',
+    why: 'The report from before a silence is discarded one message early. No decision may use it until it is repeated, and the keepalive that ends the silence repeats it.',
+  },
+  {
+    mutant:
+      'src/core/node/membership/membership.ts peerSilent: event.linkViewVersion < peer.linkViewVersion => event.linkViewVersion <= peer.linkViewVersion',
+    judgement: 'equivalent',
+    why: 'The transport raises the version with every silence, so it is never the same.',
+  },
+  {
+    mutant:
+      'src/core/node/membership/membership.ts peerDoesNotHearUs: untilUs <= waitsUntilUs(state) => untilUs < waitsUntilUs(state)',
+    judgement: 'equivalent',
+    why: 'If the times are equal, the wait is set to its present value.',
+  },
+  {
+    mutant: "src/core/node/membership/membership.ts peerMessage: peer.presence === 'never' => true",
+    judgement: 'equivalent',
+    why: 'After the earlier conditions the presence is `never` or `up`, and the alarm is raised only while it is `never`.',
+  },
+  {
+    mutant: "src/core/node/membership/membership.ts peerLeft: state.peer.presence !== 'up' => false",
+    judgement: 'equivalent',
+    why: 'A shutdown announcement arrives only through peerMessage, which refuses it from a peer that is silent or has left, and otherwise sets the presence to `up`.',
+  },
+  {
+    mutant:
+      'src/core/node/membership/membership.ts settleMembership: peer.fresh && peer.report !== undefined => peer.fresh',
+    judgement: 'equivalent',
+    why: 'A peer becomes fresh only through a report, which is kept for as long as it is fresh.',
+  },
+  {
+    mutant:
+      'src/core/node/membership/membership.ts settleMembership: peer.fresh && peer.report !== undefined => peer.report !== undefined',
+    judgement: 'harmless',
+    why: "The node would join just before the peer's next report. Every start still requires a fresh report.",
+  },
+  {
+    mutant:
+      'src/core/node/membership/membership.ts readReport: report.version >= peer.latestReport.version => report.version > peer.latestReport.version',
+    judgement: 'equivalent',
+    why: 'Two reports of one version are the same report.',
+  },
+  {
+    mutant:
+      "src/core/node/host-events.ts boot: event.hello.inventoryLost === true && group.ownership === 'stopped' => event.hello.inventoryLost === true",
+    judgement: 'harmless',
+    why: 'An adopted group would be stopped first too, and a failed stop stays failed.',
+  },
+  {
+    mutant:
+      'src/core/node/host-events.ts wasGuarded: nowUs - hello.lastBeatUs <= options.deadtimeMs * usPerMs => nowUs - hello.lastBeatUs < options.deadtimeMs * usPerMs',
+    judgement: 'harmless',
+    why: 'A tie on one microsecond.',
+  },
+  {
+    mutant:
+      "src/core/node/host-events.ts settlePaused: !state.rejoinDue || state.rejoinAsked || stageOf(state) === 'left' => !state.rejoinDue || state.rejoinAsked",
+    judgement: 'harmless',
+    why: 'A process that has left exits within milliseconds, and one more generation does no harm.',
+  },
+  {
+    mutant: "src/core/node/host-events.ts releaseAndRejoin: !again || group.ownership !== 'stopping' => !again",
+    judgement: 'harmless',
+    why: 'At a second event for the same stall, everything was already released, and nothing can have been started since.',
+  },
+  {
+    mutant:
+      "src/core/node/host-events.ts releaseAndRejoin: isHeld(group.ownership) && group.ownership !== 'stopFailed' => isHeld(group.ownership)",
+    judgement: 'equivalent',
+    why: 'A group whose stop has failed stays as it is when it becomes suspect.',
+  },
+  {
+    mutant: 'src/core/node/groups/split-brain.ts settleDisputes: yielding.length > 0 => true',
+    judgement: 'equivalent',
+    why: 'Nothing is done for no groups.',
+  },
+  {
+    mutant: 'src/core/node/groups/split-brain.ts settleDisputes: yielding.length > 0 => yielding.length >= 0',
+    judgement: 'equivalent',
+    why: 'Nothing is done for no groups.',
+  },
+  {
+    mutant:
+      'src/core/node/groups/split-brain.ts mustYield: compareText(state.options.uuid, state.peer.uuid) > 0 => compareText(state.options.uuid, state.peer.uuid) >= 0',
+    judgement: 'equivalent',
+    why: 'Two nodes never have the same UUID: a packet with ours raises an alarm (S17, no impostor).',
+  },
+  {
+    mutant:
+      "src/core/node/groups/split-brain.ts isHeldBehindOneWayLink: peer.presence !== 'up' || peer.fresh || peer.notReceivingSinceUs === undefined => peer.presence !== 'up' || peer.fresh",
+    judgement: 'equivalent',
+    why: 'Without a start time, no duration can be long enough.',
+  },
+  {
+    mutant:
+      "src/core/node/groups/split-brain.ts isHeldBehindOneWayLink: peer.presence !== 'up' || peer.fresh => peer.fresh",
+    judgement: 'equivalent',
+    why: 'The one-way link flag is never set for an absent peer, because silence and a stall both clear it.',
+  },
+  {
+    mutant:
+      "src/core/node/groups/split-brain.ts isHeldBehindOneWayLink: ownState !== 'starting' && ownState !== 'running' => ownState !== 'running'",
+    judgement: 'harmless',
+    why: 'The node yields after the start has finished, instead of during it.',
+  },
+  {
+    mutant:
+      'src/core/node/fencing/precedence.ts delayBeforeFirstAttemptMs: compareText(state.options.self, state.options.peer) < 0 => compareText(state.options.self, state.options.peer) <= 0',
+    judgement: 'equivalent',
+    why: 'The two nodes have different names.',
+  },
+  {
+    mutant: 'src/core/node/fencing/precedence.ts delayBeforeFirstAttemptMs: ours > theirs => ours >= theirs',
+    judgement: 'equivalent',
+    why: 'This comparison is reached only if the two values differ.',
+  },
+  {
+    mutant:
+      'src/core/node/fencing/workflow.ts settleFencing: state.nowUs >= state.fencing.dueUs => state.nowUs > state.fencing.dueUs',
+    judgement: 'harmless',
+    why: 'A tie on one microsecond.',
+  },
+  {
+    mutant:
+      'src/core/node/fencing/workflow.ts settleWaiting: state.nowUs < fencing.attempt.limitUs => state.nowUs <= fencing.attempt.limitUs',
+    judgement: 'harmless',
+    why: 'A tie on one microsecond.',
+  },
+  {
+    mutant:
+      'src/core/node/fencing/workflow.ts startAttempt: settings !== undefined && devices.length > 0 => settings !== undefined',
+    judgement: 'equivalent',
+    why: 'It asserts a condition that its only caller has just checked.',
+  },
+  {
+    mutant:
+      'src/core/node/fencing/workflow.ts startAttempt: settings !== undefined && devices.length > 0 => devices.length > 0',
+    judgement: 'equivalent',
+    why: 'It asserts a condition that its only caller has just checked.',
+  },
+  {
+    mutant: 'src/core/node/fencing/workflow.ts startAttempt: devices.length > 0 => devices.length >= 0',
+    judgement: 'equivalent',
+    why: 'It asserts a condition that its only caller has just checked.',
+  },
+  {
+    mutant:
+      'src/core/node/fencing/proof.ts namesUsAsFenced: fencedText !== undefined && /^[0-9a-f]{1,12}$/.test(fencedText) => /^[0-9a-f]{1,12}$/.test(fencedText)',
+    judgement: 'equivalent',
+    why: 'An absent field does not match the pattern.',
+  },
+  {
+    mutant:
+      'src/core/node/fencing/proof.ts namesUsAsFenced: fencedText !== undefined && /^[0-9a-f]{1,12}$/.test(fencedText) => fencedText !== undefined',
+    judgement: 'harmless',
+    why: 'It differs only for a peer that has the key and sends extra characters after the number.',
+  },
+  {
+    mutant:
+      'src/core/node/fencing/proof.ts namesUsAsFenced: fencedText !== undefined && /^[0-9a-f]{1,12}$/.test(fencedText) && Number.parseInt(fencedText, 16) === state.generation => Number.parseInt(fencedText, 16) === state.generation',
+    judgement: 'harmless',
+    why: 'It differs only for a peer that has the key and sends extra characters after the number.',
+  },
+  {
+    mutant:
+      "src/core/node/fencing/workflow.ts fenceResult: attempt.requestId === state.fencing.requestId && fencePhaseOf(state.fencing) === 'attempting' => fencePhaseOf(state.fencing) === 'attempting'",
+    judgement: 'equivalent',
+    why: 'There is one attempt at a time, and a request is `attempting` only with one of its own.',
+  },
+  {
+    mutant:
+      "src/core/node/fencing/workflow.ts isPeerGone: stageOf(state) !== 'paused' && (state.peer.presence === 'silent' || state.peer.presence === 'never') => (state.peer.presence === 'silent' || state.peer.presence === 'never')",
+    judgement: 'equivalent',
+    why: 'A stall resets fencing itself, and a node that is not a member begins no attempt.',
+  },
+  {
+    mutant:
+      'src/core/node/membership/membership.ts settleMembership: proof.confirmedUs >= state.waitingSinceUs => proof.confirmedUs > state.waitingSinceUs',
+    judgement: 'harmless',
+    why: 'A tie on one microsecond.',
+  },
+  {
+    mutant:
+      "src/core/node/ownership/facts.ts factsFor: stageOf(state) === 'member' && state.hostReady && !isPromised => stageOf(state) === 'member' && state.hostReady",
+    judgement: 'open',
+    why: 'It matters only with a Heartbeat 3 peer. No unit test catches it, and the scenarios of test/compatibility/peers have not been tried.',
+  },
+];

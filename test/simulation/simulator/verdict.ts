@@ -1,0 +1,91 @@
+/**
+ * Defines the coverage that the standard simulator batch must reach, in addition to having no violation. A batch that
+ * reaches few situations proves little, and must not pass.
+ */
+
+import { type CoveragePoint, coveragePoints, witnessPoints } from '../../../src/simulator/coverage.ts';
+import { faultNames } from '../../../src/simulator/faults/kinds.ts';
+import { witnessFaults } from '../../../src/simulator/faults/witness.ts';
+import { emptyCells } from '../../../src/simulator/matrix.ts';
+import { notInCrmMode } from './crm-runs.ts';
+import type { Totals } from './totals.ts';
+
+export interface Standard {
+  readonly seeds: number;
+  readonly hoursMin: number;
+  readonly faultsMin: number;
+  /** The faults that do not apply in this mode. */
+  readonly spared?: readonly string[];
+  /** The coverage points that are required. The default is those of haresources mode without a witness. */
+  readonly points?: readonly CoveragePoint[];
+}
+
+/** The batch that `.ci/run` runs. */
+export const standard: Standard = { seeds: 900, hoursMin: 100, faultsMin: 5000, spared: Object.keys(witnessFaults) };
+
+/** Returns the standard of a batch. One with a witness is smaller, so it is judged by the witness's points alone. */
+export function standardOf({ crm, witness }: { readonly crm: boolean; readonly witness: boolean }): Standard {
+  if (witness) return { seeds: 150, hoursMin: 15, faultsMin: 2000, spared: faultNames, points: witnessPoints };
+  return crm ? { ...standard, spared: [...standard.spared!, ...notInCrmMode], points: [] } : standard;
+}
+
+/** One in this many seeds is run twice. */
+export const repeatEvery = 75;
+const faultsPerMinuteMin = 1;
+
+export interface Check {
+  readonly text: string;
+  readonly ok: boolean;
+  /** The unmet requirements. */
+  readonly problems: readonly string[];
+}
+
+/** Returns the checks of a batch. `asked` is absent for a batch that is too small to need full coverage. */
+export function checksOf(totals: Totals, asked: Standard | undefined): Check[] {
+  const { violations, notRepeatable, repeated, seeds } = totals;
+  const always = [
+    check(`${violations.length} violations in ${seeds} runs`, violations.length === 0),
+    check(
+      `${repeated} seeds run twice, ${notRepeatable.length} of them came out otherwise`,
+      notRepeatable.length === 0,
+      notRepeatable.map((seed) => `NOT THE SAME TWICE seed ${seed}`),
+    ),
+  ];
+  return asked === undefined ? always : [...always, ...coverage(totals, asked)];
+}
+
+function coverage(totals: Totals, { hoursMin, faultsMin, spared = [], points = coveragePoints }: Standard): Check[] {
+  const never = points.filter((name) => !(totals.sometimes[name]! > 0));
+  const empty = emptyCells(
+    Object.fromEntries(Object.entries(totals.matrix).filter(([kind]) => !spared.includes(kind))),
+  );
+  const hours = totals.simulatedUs / 3.6e9;
+  const states = check(
+    `${never.length} of ${points.length} states never reached`,
+    never.length === 0,
+    never.map((name) => `NEVER REACHED ${name}`),
+  );
+  return [
+    ...(points.length > 0 ? [states] : []),
+    check(
+      `${empty.length} kinds of faults never struck in some phase`,
+      empty.length === 0,
+      empty.map((cell) => `NEVER STRUCK ${cell}`),
+    ),
+    check(`${hours.toFixed(1)} simulated hours of at least ${hoursMin}`, hours >= hoursMin),
+    check(`${totals.faults} faults of at least ${faultsMin}`, totals.faults >= faultsMin),
+    check(
+      `at least ${totals.leastFaultsPerMinute.toFixed(2)} faults a minute in the first phase of every run`,
+      totals.leastFaultsPerMinute >= faultsPerMinuteMin,
+    ),
+    check(
+      `${(totals.faults / (hours * 60)).toFixed(1)} faults a simulated minute on average`,
+      totals.faults >= hours * 60 * faultsPerMinuteMin,
+    ),
+    check(`at least 1 % of the seeds run twice`, totals.repeated * 100 >= totals.seeds),
+  ];
+}
+
+function check(text: string, ok: boolean, problems: readonly string[] = []): Check {
+  return { text, ok, problems };
+}

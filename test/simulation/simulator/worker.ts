@@ -1,0 +1,40 @@
+/** The worker process of the simulator's pool. It runs seeds one after the other and returns each result. */
+import { nodeHashes as realHashes } from '../../../src/io/system/hashes.ts';
+import { lives, type ManagerName, type ModeRuns } from './modes.ts';
+import { brokenRun, type Result } from './totals.ts';
+
+export interface Job {
+  readonly seed: number;
+  readonly manager: ManagerName;
+  readonly realMac: boolean;
+}
+
+export interface Done {
+  readonly seed: number;
+  readonly result: Result;
+  /** The CPU time that this process has used, in seconds. */
+  readonly processorS: number;
+}
+
+process.on('message', ({ seed, manager, realMac }: Job) => {
+  const result = resultOf(seed, lives[manager], realMac);
+  const { user, system } = process.cpuUsage();
+  const done: Done = { seed, result, processorS: (user + system) / 1e6 };
+  process.send!(done, (error: Error | null) => {
+    // The parent process has exited.
+    if (error !== null) process.exit();
+  });
+});
+
+/** Runs a seed. An exception in the simulator counts as a violation. */
+function resultOf(seed: number, { plan, run }: ModeRuns, realMac: boolean): Result {
+  try {
+    const { sometimes, ending: _, ...rest } = run(plan(seed), realMac ? { hashes: realHashes } : {});
+    return { ...rest, sometimes: Object.fromEntries(sometimes.counts) };
+  } catch (error) {
+    return brokenRun(seed, 'simulator', error instanceof Error ? (error.stack ?? error.message) : String(error));
+  }
+}
+
+// Exit with the parent process.
+process.on('disconnect', () => process.exit());

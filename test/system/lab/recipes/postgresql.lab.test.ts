@@ -1,0 +1,93 @@
+/** Tests docs/recipes/postgresql with its wrapper, the stock agent and the distribution's PostgreSQL. */
+import { mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { eventually } from '../../../../src/demo/lab/expect.ts';
+import type { Host } from '../../../../src/demo/lab/host.ts';
+import { seedAddress } from '../../../../src/demo/lab/seed.ts';
+import type { LabTest } from '../runner.ts';
+import {
+  attribute,
+  type DatabasePair,
+  databaseTest,
+  must,
+  recipeFile,
+  runScript,
+  usePrivateAgents,
+} from './database-pair.ts';
+
+const psql = '/usr/lib/postgresql/15/bin/psql';
+const password = 'replication';
+
+export const query = async (host: Host, text: string): Promise<string> =>
+  (
+    await host.exec(['runuser', '-u', 'postgres', '--', psql, '-h', '/run/postgresql', '-Atc', text, 'postgres'])
+  ).stdout.trim();
+
+const pgpool = '/usr/sbin/pgpool';
+const addressOfReads = '192.168.1.101';
+export const write = (port: number): string =>
+  `for one in $numbers; do echo "insert into ledger values ($one); select $one;"; done |
+    PGPASSWORD=client PGCONNECT_TIMEOUT=1 timeout 3 ${psql} -h ${seedAddress} -p ${port} -U client -v ON_ERROR_STOP=1 -qAt postgres`;
+
+export const postgresql: DatabasePair = {
+  recipe: 'postgresql',
+  needs: [psql, '/usr/lib/ocf/resource.d/heartbeat/pgsql'],
+  /** Creates a private database directory that survives a power cut, and installs the recipe's agent. */
+  async prepare(host) {
+    const directory = join(host.storage, 'postgresql');
+    mkdirSync(directory, { recursive: true });
+    await must(host, 'chown', 'postgres:postgres', directory);
+    await must(host, 'mount', '--bind', directory, '/var/lib/postgresql');
+    await usePrivateAgents(host);
+    await must(host, 'install', '-D', recipeFile('postgresql', 'pgsql'), '/usr/lib/ocf/resource.d/recipe/pgsql');
+  },
+  create: ({ node1 }) => runScript(node1, 'postgresql', 'create-database.sh', '192.168.1.0/24', password),
+  isCopied: true,
+  beforeReturn: (host) => runScript(host, 'postgresql', 'copy-from-primary.sh', seedAddress, password),
+  async states(hosts) {
+    const states = await Promise.all(hosts.map((host) => attribute(host, 'db-status')));
+    const scores = await Promise.all(hosts.map((host) => attribute(host, 'master-db')));
+    return [...states, ...scores].join(' ');
+  },
+  inSync: ['PRI HS:sync 1000 100', 'HS:sync PRI 100 1000'],
+  async createTable(primary) {
+    await query(primary, "create table ledger (number bigint); create role client login superuser password 'client'");
+  },
+  write: write(5432),
+  read: `runuser -u postgres -- ${psql} -h /run/postgresql -Atc 'select number from ledger' postgres`,
+};
+
+export const postgresqlTests: readonly LabTest[] = [
+  databaseTest(postgresql),
+  databaseTest({
+    ...postgresql,
+    needs: [...postgresql.needs, pgpool],
+    async prepare(host) {
+      await postgresql.prepare(host);
+      await must(host, 'install', '-d', '-o', 'postgres', '/run/postgresql');
+      await must(host, 'mount', '--bind', recipeFile('postgresql', 'pgpool.conf'), '/etc/pgpool2/pgpool.conf');
+    },
+    write: write(5433),
+    behind: {
+      proxy: 'pgpool',
+      statements: 'pgpool.crm',
+      async check({ lab }) {
+        const ask = async (address: string, port: string, question: string): Promise<string> => {
+          const to = ['-h', address, '-p', port, '-U', 'client', '-Atc', question, 'postgres'];
+          return (await lab.client.exec(['env', 'PGPASSWORD=client', psql, ...to])).stdout.trim();
+        };
+        await eventually(
+          'the address for reads is where the database follows',
+          () => ask(addressOfReads, '5432', 'select pg_is_in_recovery()'),
+          (answer) => answer === 't',
+        );
+        // pgpool sends a query with a volatile function to the primary.
+        await eventually(
+          'reads go there',
+          () => ask(seedAddress, '5433', 'select host(inet_server_addr())'),
+          (answer) => answer === addressOfReads,
+        );
+      },
+    },
+  }),
+];

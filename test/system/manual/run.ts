@@ -1,0 +1,108 @@
+/**
+ * `npm run test:manual [-- PACKAGE]`: types the commands of the tutorials and the maintenance pages, as written, on two
+ * hosts with systemd, and compares their output with the pages. `MANUAL_TRANSCRIPT=1` prints all output.
+ */
+import { readFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { firstMissingLine, type Instruction, instructionsOf } from '../../compatibility/peers/guide.ts';
+import { type Outcome, projectRoot, within } from '../hosts/commands.ts';
+import { enterHosts } from '../hosts/enter.ts';
+import type { Host } from '../hosts/host.ts';
+import { packageFilesOf, type Site } from '../hosts/site.ts';
+
+/** Each story begins and ends with empty hosts. Its later pages continue with the cluster of its tutorial. */
+const stories: readonly (readonly string[])[] = [
+  ['docs/start/tutorial-haresources.md'],
+  ['docs/start/tutorial-crm.md', 'docs/operate/maintenance.md', 'docs/operate/backup-and-restore.md'],
+];
+const undoSection = 'Undo the tutorial';
+const siteAddress = '192.168.122.120';
+const timeoutMs = 120_000;
+/** The pages tell the reader to repeat these until they show the expected output. All other commands run once. */
+const query = /^(curl |crm status|crm resource locate |pairbeat (status|timeline|fence-status))/;
+const endsTheBoot = /^systemctl (reboot|poweroff)/;
+
+const packages = ['nginx-light', 'curl', 'openssh-server', 'openssh-client'];
+await enterHosts(import.meta.url, { packageFile: process.argv[2], packages }, async (site) => {
+  await provideThePrerequisites(site);
+  let hadTwoOwners = false;
+  const observer = setInterval(() => {
+    hadTwoOwners ||= site.hosts.every((host) => host.hasAddress(siteAddress));
+  }, 20);
+  let passed = 0;
+  try {
+    for (const { page, instruction } of stories.flatMap(stepsOf)) {
+      console.log(`${basename(page)}:${instruction.line} ${instruction.node}# ${instruction.command.split('\n')[0]}`);
+      await follow(site.hosts[instruction.node === 'node1' ? 0 : 1], instruction);
+      if (hadTwoOwners) throw new Error(`Both hosts had ${siteAddress} at the same time.`);
+      passed++;
+    }
+  } catch (error) {
+    console.log(`FAILED: ${(error as Error).message}`);
+    for (const host of site.hosts) console.log(host.read('/var/log/ha-log').split('\n').slice(-25).join('\n'));
+    console.log(`${passed} passed, 1 failed`);
+    return 1;
+  } finally {
+    clearInterval(observer);
+  }
+  console.log(`${passed} passed, 0 failed`);
+  return 0;
+});
+
+function stepsOf(pages: readonly string[]): { page: string; instruction: Instruction }[] {
+  const steps = pages.flatMap((page) => {
+    const instructions = instructionsOf(readFileSync(join(projectRoot, page), 'utf8'));
+    if (instructions.length === 0) throw new Error(`${page} has no commands.`);
+    return instructions.map((instruction) => ({ page, instruction }));
+  });
+  const isUndo = ({ instruction }: { instruction: Instruction }): boolean => instruction.section === undoSection;
+  return [...steps.filter((step) => !isUndo(step)), ...steps.filter(isUndo)];
+}
+
+/** Sets up what the tutorials list under "Before you begin". The hosts have no package mirror, so apt gets no sources. */
+async function provideThePrerequisites(site: Site): Promise<void> {
+  const [node1, node2] = site.hosts;
+  const shared = packageFilesOf(site.packageFile).map((file) => site.share(file));
+  await site.both(async (host) => {
+    await host.must(['cp', ...shared, '/root/']);
+    await host.must(['find', '/etc/apt', '(', '-name', '*.list', '-o', '-name', '*.sources', ')', '-delete']);
+    host.write(
+      '/usr/sbin/fence_ipmilan',
+      readFileSync(join(projectRoot, 'test/system/manual/fence_ipmilan'), 'utf8'),
+      0o755,
+    );
+  });
+  node1.write('/root/.ssh/config', 'StrictHostKeyChecking accept-new\n', 0o600);
+  await node1.must(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', '/root/.ssh/id_ed25519']);
+  node2.write('/root/.ssh/authorized_keys', node1.read('/root/.ssh/id_ed25519.pub'), 0o600);
+  await node2.must(['systemctl', 'enable', '--now', 'ssh']);
+}
+
+async function follow(host: Host, { command, prints }: Instruction): Promise<void> {
+  // A page that goes on with a node without power has told the reader to power it on.
+  if (!host.isUp) await host.powerOn();
+  const type = (): Promise<Outcome> => host.run(['bash', '-lc', `cd && { ${command}\n} 2>&1`], { timeoutMs });
+  if (endsTheBoot.test(command)) return endTheBoot(host, type, command.includes('reboot'));
+
+  let outcome: Outcome = { code: 0, stdout: '', stderr: '' };
+  const succeeds = async (): Promise<boolean> => {
+    outcome = await type();
+    return outcome.code === 0 && firstMissingLine(prints, outcome.stdout) === undefined;
+  };
+  const isRight = query.test(command) ? await within(timeoutMs, succeeds, 1000) : await succeeds();
+  if (process.env['MANUAL_TRANSCRIPT'] === '1' || !isRight) process.stdout.write(outcome.stdout + outcome.stderr);
+  if (isRight) return;
+  const missing = firstMissingLine(prints, outcome.stdout);
+  throw new Error(`The command exited with ${outcome.code}${missing === undefined ? '' : `, without "${missing}"`}.`);
+}
+
+/** The command may be killed with its host, so its exit code means nothing. */
+async function endTheBoot(host: Host, type: () => Promise<Outcome>, comesBack: boolean): Promise<void> {
+  let wentDown = false;
+  host.once('down', () => {
+    wentDown = true;
+  });
+  const { stdout } = await type();
+  if (!(await within(timeoutMs, () => wentDown && (host.isUp || !comesBack))))
+    throw new Error(`${host.name} did not ${comesBack ? 'reboot' : 'go down'}. ${stdout}`);
+}

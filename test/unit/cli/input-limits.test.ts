@@ -1,0 +1,76 @@
+/** Runs the built commands on input that is too large: a sparse file, and a device that never ends. */
+import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { execa } from 'execa';
+import { afterAll, describe, expect, it } from 'vitest';
+import { exceededLimit, statementLimits } from '../../../src/cli/crm/configure/text-limits.ts';
+import { InputTooLarge, inputBytesMax, readBounded } from '../../../src/client/bounded-input.ts';
+import { emptyPair } from '../../bench/size-shapes.ts';
+
+const folder = mkdtempSync(join(tmpdir(), 'pairbeat-limits-'));
+const cib = join(folder, 'cib.xml');
+const large = join(folder, 'large');
+writeFileSync(cib, emptyPair);
+writeFileSync(large, '');
+truncateSync(large, inputBytesMax.configuration + 1);
+const zeros = openSync('/dev/zero', 'r');
+afterAll(() => {
+  closeSync(zeros);
+  rmSync(folder, { recursive: true });
+});
+
+async function refusalOf(command: string, file = cib): Promise<string> {
+  const [name, ...words] = command.split(' ');
+  const program = join(import.meta.dirname, `../../../dist/bin/${name}.js`);
+  const { exitCode, all } = await execa(process.execPath, [program, ...words], {
+    cwd: folder,
+    env: { CIB_file: file, HOME: folder, PAIRBEAT_RUN_DIR: folder, PAIRBEAT_STATE_DIR: folder },
+    // execa's type allows only the standard descriptors, but it passes any other on.
+    stdin: zeros as 0,
+    all: true,
+    reject: false,
+  });
+  expect(exitCode).toBeGreaterThan(0);
+  expect(readFileSync(cib, 'utf8')).toBe(emptyPair);
+  // Some commands wrap their messages.
+  return String(all).replace(/\s+/g, ' ');
+}
+
+describe('a command names the limit and changes nothing', { timeout: 60_000 }, () => {
+  it.each([
+    'crm',
+    'crm -f large',
+    'crm configure load update /dev/zero',
+    'crm configure load replace -',
+    'cibadmin --replace -p',
+    'crm_verify -p',
+    'crm_simulate -x large',
+    'crm_diff -o cib.xml -n /dev/zero',
+    'crm_rule -c -r rule -X -',
+  ])('%s', async (command) => {
+    expect(await refusalOf(command)).toContain('the limit of 64 MiB');
+  });
+
+  it('CIB_file', async () => {
+    expect(await refusalOf('crm configure show', large)).toContain('the limit of 64 MiB');
+  });
+
+  it('a text with too many lines', async () => {
+    writeFileSync(join(folder, 'lines'), `primitive a Dummy${'\n'.repeat(statementLimits.lines + 1)}`);
+    expect(await refusalOf('crm configure load update lines')).toContain('more lines than the limit of 500000');
+  });
+});
+
+it('accepts input of exactly the limit', () => {
+  const bytes = Buffer.byteLength(emptyPair);
+  expect(readBounded(cib, bytes).toString()).toBe(emptyPair);
+  expect(() => readBounded(cib, bytes - 1)).toThrow(InputTooLarge);
+});
+
+it('counts quoted text as one word', () => {
+  const words = 'a '.repeat(statementLimits.words);
+  expect(exceededLimit(words)).toBeUndefined();
+  expect(exceededLimit(`${words}a`)).toContain('more words');
+  expect(exceededLimit(`a "\\" ${words}" b`)).toBeUndefined();
+});

@@ -1,0 +1,26 @@
+/**
+ * The Pacemaker-compatible commands give the output that was recorded from Pacemaker in `answers/` (see answers.ts).
+ */
+import { mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { afterAll, describe, expect, it } from 'vitest';
+import { crmCommandsReference } from '../../../../../src/cli/pacemaker/crm-commands-reference.ts';
+import { expectGolden } from '../../../../support/golden.ts';
+import { answerOf, recordedIn } from './answers.ts';
+
+const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-answers-'));
+afterAll(() => rmSync(scratch, { recursive: true }));
+
+describe.each(['attributes', 'resources', 'cibadmin', 'status', 'others'])('%s', (name) => {
+  const recorded = recordedIn(`${name}.txt`);
+  const file = join(scratch, `${name}.xml`);
+  it('has something to compare with', () => expect(recorded.length).toBeGreaterThan(15));
+  it.each(recorded.map((each) => [each.line, each] as const))('%s', async (_line, each) => {
+    expect(await answerOf(each, file)).toEqual(each.output);
+  });
+});
+
+it('are all in docs/reference/crm-commands.md', () => {
+  expectGolden(join(import.meta.dirname, '../../../../../docs/reference/crm-commands.md'), crmCommandsReference());
+});

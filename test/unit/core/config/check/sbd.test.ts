@@ -1,0 +1,45 @@
+/** Tests the findings about SBD, and the reading of the `sbd` daemon's settings. */
+
+import { expect, it } from 'vitest';
+import type { FenceDevice } from '../../../../../src/core/config/fencing/fence-device.ts';
+import { parseSbdSettings } from '../../../../../src/core/config/fencing/sbd.ts';
+import { parseAdded } from '../parsing.ts';
+
+function findings(lines: string, settings: string, msgwaitSeconds = 10, sbdDevicesInCib: FenceDevice[] = []): string[] {
+  const host = {
+    sbdDevicesInCib,
+    sbdSettings: () => parseSbdSettings(settings),
+    sbdHeader: (disk: string) => (disk === '/dev/a' ? { uuid: 'a', watchdogSeconds: 5, msgwaitSeconds } : undefined),
+  };
+  return parseAdded(lines, host)
+    .findings.map(({ code }) => code)
+    .filter((code) => code.startsWith('sbd-'));
+}
+
+const device = 'stonith_host * fence_sbd devices=/dev/a\n';
+
+it.each([
+  [`watchdog /dev/watchdog\n${device}`, '', true],
+  ['watchdog /dev/watchdog0\n', 'SBD_DEVICE="/dev/a"', true],
+  ['watchdog /dev/watchdog\n', '#SBD_DEVICE="/dev/a"', false],
+  [`watchdog /dev/watchdog\n${device}`, 'SBD_WATCHDOG_DEV=/dev/watchdog1\r\n', false],
+])('with %j and the settings %j, the watchdog is shared: %s', (lines, settings, isShared) => {
+  expect(findings(lines, settings)).toEqual(isShared ? ['sbd-watchdog-shared'] : []);
+});
+
+it('warns if the fence timeout is not above msgwait', () => {
+  expect(findings(device, '', 59)).toEqual([]);
+  expect(findings(device, '', 60)).toEqual(['sbd-timeout-short']);
+  expect(findings('stonith_host * fence_sbd method=cycle\n', "SBD_DEVICE='/dev/b; /dev/a'", 60)).toEqual([
+    'sbd-timeout-short',
+  ]);
+});
+
+it.each([
+  [undefined, []],
+  [20_000, ['sbd-timeout-short']],
+])('judges a device of the CIB with the timeout %s', (timeoutMs, expected) => {
+  const parameters = { form: 'named', values: { devices: '/dev/a' } } as const;
+  const inCib = { name: 'd', type: 'fence_sbd', kind: 'agent', parameters, ...(timeoutMs && { timeoutMs }) } as const;
+  expect(findings('', '', 20, [inCib])).toEqual(expected);
+});

@@ -1,0 +1,305 @@
+/**
+ * An exhaustive model of a pair with a witness, around the real ownership gate. It tries every order of renewals, votes,
+ * cessions, delays, losses and clock ticks, and looks for a state in which both nodes run the resource.
+ *
+ * A node need never act, which stands for a frozen daemon or a cut cable. Only the clock is forced: it ends leases, and
+ * one tick later the enforcement ends the resource. All times are relative, so the number of states is finite.
+ */
+import { nodeName } from '../../../../../src/core/base/types.ts';
+import { evidenceFor } from '../../../../../src/core/node/ownership/gate.ts';
+
+export const allRules = {
+  /** A lease is counted from the request, and not from the arrival of the answer. */
+  countsFromRequest: true,
+  /** The winner waits for the enforcement too, and not only for the lease. */
+  waitsForEnforcement: true,
+  /** A lasting vote is released only after the peer has granted a request that followed the last use of the vote. */
+  releasesAfterGrant: true,
+  /** A vote that the peer may have had is followed by the whole wait. */
+  waitsOutContestedVote: true,
+  /** Such a vote is confirmed once more after the peer's lease has ended. */
+  confirmsContestedVote: true,
+  /** A node that has ceded its vote does not use the witness. */
+  cededUsesNoWitness: true,
+  /** A cession ends only when the peer has returned the vote. */
+  awaitsReturn: true,
+};
+export type LeaseRules = typeof allRules;
+
+const enforcementTicks = 1;
+
+interface Node {
+  lease: number;
+  /** `ending`: the lease has ended, and the enforcement acts at the next tick. */
+  resource: 'stopped' | 'running' | 'ending';
+  /** The ticks until the last lease that this node granted, and its enforcement, are over. */
+  promise: number;
+  /** `wait` is the rest of the wait after a contested vote. */
+  vote: { wait: number; isConfirmed: boolean } | null;
+  mayRelease: boolean;
+  cession: 'none' | 'offered' | 'recalled';
+  holdsCession: boolean;
+  /** The peer's grant on its way here. `isCurrent`: it answers a request that followed the last drop or recall. */
+  grant: { age: number; isCurrent: boolean } | null;
+  /** The vote of a witness without state on its way here. `isLate`: asked after the peer's lease had ended. */
+  answer: { age: number; isUnbroken: boolean; isLate: boolean } | null;
+}
+
+interface World {
+  nodes: [Node, Node];
+  holder: 0 | 1 | null;
+}
+
+export interface LeaseExploration {
+  readonly states: number;
+  readonly takeovers: number;
+  /** The shortest sequence of steps that runs the resource twice. */
+  readonly counterexample?: readonly string[];
+}
+
+export interface LeaseModel {
+  readonly keepsState: boolean;
+  readonly hasCessions: boolean;
+  /** Without this, a grant arrives at once or never, which keeps the larger models quick. */
+  readonly delaysGrants: boolean;
+  readonly leaseTicks: number;
+  readonly rules: LeaseRules;
+}
+
+type Move = readonly [name: string, isEnabled: boolean, apply: (node: Node, peer: Node, world: World) => void];
+
+export function exploreLeases(model: LeaseModel): LeaseExploration {
+  const idle = {
+    vote: null,
+    mayRelease: false,
+    cession: 'none',
+    holdsCession: false,
+    grant: null,
+    answer: null,
+  } as const;
+  const together = { ...idle, lease: model.leaseTicks, promise: waitTicks(model) };
+  const first: World = {
+    nodes: [
+      { ...together, resource: 'running' },
+      { ...together, resource: 'stopped' },
+    ],
+    holder: null,
+  };
+  const cameFrom = new Map<string, readonly [string, string] | undefined>([[JSON.stringify(first), undefined]]);
+  let takeovers = 0;
+  // A Map iterates over the entries that are added meanwhile, which makes this a breadth-first search.
+  for (const key of cameFrom.keys()) {
+    const world: World = JSON.parse(key);
+    if (world.nodes.every(({ resource }) => resource !== 'stopped'))
+      return { states: cameFrom.size, takeovers, counterexample: pathTo(key, cameFrom) };
+    for (const [name, next] of successors(model, world)) {
+      if (name.endsWith('takes over')) takeovers++;
+      const nextKey = JSON.stringify(normalized(next));
+      if (!cameFrom.has(nextKey)) cameFrom.set(nextKey, [key, name]);
+    }
+  }
+  return { states: cameFrom.size, takeovers };
+}
+
+/** Clears what no longer matters, so that equal states are found equal. */
+function normalized(world: World): World {
+  for (const [self, node] of world.nodes.entries()) node.mayRelease &&= world.holder === self;
+  return world;
+}
+
+function pathTo(key: string, cameFrom: Map<string, readonly [string, string] | undefined>): string[] {
+  const step = cameFrom.get(key);
+  return step === undefined ? [] : [...pathTo(step[0], cameFrom), step[1]];
+}
+
+const waitTicks = ({ rules, leaseTicks }: LeaseModel) =>
+  leaseTicks + (rules.waitsForEnforcement ? enforcementTicks : 0);
+
+const copyNode = (node: Node): Node => ({
+  ...node,
+  vote: node.vote && { ...node.vote },
+  grant: node.grant && { ...node.grant },
+  answer: node.answer && { ...node.answer },
+});
+const copy = ({ nodes, holder }: World): World => ({ nodes: [copyNode(nodes[0]), copyNode(nodes[1])], holder });
+
+function* successors(model: LeaseModel, world: World): Generator<readonly [string, World]> {
+  const later = copy(world);
+  for (const node of later.nodes) tick(node);
+  yield ['tick', later];
+  if (!model.keepsState && world.holder !== null) yield ['the witness restarts', { ...copy(world), holder: null }];
+  for (const self of [0, 1] as const) {
+    const moves = [
+      ...leaseMoves(model, world.nodes[self]),
+      ...(model.keepsState ? lastingVoteMoves(model, world, self) : renewedVoteMoves(model, world, self)),
+      ...(model.hasCessions ? cessionMoves(model, world.nodes[self]) : []),
+    ];
+    for (const [name, isEnabled, apply] of moves) {
+      if (!isEnabled) continue;
+      const next = copy(world);
+      apply(next.nodes[self], next.nodes[1 - self]!, next);
+      yield [`node${self + 1} ${name}`, next];
+    }
+  }
+}
+
+function tick(node: Node): void {
+  if (node.resource === 'ending') node.resource = 'stopped';
+  node.lease = Math.max(0, node.lease - 1);
+  if (node.lease === 0 && node.resource === 'running') node.resource = 'ending';
+  node.promise = Math.max(0, node.promise - 1);
+  if (node.vote !== null) node.vote.wait = Math.max(0, node.vote.wait - 1);
+  // An answer takes at most one tick. One that is slower counts as lost.
+  if (node.grant !== null) node.grant = node.grant.age === 0 ? { ...node.grant, age: 1 } : null;
+  if (node.answer !== null) node.answer = node.answer.age === 0 ? { ...node.answer, age: 1 } : null;
+}
+
+function extend({ rules, leaseTicks }: LeaseModel, node: Node, age: number): void {
+  node.lease = Math.max(node.lease, leaseTicks - (rules.countsFromRequest ? age : 0));
+}
+
+function dropVote(node: Node): void {
+  if (node.vote === null) return;
+  node.vote = null;
+  node.mayRelease = false;
+  if (node.grant !== null) node.grant.isCurrent = false;
+}
+
+function hasPeerEnded({ rules }: LeaseModel, node: Node): boolean {
+  if (node.promise > 0 || (node.cession !== 'none' && rules.cededUsesNoWitness)) return false;
+  return node.holdsCession || (node.vote !== null && node.vote.wait === 0 && node.vote.isConfirmed);
+}
+
+function readGrant(model: LeaseModel, node: Node): void {
+  const { age, isCurrent } = node.grant!;
+  node.grant = null;
+  extend(model, node, age);
+  // Every message is also a request. Without that, this node could take over under the lease that it has just been given.
+  node.promise = waitTicks(model);
+  if (isCurrent && node.cession === 'recalled') node.cession = 'none';
+  if (isCurrent && model.keepsState) node.mayRelease = node.vote === null;
+}
+
+function leaseMoves(model: LeaseModel, current: Node): Move[] {
+  const hasLastingRight = current.holdsCession || (model.keepsState && current.vote !== null);
+  return [
+    [
+      'asks the peer',
+      current.grant === null,
+      (node, peer) => {
+        peer.promise = waitTicks(model);
+        peer.holdsCession = node.cession === 'offered';
+        node.grant = { age: 0, isCurrent: true };
+        if (!model.delaysGrants) readGrant(model, node);
+      },
+    ],
+    ['reads the grant', current.grant !== null, (node) => readGrant(model, node)],
+    [
+      'renews its lease alone',
+      hasLastingRight && (current.lease > 0 || hasPeerEnded(model, current)),
+      (node) => extend(model, node, 0),
+    ],
+    [
+      'takes over',
+      current.resource === 'stopped' && isStartPermitted(current.lease > 0, hasPeerEnded(model, current)),
+      (node) => {
+        node.resource = 'running';
+      },
+    ],
+  ];
+}
+
+const mayClaim = ({ rules }: LeaseModel, node: Node) => node.cession === 'none' || !rules.cededUsesNoWitness;
+
+function lastingVoteMoves(model: LeaseModel, { nodes, holder }: World, self: 0 | 1): Move[] {
+  const current = nodes[self];
+  return [
+    ['drops the vote', current.vote !== null, dropVote],
+    [
+      'claims the vote',
+      mayClaim(model, current) && current.vote === null && holder !== 1 - self,
+      (node, _peer, world) => {
+        world.holder = self;
+        node.vote = { wait: 0, isConfirmed: true };
+        node.mayRelease = false;
+      },
+    ],
+    [
+      'releases the vote',
+      holder === self && current.vote === null && (current.mayRelease || !model.rules.releasesAfterGrant),
+      (_node, _peer, world) => {
+        world.holder = null;
+      },
+    ],
+  ];
+}
+
+function renewedVoteMoves(model: LeaseModel, { nodes, holder }: World, self: 0 | 1): Move[] {
+  const current = nodes[self];
+  const { rules } = model;
+  return [
+    [
+      'claims the vote',
+      mayClaim(model, current) && current.answer === null && holder !== 1 - self,
+      (node, _peer, world) => {
+        // The machine learns of a break with the next answer. The model cannot lose that answer and go on as before.
+        if (holder !== self) node.vote = null;
+        world.holder = self;
+        const isLate = Math.max(node.promise, node.vote?.wait ?? model.leaseTicks) <= enforcementTicks;
+        node.answer = { age: 0, isUnbroken: holder === self, isLate };
+      },
+    ],
+    [
+      'reads the vote',
+      current.answer !== null,
+      (node) => {
+        const { age, isUnbroken, isLate } = node.answer!;
+        node.answer = null;
+        const isConfirmed = !rules.confirmsContestedVote;
+        if (node.vote !== null && isUnbroken) node.vote.isConfirmed = isLate || isConfirmed;
+        else node.vote = { wait: rules.waitsOutContestedVote ? waitTicks(model) : 0, isConfirmed };
+        if (node.lease > 0 || hasPeerEnded(model, node)) extend(model, node, age);
+      },
+    ],
+  ];
+}
+
+function cessionMoves({ rules }: LeaseModel, current: Node): Move[] {
+  return [
+    [
+      'cedes its vote',
+      current.cession !== 'offered',
+      (node) => {
+        node.cession = 'offered';
+        dropVote(node);
+      },
+    ],
+    [
+      'recalls its vote',
+      current.cession === 'offered',
+      (node) => {
+        node.cession = rules.awaitsReturn ? 'recalled' : 'none';
+        if (node.grant !== null) node.grant.isCurrent = false;
+      },
+    ],
+  ];
+}
+
+/** Asks the real gate about a silent peer. */
+function isStartPermitted(hasLease: boolean, hasEnded: boolean): boolean {
+  const times = { peerGeneration: 1, requestedUs: 0, confirmedUs: 0 };
+  return evidenceFor({
+    mayAct: hasLease,
+    ownState: 'stopped',
+    withdrawnAtVersion: 0,
+    ownerByUs: nodeName('node1'),
+    self: nodeName('node1'),
+    confirmedStoppedBy: undefined,
+    peer: {
+      ...{ presence: 'silent', generation: 1, fresh: false, reportVersion: 0, ack: 0, statement: undefined },
+      ...{ failedStop: false, guardian: 'unknown', guardianIncarnation: '', silentSinceUs: 0, deadtimeMs: 1000 },
+      ...{ linkViewVersion: 0, initdeadPassed: true, fencingRequired: true },
+      proof: hasEnded ? { by: 'witness', name: 'witness', action: 'watchdog', verified: false, ...times } : undefined,
+    },
+  }).ok;
+}

@@ -1,0 +1,27 @@
+/** Explains every resource of random CIBs. The planner explains resources in every plan, so this must never throw. */
+import { expect, it } from 'vitest';
+import { previewCluster } from '../../../../../src/admin/preview/preview.ts';
+import { parseCib } from '../../../../../src/core/cib/xml.ts';
+import { explain, whyNotOn } from '../../../../../src/core/scheduler/explain/explain.ts';
+import { generate } from '../../../../compatibility/scheduler/random-cib/generate.ts';
+
+function textsFor(seed: number): string[] {
+  const parsed = parseCib(generate(seed).xml);
+  const preview = parsed.ok ? previewCluster(parsed.value.cib) : parsed;
+  if (!preview.ok) throw new Error(`Seed ${seed}: ${preview.problem.code}`);
+  const { decision } = preview.value.simulation;
+  const { resourceById, nodes } = decision.cluster;
+  return [...resourceById.keys()].flatMap((id) =>
+    [explain(decision, id), ...nodes.map(({ name }) => whyNotOn(decision, id, name))].flatMap((answer) =>
+      answer === undefined
+        ? []
+        : [`${seed}: ${'text' in answer ? answer.text : answer.sentence} -> ${answer.advice ?? ''}`],
+    ),
+  );
+}
+
+it('gives complete texts, whose advice removes no protection', () => {
+  const texts = Array.from({ length: 200 }, (_, index) => textsFor(index + 1)).flat();
+  expect(texts.length).toBeGreaterThan(1000);
+  expect(texts.filter((text) => /undefined|\?|\{|-> .*(delete|remove|stonith-enabled=false)/i.test(text))).toEqual([]);
+}, 120_000);

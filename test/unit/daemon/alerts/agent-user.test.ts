@@ -1,0 +1,70 @@
+/** Tests under which user alert agents run. It needs root, the user hacluster and the built programs. */
+import { chmodSync, chownSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { createHookRunner } from '../../../../src/agent-host/runners/hook-runner.ts';
+import type { Problem } from '../../../../src/core/base/result.ts';
+import type { AlertAgent } from '../../../../src/core/config/configuration.ts';
+import { agentCall } from '../../../../src/daemon/alerts/agent-call.ts';
+import { findLocalUser } from '../../../../src/io/system/users.ts';
+import type { HookCall } from '../../../../src/ports/agents.ts';
+
+const hacluster = findLocalUser('hacluster');
+
+function agentWith(body: string, settings: Partial<AlertAgent>) {
+  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-alert-user-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  chmodSync(directory, 0o777);
+  const [file, out] = [join(directory, 'agent.sh'), join(directory, 'out')];
+  writeFileSync(file, `#!/bin/sh\nexec > ${out}\n${body}\n`, { mode: 0o755 });
+  const logged: Problem[] = [];
+  const write = (_level: string, problem: Problem): void => void logged.push(problem);
+  const alert = { kind: 'node', node: 'node2', state: 'lost', text: '' } as const;
+  const context = { alert, sequence: 1, wallMs: 0, nodes: [] };
+  const call = () => agentCall({ kind: 'agent', file, parameters: {}, ...settings }, context, 60_000, { write })!;
+  const runner = createHookRunner(() => ({ haDir: '', agentStateDir: '', environment: {} }) as never, write);
+  const run = (hook: HookCall = call()) => new Promise<void>((resolve) => runner.submit(hook, () => resolve()));
+  return { file, out, call, run, logged };
+}
+
+describe.runIf(process.geteuid?.() === 0 && hacluster !== undefined)('an alert agent', () => {
+  it('of the CIB runs as hacluster, and no process of root gets its variables', async () => {
+    const settings = { isOfCluster: true, recipient: 'T0KEN', parameters: { NODE_OPTIONS: '--unknown' } } as const;
+    const { out, call, run } = agentWith('id -u; id -G; echo $CRM_alert_recipient $NODE_OPTIONS', settings);
+    await run();
+    expect(readFileSync(out, 'utf8')).toBe(`${hacluster!.uid}\n${hacluster!.groups.join(' ')}\nT0KEN --unknown\n`);
+    expect(`${call().args} ${call().name}`).not.toContain('T0KEN');
+  });
+
+  it('of the CIB may belong to hacluster, and its failure is logged', async () => {
+    const { file, run, logged } = agentWith('echo broken >&2; exit 3', { isOfCluster: true });
+    chownSync(file, hacluster!.uid, hacluster!.gid);
+    await run();
+    expect(logged).toMatchObject([{ code: 'hook-failed', fields: { how: 'exit code 3', said: 'broken' } }]);
+  });
+
+  it('of the CIB cannot bring its secrets into the log', async () => {
+    const parameters = { password: 'first-planted', key: 'second-planted', pwd: 'third-planted' };
+    const settings = { isOfCluster: true, recipient: 'fourth-planted', parameters } as const;
+    const { run, logged } = agentWith('echo got $password $key $pwd $CRM_alert_recipient >&2; exit 1', settings);
+    await run();
+    expect(JSON.stringify(logged)).toContain('got ');
+    expect(JSON.stringify(logged)).not.toContain('planted');
+  });
+
+  it('of the CIB is not run if the user is missing', async () => {
+    const { out, call, run, logged } = agentWith('true', { isOfCluster: true });
+    await run({ ...call(), args: call().args.map((word) => (word === 'hacluster' ? 'no-such-user' : word)) });
+    expect(existsSync(out)).toBe(false);
+    expect(logged).toMatchObject([{ fields: { said: expect.stringContaining('no-such-user does not exist') } }]);
+  });
+
+  it('of pairbeat.conf runs as root, and so may not belong to hacluster', async () => {
+    const { file, out, call, run } = agentWith('id -u', {});
+    await run();
+    expect(readFileSync(out, 'utf8')).toBe('0\n');
+    chownSync(file, hacluster!.uid, hacluster!.gid);
+    expect(call()).toBeUndefined();
+  });
+});

@@ -1,0 +1,38 @@
+/** Tests the warning about the witness's client certificate, with real certificate files. */
+
+import { spawnSync } from 'node:child_process';
+import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished, vi } from 'vitest';
+import { WitnessWatch } from '../../../../src/daemon/status/witness-watch.ts';
+import { createAuthority } from '../../io/witness/etcd/certificates.ts';
+import { configurationOf, engineOf } from '../fake-daemon.ts';
+
+const hasOpenssl = spawnSync('openssl', ['version']).status === 0;
+
+it.skipIf(!hasOpenssl).each([
+  [32, []],
+  [29, ['future']],
+  [-1, ['past']],
+])(
+  'warns of a certificate with %d days left only within 30 days',
+  async (days, tenses) => {
+    const credentialsDirectory = mkdtempSync(join(tmpdir(), 'pairbeat-witness-watch-'));
+    const { cert } = createAuthority(credentialsDirectory).issue('/CN=site', { days });
+    copyFileSync(cert, join(credentialsDirectory, 'cert.pem'));
+    const watch = new WitnessWatch({
+      engine: engineOf(configurationOf('node1')),
+      witness: () => ({ kind: 'etcd', addresses: [], name: 'site', credentialsDirectory }),
+      nowUs: () => 0,
+    });
+    onTestFinished(() => {
+      watch.close();
+      rmSync(credentialsDirectory, { recursive: true });
+    });
+    watch.begin();
+    await vi.waitFor(() => expect(watch.troubles().certificateExpiry).toBeDefined(), 30_000);
+    expect(watch.troubles().warnings.map(({ fields }) => fields['tense'])).toEqual(tenses);
+  },
+  60_000,
+);

@@ -1,0 +1,20 @@
+/** Tests which symbolic links the daemon follows when it opens its log file. */
+import { closeSync, existsSync, lchownSync, mkdtempSync, rmSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { createLogFile } from '../../../../src/io/log/log-file.ts';
+
+it.runIf(process.geteuid?.() === 0).each([
+  [0, true],
+  [65534, false],
+])('follows a link of uid %i: %s', async (uid, isFollowed) => {
+  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-log-'));
+  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const [log, target] = [join(directory, 'log'), join(directory, 'target')];
+  symlinkSync(target, log);
+  lchownSync(log, uid, uid);
+  const descriptor = await createLogFile(log, () => 0).descriptor();
+  if (descriptor !== undefined) closeSync(descriptor);
+  expect(existsSync(target)).toBe(isFollowed);
+});

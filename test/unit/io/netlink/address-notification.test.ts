@@ -1,0 +1,78 @@
+/** Compares the cached address list with the kernel's, in a network namespace of this process. */
+import { execFileSync } from 'node:child_process';
+import fc from 'fast-check';
+import { expect, it } from 'vitest';
+import type { NetworkAddress } from '../../../../resource-agents/context.ts';
+import { applyAddressNotification } from '../../../../src/io/netlink/address-notification.ts';
+import { cacheTables } from '../../../../src/io/netlink/cached-tables.ts';
+import { encodeAddress, messageType } from '../../../../src/io/netlink/messages.ts';
+import { openRouteSocket } from '../../../../src/io/netlink/route-socket.ts';
+import { libc } from '../../../../src/io/system/libc.ts';
+import { enterOwnNetwork } from '../../../support/own-network.ts';
+
+const isApart = enterOwnNetwork();
+
+const change = fc.record({
+  add: fc.boolean(),
+  device: fc.constantFrom('eth0', 'eth1'),
+  /** The addresses are few and share subnets, so that changes often affect each other. */
+  address: fc.oneof(
+    fc.tuple(fc.nat(1), fc.integer({ min: 1, max: 4 })).map(([net, host]) => `10.0.${net}.${host}/24`),
+    fc.integer({ min: 1, max: 3 }).map((host) => `10.0.0.${host}/32`),
+    fc.integer({ min: 5, max: 6 }).map((host) => `10.0.2.${host}/24 scope link`),
+    fc.integer({ min: 1, max: 3 }).map((host) => `fd00::${host}/64`),
+  ),
+});
+
+it.skipIf(!isApart)('the cached address list equals the list of the kernel after any change', () => {
+  for (const name of ['eth0', 'eth1']) execFileSync('ip', ['link', 'add', name, 'up', 'type', 'bridge']);
+  const system = libc()!;
+  const kernel = openRouteSocket(system);
+  if (!kernel.ok) throw new Error(kernel.problem.code);
+  let reads = 0;
+  const counted = {
+    ...kernel.value,
+    addresses() {
+      reads++;
+      return kernel.value.addresses();
+    },
+  };
+  const tables = cacheTables(system, counted);
+  let asked = 0;
+  const agrees = (): void => {
+    asked++;
+    expect(tables.addresses()).toEqual(kernel.value.addresses());
+  };
+  fc.assert(
+    fc.property(fc.array(change, { minLength: 1, maxLength: 12 }), (changes) => {
+      for (const device of ['eth0', 'eth1']) execFileSync('ip', ['address', 'flush', 'dev', device]);
+      agrees();
+      for (const { add, device, address } of changes) {
+        const args = ['address', add ? 'add' : 'delete', ...address.split(' '), 'dev', device];
+        try {
+          execFileSync('ip', args, { stdio: 'ignore' });
+        } catch {
+          // The address already exists, or is already gone.
+        }
+        agrees();
+      }
+    }),
+    { numRuns: 25 },
+  );
+  expect(reads).toBeLessThan(asked);
+});
+
+const one = (last: number, more: Partial<NetworkAddress> = {}): NetworkAddress => ({
+  ...{ index: 2, family: 'ipv4', address: Uint8Array.of(10, 0, 0, last), prefixLength: 24, secondary: false },
+  ...more,
+});
+
+it('a notification that may have had side effects causes the list to be read again', () => {
+  const held = [one(1), one(2, { secondary: true })];
+  const { newAddress, deleteAddress } = messageType;
+  expect(applyAddressNotification(held, deleteAddress, encodeAddress(one(1)))).toBeUndefined();
+  expect(applyAddressNotification(held, deleteAddress, encodeAddress(one(9)))).toBeUndefined();
+  expect(applyAddressNotification(held, newAddress, encodeAddress(one(2)))).toBeUndefined();
+  expect(applyAddressNotification([], newAddress, encodeAddress(one(2)))).toBeUndefined();
+  expect(applyAddressNotification(held, messageType.newRoute, encodeAddress(one(1)))).toBeUndefined();
+});

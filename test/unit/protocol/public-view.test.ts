@@ -1,0 +1,63 @@
+/** Tests which parts of the status a user who is not an operator can read. */
+import { expect, test } from 'vitest';
+import { configurationFor, statusFor } from '../../../src/protocol/public-view.ts';
+import type { StatusReport } from '../../../src/protocol/status.ts';
+import { healthy } from '../cli/fixtures.ts';
+
+const secret = 'Sekret4711';
+const status: StatusReport = {
+  ...healthy,
+  groups: [
+    {
+      key: '192.168.1.100',
+      owner: 'node1',
+      resources: ['IPaddr::192.168.1.100/24/eth0', `mysql::${secret}`, 'OCF::pgsql::main', 'nginx'],
+      holdings: { node1: 'running' },
+      lastFailure: `mysql: Access denied with ${secret}`,
+    },
+  ],
+  alarms: [{ code: 'start-failed', text: `mysql did not start: password ${secret} is wrong. Look at it.`, ageMs: 1 }],
+  configurationDifference: { onlyHere: [`env PASSWORD=${secret}`], onlyThere: [], omitted: 0 },
+};
+
+test('other users see placement and failures, but no resource arguments or agent output', () => {
+  const seen = statusFor({ isOperator: false }, status);
+  expect(JSON.stringify(seen)).not.toContain(secret);
+  expect(seen.groups[0]).toMatchObject({
+    resources: ['IPaddr::192.168.1.100/24/eth0', 'mysql::...', 'OCF::pgsql::...', 'nginx'],
+    holdings: { node1: 'running' },
+  });
+  expect(seen.alarms).toMatchObject([{ code: 'start-failed', text: 'mysql did not start' }]);
+});
+
+test('operators see everything but secrets', () => {
+  const masked = JSON.stringify(status).replace('PASSWORD=Sekret4711', 'PASSWORD=******');
+  expect(JSON.stringify(statusFor({ isOperator: true }, status))).toBe(masked);
+});
+
+test('only operators see the configuration lines, but every user sees the digests', () => {
+  const report = {
+    node: 'node1',
+    digest: 'ab',
+    meaning: [secret],
+    peer: { node: 'node2', digest: 'cd', meaning: [secret] },
+  };
+  const seen = configurationFor({ isOperator: false }, report);
+  expect(JSON.stringify(seen)).not.toContain(secret);
+  expect(seen).toMatchObject({ digest: 'ab', peer: { digest: 'cd' } });
+});
+
+test('other users see that a check fails, but not its output', () => {
+  const text = `The check web fails on node1: exit code 1: ${secret}.`;
+  const seen = statusFor(
+    { isOperator: false },
+    {
+      ...healthy,
+      groups: [{ ...healthy.groups[0]!, checks: { node1: `the check web fails on node1 (exit code 1: ${secret})` } }],
+      alarms: [{ code: 'check-failed', text, ageMs: 1 }],
+      protection: { ...healthy.protection, reason: text },
+    },
+  );
+  expect(JSON.stringify(seen)).not.toContain(secret);
+  expect(seen.groups[0]?.checks).toEqual({ node1: 'the check web fails on node1' });
+});
