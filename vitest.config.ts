@@ -2,7 +2,7 @@ import { defineConfig } from 'vitest/config';
 
 /**
  * Configures the unit, contract, property and scenario tests. The simulator and the lab have their own runners
- * (`npm run sim`, `npm run test:lab`), and scripts/test.mjs runs all of them.
+ * (`npm test -- sim`, `npm test -- lab`), and scripts/test.mjs runs all of them.
  *
  * The tests in `shared` run in common worker processes, which is more than twice as fast. They must restore whatever they
  * change in the process. Every other test file gets its own process. That is necessary for tests that run the daemon, the

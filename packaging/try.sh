@@ -1,11 +1,11 @@
 #!/usr/bin/env bash
-# `npm run test:deb -- PACKAGE [EARLIER-PACKAGE]` installs, upgrades and removes the package on two Debian 13 hosts with systemd, which run in
+# `npm test -- deb PACKAGE [EARLIER-PACKAGE]` installs, upgrades and removes the package on two Debian 13 hosts with systemd, which run in
 # namespaces. A client sends requests all the time and records which host answers. Its lost requests are printed but do not fail the test,
 # because a busy machine also loses requests.
 # The script needs root. On the first run, debootstrap downloads the system into $TRY_ROOT.
 set -u
 cd "$(dirname "${BASH_SOURCE[0]}")/.."
-new=$(realpath "${1:?npm run test:deb -- PACKAGE [EARLIER-PACKAGE]}")
+new=$(realpath "${1:?npm test -- deb PACKAGE [EARLIER-PACKAGE]}")
 old=$(realpath "${2:-$new}")
 base=${TRY_ROOT:-/var/tmp/pairbeat-debian13}
 work=$(mktemp -d /tmp/pairbeat-try-XXXXXX)

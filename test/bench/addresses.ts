@@ -1,5 +1,5 @@
 /**
- * `npm run bench:addresses` measures the takeover of many addresses after one crash. Each address is a line of
+ * `npm run bench -- addresses` measures the takeover of many addresses after one crash. Each address is a line of
  * haresources. The survivor's kernel reports when the first and the last of them appear.
  */
 import { Command } from 'commander';

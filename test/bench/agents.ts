@@ -1,5 +1,5 @@
 /**
- * `npm run bench:agents` measures the start, monitor and stop of each built-in agent through the agent host,
+ * `npm run bench -- agents` measures the start, monitor and stop of each built-in agent through the agent host,
  * alternating with an agent that does nothing. On a busy machine, the duration mostly shows the wait for a CPU, and the
  * CPU time shows the agent's work.
  */

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:cli` measures the most common `crm` commands against an empty Node.js program and, with `--crmsh
+ * `npm run bench -- cli` measures the most common `crm` commands against an empty Node.js program and, with `--crmsh
  * PROGRAM`, against crmsh on the same file. The programs alternate, so that other load slows them equally.
  */
 import { spawnSync } from 'node:child_process';

@@ -1,4 +1,4 @@
-/** Times command lines, and prints them as ratios, for `npm run bench:commands`. */
+/** Times command lines, and prints them as ratios, for `npm run bench -- commands`. */
 import { exec } from '../../src/demo/lab/processes.ts';
 import { formatTable } from '../../src/demo/lab/table.ts';
 import { summarize } from './statistics.ts';

@@ -1,5 +1,5 @@
 /**
- * The part of `npm run bench:commands` that needs clusters. It starts a Pairbeat pair and a Pacemaker pair with the same
+ * The part of `npm run bench -- commands` that needs clusters. It starts a Pairbeat pair and a Pacemaker pair with the same
  * configuration in the lab, and alternates the read-only commands between them.
  */
 import { mkdirSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:commands` measures short commands, each in turn with its yardstick:
+ * `npm run bench -- commands` measures short commands, each in turn with its yardstick:
  *
  * - Commands that start Node.js, against an empty Node.js program. With `--beside DIRECTORY` (dist/bin of another build),
  *   that build's commands alternate with these.

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:databases [-- --rounds N] [--deadtime MS] [--token MS] [--package FILE] [PRODUCT...]`: measures how long
+ * `npm run bench -- databases [--rounds N] [--deadtime MS] [--token MS] [--package FILE] [PRODUCT...]`: measures how long
  * PostgreSQL acknowledges no writes after a crash and in a switchover, with Pairbeat, Pacemaker and Patroni. The products
  * run one after another on the same whole hosts (test/system/hosts). It fails if an acknowledged write is lost.
  */

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:failover` measures a client's outage when a host crashes, hands over, is stopped or returns. With
+ * `npm run bench -- failover` measures a client's outage when a host crashes, hands over, is stopped or returns. With
  * `--peers`, the established products run too, alternating run by run, so that the machine's noise affects all of
  * them equally. Only one lab is up at a time: with short timers, the real-time daemons and probes of three labs need
  * almost two cores, and then every product has false failovers.

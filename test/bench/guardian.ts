@@ -1,5 +1,5 @@
 /**
- * `npm run bench:guardian` kills the owner's daemon while its machine keeps running. The guardian must release the
+ * `npm run bench -- guardian` kills the owner's daemon while its machine keeps running. The guardian must release the
  * address before the peer starts it. Long timers run in several labs at once, because every run takes a deadtime.
  */
 import { join } from 'node:path';

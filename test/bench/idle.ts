@@ -1,5 +1,5 @@
 /**
- * `npm run bench:idle` measures the CPU time and memory of all processes of an idle node (`idle-setups.ts`). It compares
+ * `npm run bench -- idle` measures the CPU time and memory of all processes of an idle node (`idle-setups.ts`). It compares
  * the CPU time with that of a minimal Node.js program that only exchanges signed datagrams. On a virtual machine both
  * vary by a factor of two within minutes, so the pairs and that program run at the same time, and each ratio comes from
  * one period.

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:load` measures short timers while busy loops use every core. It first counts false failovers of an
+ * `npm run bench -- load` measures short timers while busy loops use every core. It first counts false failovers of an
  * undisturbed pair, and then crashes the owner repeatedly under the same load.
  */
 import { type ChildProcess, spawn } from 'node:child_process';

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:resources` measures a pair with many stock Dummy resources: the time from the configuring command
+ * `npm run bench -- resources` measures a pair with many stock Dummy resources: the time from the configuring command
  * until the last one runs, the delay of keepalives meanwhile, and the memory afterwards. With `--pacemaker`, it then
  * runs Pacemaker with the same file and command. With `--all-features`, it also measures a pair that has a fence device,
  * a witness, checks and alerts (`all-features.ts`).

@@ -1,5 +1,5 @@
 /**
- * The CIB of `npm run bench:scheduler`: two nodes, groups of five, every second group colocated with and ordered after its
+ * The CIB of `npm run bench -- scheduler`: two nodes, groups of five, every second group colocated with and ordered after its
  * neighbour, one location constraint for each group. Without history everything has to be probed and started; with history
  * everything runs where it should, with its probes and monitors on record.
  */

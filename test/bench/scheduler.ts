@@ -1,5 +1,5 @@
 /**
- * `npm run bench:scheduler` measures how long a decision takes for two nodes with 100, 1,000 and 5,000 primitives
+ * `npm run bench -- scheduler` measures how long a decision takes for two nodes with 100, 1,000 and 5,000 primitives
  * (scheduler-cib.ts). It compares parsing and deciding in a warm process with a whole run of `crm_simulate -R -Q` and
  * one cold `pairbeat simulate`. Figures are CPU time, which other load disturbs less than wall-clock time. The run ends
  * after `--minutes`, and each size gets an equal share of the remaining time.

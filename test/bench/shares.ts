@@ -1,5 +1,5 @@
 /**
- * `npm run bench:shares` measures a CLUSTERIP address with 200 client addresses, 400 new connections and 400 datagrams
+ * `npm run bench -- shares` measures a CLUSTERIP address with 200 client addresses, 400 new connections and 400 datagrams
  * a second. It measures losses when idle, while shares and the director move, and when a node dies. It also measures
  * how evenly random clients are distributed.
  */

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:size` measures how the commands grow with the configuration: their CPU time and peak memory at 30, 300
+ * `npm run bench -- size` measures how the commands grow with the configuration: their CPU time and peak memory at 30, 300
  * and 3,000 resources, in the shapes of size-shapes.ts. Where Pacemaker has the same command, it runs in alternation on
  * the same files. "Growth" is the time for the largest size as a multiple of the time for the size before it, after
  * subtracting the time for the smallest. With the default sizes, linear growth gives 11, and quadratic growth 101.

@@ -1,5 +1,5 @@
 /**
- * `npm run bench:steps` measures how long one event blocks a daemon with many groups, including the journal. It runs
+ * `npm run bench -- steps` measures how long one event blocks a daemon with many groups, including the journal. It runs
  * two nodes in one process, without sockets and disks, with the daemon's V8 flags.
  */
 

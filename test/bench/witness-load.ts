@@ -1,5 +1,5 @@
 /**
- * `npm run bench:witness-load` runs many pairs against one real etcd with its default settings. It measures etcd's load,
+ * `npm run bench -- witness-load` runs many pairs against one real etcd with its default settings. It measures etcd's load,
  * and how long a decision takes when many pairs split at once. It fails unless every split has exactly one winner.
  *
  * Each node is a real back end with its own connections, and asks in the rhythm of core/lease/vote.ts at a deadtime of

@@ -1,4 +1,4 @@
-/** What `npm run bench:databases` needs of a product that keeps PostgreSQL available on the two test hosts. */
+/** What `npm run bench -- databases` needs of a product that keeps PostgreSQL available on the two test hosts. */
 import { within } from '../../system/hosts/commands.ts';
 import type { Host } from '../../system/hosts/host.ts';
 

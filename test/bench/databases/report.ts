@@ -1,4 +1,4 @@
-/** Formats the results of `npm run bench:databases` as Markdown tables. */
+/** Formats the results of `npm run bench -- databases` as Markdown tables. */
 import { summarize } from '../statistics.ts';
 import { events, type Outage } from './rounds.ts';
 

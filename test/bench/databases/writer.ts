@@ -1,5 +1,5 @@
 /**
- * The client of `npm run bench:databases`. It inserts a new number every 10 ms at each address, and records which ones
+ * The client of `npm run bench -- databases`. It inserts a new number every 10 ms at each address, and records which ones
  * were acknowledged. It speaks PostgreSQL's protocol itself, because starting `psql` takes longer than the times to
  * be measured.
  */

@@ -1,5 +1,5 @@
 /**
- * `npm run test:differential`: plays stories on Pairbeat, and compares the results with those recorded on Pacemaker.
+ * `npm test -- differential`: plays stories on Pairbeat, and compares the results with those recorded on Pacemaker.
  * docs/internals/testing.md describes the options.
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';

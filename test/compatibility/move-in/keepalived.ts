@@ -1,5 +1,5 @@
 /**
- * The keepalived case of `npm run test:move-in`. A real keepalived pair with HAProxy, a track script and a notify script
+ * The keepalived case of `npm test -- move-in`. A real keepalived pair with HAProxy, a track script and a notify script
  * moves to Pairbeat by the commands that `pairbeat import keepalived` prints, which must also be those of
  * docs/start/from-keepalived.md. Then HAProxy is killed, and the pair goes back and switches a second time. Throughout, a
  * client sends requests, and the address must never be on both nodes.

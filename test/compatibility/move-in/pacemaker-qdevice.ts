@@ -1,5 +1,5 @@
 /**
- * A case of `npm run test:move-in`: the quorum device of a Pacemaker pair becomes a witness, and then a quorum device
+ * A case of `npm test -- move-in`: the quorum device of a Pacemaker pair becomes a witness, and then a quorum device
  * again. The switch back must wait for an unconfirmed commit, and report the node that has lost its certificates.
  */
 import { setTimeout as sleep } from 'node:timers/promises';

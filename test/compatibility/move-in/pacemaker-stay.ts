@@ -1,5 +1,5 @@
 /**
- * A case of `npm run test:move-in`: a switch to Pairbeat is killed and undone. The second one stays, and the package
+ * A case of `npm test -- move-in`: a switch to Pairbeat is killed and undone. The second one stays, and the package
  * pairbeat-crm then removes Pacemaker under the running resources.
  */
 import { setTimeout as sleep } from 'node:timers/promises';

@@ -1,4 +1,4 @@
-/** A case of `npm run test:move-in`: a Pacemaker pair moves to Pairbeat, with an interruption midway, and then back. */
+/** A case of `npm test -- move-in`: a Pacemaker pair moves to Pairbeat, with an interruption midway, and then back. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { monitorRoundMs, ours, playOnPacemakerPair } from './pacemaker-move.ts';
 

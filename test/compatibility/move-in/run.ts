@@ -1,5 +1,5 @@
 /**
- * `npm run test:move-in [-- --package FILE] [CASE...]`: moves a pair that another cluster manager runs to Pairbeat, on
+ * `npm test -- move-in [--package FILE] [CASE...]`: moves a pair that another cluster manager runs to Pairbeat, on
  * whole hosts (test/system/hosts). A case is a program in this folder that calls `enterHosts` with the packages that it needs.
  * It gets the Pairbeat package, if one is named, as its only argument.
  */

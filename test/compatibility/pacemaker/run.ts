@@ -1,5 +1,5 @@
 /**
- * `npm run test:pacemaker` migrates the configuration of a running Pairbeat pair to the real Corosync and Pacemaker,
+ * `npm test -- pacemaker` migrates the configuration of a running Pairbeat pair to the real Corosync and Pacemaker,
  * and back. Each time, the same resources must run on the same nodes. It needs Debian's packages `pacemaker` and
  * `corosync`.
  */

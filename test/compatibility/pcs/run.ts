@@ -1,5 +1,5 @@
 /**
- * `npm run test:pcs [-- --package FILE] [--only everyday|others]`: runs Debian 13's unmodified pcs, Ansible's Pacemaker
+ * `npm test -- pcs [--package FILE] [--only everyday|others]`: runs Debian 13's unmodified pcs, Ansible's Pacemaker
  * modules and the calls of Checkmk's agent against a pair on whole hosts, and checks the effect of each command.
  */
 import { parseArgs } from 'node:util';

@@ -1,6 +1,6 @@
 /**
  * Checks that a Heartbeat 3 node logs no more warnings about Pairbeat than about another Heartbeat 3 node.
- * `baselines.json` has the warning templates of pure Heartbeat pairs by scenario, and `npm run test:peers -- --record`
+ * `baselines.json` has the warning templates of pure Heartbeat pairs by scenario, and `npm test -- peers --record`
  * writes it.
  */
 import { readFileSync, writeFileSync } from 'node:fs';

@@ -1,5 +1,5 @@
 /**
- * The entry point of `npm run test:peers [-- [--real | --record] PART OF A NAME ...]`, which runs Pairbeat and
+ * The entry point of `npm test -- peers [[--real | --record] PART OF A NAME ...]`, which runs Pairbeat and
  * Heartbeat 3.0.6 in one cluster. `--real` runs Heartbeat on both nodes, to test the harness and the baselines.
  * `--record` does the same and adds their warnings to baselines.json.
  */

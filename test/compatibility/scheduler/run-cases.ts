@@ -1,5 +1,5 @@
 /**
- * `npm run test:scheduler-cases -- [--oracle] [--strict] [--show] [--class TEXT] [NAME...]` runs the development cases
+ * `npm test -- scheduler-cases [--oracle] [--strict] [--show] [--class TEXT] [NAME...]` runs the development cases
  * through Pairbeat (or `crm_simulate`). It prints the disagreeing cases, grouped by class, and the totals for both
  * measures. `--show` prints every difference, and `--class start` selects the classes that contain that text.
  *

@@ -1,4 +1,4 @@
-/** `npm run test:scheduler-cases -- --mutated N`: development cases changed from seeds, answered by Pairbeat and `crm_simulate`. */
+/** `npm test -- scheduler-cases --mutated N`: development cases changed from seeds, answered by Pairbeat and `crm_simulate`. */
 import type { SchedulerCase } from './cases.ts';
 import { mutate } from './mutate.ts';
 import { oracleVersion } from './oracle.ts';

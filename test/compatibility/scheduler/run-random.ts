@@ -1,5 +1,5 @@
 /**
- * `npm run test:scheduler-random -- [--seeds N] [--first S] [--jobs J] [--features] [--strict]` runs random CIBs
+ * `npm test -- scheduler-random [--seeds N] [--first S] [--jobs J] [--features] [--strict]` runs random CIBs
  * through Pairbeat and `crm_simulate`. It prints the totals, the classes of disagreement and, on request, the table of
  * features. `--list` names the disagreeing seeds, and `--details` prints their differences.
  *

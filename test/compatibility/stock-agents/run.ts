@@ -1,5 +1,5 @@
 /**
- * The entry point of `npm run test:agents [-- PART OF A NAME ...]`. It parses the meta-data of every agent in Debian's
+ * The entry point of `npm test -- agents [PART OF A NAME ...]`. It parses the meta-data of every agent in Debian's
  * resource-agents and pacemaker-resource-agents, runs many of them, and runs `ocf-tester` on the built-in agents. With
  * AGENTS=required, a skip is a failure.
  */

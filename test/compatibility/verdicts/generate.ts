@@ -1,5 +1,5 @@
 /**
- * Generates random configuration files for `npm run test:verdicts`: lines of every directive with valid, almost valid
+ * Generates random configuration files for `npm test -- verdicts`: lines of every directive with valid, almost valid
  * or absurd values, followed by a few mutations of the text. The same seed gives the same files. Most files have at
  * most one or two errors, because in a file with many errors a wrong verdict on one of them would go unnoticed.
  */

@@ -1,5 +1,5 @@
 /**
- * `npm run test:verdicts [-- COUNT [SEED]]` compares Pairbeat with the real Heartbeat 3.0.6 on every recorded text and
+ * `npm test -- verdicts [COUNT [SEED]]` compares Pairbeat with the real Heartbeat 3.0.6 on every recorded text and
  * on COUNT random files. `check --as-heartbeat` must predict what Heartbeat does. Where our own verdict differs, there
  * must be a finding that docs/reference/differences.md lists. It needs the Debian package `heartbeat`.
  */

@@ -1,10 +1,10 @@
 /**
  * The simulator's command line:
  *
- *     npm run sim                                     the standard batch
- *     npm run sim -- --seeds N | --minutes M | --hours H   [--first S] [--jobs J] [--stop] [--json] [--save FILE [--resume]]
- *     npm run sim -- --seed S   [--trace | --trace-all] [--hashes] [--faults FILE|JSON] [--shrink]
- *     npm run sim -- --merge FILE FILE ...            add up the results that --save wrote
+ *     npm test -- sim                                     the standard batch
+ *     npm test -- sim --seeds N | --minutes M | --hours H   [--first S] [--jobs J] [--stop] [--json] [--save FILE [--resume]]
+ *     npm test -- sim --seed S   [--trace | --trace-all] [--hashes] [--faults FILE|JSON] [--shrink]
+ *     npm test -- sim --merge FILE FILE ...            add up the results that --save wrote
  *
  * `--crm` selects crm mode, and `--witness` pairs with a witness.
  * Each seed is one deterministic run. The exit code is 1 after a violation, or if a batch of

@@ -1,6 +1,6 @@
 /**
  * Hand-written mutants: wrong versions of the product, with one change each. They test the tests, because a checker
- * that no mutant triggers proves nothing. `npm run sim:mutants` requires that a simulator seed catches each mutant, or
+ * that no mutant triggers proves nothing. `npm test -- mutants` requires that a simulator seed catches each mutant, or
  * else the scenario or test that the mutant names.
  *
  * `find` must occur exactly once in its file. It is matched by tokens, so formatting, comments and most renames do not

@@ -1,6 +1,6 @@
 /**
  * Hand-written mutants for the rules of a pair with a witness, at least one for each. The simulator's seeds with a
- * witness must catch them. `npm run sim:mutants -- witness` runs just these.
+ * witness must catch them. `npm test -- mutants witness` runs just these.
  */
 import type { Mutant } from './mutant-list.ts';
 

@@ -1,5 +1,5 @@
 /**
- * The entry point of `npm run sim:mutants`, which checks that the tests catch wrong versions of the product.
+ * The entry point of `npm test -- mutants`, which checks that the tests catch wrong versions of the product.
  *
  * - `[NAME-PART]` runs the hand-written mutants (`mutant-list.ts`). Each is first tried with the seed that caught it
  *   last time. `--measure` starts at seed 1 and stores the results.

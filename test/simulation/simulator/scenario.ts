@@ -1,6 +1,6 @@
 /**
  * Parses and runs scenario files. A scenario is a script of events for a simulated pair, then a line of dashes, then
- * the expected trace. Nothing in it is random. The trace has the same format as `npm run sim -- --seed N --trace`.
+ * the expected trace. Nothing in it is random. The trace has the same format as `npm test -- sim --seed N --trace`.
  */
 
 import { nonEmpty } from '../../../src/core/base/non-empty.ts';

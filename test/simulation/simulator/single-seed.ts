@@ -65,7 +65,7 @@ function shrinkOne(plan: Plan, { run }: ModeRuns): number {
   );
   console.log(`VIOLATION ${violation.checker} at ${violation.atUs / 1e6} s: ${violation.text}`);
   console.log(
-    `as a file for npm run sim -- ${plan.setup.crm === true ? '--crm ' : ''}--seed ${plan.seed} --trace --faults FILE:`,
+    `as a file for npm test -- sim ${plan.setup.crm === true ? '--crm ' : ''}--seed ${plan.seed} --trace --faults FILE:`,
   );
   console.log(writtenPlan(shrunk.plan));
   return 1;

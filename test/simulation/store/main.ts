@@ -1,5 +1,5 @@
 /**
- * The program behind `npm run sim:store [-- --rounds N --first S]`, which runs simulated rounds of the configuration
+ * The program behind `npm test -- sim-store [--rounds N --first S]`, which runs simulated rounds of the configuration
  * store.
  *
  * Each round is determined by its seed. The program exits with 1 if the checker found a violation, or if an event that

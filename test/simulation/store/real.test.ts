@@ -1,4 +1,4 @@
-/** Runs one round of `npm run test:store`, with real processes, real files and SIGKILL. It needs the build. */
+/** Runs one round of `npm test -- store`, with real processes, real files and SIGKILL. It needs the build. */
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';

@@ -1,5 +1,5 @@
 /**
- * Runs some rounds of `npm run sim:store`, interrupts a commit at every step, and proves with mutants that the checker
+ * Runs some rounds of `npm test -- sim-store`, interrupts a commit at every step, and proves with mutants that the checker
  * can fail.
  */
 import { describe, expect, it } from 'vitest';
@@ -15,7 +15,7 @@ describe('the configuration store', () => {
     let committed = 0;
     for (let seed = 1; seed <= rounds; seed++) {
       const { objections, counts } = runRound(seed);
-      expect(objections, `npm run sim:store -- --seed ${seed}`).toEqual([]);
+      expect(objections, `npm test -- sim-store --seed ${seed}`).toEqual([]);
       committed += (counts.get('committed on both') ?? 0) + (counts.get('committed here only') ?? 0);
     }
     expect(committed).toBeGreaterThan(rounds);

@@ -1,5 +1,5 @@
 /**
- * The entry point of `npm run chaos -- --minutes M`. It runs real daemons, agents and links under random faults, with
+ * The entry point of `npm test -- chaos --minutes M`. It runs real daemons, agents and links under random faults, with
  * an independent observer. docs/internals/testing.md describes the faults and the measurements.
  */
 import { existsSync } from 'node:fs';
@@ -23,7 +23,7 @@ interface Options {
   readonly json?: boolean;
 }
 
-const command = new Command('npm run chaos --')
+const command = new Command('npm test -- chaos')
   .description('a real pair under faults, watched from outside')
   .option('--minutes <number>', 'how long, over all rounds', '5')
   .option('--seed <number>', 'of the first round; each round has the next one', String(Date.now() % 1_000_000))

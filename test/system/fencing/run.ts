@@ -1,5 +1,5 @@
 /**
- * The entry point of `npm run test:fencing [-- PART OF A NAME ...]`, which tests third-party fence agents in the lab.
+ * The entry point of `npm test -- fencing [PART OF A NAME ...]`, which tests third-party fence agents in the lab.
  * It needs extra Debian packages (openipmi, ipmitool, fence-agents, cluster-glue). With FENCING=required, a skip is a
  * failure.
  */

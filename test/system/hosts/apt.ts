@@ -1,5 +1,5 @@
 /**
- * `npm run test:apt -- PACKAGE [EARLIER-PACKAGE]`: installs both Debian packages with apt beside, instead of and back to
+ * `npm test -- apt PACKAGE [EARLIER-PACKAGE]`: installs both Debian packages with apt beside, instead of and back to
  * Pacemaker. The checks are in apt.sh. It needs root and a Debian mirror.
  */
 import { spawnSync } from 'node:child_process';

@@ -1,4 +1,4 @@
-/** `npm run test:hosts [-- PACKAGE]`: checks that the test hosts do what they promise. It is also an example of their use. */
+/** `npm test -- hosts [PACKAGE]`: checks that the test hosts do what they promise. It is also an example of their use. */
 import { once } from 'node:events';
 import { within } from './commands.ts';
 import { enterHosts } from './enter.ts';

@@ -1,5 +1,5 @@
 /**
- * `npm run test:kernel [-- PART OF A NAME ... PACKAGE.deb ...]`: runs the DRBD and LVS recipes on two virtual machines
+ * `npm test -- kernel [PART OF A NAME ... PACKAGE.deb ...]`: runs the DRBD and LVS recipes on two virtual machines
  * with Debian's kernel. Without packages it builds them from this checkout.
  *
  * Each suite gets new machines. For that the program starts itself again as process 1 of a lab's namespaces

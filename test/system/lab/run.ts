@@ -1,5 +1,5 @@
 /**
- * The entry point of `npm run test:lab [-- PART OF A NAME ...]`. It runs the lab tests in one set of namespaces, which
+ * The entry point of `npm test -- lab [PART OF A NAME ...]`. It runs the lab tests in one set of namespaces, which
  * disappears afterwards. `--short` runs only the basic tests of takeover, handover and recovery in both modes.
  */
 

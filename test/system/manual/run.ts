@@ -1,5 +1,5 @@
 /**
- * `npm run test:manual [-- PACKAGE]`: types the commands of the tutorials and the maintenance pages, as written, on two
+ * `npm test -- manual [PACKAGE]`: types the commands of the tutorials and the maintenance pages, as written, on two
  * hosts with systemd, and compares their output with the pages. `MANUAL_TRANSCRIPT=1` prints all output.
  */
 import { readFileSync } from 'node:fs';

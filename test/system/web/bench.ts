@@ -1,5 +1,5 @@
 /**
- * `npm run bench:web` measures the web page against a real pair: how soon it greys out and shows a change, how soon it is
+ * `npm run bench -- web` measures the web page against a real pair: how soon it greys out and shows a change, how soon it is
  * usable with 300 resources, and whether ten open pages delay the daemons' keepalives. The page notes each time itself,
  * in the frame that shows the result.
  */

@@ -1,5 +1,5 @@
 /**
- * The entry point of `npm run test:web [-- PART OF A NAME ...]`: Chromium against a real pair, in both modes. `--short`
+ * The entry point of `npm test -- web [PART OF A NAME ...]`: Chromium against a real pair, in both modes. `--short`
  * runs one story in two looks, for `.ci/run`. Without Chromium or a lab, the tests are reported as skipped.
  */
 import { currentLabMode, enterLab, labAvailability } from '../../../src/demo/lab/enter.ts';

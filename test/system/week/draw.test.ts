@@ -1,4 +1,4 @@
-/** Tests how the events of `npm run test:week` are drawn. */
+/** Tests how the events of `npm test -- week` are drawn. */
 import { expect, it } from 'vitest';
 import { drawEvents, roundLength, shortWeek, witnessRoundLength } from './draw.ts';
 import {

@@ -1,4 +1,4 @@
-/** Tests which ledgers and logs the judge of `npm run test:week` accepts. */
+/** Tests which ledgers and logs the judge of `npm test -- week` accepts. */
 import { describe, expect, it } from 'vitest';
 import { Judge } from './judge.ts';
 

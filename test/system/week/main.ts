@@ -1,4 +1,4 @@
-/** `npm run test:week`: draws operator actions and accidents from a seed, and applies them to the installed package. */
+/** `npm test -- week`: draws operator actions and accidents from a seed, and applies them to the installed package. */
 import { mkdtempSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
@@ -29,7 +29,7 @@ interface Options {
 
 const searchedEventsMax = 100_000;
 
-const options = new Command('npm run test:week --')
+const options = new Command('npm test -- week')
   .description('Applies operator actions and accidents to the installed package on two hosts with systemd. Needs root.')
   .option('--seed <number>', 'the seed from which the events are drawn', wholeNumber, 1)
   .option('--events <count>', 'how many events to run', wholeNumber, roundLength)

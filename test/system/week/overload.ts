@@ -1,5 +1,5 @@
 /**
- * `npm run test:overload`: the pair of the bad week runs beside many busy loops, with `realtime on`, and an operator moves the
+ * `npm test -- overload`: the pair of the bad week runs beside many busy loops, with `realtime on`, and an operator moves the
  * service meanwhile. Nothing may run twice, and the pair must recover by itself when the load has ended.
  */
 import { spawn } from 'node:child_process';
@@ -16,7 +16,7 @@ import { recoveryBound, timing } from './timing.ts';
 const busyLoops = 40;
 const loadSeconds = 300;
 
-const options = new Command('npm run test:overload --')
+const options = new Command('npm test -- overload')
   .description(`Runs the installed package beside ${busyLoops} busy loops for ${loadSeconds} s. Needs root.`)
   .option('--package <file>', 'the Debian package to test (default: built from this checkout)')
   .option('--keep <folder>', 'keep the logs there')

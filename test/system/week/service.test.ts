@@ -1,4 +1,4 @@
-/** Tests the checks of `npm run test:week` for a healthy service, an idle node and lost writes. */
+/** Tests the checks of `npm test -- week` for a healthy service, an idle node and lost writes. */
 import { describe, expect, it } from 'vitest';
 import { type Counters, missingIdleness } from './idle.ts';
 import { missingHealth, missingService, type NodeView } from './service.ts';

@@ -1,4 +1,4 @@
-/** Runs a short, fixed part of `npm run fuzz`. */
+/** Runs a short, fixed part of `npm test -- fuzz`. */
 import { expect, it } from 'vitest';
 import { fuzz } from './fuzz.ts';
 

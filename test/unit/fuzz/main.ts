@@ -1,5 +1,5 @@
 /**
- * The entry point of `npm run fuzz -- [--packets N] [--seed S]`. On a failure it prints the seed of the round and exits
+ * The entry point of `npm test -- fuzz [--packets N] [--seed S]`. On a failure it prints the seed of the round and exits
  * with 1.
  */
 import { parseArgs } from 'node:util';

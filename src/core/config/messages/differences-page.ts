@@ -20,7 +20,7 @@ export function differencesReference(): string {
     '',
     ...sections('Pairbeat refuses the file', refusedOnlyByPairbeat()),
     ...sections('Pairbeat accepts the file', acceptedOnlyByPairbeat()),
-    'Generated from `src/core/config/messages/findings`. `npm run test:verdicts` compares both programs on recorded and random files.',
+    'Generated from `src/core/config/messages/findings`. `npm test -- verdicts` compares both programs on recorded and random files.',
     '',
   ].join('\n');
 }

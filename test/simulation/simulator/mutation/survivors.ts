@@ -1,5 +1,5 @@
 /**
- * Lists the generated mutants that no test catches, each with a judgement. `npm run sim:mutants -- --generated` fails
+ * Lists the generated mutants that no test catches, each with a judgement. `npm test -- mutants --generated` fails
  * on a survivor that is not listed, and reports entries that are now caught or no longer exist.
  */
 export interface Judgement {

@@ -1,5 +1,5 @@
 /**
- * The program behind `npm run test:store [-- --rounds N --first S]`, which runs rounds of the configuration store with
+ * The program behind `npm test -- store [--rounds N --first S]`, which runs rounds of the configuration store with
  * two processes, real files and SIGKILL.
  *
  * It needs the build. It exits with 1 if a round found a violation, or if nothing was committed or killed.

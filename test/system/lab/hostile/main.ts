@@ -1,5 +1,5 @@
 /**
- * The entry point of `npm run hostile [-- --minutes M] [PART OF A NAME ...]`. It runs the hostile lab tests and their
+ * The entry point of `npm test -- hostile [--minutes M] [PART OF A NAME ...]`. It runs the hostile lab tests and their
  * long forms: every flood with every authentication method, every misbehaving agent and client, and every kind of
  * unwritable disk. It repeats them for the given minutes, or runs them once.
  */
@@ -27,7 +27,7 @@ const all: readonly LabTest[] = [
 ];
 const tests = all.filter(({ name }) => positionals.length === 0 || positionals.some((part) => name.includes(part)));
 if (!(minutes >= 0) || tests.length === 0) {
-  console.error('usage: npm run hostile [-- --minutes M] [PART OF A NAME ...]');
+  console.error('usage: npm test -- hostile [--minutes M] [PART OF A NAME ...]');
   process.exit(2);
 }
 

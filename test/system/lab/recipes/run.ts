@@ -1,5 +1,5 @@
 /**
- * The entry point of `npm run test:recipes [-- PART OF A NAME ...]`, which runs docs/recipes on lab hosts and prints
+ * The entry point of `npm test -- recipes [PART OF A NAME ...]`, which runs docs/recipes on lab hosts and prints
  * what clients see.
  */
 import { currentLabMode, enterLab, labAvailability } from '../../../../src/demo/lab/enter.ts';

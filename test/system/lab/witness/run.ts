@@ -1,4 +1,4 @@
-/** The entry point of `npm run test:witness`, which runs all lab tests of the witness, several pairs at a time. */
+/** The entry point of `npm test -- witness`, which runs all lab tests of the witness, several pairs at a time. */
 import { Command } from 'commander';
 import { enterLab } from '../../../../src/demo/lab/enter.ts';
 import { countLine, runLabTests } from '../runner.ts';

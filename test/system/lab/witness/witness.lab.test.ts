@@ -52,7 +52,7 @@ export function witnessTests(deadtimeMs: number): LabTest[] {
 /** With this deadtime, the node that serves has three seconds in which to get the vote. */
 const patient = { mode: 'haresources', deadtimeMs: 4000 } as const;
 
-/** The tests that `npm run test:lab` includes. */
+/** The tests that `npm test -- lab` includes. */
 export const selectedWitnessTests: readonly LabTest[] = [
   observerTest(patient.deadtimeMs),
   caseTest('all processes of the active node are frozen', { ...patient, kind: 'etcd' }),

@@ -1,5 +1,5 @@
 /**
- * `npm run test:soak`: runs the events of the bad week for a given time, and measures memory, descriptors and disk. The
+ * `npm test -- soak`: runs the events of the bad week for a given time, and measures memory, descriptors and disk. The
  * first half has all events. The second has only those that leave the processes running, so that a leak can add up.
  */
 import { appendFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
@@ -27,7 +27,7 @@ interface Options {
 const samplesPerRun = 120;
 const trialEvery = 3;
 
-const options = new Command('npm run test:soak --')
+const options = new Command('npm test -- soak')
   .description('Runs the bad week for a given time, and fails if memory, descriptors or disk use grow. Needs root.')
   .option('--minutes <count>', 'how long to run', wholeNumber, 120)
   .option('--seed <number>', 'the seed from which the events are drawn', wholeNumber, 1)

@@ -1,5 +1,5 @@
 /**
- * `npm run test:story`: the installed package serves a web site from a promotable PostgreSQL through a power cut, a hang,
+ * `npm test -- story`: the installed package serves a web site from a promotable PostgreSQL through a power cut, a hang,
  * a split and an upgrade in maintenance mode, while a client keeps writing through the site.
  */
 import { existsSync, mkdtempSync } from 'node:fs';
@@ -14,7 +14,7 @@ import { Judge } from '../judge.ts';
 import { longestGapMs, lostVisits, Visitor } from './visitor.ts';
 import { address, deadtimeMs, packages, until, WebSite } from './web-site.ts';
 
-const program = new Command('npm run test:story --')
+const program = new Command('npm test -- story')
   .description('Serves a web site from PostgreSQL on two hosts through accidents and upgrades. Needs root.')
   .option('--package <file>', 'the Debian package to test (default: built from this checkout)')
   .option('--from <file>', 'begin with this older package, and upgrade the running pair node by node')
