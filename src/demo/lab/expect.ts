@@ -1,7 +1,7 @@
 /**
  * Assertions for the lab tests. Each takes a sentence that states the expectation, and reports the values if it fails.
  */
-import { inspect } from 'node:util';
+import { inspect, isDeepStrictEqual } from 'node:util';
 import { sleep } from './machine.ts';
 
 /** The error for an exceeded limit. The runner repeats such a test if the machine stalled (test/system/lab/runner.ts). */
@@ -12,8 +12,8 @@ export function expectTrue(condition: boolean, sentence: string, ...values: read
 }
 
 export function expectEqual(actual: unknown, expected: unknown, sentence: string): void {
-  const text = (value: unknown) => inspect(value, { depth: 6, sorted: true });
-  expectTrue(text(actual) === text(expected), `${sentence} (${text(expected)})`, actual);
+  if (isDeepStrictEqual(actual, expected)) return;
+  throw new Error(complaint(`${sentence} (${inspect(expected, { depth: 6, sorted: true })})`, [actual]));
 }
 
 export function expectAtMost(actual: number, limit: number, sentence: string, ...details: readonly unknown[]): void {
