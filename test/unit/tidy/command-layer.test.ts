@@ -36,8 +36,8 @@ describe.each([
     folders: ['src/cli'],
     isViolation: importsAnotherFrontEnd,
     planted: [
-      ['src/cli/crm/planted.ts', "import { x } from '../../compatibility/pacemaker/commands/crm-resource.ts';"],
-      ['src/cli/common/planted.ts', "import type { X } from '../../crm/shell.ts';"],
+      ['src/cli/crm/planted.ts', "import { x } from '../pacemaker/commands/crm-resource.ts';"],
+      ['src/cli/common/planted.ts', "import type { X } from '../crm/shell.ts';"],
     ],
   },
   {

@@ -40,14 +40,14 @@ describe('layering', () => {
   });
 
   it.each([
-    ['src/core/planted.ts', "import type { Log } from '../../ports/log.ts';"],
+    ['src/core/planted.ts', "import type { Log } from '../ports/log.ts';"],
     ['src/core/planted.ts', "import { readFileSync } from 'node:fs';"],
-    ['src/core/transport/planted.ts', "export { x } from '../../../io/clock.ts';"],
+    ['src/core/transport/planted.ts', "export { x } from '../../io/clock.ts';"],
     ['src/cli/planted.ts', "import { createClock } from '../io/clock.ts';"],
     ['src/client/planted.ts', "const later = import('../daemon/driver.ts');"],
-    ['src/daemon/planted.ts', "import { World } from '../../simulator/world/world.ts';"],
-    ['src/cli/planted.ts', "import { runDemo } from '../../system/demo/demo.ts';"],
-    ['src/io/planted.ts', "import { describe } from '../../messages/catalogue.ts';"],
+    ['src/daemon/planted.ts', "import { World } from '../simulator/world/world.ts';"],
+    ['src/cli/planted.ts', "import { runDemo } from '../demo/demo.ts';"],
+    ['src/io/planted.ts', "import { describe } from '../messages/catalogue.ts';"],
   ])('detects a planted import in %s: %s', (file, text) => {
     expect(layeringViolations(importsOf(file, text))).toHaveLength(1);
   });
@@ -77,9 +77,9 @@ describe('import cycles', () => {
 
   it('are detected when they are planted', () => {
     const planted = fileGraph([
-      ...importsOf('src/a/one.ts', "import { b } from '../../b/two.ts';"),
+      ...importsOf('src/a/one.ts', "import { b } from '../b/two.ts';"),
       ...importsOf('src/b/two.ts', "export { c } from './three.ts';"),
-      ...importsOf('src/b/three.ts', "import type { A } from '../../a/other.ts';"),
+      ...importsOf('src/b/three.ts', "import type { A } from '../a/other.ts';"),
       ...importsOf('src/a/one.ts', "import { d } from './one.ts';"),
     ]);
     expect(cyclesIn(planted)).toEqual(['src/a/one.ts > src/a/one.ts']);
