@@ -5,6 +5,7 @@
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { exitCode, reportCheck } from '../../support/results.ts';
 import { projectRoot } from '../../system/hosts/commands.ts';
 import { enterHosts } from '../../system/hosts/enter.ts';
 import type { Site } from '../../system/hosts/site.ts';
@@ -51,53 +52,47 @@ function write(folder: string, { name }: Story, seen: Observation): void {
   writeFileSync(join(folder, `${name}.json`), `${JSON.stringify(seen, null, 2)}\n`);
 }
 
-/** Prints the differences that have no excuse, and returns whether there are none. */
-function judge(story: Story, seen: Observation | undefined): boolean {
+/** A story fails if it has a difference without an excuse. */
+function judge(story: Story, seen: Observation | undefined): void {
   const lines =
     seen === undefined
       ? [`${story.name} was not played`]
       : compare(story, read(recorded, story)!, seen).map((found) => describeDifference(story.name, found));
   const played = seen && { story, pacemaker: read(recorded, story)!, pairbeat: seen };
   const open = lines.filter((line) => played === undefined || !isExcused(line, page, played));
-  console.log(`${open.length === 0 ? 'ok    ' : 'FAILED'} ${story.name}`);
   // One wrong variable usually shows in every call, so only its first is printed.
   const topics = open.map((line) => /(?:environment|timeout): \w+/.exec(line)?.[0] ?? line);
-  for (const [at, line] of open.entries()) if (topics.indexOf(topics[at]!) === at) console.log(`         ${line}`);
-  return open.length === 0;
+  const shown = open.filter((_, at) => topics.indexOf(topics[at]!) === at);
+  reportCheck(story.name, open.length === 0, shown.join('\n'));
 }
 
 /** A run in which a wait ran out is no standard, and is not stored. */
-function record(story: Story, seen: Observation): boolean {
+function record(story: Story, seen: Observation): void {
   const waits = seen.steps.flatMap(({ trouble }) => trouble).filter((text) => text.startsWith('waited'));
   if (waits.length === 0) write(recorded, story, seen);
-  console.log(waits.length === 0 ? `ok     ${story.name}` : `FAILED ${story.name}: ${waits.join('; ')}`);
-  return waits.length === 0;
-}
-
-function summarize(results: readonly boolean[]): number {
-  const passed = results.filter(Boolean).length;
-  console.log(`${passed} passed, ${results.length - passed} failed`);
-  return passed === results.length ? 0 : 1;
+  reportCheck(story.name, waits.length === 0, waits.join('; '));
 }
 
 async function playAll(site: Site): Promise<number> {
   await setUp(site, manager);
   const player = new Player(site, manager);
-  const results: boolean[] = [];
   try {
     for (const story of chosen) {
       const seen = await player.play(story);
       if (values.keep !== undefined) write(values.keep, story, seen);
-      results.push(values.record ? record(story, seen) : judge(story, seen));
+      if (values.record) record(story, seen);
+      else judge(story, seen);
     }
   } finally {
     if (values.keep !== undefined) site.keepLogs(values.keep, ['/var/log/pacemaker']);
   }
-  return summarize(results);
+  return exitCode();
 }
 
 const unrecorded = values.record ? [] : chosen.filter((story) => read(recorded, story) === undefined);
 if (unrecorded.length > 0) refuse(`Run with --record first: ${unrecorded.map(({ name }) => name).join(' ')}`);
 const { kept } = values;
-if (kept !== undefined) process.exitCode = summarize(chosen.map((story) => judge(story, read(kept, story))));
-else await enterHosts(import.meta.url, { packages: manager.packages, packageFile: values.package }, playAll);
+if (kept !== undefined) {
+  for (const story of chosen) judge(story, read(kept, story));
+  process.exitCode = exitCode();
+} else await enterHosts(import.meta.url, { packages: manager.packages, packageFile: values.package }, playAll);

@@ -8,6 +8,7 @@ import { readFileSync } from 'node:fs';
 import { get } from 'node:http';
 import { basename, join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { exitCode, reportCheck } from '../../support/results.ts';
 import { projectRoot, within } from '../../system/hosts/commands.ts';
 import { enterHosts } from '../../system/hosts/enter.ts';
 import { type Host, signal } from '../../system/hosts/host.ts';
@@ -111,11 +112,6 @@ await enterHosts(
   { packages: ['haproxy', 'keepalived'], packageFile: process.argv[2] },
   async (site) => {
     const [node1, node2] = site.hosts;
-    const results: boolean[] = [];
-    const check = (what: string, holds: boolean): void => {
-      console.log(`${holds ? 'ok    ' : 'FAILED'} ${what}`);
-      results.push(holds);
-    };
     const lastNotification = (host: Host): string => host.read(notifyLog).trim().split('\n').at(-1)!;
     const isNotified = (host: Host, text: string): Promise<boolean> =>
       within(20_000, () => lastNotification(host) === text);
@@ -144,7 +140,7 @@ await enterHosts(
         () =>
           observer.answeredBy === host.name && host.hasAddress(serviceIp) && !site.peerOf(host).hasAddress(serviceIp),
       );
-    check(
+    reportCheck(
       'keepalived serves on node1',
       (await isServedBy(node1)) && (await isNotified(node1, 'INSTANCE WEB MASTER 150')),
     );
@@ -152,13 +148,13 @@ await enterHosts(
     const output = await node1.must(importCommand.split(' '));
     const [forward = [], back = []] = output.split('To go back').map(commandsIn);
     const page = commandsIn(readFileSync(join(projectRoot, 'docs/start/from-keepalived.md'), 'utf8')).join('\n');
-    check(
+    reportCheck(
       'the page gives the commands that the import prints',
       [[`node1# ${importCommand}`], forward, back].every(
         (lines) => lines.length > 0 && page.includes(lines.join('\n')),
       ),
     );
-    check('the import does not print auth_pass', !output.includes('hunter22'));
+    reportCheck('the import does not print auth_pass', !output.includes('hunter22'));
 
     const switchOver = async (what: string, commands: readonly string[]): Promise<void> => {
       observer.takeGapMs();
@@ -170,44 +166,46 @@ await enterHosts(
       await runCommands(site, commands.slice(-1));
       const isUp =
         (await isNotified(node1, 'INSTANCE WEB MASTER 150')) && (await isNotified(node2, 'INSTANCE WEB BACKUP 100'));
-      check(`${what}: the notify scripts get keepalived's arguments`, isUp);
-      check(`${what}: node1 is told nothing but MASTER`, node1.read(notifyLog) === 'INSTANCE WEB MASTER 150\n');
-      check(`${what}: the pair is healthy`, await isHealthy());
-      check(
+      reportCheck(`${what}: the notify scripts get keepalived's arguments`, isUp);
+      reportCheck(`${what}: node1 is told nothing but MASTER`, node1.read(notifyLog) === 'INSTANCE WEB MASTER 150\n');
+      reportCheck(`${what}: the pair is healthy`, await isHealthy());
+      reportCheck(
         `${what}: keepalived has ended`,
         site.hosts.every((host) => host.processesOf('keepalived.service').length === 0),
       );
       await sleep(3000);
       const gapMs = observer.takeGapMs();
-      check(`${what}: the longest gap between answers is ${gapMs} ms`, gapMs < 1000 && observer.answeredBy === 'node1');
+      reportCheck(
+        `${what}: the longest gap between answers is ${gapMs} ms`,
+        gapMs < 1000 && observer.answeredBy === 'node1',
+      );
     };
     observer.timesOnBoth = 0;
     await switchOver('the switch', forward);
 
     for (const { pid } of node1.processesOf('haproxy.service')) signal(pid, 'SIGKILL');
-    check('a killed HAProxy moves the address', await isServedBy(node2));
+    reportCheck('a killed HAProxy moves the address', await isServedBy(node2));
     console.log(`       clients waited ${observer.takeGapMs()} ms`);
-    check('node2 is notified as MASTER', await isNotified(node2, 'INSTANCE WEB MASTER 100'));
-    check(
+    reportCheck('node2 is notified as MASTER', await isNotified(node2, 'INSTANCE WEB MASTER 100'));
+    reportCheck(
       'node1 is notified as BACKUP',
       await within(20_000, () => lastNotification(node1).startsWith('INSTANCE WEB BACKUP ')),
     );
     await node1.must(['systemctl', 'start', 'haproxy']);
-    check('the address returns with HAProxy', await isServedBy(node1));
+    reportCheck('the address returns with HAProxy', await isServedBy(node1));
 
     observer.takeGapMs();
     await runCommands(site, back);
     observer.answeredBy = '';
-    check('keepalived serves again', await isServedBy(node1));
+    reportCheck('keepalived serves again', await isServedBy(node1));
     console.log(`       clients waited ${observer.takeGapMs()} ms`);
     await switchOver(
       'a second switch',
       forward.filter((line) => line.includes('systemctl')),
     );
-    check(`the address was on both nodes ${observer.timesOnBoth} times`, observer.timesOnBoth === 0);
+    reportCheck(`the address was on both nodes ${observer.timesOnBoth} times`, observer.timesOnBoth === 0);
 
-    const failed = results.filter((holds) => !holds).length;
-    for (const host of failed === 0 ? [] : site.hosts) {
+    for (const host of exitCode() === 0 ? [] : site.hosts) {
       const { stdout } = await host.run([
         'journalctl',
         '--no-pager',
@@ -220,7 +218,6 @@ await enterHosts(
       ]);
       console.log(`${stdout}${host.read(notifyLog)}`);
     }
-    console.log(`${results.length - failed} passed, ${failed} failed`);
-    return failed === 0 ? 0 : 1;
+    return exitCode();
   },
 );

@@ -4,6 +4,7 @@
  */
 import { get } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { exitCode, reportCheck } from '../../support/results.ts';
 import { within } from '../../system/hosts/commands.ts';
 import { enterHosts } from '../../system/hosts/enter.ts';
 import type { Site } from '../../system/hosts/site.ts';
@@ -18,7 +19,6 @@ import {
 
 export interface Move {
   readonly site: Site;
-  check(what: string, holds: boolean): void;
   /** Runs `pairbeat` on node1, where it must succeed, and returns its output. */
   pairbeat(...words: string[]): Promise<string>;
   /** Begins a switch to Pairbeat, and kills it when it reaches the step. */
@@ -74,12 +74,7 @@ async function fingerprint(site: Site): Promise<string> {
   return JSON.stringify(parts);
 }
 
-async function playUnderLoad(
-  site: Site,
-  check: Move['check'],
-  story: (move: Move) => Promise<void>,
-  options: PairOptions,
-): Promise<void> {
+async function playUnderLoad(site: Site, story: (move: Move) => Promise<void>, options: PairOptions): Promise<void> {
   const [node1, node2] = site.hosts;
   await startPacemakerPair(site, options);
   await site.installBesidePacemaker();
@@ -128,13 +123,13 @@ async function playUnderLoad(
         (await host.run(['systemctl', 'is-enabled', service, idle])).stdout,
       ].join(''),
     );
-    check(
+    reportCheck(
       `only ${service} runs, and starts at boot`,
       states.every((state) => /^active\ninactive\nenabled\n(disabled|static)\n$/.test(state)),
     );
     const cib = await node2.must([`${commands}/cibadmin`, '--query']);
-    check('the maintenance has ended', /name="maintenance-mode" value="false"/.test(cib));
-    check(
+    reportCheck('the maintenance has ended', /name="maintenance-mode" value="false"/.test(cib));
+    reportCheck(
       'the node IDs are the same',
       /<node id="8" uname="node1"/.test(cib) && /<node id="7" uname="node2"/.test(cib),
     );
@@ -144,22 +139,25 @@ async function playUnderLoad(
       '"master-state" value="10"',
       '"rack" value="left side"',
     ];
-    check(
+    reportCheck(
       'the promotion scores and attributes are the same',
       attributes.every((attribute) => cib.includes(attribute)),
     );
-    check('no resource was restarted, and no node fenced', (await fingerprint(site)) === before);
+    reportCheck('no resource was restarted, and no node fenced', (await fingerprint(site)) === before);
   };
 
-  await story({ site, check, pairbeat, killSwitchAt, checkManager });
+  await story({ site, pairbeat, killSwitchAt, checkManager });
 
   const [answers, writes] = await Promise.all([endWeb(), endWrites()]);
-  check(
+  reportCheck(
     `one process answered all ${answers.length} web requests`,
     answers[0] !== undefined && new Set(answers).size === 1,
   );
   const rows = Number(await node2.must([...psql, '-c', 'select count(*) from writes']));
-  check(`all ${writes.length} writes succeeded, and are stored`, !writes.includes(undefined) && rows === writes.length);
+  reportCheck(
+    `all ${writes.length} writes succeeded, and are stored`,
+    !writes.includes(undefined) && rows === writes.length,
+  );
 }
 
 export function playOnPacemakerPair(
@@ -168,15 +166,10 @@ export function playOnPacemakerPair(
   options: PairOptions = {},
 ): Promise<never> {
   return enterHosts(moduleUrl, { packageFile: process.argv[2], packages }, async (site) => {
-    const results: boolean[] = [];
-    const check = (what: string, holds: boolean): void => {
-      console.log(`${holds ? 'ok    ' : 'FAILED'} ${what}`);
-      results.push(holds);
-    };
-    await playUnderLoad(site, check, story, options).catch((error: Error) => check(error.message, false));
-    const failed = results.filter((holds) => !holds).length;
-    if (failed > 0) site.keepLogs('/var/tmp/pairbeat-move-in', ['/var/log/pacemaker', '/etc/corosync']);
-    console.log(`${results.length - failed} passed, ${failed} failed`);
-    return failed === 0 ? 0 : 1;
+    await playUnderLoad(site, story, options).catch((error: Error) =>
+      reportCheck('the move runs to its end', false, error.message),
+    );
+    if (exitCode() !== 0) site.keepLogs('/var/tmp/pairbeat-move-in', ['/var/log/pacemaker', '/etc/corosync']);
+    return exitCode();
   });
 }

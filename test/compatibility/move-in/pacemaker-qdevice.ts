@@ -3,6 +3,7 @@
  * again. The switch back must wait for an unconfirmed commit, and report the node that has lost its certificates.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { reportCheck } from '../../support/results.ts';
 import { within } from '../../system/hosts/commands.ts';
 import { monitorRoundMs, ours, playOnPacemakerPair } from './pacemaker-move.ts';
 
@@ -10,7 +11,7 @@ const certificates = '/etc/corosync/qdevice/net/nssdb';
 
 await playOnPacemakerPair(
   import.meta.url,
-  async ({ site, check, pairbeat, checkManager }) => {
+  async ({ site, pairbeat, checkManager }) => {
     const [node1, node2] = site.hosts;
     const haveThreeVotes = (): Promise<boolean> =>
       within(
@@ -21,19 +22,22 @@ await playOnPacemakerPair(
         },
         1000,
       );
-    check('the quorum device votes', await haveThreeVotes());
+    reportCheck('the quorum device votes', await haveThreeVotes());
 
     await pairbeat('import', 'pacemaker', '--switch');
     await sleep(monitorRoundMs);
     await checkManager('heartbeat', ours, 'pacemaker');
     await checkManager('heartbeat', ours, 'corosync-qdevice');
-    check('the same server is the witness', (await pairbeat('witness', 'status')).includes('192.168.122.103:5403'));
-    check('Pairbeat is healthy and protected', /(?<!UN)PROTECTED/.test(await pairbeat('status')));
-    check('the files cause no warning about two_node', !(await pairbeat('check')).includes('two_node'));
+    reportCheck(
+      'the same server is the witness',
+      (await pairbeat('witness', 'status')).includes('192.168.122.103:5403'),
+    );
+    reportCheck('Pairbeat is healthy and protected', /(?<!UN)PROTECTED/.test(await pairbeat('status')));
+    reportCheck('the files cause no warning about two_node', !(await pairbeat('check')).includes('two_node'));
 
     await node2.must([`${ours}/crm`, 'configure'], { input: 'property cluster-delay=61s\ncommit --confirm 1h\n' });
     const refused = await node1.run(['pairbeat', 'export', 'pacemaker', '--switch', '--json']);
-    check(
+    reportCheck(
       'an unconfirmed commit prevents the switch',
       refused.code !== 0 && refused.stdout.includes('switch-unconfirmed'),
     );
@@ -41,17 +45,17 @@ await playOnPacemakerPair(
 
     await node2.must(['mv', certificates, '/root/nssdb']);
     const output = await pairbeat('export', 'pacemaker', '--switch');
-    check(
+    reportCheck(
       'only the node without certificates is reported',
       output.includes('node2 is not connected') && !output.includes('node1 is not connected'),
     );
-    check(
+    reportCheck(
       'the other node starts its client at boot',
       (await node1.run(['systemctl', 'is-enabled', 'corosync-qdevice'])).code === 0,
     );
     await node2.must(['mv', '/root/nssdb', certificates]);
     await node2.must(['systemctl', 'enable', '--now', 'corosync-qdevice']);
-    check('the quorum device votes again', await haveThreeVotes());
+    reportCheck('the quorum device votes again', await haveThreeVotes());
     await sleep(monitorRoundMs);
     await checkManager('pacemaker', '/usr/sbin', 'heartbeat');
   },

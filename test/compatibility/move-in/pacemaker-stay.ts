@@ -3,9 +3,10 @@
  * pairbeat-crm then removes Pacemaker under the running resources.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
+import { reportCheck } from '../../support/results.ts';
 import { monitorRoundMs, playOnPacemakerPair } from './pacemaker-move.ts';
 
-await playOnPacemakerPair(import.meta.url, async ({ site, check, pairbeat, killSwitchAt, checkManager }) => {
+await playOnPacemakerPair(import.meta.url, async ({ site, pairbeat, killSwitchAt, checkManager }) => {
   await killSwitchAt('probe');
   await pairbeat('import', 'pacemaker', '--back');
   await checkManager('pacemaker', '/usr/sbin', 'heartbeat');
@@ -13,8 +14,8 @@ await playOnPacemakerPair(import.meta.url, async ({ site, check, pairbeat, killS
   await pairbeat('import', 'pacemaker', '--switch');
   const crmPackage = site.share(site.packageFile.replace(/pairbeat(_[^/]+)_\w+\.deb$/, 'pairbeat-crm$1_all.deb'));
   await site.both((host) => host.must(['apt-get', 'install', '--yes', '--no-install-recommends', crmPackage]));
-  check('Corosync has been removed', (await site.hosts[0].run(['test', '-e', '/usr/sbin/corosync'])).code === 1);
+  reportCheck('Corosync has been removed', (await site.hosts[0].run(['test', '-e', '/usr/sbin/corosync'])).code === 1);
   await sleep(monitorRoundMs);
   await checkManager('heartbeat', '/usr/sbin', 'pacemaker');
-  check('Pairbeat is healthy', (await site.hosts[0].run(['pairbeat', 'status'])).code === 0);
+  reportCheck('Pairbeat is healthy', (await site.hosts[0].run(['pairbeat', 'status'])).code === 0);
 });

@@ -10,6 +10,9 @@ import { eventually, waitTimeoutMs } from '../../../src/demo/lab/expect.ts';
 import type { Host } from '../../../src/demo/lab/host.ts';
 import { createLab } from '../../../src/demo/lab/lab.ts';
 import { Pair } from '../../../src/demo/lab/pair.ts';
+import { exitCode, report } from '../../support/results.ts';
+import { whyNoLab } from '../../system/hosts/enter.ts';
+import { reportRun } from '../../system/hosts/steps.ts';
 import { configurations } from './configurations.ts';
 import { missingPrograms, RealPacemaker } from './real-pacemaker.ts';
 
@@ -64,28 +67,36 @@ async function runPacemaker(nodes: readonly RealPacemaker[], cib: string): Promi
   return { placement, cib: taken };
 }
 
-const missing = missingPrograms();
-if (missing.length > 0) {
-  console.log(`skipped (${missing.join(', ')} missing: apt-get install pacemaker corosync)`);
-  process.exit(0);
-}
-
-await enterLab(import.meta.url, async () => {
-  let wrong = 0;
-  for (const [name, cib] of Object.entries(configurations)) {
-    const lab = await createLab();
+async function migrate(cib: string): Promise<undefined> {
+  const lab = await createLab();
+  try {
     const pair = new Pair(lab, { keepaliveMs: 1000, deadtimeMs: 20_000, extra: ['crm respawn'] });
     const nodes = lab.hosts.map((host) => new RealPacemaker(host));
     const ours = await runPairbeat(lab.hosts, pair, cib);
     const theirs = await runPacemaker(nodes, ours.cib);
     const again = await runPairbeat(lab.hosts, pair, theirs.cib);
-    await lab.close();
+    const placements = Object.entries({ Pairbeat: ours, Pacemaker: theirs, 'Pairbeat again': again })
+      .map(([who, { placement }]) => `${who}:\n${placement.replace(/^/gm, '  ')}`)
+      .join('\n');
     const isSame = ours.placement === theirs.placement && theirs.placement === again.placement;
-    wrong += isSame ? 0 : 1;
-    console.log(`${isSame ? 'ran   ' : 'FAILED'} ${name}`);
-    if (!isSame || process.argv.includes('--tell'))
-      for (const [who, { placement }] of Object.entries({ Pairbeat: ours, Pacemaker: theirs, 'Pairbeat again': again }))
-        console.log(`  ${who}:\n${placement.replace(/^/gm, '    ')}`);
+    if (!isSame || ours.placement === '') throw new Error(placements);
+    if (process.argv.includes('--tell')) console.log(placements);
+  } finally {
+    await lab.close();
   }
-  return wrong === 0 ? 0 : 1;
+}
+
+const missing = missingPrograms();
+const obstacle =
+  missing.length > 0
+    ? `${missing.join(', ')} missing: apt-get install pacemaker pacemaker-cli-utils corosync`
+    : whyNoLab();
+if (obstacle !== undefined) {
+  for (const name of Object.keys(configurations)) report({ name, outcome: 'skipped', detail: obstacle });
+  process.exit(exitCode());
+}
+
+await enterLab(import.meta.url, async () => {
+  for (const [name, cib] of Object.entries(configurations)) await reportRun(name, () => migrate(cib));
+  return exitCode();
 });

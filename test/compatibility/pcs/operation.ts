@@ -1,5 +1,5 @@
 /** An operation of pcs with the effect that it must have, and the function that tries one. */
-import { within } from '../../system/hosts/commands.ts';
+import { waitUntil, within } from '../../system/hosts/commands.ts';
 import type { Pair } from './pair.ts';
 
 /** A pattern that the output must match, or a condition that must hold soon after the command. */
@@ -38,5 +38,5 @@ export async function attempt(pair: Pair, [command, effect, details = {}]: Opera
 
 /** Waits for a condition that a preparation needs. */
 export async function until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
-  if (!(await within(2 * effectTimeoutMs, holds, 500))) throw new Error(`timed out waiting until ${what}`);
+  await waitUntil(what, 2 * effectTimeoutMs, holds, 500);
 }

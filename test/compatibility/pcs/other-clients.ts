@@ -1,9 +1,9 @@
 /** Checks Ansible's Pacemaker modules, which call pcs, and the calls that Checkmk's agent makes. */
+
+import { reportCheck } from '../../support/results.ts';
 import { within } from '../../system/hosts/commands.ts';
 import { effectTimeoutMs } from './operation.ts';
 import { isOneNode, type Pair } from './pair.ts';
-
-export type Report = (what: string, failure: string | undefined) => void;
 
 type Task = readonly [module: string, parameters: object, effect: (pair: Pair, output: string) => boolean];
 
@@ -22,7 +22,7 @@ const tasks: readonly Task[] = [
   ['pacemaker_cluster', { state: 'maintenance' }, (pair) => pair.sets('maintenance-mode', 'true')],
 ];
 
-export async function checkAnsible(pair: Pair, report: Report): Promise<void> {
+export async function checkAnsible(pair: Pair): Promise<void> {
   await pair.mustPcs('property set stonith-enabled=false');
   for (const [module, parameters, effect] of tasks) {
     // Ansible refuses an empty object as arguments.
@@ -30,7 +30,7 @@ export async function checkAnsible(pair: Pair, report: Report): Promise<void> {
     const call = ['-m', `community.general.${module}`, ...options];
     const { code, stdout, stderr } = await pair.node1.run(['ansible', 'localhost', ...call]);
     const isDone = code === 0 && (await within(effectTimeoutMs, () => effect(pair, stdout)));
-    report(`ansible ${module} ${JSON.stringify(parameters)}`, isDone ? undefined : `${stdout}${stderr}`);
+    reportCheck(`ansible ${module} ${JSON.stringify(parameters)}`, isDone, `${stdout}${stderr}`);
   }
   await pair.mustPcs('property unset maintenance-mode');
 }
@@ -46,12 +46,9 @@ const checkmkCalls: readonly (readonly [string, RegExp])[] = [
   ['cl_status hblinkstatus node2 eth1', /^up$/m],
 ];
 
-export async function checkCheckmk(pair: Pair, report: Report): Promise<void> {
+export async function checkCheckmk(pair: Pair): Promise<void> {
   for (const [line, expected] of checkmkCalls) {
     const { code, stdout, stderr } = await pair.node1.run(line.split(' '));
-    report(
-      `Checkmk: ${line}`,
-      code === 0 && expected.test(stdout) ? undefined : `exit code ${code}\n${stdout}${stderr}`,
-    );
+    reportCheck(`Checkmk: ${line}`, code === 0 && expected.test(stdout), `exit code ${code}\n${stdout}${stderr}`);
   }
 }

@@ -3,22 +3,16 @@
  * modules and the calls of Checkmk's agent against a pair on whole hosts, and checks the effect of each command.
  */
 import { parseArgs } from 'node:util';
+import { exitCode, reportCheck } from '../../support/results.ts';
 import { enterHosts } from '../../system/hosts/enter.ts';
 import { furtherOperations } from './further-operations.ts';
 import { attempt, type Operation } from './operation.ts';
 import { everydayOperations } from './operations.ts';
-import { checkAnsible, checkCheckmk, type Report } from './other-clients.ts';
+import { checkAnsible, checkCheckmk } from './other-clients.ts';
 import { Pair } from './pair.ts';
 
 const { values } = parseArgs({ options: { package: { type: 'string' }, only: { type: 'string' } } });
 const packages = ['pcs', 'ansible', 'resource-agents', 'nginx-light', 'iputils-ping'];
-const counts = { passed: 0, failed: 0 };
-
-const report: Report = (what, failure) => {
-  counts[failure === undefined ? 'passed' : 'failed'] += 1;
-  console.log(`${failure === undefined ? 'ok    ' : 'FAILED'} ${what}`);
-  if (failure !== undefined) console.log(failure.trim().slice(0, 1500).replace(/^/gm, '         '));
-};
 
 async function checkPcs(pair: Pair, kind: string, operations: readonly Operation[]): Promise<void> {
   let working = 0;
@@ -26,8 +20,8 @@ async function checkPcs(pair: Pair, kind: string, operations: readonly Operation
     const [command, , details] = operation;
     const failure = await attempt(pair, operation);
     if (failure === undefined) working += 1;
-    if (!details?.isUnsupported) report(`pcs ${command}`, failure);
-    else report(`pcs ${command} is refused`, failure?.startsWith('exit code') ? undefined : 'It reported success.');
+    if (!details?.isUnsupported) reportCheck(`pcs ${command}`, failure === undefined, failure?.slice(0, 1500));
+    else reportCheck(`pcs ${command} is refused`, failure?.startsWith('exit code') === true, 'It reported success.');
   }
   console.log(`${working} of ${operations.length} ${kind} operations of pcs work.`);
 }
@@ -35,11 +29,10 @@ async function checkPcs(pair: Pair, kind: string, operations: readonly Operation
 await enterHosts(import.meta.url, { packages, packageFile: values.package }, async (site) => {
   const pair = await Pair.start(site);
   if (values.only !== 'everyday') {
-    await checkCheckmk(pair, report);
-    await checkAnsible(pair, report);
+    await checkCheckmk(pair);
+    await checkAnsible(pair);
     await checkPcs(pair, 'further', furtherOperations);
   }
   if (values.only !== 'others') await checkPcs(pair, 'everyday', everydayOperations());
-  console.log(`${counts.passed} passed, ${counts.failed} failed`);
-  return counts.failed === 0 ? 0 : 1;
+  return exitCode();
 });

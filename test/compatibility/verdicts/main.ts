@@ -9,11 +9,19 @@ import { differingCodes } from '../../../src/core/config/messages/differences-pa
 import { enterLab } from '../../../src/demo/lab/enter.ts';
 import type { Host } from '../../../src/demo/lab/host.ts';
 import { createLab } from '../../../src/demo/lab/lab.ts';
+import { exitCode, report, reportCheck } from '../../support/results.ts';
+import { whyNoLab } from '../../system/hosts/enter.ts';
 import { generateJob, type Job, plainAuthkeys, plainHaCf, plainHaresources } from './generate.ts';
 import type { Judged } from './judge-main.ts';
 
-const [, , countText = '500', seedText = String(Math.floor(Date.now() / 1000) % 1_000_000)] = process.argv;
+const [, , countText = '500', seedText = '1'] = process.argv;
 const root = join(import.meta.dirname, '../../../..');
+
+const tests = {
+  decided: 'Heartbeat accepts some files and refuses others',
+  predicted: 'check --as-heartbeat predicts the verdict of Heartbeat',
+  listed: 'docs/reference/differences.md lists every differing verdict',
+} as const;
 
 type RecordedRow = [file: string, text: string | null, mode: string, heartbeat: string, ours: string];
 
@@ -52,13 +60,14 @@ function describeJudged({ job, real, realSaid, ours, predicted, errors, refusals
   ].join('\n');
 }
 
-function report(judged: readonly Judged[]): number {
+function compareVerdicts(judged: readonly Judged[]): void {
   const clear = judged.filter(({ real }) => real !== 'unclear');
   const count = (pick: (one: Judged) => boolean): number => clear.filter(pick).length;
   const ended = [...new Set(judged.filter(({ real }) => real === 'unclear').map(({ realCode }) => realCode))];
   console.log(
     `${judged.length} files: 3.0.6 accepts ${count(({ real }) => real === 'accepts')}, refuses ${count(({ real }) => real === 'refuses')}, ended otherwise ${judged.length - clear.length} (${ended.join(', ')}; -1 is a crash).`,
   );
+  reportCheck(tests.decided, new Set(clear.map(({ real }) => real)).size === 2);
   const differing = clear.filter(({ real, ours }) => real !== ours);
   console.log(
     `Our verdict is the same for ${clear.length - differing.length}; it differs for ${differing.length}: we refuse ${differing.filter(({ ours }) => ours === 'refuses').length} that it accepts, and accept ${differing.filter(({ ours }) => ours === 'accepts').length} that it refuses.`,
@@ -69,11 +78,10 @@ function report(judged: readonly Judged[]): number {
   console.log(
     `What it does was predicted wrongly ${mistaken.length} times (${wrong.length - mistaken.length} more hang on what is installed).`,
   );
-  for (const one of mistaken.slice(0, 40)) console.log(describeJudged(one));
+  reportCheck(tests.predicted, mistaken.length === 0, mistaken.slice(0, 40).map(describeJudged).join('\n'));
   const unexplained = differing.filter((one) => !wrong.includes(one) && reasonsOf([one]).length === 0);
   console.log(`Other differences that docs/reference/differences.md does not list: ${unexplained.length}.`);
-  for (const one of unexplained.slice(0, 40)) console.log(describeJudged(one));
-  return mistaken.length + unexplained.length;
+  reportCheck(tests.listed, unexplained.length === 0, unexplained.slice(0, 40).map(describeJudged).join('\n'));
 }
 
 /** Returns the documented findings that make the verdicts differ, the most frequent first. */
@@ -114,11 +122,15 @@ async function protectDisk(host: Host): Promise<void> {
   }
 }
 
+const obstacle = existsSync('/usr/libexec/heartbeat/heartbeat')
+  ? whyNoLab()
+  : 'the Debian package heartbeat is not installed';
+if (obstacle !== undefined) {
+  for (const name of Object.values(tests)) report({ name, outcome: 'skipped', detail: obstacle });
+  process.exit(exitCode());
+}
+
 await enterLab(import.meta.url, async () => {
-  if (!existsSync('/usr/libexec/heartbeat/heartbeat')) {
-    console.log('skipped (the Debian package heartbeat is not installed)');
-    return process.env['LAB'] === 'required' ? 1 : 0;
-  }
   const count = Number(countText);
   const seed = Number(seedText);
   console.log(`seeds ${seed} to ${seed + count - 1}`);
@@ -131,7 +143,8 @@ await enterLab(import.meta.url, async () => {
     await protectDisk(host);
     const judged: Judged[] = [];
     for (let at = 0; at < jobs.length; at += batch) judged.push(...(await judgeOn(host, jobs.slice(at, at + batch))));
-    return report(judged) === 0 ? 0 : 1;
+    compareVerdicts(judged);
+    return exitCode();
   } finally {
     await lab.close();
   }

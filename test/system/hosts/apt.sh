@@ -1,11 +1,11 @@
 #!/bin/bash
-# apt.sh LAYERS PAIRBEAT.deb PAIRBEAT-CRM.deb [EARLIER.deb]: checks how apt installs the packages among Pacemaker's.
+# apt.sh LAYERS PAIRBEAT.deb PAIRBEAT-CRM.deb EARLIER.deb: checks how apt installs the packages among Pacemaker's.
 # LAYERS are the folders of an image with Pacemaker and crmsh, as overlayfs takes them. apt.ts runs this script in mount
 # and pid namespaces of its own. It works in a chroot in memory, where no service is started.
 set -u
-layers=$1 passed=0 failed=0
+layers=$1
 work=/mnt root=/mnt/root
-exec 3<"$2" 4<"$3" 5<"${4:-$2}"
+exec 3<"$2" 4<"$3" 5<"$4"
 mount -t tmpfs work "$work" && mkdir "$work"/{upper,work,root} &&
 	mount -t overlay -o "lowerdir=$layers,upperdir=$work/upper,workdir=$work/work" overlay "$root" &&
 	mount -t proc proc "$root/proc" && mount --rbind /dev "$root/dev" || exit 1
@@ -15,12 +15,11 @@ printf '#!/bin/sh\nexit 101\n' >"$root/usr/sbin/policy-rc.d" && chmod +x "$root/
 mkdir -p "$root/etc/ha.d" && echo 'node alpha beta' >"$root/etc/ha.d/ha.cf"
 export DEBIAN_FRONTEND=noninteractive LC_ALL=C.UTF-8
 
+# Prints one line for apt.ts: the name, the exit code, and the end of the output in base64.
 check() {
-	if chroot "$root" bash -c "set -eo pipefail; $2" >"$work/output" 2>&1 </dev/null; then
-		passed=$((passed + 1)) && echo "ok      $1"
-	else
-		failed=$((failed + 1)) && echo "FAILED  $1" && tail -n 20 "$work/output"
-	fi
+	chroot "$root" bash -c "set -eo pipefail; $2" >"$work/output" 2>&1 </dev/null
+	local code=$?
+	printf '%s\t%s\t%s\n' "$1" "$code" "$(tail -n 20 "$work/output" | base64 -w 0)"
 }
 install='apt-get install -y --no-install-recommends'
 conf=/etc/corosync/corosync.conf
@@ -40,5 +39,3 @@ check 'Pacemaker can come back, and finds nothing generated' \
 	"$install pacemaker pacemaker-cli-utils corosync; cmp $conf /srv/real.conf; test -z \"\$(ls -A /var/lib/pacemaker/cib)\"; dpkg -S /usr/sbin/crm_mon | grep ^pacemaker; pairbeat --version"
 check 'the earlier package upgrades to both' \
 	"dpkg --purge pairbeat-crm pairbeat; dpkg -i /srv/earlier.deb; $install /srv/crm.deb /srv/main.deb; /usr/lib/pairbeat/bin/crm --version; test -e /usr/share/bash-completion/completions/crm; crm_mon --version | grep Pairbeat"
-echo "$passed passed, $failed failed"
-[ "$failed" = 0 ]

@@ -1,16 +1,12 @@
 /** `npm test -- hosts [PACKAGE]`: checks that the test hosts do what they promise. It is also an example of their use. */
 import { once } from 'node:events';
+import { exitCode, reportCheck } from '../../support/results.ts';
 import { within } from './commands.ts';
 import { enterHosts } from './enter.ts';
 import type { Host } from './host.ts';
 
 await enterHosts(import.meta.url, { packageFile: process.argv[2] }, async (site) => {
   const [node1, node2] = site.hosts;
-  const results: boolean[] = [];
-  const check = (what: string, holds: boolean): void => {
-    console.log(`${holds ? 'ok    ' : 'FAILED'} ${what}`);
-    results.push(holds);
-  };
   const bootId = (host: Host): Promise<string> => host.must(['cat', '/proc/sys/kernel/random/boot_id']);
   const fence = async (action: string): Promise<number> =>
     (await node1.run(['fence_strip'], { input: `action=${action}\nplug=node2\n` })).code;
@@ -20,38 +16,35 @@ await enterHosts(import.meta.url, { packageFile: process.argv[2] }, async (site)
 
   await site.install();
   site.configure(['realtime off']);
-  check('the package is installed', (await node2.run(['pairbeat', '--version'])).code === 0);
-  check('the hosts reach each other', await within(60_000, reachesPeer));
+  reportCheck('the package is installed', (await node2.run(['pairbeat', '--version'])).code === 0);
+  reportCheck('the hosts reach each other', await within(60_000, reachesPeer));
   await site.network.block();
-  check('a blocked network passes nothing', !(await reachesPeer()));
-  check('the power strip answers meanwhile', (await fence('status')) === 0);
+  reportCheck('a blocked network passes nothing', !(await reachesPeer()));
+  reportCheck('the power strip answers meanwhile', (await fence('status')) === 0);
   await site.network.unblock();
   await site.network.pull(node1, 'eth1');
-  check('a pulled cable has no carrier', (await node1.must(['cat', '/sys/class/net/eth1/carrier'])) === '0\n');
+  reportCheck('a pulled cable has no carrier', (await node1.must(['cat', '/sys/class/net/eth1/carrier'])) === '0\n');
   await site.network.plug(node1, 'eth1');
   await site.network.dropFragments(true);
-  check('small packets pass while fragments are dropped', await within(60_000, reachesPeer));
+  reportCheck('small packets pass while fragments are dropped', await within(60_000, reachesPeer));
   await node1.fillDisk();
-  check('a full disk takes no file', (await node1.run(['cp', '/usr/bin/bash', '/var/lib/'])).code !== 0);
+  reportCheck('a full disk takes no file', (await node1.run(['cp', '/usr/bin/bash', '/var/lib/'])).code !== 0);
   await node1.freeDisk();
-  check('a freed disk takes files', (await node1.run(['cp', '/usr/bin/bash', '/var/lib/'])).code === 0);
+  reportCheck('a freed disk takes files', (await node1.run(['cp', '/usr/bin/bash', '/var/lib/'])).code === 0);
 
   const first = await bootId(node2);
   node2.freeze();
-  check('a frozen host runs nothing', (await node2.run(['true'], { timeoutMs: 1000 })).code === 124);
-  check(
+  reportCheck('a frozen host runs nothing', (await node2.run(['true'], { timeoutMs: 1000 })).code === 124);
+  reportCheck(
     'the fence agent switches a host off',
     (await fence('off')) === 0 && !node2.isUp && (await fence('status')) === 2,
   );
   await fence('on');
   const second = await bootId(node2);
-  check('the host boots again with its disk', second !== first && node2.read('/etc/ha.d/ha.cf') !== '');
+  reportCheck('the host boots again with its disk', second !== first && node2.read('/etc/ha.d/ha.cf') !== '');
   const isBack = once(node2, 'up');
   await within(60_000, async () => (await node2.run(['systemctl', 'start', '--no-block', 'reboot.target'])).code === 0);
   await isBack;
-  check('a host that reboots comes back', (await bootId(node2)) !== second);
-
-  const failed = results.filter((holds) => !holds).length;
-  console.log(`${results.length - failed} passed, ${failed} failed`);
-  return failed === 0 ? 0 : 1;
+  reportCheck('a host that reboots comes back', (await bootId(node2)) !== second);
+  return exitCode();
 });

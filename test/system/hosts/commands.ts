@@ -81,3 +81,13 @@ export async function within(ms: number, holds: () => boolean | Promise<boolean>
     await sleep(everyMs);
   }
 }
+
+/** Polls a condition, and throws if it does not hold within the time. */
+export async function waitUntil(
+  what: string,
+  ms: number,
+  holds: () => boolean | Promise<boolean>,
+  everyMs = 200,
+): Promise<void> {
+  if (!(await within(ms, holds, everyMs))) throw new Error(`timed out after ${ms / 1000} s waiting until ${what}`);
+}

@@ -5,20 +5,30 @@
  */
 import { spawnSync } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { join, resolve } from 'node:path';
+import { resolve } from 'node:path';
 import { currentLabMode, enterLab, findCommand, labAvailability } from '../../../src/demo/lab/enter.ts';
-import { projectRoot, script } from './commands.ts';
+import { previousRelease, whyNoRelease } from '../../support/release-sources.ts';
+import { exitCode, report } from '../../support/results.ts';
+import { script } from './commands.ts';
 import { ensureImage, hasBaseImage } from './image.ts';
+import { currentPackage, previousPackage } from './packages.ts';
 import { Site, type SitePlan } from './site.ts';
 
 export interface HostsOptions {
   /** Debian packages that the hosts need in addition to systemd and Node.js. Their services are not enabled. */
   readonly packages?: readonly string[];
-  /** The package `pairbeat` for `site.install()`, with `pairbeat-crm` beside it. Default: `npm run deb` builds both. */
+  /** The package `pairbeat` for `site.install()`, with `pairbeat-crm` beside it. Default: `currentPackage()`. */
   readonly packageFile?: string | undefined;
 }
 
 const planVariable = 'PAIRBEAT_HOSTS_PLAN';
+
+/** Returns the reason why this process cannot enter a lab, if there is one. */
+export function whyNoLab(): string | undefined {
+  if (currentLabMode() !== undefined) return undefined;
+  const lab = labAvailability();
+  return lab.available ? undefined : lab.reason;
+}
 
 /** Returns the reason why this machine cannot have whole hosts, if there is one. */
 export function whyNoHosts(): string | undefined {
@@ -33,7 +43,7 @@ export function whyNoHosts(): string | undefined {
 
 /**
  * Boots node1 and node2, runs `main`, and exits with its result. Call it at the top of a program with `import.meta.url`.
- * Where hosts are impossible it prints the reason and counts one skipped test, or a failed one under `LAB=required`.
+ * Where hosts are impossible it reports one skipped test.
  */
 export async function enterHosts(
   moduleUrl: string,
@@ -41,11 +51,10 @@ export async function enterHosts(
   main: (site: Site) => Promise<number>,
 ): Promise<never> {
   if (currentLabMode() === undefined) {
-    const reason = whyNoHosts();
-    if (reason !== undefined) skip(reason);
+    skipIf(whyNoHosts());
     const plan: SitePlan = {
+      packageFile: testedPackage(options.packageFile),
       image: ensureImage(options.packages ?? []),
-      packageFile: options.packageFile === undefined ? buildPackage() : existing(options.packageFile),
       cgroup: `pairbeat-hosts-${process.pid}`,
     };
     process.env[planVariable] = JSON.stringify(plan);
@@ -54,11 +63,25 @@ export async function enterHosts(
   return enterLab(moduleUrl, async () => main(await Site.up(JSON.parse(process.env[planVariable]!) as SitePlan)));
 }
 
-function skip(reason: string): never {
-  const isRequired = process.env['LAB'] === 'required';
-  console.log(`The test hosts cannot run here: ${reason}.`);
-  console.log(isRequired ? '0 passed, 1 failed' : '0 passed, 0 failed, 1 skipped');
-  process.exit(isRequired ? 1 : 0);
+/** Returns the named package, or else that of this checkout. */
+export function testedPackage(file: string | undefined): string {
+  return existing(file ?? currentPackage());
+}
+
+/**
+ * Returns the package from which a test upgrades: the named one, or else the previous release. Call it before
+ * `enterHosts`, because a build needs the machine's network. It skips the test where `enterHosts` would.
+ */
+export function earlierPackage(file: string | undefined): string {
+  if (currentLabMode() === undefined)
+    skipIf(whyNoHosts() ?? (file === undefined ? whyNoRelease(previousRelease) : undefined));
+  return existing(file ?? previousPackage());
+}
+
+function skipIf(reason: string | undefined): void {
+  if (reason === undefined) return;
+  report({ name: 'the tests on whole hosts', outcome: 'skipped', detail: reason });
+  process.exit(exitCode());
 }
 
 function removeCgroups(): boolean {
@@ -69,12 +92,4 @@ function existing(file: string): string {
   if (existsSync(file)) return resolve(file);
   process.stderr.write(`The package ${file} does not exist.\n`);
   process.exit(2);
-}
-
-function buildPackage(): string {
-  process.stderr.write('Building the Debian package (npm run deb).\n');
-  const { stdout, stderr } = spawnSync('npm', ['run', '--silent', 'deb'], { cwd: projectRoot, encoding: 'utf8' });
-  const name = /^npm run deb: (\S+\.deb)$/m.exec(stdout)?.[1];
-  if (name === undefined) throw new Error(`npm run deb failed:\n${stdout}${stderr}`);
-  return join(projectRoot, name);
 }

@@ -1,11 +1,11 @@
 /** The disk image of the test hosts: Debian 13 from debootstrap, and layers with more packages. Both are built once and cached. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { cache, createOnce } from './cache.ts';
 import { script } from './commands.ts';
 
-const cache = '/var/tmp/pairbeat-hosts';
 const basePackages = ['systemd', 'systemd-sysv', 'dbus', 'iproute2', 'procps', 'nodejs'];
 
 /** The folder of the base image. `PAIRBEAT_HOSTS_IMAGE` names another one. Nothing writes to an image that exists. */
@@ -39,24 +39,12 @@ function mirror(): string[] {
   return found ? [found] : [];
 }
 
-/** Builds in a temporary folder and renames it, so that no run sees half an image. The namespaces take the mounts with them. */
+/** Runs the installation in namespaces, which take its mounts with them. */
 function build(target: string, what: string, command: (folder: string) => string[]): void {
   process.stderr.write(`Installing ${what} into ${target} for the test hosts. This is done once and takes minutes.\n`);
-  mkdirSync(dirname(target), { recursive: true });
-  const scratch = mkdtempSync(`${target}.partial-`);
-  const folder = join(scratch, 'image');
-  mkdirSync(folder, { mode: 0o755 });
-  try {
+  createOnce(target, (folder) => {
     const argv = ['--mount', '--pid', '--fork', '--kill-child', '--mount-proc', ...command(folder)];
     const { status, stdout, stderr } = spawnSync('unshare', argv, { encoding: 'utf8', maxBuffer: 1 << 26 });
     if (status !== 0) throw new Error(`${what} could not be installed:\n${`${stdout}${stderr}`.slice(-2000)}`);
-    try {
-      renameSync(folder, target);
-    } catch (error) {
-      // Another run has built the same image meanwhile.
-      if ((error as NodeJS.ErrnoException).code !== 'ENOTEMPTY') throw error;
-    }
-  } finally {
-    rmSync(scratch, { recursive: true, force: true });
-  }
+  });
 }

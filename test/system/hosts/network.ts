@@ -17,7 +17,7 @@ interface Numbered {
 }
 
 const portOf = (host: number, link: Link): string => `h${host}${link}`;
-const switchOf = (link: Link): string => `sw-${link}`;
+export const switchOf = (link: Link): string => `sw-${link}`;
 
 function ip(lines: readonly string[], ...options: string[]): Promise<string> {
   return must(['ip', ...options, '-batch', '-'], { input: `${lines.join('\n')}\n` });

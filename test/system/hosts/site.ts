@@ -1,10 +1,12 @@
 /** Two hosts, their networks and their power strip. `enterHosts` in enter.ts makes one. */
 import { randomBytes } from 'node:crypto';
 import { copyFileSync, cpSync, existsSync, lstatSync, mkdirSync, readFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
-import { must, script } from './commands.ts';
+import { basename, join } from 'node:path';
+import { ask } from '../../../src/client/connection.ts';
+import { must, script, waitUntil } from './commands.ts';
 import { Host } from './host.ts';
 import { addressOf, Network } from './network.ts';
+import { packageFilesOf } from './packages.ts';
 import { PowerStrip } from './power-strip.ts';
 
 export interface SitePlan {
@@ -97,6 +99,16 @@ export class Site {
     await Promise.all(hosts.map(install));
   }
 
+  /** Upgrades a host on which Pairbeat runs, and returns when the new daemon answers. */
+  async upgradeRunning(host: Host, timeoutMs: number): Promise<void> {
+    const beganMs = performance.now();
+    await this.install(this.packageFile, [host]);
+    await waitUntil(`the daemon on ${host.name} has been replaced`, timeoutMs, async () => {
+      const status = await ask(host.path('/run/heartbeat'), 'status', {});
+      return status.ok && status.value.uptimeMs < performance.now() - beganMs;
+    });
+  }
+
   /** Installs only `pairbeat`, as on a node that has Pacemaker. The crm commands in the PATH remain Pacemaker's. */
   async installBesidePacemaker(hosts: readonly Host[] = this.hosts): Promise<void> {
     const shared = this.share(this.packageFile);
@@ -126,13 +138,6 @@ export class Site {
         }
       }
   }
-}
-
-/** Returns the file of the package `pairbeat`, and that of `pairbeat-crm` if the same version lies beside it. */
-export function packageFilesOf(file: string): string[] {
-  const version = /^pairbeat_([^_]+)_/.exec(basename(file))?.[1];
-  const crm = join(dirname(file), `pairbeat-crm_${version}_all.deb`);
-  return existsSync(crm) ? [file, crm] : [file];
 }
 
 function isCopyable(path: string): boolean {

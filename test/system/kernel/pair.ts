@@ -1,5 +1,5 @@
 /** Two virtual machines that run Pairbeat, and the steps that every suite takes with them. */
-import { must, within } from '../hosts/commands.ts';
+import { must, waitUntil } from '../hosts/commands.ts';
 import { type Link, Network } from '../hosts/network.ts';
 import { PowerStrip } from '../hosts/power-strip.ts';
 import { Machine, type MachinePlan, patienceMs } from './machine.ts';
@@ -26,7 +26,7 @@ export interface Roles {
 /** Prints the step, and waits until its condition holds. */
 export async function until(what: string, holds: () => boolean | Promise<boolean>, everyMs = 2000): Promise<void> {
   console.log(`  ${new Date().toISOString().slice(11, 19)} waiting until ${what}`);
-  if (!(await within(patienceMs, holds, everyMs))) throw new Error(`timed out waiting until ${what}`);
+  await waitUntil(what, patienceMs, holds, everyMs);
 }
 
 export class Pair {

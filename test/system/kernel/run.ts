@@ -5,13 +5,16 @@
  * Each suite gets new machines. For that the program starts itself again as process 1 of a lab's namespaces
  * (src/demo/lab/enter.ts), so the kernel removes the machines, their networks and their disks however the suite ends.
  */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import { currentLabMode, enterLab, outcomeOf, spawnInLab } from '../../../src/demo/lab/enter.ts';
-import { must, projectRoot } from '../hosts/commands.ts';
-import { whyNoHosts } from '../hosts/enter.ts';
+import { currentLabMode, enterLab, findCommand, outcomeOf, spawnInLab } from '../../../src/demo/lab/enter.ts';
+import { exitCode, report } from '../../support/results.ts';
+import { must } from '../hosts/commands.ts';
+import { testedPackage, whyNoHosts } from '../hosts/enter.ts';
+import { packageFilesOf } from '../hosts/packages.ts';
+import { reportRun } from '../hosts/steps.ts';
 import { drbdSuites } from './drbd.ts';
 import { ensureBootImage } from './image.ts';
 import { lvsSuite } from './lvs.ts';
@@ -24,7 +27,7 @@ interface SuitePlan {
   readonly cases: readonly string[];
   readonly image: string;
   readonly packages: readonly string[];
-  /** The folder for the machines' consoles, and for the file `passed` with the number of cases that passed. */
+  /** The folder for the machines' consoles. */
   readonly logs: string;
 }
 
@@ -43,32 +46,47 @@ async function runSuites(words: readonly string[]): Promise<number> {
   const missing = given.find((file) => !existsSync(file));
   if (missing !== undefined) return refuse(`The package ${missing} does not exist.`);
   if (selected.length === 0) return refuse(`No case has ${parts.map((part) => `"${part}"`).join(' or ')} in its name.`);
-  const total = selected.flatMap(({ cases }) => cases).length;
-  const reason = process.arch === 'x64' ? whyNoHosts() : 'their image is built from x86-64 packages';
-  if (reason !== undefined) return skip(reason, total);
+  const reason = whyNoMachines();
+  if (reason !== undefined) {
+    for (const { suite, cases } of selected)
+      for (const key of cases) report({ name: `${suite}: ${key}`, outcome: 'skipped', detail: reason });
+    return exitCode();
+  }
 
   const image = await ensureBootImage();
-  const packages = given.length > 0 ? given : await buildPackages();
+  const packages = given.length > 0 ? given : packageFilesOf(testedPackage(undefined));
   const folder = mkdtempSync(join(tmpdir(), 'pairbeat-kernel-'));
   console.log(`The consoles of the machines are in ${folder}.`);
-  let passed = 0;
+  let hasFailed = false;
   for (const selection of selected) {
     const plan: SuitePlan = { ...selection, image, packages, logs: join(folder, selection.suite) };
     mkdirSync(plan.logs);
-    writeFileSync(join(plan.logs, 'passed'), '0');
     const argv = [process.execPath, ...process.execArgv, fileURLToPath(import.meta.url), JSON.stringify(plan)];
     const code = await outcomeOf(spawnInLab('root', argv, ['ignore', 'inherit', 'inherit']));
     // The run was interrupted.
     if (code > 128) return code;
-    passed += Number(readFileSync(join(plan.logs, 'passed'), 'utf8'));
+    hasFailed ||= code !== 0;
   }
-  console.log(`${passed} passed, ${total - passed} failed`);
-  return passed === total ? 0 : 1;
+  return hasFailed ? 1 : 0;
 }
 
-async function runSuite({ suite: name, cases, image, packages, logs }: SuitePlan): Promise<number> {
-  const suite = suites.find((candidate) => candidate.name === name)!;
-  console.log(`${name}: booting two machines`);
+function whyNoMachines(): string | undefined {
+  if (process.arch !== 'x64') return 'the image of the virtual machines is built from x86-64 packages';
+  const commands = ['qemu-system-x86_64', 'qemu-img', 'mke2fs', 'cpio', 'xz', 'zstd'];
+  const missing = commands.filter((command) => findCommand(command) === undefined);
+  return missing.length > 0 ? `missing commands: ${missing.join(', ')}` : whyNoHosts();
+}
+
+async function runSuite(plan: SuitePlan): Promise<number> {
+  const suite = suites.find(({ name }) => name === plan.suite)!;
+  // If the boot fails, every case fails with its error.
+  const pair = bootPair(suite, plan);
+  for (const key of plan.cases) await reportRun(`${suite.name}: ${key}`, async () => suite.cases[key]!(await pair));
+  return exitCode();
+}
+
+async function bootPair(suite: Suite, { image, packages, logs }: SuitePlan): Promise<Pair> {
+  console.log(`${suite.name}: booting two machines`);
   await must(['mount', '-t', 'tmpfs', 'machines', '/run']);
   const disks = '/run/machines';
   const pair = await Pair.up({
@@ -78,32 +96,10 @@ async function runSuite({ suite: name, cases, image, packages, logs }: SuitePlan
     payload: await packPayload(disks, packages, suite.configuration()),
   });
   await suite.prepare(pair);
-  let passed = 0;
-  for (const key of cases) {
-    try {
-      console.log(`ok     ${name}: ${key} (${await suite.cases[key]!(pair)})`);
-      writeFileSync(join(logs, 'passed'), String(++passed));
-    } catch (error) {
-      console.log(`FAILED ${name}: ${key}\n${(error as Error).message}`);
-    }
-  }
-  return 0;
-}
-
-async function buildPackages(): Promise<string[]> {
-  process.stderr.write('Building the Debian packages (npm run deb).\n');
-  const output = await must(['npm', '--prefix', projectRoot, 'run', '--silent', 'deb'], { timeoutMs: 1_800_000 });
-  return [...output.matchAll(/^npm run deb: (\S+\.deb)$/gm)].map((match) => join(projectRoot, match[1]!));
+  return pair;
 }
 
 function refuse(message: string): number {
   console.error(message);
   return 2;
-}
-
-function skip(reason: string, total: number): number {
-  const isRequired = process.env['LAB'] === 'required';
-  console.log(`The virtual machines cannot run here: ${reason}.`);
-  console.log(isRequired ? `0 passed, ${total} failed` : `0 passed, 0 failed, ${total} skipped`);
-  return isRequired ? 1 : 0;
 }

@@ -5,10 +5,13 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { firstMissingLine, type Instruction, instructionsOf } from '../../compatibility/peers/guide.ts';
+import { exitCode } from '../../support/results.ts';
 import { type Outcome, projectRoot, within } from '../hosts/commands.ts';
 import { enterHosts } from '../hosts/enter.ts';
 import type { Host } from '../hosts/host.ts';
-import { packageFilesOf, type Site } from '../hosts/site.ts';
+import { packageFilesOf } from '../hosts/packages.ts';
+import type { Site } from '../hosts/site.ts';
+import { reportSteps, type Step } from '../hosts/steps.ts';
 
 /** Each story begins and ends with empty hosts. Its later pages continue with the cluster of its tutorial. */
 const stories: readonly (readonly string[])[] = [
@@ -29,24 +32,19 @@ await enterHosts(import.meta.url, { packageFile: process.argv[2], packages }, as
   const observer = setInterval(() => {
     hadTwoOwners ||= site.hosts.every((host) => host.hasAddress(siteAddress));
   }, 20);
-  let passed = 0;
-  try {
-    for (const { page, instruction } of stories.flatMap(stepsOf)) {
-      console.log(`${basename(page)}:${instruction.line} ${instruction.node}# ${instruction.command.split('\n')[0]}`);
-      await follow(site.hosts[instruction.node === 'node1' ? 0 : 1], instruction);
-      if (hadTwoOwners) throw new Error(`Both hosts had ${siteAddress} at the same time.`);
-      passed++;
-    }
-  } catch (error) {
-    console.log(`FAILED: ${(error as Error).message}`);
+  const steps = stories.flatMap(stepsOf).map(
+    ({ page, instruction }): Step => [
+      `${basename(page)}:${instruction.line} ${instruction.node}# ${instruction.command.split('\n')[0]}`,
+      async (): Promise<undefined> => {
+        await follow(site.hosts[instruction.node === 'node1' ? 0 : 1], instruction);
+        if (hadTwoOwners) throw new Error(`Both hosts had ${siteAddress} at the same time.`);
+      },
+    ],
+  );
+  if (!(await reportSteps(steps)))
     for (const host of site.hosts) console.log(host.read('/var/log/ha-log').split('\n').slice(-25).join('\n'));
-    console.log(`${passed} passed, 1 failed`);
-    return 1;
-  } finally {
-    clearInterval(observer);
-  }
-  console.log(`${passed} passed, 0 failed`);
-  return 0;
+  clearInterval(observer);
+  return exitCode();
 });
 
 function stepsOf(pages: readonly string[]): { page: string; instruction: Instruction }[] {

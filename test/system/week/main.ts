@@ -2,13 +2,14 @@
 import { mkdtempSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command, InvalidArgumentError, Option } from 'commander';
+import { exitCode } from '../../support/results.ts';
 import { enterHosts } from '../hosts/enter.ts';
 import type { Site } from '../hosts/site.ts';
 import { type WitnessKind, witnessKinds } from '../lab/witness/server.ts';
 import { drawEvents, roundLength, shortWeek, witnessRoundLength } from './draw.ts';
 import { describeEvent, type WeekEvent } from './events.ts';
 import { Pair } from './pair.ts';
-import { judgeStage, keepEvidence, lastIdleWindowMs, reportVerdict, wholeNumber } from './run.ts';
+import { judgeStage, keepEvidence, lastIdleWindowMs, reportTo, reportVerdict, wholeNumber } from './run.ts';
 import { recoveryBound, timing } from './timing.ts';
 import { runEvent, type Verdict } from './week.ts';
 import { startWeekWitness } from './witness.ts';
@@ -87,7 +88,14 @@ async function runWeek(site: Site): Promise<number> {
   const outsideEvents = await judgeStage(pair, 'the start of the pair', () => pair.start(), say);
   let isHealthy = outsideEvents.length === 0;
   for (const [number, event] of chosen) {
-    if (!isHealthy) break;
+    if (!isHealthy) {
+      reportTo(say, {
+        name: `${number} ${describeEvent(event)}`,
+        outcome: 'skipped',
+        detail: 'the pair is not healthy',
+      });
+      continue;
+    }
     const verdict = await runEvent(pair, number, event, number % options.trialEvery === 0);
     verdicts.push(verdict);
     reportVerdict(verdict, say);
@@ -105,13 +113,12 @@ async function runWeek(site: Site): Promise<number> {
   say(`The events took ${seconds.toFixed(0)} s, and ${cutShort} of them were cut short.`);
   const trials = verdicts.filter((verdict) => verdict.hasFailedOver).length;
   say(`After ${trials} of them, a power cut confirmed that the pair could fail over.`);
-  say(`${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
   if (options.json) {
     const summary = { seed: options.seed, package: site.packageFile, boundSeconds: options.bound, logs };
     const text = JSON.stringify({ ...summary, passed, failed, skipped, outsideEvents, events: verdicts });
     await new Promise((done) => process.stdout.write(`${text}\n`, done));
   }
-  return failed === 0 ? 0 : 1;
+  return exitCode();
 }
 
 const chosen = chooseEvents();

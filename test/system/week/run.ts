@@ -1,6 +1,7 @@
 /** The parts that a run of the bad week and a soak have in common. */
 import { cpSync } from 'node:fs';
 import { InvalidArgumentError } from 'commander';
+import { describeResult, type Result, record } from '../../support/results.ts';
 import type { Site } from '../hosts/site.ts';
 import type { Violation } from './judge.ts';
 import { Overdue, type Pair } from './pair.ts';
@@ -16,13 +17,24 @@ export function wholeNumber(text: string): number {
   throw new InvalidArgumentError('It must be a whole number from 1 to 999999999.');
 }
 
+/** Records a result. The caller chooses where it is printed, because standard output may be reserved for JSON. */
+export function reportTo(print: Print, result: Result): void {
+  record([result]);
+  print(describeResult(result));
+}
+
+/** Returns a result that has failed if there is a violation. */
+export function resultOf(name: string, violations: readonly Violation[]): Result {
+  if (violations.length === 0) return { name, outcome: 'passed' };
+  return { name, outcome: 'failed', detail: violations.map(({ check, text }) => `${check}: ${text}`).join('\n') };
+}
+
 export function reportVerdict(verdict: Verdict, print: Print): void {
   const { number, event, target, seconds, violations, refusals, wasCutShort } = verdict;
-  const result = violations.length === 0 ? 'ok    ' : 'FAILED';
-  print(`${result} ${String(number).padStart(3)} ${seconds.toFixed(1).padStart(5)} s  ${event} [${target}]`);
+  const result = resultOf(`${number} ${event}`, violations);
+  reportTo(print, { ...result, detail: `${target}\n${result.detail ?? ''}`.trim(), ms: seconds * 1000 });
   if (wasCutShort) print('         cut short: a further node stalled or was fenced');
   for (const refusal of refusals.slice(0, 3)) print(`         repeated: ${refusal.replaceAll('\n', ' ')}`);
-  for (const { check, text } of violations) print(`         ${check}: ${text}`);
 }
 
 /** Runs the start or the end of a run, and returns its violations. */
@@ -38,7 +50,7 @@ export async function judgeStage(
     violations.push({ check: error.check, text: error.message });
   });
   violations.push(...pair.observer.takeViolations());
-  for (const { check, text } of violations) print(`FAILED ${name}\n         ${check}: ${text}`);
+  reportTo(print, resultOf(name, violations));
   return violations;
 }
 

@@ -5,11 +5,12 @@
 import { appendFileSync, mkdirSync, mkdtempSync, writeFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
+import { exitCode } from '../../../support/results.ts';
 import { enterHosts } from '../../hosts/enter.ts';
 import type { Site } from '../../hosts/site.ts';
 import { drawEvents } from '../draw.ts';
 import { Pair } from '../pair.ts';
-import { judgeStage, keepEvidence, lastIdleWindowMs, reportVerdict, wholeNumber } from '../run.ts';
+import { judgeStage, keepEvidence, lastIdleWindowMs, reportTo, reportVerdict, wholeNumber } from '../run.ts';
 import { recoveryBound, timing } from '../timing.ts';
 import { runEvent, type Verdict } from '../week.ts';
 import { leavesProcessesRunning } from './gentle-events.ts';
@@ -72,8 +73,8 @@ class Results {
   }
 }
 
-/** Samples are taken between events, when the pair is healthy and idle. Returns the violations at the end. */
-async function runEvents(pair: Pair, results: Results): Promise<number> {
+/** Samples are taken between events, when the pair is healthy and idle. */
+async function runEvents(pair: Pair, results: Results): Promise<void> {
   const beganAtMs = performance.now();
   const elapsed = (): number => (performance.now() - beganAtMs) / 1000;
   const duration = 60 * options.minutes;
@@ -92,13 +93,12 @@ async function runEvents(pair: Pair, results: Results): Promise<number> {
       if (half === 2 && !leavesProcessesRunning(event)) continue;
       const verdict = await runEvent(pair, number, event, half === 1 && number % trialEvery === 0);
       results.addVerdict(verdict);
-      if (!verdict.hasRecovered) return 0;
+      if (!verdict.hasRecovered) return;
       if (elapsed() - results.samples.at(-1)!.seconds >= duration / samplesPerRun) sample(half);
     }
   }
-  const violations = await judgeStage(pair, 'the end', () => pair.settle(lastIdleWindowMs), results.print);
+  await judgeStage(pair, 'the end', () => pair.settle(lastIdleWindowMs), results.print);
   sample(2);
-  return violations.length;
 }
 
 async function runSoak(site: Site): Promise<number> {
@@ -107,16 +107,13 @@ async function runSoak(site: Site): Promise<number> {
   print(`Seed ${options.seed}, ${options.minutes} minutes, ${site.packageFile}. The results are in ${folder}.`);
   const pair = new Pair(site, recoveryBound(timing));
   const atStart = await judgeStage(pair, 'the start of the pair', () => pair.start(), print);
-  const outsideEvents = atStart.length > 0 ? atStart.length : await runEvents(pair, results);
+  if (atStart.length === 0) await runEvents(pair, results);
   const growth = findGrowth(samples);
   print(`\n${summaryOf(samples)}\n`);
-  for (const text of growth) print(`FAILED growth: ${text}`);
-  const passed = verdicts.filter(({ violations }) => violations.length === 0).length;
-  const failed = verdicts.length - passed + outsideEvents + growth.length;
-  if (failed > 0) keepEvidence(site, join(folder, 'hosts'), print);
+  reportTo(print, { name: 'growth', outcome: growth.length === 0 ? 'passed' : 'failed', detail: growth.join('\n') });
+  if (exitCode() !== 0) keepEvidence(site, join(folder, 'hosts'), print);
   print(`${verdicts.filter(({ wasCutShort }) => wasCutShort).length} of ${verdicts.length} events were cut short.`);
-  print(`${passed} passed, ${failed} failed`);
-  return failed === 0 ? 0 : 1;
+  return exitCode();
 }
 
 await enterHosts(import.meta.url, { packageFile: options.package }, runSoak);

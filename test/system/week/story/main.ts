@@ -2,28 +2,28 @@
  * `npm test -- story`: the installed package serves a web site from a promotable PostgreSQL through a power cut, a hang,
  * a split and an upgrade in maintenance mode, while a client keeps writing through the site.
  */
-import { existsSync, mkdtempSync } from 'node:fs';
+import { mkdtempSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Command } from 'commander';
-import { ask } from '../../../../src/client/connection.ts';
-import { enterHosts } from '../../hosts/enter.ts';
+import { exitCode } from '../../../support/results.ts';
+import { earlierPackage, enterHosts } from '../../hosts/enter.ts';
 import type { Host } from '../../hosts/host.ts';
 import type { Site } from '../../hosts/site.ts';
+import { reportSteps, type Step } from '../../hosts/steps.ts';
 import { Judge } from '../judge.ts';
 import { longestGapMs, lostVisits, Visitor } from './visitor.ts';
-import { address, deadtimeMs, packages, until, WebSite } from './web-site.ts';
+import { address, boundMs, deadtimeMs, packages, until, WebSite } from './web-site.ts';
 
 const program = new Command('npm test -- story')
   .description('Serves a web site from PostgreSQL on two hosts through accidents and upgrades. Needs root.')
   .option('--package <file>', 'the Debian package to test (default: built from this checkout)')
-  .option('--from <file>', 'begin with this older package, and upgrade the running pair node by node')
+  .option('--from <file>', 'the package from which the running pair is upgraded (default: the previous release)')
   .option('--keep <folder>', 'keep the logs there (default: only after a failure, in /var/tmp)')
   .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 2))
   .parse();
 const options = program.opts<{ package?: string; from?: string; keep?: string }>();
-if (options.from !== undefined && !existsSync(options.from))
-  program.error(`The package ${options.from} does not exist.`);
+const earlier: string = earlierPackage(options.from);
 
 function check(holds: boolean, complaint: string): void {
   if (!holds) throw new Error(complaint);
@@ -41,12 +41,11 @@ class Story {
   }
 
   /** Each chapter returns what it measured, or throws. */
-  chapters(): [name: string, run: () => Promise<string>][] {
+  chapters(): Step[] {
     const { network } = this.#site;
-    const upgrade: [string, () => Promise<string>] = ['upgrade node by node', () => this.#upgradeRunning()];
     return [
       ['installation', () => this.#install()],
-      ...(options.from === undefined ? [] : [upgrade]),
+      ['upgrade node by node', () => this.#upgradeRunning()],
       ['power cut of the primary', () => this.#survive((primary) => primary.powerOff())],
       ['hang of the primary', () => this.#survive((primary) => primary.freeze())],
       ['split', () => this.#survive(() => network.block())],
@@ -61,7 +60,7 @@ class Story {
       // The second reading of node1 rules out a move between the first two.
       this.#hadAddressTwice ||= [node1, node2, node1].every((host) => host.hasAddress(address));
     }, 50).unref();
-    await this.#web.install(options.from ?? this.#site.packageFile);
+    await this.#web.install(earlier);
     void this.#visitor.keepAsking();
     await this.#untilServed();
     return `version ${await versionOn(node1)} serves from ${this.#web.primary.name}`;
@@ -127,14 +126,7 @@ class Story {
   }
 
   #upgradeRunning(): Promise<string> {
-    return this.#withoutInterruption(async (host) => {
-      const beganMs = performance.now();
-      await this.#site.install(this.#site.packageFile, [host]);
-      await until(`the daemon on ${host.name} has been replaced`, async () => {
-        const status = await ask(host.path('/run/heartbeat'), 'status', {});
-        return status.ok && status.value.uptimeMs < performance.now() - beganMs;
-      });
-    });
+    return this.#withoutInterruption((host) => this.#site.upgradeRunning(host, boundMs));
   }
 
   #upgradeInMaintenance(): Promise<string> {
@@ -171,24 +163,11 @@ function versionOn(host: Host): Promise<string> {
 }
 
 await enterHosts(import.meta.url, { packageFile: options.package, packages }, async (site) => {
-  const chapters = new Story(site).chapters();
-  let passed = 0;
-  for (const [name, run] of chapters) {
-    try {
-      console.log(`ok     ${name}: ${await run()}`);
-      passed++;
-    } catch (error) {
-      console.log(`FAILED ${name}: ${(error as Error).message}`);
-      break;
-    }
-  }
-  const failed = passed < chapters.length ? 1 : 0;
-  if (failed > 0 || options.keep !== undefined) {
+  const havePassed = await reportSteps(new Story(site).chapters());
+  if (!havePassed || options.keep !== undefined) {
     const folder = resolve(options.keep ?? mkdtempSync('/var/tmp/pairbeat-story-'));
     site.keepLogs(folder, ['/var/lib/postgresql/pair.log']);
     console.log(`The logs and the state of both nodes are in ${folder}.`);
   }
-  const skipped = chapters.length - passed - failed;
-  console.log(`${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`);
-  return failed;
+  return exitCode();
 });

@@ -2,7 +2,7 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ask } from '../../../../src/client/connection.ts';
-import { projectRoot, within } from '../../hosts/commands.ts';
+import { projectRoot, waitUntil, within } from '../../hosts/commands.ts';
 import type { Host } from '../../hosts/host.ts';
 import type { Site } from '../../hosts/site.ts';
 
@@ -10,7 +10,7 @@ export const packages = ['nginx-light', 'postgresql', 'resource-agents', 'fcgiwr
 export const address = '192.168.122.100';
 export const deadtimeMs = 8000;
 /** The recipe allows 120 s each for a start, a promotion and a stop. */
-const boundMs = 2 * deadtimeMs + 3 * 120_000;
+export const boundMs = 2 * deadtimeMs + 3 * 120_000;
 const password = 'replication';
 
 const nginxSite = `server {
@@ -38,8 +38,8 @@ colocation site-with-vip inf: site vip
 order vip-then-site Mandatory: vip site
 `;
 
-export async function until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
-  if (!(await within(boundMs, holds, 200))) throw new Error(`After ${boundMs / 1000} s it is not true that ${what}.`);
+export function until(what: string, holds: () => boolean | Promise<boolean>): Promise<void> {
+  return waitUntil(what, boundMs, holds);
 }
 
 export class WebSite {
