@@ -192,13 +192,13 @@ export const manualPages: readonly ManualPage[] = [
     names: ['drbd-peer-outdater'],
     section: 8,
     summary: 'fence-peer handler of DRBD for a pair of nodes',
-    synopsis: ['drbd-peer-outdater -r RESOURCE -p PEER [-t SECONDS]'],
-    reference: { page: '../configure/drbd.md', heading: 'dopd' },
+    synopsis: ['drbd-peer-outdater -r RESOURCE -p PEER [-t SECONDS] [--wait-for-fencing]'],
+    reference: { page: '../recipes/drbd/README.md', heading: 'dopd' },
     tables: 'EXIT STATUS',
     examples: [
       [
         'In the resource section of drbd.conf:',
-        'handlers {\n  fence-peer "/usr/lib/heartbeat/drbd-peer-outdater -t 5";\n}',
+        'handlers {\n  fence-peer "/usr/lib/heartbeat/drbd-peer-outdater -t 300 --wait-for-fencing";\n}',
       ],
     ],
     seeAlso: ['ha.cf(5)', 'heartbeat(8)'],

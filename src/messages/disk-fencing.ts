@@ -128,7 +128,6 @@ export const diskFencingMessages: MessageTable = {
   },
   'protection-storage-not-addresses': {
     what: '{device} protects the shared storage, but cannot take an address from a node. After a split, an address is on both nodes until the fenced node notices, and for good if it hangs.',
-    advice:
-      'Use a device that cuts the power, alone or in one level with {device}, or SBD (docs/configure/fencing.md).',
+    advice: 'Use a device that cuts the power, alone or in one level with {device}, or SBD (docs/configure/sbd.md).',
   },
 };

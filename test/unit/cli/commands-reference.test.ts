@@ -22,13 +22,14 @@ it('lists every verb with its rights and arguments', () => {
 });
 
 it('states the modes of the sockets and the limits', () => {
+  const security = readFileSync(join(import.meta.dirname, '../../../docs/configure/security.md'), 'utf8');
   for (const { name, mode } of Object.values(controlSockets))
-    expect(page).toMatch(new RegExp(`\\| \`${name}\` \\| 0${mode.toString(8)}`));
-  expect(page).toContain(
-    `${defaultLimits.clientsPerSocket} connections a socket, ${defaultLimits.requestsInFlight} requests in flight`,
-  );
-  expect(page).toContain(`${defaultLimits.frameBytes.read / 1024} KiB a request on \`status.sock\``);
-  expect(page).toContain(`disconnected at ${defaultLimits.unreadBytes / 1024 / 1024} MiB`);
+    expect(security).toMatch(new RegExp(`\\| \`${name}\` \\| 0${mode.toString(8)}`));
+  const limits = readFileSync(join(import.meta.dirname, '../../../docs/reference/limits.md'), 'utf8');
+  expect(limits).toContain(`| Clients per socket | ${defaultLimits.clientsPerSocket}.`);
+  expect(limits).toContain(`| Pending requests per client | ${defaultLimits.requestsInFlight}.`);
+  expect(limits).toContain(`| Size of a request | ${defaultLimits.frameBytes.read / 1024} KiB on \`status.sock\``);
+  expect(limits).toContain(`| Unread answers | ${defaultLimits.unreadBytes / 1024 / 1024} MiB.`);
 });
 
 it('has every option of heartbeat and every sub-command of cl_status', () => {

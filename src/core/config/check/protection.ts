@@ -79,7 +79,7 @@ function withFencing(
     return {
       state: hasAddress ? 'UNPROTECTED' : 'PROTECTED',
       reason: `${storage.name} cuts ${peer} off from the shared storage before its groups are started, but ${peer} keeps its addresses until it notices`,
-      advice: hasAddress ? 'use a device that cuts the power, or SBD (docs/configure/fencing.md)' : 'nothing',
+      advice: hasAddress ? 'use a device that cuts the power, or SBD (docs/configure/sbd.md)' : 'nothing',
     };
   }
   if (devices.every(({ type }) => usesSbd(type))) {

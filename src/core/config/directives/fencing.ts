@@ -49,7 +49,7 @@ export const fencingDirectives = [
     usage: 'on|off',
     default: 'on',
     summary:
-      'Whether a node that starts and does not see its peer waits for it. With on, the node starts nothing and does not fence until it has seen the peer, or a device or an operator confirms that the peer is off. With off, it fences the peer and then starts. It has no effect without a fence device.',
+      'Whether a node that starts and does not see its peer waits for it. With on, the node starts nothing and does not fence until it has seen the peer, or a device or an operator confirms that the peer is off. With off, it fences the peer and then starts. With a qnetd witness, off lets a node that starts alone ask for the vote. It has no effect in a pair that has neither a fence device nor a qnetd witness.',
   },
   {
     ...common,

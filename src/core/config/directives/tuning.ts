@@ -105,7 +105,7 @@ export const tuningDirectives = [
     usage: 'condition|zero',
     default: 'condition',
     summary:
-      'With condition, `pairbeat status` exits with 190 when the pair is degraded, and with 7 when a resource is down. With zero, it exits with 0 whenever the daemon answers, as in the first release.',
+      'With condition, `pairbeat status` exits with 190 when the pair is degraded, and with 7 when a resource is down. With zero, it exits with 0 whenever the daemon answers.',
   },
   {
     ...common,
