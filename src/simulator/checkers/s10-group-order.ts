@@ -19,9 +19,9 @@ export function createGroupOrderChecker(): Checker {
       if (effect.type !== 'operation') return;
       const { action, group, resource } = effect.operation;
       if (action !== 'start' && action !== 'stop') return;
-      // A node that runs the previous release is exempt, because that release is known to break the order: if a
+      // A node that runs the oldest release is exempt, because that release is known to break the order: if a
       // resource fails to start after a reload, it still starts the ones behind it.
-      if (action === 'start' && daemon.machine.version === 'previous') return;
+      if (action === 'start' && daemon.machine.version === 'oldest') return;
       const state = daemon.engine.node.groups.find(({ configuration }) => configuration.key === group);
       if (state === undefined) return;
       const { resources } = state.configuration;

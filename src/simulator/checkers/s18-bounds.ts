@@ -24,7 +24,7 @@ function sizes({ engine: { transport, node } }: Daemon): readonly (readonly [str
     ['log limits', transport.accounts.logged.size, 60],
     ['packet sources', transport.accounts.admission.sources.size, 64],
     ['counters', Object.keys(transport.accounts.counters).length, 40],
-    // A simulated node may run the previous release, which does not have the next three collections.
+    // A simulated node may run the oldest release, which does not have the next three collections.
     ['messages waiting to be sent', transport.outbox?.messages.length ?? 0, 256],
     ['incomplete messages', transport.accounts.parts?.size ?? 0, 32],
     ['changed attributes', node.attributes.outgoing?.changes.size ?? 0, 100],

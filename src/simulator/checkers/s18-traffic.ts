@@ -46,7 +46,7 @@ export function createTrafficChecker(): Checker {
   const all = new WeakMap<Daemon, Traffic>();
   return {
     stepped(world, daemon, _event, effects) {
-      // A daemon that runs the previous release is not checked, and neither is one whose process has `ended`.
+      // A daemon that runs an earlier release is not checked, and neither is one whose process has `ended`.
       if (effects.length === 0 || daemon.core !== world.coreOf('present') || daemon.ended) return;
       let traffic = all.get(daemon);
       if (traffic === undefined) {
@@ -87,8 +87,8 @@ function checkSizes(world: World, { engine: { transport }, machine }: Daemon, ef
     // into parts. The sender may then use large datagrams.
     // `readsParts` says whether the peer can join parts, and is `undefined` until the first contact.
     const mayBeOlder = peer?.readsParts === undefined && nowUs - startedUs >= options.timing.initdeadMs * usPerMs;
-    // `hasOneRelease` is false once either node has run the previous release.
-    if (!mayBeOlder && world.network.hasOneRelease)
+    // `hasOnlySmallDatagrams` is false once either node has run the oldest release.
+    if (!mayBeOlder && world.network.hasOnlySmallDatagrams)
       world.violate('S18', `${machine.name}: a datagram of ${effect.bytes.length} bytes, at most ${datagramBytesMax}`);
   }
 }

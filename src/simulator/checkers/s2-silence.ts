@@ -72,7 +72,7 @@ function isNewKeepalive({ engine }: Daemon, bytes: Uint8Array): boolean {
 }
 
 /**
- * Compares incarnation IDs, which distinguish two runs with the same generation after a restore. The previous release
+ * Compares incarnation IDs, which distinguish two runs with the same generation after a restore. The oldest release
  * sends none, and a sender that has not accepted an ID of ours sends '0'. Both match any ID.
  */
 function isSameIncarnation(reported: string | undefined, present: string | undefined): boolean {

@@ -3,7 +3,7 @@
  * its node must not start, stop or monitor it.
  *
  * The exceptions are a shutdown of the node and the cases in which S1 (single owner) takes precedence: a stall, an
- * action of the guardian, a lost agent host, and a split brain that this node loses. The previous release is exempt,
+ * action of the guardian, a lost agent host, and a split brain that this node loses. The oldest release is exempt,
  * because it continued a handover that had already begun.
  *
  * The agent host is the separate process that runs resource agents; its guardian stops the resources if the daemon dies
@@ -48,7 +48,7 @@ export function createUnmanagedChecker(): Checker {
       yielding.set(daemon, yielded.filter(isThere));
       // A node that is joining, stalled or shutting down is not a `member`, and is exempt.
       if (stageOf(node) !== 'member' || isForced(event)) return;
-      if (daemon.machine.version === 'previous') return;
+      if (daemon.machine.version === 'oldest') return;
       for (const effect of effects) {
         // `announce` only repeats the gratuitous ARP of an address.
         if (effect.type !== 'operation' || effect.operation.action === 'announce') continue;

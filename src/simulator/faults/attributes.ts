@@ -26,8 +26,8 @@ export const attributeChange: FaultKind<AttributeChange> = {
   inject: (world, { node, name, deleteAfterMs }) => {
     const machine = world.machines.find((each) => each.name === node)!;
     const { daemon } = machine;
-    // The fault skips a node that runs the previous release.
-    if (daemon === undefined || machine.version !== 'present') return 'missed';
+    // The fault skips a node that runs the oldest release.
+    if (daemon === undefined || machine.version === 'oldest') return 'missed';
     // The current time makes each value a new one. The same command without a value deletes the attribute.
     daemon.command({ verb: 'attribute', name, value: String(world.nowUs) });
     if (deleteAfterMs !== undefined)

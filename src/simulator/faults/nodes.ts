@@ -111,7 +111,7 @@ export const gracefulStop = nodeFault(0.5, 20, (machine) => {
 export const stateRestored = nodeFault(0.3, 10, (machine) => {
   if (!machine.powered || machine.daemon === undefined) return 'missed';
   machine.crash();
-  // Nothing is restored if there is no backup yet, or if a node runs the previous release, which cannot readmit a
+  // Nothing is restored if there is no backup yet, or if a node runs the oldest release, which cannot readmit a
   // restored peer. The fault is then a plain power loss.
   if (machine.disk.restoreBackup()) machine.world.count('state restored from a backup');
   return () => machine.powerOn();

@@ -115,9 +115,8 @@ export class Daemon {
     // The peer still applies the longer deadtime that was announced before the restart.
     if (promisedMs > deadtimeMs) this.reconfigure({ ...machine.files, deadtimeMs: promisedMs });
     const { files, index, version } = machine;
-    // The peer can send keepalives to this address when all configured links are down. The version is `present` for the
-    // current release, and `previous` for the older one in upgrade runs.
-    if (files.serviceNetwork === true && version === 'present') {
+    // The peer can send keepalives to this address when all configured links are down. The oldest release cannot.
+    if (files.serviceNetwork === true && version !== 'oldest') {
       const addresses = [`198.18.0.${index + 1}`];
       this.feed({ to: 'node', event: { type: 'ownAddresses', nowUs: machine.clock(), port: 694, addresses } });
     }
@@ -127,12 +126,12 @@ export class Daemon {
     if (promisedMs > deadtimeMs) this.reconfigure(machine.files);
   }
 
-  /** Reports the carrier of the client network to the core. The previous release does not watch the carrier. */
+  /** Reports the carrier of the client network to the core. The oldest release does not watch the carrier. */
   reportCarrier(): void {
     const { machine } = this;
     // With a witness, the same event also names the addresses that have ended with a lease.
     const isOut = machine.world.network.unplugged[machine.index] ?? (machine.world.witness && false);
-    if (isOut !== undefined && machine.version === 'present')
+    if (isOut !== undefined && machine.version !== 'oldest')
       this.feed({ to: 'node', event: cableEvent(machine, isOut) });
   }
 
@@ -256,9 +255,8 @@ export class Daemon {
 
   command(command: NodeCommand): void {
     this.deliver('control', () => {
-      // The simulated operator skips a command that this release lacks, and a cleanup that would falsely confirm that
-      // the group is stopped on the offline peer.
-      if (!this.core.knows(command) || (command.verb === 'cleanup' && wouldConfirmFalsely(this, command.group))) return;
+      // The simulated operator skips a cleanup that would falsely confirm that the group is stopped on the offline peer.
+      if (command.verb === 'cleanup' && wouldConfirmFalsely(this, command.group)) return;
       this.machine.world.trace(this.machine, 'command', () => JSON.stringify(command));
       if (command.verb === 'cleanup')
         for (const { key } of this.engine.node.groups.map(({ configuration }) => configuration))

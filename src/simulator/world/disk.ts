@@ -11,14 +11,7 @@
 import { type Result, success } from '../../core/base/result.ts';
 import type { PersistedPeer } from '../../core/transport/settings.ts';
 import { CoalescingWriter } from '../../daemon/state/coalescing-writer.ts';
-import {
-  peersContent,
-  peersFile,
-  readRecords,
-  recordContent,
-  type StoredRecords,
-  withPeer,
-} from '../../daemon/state/records.ts';
+import { peersContent, peersFile, recordContent, type StoredRecords, withPeer } from '../../daemon/state/records.ts';
 import { readDurableFile, writeDurableFile } from '../../io/files/durable-file.ts';
 import type { FileProcedure, FileStep } from '../../io/files/file-procedure.ts';
 import { beginGeneration } from '../../io/files/node-identity.ts';
@@ -158,8 +151,8 @@ export class SimDisk {
     const backup = this.#backup;
     this.#backup = this.#model.copy();
     const { other, version } = this.#machine;
-    // The previous release cannot readmit a restored peer without an operator, so the restore is skipped.
-    if (backup === undefined || version === 'previous' || other.version === 'previous') return false;
+    // The oldest release cannot readmit a restored peer without an operator, so the restore is skipped.
+    if (backup === undefined || version === 'oldest' || other.version === 'oldest') return false;
     this.wasRestored = true;
     this.#model.restore(backup);
     this.#checker.restored();
@@ -167,7 +160,7 @@ export class SimDisk {
     return true;
   }
 
-  /** Whether a backup was ever restored. The run then does not downgrade a node to the previous release. */
+  /** Whether a backup was ever restored. The run then does not downgrade a node to the oldest release. */
   wasRestored = false;
 
   /** Whether a file was ever corrupted or restored from a backup, so that a daemon may have read an old record. */
@@ -198,7 +191,8 @@ export class SimDisk {
   }
 
   #readRecords(): Result<StoredRecords> | undefined {
-    const reading = readRecords(this.#bootId);
+    const { world, version } = this.#machine;
+    const reading = world.coreOf(version).readRecords(this.#bootId);
     let next = reading.next();
     while (next.done !== true) {
       const name = next.value;

@@ -9,12 +9,8 @@
 
 import type { CrmConfiguration } from '../../core/config/crm-configuration.ts';
 import type { Engine } from '../../core/engine.ts';
-import { leaseCapability } from '../../core/lease/message.ts';
-import { createLease } from '../../core/lease/state.ts';
 import type { FencingSettings } from '../../core/node/fencing/settings.ts';
 import type { NodeSettings } from '../../core/node/settings.ts';
-import { guardianCapability } from '../../core/transport/liveness/guardian-report.ts';
-import { partsCapability } from '../../core/transport/reliability/parts.ts';
 import type { TransportSettings } from '../../core/transport/settings.ts';
 import type { FenceLines } from './fence-devices.ts';
 import type { Machine } from './machine.ts';
@@ -24,7 +20,7 @@ import { settingsOfWitness } from './witness.ts';
 
 export function createEngine(machine: Machine, generation: number): Engine {
   const { world } = machine;
-  const { createNode, createTransport } = world.coreOf(machine.version);
+  const { createNode, createTransport, createLease, capabilities } = world.coreOf(machine.version);
   const transport = createTransport({
     localNode: machine.name,
     localUuid: machine.uuid,
@@ -38,9 +34,7 @@ export function createEngine(machine: Machine, generation: number): Engine {
     hashes: world.hashes,
     // The real daemon passes random text, so that encryption never repeats a nonce. This text is unique but repeatable.
     entropy: `entropy of ${machine.name}, life ${++machine.daemonStarts}`,
-    // The present release announces that it reads the reports of a guardian (which stops the resources of a dead
-    // daemon), and messages that are split into parts.
-    capabilities: machine.version === 'present' ? [guardianCapability, partsCapability, leaseCapability] : [],
+    capabilities,
     wallSeconds: 1_700_000_000,
     loadAverage: '0.00 0.00 0.00 1/1 1',
   });

@@ -32,9 +32,9 @@ export class SimNetwork {
   readonly paths: readonly [PathFaults[], PathFaults[]];
   readonly #recorded: readonly [Recording[], Recording[]] = [[], []];
   recording = false;
-  /** The size above which every path drops datagrams for the whole run, as long as `hasOneRelease` is true. */
+  /** The size above which every path drops datagrams for the whole run, as long as `hasOnlySmallDatagrams` is true. */
   readonly payloadLimit: number;
-  #hasOneRelease = true;
+  #hasOnlySmallDatagrams = true;
   /** The random streams of each direction. Latency has its own stream, so that faults do not change it. */
   readonly #streams: readonly { readonly latency: Draw; readonly draw: Draw }[];
   readonly #recorder: Draw;
@@ -62,13 +62,13 @@ export class SimNetwork {
   }
 
   /**
-   * Whether both nodes have run the present release for the whole run. The previous release cannot split a large
+   * Whether no node has run the oldest release so far. That release cannot split a large
    * message into small datagrams, so `payloadLimit` no longer applies once a node has run it.
    */
-  get hasOneRelease(): boolean {
+  get hasOnlySmallDatagrams(): boolean {
     const [first, second] = this.#world.machines;
-    this.#hasOneRelease &&= first?.version === 'present' && second?.version === 'present';
-    return this.#hasOneRelease;
+    this.#hasOnlySmallDatagrams &&= first?.version !== 'oldest' && second?.version !== 'oldest';
+    return this.#hasOnlySmallDatagrams;
   }
 
   transmit(from: number, link: LinkId, bytes: Uint8Array): void {
@@ -80,7 +80,8 @@ export class SimNetwork {
     if (this.recording) this.#record(from, link, bytes);
     // The simulated attacker overhears every packet, even one that is then lost, as material for its attacks.
     if (world.adversary.active) world.adversary.record(from, link, bytes);
-    if (this.hasOneRelease && bytes.length > this.payloadLimit) return world.count('datagram lost for its size');
+    if (this.hasOnlySmallDatagrams && bytes.length > this.payloadLimit)
+      return world.count('datagram lost for its size');
     if (path.cut) return;
     if (bytes.length > path.largestBytes) return world.count('datagram lost for its size');
     if (draw.chance(path.loss)) {

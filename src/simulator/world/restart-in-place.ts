@@ -3,7 +3,6 @@
  * running resources from the agent host, the separate process that runs resource agents.
  */
 import { usPerMs } from '../../core/base/types.ts';
-import { restartSteps } from '../../daemon/reload/restart.ts';
 import type { Daemon } from './daemon.ts';
 import { guardianMarginOf } from './guardian.ts';
 
@@ -14,7 +13,7 @@ const restartSeconds = 30;
 export function restartInPlace(daemon: Daemon, startMs: number): void {
   const { machine, engine } = daemon;
   const { world } = machine;
-  const steps = restartSteps({
+  const steps = daemon.core.restartSteps({
     engine,
     configuration: () => ({
       timing: machine.files,

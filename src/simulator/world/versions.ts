@@ -1,5 +1,5 @@
 /**
- * Lets a simulated daemon run either the present core or a frozen copy of the previous release's core. Runs with both
+ * Lets a simulated daemon run either the present core or the core of an earlier release. Runs with both
  * check that the releases work together over the network and on the same disk. The accessors here read the state of
  * either release.
  *
@@ -7,16 +7,26 @@
  */
 
 import { type Engine, engineDeadline, stepEngine, stepTimers } from '../../core/engine.ts';
-import type { NodeCommand } from '../../core/node/events.ts';
+import { leaseCapability } from '../../core/lease/message.ts';
+import { createLease } from '../../core/lease/state.ts';
 import { ownershipOfMachineState } from '../../core/node/groups/group-machine.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import type { OwnershipState } from '../../core/node/ownership/ownership-state.ts';
 import type { GroupStatement } from '../../core/node/ownership/report-state.ts';
 import { decodeOwnership } from '../../core/node/ownership/state-letters.ts';
 import { createNode, type NodeState } from '../../core/node/state.ts';
+import { guardianCapability } from '../../core/transport/liveness/guardian-report.ts';
+import { partsCapability } from '../../core/transport/reliability/parts.ts';
 import { createTransport } from '../../core/transport/state.ts';
+import { restartSteps } from '../../daemon/reload/restart.ts';
+import { readRecords } from '../../daemon/state/records.ts';
 
-export type Version = 'present' | 'previous';
+/**
+ * `previous` is the last release, which runs in every kind of pair. `oldest` is the first release, which lacks the
+ * later wire fields. It runs only in haresources mode, without fencing or a witness.
+ */
+export type EarlierVersion = 'previous' | 'oldest';
+export type Version = 'present' | EarlierVersion;
 
 /**
  * The entry points of a core. `stepEngine` processes one event and `stepTimers` the due timers, and both return
@@ -25,25 +35,33 @@ export type Version = 'present' | 'previous';
 export interface Core {
   readonly createNode: typeof createNode;
   readonly createTransport: typeof createTransport;
+  readonly createLease: typeof createLease;
   readonly stepEngine: typeof stepEngine;
   readonly stepTimers: typeof stepTimers;
   readonly engineDeadline: (engine: Engine) => number | undefined;
-  /** Returns whether this release has the operator's command. The simulator drops a command that it does not have. */
-  knows(command: NodeCommand): boolean;
+  /** Reads the state directory, which another release may have written. */
+  readonly readRecords: typeof readRecords;
+  /** Prepares a restart in place. */
+  readonly restartSteps: typeof restartSteps;
+  /** The optional parts of the wire protocol that the release announces to its peer. */
+  readonly capabilities: readonly string[];
 }
 
 export const presentCore: Core = {
   createNode,
   createTransport,
+  createLease,
   stepEngine,
   stepTimers,
   engineDeadline,
-  knows: () => true,
+  readRecords,
+  restartSteps,
+  capabilities: [guardianCapability, partsCapability, leaseCapability],
 };
 
 /**
  * Returns the ownership state of a group, such as `running` or `stopFailed`. It is derived from the current state of
- * the group's state machine (`snapshot.value`), because the previous release has no `ownership` field.
+ * the group's state machine (`snapshot.value`), because the oldest release has no `ownership` field.
  */
 export const ownershipOf = ({ snapshot }: Pick<GroupState, 'snapshot'>): OwnershipState =>
   ownershipOfMachineState[snapshot.value] ?? 'unknown';
@@ -56,6 +74,6 @@ export function statementOf(
   // A report is the list of group states that the peer sends in every keepalive.
   const statement = peer.report?.groups.find(({ key }) => key === configuration.key);
   if (statement === undefined || !('letter' in statement)) return statement;
-  // The previous release keeps the letter of the wire format in its decoded reports.
+  // The oldest release keeps the letter of the wire format in its decoded reports.
   return { ...statement, ownership: decodeOwnership(String(statement.letter)) ?? 'unknown' };
 }

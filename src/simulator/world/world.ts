@@ -29,7 +29,7 @@ import { SimNetwork } from './network.ts';
 import { EventQueue, type ScheduledEvent } from './queue.ts';
 import type { Setup } from './setup.ts';
 import { Truth } from './truth.ts';
-import { type Core, ownershipOf, presentCore, type Version } from './versions.ts';
+import { type Core, type EarlierVersion, ownershipOf, presentCore, type Version } from './versions.ts';
 import { SimWitness } from './witness.ts';
 
 export interface Violation {
@@ -44,8 +44,8 @@ export interface WorldOptions {
   readonly checkers: readonly Checker[];
   /** The hash functions for signing packets. The default is a fast, insecure imitation. */
   readonly hashes?: Hashes;
-  /** The core of the previous release, for runs with an upgrade. */
-  readonly previous?: Core;
+  /** Returns the core of an earlier release, for runs with an upgrade. */
+  readonly earlierCore?: (version: EarlierVersion) => Core;
   /** The planner of crm mode. If it returns `undefined`, it hangs and is killed after a timeout. */
   readonly planner?: (question: CrmQuestion, nowS: number) => CrmPlan | undefined;
   /** If this is set, the planner is never slow and never dies. */
@@ -164,9 +164,9 @@ export class World {
 
   coreOf(version: Version): Core {
     if (version === 'present') return presentCore;
-    const { previous } = this.#options;
-    assert(previous !== undefined, "a world with a node of the previous release has that release's core");
-    return previous;
+    const { earlierCore } = this.#options;
+    assert(earlierCore !== undefined, "a world with a node of an earlier release has that release's core");
+    return earlierCore(version);
   }
 
   /** Calls `observe` for every effect from now on, including transmissions, until the returned function is called. */

@@ -8,6 +8,7 @@ import { expect, it, vi } from 'vitest';
 import type { NodeEvent } from '../../../src/core/node/events.ts';
 import type { NodeState } from '../../../src/core/node/state.ts';
 import { crmPlan, runCrm } from './crm-runs.ts';
+import { skipIfPlanLacksCore } from './previous/skip.ts';
 import { runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
@@ -52,29 +53,27 @@ function compare(state: NodeState, effects: unknown, copy: NodeState, expected: 
 /** Returns the state without its caches. */
 const known = (state: NodeState): NodeState => ({ ...state, idle: undefined, listsMemo: undefined });
 
-it.each([1, 3, 7])(
-  'seed %i: the skipped work would have changed nothing',
-  (seed) => {
-    Object.assign(seen, { steps: 0, atRest: 0, different: [] });
-    expect(runPlan({ ...drawPlan(seed), faultsForMs: 20_000 }).violation).toBeUndefined();
-    expect(seen.different.slice(0, 5)).toEqual([]);
-    expect(seen.atRest).toBeGreaterThan(seen.steps / 10);
-  },
-  120_000,
-);
+it.for([1, 3, 7])('seed %i: the skipped work would have changed nothing', { timeout: 120_000 }, (seed, context) => {
+  skipIfPlanLacksCore(context, drawPlan(seed));
+  Object.assign(seen, { steps: 0, atRest: 0, different: [] });
+  expect(runPlan({ ...drawPlan(seed), faultsForMs: 20_000 }).violation).toBeUndefined();
+  expect(seen.different.slice(0, 5)).toEqual([]);
+  expect(seen.atRest).toBeGreaterThan(seen.steps / 10);
+});
 
 const monitoring = { intervalMs: 500, intervalsMs: {}, failuresMax: 2, failureWindowMs: 10_000 };
 
-it.each([
+it.for([
   ['haresources', 3, drawPlan, runPlan],
   ['a chain in crm mode', 2, crmPlan, runCrm],
   ['a promotable clone', 9, crmPlan, runCrm],
 ] as const)(
   '%s: the work skipped after an unchanged monitor result would have changed nothing',
-  (_, seed, draw, run) => {
+  ([, seed, draw, run], context) => {
     Object.assign(seen, { steps: 0, atRest: 0, answers: 0, different: [] });
     const plan = draw(seed);
     const setup = { ...plan.setup, monitoring, keepaliveMs: 100, versions: ['present', 'present'] } as const;
+    skipIfPlanLacksCore(context, { ...plan, setup });
     const deaths = [6000, 9000, 12_000].flatMap((atMs) =>
       plan.faults
         .filter(({ kind }) => kind === 'death')

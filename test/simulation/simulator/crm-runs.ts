@@ -20,7 +20,7 @@ import { forReloads } from './draw-faults.ts';
 import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
-/** The previous release has no crm mode. */
+/** The upgrades of `drawPlan` use the oldest release. Those of crm mode come from `draw-upgrades.ts`. */
 export const notInCrmMode: readonly FaultName[] = ['upgrade'];
 /**
  * Seeds from this number on use all kinds of fault. Lower seeds keep their plans, because tests refer to the bugs that

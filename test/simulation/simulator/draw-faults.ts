@@ -4,6 +4,7 @@
  */
 import { type Fault, type Pair, roundMs } from '../../../src/simulator/faults/fault.ts';
 import { type FaultName, faultKinds, faultNames } from '../../../src/simulator/faults/kinds.ts';
+import { allowsOldestRelease } from '../../../src/simulator/faults/upgrade.ts';
 import { phases } from '../../../src/simulator/phase.ts';
 import { Draw } from '../../../src/simulator/world/draw.ts';
 import { drawTheme } from './themes.ts';
@@ -40,7 +41,7 @@ export interface DrawnFaults {
 export function drawFaults(seed: number, pair: Pair, faultsForMs: number, meanMsMin: number): DrawnFaults {
   const draw = new Draw(seed, 'faults');
   const meanMs = Math.min(meanMsMax, Math.max(meanMsMin, draw.logUniform(0.5, 30) * pair.setup.deadtimeMs));
-  const fitting = faultNames.filter((name) => faultKinds[name].applies?.(pair.setup) !== false);
+  const fitting = faultNames.filter((name) => fits(name, pair));
   const chosen = fitting.filter((name) => new Draw(seed, `whether ${name}`).chance(0.5));
   const names = chosen.length > 0 ? chosen : [draw.pick(fitting)];
   const shares = names.reduce((sum, name) => sum + faultKinds[name].share, 0);
@@ -51,6 +52,11 @@ export function drawFaults(seed: number, pair: Pair, faultsForMs: number, meanMs
   const theme = draw.chance(themed) ? drawTheme(new Draw(seed, 'theme'), pair, faultsForMs) : undefined;
   const all = [...faults, ...(theme?.faults ?? [])].sort((left, right) => left.atMs - right.atMs);
   return { faults: all, ...(theme === undefined ? {} : { theme: theme.name }) };
+}
+
+/** The upgrades that are drawn here use the oldest release. */
+function fits(name: FaultName, { setup }: Pair): boolean {
+  return name === 'upgrade' ? allowsOldestRelease(setup) : faultKinds[name].applies?.(setup) !== false;
 }
 
 function drawKind(seed: number, kind: FaultName, pair: Pair, faultsForMs: number, meanMs: number): Fault[] {

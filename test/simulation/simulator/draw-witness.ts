@@ -18,8 +18,6 @@ export function withWitness(setup: Setup, draw: Draw): Setup {
   return {
     ...setup,
     ...(hasOnlyAddresses ? { groups } : {}),
-    // The previous release has no witness.
-    versions: ['present', 'present'],
     witness: {
       kind: draw.pick(['etcd', 'qnetd'] as const),
       hasWatchdog: draw.chance(hasOnlyAddresses ? 0.2 : 0.65),

@@ -9,7 +9,6 @@ import { changeKeys, signingWith, withKey, withOnly } from '../../../src/simulat
 import type { Machine } from '../../../src/simulator/world/machine.ts';
 import { makeGroup, nodeNames, plainSetup } from '../../../src/simulator/world/setup.ts';
 import { World } from '../../../src/simulator/world/world.ts';
-import { previousCore } from './previous/release.ts';
 
 const steps: Readonly<Record<string, (machine: Machine) => boolean>> = {
   add: (machine) => changeKeys(machine, withKey(machine.keys, 2)),
@@ -28,7 +27,7 @@ function pair(): { readonly world: World; readonly noticed: string[] } {
     },
   };
   const setup = { ...plainSetup, groups: [makeGroup('vip', nodeNames[0], ['address', 'service'], 0)] };
-  const world = new World({ seed: 1, setup, previous: previousCore, checkers: [...allCheckers(), watcher] });
+  const world = new World({ seed: 1, setup, checkers: [...allCheckers(), watcher] });
   for (const machine of world.machines) machine.powerOn();
   world.runUntil(5_000_000);
   noticed.length = 0;

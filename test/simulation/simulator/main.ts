@@ -16,7 +16,8 @@ import { parseArgs } from 'node:util';
 import { nodeHashes as realHashes } from '../../../src/io/system/hashes.ts';
 import { type Extent, type ManyOptions, mergeFiles, runMany } from './batch.ts';
 import { witnessSeedsFrom } from './draw-witness.ts';
-import { lives } from './modes.ts';
+import { lives, runsWithUpgrades } from './modes.ts';
+import { reportSkippedUpgrades } from './previous/skip.ts';
 import { jsonReport, textReport } from './report.ts';
 import { runOne } from './single-seed.ts';
 import type { Totals } from './totals.ts';
@@ -54,7 +55,8 @@ const seedOf = (given: number): number =>
   values.witness && given < witnessSeedsFrom ? given + witnessSeedsFrom : given;
 
 async function main(): Promise<number> {
-  if (values.seed !== undefined) return runOne(seedOf(Number(values.seed)), lives[manager], oneOptions());
+  reportSkippedUpgrades();
+  if (values.seed !== undefined) return runOne(seedOf(Number(values.seed)), runsWithUpgrades(manager), oneOptions());
   const totals = values.merge ? mergeFiles(positionals) : await runMany(manyOptions());
   return report(totals);
 }

@@ -3,6 +3,8 @@ import type { Plan } from '../../../src/simulator/plan.ts';
 import { commitsPlan, runCommits } from './crm-commits.ts';
 import { maintenancePlan, runMaintenance } from './crm-maintenance.ts';
 import { crmPlan, everyFaultFrom, runCrm } from './crm-runs.ts';
+import { withOneRelease, withRollingUpgrades } from './draw-upgrades.ts';
+import { whyNoEarlierCores } from './previous/release.ts';
 import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
@@ -38,3 +40,12 @@ export const lives = {
 } satisfies Record<string, ModeRuns>;
 
 export type ManagerName = keyof typeof lives;
+
+/**
+ * Returns the runs of the simulator's command line, which add upgrades from the previous release. If the earlier
+ * releases are not available, every pair runs the present one, and the caller must call `reportSkippedUpgrades`.
+ */
+export function runsWithUpgrades(manager: ManagerName): ModeRuns {
+  const withReleases = whyNoEarlierCores() === undefined ? withRollingUpgrades : withOneRelease;
+  return { ...lives[manager], plan: (seed) => withReleases(lives[manager].plan(seed)) };
+}

@@ -8,6 +8,7 @@
  */
 
 import { mutantsOfClones } from './mutants-of-clones.ts';
+import { mutantsOfUpgrades } from './mutants-of-upgrades.ts';
 import { mutantsOfWitness } from './mutants-of-witness.ts';
 
 export interface Mutant {
@@ -804,5 +805,6 @@ export const mutants: readonly Mutant[] = [
     test: 'test/unit/core/transport/liveness/stale-incarnation.test.ts',
   },
   ...mutantsOfClones,
+  ...mutantsOfUpgrades,
   ...mutantsOfWitness,
 ];

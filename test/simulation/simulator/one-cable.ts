@@ -15,7 +15,6 @@ import { type FaultName, faultKinds } from '../../../src/simulator/faults/kinds.
 import type { Plan } from '../../../src/simulator/plan.ts';
 import { Draw } from '../../../src/simulator/world/draw.ts';
 import { World } from '../../../src/simulator/world/world.ts';
-import { previousCore } from './previous/release.ts';
 import { drawPlan } from './swarm.ts';
 
 const ofTheCable: readonly FaultName[] = ['cut', 'cut', 'oneWay', 'flapping', 'loss', 'sizeLoss'];
@@ -50,7 +49,7 @@ export interface CableOutcome {
 }
 
 export function runCable({ seed, setup, boot, faultsForMs, ...plan }: Plan): CableOutcome {
-  const world = new World({ seed, setup, previous: previousCore, checkers: allCheckers() });
+  const world = new World({ seed, setup, checkers: allCheckers() });
   const faults = new Faults(world);
   world.addChecker(faults.observer);
   const doubleRunning = new DoubleRunning();

@@ -12,7 +12,7 @@ import { Faults } from '../../../src/simulator/faults/injector.ts';
 import type { Daemon } from '../../../src/simulator/world/daemon.ts';
 import { Draw } from '../../../src/simulator/world/draw.ts';
 import { World } from '../../../src/simulator/world/world.ts';
-import { previousCore } from './previous/release.ts';
+import { earlierCore } from './previous/release.ts';
 import { drawPlan } from './swarm.ts';
 
 export interface RecordedRun {
@@ -38,7 +38,7 @@ export function recordedRun(seed: number, options: RecordingOptions): RecordedRu
   const world = new World({
     seed,
     setup: plan.setup,
-    previous: previousCore,
+    earlierCore,
     checkers: [],
     onTrace: (line) => trace.push(line),
   });

@@ -7,7 +7,6 @@ import { allCheckers } from '../../../src/simulator/checkers/all.ts';
 import type { Machine } from '../../../src/simulator/world/machine.ts';
 import { makeGroup, nodeNames, plainSetup } from '../../../src/simulator/world/setup.ts';
 import { World } from '../../../src/simulator/world/world.ts';
-import { previousCore } from './previous/release.ts';
 
 const groups = [
   makeGroup('vip', nodeNames[0], ['address', 'service'], 0),
@@ -16,7 +15,7 @@ const groups = [
 
 /** Builds a pair whose daemons have restarted several times, so that the generations in the backups are outdated. */
 function pairOfSomeDays(seed: number): World {
-  const world = new World({ seed, setup: { ...plainSetup, groups }, previous: previousCore, checkers: allCheckers() });
+  const world = new World({ seed, setup: { ...plainSetup, groups }, checkers: allCheckers() });
   for (const machine of world.machines) machine.powerOn();
   for (let day = 1; day <= 6; day++) {
     world.runUntil(day * 8_000_000);

@@ -20,7 +20,7 @@ import { type Violation, World, type WorldOptions } from '../../../src/simulator
 import { describeWorld } from './describe-world.ts';
 import { digestOf } from './digest.ts';
 import { loseOneForGood } from './last-survivor.ts';
-import { previousCore } from './previous/release.ts';
+import { earlierCore } from './previous/release.ts';
 import { drawPlan } from './swarm.ts';
 import { runWitnessTrial } from './witness-trials.ts';
 
@@ -64,7 +64,7 @@ export function runPlan(plan: Plan, options: RunOptions = {}): Outcome {
   for (const line of describePlan(plan)) options.onTrace?.(line);
   const { seed, setup } = plan;
   const checkers = [...allCheckers(), ...(options.moreCheckers ?? [])];
-  const world = new World({ seed, setup, previous: previousCore, checkers, ...options });
+  const world = new World({ seed, setup, earlierCore, checkers, ...options });
   const faults = new Faults(world);
   world.addChecker(faults.observer);
   const doubleRunning = new DoubleRunning();

@@ -11,7 +11,6 @@ import { failStart } from '../../../src/simulator/faults/failed-starts.ts';
 import type { Machine } from '../../../src/simulator/world/machine.ts';
 import { makeGroup, nodeNames, plainSetup, type ResourceKind, type Setup } from '../../../src/simulator/world/setup.ts';
 import { type Violation, World, type WorldOptions } from '../../../src/simulator/world/world.ts';
-import { previousCore } from './previous/release.ts';
 
 export interface Scenario {
   /** The text above the dashes. */
@@ -60,7 +59,6 @@ export function runScenario(scenario: Scenario, more: Pick<WorldOptions, 'planne
   const world = new World({
     seed: 1,
     setup: scenario.setup,
-    previous: previousCore,
     checkers: allCheckers(),
     ordered: true,
     onTrace: (line) => lines.push(line),

@@ -4,6 +4,7 @@
  */
 import { expect, it, vi } from 'vitest';
 import { editedPlan, type Plan, writtenPlan } from '../../../src/simulator/plan.ts';
+import { skipWithoutEarlierCores } from './previous/skip.ts';
 import { runPlan } from './run-seed.ts';
 import { shrink } from './shrink.ts';
 import { drawPlan } from './swarm.ts';
@@ -24,7 +25,8 @@ function firstViolating(): Plan {
   }
 }
 
-it('reduces hundreds of faults to a short list', () => {
+it('reduces hundreds of faults to a short list', (context) => {
+  skipWithoutEarlierCores(context);
   const plan = firstViolating();
   const { plan: short, violation } = shrink(plan)!;
   expect(violation.checker).toBe('S2');
@@ -35,6 +37,7 @@ it('reduces hundreds of faults to a short list', () => {
   expect(again.violation).toEqual(violation);
 }, 120_000);
 
-it('returns nothing for a plan without a violation', () => {
+it('returns nothing for a plan without a violation', (context) => {
+  skipWithoutEarlierCores(context);
   expect(shrink({ ...drawPlan(1), faultsForMs: 1000, faults: [] })).toBeUndefined();
 });

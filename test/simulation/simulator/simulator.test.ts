@@ -10,6 +10,7 @@ import { loadPlan, type Plan } from '../../../src/simulator/plan.ts';
 import { Draw } from '../../../src/simulator/world/draw.ts';
 import { EventQueue } from '../../../src/simulator/world/queue.ts';
 import { ledger } from './ledger.ts';
+import { skipWithoutEarlierCores } from './previous/skip.ts';
 import { runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
@@ -20,13 +21,15 @@ function beginningOf(seed: number): Plan {
 }
 
 describe('a run', () => {
-  it('is the same for the same seed, and differs for another seed', () => {
+  it('is the same for the same seed, and differs for another seed', (context) => {
+    skipWithoutEarlierCores(context);
     const first = runPlan(beginningOf(1));
     expect(runPlan(beginningOf(1))).toEqual(first);
     expect(runPlan(beginningOf(2)).hash).not.toBe(first.hash);
   });
 
-  it('does not depend on which MAC is used (S23)', () => {
+  it('does not depend on which MAC is used (S23)', (context) => {
+    skipWithoutEarlierCores(context);
     const fast = runPlan(beginningOf(3));
     const real = runPlan(beginningOf(3), { hashes: realHashes });
     expect([real.hash, real.steps]).toEqual([fast.hash, fast.steps]);

@@ -44,14 +44,14 @@ export function drawPlan(seed: number): Plan {
 /** The UDP payloads of MTUs of 1500 (IPv4), 1280 (IPv6) and 576 (IPv4). */
 const withMtu = (setup: Setup, draw: Draw): Setup => ({ ...setup, payloadLimit: draw.pick([1472, 1232, 1232, 548]) });
 
-/** The previous release refuses a configuration with fence devices. */
+/** Gives one node the oldest release. `draw-upgrades.ts` adds the previous release to finished plans. */
 function withVersions(setup: Setup, draw: Draw): Setup {
   if (setup.fencing !== undefined || !draw.chance(0.3)) return setup;
   return {
     ...setup,
     versions: draw.pick([
-      ['previous', 'present'],
-      ['present', 'previous'],
+      ['oldest', 'present'],
+      ['present', 'oldest'],
     ] as const),
   };
 }

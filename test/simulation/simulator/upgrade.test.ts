@@ -1,14 +1,17 @@
 /**
- * Tests a pair with the previous and the present release. No group may move during an upgrade (L7), and a downgrade
+ * Tests a pair with an earlier and the present release. No group may move during an upgrade (L7), and a downgrade
  * must work too.
  */
-import { expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { allCheckers } from '../../../src/simulator/checkers/all.ts';
 import type { Checker } from '../../../src/simulator/checkers/checker.ts';
 import { faultKinds } from '../../../src/simulator/faults/kinds.ts';
 import { makeGroup, nodeNames, plainSetup } from '../../../src/simulator/world/setup.ts';
 import { World } from '../../../src/simulator/world/world.ts';
-import { previousCore } from './previous/release.ts';
+import { earlierCore } from './previous/release.ts';
+import { skipWithoutEarlierCores } from './previous/skip.ts';
+
+beforeEach(skipWithoutEarlierCores);
 
 const groups = [
   makeGroup('vip', nodeNames[0], ['address', 'service'], 0),
@@ -18,6 +21,8 @@ const groups = [
 it.each([
   ['in place, from the release before', true, 'previous', 'present'],
   ['in place, back to the release before', true, 'present', 'previous'],
+  ['in place, from the oldest release', true, 'oldest', 'present'],
+  ['in place, back to the oldest release', true, 'present', 'oldest'],
 ] as const)('%s: nothing is started or stopped', (_how, inPlace, from, to) => {
   const touched: string[] = [];
   const watcher: Checker = {
@@ -27,7 +32,7 @@ it.each([
     },
   };
   const setup = { ...plainSetup, groups, versions: [from, from] as const };
-  const world = new World({ seed: 1, setup, previous: previousCore, checkers: [...allCheckers(), watcher] });
+  const world = new World({ seed: 1, setup, earlierCore, checkers: [...allCheckers(), watcher] });
   for (const machine of world.machines) machine.powerOn();
   world.runUntil(5_000_000);
   expect(touched).toHaveLength(3);
@@ -43,9 +48,9 @@ it.each([
   expect(touched).toEqual([]);
 });
 
-it('works with a peer that keeps the previous release', () => {
-  const setup = { ...plainSetup, groups, versions: ['previous', 'present'] as const };
-  const world = new World({ seed: 1, setup, previous: previousCore, checkers: allCheckers() });
+it.each(['previous', 'oldest'] as const)('works with a peer that keeps the %s release', (version) => {
+  const setup = { ...plainSetup, groups, versions: [version, 'present'] as const };
+  const world = new World({ seed: 1, setup, earlierCore, checkers: allCheckers() });
   for (const machine of world.machines) machine.powerOn();
   world.runUntil(5_000_000);
   world.machines[0].crash();

@@ -8,6 +8,7 @@ import { faultNames } from '../../../src/simulator/faults/kinds.ts';
 import { witnessFaults } from '../../../src/simulator/faults/witness.ts';
 import { emptyCells } from '../../../src/simulator/matrix.ts';
 import { notInCrmMode } from './crm-runs.ts';
+import { whyNoEarlierCores } from './previous/release.ts';
 import type { Totals } from './totals.ts';
 
 export interface Standard {
@@ -23,11 +24,24 @@ export interface Standard {
 /** The batch that `.ci/run` runs. */
 export const standard: Standard = { seeds: 900, hoursMin: 100, faultsMin: 5000, spared: Object.keys(witnessFaults) };
 
-/** Returns the standard of a batch. One with a witness is smaller, so it is judged by the witness's points alone. */
+/** Returns the standard of a batch. One with a witness is smaller, so it is judged by fewer points. */
 export function standardOf({ crm, witness }: { readonly crm: boolean; readonly witness: boolean }): Standard {
-  if (witness) return { seeds: 150, hoursMin: 15, faultsMin: 2000, spared: faultNames, points: witnessPoints };
-  return crm ? { ...standard, spared: [...standard.spared!, ...notInCrmMode], points: [] } : standard;
+  const hasReleases = whyNoEarlierCores() === undefined;
+  const ofReleases = hasReleases ? releasePoints : [];
+  if (witness)
+    return { seeds: 150, hoursMin: 15, faultsMin: 2000, spared: faultNames, points: [...witnessPoints, ...ofReleases] };
+  if (crm) return { ...standard, spared: [...standard.spared!, ...notInCrmMode], points: ofReleases };
+  if (hasReleases) return standard;
+  const points = coveragePoints.filter((name) => !releasePoints.includes(name));
+  return { ...standard, spared: [...standard.spared!, 'upgrade'], points };
 }
+
+/** Every mode must reach these, unless the batch has reported its pairs with an earlier release as skipped. */
+const releasePoints: readonly CoveragePoint[] = [
+  'went back to the previous release',
+  'upgraded to the present release',
+  'two releases in one cluster',
+];
 
 /** One in this many seeds is run twice. */
 export const repeatEvery = 75;

@@ -1,6 +1,6 @@
 /** The worker process of the simulator's pool. It runs seeds one after the other and returns each result. */
 import { nodeHashes as realHashes } from '../../../src/io/system/hashes.ts';
-import { lives, type ManagerName, type ModeRuns } from './modes.ts';
+import { type ManagerName, type ModeRuns, runsWithUpgrades } from './modes.ts';
 import { brokenRun, type Result } from './totals.ts';
 
 export interface Job {
@@ -17,7 +17,7 @@ export interface Done {
 }
 
 process.on('message', ({ seed, manager, realMac }: Job) => {
-  const result = resultOf(seed, lives[manager], realMac);
+  const result = resultOf(seed, runsWithUpgrades(manager), realMac);
   const { user, system } = process.cpuUsage();
   const done: Done = { seed, result, processorS: (user + system) / 1e6 };
   process.send!(done, (error: Error | null) => {

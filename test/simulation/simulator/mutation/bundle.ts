@@ -2,6 +2,7 @@
 import { readFile } from 'node:fs/promises';
 import { join, relative } from 'node:path';
 import { build } from 'esbuild';
+import { releaseSourcesPlugin } from '../previous/bundle-plugin.ts';
 import { root } from './root.ts';
 
 /** The replacement text of each changed file, by its path from the project root. */
@@ -24,6 +25,7 @@ export async function bundleWorker(
     banner: { js: "import { createRequire } from 'node:module'; const require = createRequire(import.meta.url);" },
     logLevel: 'error',
     plugins: [
+      releaseSourcesPlugin,
       {
         name: 'changed sources',
         setup: ({ onLoad }) => {

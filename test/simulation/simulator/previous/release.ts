@@ -1,59 +1,94 @@
 /**
- * Adapts the frozen core of the previous release to the simulator, for a node that is not upgraded yet. It filters out
- * the events and commands that this release does not know.
+ * Adapts the cores of earlier releases to the simulator. Each is built from its commit on first use, and creates its own
+ * state. Names are translated with the journal's tables, so a rename that is listed there needs no change here.
  */
-import type { EngineEvent } from '../../../../src/core/engine.ts';
-import { recordedEvents } from '../../../../src/core/journal/recorded-names.ts';
+import type { Translation } from '../../../../src/core/base/format-names.ts';
+import type { Engine, EngineEffect, EngineEvent } from '../../../../src/core/engine.ts';
+import { recordedEffects, recordedEvents } from '../../../../src/core/journal/recorded-names.ts';
 import { formerNames } from '../../../../src/core/journal/recording/former-names.ts';
-import type { NodeCommand } from '../../../../src/core/node/events.ts';
-import { createFencing } from '../../../../src/core/node/fencing/fencing-state.ts';
-import type { NodeOptions } from '../../../../src/core/node/settings.ts';
-import type { Core } from '../../../../src/simulator/world/versions.ts';
-import * as previous from './core.ts';
+import { type Core, type EarlierVersion, presentCore } from '../../../../src/simulator/world/versions.ts';
+import { previousRelease, whyNoRelease } from '../../../support/release-sources.ts';
+import { loadFromRelease } from './load.ts';
+import { createAliaser } from './present-names.ts';
 
-/** Lets the checkers read the renamed fields of the node and of its peer under their present names. */
-function withPresentNames<Node extends { readonly peer: object }>(node: Node): Node {
-  const owners: Readonly<Record<string, object>> = { '': node, peer: node.peer };
-  for (const { in: path, property, from, to } of formerNames) {
-    const owner = owners[path];
-    if (owner === undefined || property !== undefined || to.includes('.')) continue;
-    Object.defineProperty(owner, to, { get: () => Reflect.get(owner, from) });
-  }
-  return node;
+interface Release {
+  readonly commit: string;
+  /** A module that exports `ReleaseExports`, with the paths of that commit. */
+  readonly entry: string;
+  /** The present functions that replace those which the release lacks. */
+  readonly substitutes?: Partial<Core>;
 }
 
-const groupRenames = formerNames.filter(({ in: path, property }) => path === 'groups.*' && property === undefined);
-const aliasedGroups = new WeakSet<object>();
+interface ReleaseExports extends Core {
+  /** The renames that the release already had. */
+  readonly formerNames: readonly unknown[];
+  /** These are absent if the release's code uses the names of the journal. */
+  readonly recordedEvents?: Translation;
+  readonly recordedEffects?: Translation;
+}
 
-/** Wraps a step function so that the checkers can read each group under the present names, including groups that a reload adds. */
-function withPresentGroupNames<Args extends [{ node: { groups: object[] } }, ...unknown[]], Result>(
-  step: (...args: Args) => Result,
-): (...args: Args) => Result {
-  return (...args) => {
-    const result = step(...args);
-    for (const group of args[0].node.groups) {
-      if (aliasedGroups.has(group)) continue;
-      aliasedGroups.add(group);
-      for (const { from, to } of groupRenames)
-        Object.defineProperty(group, to, { get: () => Reflect.get(group, from) });
-    }
-    return result;
+const { createLease, readRecords, restartSteps } = presentCore;
+
+const releases: Readonly<Record<EarlierVersion, Release>> = {
+  previous: {
+    commit: previousRelease,
+    entry: `
+      export { engineDeadline, stepEngine, stepTimers } from './src/core/engine.ts';
+      export { recordedEffects, recordedEvents } from './src/core/journal/recorded-names.ts';
+      export { formerNames } from './src/core/journal/recording/former-names.ts';
+      export { createLease } from './src/core/lease/state.ts';
+      export { createNode } from './src/core/node/state.ts';
+      export { createTransport } from './src/core/transport/state.ts';
+      export { restartSteps } from './src/daemon/reload/restart.ts';
+      export { readRecords } from './src/daemon/state/records.ts';
+      export const capabilities = ['guardian', 'parts', 'lease'];`,
+  },
+  oldest: {
+    commit: '838c15b',
+    entry: `
+      export { engineDeadline, stepEngine, stepTimers } from './src/core/engine.ts';
+      export { createNode } from './src/core/node-state.ts';
+      export { createTransport } from './src/core/transport/state.ts';
+      export const capabilities = [];
+      export const formerNames = [];`,
+    substitutes: { createLease, readRecords, restartSteps },
+  },
+};
+
+let reasons: readonly string[] | undefined;
+
+/** Returns the reason why `earlierCore` would fail in this checkout, or undefined. */
+export function whyNoEarlierCores(): string | undefined {
+  reasons ??= Object.values(releases).flatMap(({ commit }) => whyNoRelease(commit) ?? []);
+  return reasons[0];
+}
+
+const cores: Partial<Record<EarlierVersion, Core>> = {};
+
+export function earlierCore(version: EarlierVersion): Core {
+  const { commit, entry, substitutes } = releases[version];
+  cores[version] ??= adapt({ ...substitutes, ...(loadFromRelease(commit, entry) as ReleaseExports) });
+  return cores[version];
+}
+
+function adapt(release: ReleaseExports): Core {
+  const addAliases = createAliaser(formerNames.slice(release.formerNames.length));
+  const toRelease = ({ to, event }: EngineEvent): EngineEvent => {
+    const recorded = recordedEvents.encode(event);
+    return { to, event: release.recordedEvents?.decode(recorded) ?? recorded } as EngineEvent;
+  };
+  const fromRelease = ({ node }: Engine, effects: readonly EngineEffect[]): EngineEffect[] => {
+    addAliases(node);
+    return effects.map((each) => recordedEffects.decode(release.recordedEffects?.encode(each) ?? each) as EngineEffect);
+  };
+  return {
+    ...release,
+    createNode: (options, generation) => {
+      const node = release.createNode(options, generation);
+      addAliases(node);
+      return node;
+    },
+    stepEngine: (engine, event, nowUs) => fromRelease(engine, release.stepEngine(engine, toRelease(event), nowUs)),
+    stepTimers: (engine, nowUs) => fromRelease(engine, release.stepTimers(engine, nowUs)),
   };
 }
-
-/** Wraps `stepEngine` so that it gets each event under the names of its release, which are those of the journal. */
-function withFormerEventNames<Engine, Result>(
-  step: (engine: Engine, first: unknown, nowUs: number) => Result,
-): (engine: Engine, first: EngineEvent, nowUs: number) => Result {
-  return (engine, { to, event }, nowUs) => step(engine, { to, event: recordedEvents.encode(event) }, nowUs);
-}
-
-export const previousCore = {
-  ...previous,
-  stepEngine: withFormerEventNames(withPresentGroupNames(previous.stepEngine)),
-  stepTimers: withPresentGroupNames(previous.stepTimers),
-  // The checkers read the fencing state, which this release does not have.
-  createNode: (options: NodeOptions, generation: number) =>
-    withPresentNames({ ...previous.createNode(options, generation), fencing: createFencing() }),
-  knows: ({ verb }: NodeCommand) => verb !== 'confirmOff',
-} as unknown as Core;
