@@ -1,7 +1,8 @@
 /** Bundles modules of an earlier release from the git history, and loads them. The bundle is cached with the sources. */
 import { createHash, randomUUID } from 'node:crypto';
 import { existsSync, renameSync } from 'node:fs';
-import { createRequire } from 'node:module';
+// The bundles of the mutants declare the name `createRequire` themselves.
+import Module from 'node:module';
 import type * as Esbuild from 'esbuild';
 import { releaseSources } from '../../../support/release-sources.ts';
 
@@ -20,7 +21,7 @@ export function loadFromRelease(commit: string, entry: string): unknown {
     logLevel: 'error',
   };
   const file = `${sources}-${createHash('sha256').update(JSON.stringify(options)).digest('hex').slice(0, 16)}.cjs`;
-  const load = createRequire(file);
+  const load = Module.createRequire(file);
   if (!existsSync(file)) {
     // Parallel workers may each build the file, but none can read an incomplete one.
     const outfile = `${file}.partial-${randomUUID()}`;
