@@ -19,7 +19,8 @@ export default defineConfig({
     testTimeout: 300_000,
     hookTimeout: 300_000,
     maxWorkers: 2,
-    setupFiles: ['test/support/property-seed.ts'],
+    env: { TZ: 'UTC', LANG: 'C.UTF-8', LC_ALL: 'C.UTF-8' },
+    setupFiles: ['test/support/setup.ts', 'test/support/property-seed.ts'],
     projects: [
       { extends: true, test: { name: 'shared', include: shared, exclude: [crmShell], isolate: false } },
       { extends: true, test: { name: 'crm', include: [crmShell] } },

@@ -1,20 +1,24 @@
 /** Tests `pairbeat demo --web` from the packed files, as a user without root. Run `npm run build` first. */
-import { spawnSync } from 'node:child_process';
 import { once } from 'node:events';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { findCommand } from '../../../src/demo/lab/enter.ts';
 import { eventually } from '../../../src/demo/lab/expect.ts';
+import { ability, succeeds } from '../../support/abilities.ts';
+import { needs } from '../../support/needs.ts';
 import { Installation, ordinaryUser } from './running-demo.ts';
 
-const works = (command: string, ...args: string[]): boolean =>
-  spawnSync(command, args, { ...ordinaryUser, cwd: '/' }).status === 0;
+const works = (command: string, ...args: string[]): boolean => succeeds(command, args, ordinaryUser);
 /** Root's Node.js may be in a directory that no other user can read. */
-const canRun = works(process.execPath, '--version');
-const hasNamespaces = works(
-  'unshare',
-  ...'--user --map-root-user --net --mount --pid --fork --mount-proc'.split(' '),
-  findCommand('ip') ?? 'ip',
-  ...'link add try type bridge'.split(' '),
+const publicNode = ability('Node.js in a directory that every user can read', () =>
+  works(process.execPath, '--version'),
+);
+const userNamespaces = ability('user namespaces for an ordinary user, and ip (Debian package iproute2)', () =>
+  works(
+    'unshare',
+    ...'--user --map-root-user --net --mount --pid --fork --mount-proc'.split(' '),
+    findCommand('ip') ?? 'ip',
+    ...'link add try type bridge'.split(' '),
+  ),
 );
 
 let installation: Installation;
@@ -30,34 +34,33 @@ const nothingIsLeft = () =>
     (left) => left.length === 0,
   );
 
-it.runIf(canRun && hasNamespaces)(
-  'fails over, obeys an action of the page, and leaves nothing after kill -9',
-  async () => {
-    // These variables would lead the page's commands to another pair.
-    const demo = await installation.startWeb([], { CIB_file: '/nonexistent', PAIRBEAT_RUN_DIR: '/nonexistent' });
-    expect(demo.start).toMatchObject({ mode: 'crm', url: expect.stringMatching(/^http:\/\/127\.0\.0\.1:\d+\/$/) });
-    expect(demo.start.pretended).toBeUndefined();
-    await demo.answersFrom('node1');
-    await expect(demo.press('restore-node1')).rejects.toThrow('demo-button-failed');
+it('fails over, obeys an action of the page, and leaves nothing after kill -9', async () => {
+  needs(publicNode, userNamespaces);
+  // These variables would lead the page's commands to another pair.
+  const demo = await installation.startWeb([], { CIB_file: '/nonexistent', PAIRBEAT_RUN_DIR: '/nonexistent' });
+  expect(demo.start).toMatchObject({ mode: 'crm', url: expect.stringMatching(/^http:\/\/127\.0\.0\.1:\d+\/$/) });
+  expect(demo.start.pretended).toBeUndefined();
+  await demo.answersFrom('node1');
+  await expect(demo.press('restore-node1')).rejects.toThrow('demo-button-failed');
 
-    await demo.press('pull-node1');
-    const view = (await demo.answersFrom('node2')).demo!;
-    expect(view.lastOutageMs).toBeGreaterThan(1000);
-    expect(view.buttons.map(({ id }) => id)).toContain('restore-node1');
+  await demo.press('pull-node1');
+  const view = (await demo.answersFrom('node2')).demo!;
+  expect(view.lastOutageMs).toBeGreaterThan(1000);
+  expect(view.buttons.map(({ id }) => id)).toContain('restore-node1');
 
-    await demo.act({ kind: 'standby', node: 'node2', isOn: true });
-    await demo.answersFrom(undefined);
+  await demo.act({ kind: 'standby', node: 'node2', isOn: true });
+  await demo.answersFrom(undefined);
 
-    expect(installation.leftovers()).not.toEqual([]);
-    demo.child.kill('SIGKILL');
-    await nothingIsLeft();
-  },
-);
+  expect(installation.leftovers()).not.toEqual([]);
+  demo.child.kill('SIGKILL');
+  await nothingIsLeft();
+});
 
-it.runIf(canRun).each([
+it.each([
   ['Ctrl-C', 'SIGINT', 0],
   ['kill -9', 'SIGKILL', null],
 ] as const)('says what is pretended without namespaces, and leaves nothing after %s', async (_name, signal, code) => {
+  needs(publicNode);
   const demo = await installation.startWeb(['--mode', 'haresources'], { PAIRBEAT_LAB_USE: 'nothing' });
   expect(demo.start.pretended).toBeDefined();
   expect((await demo.answersFrom('node1')).demo?.address).toContain('PRETENDED');

@@ -3,6 +3,8 @@ import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { clStatusUsage, clSubcommandNames } from '../../../src/cli/heartbeat/cl-status-text.ts';
 import { runPairbeat } from '../../../src/cli/pairbeat/pairbeat.ts';
 import { success } from '../../../src/core/base/result.ts';
+import { program } from '../../support/abilities.ts';
+import { needs } from '../../support/needs.ts';
 import { type FakeDaemon, startFakeDaemon } from './fake-daemon.ts';
 import { healthy, parameters } from './fixtures.ts';
 import { run } from './run-command.ts';
@@ -69,9 +71,9 @@ describe('completion in bash', () => {
 });
 
 /** Returns true if the shell is installed. */
-const has = (shell: string): boolean => spawnSync(shell, ['-c', 'true']).status === 0;
 
-describe.skipIf(!has('fish'))('completion in fish', () => {
+describe('completion in fish', () => {
+  needs(program('fish'));
   it.each<[string, string[]]>([
     ['pairbeat st', ['status']],
     ['pairbeat status --w', ['--watch']],
@@ -103,7 +105,8 @@ complete -C '${line}'`;
   });
 });
 
-describe.skipIf(!has('zsh'))('completion in zsh', () => {
+describe('completion in zsh', () => {
+  needs(program('zsh'));
   it.each<[string, string[]]>([
     ['pairbeat', ['status:', 'cleanup:', 'help:']],
     ['pairbeat status', ['--watch:']],

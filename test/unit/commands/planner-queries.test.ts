@@ -11,8 +11,9 @@ import { failure, success } from '../../../src/core/base/result.ts';
 import { parseCib } from '../../../src/core/cib/xml.ts';
 import { type QueryServerOptions, serveQueries } from '../../../src/planner/query-server.ts';
 import type { Query } from '../../../src/protocol/query-messages.ts';
+import { needs } from '../../support/needs.ts';
 import { temporaryDirectory } from '../cli/fake-daemon.ts';
-import { dist, hasPerl, installCommands, runLine } from './query-client.ts';
+import { dist, installCommands, perl, runLine } from './query-client.ts';
 
 const cibText = (id: string, constraints = ''): string => `<cib epoch="1" admin_epoch="0" num_updates="0">
   <configuration><crm_config/><nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
@@ -67,7 +68,8 @@ async function run(line: string): Promise<string> {
 
 const full = 'full cibadmin.js -Q\n0';
 
-describe.runIf(hasPerl)('a query', () => {
+describe('a query', () => {
+  needs(perl);
   it('is answered by the planner, also with a locale that is not installed', async () => {
     await serve();
     expect(await run('env LC_ALL=xx_XX.UTF-8 cibadmin -Q -o resources')).toMatch(/^<resources>.*"db".*>\n0$/s);
@@ -153,7 +155,8 @@ describe.runIf(hasPerl)('a query', () => {
   });
 });
 
-describe.runIf(hasPerl)('a flood of queries', () => {
+describe('a flood of queries', () => {
+  needs(perl);
   /** Starts a server that keeps every query waiting, and returns a request that it admits. */
   async function serveFlood(isRoot: (connection: number) => boolean) {
     const started: { readonly name: string; readonly finish: () => void }[] = [];

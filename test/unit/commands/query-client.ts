@@ -1,11 +1,12 @@
 /** Runs command lines with the scripts of the Debian package first in the PATH, for the tests of `query.sock`. */
 import { type SpawnOptions, spawn } from 'node:child_process';
-import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { queryCommands, queryScript } from '../../../packaging/layout.ts';
+import { type Ability, program } from '../../support/abilities.ts';
 
 export const dist = join(import.meta.dirname, '../../../dist');
-export const hasPerl = existsSync('/usr/bin/perl');
+export const perl: Ability = program('/usr/bin/perl', 'perl-base');
 
 export interface Printed {
   readonly out: string;

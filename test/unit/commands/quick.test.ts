@@ -103,7 +103,7 @@ function call(line: string, path = '/usr/bin:/bin', shell = ['/bin/sh']): Promis
   });
 }
 
-describe.skipIf(process.getuid?.() !== 0 && process.platform !== 'linux')('a monitor of a stock agent', () => {
+describe('a monitor of a stock agent', () => {
   it.each([
     ['pgsql', 'crm_attribute -l reboot -N node1 -n pgsql-status -v PRI', 'pgsql-status', 'PRI'],
     ['redis', 'crm_attribute --promotion -v 1000', 'master-db', '1000'],

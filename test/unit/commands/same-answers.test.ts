@@ -1,13 +1,15 @@
 /** On a running node, the planner's answer to a query must be exactly what the full program prints. */
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+import { type ChildProcess, spawn } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
 import { chmodSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
 import { ask } from '../../../src/client/connection.ts';
+import { otherUsers, publicCheckout } from '../../support/abilities.ts';
+import { needs } from '../../support/needs.ts';
 import { temporaryDirectory } from '../cli/fake-daemon.ts';
-import { dist, hasPerl, installCommands, type Printed, runLine } from './query-client.ts';
+import { dist, installCommands, type Printed, perl, runLine } from './query-client.ts';
 
 const agent = 'class="ocf" provider="heartbeat" type="Dummy"';
 const cib = `<!-- before --><cib epoch="1" admin_epoch="0" num_updates="0"><configuration>
@@ -22,6 +24,8 @@ const cib = `<!-- before --><cib epoch="1" admin_epoch="0" num_updates="0"><conf
   <primitive id="broken" class="ocf" provider="heartbeat" type="Missing"/>
 </resources>
 <constraints><rsc_location id="ban" rsc="db" node="node2" score="-INFINITY"/></constraints></configuration></cib>`;
+
+needs(perl);
 
 const folder = temporaryDirectory();
 const runDir = join(folder, 'run');
@@ -89,7 +93,7 @@ async function expectSameAnswer(line: string, user = {}): Promise<Printed> {
   return full!;
 }
 
-describe.runIf(hasPerl)('the planner and the full program', () => {
+describe('the planner and the full program', () => {
   it.each([
     'crm_mon',
     'crm_mon -s',
@@ -127,10 +131,9 @@ describe.runIf(hasPerl)('the planner and the full program', () => {
   });
 
   const nobody = { uid: 65534, gid: 65534 };
-  const program = [join(dist, 'bin/crm_node.js'), '--version'];
-  const canBeNobody = process.geteuid?.() === 0 && spawnSync(process.execPath, program, nobody).status === 0;
 
-  it.runIf(canBeNobody)('give other users the same rights', async () => {
+  it('give other users the same rights', async () => {
+    needs(otherUsers, publicCheckout);
     expect(await run('bin', 'cibadmin -Q', nobody)).toMatchObject({ out: 'full cibadmin.js -Q\n' });
     // The test machine need not have the group haclient.
     for (const name of ['cib.sock', 'query.sock']) chmodSync(join(runDir, name), 0o666);

@@ -8,6 +8,8 @@ import { blocksOf, partBelow } from '../../../packaging/manual/markdown.ts';
 import { inline, literal, roffOf } from '../../../packaging/manual/roff.ts';
 import { heartbeatUsage } from '../../../src/cli/heartbeat/daemon/heartbeat-options.ts';
 import { directives } from '../../../src/core/config/directives.ts';
+import { program } from '../../support/abilities.ts';
+import { needs } from '../../support/needs.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const { bin, man } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
@@ -54,8 +56,8 @@ describe('the manual', () => {
     }
   });
 
-  const hasMan = spawnSync('groff', ['--version']).status === 0;
-  it.skipIf(!hasMan).each(pages)('%s is understood without a warning', (_path, text) => {
+  it.each(pages)('%s is understood without a warning', (_path, text) => {
+    needs(program('groff', 'groff-base'));
     const done = spawnSync('groff', ['-man', '-Kutf8', '-Tutf8', '-ww', '-z'], { input: text, encoding: 'utf8' });
     expect(done.stderr).toBe('');
   });

@@ -9,6 +9,8 @@ import type { Cib } from '../../../src/core/cib/model.ts';
 import { versionText } from '../../../src/core/cib/store/version.ts';
 import { createPlainFiles } from '../../../src/io/files/plain-files.ts';
 import { ConfigurationManager } from '../../../src/planner/configuration-manager.ts';
+import { otherUsers } from '../../support/abilities.ts';
+import { needs } from '../../support/needs.ts';
 import { dummy } from './cluster.ts';
 
 let folder: string;
@@ -130,10 +132,17 @@ it('refuses a commit that the peer would reject for a weak key, but imports a fi
 
 it('uses a file that it cannot store', async () => {
   put(document(dummy('web')));
-  if (process.geteuid?.() === 0) return;
-  chmodSync(folder, 0o500);
-  await opened();
-  chmodSync(folder, 0o700);
+  // Root may write to any directory, so it opens this one as another user.
+  const isRoot = process.geteuid?.() === 0;
+  if (isRoot) needs(otherUsers);
+  chmodSync(folder, 0o555);
+  if (isRoot) process.seteuid?.(65534);
+  try {
+    await opened();
+  } finally {
+    if (isRoot) process.seteuid?.(0);
+    chmodSync(folder, 0o700);
+  }
   expect(active).toEqual(['web']);
   expect(existsSync(join(folder, 'cib-00.xml'))).toBe(false);
 });

@@ -15,10 +15,10 @@ import { promoteSecondaries } from '../../../../src/io/netlink/address-lifetimes
 import { createCommandTools } from '../../../../src/io/netlink/command-tools.ts';
 import { createNetworkTools } from '../../../../src/io/netlink/network-tools.ts';
 import type { InventoryEntry } from '../../../../src/ports/agents.ts';
-import { enterOwnNetwork } from '../../../support/own-network.ts';
+import { needs } from '../../../support/needs.ts';
+import { ownNetwork } from '../../../support/own-network.ts';
 import { addDevice, addressResource, forever, ip, shown } from './kernel-addresses.ts';
 
-const isApart = enterOwnNetwork();
 const leaseOf = (seconds: number, more: Partial<HostLease> = {}): HostLease => ({
   untilUs: seconds * 1e6,
   limitsAddresses: true,
@@ -28,10 +28,11 @@ const leaseOf = (seconds: number, more: Partial<HostLease> = {}): HostLease => (
 /** Returns the lifetime in hundreds of seconds, of which a few may have passed. */
 const hundreds = (address: string): number => Math.ceil((shown(address)?.valid_life_time ?? 0) / 100);
 
-describe.skipIf(!isApart).each([
+describe.each([
   ['netlink', () => createNetworkTools()],
   ['ip', () => createCommandTools()],
 ])('lifetimes through %s', (_, createTools) => {
+  needs(...ownNetwork);
   beforeEach(addDevice);
   afterEach(() => void ip('link delete eth0'));
 

@@ -8,15 +8,16 @@ import { type HostEnforcement, leaseEndedReason } from '../../../../src/core/lea
 import { createNetworkWatch } from '../../../../src/io/netlink/network-watch.ts';
 import type { AgentAction, HostHello, OperationResult } from '../../../../src/ports/agents.ts';
 import { script } from '../../../compatibility/contract/agent-host-contract.ts';
-import { enterOwnNetwork } from '../../../support/own-network.ts';
+import { needs } from '../../../support/needs.ts';
+import { ownNetwork } from '../../../support/own-network.ts';
 import { isAlive, openRealHarness, type RealHarness, until } from '../../io/agent-host/real-harness.ts';
 import { addDevice, addressResource, forever, ip, shown } from './kernel-addresses.ts';
 
-const isApart = enterOwnNetwork();
 const addresses = ['10.3.0.5', 'fd00::5'];
 const lifetimes = () => addresses.map((address) => shown(address)?.valid_life_time);
 
-describe.skipIf(!isApart)('an agent host under a lease order', () => {
+describe('an agent host under a lease order', () => {
+  needs(...ownNetwork);
   let harness: RealHarness;
   beforeEach(async () => {
     addDevice();

@@ -12,6 +12,8 @@ import type { RespawnView } from '../../../../src/core/respawn/program.ts';
 import { createClock } from '../../../../src/io/system/clock.ts';
 import type { User } from '../../../../src/io/system/users.ts';
 import type { Clock } from '../../../../src/ports/clock.ts';
+import { otherUsers } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
 import { soon } from '../../../support/soon.ts';
 import { isAlive } from '../../io/agent-host/real-harness.ts';
 
@@ -114,30 +116,28 @@ describe('a program', () => {
     expect(codes()).toContain('service-failfast');
   });
 
-  it.skipIf(process.geteuid?.() !== 0)(
-    'runs as another user with all groups of that user, and keeps no privilege of root',
-    async () => {
-      const proof = `grep -E '^(Uid|Gid|Groups|CapEff|CapPrm):' /proc/self/status > ${directory}/shared/out`;
-      const shared = join(directory, 'shared');
-      createRunner({ uid: 65534, gid: 65534, groups: [65534, 4, 27] });
-      mkdirSync(shared);
-      chmodSync(shared, 0o777);
-      chmodSync(directory, 0o755);
-      runners[0]!.configure([program('who', `${proof}\nsleep 100`)]);
-      const read = (): string => {
-        try {
-          return readFileSync(join(shared, 'out'), 'utf8').replace(/\s+/g, ' ');
-        } catch {
-          return '';
-        }
-      };
-      await soon(() => expect(read()).toContain('CapEff'));
-      expect(read()).toBe(
-        'Uid: 65534 65534 65534 65534 Gid: 65534 65534 65534 65534 Groups: 4 27 65534 CapPrm: 0000000000000000 CapEff: 0000000000000000 ',
-      );
-      expect(process.geteuid?.()).toBe(0);
-    },
-  );
+  it('runs as another user with all groups of that user, and keeps no privilege of root', async () => {
+    needs(otherUsers);
+    const proof = `grep -E '^(Uid|Gid|Groups|CapEff|CapPrm):' /proc/self/status > ${directory}/shared/out`;
+    const shared = join(directory, 'shared');
+    createRunner({ uid: 65534, gid: 65534, groups: [65534, 4, 27] });
+    mkdirSync(shared);
+    chmodSync(shared, 0o777);
+    chmodSync(directory, 0o755);
+    runners[0]!.configure([program('who', `${proof}\nsleep 100`)]);
+    const read = (): string => {
+      try {
+        return readFileSync(join(shared, 'out'), 'utf8').replace(/\s+/g, ' ');
+      } catch {
+        return '';
+      }
+    };
+    await soon(() => expect(read()).toContain('CapEff'));
+    expect(read()).toBe(
+      'Uid: 65534 65534 65534 65534 Gid: 65534 65534 65534 65534 Groups: 4 27 65534 CapPrm: 0000000000000000 CapEff: 0000000000000000 ',
+    );
+    expect(process.geteuid?.()).toBe(0);
+  });
 });
 
 describe('a new agent host', () => {

@@ -4,6 +4,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { completionScript } from '../../../../src/cli/crm/completion-script.ts';
+import { program } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
 
 /** A home directory with the names file of an earlier run of crm. */
 let home: string;
@@ -16,8 +18,6 @@ beforeAll(() => {
   writeFileSync(join(home, 'elsewhere/pairbeat/crm-names'), 'resource other\n');
 });
 afterAll(() => rmSync(home, { recursive: true }));
-
-const has = (shell: string): boolean => spawnSync(shell, ['-c', 'true']).status === 0;
 
 function offered(shell: string, args: readonly string[], environment: Readonly<Record<string, string>>): string[] {
   const env = { PATH: process.env['PATH'], HOME: home, ...environment };
@@ -39,13 +39,15 @@ describe.each([
   ['bash', inBash],
   ['fish', inFish],
 ] as const)('completion of crm in %s', (shell, complete) => {
-  it.skipIf(!has(shell))('offers commands, and the names from the last run of crm', () => {
+  it('offers commands, and the names from the last run of crm', () => {
+    needs(program(shell));
     expect(complete('crm configure prim')).toEqual(['primitive']);
     expect(complete('crm resource locate w').sort()).toEqual(['web', 'web-db']);
     expect(complete('crm resource locate o', { XDG_STATE_HOME: join(home, 'elsewhere') })).toEqual(['other']);
   });
 
-  it.skipIf(!has(shell))('offers no names if crm has never run', () => {
+  it('offers no names if crm has never run', () => {
+    needs(program(shell));
     expect(complete('crm resource locate w', { XDG_STATE_HOME: join(home, 'nowhere') })).toEqual([]);
   });
 });

@@ -1,4 +1,7 @@
 /** Tests that parsing and printing loses nothing, for generated CIBs both valid and invalid. */
+
+import { readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import fc from 'fast-check';
 import { describe, expect, it } from 'vitest';
 import { findById, idsOf, removeById } from '../../../../src/core/cib/edit.ts';
@@ -10,6 +13,7 @@ import { readXml } from '../../../../src/core/cib/xml/read.ts';
 import { writeXml } from '../../../../src/core/cib/xml/write.ts';
 import { parseCib, printCib } from '../../../../src/core/cib/xml.ts';
 import { casesFolder, loadCases } from '../../../compatibility/scheduler/cases.ts';
+import { generate } from '../../../compatibility/scheduler/random-cib/generate.ts';
 import { everything } from './cibs.ts';
 
 /** Returns an element without its offset and with sorted attributes, for comparison. */
@@ -137,11 +141,21 @@ describe('the round trip of any tree', () => {
   });
 });
 
-const folder = casesFolder();
+/** Returns the committed sample, generated CIBs, and the external scheduler cases where they exist. */
+function developmentCases(): { name: string; xml: string }[] {
+  const sample = join(import.meta.dirname, '../../../compatibility/scheduler/sample');
+  const files = readdirSync(sample).filter((name) => name.endsWith('.xml'));
+  const folder = casesFolder();
+  return [
+    ...files.map((name) => ({ name, xml: readFileSync(join(sample, name), 'utf8') })),
+    ...Array.from({ length: 250 }, (_, seed) => ({ name: `seed ${seed}`, xml: generate(seed).xml })),
+    ...(folder === undefined ? [] : loadCases(folder)),
+  ];
+}
 
-describe.skipIf(folder === undefined)('the round trip of the development cases', () => {
+describe('the round trip of the development cases', () => {
   it('loses nothing of any case', () => {
-    const cases = loadCases(folder!);
+    const cases = developmentCases();
     expect(cases.length).toBeGreaterThan(300);
     const changed = cases.filter(({ xml }) => {
       const printed = printedOf(xml);

@@ -9,6 +9,8 @@ import type { AlertAgent } from '../../../../src/core/config/configuration.ts';
 import { agentCall } from '../../../../src/daemon/alerts/agent-call.ts';
 import { findLocalUser } from '../../../../src/io/system/users.ts';
 import type { HookCall } from '../../../../src/ports/agents.ts';
+import { ability, otherUsers } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
 
 const hacluster = findLocalUser('hacluster');
 
@@ -28,7 +30,11 @@ function agentWith(body: string, settings: Partial<AlertAgent>) {
   return { file, out, call, run, logged };
 }
 
-describe.runIf(process.geteuid?.() === 0 && hacluster !== undefined)('an alert agent', () => {
+describe('an alert agent', () => {
+  needs(
+    otherUsers,
+    ability('the user hacluster (Debian package cluster-glue)', () => hacluster !== undefined),
+  );
   it('of the CIB runs as hacluster, and no process of root gets its variables', async () => {
     const settings = { isOfCluster: true, recipient: 'T0KEN', parameters: { NODE_OPTIONS: '--unknown' } } as const;
     const { out, call, run } = agentWith('id -u; id -G; echo $CRM_alert_recipient $NODE_OPTIONS', settings);

@@ -11,9 +11,13 @@ import { sendAlert } from '../../../../src/cli/pairbeat/alerts/send-alert.ts';
 import { attemptDelivery, type MessageTarget } from '../../../../src/daemon/alerts/delivery.ts';
 import type { HookCall } from '../../../../src/ports/agents.ts';
 import type { Message } from '../../../../src/protocol/alerts.ts';
+import { openssl } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
 import { parse } from '../../core/config/parsing.ts';
 import { configurationWith } from './alerts-fixture.ts';
 import { listening, mailServer } from './mock-servers.ts';
+
+needs(openssl);
 
 const directory = mkdtempSync(join(tmpdir(), 'pairbeat-sending-'));
 const [keyFile, caFile] = [join(directory, 'key.pem'), join(directory, 'ca.pem')];

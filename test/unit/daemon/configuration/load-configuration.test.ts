@@ -16,6 +16,8 @@ import { builtInAgentTypes } from '../../../../resource-agents/registry.ts';
 import { builtInAgentTypes as typesOfHaresources } from '../../../../src/core/config/parse/resource.ts';
 import { loadConfiguration } from '../../../../src/daemon/configuration/load-configuration.ts';
 import { machineFacts } from '../../../../src/daemon/configuration/machine-facts.ts';
+import { otherUsers } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
 
 let directory: string;
 beforeEach(() => {
@@ -65,10 +67,11 @@ describe('loading a directory', () => {
     expect(await codes()).toContain('ha.cf file-writable-by-others');
   });
 
-  test.runIf(process.geteuid?.() === 0).each([
+  test.each([
     ['that its group may write', 0, 4, 0o664],
     ['of another owner', 1000, 0, 0o644],
   ])('a ha.cf %s is loaded with a warning', async (_what, owner, group, mode) => {
+    needs(otherUsers);
     writeAll();
     write('nodeinfo', 'alpha\n');
     chownSync(join(directory, 'ha.cf'), owner, group);

@@ -20,6 +20,8 @@ import { storedCib } from '../../../../src/client/cluster-cib.ts';
 import { ask } from '../../../../src/client/connection.ts';
 import type { Result } from '../../../../src/core/base/result.ts';
 import { findDaemon } from '../../../../src/daemon/pid-files.ts';
+import { otherUsers } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
 import { temporaryDirectory } from '../../cli/fake-daemon.ts';
 
 const bin = join(import.meta.dirname, '../../../../dist/bin');
@@ -157,29 +159,27 @@ function askAsNobody(socket: string, request: object): string {
   return spawnSync(process.execPath, args, { encoding: 'utf8', env: {} }).stdout;
 }
 
-it.runIf(process.geteuid?.() === 0)(
-  'lets only root change anything with enable-acl, and logs the commits',
-  async () => {
-    const log = join(directory, 'log');
-    appendFileSync(join(directory, 'ha.d/ha.cf'), `logfile ${log}\n`);
-    chmodSync(directory, 0o755);
-    await begin();
-    const setAttribute = () =>
-      askAsNobody('oper.sock', { v: 1, id: 1, verb: 'attribute', client: 'test', args: { name: 'a', value: '1' } });
-    expect(setAttribute()).toContain('"ok":true');
-    const cib = await open();
-    const { text, base } = valueIn(await cib.read());
-    const option =
-      '<cluster_property_set id="o"><nvpair id="acl" name="enable-acl" value="true"/></cluster_property_set>';
-    valueIn(await cib.commit(text.replace('<crm_config/>', `<crm_config>${option}</crm_config>`), base, 'test'));
-    await vi.waitFor(() => expect(setAttribute()).toContain('cib-read-only'), 100_000);
-    expect(askAsNobody('cib.sock', { ask: 'commit', client: 'test', tool: 'test', text, base })).toContain(
-      'cib-read-only',
-    );
-    await vi.waitFor(
-      () => expect(readFileSync(log, 'utf8')).toContain('by user nobody was refused with cib-read-only'),
-      100_000,
-    );
-    expect(readFileSync(log, 'utf8')).toContain('User root committed version 0.2.0');
-  },
-);
+it('lets only root change anything with enable-acl, and logs the commits', async () => {
+  needs(otherUsers);
+  const log = join(directory, 'log');
+  appendFileSync(join(directory, 'ha.d/ha.cf'), `logfile ${log}\n`);
+  chmodSync(directory, 0o755);
+  await begin();
+  const setAttribute = () =>
+    askAsNobody('oper.sock', { v: 1, id: 1, verb: 'attribute', client: 'test', args: { name: 'a', value: '1' } });
+  expect(setAttribute()).toContain('"ok":true');
+  const cib = await open();
+  const { text, base } = valueIn(await cib.read());
+  const option =
+    '<cluster_property_set id="o"><nvpair id="acl" name="enable-acl" value="true"/></cluster_property_set>';
+  valueIn(await cib.commit(text.replace('<crm_config/>', `<crm_config>${option}</crm_config>`), base, 'test'));
+  await vi.waitFor(() => expect(setAttribute()).toContain('cib-read-only'), 100_000);
+  expect(askAsNobody('cib.sock', { ask: 'commit', client: 'test', tool: 'test', text, base })).toContain(
+    'cib-read-only',
+  );
+  await vi.waitFor(
+    () => expect(readFileSync(log, 'utf8')).toContain('by user nobody was refused with cib-read-only'),
+    100_000,
+  );
+  expect(readFileSync(log, 'utf8')).toContain('User root committed version 0.2.0');
+});

@@ -20,6 +20,7 @@ import { openFifo } from '../../../../src/io/files/fifo.ts';
 import { nextGeneration } from '../../../../src/io/files/node-identity.ts';
 import { createJournal } from '../../../../src/io/journal/journal.ts';
 import { describe as describeProblem } from '../../../../src/messages/catalogue.ts';
+import { otherUsers } from '../../../support/abilities.ts';
 
 type Damage = (path: string) => void;
 
@@ -52,8 +53,9 @@ const damages: Readonly<Record<string, Damage>> = {
     fs.chownSync(path, ...somebody);
   },
 };
-const somebody: readonly [number, number] =
-  process.geteuid?.() === 0 ? [65534, 65534] : [process.getuid!(), process.getgid!()];
+const somebody: readonly [number, number] = otherUsers.isPresent()
+  ? [65534, 65534]
+  : [process.getuid!(), process.getgid!()];
 const harmless = "somebody else's and open to all";
 const damageNames = Object.keys(damages);
 

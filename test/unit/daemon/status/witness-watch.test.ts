@@ -1,23 +1,23 @@
 /** Tests the warning about the witness's client certificate, with real certificate files. */
 
-import { spawnSync } from 'node:child_process';
 import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { WitnessWatch } from '../../../../src/daemon/status/witness-watch.ts';
+import { openssl } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
 import { createAuthority } from '../../io/witness/etcd/certificates.ts';
 import { configurationOf, engineOf } from '../fake-daemon.ts';
 
-const hasOpenssl = spawnSync('openssl', ['version']).status === 0;
-
-it.skipIf(!hasOpenssl).each([
+it.each([
   [32, []],
   [29, ['future']],
   [-1, ['past']],
 ])(
   'warns of a certificate with %d days left only within 30 days',
   async (days, tenses) => {
+    needs(openssl);
     const credentialsDirectory = mkdtempSync(join(tmpdir(), 'pairbeat-witness-watch-'));
     const { cert } = createAuthority(credentialsDirectory).issue('/CN=site', { days });
     copyFileSync(cert, join(credentialsDirectory, 'cert.pem'));

@@ -3,6 +3,8 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { preparePrivateDirectory } from '../../../../src/io/files/private-directory.ts';
+import { otherUsers } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
 
 let parent: string;
 let directory: string;
@@ -20,7 +22,7 @@ it('excludes other users, even if the directory was open before', () => {
 });
 
 it('renames the files of another user, and reports their owner', () => {
-  if (process.geteuid?.() !== 0) return;
+  needs(otherUsers);
   mkdirSync(directory);
   writeFileSync(join(directory, 'cib.xml'), '<cib/>');
   lchownSync(join(directory, 'cib.xml'), 4711, 4711);

@@ -4,11 +4,14 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { createLogFile } from '../../../../src/io/log/log-file.ts';
+import { otherUsers } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
 
-it.runIf(process.geteuid?.() === 0).each([
+it.each([
   [0, true],
   [65534, false],
 ])('follows a link of uid %i: %s', async (uid, isFollowed) => {
+  needs(otherUsers);
   const directory = mkdtempSync(join(tmpdir(), 'pairbeat-log-'));
   onTestFinished(() => rmSync(directory, { recursive: true }));
   const [log, target] = [join(directory, 'log'), join(directory, 'target')];

@@ -8,9 +8,8 @@ import { cacheTables } from '../../../../src/io/netlink/cached-tables.ts';
 import { encodeAddress, messageType } from '../../../../src/io/netlink/messages.ts';
 import { openRouteSocket } from '../../../../src/io/netlink/route-socket.ts';
 import { libc } from '../../../../src/io/system/libc.ts';
-import { enterOwnNetwork } from '../../../support/own-network.ts';
-
-const isApart = enterOwnNetwork();
+import { needs } from '../../../support/needs.ts';
+import { ownNetwork } from '../../../support/own-network.ts';
 
 const change = fc.record({
   add: fc.boolean(),
@@ -24,7 +23,8 @@ const change = fc.record({
   ),
 });
 
-it.skipIf(!isApart)('the cached address list equals the list of the kernel after any change', () => {
+it('the cached address list equals the list of the kernel after any change', () => {
+  needs(...ownNetwork);
   for (const name of ['eth0', 'eth1']) execFileSync('ip', ['link', 'add', name, 'up', 'type', 'bridge']);
   const system = libc()!;
   const kernel = openRouteSocket(system);

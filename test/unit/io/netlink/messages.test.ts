@@ -4,6 +4,8 @@ import { describe, expect, it } from 'vitest';
 import type { NetworkAddress, NetworkRoute } from '../../../../resource-agents/context.ts';
 import { bytesOfAddress } from '../../../../resource-agents/ipaddr/address-text.ts';
 import * as messages from '../../../../src/io/netlink/messages.ts';
+import { ability } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
 
 const hex = (bytes: Uint8Array): string => Buffer.from(bytes).toString('hex');
 const bytes = (text: string): Uint8Array => Uint8Array.from(Buffer.from(text.replace(/\s/g, ''), 'hex'));
@@ -18,7 +20,8 @@ const address: NetworkAddress = {
 };
 
 // Netlink uses host byte order, and the bytes below are those of a little-endian machine.
-describe.runIf(endianness() === 'LE')('netlink messages, byte by byte', () => {
+describe('netlink messages, byte by byte', () => {
+  needs(ability('a little-endian processor', () => endianness() === 'LE'));
   it('adds an IPv4 address with label and broadcast', () => {
     const body = messages.encodeAddress(address);
     expect(hex(body)).toBe(

@@ -7,7 +7,8 @@ import { createNetworkWatch } from '../../../../src/io/netlink/network-watch.ts'
 import { libc } from '../../../../src/io/system/libc.ts';
 import type { NetworkWatch } from '../../../../src/ports/network-watch.ts';
 import { createFakeNetworkWatch } from '../../../support/fakes/fake-network-watch.ts';
-import { enterOwnNetwork } from '../../../support/own-network.ts';
+import { needs } from '../../../support/needs.ts';
+import { ownNetwork } from '../../../support/own-network.ts';
 import { soon } from '../../../support/soon.ts';
 
 /** A machine with a device `eth0` that the test can change. */
@@ -44,8 +45,6 @@ function machineInMemory(): Machine {
   };
 }
 
-const isApart = enterOwnNetwork();
-
 describe.each([
   { name: 'netlink', isReal: true, make: () => realMachine({}) },
   {
@@ -55,13 +54,14 @@ describe.each([
   },
   { name: 'in-memory twin', isReal: false, make: machineInMemory },
 ])('network events: $name', ({ isReal, make }) => {
+  if (isReal) needs(...ownNetwork);
   let machine: Machine;
   const views: NetworkView[] = [];
 
   afterEach(() => {
     machine?.watch.close();
     views.length = 0;
-    if (isReal && isApart) ip('link', 'delete', 'eth0');
+    if (isReal) ip('link', 'delete', 'eth0');
   });
 
   function open(): NetworkView {
@@ -76,7 +76,7 @@ describe.each([
     return view === undefined || device === undefined ? undefined : cableOf(view, device);
   };
 
-  it.skipIf(isReal && !isApart)('reports the loss and the return of the carrier', async () => {
+  it('reports the loss and the return of the carrier', async () => {
     const first = open();
     if (cable(first) !== 'connected') await soon(() => expect(cable(views.at(-1))).toBe('connected'));
     machine.cable(false);
@@ -85,7 +85,7 @@ describe.each([
     await soon(() => expect(cable(views.at(-1))).toBe('connected'));
   });
 
-  it.skipIf(isReal && !isApart)('reports added and removed addresses of both families', async () => {
+  it('reports added and removed addresses of both families', async () => {
     open();
     const known = (): readonly string[] => views.at(-1)?.addresses.map(({ address }) => address) ?? [];
     machine.address('add', '10.1.2.3/24');
@@ -96,7 +96,7 @@ describe.each([
     expect(known()).toContain('fd00::5');
   });
 
-  it.skipIf(isReal && !isApart)('reports nothing after it was closed', async () => {
+  it('reports nothing after it was closed', async () => {
     open();
     machine.watch.close();
     const before = views.length;
@@ -106,7 +106,8 @@ describe.each([
   });
 });
 
-describe.skipIf(!isApart)('network events over netlink', () => {
+describe('network events over netlink', () => {
+  needs(...ownNetwork);
   it('catch up after the notification buffer has overflowed', async () => {
     const machine = realMachine({});
     const views: NetworkView[] = [];

@@ -1,16 +1,18 @@
 /** The contract of the ping port. It runs on real sockets (loopback), on the ping command, and on the fake. */
-import { spawnSync } from 'node:child_process';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { afterEach, describe, expect, it } from 'vitest';
 import type { PingTarget } from '../../../../src/core/config/configuration.ts';
 import { createPing } from '../../../../src/io/ping/ping.ts';
+import { libc, linux } from '../../../../src/io/system/libc.ts';
 import type { Ping } from '../../../../src/ports/ping.ts';
+import { ability, ipv6, succeeds } from '../../../support/abilities.ts';
 import { createFakePing } from '../../../support/fakes/fake-ping.ts';
+import { needs } from '../../../support/needs.ts';
 import { soon } from '../../../support/soon.ts';
 
-/** The first address replies. The second is from a reserved range. */
+/** The loopback addresses reply. Their broadcast address does not, and no request for it leaves the machine. */
 const here: PingTarget = { address: '127.0.0.1', family: 4 };
 const here6: PingTarget = { address: '::1', family: 6 };
-const unreachable: PingTarget = { address: '240.0.0.1', family: 4 };
+const unreachable: PingTarget = { address: '127.255.255.255', family: 4 };
 
 const implementations: readonly { readonly name: string; readonly make: () => Ping }[] = [
   { name: 'sockets', make: () => createPing() },
@@ -18,13 +20,21 @@ const implementations: readonly { readonly name: string; readonly make: () => Pi
   { name: 'in-memory twin', make: () => createFakePing(['127.0.0.1', '::1']) },
 ];
 
-const isInstalled = spawnSync('ping', ['-V']).error === undefined;
+const icmpSockets = ability('the right to open an ICMP socket (CAP_NET_RAW or net.ipv4.ping_group_range)', () =>
+  [linux.SOCK_DGRAM, linux.SOCK_RAW].some((type) => {
+    const fd = libc()?.socket(linux.AF_INET, type, linux.IPPROTO_ICMP) ?? -1;
+    if (fd >= 0) libc()?.close(fd);
+    return fd >= 0;
+  }),
+);
+const pingCommand = ability('a working ping (Debian package iputils-ping)', () =>
+  succeeds('ping', ['-c', '1', here.address]),
+);
 
 describe.each(implementations)('ping port: $name', ({ name, make }) => {
+  if (name === 'sockets') needs(icmpSockets);
+  if (name === 'ping command') needs(pingCommand);
   const opened: Ping[] = [];
-  beforeEach((context) => {
-    if (name === 'ping command' && !isInstalled) context.skip('the package iputils-ping is not installed');
-  });
   afterEach(() => {
     for (const ping of opened.splice(0)) ping.close();
   });
@@ -47,12 +57,14 @@ describe.each(implementations)('ping port: $name', ({ name, make }) => {
   });
 
   it('does the same over IPv6', async () => {
+    if (name !== 'in-memory twin') needs(ipv6);
     const { ping, answers } = open(here, here6);
     ping.send([here6]);
     await soon(() => expect(answers).toEqual(['::1']));
   });
 
   it('accepts a target that was not passed to open', async () => {
+    if (name !== 'in-memory twin') needs(ipv6);
     const { ping, answers } = open(here);
     ping.send([here6]);
     await soon(() => expect(answers).toEqual(['::1']));

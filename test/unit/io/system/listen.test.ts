@@ -3,9 +3,12 @@ import { chownSync, existsSync, mkdirSync, rmSync, statSync, writeFileSync } fro
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { prepareRunDirectory } from '../../../../src/io/system/listen.ts';
+import { otherUsers } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
 import { temporaryDirectory } from '../../cli/fake-daemon.ts';
 
-it.runIf(process.geteuid?.() === 0)('removes the files of another user, and keeps those of this user', () => {
+it('removes the files of another user, and keeps those of this user', () => {
+  needs(otherUsers);
   const directory = temporaryDirectory();
   const path = (name: string): string => join(directory, name);
   try {

@@ -4,6 +4,8 @@ import { getPriority } from 'node:os';
 import { join } from 'node:path';
 import { promisify } from 'node:util';
 import { expect, it } from 'vitest';
+import { ability, succeeds } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
 
 /** A program that prints its own nice value and that of a child at each stage. */
 const program = (source: string): string => `
@@ -18,8 +20,13 @@ restoreNice();
 console.log(getPriority(), child());
 `;
 
-it('until its nice value is restored', async ({ skip }) => {
-  if (process.getuid?.() !== 0 || getPriority() !== 0) skip('only root may go before others');
+const highPriority = ability(
+  'the nice value 0, and the right to lower it (CAP_SYS_NICE)',
+  () => getPriority() === 0 && succeeds(process.execPath, ['--eval', 'os.setPriority(-20)']),
+);
+
+it('until its nice value is restored', async () => {
+  needs(highPriority);
   const source = join(import.meta.dirname, '../../../../src/io/system/start-priority.ts');
   const argv = ['--import', 'tsx', '--input-type=module', '--eval', program(source)];
   const { stdout } = await promisify(execFile)(process.execPath, argv);

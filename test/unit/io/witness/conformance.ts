@@ -7,13 +7,15 @@ import type { WitnessRequest } from '../../../../src/core/lease/witness-request.
 import { openWitness } from '../../../../src/io/witness/open-witness.ts';
 import { templateOf } from '../../../../src/messages/catalogue.ts';
 import type { Witness } from '../../../../src/ports/witness.ts';
+import type { Ability } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
 import { soon } from '../../../support/soon.ts';
 import type { WitnessServer } from './witness-server.ts';
 
 export interface BackEnd {
   readonly startServer: () => Promise<WitnessServer>;
   readonly keepsState: boolean;
-  readonly isSkipped: boolean;
+  readonly programs: readonly Ability[];
 }
 
 /** Repeats a request until the witness answers it, as the lease machine does, and returns the holder. */
@@ -25,9 +27,9 @@ export function holderAfter(witness: Witness, request: WitnessRequest): Promise<
   });
 }
 
-export function describeWitness(title: string, { startServer, keepsState, isSkipped }: BackEnd): void {
-  // A server without state drops a member after 1.5 s of silence, which a busy machine can cause.
-  describe.skipIf(isSkipped)(title, { retry: keepsState ? 0 : 3 }, () => {
+export function describeWitness(title: string, { startServer, keepsState, programs }: BackEnd): void {
+  describe(title, () => {
+    needs(...programs);
     let server: WitnessServer;
     let pairs = 0;
     const opened: Witness[] = [];

@@ -9,9 +9,10 @@ import type { Problem } from '../../../../src/core/base/result.ts';
 import type { WitnessConfiguration } from '../../../../src/core/config/runtime/witness.ts';
 import { productFile } from '../../../../src/io/system/product-files.ts';
 import { connectWitness, type WitnessConnectionOptions } from '../../../../src/io/witness/connection.ts';
+import { needs } from '../../../support/needs.ts';
 import { soon } from '../../../support/soon.ts';
 import { holderAfter } from './conformance.ts';
-import { type EtcdServer, skipsEtcd, startEtcd } from './etcd/etcd-server.ts';
+import { type EtcdServer, etcdPrograms, startEtcd } from './etcd/etcd-server.ts';
 
 const longMs = 60_000;
 
@@ -36,7 +37,8 @@ async function signalClient(signal: NodeJS.Signals): Promise<void> {
   for (const pid of clients()) process.kill(pid, signal);
 }
 
-describe.skipIf(skipsEtcd)('the witness client', () => {
+describe('the witness client', () => {
+  needs(...etcdPrograms);
   let etcd: EtcdServer;
   beforeAll(async () => {
     etcd = await startEtcd({ isSecure: true });

@@ -1,5 +1,5 @@
 /** Tests the guards of the web page's server: who may see and do what, and which requests and options it refuses. */
-import { execFileSync, spawnSync } from 'node:child_process';
+import { execFileSync } from 'node:child_process';
 import { readFileSync, writeFileSync } from 'node:fs';
 import { IncomingMessage } from 'node:http';
 import { request as send } from 'node:https';
@@ -12,6 +12,8 @@ import type { PageSession, Preview } from '../../../../src/protocol/web-api.ts';
 import { Access, type AccessOptions } from '../../../../src/serve/web/access.ts';
 import { checkSignIn, isLoopback } from '../../../../src/serve/web/options.ts';
 import { PasswordCheck } from '../../../../src/serve/web/password-check.ts';
+import { openssl } from '../../../support/abilities.ts';
+import { needs } from '../../../support/needs.ts';
 import {
   accountsFile,
   ann,
@@ -238,7 +240,8 @@ describe('the start', () => {
     expect(['127.0.0.2', '::1', '::ffff:127.0.0.1'].every(isLoopback)).toBe(true);
   });
 
-  it.skipIf(spawnSync('openssl', ['version']).status !== 0)("with TLS accepts the certificate's names", async () => {
+  it("with TLS accepts the certificate's names", async () => {
+    needs(openssl);
     const directory = scratchDirectory();
     const tls = { certificateFile: join(directory, 'cert.pem'), keyFile: join(directory, 'key.pem') };
     const words = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=pair.example'.split(' ');

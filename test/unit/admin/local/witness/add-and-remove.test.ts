@@ -8,10 +8,12 @@ import { failure, success } from '../../../../../src/core/base/result.ts';
 import { credentialNames } from '../../../../../src/core/config/runtime/witness.ts';
 import { examineCredentials, witnessSecrets } from '../../../../../src/daemon/configuration/witness-credentials.ts';
 import { openWitness } from '../../../../../src/io/witness/open-witness.ts';
-import { base64, type EtcdServer, skipsEtcd, startEtcd } from '../../../io/witness/etcd/etcd-server.ts';
+import { needs } from '../../../../support/needs.ts';
+import { base64, type EtcdServer, etcdPrograms, startEtcd } from '../../../io/witness/etcd/etcd-server.ts';
 import { type FakeNode, startFakePair } from './fake-pair.ts';
 
-describe.skipIf(skipsEtcd)('pairbeat witness', { timeout: 120_000 }, () => {
+describe('pairbeat witness', { timeout: 120_000 }, () => {
+  needs(...etcdPrograms);
   let etcd: EtcdServer;
   let given: AddOptions['given'];
   let node1: FakeNode;

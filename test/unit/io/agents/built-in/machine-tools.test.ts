@@ -17,6 +17,8 @@ import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createMachineTools } from '../../../../../src/io/agents/built-in/machine-tools.ts';
 import { findLocalUser } from '../../../../../src/io/system/users.ts';
+import { otherUsers } from '../../../../support/abilities.ts';
+import { needs } from '../../../../support/needs.ts';
 
 let directory = '';
 beforeEach(() => {
@@ -38,7 +40,8 @@ it.each([
   expect(noteOf(one).read()).toBe('100.1');
 });
 
-describe.runIf(process.geteuid?.() === 0)("files in a directory of the service's user", () => {
+describe("files in a directory of the service's user", () => {
+  needs(otherUsers);
   const nobody = findLocalUser('nobody')!;
   const at = (name: string): string => join(directory, name);
   const tools = () => createMachineTools({ directory, instance: 'shop', environment: {} });

@@ -1,6 +1,6 @@
 /** Runs the conformance suite of the witness against real etcd. */
 import { describeWitness } from '../conformance.ts';
-import { type EtcdOptions, skipsEtcd, startEtcd } from './etcd-server.ts';
+import { type EtcdOptions, etcdPrograms, startEtcd } from './etcd-server.ts';
 
 const clusters: Readonly<Record<string, EtcdOptions>> = {
   'etcd with one member': {},
@@ -9,4 +9,4 @@ const clusters: Readonly<Record<string, EtcdOptions>> = {
 };
 
 for (const [title, options] of Object.entries(clusters))
-  describeWitness(title, { startServer: () => startEtcd(options), keepsState: true, isSkipped: skipsEtcd });
+  describeWitness(title, { startServer: () => startEtcd(options), keepsState: true, programs: etcdPrograms });

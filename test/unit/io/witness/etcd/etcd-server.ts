@@ -1,8 +1,5 @@
-/**
- * Starts a real etcd cluster on a loopback address, for tests and benchmarks. `npm test` installs the Debian package
- * etcd-server when the whole lab is required (scripts/test.mjs).
- */
-import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
+/** Starts a real etcd cluster on a loopback address, for tests and benchmarks. */
+import { type ChildProcess, spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
 import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -15,11 +12,16 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { WitnessConfiguration } from '../../../../../src/core/config/runtime/witness.ts';
 import { raiseStartPriority } from '../../../../../src/io/system/start-priority.ts';
 import { httpPost } from '../../../../../src/io/witness/etcd/http-post.ts';
+import { type Ability, openssl, program } from '../../../../support/abilities.ts';
+import { until } from '../../../../support/soon.ts';
 import type { WitnessServer } from '../witness-server.ts';
 import { type Authority, createAuthority } from './certificates.ts';
 
-/** With LAB=required a missing etcd fails the tests. */
-export const skipsEtcd = process.env['LAB'] !== 'required' && spawnSync('etcd', ['--version']).status !== 0;
+export const etcdPrograms: readonly Ability[] = [
+  program('etcd', 'etcd-server'),
+  program('setpriv', 'util-linux'),
+  openssl,
+];
 
 export interface EtcdOptions {
   /** The local address on which it listens, instead of a loopback address. */
@@ -187,7 +189,7 @@ function memberProcess(address: string, hasPriority: boolean, flags: readonly st
       child?.kill('SIGSTOP');
       const tasks = `/proc/${child?.pid}/task`;
       const isStopped = (task: string): boolean => /\) T /.test(readFileSync(`${tasks}/${task}/stat`, 'latin1'));
-      while (!readdirSync(tasks).every(isStopped)) await sleep(2);
+      await until(() => readdirSync(tasks).every(isStopped));
     },
     thaw: () => void child?.kill('SIGCONT'),
   };

@@ -8,9 +8,10 @@ import type { WitnessConfiguration } from '../../../../../src/core/config/runtim
 import { forgetEtcd, inspectEtcd } from '../../../../../src/io/witness/etcd/administration.ts';
 import { openEtcd } from '../../../../../src/io/witness/etcd/etcd-witness.ts';
 import type { Witness } from '../../../../../src/ports/witness.ts';
+import { needs } from '../../../../support/needs.ts';
 import { soon } from '../../../../support/soon.ts';
 import { holderAfter } from '../conformance.ts';
-import { base64, type EtcdServer, skipsEtcd, startEtcd } from './etcd-server.ts';
+import { base64, type EtcdServer, etcdPrograms, startEtcd } from './etcd-server.ts';
 
 const longMs = 60_000;
 const alphaNode = { self: 'alpha', peer: 'beta' };
@@ -21,7 +22,8 @@ function open(configuration: WitnessConfiguration, self = 'alpha', peer = 'beta'
   return witness;
 }
 
-describe.skipIf(skipsEtcd)('the etcd back end', () => {
+describe('the etcd back end', () => {
+  needs(...etcdPrograms);
   let etcd: EtcdServer;
   let pairs = 0;
   const newPair = (): WitnessConfiguration => etcd.configurationFor(`pair${++pairs}`);

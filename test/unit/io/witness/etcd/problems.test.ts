@@ -11,9 +11,10 @@ import { connectionProblem } from '../../../../../src/io/witness/connection-prob
 import { inspectEtcd } from '../../../../../src/io/witness/etcd/administration.ts';
 import { openEtcd } from '../../../../../src/io/witness/etcd/etcd-witness.ts';
 import { describeLine } from '../../../../../src/messages/catalogue.ts';
+import { needs } from '../../../../support/needs.ts';
 import { soon } from '../../../../support/soon.ts';
 import { type CertificateFiles, createAuthority } from './certificates.ts';
-import { base64, type EtcdServer, skipsEtcd, startEtcd } from './etcd-server.ts';
+import { base64, type EtcdServer, etcdPrograms, startEtcd } from './etcd-server.ts';
 
 const longMs = 60_000;
 const identity = { self: 'alpha', peer: 'beta' };
@@ -35,7 +36,8 @@ it('recognizes a failed name lookup', () => {
     expect(connectionProblem(Object.assign(new Error(), { code }), 'witness').code).toBe('witness-unknown-host');
 });
 
-describe.skipIf(skipsEtcd)('etcd with TLS and authentication', () => {
+describe('etcd with TLS and authentication', () => {
+  needs(...etcdPrograms);
   let etcd: EtcdServer;
   beforeAll(async () => {
     etcd = await startEtcd({ isSecure: true });

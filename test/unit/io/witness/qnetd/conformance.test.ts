@@ -1,5 +1,14 @@
 /** Runs the conformance suite of the port `Witness` against a real corosync-qnetd, with TLS and client certificates. */
-import { describeWitness } from '../conformance.ts';
-import { skipsQnetd, startQnetd } from './qnetd-server.ts';
 
-describeWitness('qnetd', { startServer: startQnetd, keepsState: false, isSkipped: skipsQnetd });
+import { beforeEach } from 'vitest';
+import { describeWitness } from '../conformance.ts';
+import { holdTimeouts } from './held-timers.ts';
+import { qnetdPrograms, startQnetd } from './qnetd-server.ts';
+
+beforeEach(() => void holdTimeouts());
+
+describeWitness('qnetd', {
+  startServer: () => startQnetd({ keepsSilentMembers: true }),
+  keepsState: false,
+  programs: qnetdPrograms,
+});

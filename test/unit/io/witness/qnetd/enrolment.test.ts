@@ -2,7 +2,6 @@
  * Tests enrolment with the real corosync-qnetd-certutil. A stand-in for ssh runs each command in a mount namespace, in
  * which temporary folders replace /etc/corosync/qnetd and /run.
  */
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
@@ -10,10 +9,11 @@ import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 
 import type { QnetdCredentials } from '../../../../../src/io/witness/qnetd/credentials.ts';
 import { type Enrolment, enrolOverSsh } from '../../../../../src/io/witness/qnetd/enrolment.ts';
 import { openQnetd } from '../../../../../src/io/witness/qnetd/qnetd-witness.ts';
+import { mountNamespace } from '../../../../support/abilities.ts';
+import { needs } from '../../../../support/needs.ts';
 import { holderAfter } from '../conformance.ts';
-import { skipsQnetd, startQnetd } from './qnetd-server.ts';
-
-const canMount = process.env['LAB'] === 'required' || spawnSync('unshare', ['--mount', 'true']).status === 0;
+import { holdTimeouts } from './held-timers.ts';
+import { qnetdPrograms, startQnetd } from './qnetd-server.ts';
 
 const sshStandIn = `#!/bin/sh
 for command; do :; done
@@ -22,7 +22,8 @@ echo 'Welcome to the witness'
 exec unshare --mount sh -c 'mount --bind etc /etc/corosync/qnetd && mount -n --bind run /run && TMPDIR=$PWD/tmp exec sh -c "$1"' sh "$command"
 `;
 
-describe.skipIf(skipsQnetd || !canMount)('enrolment over ssh', () => {
+describe('enrolment over ssh', () => {
+  needs(...qnetdPrograms, mountNamespace);
   let host: string;
   const inDatabase = (name: string): string => join(host, 'etc/nssdb', name);
   const install = (name: string, script: string): void =>
@@ -75,18 +76,14 @@ describe.skipIf(skipsQnetd || !canMount)('enrolment over ssh', () => {
     await enrolled();
   });
 
-  // The server drops a member after 1.5 s of silence, which the generation of a key can cause on a busy machine.
-  it('refuses the name of a connected cluster', { retry: 3 }, async () => {
-    const server = await startQnetd();
+  it('refuses the name of a connected cluster', async () => {
+    holdTimeouts();
+    const server = await startQnetd({ keepsSilentMembers: true });
     onTestFinished(() => server.close());
     symlinkSync(join(server.directory, 'socket'), join(host, 'run/corosync-qnetd/corosync-qnetd.sock'));
     const other = openQnetd(server.configurationFor('web'), { self: 'gamma', peer: 'delta' });
     await holderAfter(other, 'claim');
-    const claims = setInterval(() => other.ask('claim', 250), 250);
-    onTestFinished(() => {
-      clearInterval(claims);
-      other.close();
-    });
+    onTestFinished(() => other.close());
     expect(await enrol()).toMatchObject({ problem: { code: 'qnetd-name-in-use' } });
     expect(readdirSync(join(host, 'etc'))).toEqual([]);
   });

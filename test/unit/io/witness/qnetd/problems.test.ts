@@ -13,9 +13,11 @@ import {
 } from '../../../../../src/io/witness/qnetd/credentials.ts';
 import { openQnetd } from '../../../../../src/io/witness/qnetd/qnetd-witness.ts';
 import type { Witness } from '../../../../../src/ports/witness.ts';
+import { needs } from '../../../../support/needs.ts';
 import { soon } from '../../../../support/soon.ts';
 import { holderAfter } from '../conformance.ts';
-import { type QnetdOptions, type QnetdServer, skipsQnetd, startQnetd } from './qnetd-server.ts';
+import { holdTimeouts } from './held-timers.ts';
+import { type QnetdOptions, type QnetdServer, qnetdPrograms, startQnetd } from './qnetd-server.ts';
 
 const dayMs = 24 * 3600 * 1000;
 const fileOf = ({ credentialsDirectory }: WitnessConfiguration, name: string): string =>
@@ -50,10 +52,11 @@ function expiryIn({ credentialsDirectory }: WitnessConfiguration): Date | undefi
   return certificateExpiry(read('cert.pem'), read('ca.pem'));
 }
 
-describe.skipIf(skipsQnetd)('a qnetd witness', () => {
+describe('a qnetd witness', () => {
+  needs(...qnetdPrograms);
   let server: QnetdServer;
   beforeAll(async () => {
-    server = await startQnetd();
+    server = await startQnetd({ keepsSilentMembers: true });
   });
   afterAll(() => server.close());
 
@@ -101,7 +104,8 @@ describe.skipIf(skipsQnetd)('a qnetd witness', () => {
     await expectProblem(open({ ...server.configurationFor('pair'), addresses }), code);
   });
 
-  it('reports a name that another cluster has connected, and leaves that cluster its vote', { retry: 3 }, async () => {
+  it('reports a name that another cluster has connected, and leaves that cluster its vote', async () => {
+    holdTimeouts();
     const configuration = server.configurationFor('shared');
     const other = open(configuration, 'gamma', 'delta');
     await holderAfter(other, 'claim');
@@ -109,7 +113,8 @@ describe.skipIf(skipsQnetd)('a qnetd witness', () => {
     expect(await other.ask('claim', 60_000)).toMatchObject({ isUnbroken: true });
   });
 
-  it('can be checked by a command while the daemon of the same node has the vote', { retry: 3 }, async () => {
+  it('can be checked by a command while the daemon of the same node has the vote', async () => {
+    holdTimeouts();
     const configuration = server.configurationFor('beside');
     const daemon = open(configuration);
     await holderAfter(daemon, 'claim');

@@ -3,24 +3,26 @@ import assert from 'node:assert';
 import { type ChildProcess, execFileSync, spawn } from 'node:child_process';
 import { randomInt, X509Certificate } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { type AddressInfo, connect, createServer } from 'node:net';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { setTimeout as sleep } from 'node:timers/promises';
 import type { WitnessConfiguration } from '../../../../../src/core/config/runtime/witness.ts';
 import { raiseStartPriority } from '../../../../../src/io/system/start-priority.ts';
 import { makeCertificateRequest } from '../../../../../src/io/witness/qnetd/certificate-request.ts';
+import { type Ability, program } from '../../../../support/abilities.ts';
+import { soon } from '../../../../support/soon.ts';
 import type { WitnessServer } from '../witness-server.ts';
 
-/** With LAB=required, `npm test` installs the server, and its absence fails the tests. */
-export const skipsQnetd = process.env['LAB'] !== 'required' && !existsSync('/usr/bin/corosync-qnetd');
+export const qnetdPrograms: readonly Ability[] = [program('corosync-qnetd'), program('certutil', 'libnss3-tools')];
 
 export interface QnetdOptions {
   /** The local address on which it listens, instead of a loopback address. */
   readonly host?: string;
   /** Gives the server the highest nice priority, so that the load of the nodes does not reach it. */
   readonly hasPriority?: boolean;
+  /** By default the server drops a member after 1.5 s of silence, which a stalled machine can cause. */
+  readonly keepsSilentMembers?: boolean;
   readonly tls?: 'req' | 'off';
   readonly commonName?: string;
   readonly isExpired?: boolean;
@@ -35,19 +37,6 @@ export interface QnetdServer extends WitnessServer {
   /** Returns the output of `corosync-qnetd-tool -l` for one cluster. */
   clients(name: string): string;
   log(): string;
-}
-
-/** Retries a check until it passes. The lab also starts this server, so it cannot use the function of vitest. */
-async function soon(check: () => unknown): Promise<void> {
-  const giveUpAt = performance.now() + 240_000;
-  for (;;) {
-    try {
-      return void (await check());
-    } catch (error) {
-      if (performance.now() > giveUpAt) throw error;
-      await sleep(10);
-    }
-  }
 }
 
 async function freePort(host: string): Promise<number> {
@@ -144,6 +133,7 @@ export async function startQnetd(options: QnetdOptions = {}): Promise<QnetdServe
     async start() {
       const settings = `nss_db_dir=${directory},lock_file=${join(directory, 'lock')},local_socket_file=${socket}`;
       const words = ['-f', '-l', host, '-p', String(port), '-s', options.tls ?? 'req', '-S', settings];
+      if (options.keepsSilentMembers) words.push('-S', 'dpd_enabled=off');
       child = spawn('corosync-qnetd', words, { stdio: ['ignore', 'ignore', 'pipe'], detached: options.hasPriority });
       if (options.hasPriority && child.pid !== undefined) raiseStartPriority(child.pid);
       child.stderr?.on('data', (text) => {

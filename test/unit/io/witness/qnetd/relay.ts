@@ -1,6 +1,7 @@
 /** A TCP relay on loopback between one node and qnetd, with which a test cuts or slows that node's connections. */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
 
 export interface Relay {
   readonly address: string;
@@ -8,6 +9,8 @@ export interface Relay {
   silence(): void;
   /** Like `silence`, but the node learns that its connections have ended. */
   resetClients(): void;
+  /** Ends the silent connections at the server, as the server does when their timeout expires. */
+  dropSilent(): void;
   close(): void;
 }
 
@@ -16,7 +19,7 @@ export async function startRelay(target: { host: string; port: number }, delayMs
   const listener = createServer({ noDelay: true }, (client) => {
     const link = { client, server: connect({ host: target.host, port: target.port, noDelay: true }), isSilent: false };
     links.push(link);
-    const pass = (action: () => void): void => void setTimeout(() => link.isSilent || action(), delayMs);
+    const pass = (action: () => void): void => void sleep(delayMs).then(() => link.isSilent || action());
     const forward = (from: Socket, to: Socket): void => {
       from.on('data', (bytes) => pass(() => to.write(bytes)));
       from.on('close', () => pass(() => to.end()));
@@ -35,6 +38,9 @@ export async function startRelay(target: { host: string; port: number }, delayMs
     resetClients() {
       silence();
       for (const { client } of links) client.destroy();
+    },
+    dropSilent() {
+      for (const { server, isSilent } of links) if (isSilent) server.destroy();
     },
     close() {
       listener.close();

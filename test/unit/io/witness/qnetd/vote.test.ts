@@ -1,19 +1,25 @@
-/** Tests what is particular to qnetd's vote against a real server: it lasts only as long as a connection. */
+/**
+ * Tests what is particular to qnetd's vote against a real server: it lasts only as long as a connection.
+ *
+ * A test that expects the vote to stay lets no timeout expire by itself, in the client or in the server. The tests
+ * with real timeouts expect only what holds after a stall of any length.
+ */
 import { setTimeout as sleep } from 'node:timers/promises';
 import fc from 'fast-check';
-import { afterAll, beforeAll, describe, expect, it, type TestContext } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it, type TestContext, vi } from 'vitest';
 import type { WitnessRequest } from '../../../../../src/core/lease/witness-request.ts';
+import { Connection } from '../../../../../src/io/witness/qnetd/connection.ts';
 import { openQnetd } from '../../../../../src/io/witness/qnetd/qnetd-witness.ts';
 import type { Witness } from '../../../../../src/ports/witness.ts';
+import { needs } from '../../../../support/needs.ts';
 import { soon } from '../../../../support/soon.ts';
 import { holderAfter } from '../conformance.ts';
-import { type QnetdServer, skipsQnetd, startQnetd } from './qnetd-server.ts';
+import { holdTimeouts, shortestTimeoutMs } from './held-timers.ts';
+import { type QnetdServer, qnetdPrograms, startQnetd } from './qnetd-server.ts';
 import { type Relay, startRelay } from './relay.ts';
 
 const first = { ok: true, holder: 'self' };
 const unbroken = { ...first, isUnbroken: true };
-/** The server drops a member after 1.5 s of silence, which a busy machine can cause. */
-const stallable = { retry: 3 };
 let pairs = 0;
 
 /** Opens both nodes of a new pair. Alpha, which is the tie-breaker, connects through a relay. */
@@ -34,28 +40,31 @@ async function openPair(
 
 const wins = (node: Witness): Promise<void> => soon(async () => expect(await holderAfter(node, 'claim')).toBe('self'));
 
-describe.skipIf(skipsQnetd)("qnetd's vote", () => {
+describe("qnetd's vote", () => {
+  needs(...qnetdPrograms);
   let server: QnetdServer;
+  /** This server has the default settings, so it drops a member after 1.5 s of silence. */
+  let stockServer: QnetdServer;
   beforeAll(async () => {
-    server = await startQnetd();
+    server = await startQnetd({ keepsSilentMembers: true });
+    stockServer = await startQnetd();
   });
-  afterAll(() => server.close());
+  afterAll(() => Promise.all([server.close(), stockServer.close()]));
+  const memberCount = (name: string): number => server.clients(name).match(/Node ID \d+:/g)?.length ?? 0;
 
-  it.for(['alpha', 'beta'] as const)(
-    'stays with %s while the other node comes and goes',
-    stallable,
-    async (winner, context) => {
-      const pair = await openPair(server, context);
-      const [holder, loser] = [pair[winner], winner === 'alpha' ? pair.beta : pair.alpha];
-      expect(await holder.ask('claim', 60_000)).toEqual(first);
-      for (const request of ['check', 'claim', 'seize', 'release', 'claim', 'check'] as const) {
-        expect(await holderAfter(loser, request)).toBe(request === 'claim' || request === 'seize' ? 'peer' : 'nobody');
-        expect(await holder.ask('claim', 60_000)).toEqual(unbroken);
-      }
-    },
-  );
+  it.for(['alpha', 'beta'] as const)('stays with %s while the other node comes and goes', async (winner, context) => {
+    holdTimeouts();
+    const pair = await openPair(server, context);
+    const [holder, loser] = [pair[winner], winner === 'alpha' ? pair.beta : pair.alpha];
+    expect(await holder.ask('claim', 60_000)).toEqual(first);
+    for (const request of ['check', 'claim', 'seize', 'release', 'claim', 'check'] as const) {
+      expect(await holderAfter(loser, request)).toBe(request === 'claim' || request === 'seize' ? 'peer' : 'nobody');
+      expect(await holder.ask('claim', 60_000)).toEqual(unbroken);
+    }
+  });
 
-  it("makes no member of a node that only checks, and adds nothing to the server's log", stallable, async (context) => {
+  it("makes no member of a node that only checks, and adds nothing to the server's log", async (context) => {
+    holdTimeouts();
     const { name, alpha } = await openPair(server, context);
     await holderAfter(alpha, 'check');
     const log = server.log();
@@ -65,85 +74,119 @@ describe.skipIf(skipsQnetd)("qnetd's vote", () => {
   });
 
   it('is not unbroken after a release', async (context) => {
+    holdTimeouts();
     const { alpha } = await openPair(server, context);
     await holderAfter(alpha, 'claim');
     void alpha.ask('release', 60_000);
     expect(await alpha.ask('claim', 60_000)).toEqual(first);
   });
 
-  it.concurrent('lasts between claims that are 2.5 s apart', stallable, async (context) => {
+  it('lasts between claims that are 2.5 s apart', async (context) => {
+    vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'setInterval', 'clearInterval'] });
+    const send = vi.spyOn(Connection.prototype, 'send');
+    context.onTestFinished(() => {
+      send.mockRestore();
+      vi.useRealTimers();
+    });
     const { alpha, beta } = await openPair(server, context);
     await holderAfter(beta, 'claim');
     await holderAfter(alpha, 'claim');
-    await sleep(2500);
-    expect(await beta.ask('claim', 60_000)).toEqual(unbroken);
-  });
-
-  it.concurrent('passes to the peer when the holder stops claiming', async (context) => {
-    const { alpha, beta } = await openPair(server, context);
-    await holderAfter(alpha, 'claim');
-    await wins(beta);
-  });
-
-  it.concurrent(
-    'passes to the peer when the holder is frozen or cut off, and stays there',
-    stallable,
-    async (context) => {
-      const { alpha, beta, relay } = await openPair(server, context);
-      await holderAfter(alpha, 'claim');
-      relay.silence();
-      expect(await alpha.ask('claim', 100)).toMatchObject({ problem: { code: 'witness-timeout' } });
-      await wins(beta);
-      expect(await holderAfter(alpha, 'claim')).toBe('peer');
-    },
-  );
-
-  it.concurrent('is not disturbed by a loser that freezes', stallable, async (context) => {
-    const { name, alpha, beta, relay } = await openPair(server, context);
-    await holderAfter(beta, 'claim');
-    await holderAfter(alpha, 'claim');
-    relay.silence();
-    while (server.clients(name).match(/Node ID \d+:/g)?.length === 2) {
-      expect(await beta.ask('claim', 60_000)).toEqual(unbroken);
-      await sleep(200);
+    const receivers = [...new Set(send.mock.contexts as Connection[])].map((one) => vi.spyOn(one, 'onMessages'));
+    // A stock server keeps a member that sends a message in each interval that the member has announced.
+    const stepMs = 500;
+    expect(send.mock.calls.flat().find((message) => message.type === 'init')?.heartbeatMs).toBeGreaterThanOrEqual(
+      2 * stepMs,
+    );
+    for (let elapsedMs = 0; elapsedMs < 2500; elapsedMs += stepMs) {
+      for (const spy of [send, ...receivers]) spy.mockClear();
+      vi.advanceTimersByTime(stepMs);
+      expect(new Set(send.mock.contexts).size).toBe(2);
+      for (const receiver of receivers) await soon(() => expect(receiver).toHaveBeenCalled());
     }
     expect(await beta.ask('claim', 60_000)).toEqual(unbroken);
   });
 
-  it.concurrent(
-    'returns to a node whose old connection the server still has, but not unbroken',
-    stallable,
-    async (context) => {
-      const { alpha, relay } = await openPair(server, context);
-      await holderAfter(alpha, 'claim');
-      relay.resetClients();
-      expect(await alpha.ask('claim', 60_000)).toEqual(first);
-      expect(server.log()).toContain('duplicate');
-    },
-  );
+  it('passes to the peer when the holder is frozen or cut off, and stays there', async (context) => {
+    holdTimeouts();
+    const { alpha, beta, relay } = await openPair(server, context);
+    await holderAfter(alpha, 'claim');
+    relay.silence();
+    expect(await alpha.ask('claim', 100)).toMatchObject({ problem: { code: 'witness-timeout' } });
+    expect(await holderAfter(beta, 'claim')).toBe('peer');
+    relay.dropSilent();
+    await wins(beta);
+    relay.resetClients();
+    expect(await holderAfter(alpha, 'claim')).toBe('peer');
+  });
+
+  it('is not disturbed by a loser that freezes', async (context) => {
+    holdTimeouts();
+    const { name, alpha, beta, relay } = await openPair(server, context);
+    await holderAfter(beta, 'claim');
+    await holderAfter(alpha, 'claim');
+    relay.silence();
+    expect(await beta.ask('claim', 60_000)).toEqual(unbroken);
+    expect(memberCount(name)).toBe(2);
+    relay.dropSilent();
+    await soon(() => expect(memberCount(name)).toBe(1));
+    expect(await beta.ask('claim', 60_000)).toEqual(unbroken);
+  });
+
+  it('returns to a node whose old connection the server still has, but not unbroken', async (context) => {
+    holdTimeouts();
+    const { alpha, relay } = await openPair(server, context);
+    await holderAfter(alpha, 'claim');
+    const logged = server.log().length;
+    relay.resetClients();
+    const answer = alpha.ask('claim', 60_000);
+    await soon(() => expect(server.log().slice(logged)).toContain('duplicate'));
+    relay.dropSilent();
+    expect(await answer).toEqual(first);
+  });
+
+  it.concurrent('passes to the peer when the holder stops claiming', async (context) => {
+    const { alpha, beta } = await openPair(stockServer, context);
+    await holderAfter(alpha, 'claim');
+    await wins(beta);
+  });
+
+  it.concurrent('passes to the peer when the server drops a silent holder', async (context) => {
+    const { alpha, beta, relay } = await openPair(stockServer, context);
+    await wins(alpha);
+    relay.silence();
+    alpha.close();
+    await wins(beta);
+  });
 
   it.concurrent('is reached over a link on which a handshake takes longer than a request may', async (context) => {
-    const { alpha } = await openPair(server, context, 50);
+    const { alpha } = await openPair(stockServer, context, 50);
     for (const request of ['check', 'release', 'claim'] as const)
       await soon(async () => expect(await alpha.ask(request, 300)).toMatchObject({ ok: true }));
   });
 
-  it('stays with the holder when the server is killed and restarts during a split', stallable, async (context) => {
-    const { alpha, beta } = await openPair(server, context);
+  it('stays with the holder when the server is killed and restarts during a split', async (context) => {
+    const timers = holdTimeouts();
+    const { name, alpha, beta } = await openPair(server, context);
     await holderAfter(beta, 'claim');
     await holderAfter(alpha, 'claim');
+    // The loser waits for 500 ms. The holder must return by itself, with shorter timers only.
+    timers.holdFrom(500);
     await server.wipe();
-    expect(await holderAfter(alpha, 'claim')).toBe('peer');
+    const ofLoser = holderAfter(alpha, 'claim');
+    await soon(() => expect(server.clients(name)).toMatch(/\bACK\b/));
+    expect(await Promise.race([ofLoser, sleep(200, 'waiting')])).toBe('waiting');
+    timers.holdFrom(shortestTimeoutMs);
+    expect(await ofLoser).toBe('peer');
     expect(await beta.ask('claim', 60_000)).toEqual(first);
   });
 
   it('is not confirmed by a frozen server, and is not unbroken once that has dropped its members', async (context) => {
-    const { beta } = await openPair(server, context);
+    const { beta } = await openPair(stockServer, context);
     await holderAfter(beta, 'claim');
-    await server.freeze();
-    context.onTestFinished(() => server.thaw());
+    await stockServer.freeze();
+    context.onTestFinished(() => stockServer.thaw());
     expect(await beta.ask('claim', 60_000)).toMatchObject({ problem: { code: 'witness-timeout' } });
-    server.thaw();
+    stockServer.thaw();
     expect(
       await soon(async () => {
         const answer = await beta.ask('claim', 60_000);
@@ -154,7 +197,7 @@ describe.skipIf(skipsQnetd)("qnetd's vote", () => {
   });
 
   it('is never confirmed to one node while the other holds it unbroken, under random requests and faults', async (context) => {
-    const { alpha, beta, relay } = await openPair(server, context);
+    const { alpha, beta, relay } = await openPair(stockServer, context);
     const seconds = Number(process.env['QNETD_SECONDS'] ?? 4);
     const endMs = performance.now() + seconds * 1000;
     /** The requests that were answered with `self`, and the periods in which the node claims to have had the vote. */
@@ -182,7 +225,7 @@ describe.skipIf(skipsQnetd)("qnetd's vote", () => {
       for (let count = 0; performance.now() < endMs; count++) {
         await sleep(900);
         if (count % 4 === 2) relay.resetClients();
-        else await server.wipe();
+        else await stockServer.wipe();
       }
     };
     const [ofAlpha, ofBeta] = await Promise.all([run(alpha, 1), run(beta, 2), injectFaults()]);

@@ -1,0 +1,54 @@
+/** Probes what the machine lets a test do. A probe tries the operation, because root in a container lacks many rights. */
+import { type SpawnSyncOptions, spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { networkInterfaces } from 'node:os';
+import { resolve } from 'node:path';
+import { temporaryDirectory } from './temporary-directory.ts';
+
+export interface Ability {
+  /** Completes the sentence "The test needs ...". */
+  readonly name: string;
+  readonly isPresent: () => boolean;
+}
+
+/** Defines an ability. Its probe runs at most once, when a test first asks for it. */
+export function ability(name: string, probe: () => boolean): Ability {
+  let result: boolean | undefined;
+  return { name, isPresent: () => (result ??= probe()) };
+}
+
+export function succeeds(file: string, args: readonly string[], options: SpawnSyncOptions = {}): boolean {
+  return spawnSync(file, args, { stdio: 'ignore', cwd: '/', ...options }).status === 0;
+}
+
+/** A program in `PATH`, or at an absolute path. */
+export function program(file: string, debianPackage: string = file): Ability {
+  return ability(`${file} (Debian package ${debianPackage})`, () =>
+    (process.env['PATH'] ?? '').split(':').some((directory) => existsSync(resolve(directory, file))),
+  );
+}
+
+export const openssl: Ability = program('openssl');
+
+const nobody = { uid: 65534, gid: 65534 };
+
+export const otherUsers: Ability = ability(
+  "root's rights to act as another user and to change the owner of a file",
+  () =>
+    process.geteuid?.() !== nobody.uid &&
+    succeeds('true', [], nobody) &&
+    succeeds('chown', [`${nobody.uid}:${nobody.gid}`, temporaryDirectory()]),
+);
+
+/** Node.js or the checkout may be in root's home directory. Ask for `otherUsers` first. */
+export const publicCheckout: Ability = ability('Node.js and the checkout in directories that every user can read', () =>
+  succeeds(process.execPath, ['--eval', 'fs.readFileSync(process.argv[1])', import.meta.filename], nobody),
+);
+
+export const mountNamespace: Ability = ability('the right to create a mount namespace (CAP_SYS_ADMIN)', () =>
+  succeeds('unshare', ['--mount', 'true']),
+);
+
+export const ipv6: Ability = ability('IPv6 on the loopback device', () =>
+  (networkInterfaces()['lo'] ?? []).some(({ address }) => address === '::1'),
+);

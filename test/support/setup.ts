@@ -1,0 +1,35 @@
+/**
+ * Separates each vitest file from the machine and from the caller's environment. The time zone and the locale are set
+ * in vitest.config.ts, because Node.js reads the locale only when it starts.
+ */
+import { join } from 'node:path';
+import { afterAll, beforeAll, expect } from 'vitest';
+import { hideMachinePaths, takeRefusedPaths } from './machine-paths.ts';
+import { removeTemporaryDirectories, temporaryDirectory } from './temporary-directory.ts';
+
+/** The variables that the product, its agents or the programs that it starts would obey. */
+const inherited: readonly RegExp[] = [
+  /^(HA|CIB|OCF|CRM|PCMK|DRBD|SBD|ETCD|XDG|SUDO|SSH)_/,
+  /^PAIRBEAT_(\w+_DIR|NODE|ALERT|LAB_USE|WEB_USER)$/,
+  /^(NO_COLOR|FORCE_COLOR|NODE_DISABLE_COLORS|COLORTERM|TERM|COLUMNS|LINES|LANGUAGE)$/,
+  /^(EDITOR|VISUAL|PAGER|SHELL|ENV|BASH_ENV|ZDOTDIR|CDPATH)$/,
+  /^(NOTIFY_SOCKET|JOURNAL_STREAM|INVOCATION_ID|WATCHDOG_\w+|(CREDENTIALS|STATE|RUNTIME)_DIRECTORY)$/,
+];
+
+for (const name of Object.keys(process.env))
+  if (inherited.some((pattern) => pattern.test(name))) delete process.env[name];
+process.umask(0o022);
+hideMachinePaths();
+
+// Child processes inherit these variables, which keep them out of the machine's directories.
+beforeAll(() => {
+  const home = temporaryDirectory();
+  process.env['HOME'] = home;
+  for (const kind of ['HA', 'STATE', 'RUN', 'LOG'])
+    process.env[`PAIRBEAT_${kind}_DIR`] = join(home, kind.toLowerCase());
+});
+
+afterAll(() => {
+  removeTemporaryDirectories();
+  expect(takeRefusedPaths(), "the machine's files that a test tried to change or run").toEqual([]);
+});
