@@ -1,8 +1,7 @@
 /** Opens every file that the frozen releases stored in a real run, with the code that reads it in service. */
-import { cpSync, mkdtempSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdtempSync, readdirSync, readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import type { SystemAccess } from '../../../src/cli/crm/context/system-access.ts';
 import { UndoStack } from '../../../src/cli/crm/context/undo-stack.ts';
 import type { Result } from '../../../src/core/base/result.ts';
@@ -25,6 +24,7 @@ import type { Log } from '../../../src/ports/log.ts';
 import { verdictConditions } from '../../../src/protocol/alerts.ts';
 import { defaultDirectories } from '../../../src/protocol/directories.ts';
 import { isPasswordOf, parseAccounts } from '../../../src/protocol/web-accounts.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { webPassword } from './caller.ts';
 import { unpackStoredFiles } from './releases.ts';
 import { releasesWith, scenarios } from './scenarios.ts';
@@ -191,10 +191,9 @@ const recordings = scenarios.flatMap((scenario) =>
 describe.each(recordings)('the files of the $scenario pair of release $release', ({ release, scenario }) => {
   let folder: string;
   beforeAll(() => {
-    folder = mkdtempSync(join(tmpdir(), 'pairbeat-contract-'));
+    folder = temporaryDirectory();
     unpackStoredFiles(release, scenario, folder);
   });
-  afterAll(() => rmSync(folder, { recursive: true }));
 
   it.each(['node1', 'node2'])('all open whole on %s', async (node) => {
     const home = join(folder, node);

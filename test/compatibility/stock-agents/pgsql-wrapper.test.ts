@@ -1,9 +1,9 @@
 /** The wrapper of docs/recipes/postgresql, around a stand-in for the stock agent. The lab tests run the real one. */
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 const wrapper = join(import.meta.dirname, '../../../docs/recipes/postgresql/pgsql');
 /** A sleep of this many seconds outlasts the test, unless the wrapper ends it. */
@@ -11,7 +11,7 @@ const forever = 100_000;
 
 /** Runs the wrapper in a data directory with these files, and returns the output of the stand-in. */
 function call(action: string, stock: string, files: readonly string[] = [], notification = '-'): string {
-  const root = mkdtempSync(join(tmpdir(), 'pgsql-wrapper-'));
+  const root = temporaryDirectory();
   try {
     mkdirSync(join(root, 'resource.d/heartbeat'), { recursive: true });
     writeFileSync(join(root, 'resource.d/heartbeat/pgsql'), `PIDFILE=postmaster.pid\n${stock}\n`);

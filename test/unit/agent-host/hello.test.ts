@@ -1,9 +1,8 @@
 /** Tests how a daemon starts an agent host and exchanges the hello with it. The host runs from dist. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, test } from 'vitest';
 import { createAgentHost } from '../../../src/io/agent-host/host-client.ts';
@@ -13,6 +12,7 @@ import { builtHostEntry, killHost, recordedHost } from '../../../src/io/agent-ho
 import { hostProtocolVersion } from '../../../src/io/agent-host/host-messages.ts';
 import { processRecord, signal } from '../../../src/io/process/process-identity.ts';
 import { soon } from '../../support/soon.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { emptyHello } from '../core/node/lone-node.ts';
 
 const terms = { deadtimeMs: 600_000, marginMs: 1000, realtime: false, realtimePriority: 1 };
@@ -23,7 +23,7 @@ let directory = '';
 let afterwards: (() => void)[] = [];
 
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-greeting-'));
+  directory = temporaryDirectory();
   afterwards = [];
 });
 

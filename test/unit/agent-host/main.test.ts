@@ -22,7 +22,8 @@ import type {
 } from '../../../src/ports/agents.ts';
 import { script } from '../../compatibility/contract/agent-host-contract.ts';
 import { installFakeSystemctl, setUnit } from '../../support/fake-systemctl.ts';
-import { isAlive, openRealHarness, type RealHarness, showsVariable, until } from '../io/agent-host/real-harness.ts';
+import { until } from '../../support/soon.ts';
+import { isAlive, openRealHarness, type RealHarness, showsVariable } from '../io/agent-host/real-harness.ts';
 
 interface Hand {
   readonly host: AgentHost;

@@ -1,12 +1,11 @@
-import { mkdtempSync, rmSync } from 'node:fs';
 import { connect, type Socket } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createSessions, type Session } from '../../../src/agent-host/sessions.ts';
 import { hostProtocolVersion, type MessageToHost } from '../../../src/io/agent-host/host-messages.ts';
 import { initialHostSettings } from '../../../src/io/agents/host-settings.ts';
-import { until } from '../io/agent-host/real-harness.ts';
+import { until } from '../../support/soon.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 let directory: string;
 let path: string;
@@ -16,7 +15,7 @@ let received: MessageToHost['type'][];
 let sessions: Session[];
 
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-sessions-'));
+  directory = temporaryDirectory();
   path = join(directory, 'host.sock');
   received = [];
   sessions = [];
@@ -31,7 +30,6 @@ beforeEach(() => {
 
 afterEach(() => {
   for (const socket of sockets.splice(0)) socket.destroy();
-  rmSync(directory, { recursive: true });
 });
 
 /** The connection of a fake daemon. Like a suspended daemon, it reads nothing until `read` is called. */

@@ -1,6 +1,6 @@
 /** A command never ignores an argument: it uses it, warns that it has no effect, or fails without changing anything. */
 
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, beforeEach, describe, expect, it } from 'vitest';
 import { parsedOptionsOf } from '../../../src/cli/common/options.ts';
@@ -17,12 +17,13 @@ import { runCrmSimulate } from '../../../src/cli/pacemaker/crm-simulate/crm-simu
 import { runPairbeat } from '../../../src/cli/pairbeat/pairbeat.ts';
 import type { PairbeatServices } from '../../../src/cli/pairbeat/session.ts';
 import { success } from '../../../src/core/base/result.ts';
-import { type FakeDaemon, startFakeDaemon, temporaryDirectory } from './fake-daemon.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
+import { type FakeDaemon, startFakeDaemon } from './fake-daemon.ts';
 import { healthy, noAgents } from './fixtures.ts';
 import { folder } from './pacemaker/commands/answers.ts';
 import { type Run, run } from './run-command.ts';
 
-const scratch = temporaryDirectory();
+const scratch = temporaryDirectory(0o755);
 const cibFile = join(scratch, 'cib.xml');
 const sample = readFileSync(join(folder, 'cib.xml'), 'utf8');
 let daemon: FakeDaemon;
@@ -40,7 +41,6 @@ beforeEach(() => {
 });
 afterAll(async () => {
   await daemon.end();
-  rmSync(scratch, { recursive: true });
 });
 
 const services = { version: '0', agents: noAgents, check: async () => 0 } as unknown as PairbeatServices;

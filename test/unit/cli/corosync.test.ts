@@ -1,12 +1,11 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { updateCorosyncConf } from '../../../src/cli/pacemaker/corosync/corosync-conf.ts';
 import { quorumText } from '../../../src/cli/pacemaker/corosync/quorumtool.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'pairbeat-corosync-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = temporaryDirectory();
 const update = (path: string, configured: string[], running: string[] = []) =>
   updateCorosyncConf(path, { configured, running });
 const namesIn = (path: string) => readFileSync(path, 'utf8').match(/(?<= name: ).*/g);

@@ -1,10 +1,10 @@
-import { mkdirSync, mkdtempSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, realpathSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, expect, it } from 'vitest';
 import { withReachableCommands } from '../../../src/cli/common/crm-command-path.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
-const root = realpathSync(mkdtempSync(join(tmpdir(), 'pairbeat-path-')));
+const root = realpathSync(temporaryDirectory());
 afterAll(() => rmSync(root, { recursive: true }));
 const at = (path: string): string => join(root, path);
 for (const folder of ['pairbeat/dist/bin', 'pairbeat/bin', 'npm/dist/bin', 'linked', 'crmsh'])

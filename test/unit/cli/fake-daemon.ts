@@ -1,13 +1,12 @@
 /** A fake daemon for the command tests: the real control server with fixed answers, in its own run directory. */
-import { chmodSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { rmSync } from 'node:fs';
 import type { Problem, Result } from '../../../src/core/base/result.ts';
 import { success } from '../../../src/core/base/result.ts';
 import type { ClientAccess } from '../../../src/core/config/runtime/client-access.ts';
 import { type Caller, type ControlServer, createControlServer } from '../../../src/daemon/control/control-server.ts';
 import type { ControlLimits } from '../../../src/daemon/control/limits.ts';
 import type { Verb } from '../../../src/protocol/verbs.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 export interface FakeDaemon {
   readonly runDir: string;
@@ -22,12 +21,6 @@ export type FakeAnswer =
   | Result<unknown>
   | ((args: unknown, caller: Caller) => Promise<Result<unknown>> | AsyncIterable<Result<unknown>>);
 
-export function temporaryDirectory(): string {
-  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-test-'));
-  chmodSync(directory, 0o755);
-  return directory;
-}
-
 export async function startFakeDaemon(
   answers: Partial<Record<Verb, FakeAnswer>>,
   options: {
@@ -37,7 +30,7 @@ export async function startFakeDaemon(
     readonly areOperatorsReadOnly?: () => boolean;
   } = {},
 ): Promise<FakeDaemon> {
-  const runDir = temporaryDirectory();
+  const runDir = temporaryDirectory(0o755);
   const asked: FakeDaemon['asked'][number][] = [];
   const logged: Problem[] = [];
   const faults: unknown[] = [];

@@ -1,14 +1,14 @@
 /** Runs the built commands on input that is too large: a sparse file, and a device that never ends. */
-import { closeSync, mkdtempSync, openSync, readFileSync, rmSync, truncateSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { closeSync, openSync, readFileSync, truncateSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { execa } from 'execa';
 import { afterAll, describe, expect, it } from 'vitest';
 import { exceededLimit, statementLimits } from '../../../src/cli/crm/configure/text-limits.ts';
 import { InputTooLarge, inputBytesMax, readBounded } from '../../../src/client/bounded-input.ts';
 import { emptyPair } from '../../bench/size-shapes.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
-const folder = mkdtempSync(join(tmpdir(), 'pairbeat-limits-'));
+const folder = temporaryDirectory();
 const cib = join(folder, 'cib.xml');
 const large = join(folder, 'large');
 writeFileSync(cib, emptyPair);
@@ -17,7 +17,6 @@ truncateSync(large, inputBytesMax.configuration + 1);
 const zeros = openSync('/dev/zero', 'r');
 afterAll(() => {
   closeSync(zeros);
-  rmSync(folder, { recursive: true });
 });
 
 async function refusalOf(command: string, file = cib): Promise<string> {

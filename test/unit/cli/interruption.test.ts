@@ -1,18 +1,17 @@
 /** Sends signals to the built commands. Ctrl-C also ends the writer of a pipe, so that half the input looks complete. */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { open } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { execa } from 'execa';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { emptyPair } from '../../bench/size-shapes.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 let folder: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'pairbeat-interruption-'));
+  folder = temporaryDirectory();
   writeFileSync(join(folder, 'cib.xml'), emptyPair);
 });
-afterEach(() => rmSync(folder, { recursive: true }));
 
 const storedCib = () => readFileSync(join(folder, 'cib.xml'), 'utf8');
 const statement = 'property maintenance-mode=true\n';

@@ -1,16 +1,16 @@
-import { mkdtempSync, rmSync } from 'node:fs';
+import { rmSync } from 'node:fs';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { liveCib } from '../../../src/client/cluster-cib.ts';
 import { cibSocket } from '../../../src/protocol/cib-messages.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 /** Counts the open connections that keep this process from exiting. */
 const openConnections = (): number => process.getActiveResourcesInfo().filter((name) => name === 'PipeWrap').length;
 
 it('lets a command exit that has opened the live CIB without sending a request', async () => {
-  const runDir = mkdtempSync(join(tmpdir(), 'pairbeat-cib-'));
+  const runDir = temporaryDirectory();
   let hangUp = (): void => undefined;
   const server = createServer((line) => {
     line.unref();

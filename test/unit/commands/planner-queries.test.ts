@@ -1,6 +1,6 @@
 /** The client and the server of `query.sock` when something is wrong: the full program must run, and only once. */
 import { once } from 'node:events';
-import { chmodSync, cpSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, writeFileSync } from 'node:fs';
 import { connect, createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -12,7 +12,8 @@ import { parseCib } from '../../../src/core/cib/xml.ts';
 import { type QueryServerOptions, serveQueries } from '../../../src/planner/query-server.ts';
 import type { Query } from '../../../src/protocol/query-messages.ts';
 import { needs } from '../../support/needs.ts';
-import { temporaryDirectory } from '../cli/fake-daemon.ts';
+import { until } from '../../support/soon.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { dist, installCommands, perl, runLine } from './query-client.ts';
 
 const cibText = (id: string, constraints = ''): string => `<cib epoch="1" admin_epoch="0" num_updates="0">
@@ -30,7 +31,7 @@ let server: Server | undefined;
 let sockets: Socket[] = [];
 
 beforeEach(() => {
-  folder = temporaryDirectory();
+  folder = temporaryDirectory(0o755);
   installCommands(folder);
 });
 
@@ -38,7 +39,6 @@ afterEach(() => {
   for (const socket of sockets) socket.destroy();
   server?.close();
   [server, sockets] = [undefined, []];
-  rmSync(folder, { recursive: true });
 });
 
 async function serve(options: Partial<QueryServerOptions> = {}): Promise<Server> {
@@ -180,7 +180,7 @@ describe('a flood of queries', () => {
   it("runs one at a time, turns the surplus away, and takes root's first", async () => {
     const { started, send } = await serveFlood((connection) => connection === 40);
     const flood = Array.from({ length: 40 }, () => send('other'));
-    await vi.waitUntil(() => flood.filter(({ closed }) => closed).length >= 8, 60_000);
+    await until(() => flood.filter(({ closed }) => closed).length >= 8);
     send('root');
     // This malformed request is closed after the one before it has been read.
     await once(
@@ -193,19 +193,19 @@ describe('a flood of queries', () => {
     await new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
     expect(started.map(({ name }) => name)).toEqual(['other']);
     started[0]!.finish();
-    await vi.waitUntil(() => started.length > 1, 60_000);
+    await until(() => started.length > 1);
     expect(started.map(({ name }) => name)).toEqual(['other', 'root']);
   });
 
   it('lets the event loop run between two queries', async () => {
     const { started, send } = await serveFlood(() => true);
     const flood = Array.from({ length: 33 }, () => send('root'));
-    await vi.waitUntil(() => started.length > 0 && flood.some(({ closed }) => closed), 60_000);
+    await until(() => started.length > 0 && flood.some(({ closed }) => closed));
     await new Promise((resolve) => setImmediate(() => setImmediate(resolve)));
     const startedAtNextTurn = new Promise((resolve) => setImmediate(() => resolve(started.length)));
     started[0]!.finish();
     expect(await startedAtNextTurn).toBe(1);
-    await vi.waitUntil(() => started.length === 2, 60_000);
+    await until(() => started.length === 2);
   });
 });
 

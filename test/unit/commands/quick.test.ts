@@ -1,10 +1,9 @@
 /** quick.sh handles the commands that agents call in their monitors, with only the daemon's files and its FIFO. */
 
 import { spawn } from 'node:child_process';
-import { copyFileSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { pacemakerVersion } from '../../../src/cli/common/pacemaker/command.ts';
 import { readScriptMessage } from '../../../src/core/node/clients/script-messages.ts';
 import { createClassicStream, readClassicStream } from '../../../src/core/transport/codec/classic-stream.ts';
@@ -12,6 +11,8 @@ import { textOf } from '../../../src/core/transport/codec/message.ts';
 import { type AttributeFiles, createAttributeFiles } from '../../../src/io/files/attribute-files.ts';
 import { type Fifo, openFifo } from '../../../src/io/files/fifo.ts';
 import { PendingAttributes } from '../../../src/io/files/pending-attributes.ts';
+import { until } from '../../support/soon.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 const script = join(import.meta.dirname, '../../../src/commands/quick.sh');
 let folder = '';
@@ -37,7 +38,7 @@ function commitSoon(): void {
 }
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'pairbeat-quick-'));
+  folder = temporaryDirectory();
   mkdirSync(join(folder, 'bin'));
   for (const name of ['attrd_updater', 'crm_attribute', 'crm_master', 'crm_node', 'pacemakerd'])
     copyFileSync(script, join(folder, 'bin', name));
@@ -82,7 +83,6 @@ beforeEach(() => {
 
 afterEach(() => {
   fifo?.close();
-  rmSync(folder, { recursive: true });
 });
 
 /** Runs a command as the agent of the resource `db`. */
@@ -203,7 +203,7 @@ describe('a monitor of a stock agent', () => {
       end,
       committed: committed.length,
     }));
-    await vi.waitUntil(() => pending.list.length > 0, { timeout: 60_000 });
+    await until(() => pending.list.length > 0);
     commitSoon();
     expect(await ended).toEqual({ end: '0', committed: 1 });
     expect(committed[0]).toEqual({ node: 'node1', name: 'db-status', value: 'DISCONNECT' });

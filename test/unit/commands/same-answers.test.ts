@@ -2,13 +2,14 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { chmodSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it, vi } from 'vitest';
+import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ask } from '../../../src/client/connection.ts';
 import { otherUsers, publicCheckout } from '../../support/abilities.ts';
 import { needs } from '../../support/needs.ts';
-import { temporaryDirectory } from '../cli/fake-daemon.ts';
+import { soon, until } from '../../support/soon.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { dist, installCommands, type Printed, perl, runLine } from './query-client.ts';
 
 const agent = 'class="ocf" provider="heartbeat" type="Dummy"';
@@ -27,7 +28,7 @@ const cib = `<!-- before --><cib epoch="1" admin_epoch="0" num_updates="0"><conf
 
 needs(perl);
 
-const folder = temporaryDirectory();
+const folder = temporaryDirectory(0o755);
 const runDir = join(folder, 'run');
 let daemon: ChildProcess;
 
@@ -60,14 +61,13 @@ mcast lo 225.0.0.79 ${port} 0 1\nnode node1 node2\napiauth crm_node uid=root\n`,
       !/broken.*node1\n/.test(out)
     );
   };
-  await vi.waitUntil(isSettled, { timeout: 100_000, interval: 200 });
+  await until(isSettled);
 }, 120_000);
 
 afterAll(async () => {
   const gone = once(daemon, 'exit');
   daemon.kill('SIGTERM');
   await gone;
-  rmSync(folder, { recursive: true, force: true });
 }, 120_000);
 
 /** With `bin`, the fake of Node.js shows if the planner did not answer. */
@@ -86,10 +86,10 @@ async function run(commands: 'bin' | 'full', line: string, user = {}): Promise<P
 async function expectSameAnswer(line: string, user = {}): Promise<Printed> {
   let full: Printed | undefined;
   // A query is declined if the machine is so busy that the client's time runs out.
-  await vi.waitFor(async () => {
+  await soon(async () => {
     full = await run('full', line, user);
     expect(await run('bin', line, user)).toEqual(full);
-  }, 30_000);
+  });
   return full!;
 }
 

@@ -12,7 +12,8 @@ import type { HeartbeatOptions } from '../../../src/cli/heartbeat/daemon/heartbe
 import { heartbeatServices } from '../../../src/cli/heartbeat/daemon/heartbeat-services.ts';
 import { ask } from '../../../src/client/connection.ts';
 import { findDaemon } from '../../../src/daemon/pid-files.ts';
-import { temporaryDirectory } from '../cli/fake-daemon.ts';
+import { until } from '../../support/soon.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { listening, mailServer } from './alerts/mock-servers.ts';
 
 const bin = join(import.meta.dirname, '../../../dist/bin');
@@ -23,7 +24,7 @@ let port: number;
 const children = new Set<ChildProcess>();
 
 beforeEach(async () => {
-  directory = temporaryDirectory();
+  directory = temporaryDirectory(0o755);
   runDir = join(directory, 'run');
   port = await freePort();
   mkdirSync(join(directory, 'ha.d/resource.d'), { recursive: true });
@@ -113,14 +114,6 @@ async function closedPort(): Promise<number> {
   const address = server.address();
   await new Promise((resolve) => server.close(resolve));
   return typeof address === 'object' && address !== null ? address.port : 0;
-}
-
-async function until<Value>(look: () => Value | Promise<Value>): Promise<NonNullable<Value>> {
-  for (;;) {
-    const found = await look();
-    if (found) return found;
-    await new Promise((resolve) => setTimeout(resolve, 10));
-  }
 }
 
 async function status() {

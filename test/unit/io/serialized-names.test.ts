@@ -3,10 +3,9 @@
  * the format and the value that the code sees, and checks both directions.
  */
 import { createHash } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { createCallStore, storedStopOrder } from '../../../src/agent-host/inventory/call-store.ts';
 import { nodeName } from '../../../src/core/base/types.ts';
 import { decodeVersionFile, encodeVersionFile } from '../../../src/core/cib/store/version-file.ts';
@@ -19,6 +18,7 @@ import { decodeLine, encodeLine } from '../../../src/io/journal/line.ts';
 import { lastConfigured, saveLastConfigured } from '../../../src/io/planner/last-configured.ts';
 import { parseFromPlanner, parseToPlanner } from '../../../src/io/planner/message-schemas.ts';
 import { encodePlannerLine } from '../../../src/io/planner/messages.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 /** The JSON text in the format, and the value in the code. */
 type Case = readonly [text: string, value: object];
@@ -161,9 +161,8 @@ describe('the journal', () => {
 describe('stored files', () => {
   let directory = '';
   beforeEach(() => {
-    directory = mkdtempSync(join(tmpdir(), 'pairbeat-names-'));
+    directory = temporaryDirectory();
   });
-  afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
   it('keep the names of crm-configured.json', () => {
     saveLastConfigured(directory, configured as never);

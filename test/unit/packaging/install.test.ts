@@ -3,10 +3,10 @@
  * node_modules, and on dist (`npm run build`).
  */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const read = (path: string): string => readFileSync(join(root, path), 'utf8');
@@ -15,7 +15,7 @@ const { bin, files, version } = JSON.parse(read('package.json')) as {
   readonly files: readonly string[];
   readonly version: string;
 };
-const folder = mkdtempSync(join(tmpdir(), 'pairbeat-install-'));
+const folder = temporaryDirectory();
 const clone = join(folder, 'clone');
 const prefix = join(folder, 'prefix');
 
@@ -24,7 +24,6 @@ beforeAll(() => {
     cpSync(join(root, path), join(clone, path), { recursive: true, filter: (file) => !file.endsWith('.map') });
   mkdirSync(prefix);
 });
-afterAll(() => rmSync(folder, { recursive: true }));
 
 function type(command: string) {
   const env = {

@@ -1,17 +1,16 @@
 /** Runs the maintainer scripts of the Debian package with fake commands, in a folder that represents the machine. */
 import { spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 const scripts = join(import.meta.dirname, '../../../packaging/debian');
 let machine: string;
 beforeEach(() => {
-  machine = mkdtempSync(join(tmpdir(), 'pairbeat-scripts-'));
+  machine = temporaryDirectory();
   put('run/systemd/system/.keep', '');
 });
-afterEach(() => rmSync(machine, { recursive: true }));
 
 function put(path: string, text: string): void {
   const file = join(machine, path);

@@ -1,14 +1,13 @@
 /** Tests that every permanent attribute set by an agent is committed, in as few commits as possible. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { failure, type Problem } from '../../../src/core/base/result.ts';
 import type { Candidate } from '../../../src/core/cib/store/state.ts';
 import { createPlainFiles } from '../../../src/io/files/plain-files.ts';
 import { AttributeWriter } from '../../../src/planner/attribute-writer.ts';
 import { ConfigurationManager } from '../../../src/planner/configuration-manager.ts';
 import type { PendingAttribute } from '../../../src/ports/planner.ts';
+import { soon } from '../../support/soon.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 const empty = `<cib admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_config/><nodes/>
   <resources/><constraints/></configuration></cib>`;
@@ -23,7 +22,7 @@ let commits: Candidate[];
 let meddle: (() => Promise<Problem | undefined>) | undefined;
 
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'pairbeat-clerk-'));
+  folder = temporaryDirectory();
   [settled, problems, commits, meddle] = [[], [], [], undefined];
   manager = new ConfigurationManager(createPlainFiles(folder), { changed() {}, problem() {}, send() {} });
   await manager.open({ node: 'node1', peer: 'node2' });
@@ -42,7 +41,6 @@ beforeEach(async () => {
     retryAfterMs: 1,
   });
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 const status = (id: number, node: string, value: string): PendingAttribute => ({ id, node, name: 'db-status', value });
 const document = (): string => new TextDecoder().decode(manager.store!.state.current!.document);
@@ -101,7 +99,7 @@ it('retries a failed write, and reports it once', async () => {
   let refusals = 3;
   meddle = async () => (refusals-- > 0 ? failure('disk-failed', { file: 'cib.xml' }).problem : undefined);
   writer.setPending([status(1, 'node1', 'LATEST')]);
-  await vi.waitFor(() => expect(settled).toEqual([1]), 100_000);
+  await soon(() => expect(settled).toEqual([1]));
   expect(valuesIn(document())).toEqual(['LATEST']);
   expect(problems).toMatchObject([{ code: 'disk-failed' }]);
 });
@@ -111,7 +109,7 @@ it('drops attributes on the second attempt if the key is weak, because an agent 
   writer.setPending([status(1, 'node1', 'LATEST')]);
   await writer.whenIdle();
   expect(settled).toEqual([]);
-  await vi.waitFor(() => expect(settled).toEqual([1]), 100_000);
+  await soon(() => expect(settled).toEqual([1]));
   expect(problems).toMatchObject([{ code: 'configuration-weak-key' }]);
   expect(valuesIn(document())).toEqual([]);
 });

@@ -1,17 +1,17 @@
 /** Tests the limits of cib.sock: the places for root, the deadline for a request, and who the user is. */
 import { once } from 'node:events';
-import { mkdtempSync, rmSync } from 'node:fs';
 import { createConnection, type Socket } from 'node:net';
-import { tmpdir, userInfo } from 'node:os';
+import { userInfo } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
 import { success } from '../../../src/core/base/result.ts';
 import type { AccessRule } from '../../../src/core/config/runtime/client-access.ts';
 import { type CibServerOptions, serveCib } from '../../../src/planner/cib-server.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 /** Starts a server that answers with the user of each request. Returns a function that connects a client. */
 async function serve(options: CibServerOptions, rules: AccessRule[] = []): Promise<() => Promise<Socket>> {
-  const runDir = mkdtempSync(join(tmpdir(), 'pairbeat-cib-'));
+  const runDir = temporaryDirectory();
   const access = { rules, builtIn: [], ownerUid: 0 };
   const served = await serveCib(runDir, access, (_, user) => Promise.resolve(success(user)), options);
   if (!served.ok) throw new Error(served.problem.code);
@@ -19,7 +19,6 @@ async function serve(options: CibServerOptions, rules: AccessRule[] = []): Promi
   onTestFinished(() => {
     for (const client of clients) client.destroy();
     served.value.close();
-    rmSync(runDir, { recursive: true, force: true });
   });
   return async () => {
     const accepted = once(served.value, 'connection');

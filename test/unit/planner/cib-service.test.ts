@@ -1,9 +1,8 @@
 /** Tests reading and committing the CIB of a running cluster: its content, permissions, and concurrent commits. */
 
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { Result } from '../../../src/core/base/result.ts';
 import { upgradeSchema } from '../../../src/core/cib/schema-version.ts';
 import { createPlainFiles } from '../../../src/io/files/plain-files.ts';
@@ -14,6 +13,8 @@ import { ConfigurationManager } from '../../../src/planner/configuration-manager
 import { PlanService } from '../../../src/planner/plan-service.ts';
 import { PlannerProcess } from '../../../src/planner/planner-process.ts';
 import type { CibCommit, CibRead } from '../../../src/protocol/cib-messages.ts';
+import { soon } from '../../support/soon.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { ask, cibOf, environment, node, nowS } from './cluster.ts';
 
 const root: CibUser = { name: 'root', isRoot: true };
@@ -26,7 +27,7 @@ let manager: ConfigurationManager;
 let service: CibService;
 
 beforeEach(async () => {
-  folder = mkdtempSync(join(tmpdir(), 'pairbeat-desk-'));
+  folder = temporaryDirectory();
   await open();
 });
 
@@ -55,7 +56,6 @@ async function open(): Promise<void> {
     now: () => '2026-01-01T00:00:00Z',
   });
 }
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 async function read(reader = root): Promise<CibRead> {
   return valueIn((await service.answer({ ask: 'read' }, reader)) as Result<CibRead>);
@@ -188,7 +188,7 @@ describe('an unconfirmed commit', () => {
 
   it('is rolled back if it is not confirmed', async () => {
     await changeFor(1);
-    await vi.waitFor(async () => expect((await read()).text).toContain('value="s3cret"'), 20_000);
+    await soon(async () => expect((await read()).text).toContain('value="s3cret"'));
     expect((await read()).pending).toBeUndefined();
   });
 });

@@ -1,16 +1,16 @@
 /**
  * Tests importing a cib.xml that an administrator has placed: nothing is lost, and a broken file never counts as empty.
  */
-import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import type { Cib } from '../../../src/core/cib/model.ts';
 import { versionText } from '../../../src/core/cib/store/version.ts';
 import { createPlainFiles } from '../../../src/io/files/plain-files.ts';
 import { ConfigurationManager } from '../../../src/planner/configuration-manager.ts';
 import { otherUsers } from '../../support/abilities.ts';
 import { needs } from '../../support/needs.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { dummy } from './cluster.ts';
 
 let folder: string;
@@ -23,11 +23,10 @@ const idsOf = ({ configuration }: Cib): string => configuration.resources.map(({
 const put = (text: string): void => writeFileSync(join(folder, 'cib.xml'), text);
 
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'pairbeat-keeper-'));
+  folder = temporaryDirectory();
   active = [];
   problems = [];
 });
-afterEach(() => rmSync(folder, { recursive: true, force: true }));
 
 async function opened(node = 'node1', directory = folder): Promise<ConfigurationManager> {
   const manager = new ConfigurationManager(createPlainFiles(directory), {
@@ -43,14 +42,13 @@ async function opened(node = 'node1', directory = folder): Promise<Configuration
 const versionOf = ({ store }: ConfigurationManager): string => versionText(store?.state.current?.entry.version);
 
 it('makes the same first version of the same file on both nodes', async () => {
-  const other = mkdtempSync(join(tmpdir(), 'pairbeat-keeper-'));
+  const other = temporaryDirectory();
   put(document(dummy('web')));
   writeFileSync(join(other, 'cib.xml'), document(dummy('web')));
   const [one, two] = [await opened(), await opened('node2', other)];
   expect(versionOf(one)).toBe('0.7.0');
   expect(one.store?.state.current?.entry.digest).toBe(two.store?.state.current?.entry.digest);
   expect(problems).toEqual([]);
-  rmSync(other, { recursive: true });
 });
 
 it('imports a file that was copied over a newer version, at startup and on a reload', async () => {

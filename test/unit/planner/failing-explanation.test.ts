@@ -1,11 +1,11 @@
 /** The reason why a resource is stopped is only for display, so a bug in it must not cost the plan. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, vi } from 'vitest';
 import { createPlainFiles } from '../../../src/io/files/plain-files.ts';
 import type { FromPlanner } from '../../../src/io/planner/messages.ts';
 import { PlannerProcess } from '../../../src/planner/planner-process.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { ask, node } from './cluster.ts';
 
 vi.mock('../../../src/core/scheduler/explain/explain.ts', () => ({
@@ -20,8 +20,7 @@ const cib = `<cib admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_
   </primitive></resources><constraints/></configuration></cib>`;
 
 it('sends the plan, with the error as the reason', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryDirectory();
   writeFileSync(join(folder, 'cib.xml'), cib);
   const messages: FromPlanner[] = [];
   const planner = new PlannerProcess(createPlainFiles(folder), { node: 'node1' }, (sent) => void messages.push(sent));

@@ -1,8 +1,5 @@
 /** Tests what a user other than root can change in the CIB and learn from it, and that every commit is logged. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import type { Problem, Result } from '../../../src/core/base/result.ts';
 import { parseCib, printCib } from '../../../src/core/cib/xml.ts';
 import { decide } from '../../../src/core/scheduler/simulate.ts';
@@ -13,6 +10,7 @@ import { ConfigurationManager } from '../../../src/planner/configuration-manager
 import { PlanService } from '../../../src/planner/plan-service.ts';
 import { PlannerProcess } from '../../../src/planner/planner-process.ts';
 import type { CibRead } from '../../../src/protocol/cib-messages.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';
 
 const root: CibUser = { name: 'root', isRoot: true };
@@ -50,8 +48,7 @@ function valueIn<Value>(result: Result<Value>): Value {
 }
 
 async function cluster(text = configuration('s3cret')) {
-  const folder = mkdtempSync(join(tmpdir(), 'pairbeat-rights-'));
-  onTestFinished(() => rmSync(folder, { recursive: true, force: true }));
+  const folder = temporaryDirectory();
   const log: Problem[] = [];
   const write = (line: Problem): void => void log.push(line);
   const manager = new ConfigurationManager(createPlainFiles(folder), {

@@ -1,21 +1,19 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { emptyCibText } from '../../../src/core/cib/empty.ts';
 import { createPlainFiles } from '../../../src/io/files/plain-files.ts';
 import { ConfigurationManager } from '../../../src/planner/configuration-manager.ts';
 import { peerCopyOf } from '../../../src/planner/peer-copy.ts';
+import { until } from '../../support/soon.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { ask, node } from './cluster.ts';
 
 async function open(name: string, peer: string, send: (body: Uint8Array) => void): Promise<ConfigurationManager> {
-  const folder = mkdtempSync(join(tmpdir(), 'pairbeat-copy-'));
+  const folder = temporaryDirectory();
   const manager = new ConfigurationManager(createPlainFiles(folder), { changed() {}, problem() {}, send });
   await manager.open({ node: name, peer });
   onTestFinished(async () => {
     manager.setPeerStatus({ peerIncarnation: '', isStrong: true, hasFenced: false, held: 0 });
     await manager.close();
-    rmSync(folder, { recursive: true });
   });
   return manager;
 }
@@ -32,6 +30,6 @@ it('reports why the peer lacks the current version, until the peer has stored it
 
   for (const side of [one, two])
     side.setPeerStatus({ peerIncarnation: '1', isStrong: true, hasFenced: false, held: 0 });
-  await vi.waitUntil(() => copyIf('member') === 'stored', { timeout: 100_000 });
+  await until(() => copyIf('member') === 'stored');
   expect(two.store!.state.current?.entry.digest).toBe(one.store!.state.current?.entry.digest);
 });

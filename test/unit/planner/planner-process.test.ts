@@ -1,5 +1,4 @@
-import { mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { createPlainFiles } from '../../../src/io/files/plain-files.ts';
@@ -7,6 +6,7 @@ import { lastConfigured, saveLastConfigured } from '../../../src/io/planner/last
 import type { FromPlanner } from '../../../src/io/planner/messages.ts';
 import { PlanService } from '../../../src/planner/plan-service.ts';
 import { PlannerProcess } from '../../../src/planner/planner-process.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { ask, node } from './cluster.ts';
 
 const cib = (resources: string): string =>
@@ -20,7 +20,7 @@ const importLine = {
 };
 
 it('saves the configuration for a restarted daemon, readable only by its owner', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
+  const folder = temporaryDirectory();
   writeFileSync(join(folder, 'cib.xml'), cib(dummy('web')));
   const messages: FromPlanner[] = [];
   const planner = new PlannerProcess(
@@ -37,11 +37,10 @@ it('saves the configuration for a restarted daemon, readable only by its owner',
   writeFileSync(join(folder, file!), '{"format":2,"configured":{}}');
   expect(lastConfigured(folder)).toBeUndefined();
   await serving;
-  rmSync(folder, { recursive: true });
 });
 
 it('removes the saved configuration if the current one cannot be written', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
+  const folder = temporaryDirectory();
   const configured = {
     configuration: { digest: '', resources: [], requiresFencing: false, isStartFailureFatal: true },
     calls: {},
@@ -53,11 +52,10 @@ it('removes the saved configuration if the current one cannot be written', () =>
   mkdirSync(join(folder, 'crm-configured.json.new'));
   expect(() => saveLastConfigured(folder, configured)).toThrow();
   expect(lastConfigured(folder)).toBeUndefined();
-  rmSync(folder, { recursive: true });
 });
 
 it('sends the configuration before any problem, because the daemon starts with the first message', async () => {
-  const folder = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
+  const folder = temporaryDirectory();
   writeFileSync(join(folder, 'cib.xml'), cib(`${dummy('web')}<bundle id="all"><docker image="httpd"/></bundle>`));
   const messages: FromPlanner[] = [];
   await new PlannerProcess(
@@ -75,7 +73,7 @@ it('sends the configuration before any problem, because the daemon starts with t
 
 /** Opens a planner at 11:59 UTC, which is 13:59 in its zone, with `web`, whose attribute set of the kind `set` applies when `date` holds. */
 async function plannerWithRule(set: string, date: string, pair: string) {
-  const folder = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
+  const folder = temporaryDirectory();
   const body = `<${set} id="s"><rule id="r">${date}</rule><nvpair id="p" ${pair}/></${set}>
     <operations><op id="m" name="monitor" interval="10s"/></operations>`;
   writeFileSync(join(folder, 'cib.xml'), cib(dummy('web').replace('/>', `>${body}</primitive>`)));
@@ -84,7 +82,6 @@ async function plannerWithRule(set: string, date: string, pair: string) {
   onTestFinished(() => {
     vi.useRealTimers();
     zone.mockRestore();
-    rmSync(folder, { recursive: true });
   });
   const messages: FromPlanner[] = [];
   const planner = new PlannerProcess(createPlainFiles(folder), { node: 'node1' }, (sent) => void messages.push(sent));

@@ -1,8 +1,7 @@
 /** Tests `pairbeat prove` in crm mode: for each remedy, a CIB that needs it and one that has it. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdtempSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { cibAccess } from '../../../src/cli/crm/configure/cib-access.ts';
 import type { CibAccess, ProveQuestion } from '../../../src/protocol/prove-report.ts';
 import { type LoadedCib, loadCib } from '../../../src/prove/crm/load-cib.ts';
@@ -12,9 +11,9 @@ import { resultsOf, tryRemedies } from '../../../src/prove/crm/try-remedies.ts';
 import { failuresFor } from '../../../src/prove/failures.ts';
 import { loadPair } from '../../../src/prove/load-pair.ts';
 import { proveDirectory } from '../../../src/prove/prove-directory.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
-const root = mkdtempSync(join(tmpdir(), 'prove-crm-'));
-afterAll(() => rmSync(root, { recursive: true }));
+const root = temporaryDirectory();
 const { signal } = new AbortController();
 const haCf = 'keepalive 2\nwarntime 5\ndeadtime 10\ninitdead 20\nbcast eth0\nauto_failback off\nnode alpha beta\n';
 

@@ -1,10 +1,10 @@
 /** Tests `pairbeat prove` on typical configuration files: which risks it must report, and which it must not. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import type { ProveQuestion, ProveReport, ProveStory } from '../../../src/protocol/prove-report.ts';
 import { proveDirectory } from '../../../src/prove/prove-directory.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 const directories: string[] = [];
 afterEach(() => {
@@ -26,7 +26,7 @@ stonith_host beta fence_ipmilan ip=10.0.0.1 username=admin password=secret
 `;
 
 function files(texts: Readonly<Record<string, string>> = {}): string {
-  const directory = mkdtempSync(join(tmpdir(), 'prove-'));
+  const directory = temporaryDirectory();
   directories.push(directory);
   const all = {
     'ha.cf': haCf,

@@ -1,8 +1,7 @@
 /** Runs every built-in agent through the OCF conformance sequence, both as an executable and inside the agent host. */
-import { mkdtempSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
+import { readdirSync, writeFileSync } from 'node:fs';
 import { createServer, type Server } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { bytesOfAddress } from '../../../resource-agents/ipaddr/address-text.ts';
@@ -18,12 +17,13 @@ import { promotedRole } from '../../../src/core/config/crm-configuration.ts';
 import { parseAgentMetadata } from '../../../src/io/agents/agent-metadata.ts';
 import { runAsExecutable } from '../../../src/io/agents/built-in/executable.ts';
 import { createBuiltInRunner } from '../../../src/io/agents/built-in/runner.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { fakeNetwork } from './fake-network.ts';
 
 let server: Server;
 let root = '';
 beforeAll(async () => {
-  root = mkdtempSync(join(tmpdir(), 'pairbeat-life-'));
+  root = temporaryDirectory();
   server = createServer((_request, response) => response.end('all is well'));
   await new Promise<void>((resolve) => server.listen(0, '127.0.0.1', resolve));
   for (const [name, lines] of Object.entries(commands))
@@ -31,7 +31,6 @@ beforeAll(async () => {
 });
 afterAll(() => {
   server.close();
-  rmSync(root, { recursive: true });
 });
 
 /** Fakes of the commands that agents run. */

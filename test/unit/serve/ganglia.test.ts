@@ -1,21 +1,20 @@
 /** Tests the metrics sent to Ganglia, with a fake gmetric that records its arguments. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { success } from '../../../src/core/base/result.ts';
 import { sendToGanglia } from '../../../src/serve/ganglia.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { startFakeDaemon } from '../cli/fake-daemon.ts';
 import { healthy } from '../cli/fixtures.ts';
 
 let directory: string;
 let program: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-ganglia-'));
+  directory = temporaryDirectory();
   program = join(directory, 'gmetric');
   writeFileSync(program, `#!/bin/sh\necho "$@" >> ${directory}/calls\n`, { mode: 0o755 });
 });
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 const calls = () => readFileSync(join(directory, 'calls'), 'utf8').trimEnd().split('\n');
 

@@ -1,9 +1,8 @@
 /** Tests which commands the web page may run and their limits, with a script in the place of `crm`. */
 
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { dryRunText } from '../../../src/cli/crm/levels/commit-change.ts';
 import type { Result } from '../../../src/core/base/result.ts';
 import { describe } from '../../../src/messages/catalogue.ts';
@@ -16,6 +15,8 @@ import {
 } from '../../../src/serve/web/commands/command-lines.ts';
 import type { CommandLimits } from '../../../src/serve/web/commands/command-runner.ts';
 import { createPageCommands } from '../../../src/serve/web/commands/index.ts';
+import { until } from '../../support/soon.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { pairStatus } from '../cli/crm/pair-status.ts';
 
 const keys = ['web', '--force', 'force', "it's $(x)", 'two\nlines'];
@@ -25,9 +26,8 @@ const cleanup: Action = { kind: 'cleanup' };
 
 let folder: string;
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'pairbeat-page-'));
+  folder = temporaryDirectory();
 });
-afterEach(() => rmSync(folder, { recursive: true }));
 
 /** The script runs in the test's folder, and logs its arguments first. */
 function commandsWith(script: string, limits: Partial<CommandLimits> = {}) {
@@ -123,7 +123,7 @@ it('runs two commands at once, queues a few, and refuses the rest', async () => 
   const commands = commandsWith('until [ -e go ]; do sleep 0.05; done', { waiting: 1 });
   const answers = [1, 2, 3, 4].map(() => commands.whatIf(status, 'split'));
   expect(codeOf(await answers[3]!)).toBe('page-commands-busy');
-  await vi.waitUntil(() => started().length >= 2, { timeout: 60_000 });
+  await until(() => started().length >= 2);
   expect(started()).toHaveLength(2);
   writeFileSync(join(folder, 'go'), '');
   expect((await Promise.all(answers)).map(codeOf)).toEqual(['ok', 'ok', 'ok', 'page-commands-busy']);

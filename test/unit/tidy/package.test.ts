@@ -1,9 +1,9 @@
 /** Checks what `npm pack` would publish. The test reads `dist`, so run `npm run build` first. */
 import { spawnSync } from 'node:child_process';
-import { cpSync, existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 const root = join(import.meta.dirname, '../../..');
 const manifest = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as {
@@ -49,7 +49,7 @@ it('the build creates every program that a script in package.json starts', () =>
 describe('npm pack', () => {
   it('builds from a clean state, so that outputs of deleted files are not published', () => {
     expect(manifest.scripts['prepare']).toBe('node scripts/prepare.mjs');
-    const project = mkdtempSync(join(tmpdir(), 'pairbeat-prepare-'));
+    const project = temporaryDirectory();
     try {
       const libraries = ['node_modules/typescript', 'node_modules/koffi'];
       for (const directory of ['dist/bin', 'dist/src/old', 'dist/test', ...libraries])

@@ -1,8 +1,8 @@
 import { randomBytes } from 'node:crypto';
-import { closeSync, mkdirSync, mkdtempSync, openSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { closeSync, mkdirSync, openSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { drawEvents } from '../draw.ts';
 import { describeEvent, programs } from '../events.ts';
 import { leavesProcessesRunning } from './gentle-events.ts';
@@ -94,8 +94,7 @@ it('measures the descriptors and the memory of a real process', () => {
 });
 
 it('measures a folder without the excepted entry and without following links', () => {
-  const folder = mkdtempSync(join(tmpdir(), 'soak-'));
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryDirectory();
   mkdirSync(join(folder, 'journal'));
   writeFileSync(join(folder, 'journal/segment'), randomBytes(1 << 20), { flush: true });
   symlinkSync('journal', join(folder, 'link'));

@@ -10,7 +10,7 @@ import { allFiles, isRingFile } from '../../../../src/core/cib/store/file-layout
 import { encodeVersionFile } from '../../../../src/core/cib/store/version-file.ts';
 import { nodeSha256 } from '../../../../src/io/files/configuration-store.ts';
 import { createJournal } from '../../../../src/io/journal/journal.ts';
-import { temporaryDirectory } from '../../cli/fake-daemon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 const secrets = ['0123456789abcdef-key', 'Sekret4711', 'env-Sekret'];
 const webhook = 'https://chat.example.com/hooks/t0ken';
@@ -19,7 +19,7 @@ test.each([
   ['of files that load', ''],
   ['of files that do not', 'nonsense\n'],
 ])('%s', async (_what, more) => {
-  const root = temporaryDirectory();
+  const root = temporaryDirectory(0o755);
   const [haDir, stateDir, runDir] = ['ha', 'state', 'run'].map((name) => join(root, name)) as [string, string, string];
   for (const directory of [haDir, stateDir, runDir]) mkdirSync(directory);
   const log = join(root, 'ha-log');
@@ -49,11 +49,10 @@ test.each([
   expect(text).toContain('bcast lo');
   for (const secret of secrets) expect(text).not.toContain(secret);
   expect(text).not.toContain('t0ken');
-  rmSync(root, { recursive: true });
 });
 
 test('without a daemon it has the CIB and its commits, and no secret of any version', async () => {
-  const root = temporaryDirectory();
+  const root = temporaryDirectory(0o755);
   const [haDir, stateDir, runDir] = ['ha', 'state', 'run'].map((name) => join(root, name)) as [string, string, string];
   for (const directory of [haDir, join(stateDir, 'crm'), join(stateDir, 'journal'), runDir])
     mkdirSync(directory, { recursive: true });
@@ -84,11 +83,10 @@ test('without a daemon it has the CIB and its commits, and no secret of any vers
   expect(text).toContain('0.1.0  2026-01-01T00:00:00Z  root with cibadmin on a');
   expect(text.split('refused ******, ****** and ******')).toHaveLength(3);
   expect(text).not.toMatch(/0ldest|f0rmer|pre5ent/);
-  rmSync(root, { recursive: true });
 });
 
 test('has neither the key nor the password of the witness', async () => {
-  const root = temporaryDirectory();
+  const root = temporaryDirectory(0o755);
   const directories = { haDir: root, stateDir: root, runDir: root, logDir: root };
   mkdirSync(join(root, 'witness'));
   writeFileSync(join(root, 'witness/user'), 'pair:stored-Sekret\n');

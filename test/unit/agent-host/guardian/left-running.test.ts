@@ -7,7 +7,8 @@ import { createAgentHost } from '../../../../src/io/agent-host/host-client.ts';
 import { builtHostEntry } from '../../../../src/io/agent-host/host-launch.ts';
 import type { AgentHost, HostHello } from '../../../../src/ports/agents.ts';
 import { script } from '../../../compatibility/contract/agent-host-contract.ts';
-import { isAlive, openRealHarness, type RealHarness, until } from '../../io/agent-host/real-harness.ts';
+import { until } from '../../../support/soon.ts';
+import { isAlive, openRealHarness, type RealHarness } from '../../io/agent-host/real-harness.ts';
 
 const longDeadtime = { deadtimeMs: 600_000, marginMs: 6000, realtime: false, realtimePriority: 1 };
 const stopOrder = { g: { after: [], timeoutMs: 10_000, isUnmanaged: true } } as const;

@@ -1,13 +1,13 @@
 /** Tests the watchdog's rules with a fake device that records its calls, and the real device code with a FIFO. */
 import { execFileSync } from 'node:child_process';
-import { closeSync, constants, mkdtempSync, openSync, readSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { closeSync, constants, openSync, readSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { createWatchdog, type Watchdog } from '../../../../src/agent-host/guardian/watchdog.ts';
 import { failure, success } from '../../../../src/core/base/result.ts';
 import { type WatchdogView, watchdogTimeoutSeconds } from '../../../../src/core/config/runtime/watchdog.ts';
 import { openWatchdogDevice } from '../../../../src/io/system/watchdog-device.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 const settings = { device: '/dev/watchdog', timeoutSeconds: 31, keepaliveMs: 2000 };
 
@@ -191,9 +191,8 @@ describe('the watchdog', () => {
 describe('the device', () => {
   let directory: string;
   beforeEach(() => {
-    directory = mkdtempSync(join(tmpdir(), 'pairbeat-watchdog-'));
+    directory = temporaryDirectory();
   });
-  afterEach(() => rmSync(directory, { recursive: true }));
 
   it('gets a zero byte for each feed and V before it is closed; a FIFO has no timeout to set', () => {
     const path = join(directory, 'watchdog');

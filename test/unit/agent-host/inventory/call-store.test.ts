@@ -1,17 +1,16 @@
-import { mkdtempSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { createCallStore } from '../../../../src/agent-host/inventory/call-store.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import { initialHostSettings } from '../../../../src/io/agents/host-settings.ts';
 import type { InventoryEntry } from '../../../../src/ports/agents.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory = '';
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-calls-'));
+  directory = temporaryDirectory();
 });
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 const fail = (reason: string): never => {
   throw new Error(reason);

@@ -1,19 +1,18 @@
-import { appendFileSync, mkdtempSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { createInventory } from '../../../../src/agent-host/inventory/inventory.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import { currentRecords, openInventoryFile, readInventoryFile } from '../../../../src/io/agent-host/inventory-file.ts';
 import type { AgentAction, Operation } from '../../../../src/ports/agents.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory = '';
 let path = '';
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-inventory-'));
+  directory = temporaryDirectory();
   path = join(directory, 'host-inventory.ndjson');
 });
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 const operation = (action: AgentAction, type = 'web', id = 1): Operation => ({
   id,

@@ -2,7 +2,8 @@ import { type ChildProcess, spawn } from 'node:child_process';
 import { afterEach, expect, it } from 'vitest';
 import { reap } from '../../../../src/agent-host/inventory/reaper.ts';
 import { parseStat, processRecord } from '../../../../src/io/process/process-identity.ts';
-import { isAlive, until } from '../../io/agent-host/real-harness.ts';
+import { until } from '../../../support/soon.ts';
+import { isAlive } from '../../io/agent-host/real-harness.ts';
 
 const children: ChildProcess[] = [];
 afterEach(() => {

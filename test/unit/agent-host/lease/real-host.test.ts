@@ -10,7 +10,8 @@ import type { AgentAction, HostHello, OperationResult } from '../../../../src/po
 import { script } from '../../../compatibility/contract/agent-host-contract.ts';
 import { needs } from '../../../support/needs.ts';
 import { ownNetwork } from '../../../support/own-network.ts';
-import { isAlive, openRealHarness, type RealHarness, until } from '../../io/agent-host/real-harness.ts';
+import { until } from '../../../support/soon.ts';
+import { isAlive, openRealHarness, type RealHarness } from '../../io/agent-host/real-harness.ts';
 import { addDevice, addressResource, forever, ip, shown } from './kernel-addresses.ts';
 
 const addresses = ['10.3.0.5', 'fd00::5'];

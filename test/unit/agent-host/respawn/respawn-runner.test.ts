@@ -1,7 +1,6 @@
 /** Runs real programs through the respawn runner. The reboot is faked. */
 import { spawn } from 'node:child_process';
-import { chmodSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { createRespawnRecord } from '../../../../src/agent-host/respawn/respawn-record.ts';
@@ -15,6 +14,7 @@ import type { Clock } from '../../../../src/ports/clock.ts';
 import { otherUsers } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
 import { soon } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { isAlive } from '../../io/agent-host/real-harness.ts';
 
 let directory: string;
@@ -24,12 +24,11 @@ let reboots: number;
 let runners: RespawnRunner[];
 
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-services-'));
+  directory = temporaryDirectory();
   [logged, views, reboots, runners] = [[], [], 0, []];
 });
 afterEach(async () => {
   for (const runner of runners) await new Promise<void>((resolve) => runner.stopAll(resolve));
-  rmSync(directory, { recursive: true, force: true });
 });
 
 function createRunner(users: Partial<User> = {}, clock: Clock = createClock()): RespawnRunner {

@@ -1,5 +1,4 @@
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { NetworkLink } from '../../../../resource-agents/context.ts';
@@ -12,6 +11,7 @@ import { type HostSettings, initialHostSettings } from '../../../../src/io/agent
 import type { AgentAction, Operation, OperationResult } from '../../../../src/ports/agents.ts';
 import type { AgentCall } from '../../../../src/ports/planner.ts';
 import { soon } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { type FakeNetwork, fakeNetwork } from '../../resource-agents/fake-network.ts';
 
 const links: NetworkLink[] = [
@@ -264,7 +264,7 @@ describe('a built-in agent with a typo in its parameters', () => {
 
 /** Installs one script `web` in resource.d. `body` gets the action as $1. */
 function oneScript(body: string): (id: number, action: AgentAction) => Operation {
-  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-executor-'));
+  const directory = temporaryDirectory();
   directories.push(directory);
   mkdirSync(join(directory, 'resource.d'));
   writeFileSync(join(directory, 'resource.d/web'), `#!/bin/sh\ncd ${directory}\n${body}\n`, { mode: 0o755 });
@@ -366,7 +366,7 @@ it('lets the status decide about a failed stop, but only if it has reported "run
 
 /** Submits more starts than there are process slots. `slow` never finishes, and `quick` records that it was started. */
 function submitNineStarts(): string {
-  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-executor-'));
+  const directory = temporaryDirectory();
   directories.push(directory);
   mkdirSync(join(directory, 'resource.d'));
   const script = (start: string): string =>
@@ -465,7 +465,7 @@ it('accepts a stop without an agent if the resource never started, but not if it
 });
 
 it('accepts a stop if the agent reported at the start that its service is not installed', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-not-installed-'));
+  const directory = temporaryDirectory();
   directories.push(directory);
   mkdirSync(join(directory, 'resource.d', 'heartbeat'), { recursive: true });
   writeFileSync(join(directory, 'resource.d', 'heartbeat', 'Filesystem'), '#!/bin/sh\nexit 5\n', { mode: 0o755 });
@@ -504,7 +504,7 @@ it('accepts a stop if the agent reported at the start that its service is not in
 });
 
 it('does not let a fallback agent stop a service that a since removed script has started', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-stand-in-'));
+  const directory = temporaryDirectory();
   directories.push(directory);
   const script = join(directory, 'resource.d', 'MailTo');
   mkdirSync(join(directory, 'resource.d'));

@@ -1,17 +1,17 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { createHookRunner, type HookRunner, hooksWaitingMax } from '../../../../src/agent-host/runners/hook-runner.ts';
 import type { Problem } from '../../../../src/core/base/result.ts';
 import { soon } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory: string;
 let logged: Problem[];
 let runner: HookRunner;
 
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-hooks-'));
+  directory = temporaryDirectory();
   logged = [];
   const settings = {
     haDir: '/etc/ha.d',
@@ -27,7 +27,6 @@ beforeEach(() => {
     (_level, message) => void logged.push(message),
   );
 });
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 function hook(name: string, body: string): string {
   const file = join(directory, name);

@@ -1,22 +1,21 @@
-import { chmodSync, closeSync, mkdirSync, mkdtempSync, openSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, closeSync, mkdirSync, openSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { runScript, type ScriptRun } from '../../../../src/agent-host/runners/script-runner.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import type { ResourceConfiguration } from '../../../../src/core/config/configuration.ts';
 import type { AgentAction } from '../../../../src/ports/agents.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory: string;
 let held: number | undefined;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-scripts-'));
+  directory = temporaryDirectory();
   mkdirSync(join(directory, 'resource.d'));
   writeFileSync(join(directory, 'resource.d', 'web'), '#!/bin/sh\necho stopped\n', { mode: 0o755 });
 });
 afterEach(() => {
   closeScript();
-  rmSync(directory, { recursive: true });
 });
 
 const web: ResourceConfiguration = { written: 'web', kind: 'script', type: 'web', args: [] };

@@ -1,10 +1,10 @@
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { maskedUnitOf } from '../../../../src/agent-host/runners/masked-unit.ts';
 import { judgeStatus } from '../../../../src/agent-host/runners/script-status.ts';
 import { summarizeOutput } from '../../../../src/io/process/output-summary.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 it.each([
   ['INFO: Running OK', 'running'],
@@ -71,12 +71,11 @@ it('uses the standard error of an R1 script if its standard output has no status
 });
 
 it('finds the unit of an init script if that unit is masked', () => {
-  const directory = mkdtempSync(join(tmpdir(), 'masked-'));
+  const directory = temporaryDirectory();
   symlinkSync('/dev/null', join(directory, 'db.service'));
   for (const name of ['db', 'web']) writeFileSync(join(directory, name), '#!/bin/sh\n. /lib/lsb/init-functions\n');
   expect(maskedUnitOf(join(directory, 'db'), [directory])).toBe('db.service');
   expect(maskedUnitOf(join(directory, 'web'), [directory])).toBeUndefined();
   writeFileSync(join(directory, 'db'), '#!/bin/sh\n# speaks for itself\n');
   expect(maskedUnitOf(join(directory, 'db'), [directory])).toBeUndefined();
-  rmSync(directory, { recursive: true });
 });

@@ -1,18 +1,17 @@
-import { existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { runScript, type ScriptResult } from '../../../../src/agent-host/runners/script-runner.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
 import type { AgentAction } from '../../../../src/ports/agents.ts';
 import { installFakeSystemctl, setSystemState, setUnit } from '../../../support/fake-systemctl.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-units-'));
+  directory = temporaryDirectory();
   installFakeSystemctl(join(directory, 'bin'), directory);
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 
 function run(action: AgentAction, written = 'systemd::web', timeoutMs = 20_000): Promise<ScriptResult> {
   const [type = '', ...args] = written.split('::');

@@ -1,17 +1,16 @@
 /** The exact output and exit codes of `pairbeat check`. UPDATE_GOLDEN=1 rewrites the expected texts. */
-import { chmodSync, copyFileSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, copyFileSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { runCheck } from '../../../../src/cli/common/check/check-command.ts';
 import { productFile } from '../../../../src/io/system/product-files.ts';
 import { expectGolden } from '../../../support/golden.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-check-'));
+  directory = temporaryDirectory();
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 
 const seed = join(import.meta.dirname, '../../../support/data/seed-config');
 function writeSeed(keepLine: (line: string) => boolean): void {

@@ -1,23 +1,22 @@
 import { spawnSync } from 'node:child_process';
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { completionScript } from '../../../../src/cli/crm/completion-script.ts';
 import { program } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 /** A home directory with the names file of an earlier run of crm. */
 let home: string;
 const left = 'resource web\nresource web-db\nnode node1\n';
 
 beforeAll(() => {
-  home = mkdtempSync(join(tmpdir(), 'pairbeat-names-'));
+  home = temporaryDirectory();
   for (const state of ['.local/state', 'elsewhere']) mkdirSync(join(home, state, 'pairbeat'), { recursive: true });
   writeFileSync(join(home, '.local/state/pairbeat/crm-names'), left);
   writeFileSync(join(home, 'elsewhere/pairbeat/crm-names'), 'resource other\n');
 });
-afterAll(() => rmSync(home, { recursive: true }));
 
 function offered(shell: string, args: readonly string[], environment: Readonly<Record<string, string>>): string[] {
   const env = { PATH: process.env['PATH'], HOME: home, ...environment };

@@ -1,26 +1,16 @@
 import { EventEmitter } from 'node:events';
-import {
-  chmodSync,
-  existsSync,
-  linkSync,
-  mkdtempSync,
-  readFileSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, existsSync, linkSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { runClRespawn } from '../../../../src/cli/heartbeat/cl-respawn.ts';
 import { soon } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { expectGolden, type Run, run, transcribe } from '../run-command.ts';
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-respawn-'));
+  directory = temporaryDirectory();
 });
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 function script(body: string): string {
   const file = join(directory, 'program');

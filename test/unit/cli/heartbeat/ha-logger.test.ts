@@ -1,17 +1,17 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { hostname, tmpdir } from 'node:os';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { writeScriptLog } from '../../../../src/admin/local/script-log.ts';
 import { runHaLogger, type ScriptLogLine } from '../../../../src/cli/heartbeat/ha-logger.ts';
 import { success } from '../../../../src/core/base/result.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { expectGolden, run, transcribe } from '../run-command.ts';
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-logger-'));
+  directory = temporaryDirectory();
 });
-afterEach(() => rmSync(directory, { recursive: true, force: true }));
 
 describe('the command', () => {
   it('passes on the tag, the log and the message', async () => {

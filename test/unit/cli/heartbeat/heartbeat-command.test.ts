@@ -10,8 +10,9 @@ import { failure, success } from '../../../../src/core/base/result.ts';
 import type { Configuration } from '../../../../src/core/config/configuration.ts';
 import type { ReloadReport } from '../../../../src/protocol/schemas.ts';
 import { expectGolden } from '../../../support/golden.ts';
+import { until } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { parseAdded } from '../../core/config/parsing.ts';
-import { temporaryDirectory } from '../fake-daemon.ts';
 import { healthy, parameters } from '../fixtures.ts';
 import { transcribe } from '../run-command.ts';
 
@@ -34,12 +35,11 @@ let runDir: string;
 let children: ChildProcess[];
 
 beforeEach(() => {
-  runDir = temporaryDirectory();
+  runDir = temporaryDirectory(0o755);
   children = [];
 });
 afterEach(() => {
   for (const child of children) child.kill('SIGKILL');
-  rmSync(runDir, { recursive: true, force: true });
 });
 
 /** Starts a process that looks like the daemon, and writes its PID file. */
@@ -192,7 +192,7 @@ describe('heartbeat -k', () => {
       parent.stdout.once('data', (chunk) => resolve(String(chunk).trim())),
     );
     writeFileSync(join(runDir, 'heartbeat.pid'), `${pid}\n`);
-    while ((await heartbeat('-s')).code !== 0) await new Promise((resolve) => setTimeout(resolve, 5));
+    await until(async () => (await heartbeat('-s')).code === 0);
     expect(await heartbeat('-k')).toMatchObject({ code: 0, error: '' });
   });
 

@@ -1,20 +1,19 @@
 /** `pairbeat import haresources` on the sample configuration in test/support/data/seed-config. */
-import { cpSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { readHaresourcesCluster } from '../../../../src/admin/local/haresources-source.ts';
 import { runPairbeat } from '../../../../src/cli/pairbeat/pairbeat.ts';
 import type { PairbeatServices } from '../../../../src/cli/pairbeat/session.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { type Run, run } from '../run-command.ts';
 
 let directory = '';
 const output = () => join(directory, 'cib.xml');
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-import-'));
+  directory = temporaryDirectory();
   cpSync(new URL('../../../support/data/seed-config', import.meta.url), directory, { recursive: true });
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 
 function importing(...more: string[]): Promise<Run> {
   const services = { version: '0', readHaresources: async (haDir: string) => readHaresourcesCluster(haDir) };

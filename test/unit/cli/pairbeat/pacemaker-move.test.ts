@@ -1,8 +1,7 @@
 /** `pairbeat import pacemaker` and `pairbeat export pacemaker` on files. test/compatibility/move-in runs them on a real pair. */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 // The commands load these on first use, which must not count against a test's time.
 import '../../../../src/admin/local/switch/read-pacemaker.ts';
 import '../../../../src/admin/local/switch/read-pairbeat.ts';
@@ -13,13 +12,13 @@ import { runPairbeat } from '../../../../src/cli/pairbeat/pairbeat.ts';
 import type { PairbeatServices } from '../../../../src/cli/pairbeat/session.ts';
 import { parseConfiguration } from '../../../../src/core/config/parse-configuration.ts';
 import { withOwnDevices } from '../../../../src/core/migration/pacemaker/interfaces.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { type Run, run } from '../run-command.ts';
 
 let folder = '';
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'pairbeat-move-'));
+  folder = temporaryDirectory();
 });
-afterEach(() => rmSync(folder, { recursive: true }));
 
 const pairbeat = (...words: string[]): Promise<Run> =>
   run((terminal) => runPairbeat(words, terminal, { version: '0' } as PairbeatServices), { columns: 400 });

@@ -1,18 +1,17 @@
 /** Runs `pairbeat` as a process from dist (`npm run build` first), to test the wiring of its entry point. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 const entry = join(import.meta.dirname, '../../../../dist/bin/pairbeat.js');
 
 let haDir: string;
 beforeEach(() => {
-  haDir = mkdtempSync(join(tmpdir(), 'pairbeat-process-'));
+  haDir = temporaryDirectory();
 });
-afterEach(() => rmSync(haDir, { recursive: true }));
 
 const pairbeat = (...argv: readonly string[]) => {
   const { status, stdout, stderr } = spawnSync(process.execPath, [entry, ...argv], { encoding: 'utf8' });

@@ -1,4 +1,4 @@
-import { existsSync, lstatSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, lstatSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { authkeysText } from '../../../../src/admin/keygen.ts';
@@ -10,7 +10,8 @@ import { exportJournal } from '../../../../src/io/journal/export.ts';
 import { readHistory } from '../../../../src/io/journal/history-files.ts';
 import { openJournal } from '../../../../src/io/journal/read.ts';
 import { nodeHashes } from '../../../../src/io/system/hashes.ts';
-import { type FakeDaemon, startFakeDaemon, temporaryDirectory } from '../fake-daemon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
+import { type FakeDaemon, startFakeDaemon } from '../fake-daemon.ts';
 import { healthy, noAgents, shared, timeline, troubled, watched } from '../fixtures.ts';
 import { expectGolden, type Run, run, type TestTerminal, transcribe } from '../run-command.ts';
 
@@ -400,7 +401,7 @@ describe('pairbeat keygen', () => {
   });
 
   it('writes the file with mode 0600, whatever the umask, and never over an existing one', async () => {
-    const haDir = temporaryDirectory();
+    const haDir = temporaryDirectory(0o755);
     const umask = process.umask(0);
     const first = await pairbeat(`keygen --write --method sha512 --index 2 --ha-dir ${haDir}`);
     process.umask(umask);
@@ -418,7 +419,6 @@ describe('pairbeat keygen', () => {
       transcribe('pairbeat keygen --write', first, { [haDir]: '/etc/ha.d' }) +
         transcribe('pairbeat keygen --write', second, { [haDir]: '/etc/ha.d' }),
     );
-    rmSync(haDir, { recursive: true });
   });
 
   it('reports a file that cannot be written', async () => {

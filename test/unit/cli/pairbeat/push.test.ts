@@ -1,11 +1,11 @@
 /**
  * Tests the copying with a fake ssh, which runs its command on this machine in a directory that represents the peer.
  */
-import { chmodSync, existsSync, mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import { comparePush, push } from '../../../../src/cli/pairbeat/configuration/push.ts';
-import { temporaryDirectory } from '../fake-daemon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let root: string;
 let here: string;
@@ -13,7 +13,7 @@ let target: { host: string; directory: string };
 const path = process.env['PATH'];
 
 beforeEach(() => {
-  root = temporaryDirectory();
+  root = temporaryDirectory(0o755);
   here = join(root, 'here');
   target = { host: 'node2', directory: join(root, "o'ther") };
   for (const directory of [here, target.directory, join(root, 'bin')]) mkdirSync(directory);
@@ -34,7 +34,6 @@ beforeEach(() => {
 });
 afterEach(() => {
   process.env['PATH'] = path;
-  rmSync(root, { recursive: true, force: true });
 });
 
 function program(name: string, text: string): void {

@@ -1,5 +1,5 @@
 /** Tests `pairbeat web-user`, and the options that `pairbeat serve` has for the web page. */
-import { existsSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { Readable } from 'node:stream';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
@@ -8,7 +8,7 @@ import { runPairbeat } from '../../../../src/cli/pairbeat/pairbeat.ts';
 import type { PairbeatServices } from '../../../../src/cli/pairbeat/session.ts';
 import { failure } from '../../../../src/core/base/result.ts';
 import { isPasswordOf } from '../../../../src/protocol/web-accounts.ts';
-import { temporaryDirectory } from '../fake-daemon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { run } from '../run-command.ts';
 
 vi.setConfig({ testTimeout: 60_000 });
@@ -23,12 +23,11 @@ const services = {
 let haDir: string;
 let file: string;
 beforeEach(() => {
-  haDir = temporaryDirectory();
+  haDir = temporaryDirectory(0o755);
   file = join(haDir, 'web-users');
 });
 afterEach(() => {
   vi.restoreAllMocks();
-  rmSync(haDir, { recursive: true });
 });
 
 function pairbeat(line: string, input = '') {

@@ -1,17 +1,16 @@
 /** The output, exit codes and files of `crm_simulate`. */
-import { cpSync, mkdtempSync, readFileSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { runCrmSimulate } from '../../../../src/cli/pacemaker/crm-simulate/crm-simulate.ts';
 import { parseCib } from '../../../../src/core/cib/xml.ts';
 import { childrenNamed, everyElement, parseXml } from '../../../compatibility/scheduler/xml-tree.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { expectGolden, run, transcribe } from '../run-command.ts';
 
 const pair = join(import.meta.dirname, 'pair.xml');
 const cycle = join(import.meta.dirname, 'circle.xml');
-const folder = mkdtempSync(join(tmpdir(), 'pairbeat-crm-simulate-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = temporaryDirectory();
 
 const crmSimulate = (...argv: string[]) => run((terminal) => runCrmSimulate(argv, terminal, '0'), { columns: 300 });
 const now = ['-t', '2026-01-01T00:00:00Z'];

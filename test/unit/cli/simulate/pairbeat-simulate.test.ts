@@ -1,17 +1,16 @@
 /** `pairbeat simulate` as an administrator sees it. */
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import type { Terminal } from '../../../../src/cli/common/terminal.ts';
 import { runProgram } from '../../../../src/cli/pairbeat/program.ts';
 import { addSimulate } from '../../../../src/cli/pairbeat/simulate/simulate.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { expectGolden, run, transcribe } from '../run-command.ts';
 
 const pair = join(import.meta.dirname, 'pair.xml');
 const cycle = join(import.meta.dirname, 'circle.xml');
-const folder = mkdtempSync(join(tmpdir(), 'pairbeat-simulate-'));
-afterAll(() => rmSync(folder, { recursive: true }));
+const folder = temporaryDirectory();
 
 const now = ['--now', '2026-01-01T00:00:00Z'];
 const command = (argv: readonly string[]) => (terminal: Terminal) =>

@@ -1,8 +1,7 @@
 /** Tests under which user alert agents run. It needs root, the user hacluster and the built programs. */
-import { chmodSync, chownSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, chownSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it, onTestFinished } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { createHookRunner } from '../../../../src/agent-host/runners/hook-runner.ts';
 import type { Problem } from '../../../../src/core/base/result.ts';
 import type { AlertAgent } from '../../../../src/core/config/configuration.ts';
@@ -11,12 +10,12 @@ import { findLocalUser } from '../../../../src/io/system/users.ts';
 import type { HookCall } from '../../../../src/ports/agents.ts';
 import { ability, otherUsers } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 const hacluster = findLocalUser('hacluster');
 
 function agentWith(body: string, settings: Partial<AlertAgent>) {
-  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-alert-user-'));
-  onTestFinished(() => rmSync(directory, { recursive: true }));
+  const directory = temporaryDirectory();
   chmodSync(directory, 0o777);
   const [file, out] = [join(directory, 'agent.sh'), join(directory, 'out')];
   writeFileSync(file, `#!/bin/sh\nexec > ${out}\n${body}\n`, { mode: 0o755 });

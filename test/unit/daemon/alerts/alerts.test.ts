@@ -1,11 +1,10 @@
 /** Tests the delivery of alerts: to agents with Pacemaker's variables, and to a local mail server and web server. */
 
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer as createWebServer, type IncomingMessage } from 'node:http';
 import { createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { alertsWaitingMax, createHookRunner, type HookRunner } from '../../../../src/agent-host/runners/hook-runner.ts';
 import { sendMail, serverOf } from '../../../../src/cli/pairbeat/alerts/mail.ts';
 import { callWebhook } from '../../../../src/cli/pairbeat/alerts/webhook.ts';
@@ -15,6 +14,7 @@ import { createAlerts, deferredAlerts } from '../../../../src/daemon/alerts/aler
 import type { HookCall } from '../../../../src/ports/agents.ts';
 import type { Alert, Message } from '../../../../src/protocol/alerts.ts';
 import { soon } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { parse } from '../../core/config/parsing.ts';
 import { memoryDisk } from './alerts-fixture.ts';
 import { listening, mailServer } from './mock-servers.ts';
@@ -24,7 +24,7 @@ let logged: Problem[];
 let runner: HookRunner;
 
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-alerts-'));
+  directory = temporaryDirectory();
   logged = [];
   const settings = {
     haDir: '/etc/ha.d',
@@ -39,9 +39,6 @@ beforeEach(() => {
     () => settings,
     (_level, message) => void logged.push(message),
   );
-});
-afterEach(() => {
-  rmSync(directory, { recursive: true, force: true });
 });
 
 const lost: Alert = { kind: 'node', node: 'node2', state: 'lost', text: 'node2 is dead or has left' };

@@ -1,8 +1,5 @@
 /** Tests the retries of mails and webhooks on fake timers. A function stands in for the sender process. */
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { failure, type Problem } from '../../../../src/core/base/result.ts';
 import { Activity } from '../../../../src/daemon/activity.ts';
@@ -12,16 +9,16 @@ import { type Receipt, writeReceipt } from '../../../../src/io/files/alert-recei
 import type { HookCall } from '../../../../src/ports/agents.ts';
 import type { Disk } from '../../../../src/ports/disk.ts';
 import type { Alert, Message } from '../../../../src/protocol/alerts.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { configurationWith, memoryDisk } from './alerts-fixture.ts';
 
 let runDir: string;
 beforeEach(() => {
-  runDir = mkdtempSync(join(tmpdir(), 'pairbeat-outbox-'));
+  runDir = temporaryDirectory();
   vi.useFakeTimers();
 });
 afterEach(() => {
   vi.useRealTimers();
-  rmSync(runDir, { recursive: true, force: true });
 });
 
 const pass = (milliseconds: number) => vi.advanceTimersByTimeAsync(milliseconds);

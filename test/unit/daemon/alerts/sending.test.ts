@@ -1,11 +1,10 @@
 /** Tests single attempts against mail and web servers on loopback: which failures are final, credentials and TLS. */
 import { execFileSync } from 'node:child_process';
-import { mkdtempSync, readFileSync, rmSync } from 'node:fs';
+import { readFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, beforeAll, describe, expect, it } from 'vitest';
+import { beforeAll, describe, expect, it } from 'vitest';
 import { createHookRunner } from '../../../../src/agent-host/runners/hook-runner.ts';
 import { sendAlert } from '../../../../src/cli/pairbeat/alerts/send-alert.ts';
 import { attemptDelivery, type MessageTarget } from '../../../../src/daemon/alerts/delivery.ts';
@@ -13,13 +12,14 @@ import type { HookCall } from '../../../../src/ports/agents.ts';
 import type { Message } from '../../../../src/protocol/alerts.ts';
 import { openssl } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { parse } from '../../core/config/parsing.ts';
 import { configurationWith } from './alerts-fixture.ts';
 import { listening, mailServer } from './mock-servers.ts';
 
 needs(openssl);
 
-const directory = mkdtempSync(join(tmpdir(), 'pairbeat-sending-'));
+const directory = temporaryDirectory();
 const [keyFile, caFile] = [join(directory, 'key.pem'), join(directory, 'ca.pem')];
 let tls: { key: string; cert: string };
 
@@ -29,7 +29,6 @@ beforeAll(() => {
   execFileSync('openssl', [...request.split(' '), ...names, '-keyout', keyFile, '-out', caFile], { stdio: 'ignore' });
   tls = { key: readFileSync(keyFile, 'utf8'), cert: readFileSync(caFile, 'utf8') };
 });
-afterAll(() => rmSync(directory, { recursive: true, force: true }));
 
 function attempt(lines: string, runHook: (call: HookCall, ended?: () => void) => void) {
   const configuration = configurationWith(`${lines}\n`);

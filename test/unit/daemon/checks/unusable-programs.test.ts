@@ -1,8 +1,7 @@
 /** Tests that a program that exists but cannot be run is reported with the real cause, by the check and at run time. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { createHookRunner } from '../../../../src/agent-host/runners/hook-runner.ts';
 import { renderFinding } from '../../../../src/core/config/messages/render-finding.ts';
 import { parseConfiguration } from '../../../../src/core/config/parse-configuration.ts';
@@ -10,12 +9,12 @@ import { callOf } from '../../../../src/daemon/checks/program-call.ts';
 import { machineFacts } from '../../../../src/daemon/configuration/machine-facts.ts';
 import { initialHostSettings } from '../../../../src/io/agents/host-settings.ts';
 import type { HookOutcome } from '../../../../src/ports/agents.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory = '';
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-programs-'));
+  directory = temporaryDirectory();
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 
 function program(text: string, mode = 0o755): string {
   const file = join(directory, 'program');

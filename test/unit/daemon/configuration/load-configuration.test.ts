@@ -1,29 +1,19 @@
 /** Tests loading real directories: file types and modes, nodeinfo, the seed configuration and the sample files. */
-import {
-  chmodSync,
-  chownSync,
-  copyFileSync,
-  mkdirSync,
-  mkdtempSync,
-  rmSync,
-  symlinkSync,
-  writeFileSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, chownSync, copyFileSync, mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, test } from 'vitest';
+import { beforeEach, describe, expect, test } from 'vitest';
 import { builtInAgentTypes } from '../../../../resource-agents/registry.ts';
 import { builtInAgentTypes as typesOfHaresources } from '../../../../src/core/config/parse/resource.ts';
 import { loadConfiguration } from '../../../../src/daemon/configuration/load-configuration.ts';
 import { machineFacts } from '../../../../src/daemon/configuration/machine-facts.ts';
 import { otherUsers } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-config-'));
+  directory = temporaryDirectory();
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 
 const key = '0123456789abcdef0123456789abcdef';
 function write(name: string, text: string, mode = 0o600): void {

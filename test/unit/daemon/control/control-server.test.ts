@@ -8,7 +8,8 @@ import { failure, success } from '../../../../src/core/base/result.ts';
 import { createControlServer } from '../../../../src/daemon/control/control-server.ts';
 import { peerCredentials } from '../../../../src/io/system/peer-credentials.ts';
 import { describeLine } from '../../../../src/messages/catalogue.ts';
-import { type FakeDaemon, startFakeDaemon, temporaryDirectory } from '../../cli/fake-daemon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
+import { type FakeDaemon, startFakeDaemon } from '../../cli/fake-daemon.ts';
 
 const daemons: FakeDaemon[] = [];
 const sockets: Socket[] = [];
@@ -75,7 +76,7 @@ describe('the control sockets', () => {
 
   it('replace the stale sockets of a dead daemon', async () => {
     const daemon = await fake({});
-    const runDir = temporaryDirectory();
+    const runDir = temporaryDirectory(0o755);
     const path = join(runDir, 'status.sock');
     // Leaves a stale socket file: renaming it keeps `close` from unlinking it.
     const dead = createServer();
@@ -99,7 +100,7 @@ describe('the control sockets', () => {
   });
 
   it('do not replace a file that is not a socket, nor follow a symbolic link as the directory', async () => {
-    const runDir = temporaryDirectory();
+    const runDir = temporaryDirectory(0o755);
     writeFileSync(join(runDir, 'oper.sock'), 'precious');
     expect(await createControlServer({ ...quiet, runDir })).toMatchObject({ problem: { code: 'socket-path-taken' } });
     expect(existsSync(join(runDir, 'status.sock')), 'the socket opened before the failure').toBe(false);
@@ -110,7 +111,6 @@ describe('the control sockets', () => {
       problem: { code: 'run-directory-unsafe' },
     });
     rmSync(link);
-    rmSync(runDir, { recursive: true });
   });
 });
 
@@ -338,9 +338,8 @@ describe('the client', () => {
 
   it('reports that no daemon runs if the directory is missing or the socket has no listener', async () => {
     expect(await ask('/nonexistent/run', 'status', {})).toMatchObject({ problem: { code: 'daemon-not-running' } });
-    const directory = temporaryDirectory();
+    const directory = temporaryDirectory(0o755);
     expect(await ask(directory, 'status', {})).toMatchObject({ problem: { code: 'daemon-not-running' } });
-    rmSync(directory, { recursive: true });
   });
 
   it('does not use a socket that any user could have created (CVE-2018-16877)', async () => {
@@ -350,10 +349,9 @@ describe('the client', () => {
   });
 
   it('reports that no daemon runs for an empty directory of another owner', async () => {
-    const directory = temporaryDirectory();
+    const directory = temporaryDirectory(0o755);
     chmodSync(directory, 0o777);
     expect(await ask(directory, 'status', {})).toMatchObject({ problem: { code: 'daemon-not-running' } });
-    rmSync(directory, { recursive: true });
   });
 
   it('gives up on a daemon that does not answer, and on one that hangs up', async () => {
@@ -371,7 +369,7 @@ describe('the client', () => {
   });
 
   it('refuses a daemon that supports only unknown protocol versions', async () => {
-    const runDir = temporaryDirectory();
+    const runDir = temporaryDirectory(0o755);
     const future = createServer((socket) => {
       socket.on('error', () => {});
       socket.write('{"hello":{"min":7,"max":9,"product":"pairbeat","version":"9.0.0","node":"n","rights":"read"}}\n');
@@ -381,6 +379,5 @@ describe('the client', () => {
       problem: { code: 'protocol-mismatch', fields: { daemonMin: 7 } },
     });
     future.close();
-    rmSync(runDir, { recursive: true });
   });
 });

@@ -1,10 +1,9 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { rmSync } from 'node:fs';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import type { Caller } from '../../../../src/daemon/control/control-server.ts';
 import { watchPromptly } from '../../../../src/daemon/control/prompt-watch.ts';
 import { EventHistory } from '../../../../src/daemon/history/event-history.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { healthy } from '../../cli/fixtures.ts';
 
 // The fake timers do not reach this module by themselves.
@@ -15,7 +14,7 @@ vi.mock('node:timers/promises', () => ({
 /** Watches a daemon whose status takes `costMs` to build, and collects the time of each status. */
 function watching(costMs: number, more = {}) {
   vi.useFakeTimers({ now: 0, toFake: ['setTimeout', 'clearTimeout', 'Date'] });
-  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-watch-'));
+  const directory = temporaryDirectory();
   const history = new EventHistory({ directory, node: 'node1', historyBytes: 1_000_000, nowUs: () => 0 });
   const gone = new AbortController();
   onTestFinished(() => {

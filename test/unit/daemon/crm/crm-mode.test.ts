@@ -1,8 +1,5 @@
 /** Tests how the daemon handles the planner's answers, including late ones and those after an error. */
 
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import type { EngineEvent } from '../../../../src/core/engine.ts';
 import type { CrmQuestion } from '../../../../src/core/node/crm-plan.ts';
@@ -16,6 +13,7 @@ import { PendingAttributes } from '../../../../src/io/files/pending-attributes.t
 import type { AgentHost } from '../../../../src/ports/agents.ts';
 import type { Outlook } from '../../../../src/ports/outlook.ts';
 import type { Configured, PendingAttribute, PlannerHandlers } from '../../../../src/ports/planner.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { baseHaCf, parse } from '../../core/config/parsing.ts';
 import { engineOf } from '../fake-daemon.ts';
 
@@ -65,12 +63,11 @@ beforeEach(() => {
   fed = [];
   assumedQuorum = [];
   pendingValues = [];
-  folder = mkdtempSync(join(tmpdir(), 'pairbeat-owed-'));
+  folder = temporaryDirectory();
   crm = crmMode();
 });
 afterEach(() => {
   vi.useRealTimers();
-  rmSync(folder, { recursive: true });
 });
 
 function connect(live: LiveConfiguration, activity = new Activity()): void {

@@ -2,18 +2,9 @@
 import { type ChildProcess, spawn, spawnSync } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import {
-  appendFileSync,
-  chmodSync,
-  existsSync,
-  mkdirSync,
-  readFileSync,
-  rmSync,
-  statSync,
-  writeFileSync,
-} from 'node:fs';
+import { appendFileSync, chmodSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { afterEach, beforeEach, expect, it } from 'vitest';
 import { openCib } from '../../../../src/admin/open-cib.ts';
 import type { CibSource } from '../../../../src/client/cib-source.ts';
 import { storedCib } from '../../../../src/client/cluster-cib.ts';
@@ -22,7 +13,8 @@ import type { Result } from '../../../../src/core/base/result.ts';
 import { findDaemon } from '../../../../src/daemon/pid-files.ts';
 import { otherUsers } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
-import { temporaryDirectory } from '../../cli/fake-daemon.ts';
+import { soon, until } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 const bin = join(import.meta.dirname, '../../../../dist/bin');
 let directory: string;
@@ -31,7 +23,7 @@ let stateDir: string;
 let daemon: ChildProcess | undefined;
 
 beforeEach(async () => {
-  directory = temporaryDirectory();
+  directory = temporaryDirectory(0o755);
   runDir = join(directory, 'run');
   stateDir = join(directory, 'state');
   const port = await freePort();
@@ -44,7 +36,6 @@ beforeEach(async () => {
 
 afterEach(async () => {
   await end();
-  rmSync(directory, { recursive: true, force: true });
 });
 
 async function freePort(): Promise<number> {
@@ -60,7 +51,7 @@ async function begin(): Promise<void> {
   const places = ['--ha-dir', join(directory, 'ha.d'), '--state-dir', stateDir, '--run-dir', runDir];
   const env = { ...process.env, PAIRBEAT_RUN_DIR: runDir, NODE_OPTIONS: '' };
   daemon = spawn(process.execPath, [join(bin, 'heartbeat.js'), '-f', ...places], { stdio: 'ignore', env });
-  await vi.waitUntil(async () => (await ask(runDir, 'status', {})).ok, { timeout: 100_000 });
+  await until(async () => (await ask(runDir, 'status', {})).ok);
 }
 
 async function end(): Promise<void> {
@@ -94,13 +85,10 @@ it('changes the configuration of a running cluster, with immediate effect', asyn
     ok: true,
     value: { version: '0.2.0', notice: expect.stringContaining('on this node only') },
   });
-  await vi.waitUntil(
-    async () => {
-      const status = await ask(runDir, 'status', {});
-      return status.ok && status.value.groups.some(({ key }) => key === 'web');
-    },
-    { timeout: 100_000 },
-  );
+  await until(async () => {
+    const status = await ask(runDir, 'status', {});
+    return status.ok && status.value.groups.some(({ key }) => key === 'web');
+  });
 });
 
 it('reads and changes the stored configuration of a stopped cluster, which then starts with it', async () => {
@@ -117,7 +105,7 @@ it('reads and changes the stored configuration of a stopped cluster, which then 
 
 it('removes the socket at a clean stop, so that commands do not wait for a planner', async () => {
   await begin();
-  await vi.waitUntil(() => existsSync(join(runDir, 'cib.sock')), { timeout: 100_000 });
+  await until(() => existsSync(join(runDir, 'cib.sock')));
   await end();
   expect(existsSync(join(runDir, 'cib.sock'))).toBe(false);
 });
@@ -127,7 +115,7 @@ it('shows an attribute that a script has just set, through every command', async
   const { text: first, base } = valueIn(await stored.read());
   valueIn(await stored.commit(first, base, 'test'));
   await begin();
-  await vi.waitUntil(() => existsSync(join(runDir, 'known/forever/node1')), { timeout: 30_000 });
+  await until(() => existsSync(join(runDir, 'known/forever/node1')));
   const call = (program: string, ...argv: string[]): string => {
     const env = { ...process.env, PAIRBEAT_RUN_DIR: runDir, PAIRBEAT_STATE_DIR: stateDir, NODE_OPTIONS: '' };
     const { stdout, stderr, status } = spawnSync(program, argv, { env, encoding: 'utf8' });
@@ -173,13 +161,10 @@ it('lets only root change anything with enable-acl, and logs the commits', async
   const option =
     '<cluster_property_set id="o"><nvpair id="acl" name="enable-acl" value="true"/></cluster_property_set>';
   valueIn(await cib.commit(text.replace('<crm_config/>', `<crm_config>${option}</crm_config>`), base, 'test'));
-  await vi.waitFor(() => expect(setAttribute()).toContain('cib-read-only'), 100_000);
+  await soon(() => expect(setAttribute()).toContain('cib-read-only'));
   expect(askAsNobody('cib.sock', { ask: 'commit', client: 'test', tool: 'test', text, base })).toContain(
     'cib-read-only',
   );
-  await vi.waitFor(
-    () => expect(readFileSync(log, 'utf8')).toContain('by user nobody was refused with cib-read-only'),
-    100_000,
-  );
+  await soon(() => expect(readFileSync(log, 'utf8')).toContain('by user nobody was refused with cib-read-only'));
   expect(readFileSync(log, 'utf8')).toContain('User root committed version 0.2.0');
 });

@@ -1,5 +1,4 @@
-import { appendFileSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { appendFileSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { type HistoryEvent, journalShares } from '../../../../src/core/journal/history/event.ts';
@@ -8,6 +7,8 @@ import { EventHistory } from '../../../../src/daemon/history/event-history.ts';
 import { HistoryExchange } from '../../../../src/daemon/history/exchange.ts';
 import { listHistoryFiles, readHistory } from '../../../../src/io/journal/history-files.ts';
 import { openHistoryStore } from '../../../../src/io/journal/history-store.ts';
+import { soon } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 const beginMs = Date.UTC(2026, 0, 1);
 const roundMs = 600_000;
@@ -15,7 +16,7 @@ const rounds = 30 * 24 * 6;
 const defaultBytes = journalShares(8_388_608, 8).historyBytes;
 let directory: string;
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-history-'));
+  directory = temporaryDirectory();
   vi.useFakeTimers({ now: beginMs, toFake: ['setTimeout', 'clearTimeout', 'Date'] });
 });
 afterEach(() => {
@@ -97,7 +98,7 @@ it('stays within its share, and removes the oldest events first', async () => {
   for (let id = 1; id <= 2000; id++) store.append(eventWith(id));
   store.flushSync();
   vi.useRealTimers();
-  await vi.waitFor(() => expect(bytesStored()).toBeLessThanOrEqual(64 * 1024), 10_000);
+  await soon(() => expect(bytesStored()).toBeLessThanOrEqual(64 * 1024));
   expect(bytesStored()).toBeGreaterThan(48 * 1024);
   expect((await stored()).at(-1)?.id).toBe(2000);
 });

@@ -1,14 +1,13 @@
-import { chmodSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { readHookList } from '../../../../src/daemon/hooks/hook-list.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let haDir: string;
 beforeEach(() => {
-  haDir = mkdtempSync(join(tmpdir(), 'pairbeat-rc-'));
+  haDir = temporaryDirectory();
 });
-afterEach(() => rmSync(haDir, { recursive: true, force: true }));
 
 function script(name: string, mode = 0o755): string {
   const file = join(haDir, 'rc.d', name);

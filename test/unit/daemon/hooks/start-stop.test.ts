@@ -1,9 +1,9 @@
-import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { createStartStop, type StartStop } from '../../../../src/daemon/hooks/start-stop.ts';
 import type { HookCall } from '../../../../src/ports/agents.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory: string;
 let file: string;
@@ -13,7 +13,7 @@ let logged: string[];
 let startStop: StartStop;
 
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-startstop-'));
+  directory = temporaryDirectory();
   mkdirSync(join(directory, 'resource.d'));
   file = join(directory, 'resource.d', 'startstop');
   calls = [];
@@ -27,7 +27,6 @@ beforeEach(() => {
   };
   startStop = createStartStop(directory, host, { write: (_level, { code }) => void logged.push(code) });
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 
 it('calls the script with the phase and the exit code, and waits for it', async () => {
   writeFileSync(file, '#!/bin/sh\n', { mode: 0o755 });

@@ -1,20 +1,19 @@
 /** Tests reloading authkeys in a running daemon: the change is atomic, and no secret is shown. */
-import { chmodSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { Problem } from '../../../../src/core/base/result.ts';
 import { stepEngine } from '../../../../src/core/engine.ts';
 import { type ChangeKeysOptions, changeKeys } from '../../../../src/daemon/reload/change-keys.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { configurationOf, engineOf } from '../fake-daemon.ts';
 
 const secrets = ['0123456789abcdef0123456789abcdef', 'fedcba9876543210fedcba9876543210'];
 let haDir = '';
 
 beforeEach(() => {
-  haDir = mkdtempSync(join(tmpdir(), 'pairbeat-keys-'));
+  haDir = temporaryDirectory();
 });
-afterEach(() => rmSync(haDir, { recursive: true, force: true }));
 
 function write(text: string, mode = 0o600): void {
   writeFileSync(join(haDir, 'authkeys'), text, { mode });

@@ -1,13 +1,12 @@
 /** Tests the start check against the real machine. Nothing is started. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { resourceNamed } from '../../../../src/agent-host/standalone/resource-probe.ts';
 import { createStartCheck } from '../../../../src/daemon/reload/start-check.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
-const haDir = mkdtempSync(join(tmpdir(), 'why-not-here-'));
-afterAll(() => rmSync(haDir, { recursive: true }));
+const haDir = temporaryDirectory();
 mkdirSync(join(haDir, 'resource.d'));
 writeFileSync(join(haDir, 'resource.d', 'webserver'), '#!/bin/sh\n', { mode: 0o755 });
 writeFileSync(join(haDir, 'resource.d', 'orphan'), '#!/bin/sh\n. /nonexistent/ocf-shellfuncs\n', { mode: 0o755 });

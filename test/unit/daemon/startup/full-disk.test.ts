@@ -1,19 +1,18 @@
 /** Tests a start on a full disk, which first uses the reserve file and then waits. */
-import { existsSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import { failure, type Result, success } from '../../../../src/core/base/result.ts';
 import { keepReserve, retryWhileDiskFull } from '../../../../src/daemon/startup/full-disk.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory: string;
 let logged: string[];
 const log = { write: (_level: string, { code }: { code: string }) => void logged.push(code) };
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-disk-'));
+  directory = temporaryDirectory();
   logged = [];
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 
 const full = (): Result<never> => failure('disk-full', { file: 'hb_generation' });
 const start = (answers: Result<string>[]) =>

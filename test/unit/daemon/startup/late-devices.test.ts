@@ -1,23 +1,22 @@
 /** The device of a link is missing when the daemon starts or reloads. */
-import { mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
-import { afterEach, beforeEach, expect, test } from 'vitest';
+import { beforeEach, expect, test } from 'vitest';
 import {
   type LoadedConfiguration,
   loadConfiguration,
 } from '../../../../src/daemon/configuration/load-configuration.ts';
 import { loadForStart, waitForLinkDevice } from '../../../../src/daemon/startup/late-devices.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let haDir: string;
 beforeEach(() => {
-  haDir = mkdtempSync(join(tmpdir(), 'pairbeat-late-'));
+  haDir = temporaryDirectory();
   writeFileSync(join(haDir, 'nodeinfo'), 'alpha\n');
   writeFileSync(join(haDir, 'haresources'), '');
   writeFileSync(join(haDir, 'authkeys'), `auth 1\n1 sha256 ${'0123456789abcdef'.repeat(2)}\n`, { mode: 0o600 });
 });
-afterEach(() => rmSync(haDir, { recursive: true }));
 
 const writeLinks = (...links: string[]) =>
   writeFileSync(join(haDir, 'ha.cf'), `logfile /x\nnode alpha beta\nauto_failback off\n${links.join('\n')}\n`);

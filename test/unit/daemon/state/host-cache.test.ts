@@ -1,10 +1,10 @@
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import type { Problem } from '../../../../src/core/base/result.ts';
 import { createHostCache, parseHostCache } from '../../../../src/daemon/state/host-cache.ts';
 import { realFileOperations } from '../../../../src/io/files/file-operations.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 const uuids: Record<string, string> = { node1: '11'.repeat(16), node2: '22'.repeat(16) };
 const line1 = 'node1\t11111111-1111-1111-1111-111111111111\t100\t\n';
@@ -13,10 +13,9 @@ let stateDir: string;
 let logged: Problem[];
 
 beforeEach(() => {
-  stateDir = mkdtempSync(join(tmpdir(), 'pairbeat-state-'));
+  stateDir = temporaryDirectory();
   logged = [];
 });
-afterEach(() => rmSync(stateDir, { recursive: true, force: true }));
 
 const file = (name: string) => readFileSync(join(stateDir, name), 'utf8');
 const cache = (uuidOf = (node: string) => uuids[node] ?? '', files = realFileOperations) =>

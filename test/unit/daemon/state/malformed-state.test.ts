@@ -5,9 +5,8 @@
  */
 import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { createRespawnRecord } from '../../../../src/agent-host/respawn/respawn-record.ts';
 import type { Problem, Result } from '../../../../src/core/base/result.ts';
 import { findDaemon, nodeNameIn } from '../../../../src/daemon/pid-files.ts';
@@ -21,6 +20,7 @@ import { nextGeneration } from '../../../../src/io/files/node-identity.ts';
 import { createJournal } from '../../../../src/io/journal/journal.ts';
 import { describe as describeProblem } from '../../../../src/messages/catalogue.ts';
 import { otherUsers } from '../../../support/abilities.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 type Damage = (path: string) => void;
 
@@ -61,9 +61,8 @@ const damageNames = Object.keys(damages);
 
 let directory: string;
 beforeEach(() => {
-  directory = fs.mkdtempSync(join(tmpdir(), 'pairbeat-malformed-'));
+  directory = temporaryDirectory();
 });
-afterEach(() => fs.rmSync(directory, { recursive: true }));
 const at = (name: string): string => join(directory, name);
 
 /** Expects a refusal whose message names the file. */

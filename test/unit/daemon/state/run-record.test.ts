@@ -1,23 +1,22 @@
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { failure, success } from '../../../../src/core/base/result.ts';
 import { nodeName } from '../../../../src/core/base/types.ts';
 import { peerContactIn } from '../../../../src/daemon/state/peer-contact.ts';
 import { recordContent } from '../../../../src/daemon/state/records.ts';
 import { createRunRecord, type RunRecord } from '../../../../src/daemon/state/run-record.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 describe('the run record', () => {
   let runDir = '';
   let nowUs = 0;
   let logged: string[] = [];
   beforeEach(() => {
-    runDir = mkdtempSync(join(tmpdir(), 'run-record-'));
+    runDir = temporaryDirectory();
     nowUs = 0;
     logged = [];
   });
-  afterEach(() => rmSync(runDir, { recursive: true }));
 
   function daemon(bootId = 'this boot'): RunRecord {
     nowUs += 1000;

@@ -1,16 +1,14 @@
 /** Tests the status of an operation that has been running for more than a minute. */
-import { mkdirSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { afterEach, expect, it } from 'vitest';
+import { mkdirSync } from 'node:fs';
+import { expect, it } from 'vitest';
 import { createInventory } from '../../../../src/agent-host/inventory/inventory.ts';
 import { processGroupsIn, slowOperationReport } from '../../../../src/daemon/status/slow-operation-report.ts';
 import { hostFiles } from '../../../../src/io/agent-host/host-files.ts';
 import { openInventoryFile } from '../../../../src/io/agent-host/inventory-file.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { LoneNode, ms } from '../../core/node/lone-node.ts';
 
-const runDir = mkdtempSync(join(tmpdir(), 'under-way-'));
-afterEach(() => rmSync(runDir, { recursive: true, force: true }));
+const runDir = temporaryDirectory();
 
 it("names the resource, the elapsed time, the timeout and the script's process group", () => {
   const node = new LoneNode({ startTimeoutMs: 3_600_000 });

@@ -1,12 +1,13 @@
 /** Tests the warning about the witness's client certificate, with real certificate files. */
 
-import { copyFileSync, mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { copyFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished, vi } from 'vitest';
+import { expect, it, onTestFinished } from 'vitest';
 import { WitnessWatch } from '../../../../src/daemon/status/witness-watch.ts';
 import { openssl } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
+import { soon } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { createAuthority } from '../../io/witness/etcd/certificates.ts';
 import { configurationOf, engineOf } from '../fake-daemon.ts';
 
@@ -18,7 +19,7 @@ it.each([
   'warns of a certificate with %d days left only within 30 days',
   async (days, tenses) => {
     needs(openssl);
-    const credentialsDirectory = mkdtempSync(join(tmpdir(), 'pairbeat-witness-watch-'));
+    const credentialsDirectory = temporaryDirectory();
     const { cert } = createAuthority(credentialsDirectory).issue('/CN=site', { days });
     copyFileSync(cert, join(credentialsDirectory, 'cert.pem'));
     const watch = new WitnessWatch({
@@ -28,10 +29,9 @@ it.each([
     });
     onTestFinished(() => {
       watch.close();
-      rmSync(credentialsDirectory, { recursive: true });
     });
     watch.begin();
-    await vi.waitFor(() => expect(watch.troubles().certificateExpiry).toBeDefined(), 30_000);
+    await soon(() => expect(watch.troubles().certificateExpiry).toBeDefined());
     expect(watch.troubles().warnings.map(({ fields }) => fields['tense'])).toEqual(tenses);
   },
   60_000,

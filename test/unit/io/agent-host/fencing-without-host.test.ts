@@ -1,6 +1,5 @@
 /** The daemon must still fence when the agent host is gone and cannot be restarted. The host runs from dist. */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, test } from 'vitest';
 import { nodeName } from '../../../../src/core/base/types.ts';
@@ -8,10 +7,11 @@ import { createAgentHost } from '../../../../src/io/agent-host/host-client.ts';
 import { builtHostEntry } from '../../../../src/io/agent-host/host-launch.ts';
 import type { FenceResult } from '../../../../src/ports/agents.ts';
 import { soon } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { hostPid, isAlive } from './real-harness.ts';
 
 test('the daemon runs the fence device itself while there is no host, and kills the attempt when it shuts down', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-no-host-'));
+  const directory = temporaryDirectory();
   const runDir = join(directory, 'run');
   const broken = join(directory, 'broken');
   const entry = join(directory, 'entry.mjs');

@@ -1,19 +1,18 @@
 /** How a daemon treats an agent host of an older release. */
-import { mkdtempSync, rmSync } from 'node:fs';
 import { connect, createServer } from 'node:net';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
 import { openHostConnection } from '../../../../src/io/agent-host/host-connection.ts';
 import { hostProtocolVersion } from '../../../../src/io/agent-host/host-messages.ts';
 import { type HostSettings, initialHostSettings } from '../../../../src/io/agents/host-settings.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { emptyHello } from '../../core/node/lone-node.ts';
 
 /** Returns whether a daemon with these settings accepts a host with these capabilities. */
 async function isTaken(settings: Partial<HostSettings>, abilities: object): Promise<boolean> {
   // Timers are frozen, so that a busy machine cannot cause a timeout.
   vi.useFakeTimers({ toFake: ['setTimeout', 'setInterval'] });
-  const folder = mkdtempSync(join(tmpdir(), 'host-line-'));
+  const folder = temporaryDirectory();
   const path = join(folder, 'host.sock');
   const answer = { type: 'hello', version: hostProtocolVersion, hello: emptyHello, ...abilities };
   const server = createServer((socket) => {
@@ -34,7 +33,6 @@ async function isTaken(settings: Partial<HostSettings>, abilities: object): Prom
     vi.useRealTimers();
     line.end({ type: 'dismiss', keep: true });
     server.close();
-    rmSync(folder, { recursive: true });
   });
   return (await line.hello) !== 'unusable';
 }

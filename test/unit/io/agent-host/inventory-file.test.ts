@@ -1,10 +1,10 @@
 import { execFileSync } from 'node:child_process';
 import * as fs from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { openInventoryFile, readInventoryFile } from '../../../../src/io/agent-host/inventory-file.ts';
 import { bootId } from '../../../../src/io/system/boot-id.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 vi.mock('node:fs', async (original) => {
   const real = await original<typeof fs>();
@@ -14,13 +14,12 @@ vi.mock('node:fs', async (original) => {
 let directory: string;
 let path: string;
 beforeEach(() => {
-  directory = fs.mkdtempSync(join(tmpdir(), 'pairbeat-record-file-'));
+  directory = temporaryDirectory();
   path = join(directory, 'inventory.ndjson');
 });
 afterEach(() => {
   vi.mocked(fs.openSync).mockRestore();
   vi.mocked(fs.writeSync).mockRestore();
-  fs.rmSync(directory, { recursive: true });
 });
 
 const keysIn = (): string[] | undefined => readInventoryFile(path, bootId())?.records.map(({ key }) => key);

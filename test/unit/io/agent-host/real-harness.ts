@@ -11,6 +11,7 @@ import { builtHostEntry } from '../../../../src/io/agent-host/host-launch.ts';
 import { createClock } from '../../../../src/io/system/clock.ts';
 import type { AgentHost } from '../../../../src/ports/agents.ts';
 import type { AgentHostHarness } from '../../../compatibility/contract/agent-host-contract.ts';
+import { until } from '../../../support/soon.ts';
 
 export interface RealHarness extends AgentHostHarness {
   createHost(overrides?: Partial<AgentHostOptions>): AgentHost;
@@ -57,9 +58,6 @@ status.lies) exit 0 ;;
 status.*) exit 2 ;;
 esac
 `;
-
-/** The timeout for an awaited condition. It is long, so that a busy machine does not fail a test. */
-const waitLimitMs = 240_000;
 
 export async function openRealHarness(): Promise<RealHarness> {
   if (!existsSync(builtHostEntry)) throw new Error(`${builtHostEntry} is missing: run npm run build first`);
@@ -116,7 +114,7 @@ export async function openRealHarness(): Promise<RealHarness> {
     runs: (resource) => existsSync(join(directory, 'state', resource.type)),
     killHost: (pid) => void process.kill(pid, 'SIGKILL'),
     nowUs: clock.nowUs,
-    until: (condition) => until(condition),
+    until: async (condition) => void (await until(condition)),
     async close() {
       for (const host of hosts) host.dismiss(true);
       await endHost(runDir);
@@ -124,14 +122,6 @@ export async function openRealHarness(): Promise<RealHarness> {
       rmSync(directory, { recursive: true, force: true, maxRetries: 100, retryDelay: 20 });
     },
   };
-}
-
-export async function until(condition: () => boolean): Promise<void> {
-  const deadline = performance.now() + waitLimitMs;
-  while (!condition()) {
-    if (performance.now() > deadline) throw new Error('what was waited for did not happen');
-    await new Promise((resolve) => setTimeout(resolve, 2));
-  }
 }
 
 export function hostPid(runDir: string): number | undefined {

@@ -1,19 +1,18 @@
 /** Runs `pairbeat ra test` on correct agents, and on one faulty agent for each kind of violation. */
 import { execFileSync } from 'node:child_process';
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { agentTemplate, isAgentName } from '../../../../src/core/agent-kit/template.ts';
 import { type AgentSearch, findAgent, listAgents } from '../../../../src/io/agent-kit/callable-agents.ts';
 import { fetchMetadata, runConformanceTest } from '../../../../src/io/agent-kit/conformance-test.ts';
 import { soon } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory = '';
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-kit-'));
+  directory = temporaryDirectory();
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 
 const search: AgentSearch = { ocfRoot: '/nonexistent', builtInProgram: '/nonexistent' };
 

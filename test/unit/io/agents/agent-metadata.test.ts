@@ -1,14 +1,14 @@
-import { chmodSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { installedAgent } from '../../../../src/io/agents/agent-metadata.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 const path = process.env['PATH'];
 let folder: string;
 /** Installs a fake systemctl that knows one template unit. */
 beforeEach(() => {
-  folder = mkdtempSync(join(tmpdir(), 'pairbeat-systemctl-'));
+  folder = temporaryDirectory();
   const systemctl = join(folder, 'systemctl');
   writeFileSync(systemctl, '#!/bin/sh\ncase "$5" in getty@*) echo loaded;; *) echo not-found;; esac\n');
   chmodSync(systemctl, 0o755);
@@ -16,7 +16,6 @@ beforeEach(() => {
 });
 afterEach(() => {
   process.env['PATH'] = path;
-  rmSync(folder, { recursive: true });
 });
 
 it('finds the units that systemd knows, including instances of templates', () => {
@@ -50,7 +49,7 @@ it('accepts the parameter ipv6addr of IPv6addr, and checks its value', () => {
 });
 
 it('finds a fence agent only if it is installed', () => {
-  const haDir = mkdtempSync(join(tmpdir(), 'pairbeat-fence-agent-'));
+  const haDir = temporaryDirectory();
   mkdirSync(join(haDir, 'stonith'));
   writeFileSync(join(haDir, 'stonith', 'fence_strip'), '#!/bin/sh\n', { mode: 0o755 });
   const found = ['fence_strip', 'fence_strpi'].map((type) => installedAgent('stonith', '', type, haDir));

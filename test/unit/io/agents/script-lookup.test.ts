@@ -1,10 +1,10 @@
-import { chmodSync, existsSync, mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, existsSync, mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import type { ResourceConfiguration } from '../../../../src/core/config/configuration.ts';
 import { parseParameters, readOcfParameters } from '../../../../src/io/agents/ocf-parameters.ts';
 import { findAgentFile } from '../../../../src/io/agents/script-lookup.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let root = '';
 const directories = () => ({ haDir: join(root, 'ha.d'), initDir: join(root, 'init.d'), ocfRoot: join(root, 'ocf') });
@@ -17,11 +17,10 @@ const ocf = (type: string): ResourceConfiguration => ({
 });
 
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'pairbeat-lookup-'));
+  root = temporaryDirectory();
   for (const name of ['ha.d/resource.d', 'init.d', 'ocf/resource.d/heartbeat', 'ha.d/conf/OCF/Web'])
     mkdirSync(join(root, name), { recursive: true });
 });
-afterEach(() => rmSync(root, { recursive: true, force: true }));
 
 function put(path: string, mode = 0o755): string {
   const file = join(root, path);

@@ -1,17 +1,16 @@
 /** Scripts that exist but cannot run. The kernel reports ENOENT, which refers to the interpreter. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeAll, expect, it } from 'vitest';
+import { beforeAll, expect, it } from 'vitest';
 import { explainShebangFault, shebangFault } from '../../../../src/io/agents/shebang.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory: string;
 let script: string;
 beforeAll(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-first-line-'));
+  directory = temporaryDirectory();
   script = join(directory, 'web');
 });
-afterAll(() => rmSync(directory, { recursive: true }));
 
 it.each([
   ['#!/bin/sh\r\nexit 0\r\n', { kind: 'line-ends' }],

@@ -1,19 +1,18 @@
 /** Tests how the state of the `sbd` daemon is read from a copy of /proc and from the output of the `sbd` command. */
-import { mkdirSync, mkdtempSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { type FenceDevice, readParameters } from '../../../../src/core/config/fencing/fence-device.ts';
 import { SbdObserver } from '../../../../src/io/fencing/sbd-observer.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 const uuid = '6b1d7a52-90c1-4a8e-8d0c-5f3f0d1c2e4b';
 const dump = `==Dumping header on disk /dev/vdc\nUUID               : ${uuid}\nTimeout (watchdog) : 10\nTimeout (msgwait)  : 20\n`;
 let procDir = '';
 
 beforeEach(() => {
-  procDir = mkdtempSync(join(tmpdir(), 'pairbeat-proc-'));
+  procDir = temporaryDirectory();
 });
-afterEach(() => rmSync(procDir, { recursive: true }));
 
 function addProcess(pid: number, title: string, { userId = 0, children = '', opened = '/dev/null' } = {}): void {
   const directory = join(procDir, String(pid));

@@ -1,5 +1,4 @@
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Problem } from '../../../../src/core/base/result.ts';
@@ -10,6 +9,7 @@ import {
   type StoreHooks,
 } from '../../../../src/io/files/configuration-store.ts';
 import { createPlainFiles } from '../../../../src/io/files/plain-files.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 const asker = { who: 'root', when: 'now', tool: 'crm' };
 
@@ -20,7 +20,7 @@ describe('the configuration store on a real disk', () => {
   });
 
   async function place(): Promise<string> {
-    const directory = await mkdtemp(join(tmpdir(), 'pairbeat-store-'));
+    const directory = temporaryDirectory();
     directories.push(directory);
     return directory;
   }

@@ -1,12 +1,12 @@
 /** The contract of the disk port. It runs on a real directory and on the fake disk. */
-import { mkdtemp, readFile, rm, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, rm, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import type { Result } from '../../../../src/core/base/result.ts';
 import { createDurableFiles } from '../../../../src/io/files/durable-file.ts';
 import type { Disk } from '../../../../src/ports/disk.ts';
 import { createFakeDisk } from '../../../support/fakes/fake-disk.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 interface Setup {
   readonly disk: Disk;
@@ -18,7 +18,7 @@ const implementations: readonly { readonly name: string; readonly setUp: () => P
   {
     name: 'real directory',
     setUp: async () => {
-      const directory = await mkdtemp(join(tmpdir(), 'pairbeat-disk-'));
+      const directory = temporaryDirectory();
       return {
         disk: createDurableFiles(join(directory, 'made', 'when needed')),
         tamper: async (name, change) => {

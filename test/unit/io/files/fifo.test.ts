@@ -1,32 +1,21 @@
 import { execFileSync } from 'node:child_process';
-import {
-  chmodSync,
-  closeSync,
-  mkdtempSync,
-  openSync,
-  rmSync,
-  statSync,
-  symlinkSync,
-  writeFileSync,
-  writeSync,
-} from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, closeSync, openSync, rmSync, statSync, symlinkSync, writeFileSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { type Fifo, openFifo } from '../../../../src/io/files/fifo.ts';
 import { soon } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory: string;
 let path: string;
 const open: Fifo[] = [];
 
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-fifo-'));
+  directory = temporaryDirectory();
   path = join(directory, 'fifo');
 });
 afterEach(() => {
   for (const fifo of open.splice(0)) fifo.close();
-  rmSync(directory, { recursive: true, force: true });
 });
 
 function opened(): { heard: () => string; failed: ReturnType<typeof vi.fn> } {

@@ -1,10 +1,10 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { Problem } from '../../../../src/core/base/result.ts';
 import { type IdentityOptions, nextGeneration, readIdentity } from '../../../../src/io/files/node-identity.ts';
 import { createFakeDisk, type FakeDisk } from '../../../support/fakes/fake-disk.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 const wallSeconds = () => 1_800_000_000;
 const uuid = '0123456789abcdef0123456789abcdef';
@@ -52,7 +52,7 @@ describe('node identity', () => {
   });
 
   it("writes Heartbeat's formats on a real disk: 15 right-aligned digits and a newline, 16 raw bytes", async () => {
-    const directory = await mkdtemp(join(tmpdir(), 'pairbeat-identity-'));
+    const directory = temporaryDirectory();
     try {
       await nextGeneration(directory, { wallSeconds, makeUuid: () => uuid });
       expect(await readFile(join(directory, 'hb_generation'), 'latin1')).toBe('     1800000001\n');

@@ -1,11 +1,11 @@
 /** The contract of the port for plain files. It runs on a real directory and on the fake disk. */
-import { mkdtemp, readdir, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readdir, readFile, rm } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, describe, expect, it } from 'vitest';
 import { createPlainFiles } from '../../../../src/io/files/plain-files.ts';
 import type { PlainFiles } from '../../../../src/ports/plain-files.ts';
 import { createFakeDisk } from '../../../support/fakes/fake-disk.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 interface Setup {
   readonly files: PlainFiles;
@@ -19,7 +19,7 @@ const implementations: readonly { readonly name: string; readonly setUp: () => P
   {
     name: 'real directory',
     setUp: async () => {
-      const directory = await mkdtemp(join(tmpdir(), 'pairbeat-plain-'));
+      const directory = temporaryDirectory();
       const place = join(directory, 'made', 'when needed');
       return {
         files: createPlainFiles(place),
@@ -133,11 +133,10 @@ describe('plain files under a crash', () => {
   });
 
   it('leave no temporary files on a real disk', async () => {
-    const directory = await mkdtemp(join(tmpdir(), 'pairbeat-plain-'));
+    const directory = temporaryDirectory();
     const files = createPlainFiles(directory);
     for (const content of ['1', '2', '3']) await files.replace('cib.xml', text(content));
     expect(await readdir(directory)).toEqual(['cib.xml']);
-    await rm(directory, { recursive: true });
   });
 });
 

@@ -1,18 +1,17 @@
-import { chmodSync, lchownSync, mkdirSync, mkdtempSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, lchownSync, mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { preparePrivateDirectory } from '../../../../src/io/files/private-directory.ts';
 import { otherUsers } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let parent: string;
 let directory: string;
 beforeEach(() => {
-  parent = mkdtempSync(join(tmpdir(), 'pairbeat-private-'));
+  parent = temporaryDirectory();
   directory = join(parent, 'crm');
 });
-afterEach(() => rmSync(parent, { recursive: true, force: true }));
 
 it('excludes other users, even if the directory was open before', () => {
   mkdirSync(directory);

@@ -1,6 +1,5 @@
 import { readdirSync } from 'node:fs';
-import { appendFile, mkdir, mkdtemp, readdir, readFile, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { appendFile, mkdir, readdir, readFile, rename, rm, stat, truncate, writeFile } from 'node:fs/promises';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it } from 'vitest';
 import type { Problem } from '../../../../src/core/base/result.ts';
@@ -8,18 +7,18 @@ import type { JournalEntry, JournalRecord } from '../../../../src/core/journal/r
 import { createJournal, type Journal, type JournalOptions } from '../../../../src/io/journal/journal.ts';
 import { openJournal, readJournal, readRecords } from '../../../../src/io/journal/read.ts';
 import { soon } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory: string;
 let journals: Journal[];
 let clockUs: number;
 beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'pairbeat-journal-'));
+  directory = temporaryDirectory();
   journals = [];
   clockUs = 1000;
 });
 afterEach(async () => {
   for (const journal of journals) journal.close();
-  await rm(directory, { recursive: true });
 });
 
 describe('journal', () => {

@@ -1,16 +1,15 @@
-import { mkdtemp, readFile, rm } from 'node:fs/promises';
-import { tmpdir } from 'node:os';
+import { readFile } from 'node:fs/promises';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { createSegmentWriter, type SegmentWriter } from '../../../../src/io/journal/segment-writer.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 let directory: string;
 let path: string;
 beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'pairbeat-writer-'));
+  directory = temporaryDirectory();
   path = join(directory, 'segment');
 });
-afterEach(() => rm(directory, { recursive: true }));
 
 describe('segment writer', () => {
   it('keeps lines that were added after a synchronous flush overtook an asynchronous one', async () => {

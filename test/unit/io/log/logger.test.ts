@@ -1,22 +1,22 @@
 import { closeSync, openSync, readFileSync, statSync } from 'node:fs';
-import { mkdir, mkdtemp, readFile, rename, rm } from 'node:fs/promises';
-import { hostname, tmpdir } from 'node:os';
+import { mkdir, readFile, rename } from 'node:fs/promises';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { LoggingConfiguration } from '../../../../src/core/config/configuration.ts';
 import { createLogger, type Logger, type LoggerOptions } from '../../../../src/io/log/logger.ts';
 import { soon } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { openUnixDatagramReceiver } from '../../../support/unix-datagram-receiver.ts';
 
 let directory: string;
 let standardError: number;
 beforeEach(async () => {
-  directory = await mkdtemp(join(tmpdir(), 'pairbeat-log-'));
+  directory = temporaryDirectory();
   standardError = openSync(join(directory, 'stderr'), 'a');
 });
 afterEach(async () => {
   closeSync(standardError);
-  await rm(directory, { recursive: true });
 });
 
 describe('logger', () => {

@@ -20,9 +20,10 @@ const implementations: readonly { readonly name: string; readonly make: () => Pi
   { name: 'in-memory twin', make: () => createFakePing(['127.0.0.1', '::1']) },
 ];
 
+const IPPROTO_ICMP = 1;
 const icmpSockets = ability('the right to open an ICMP socket (CAP_NET_RAW or net.ipv4.ping_group_range)', () =>
   [linux.SOCK_DGRAM, linux.SOCK_RAW].some((type) => {
-    const fd = libc()?.socket(linux.AF_INET, type, linux.IPPROTO_ICMP) ?? -1;
+    const fd = libc()?.socket(linux.AF_INET, type, IPPROTO_ICMP) ?? -1;
     if (fd >= 0) libc()?.close(fd);
     return fd >= 0;
   }),

@@ -1,12 +1,12 @@
 /**
  * Tests how the daemon handles a planner process that dies or is slow, with a small program in place of the planner.
  */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { createPlanner } from '../../../../src/io/planner/planner.ts';
 import { signal } from '../../../../src/io/process/process-identity.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 /** A planner that exits at its first question. Its successor replies. */
 const dying = `
@@ -25,7 +25,7 @@ for await (const line of createInterface({ input: process.stdin })) {
 `;
 
 it('sends a question asked while no planner runs to the next planner', async () => {
-  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
+  const directory = temporaryDirectory();
   const entry = join(directory, 'dying.mjs');
   writeFileSync(entry, dying);
   const access = { users: [], groups: [] } as never;
@@ -70,7 +70,7 @@ it.each([
   ['waits for a planner that is slow', true, 'planned'],
   ['replaces a planner that stays stopped', false, 'no answer within 800 ms: it is stopped'],
 ])('%s', async (_name, isWoken, expected) => {
-  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
+  const directory = temporaryDirectory();
   const entry = join(directory, 'crawling.mjs');
   writeFileSync(entry, crawling);
   const access = { users: [], groups: [] } as never;
@@ -118,7 +118,7 @@ it.each([
   ['is busy and does not answer', 'for (;;)'],
   ['is idle and does not answer', ''],
 ])('replaces a planner that %s while no plan is outstanding', async (reason, failure) => {
-  const directory = mkdtempSync(join(tmpdir(), 'pairbeat-planner-'));
+  const directory = temporaryDirectory();
   const entry = join(directory, 'failing.mjs');
   writeFileSync(entry, failingWhenIdle(failure));
   const access = { users: [], groups: [] } as never;

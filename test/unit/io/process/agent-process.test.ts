@@ -1,20 +1,20 @@
-import { existsSync, mkdtempSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
 import { type AgentCommand, type ProcessResult, runAgentProcess } from '../../../../src/io/process/agent-process.ts';
 import { processRecord } from '../../../../src/io/process/process-identity.ts';
-import { isAlive, until } from '../agent-host/real-harness.ts';
+import { until } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
+import { isAlive } from '../agent-host/real-harness.ts';
 
 let directory = '';
 const leftovers: number[] = [];
 
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-agent-process-'));
+  directory = temporaryDirectory();
 });
 afterEach(() => {
   for (const pid of leftovers.splice(0)) if (isAlive(pid)) process.kill(pid, 'SIGKILL');
-  rmSync(directory, { recursive: true, force: true });
 });
 
 function shell(text: string, more: Partial<AgentCommand> = {}): Promise<ProcessResult> {

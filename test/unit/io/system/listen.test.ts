@@ -5,11 +5,11 @@ import { expect, it } from 'vitest';
 import { prepareRunDirectory } from '../../../../src/io/system/listen.ts';
 import { otherUsers } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
-import { temporaryDirectory } from '../../cli/fake-daemon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
 it('removes the files of another user, and keeps those of this user', () => {
   needs(otherUsers);
-  const directory = temporaryDirectory();
+  const directory = temporaryDirectory(0o755);
   const path = (name: string): string => join(directory, name);
   try {
     for (const name of ['host.pid', 'host-inventory.ndjson']) writeFileSync(path(name), '{}');

@@ -1,19 +1,17 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { notifyServiceManager, watchdogIntervalMs, withoutStartTimeout } from '../../../../src/io/system/notify.ts';
 import { openUnixDatagram } from '../../../../src/io/system/unix-datagram.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { openUnixDatagramReceiver, type UnixDatagramReceiver } from '../../../support/unix-datagram-receiver.ts';
 
-const directory = mkdtempSync(join(tmpdir(), 'pairbeat-notify-'));
+const directory = temporaryDirectory();
 let receiver: UnixDatagramReceiver | undefined;
 afterEach(() => {
   receiver?.close();
   receiver = undefined;
   vi.useRealTimers();
 });
-afterAll(() => rmSync(directory, { recursive: true }));
 
 describe('notification of the service manager', () => {
   it.each([

@@ -1,8 +1,7 @@
 /** Tests the daemon's connection to the witness client: with the built program and real etcd, and with faulty clients. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it, onTestFinished } from 'vitest';
 import type { Problem } from '../../../../src/core/base/result.ts';
@@ -11,6 +10,7 @@ import { productFile } from '../../../../src/io/system/product-files.ts';
 import { connectWitness, type WitnessConnectionOptions } from '../../../../src/io/witness/connection.ts';
 import { needs } from '../../../support/needs.ts';
 import { soon } from '../../../support/soon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { holderAfter } from './conformance.ts';
 import { type EtcdServer, etcdPrograms, startEtcd } from './etcd/etcd-server.ts';
 
@@ -85,8 +85,7 @@ describe('the witness client', () => {
 describe('a faulty client', () => {
   /** `body` runs for each request, with its `id` and a function `reply(id, answer)`. */
   function connectTo(body: string) {
-    const folder = mkdtempSync(join(tmpdir(), 'pairbeat-client-'));
-    onTestFinished(() => rmSync(folder, { recursive: true }));
+    const folder = temporaryDirectory();
     const entry = join(folder, 'client.cjs');
     writeFileSync(
       entry,

@@ -1,8 +1,8 @@
 /** The built-in `ocf:pacemaker` agents, run as the agent host runs them, with fake `ping` and attribute commands. */
-import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { hostname, tmpdir } from 'node:os';
+import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import type { AgentContext } from '../../../../resource-agents/context.ts';
 import { HealthCPU } from '../../../../resource-agents/pacemaker/HealthCPU.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
@@ -12,6 +12,7 @@ import { agentMetadata, installedAgents } from '../../../../src/io/agents/agent-
 import { readAgentMetadata } from '../../../../src/io/agents/agent-metadata.ts';
 import { createBuiltInRunner } from '../../../../src/io/agents/built-in/runner.ts';
 import type { AgentAction } from '../../../../src/ports/agents.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { fakeMachine } from '../fake-machine.ts';
 
 let root: string;
@@ -21,13 +22,12 @@ function install(name: string, script: string): void {
   writeFileSync(path(name), `#!/bin/sh\n${script}\n`, { mode: 0o755 });
 }
 beforeEach(() => {
-  root = mkdtempSync(join(tmpdir(), 'pairbeat-pacemaker-'));
+  root = temporaryDirectory();
   install('bin/ping', `echo "$*" >${path('pinged')}; case "$*" in *down) exit 1 ;; esac`);
   const recorder = `case "$*" in *-Q* | *-G) exec cat ${path('answer')} ;; esac; echo "$*" >>${path('updates')}`;
   install('bin/attrd_updater', recorder);
   install('bin/crm_master', recorder);
 });
-afterEach(() => rmSync(root, { recursive: true }));
 
 const updates = (): string[] => readFileSync(path('updates'), 'utf8').trim().split('\n');
 

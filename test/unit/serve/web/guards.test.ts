@@ -14,18 +14,8 @@ import { checkSignIn, isLoopback } from '../../../../src/serve/web/options.ts';
 import { PasswordCheck } from '../../../../src/serve/web/password-check.ts';
 import { openssl } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
-import {
-  accountsFile,
-  ann,
-  Browser,
-  detail,
-  password,
-  scratchDirectory,
-  startDaemon,
-  startSite,
-  tryToServe,
-  vic,
-} from './site.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
+import { accountsFile, ann, Browser, detail, password, startDaemon, startSite, tryToServe, vic } from './site.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -36,7 +26,7 @@ const withActions = () => ({ users: accountsFile([ann, vic]), hasActions: true, 
 
 describe('the files of the page', () => {
   it('are served with a strict policy, and no others', async () => {
-    const pageDir = scratchDirectory();
+    const pageDir = temporaryDirectory(0o755);
     for (const name of ['index.html', 'page.js', 'other.txt']) writeFileSync(join(pageDir, name), name);
     const { browser } = await startSite({ pageDir });
     const { text, headers } = await browser.ask('GET /');
@@ -242,7 +232,7 @@ describe('the start', () => {
 
   it("with TLS accepts the certificate's names", async () => {
     needs(openssl);
-    const directory = scratchDirectory();
+    const directory = temporaryDirectory(0o755);
     const tls = { certificateFile: join(directory, 'cert.pem'), keyFile: join(directory, 'key.pem') };
     const words = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -subj /CN=pair.example'.split(' ');
     execFileSync('openssl', [...words, '-keyout', tls.keyFile, '-out', tls.certificateFile], { stdio: 'ignore' });

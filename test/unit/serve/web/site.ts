@@ -1,16 +1,18 @@
 /** A web server with a fake daemon behind it, and a client that behaves like a browser. All of it ends with the test. */
-import { rmSync, writeFileSync } from 'node:fs';
+import { writeFileSync } from 'node:fs';
 import { type IncomingHttpHeaders, type IncomingMessage, request } from 'node:http';
 import { join } from 'node:path';
-import { onTestFinished, vi } from 'vitest';
+import { onTestFinished } from 'vitest';
 import { type Result, success } from '../../../../src/core/base/result.ts';
 import { watchPromptly } from '../../../../src/daemon/control/prompt-watch.ts';
 import type { StatusReport } from '../../../../src/protocol/status.ts';
 import { type Account, accountsText, createAccount } from '../../../../src/protocol/web-accounts.ts';
 import type { PageSession, PageView, Refusal } from '../../../../src/protocol/web-api.ts';
 import { type ServeOptions, serve } from '../../../../src/serve/server.ts';
-import { type FakeDaemon, startFakeDaemon, temporaryDirectory } from '../../cli/fake-daemon.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
+import { type FakeDaemon, startFakeDaemon } from '../../cli/fake-daemon.ts';
 import { healthy } from '../../cli/fixtures.ts';
+import { until } from '../../../support/soon.ts';
 
 export const password = 'correct horse';
 export const ann = await createAccount('ann', 'operator', password);
@@ -44,14 +46,8 @@ export async function startDaemon(answers: Parameters<typeof startFakeDaemon>[0]
   return Object.assign(state, daemon);
 }
 
-export function scratchDirectory(): string {
-  const directory = temporaryDirectory();
-  onTestFinished(() => rmSync(directory, { recursive: true, force: true }));
-  return directory;
-}
-
 export function accountsFile(accounts: readonly Account[]): NonNullable<ServeOptions['users']> {
-  const file = join(scratchDirectory(), 'web-users');
+  const file = join(temporaryDirectory(0o755), 'web-users');
   writeFileSync(file, accountsText(accounts));
   return { file, isRequired: false };
 }
@@ -146,9 +142,6 @@ export class ViewStream {
 
   /** Waits until the newest view passes the test. */
   until(holds: (view: PageView) => unknown = () => true): Promise<PageView> {
-    return eventually(() => this.views.slice(-1).find(holds));
+    return until(() => this.views.slice(-1).find(holds));
   }
 }
-
-export const eventually = <Value>(find: () => Value | undefined): Promise<Value> =>
-  vi.waitUntil(find, { timeout: 50_000, interval: 20 }) as Promise<Value>;

@@ -9,8 +9,9 @@ import type { StatusReport } from '../../../../src/protocol/status.ts';
 import type { NodeView, Timeline } from '../../../../src/protocol/web-api.ts';
 import { streamsMax } from '../../../../src/serve/web/event-streams.ts';
 import { viewComparison } from '../../../../src/serve/web/view-comparison.ts';
+import { until } from '../../../support/soon.ts';
 import { healthy, timeline } from '../../cli/fixtures.ts';
-import { accountsFile, ann, detailed, eventually, password, startDaemon, startSite } from './site.ts';
+import { accountsFile, ann, detailed, password, startDaemon, startSite } from './site.ts';
 
 vi.setConfig({ testTimeout: 120_000 });
 
@@ -37,7 +38,7 @@ describe('the stream', () => {
     for (const stream of streams) await stream.until(({ revision }) => revision !== first.revision);
     expect(daemon.watchers).toBe(1);
     for (const { response } of streams) response.destroy();
-    await eventually(() => daemon.watchers === 0);
+    await until(() => daemon.watchers === 0);
   });
 
   it('is refused beyond the limit, while /health still answers', async () => {
@@ -57,9 +58,9 @@ describe('the stream', () => {
       },
     });
     const stream = await (await startSite({ runDir: daemon.runDir })).browser.watch();
-    const silent = await eventually(() => stream.views.find(({ own }) => own.problem && own.status));
+    const silent = await until(() => stream.views.find(({ own }) => own.problem && own.status));
     expect(silent.own).toMatchObject({ status: { node: 'node1' }, problem: { code: 'web-daemon-silent' } });
-    await eventually(() => stream.views.slice(stream.views.indexOf(silent)).find(({ own }) => !own.problem));
+    await until(() => stream.views.slice(stream.views.indexOf(silent)).find(({ own }) => !own.problem));
     isHung = false;
     await daemon.server.close();
     await stream.until(({ own }) => own.problem?.code === 'daemon-not-running');
@@ -74,7 +75,7 @@ describe('the stream', () => {
       },
     });
     const stream = await (await startSite({ runDir: daemon.runDir })).browser.watch();
-    expect((await eventually(() => stream.views.find(({ own }) => own.status))).links).toEqual([]);
+    expect((await until(() => stream.views.find(({ own }) => own.status))).links).toEqual([]);
   });
 
   it('drops a reader that is stuck, and goes on for the others', async () => {
@@ -85,8 +86,8 @@ describe('the stream', () => {
     const demo = { view, press: async () => success(undefined), runDirs: [daemon.runDir] };
     const { browser } = await startSite({ demo, stuckMs: 300 });
     (await browser.open('GET /api/events')).on('error', () => undefined);
-    await eventually(() => daemon.asked.some(({ verb }) => verb === 'watch'));
-    await eventually(() => daemon.watchers === 0);
+    await until(() => daemon.asked.some(({ verb }) => verb === 'watch'));
+    await until(() => daemon.watchers === 0);
     isLarge = false;
     expect((await (await browser.watch()).until()).demo?.address).toBe('x');
   });

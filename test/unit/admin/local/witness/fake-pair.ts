@@ -12,11 +12,12 @@ import type { Configuration } from '../../../../../src/core/config/configuration
 import { configurationChanges } from '../../../../../src/core/config/configuration-changes.ts';
 import { loadConfiguration } from '../../../../../src/daemon/configuration/load-configuration.ts';
 import type { StatusReport } from '../../../../../src/protocol/status.ts';
-import { startFakeDaemon, temporaryDirectory } from '../../../cli/fake-daemon.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
+import { startFakeDaemon } from '../../../cli/fake-daemon.ts';
 import { healthy } from '../../../cli/fixtures.ts';
 
 export class FakeNode {
-  readonly haDir = temporaryDirectory();
+  readonly haDir = temporaryDirectory(0o755);
   readonly name: string;
   runDir = '';
   peer: FakeNode = this;

@@ -2,22 +2,21 @@
  * The cases that the recorded transcripts do not cover: no cluster, monitoring, other output formats, and option
  * spellings.
  */
-import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { cibFile } from '../../../../../src/admin/cib-file.ts';
 import { agentsOfThisMachine } from '../../../../../src/bin/installed-agents.ts';
 import { runCrmCommand } from '../../../../../src/cli/common/pacemaker/command.ts';
 import { crmCommands } from '../../../../../src/cli/pacemaker/all-crm-commands.ts';
 import { failure, success } from '../../../../../src/core/base/result.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { startFakeDaemon } from '../../fake-daemon.ts';
 import { healthy } from '../../fixtures.ts';
 import { type Run, run } from '../../run-command.ts';
 import { folder } from './answers.ts';
 
-const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-commands-'));
-afterAll(() => rmSync(scratch, { recursive: true }));
+const scratch = temporaryDirectory();
 const sample = readFileSync(join(folder, 'cib.xml'), 'utf8');
 
 function call(line: string, cib?: string): Promise<Run> {

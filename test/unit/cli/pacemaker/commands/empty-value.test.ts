@@ -1,17 +1,16 @@
 /** Pacemaker refuses an empty value, and earlier releases of Pairbeat stored it. */
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { runCrmCommand } from '../../../../../src/cli/common/pacemaker/command.ts';
 import { crmCommands } from '../../../../../src/cli/pacemaker/all-crm-commands.ts';
 import { emptyCibText } from '../../../../../src/core/cib/empty.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { dummy } from '../../../planner/cluster.ts';
-import { temporaryDirectory } from '../../fake-daemon.ts';
 import { run } from '../../run-command.ts';
 
 it('lets crm_resource store an empty parameter only with --force', async () => {
-  const folder = temporaryDirectory();
-  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const folder = temporaryDirectory(0o755);
   const file = join(folder, 'cib.xml');
   writeFileSync(file, emptyCibText.replace('<resources/>', `<resources>${dummy('db')}</resources>`));
   const set = (...more: string[]) =>

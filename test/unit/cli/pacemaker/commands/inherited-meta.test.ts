@@ -1,12 +1,12 @@
 /** Queries for the values that a resource inherits. The agent pgsqlms refuses to run without such an answer. */
-import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, expect, it } from 'vitest';
+import { expect, it } from 'vitest';
 import { runCrmCommand } from '../../../../../src/cli/common/pacemaker/command.ts';
 import { readResourceValue } from '../../../../../src/cli/crm/levels/resource-values.ts';
 import { crmCommands } from '../../../../../src/cli/pacemaker/all-crm-commands.ts';
 import { parseCib } from '../../../../../src/core/cib/xml.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { dummy } from '../../../planner/cluster.ts';
 import { run } from '../../run-command.ts';
 
@@ -23,8 +23,7 @@ const xml = `<cib admin_epoch="0" epoch="1" num_updates="0"><configuration><crm_
   </resources><constraints/><rsc_defaults>${meta('f', 'migration-threshold', '3')}</rsc_defaults>
   </configuration><status/></cib>`;
 
-const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-meta-'));
-afterAll(() => rmSync(scratch, { recursive: true }));
+const scratch = temporaryDirectory();
 const file = join(scratch, 'cib.xml');
 writeFileSync(file, xml);
 

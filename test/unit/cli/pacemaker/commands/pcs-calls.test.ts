@@ -2,22 +2,22 @@
  * The calls by which pcs learns about agents and options, and the options of `crm_resource` that run an agent. The
  * agents are shell scripts that report what they were given.
  */
-import { mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { hostname, tmpdir } from 'node:os';
+import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { dirname, join } from 'node:path';
-import { afterAll, afterEach, describe, expect, it, vi } from 'vitest';
+import { afterEach, describe, expect, it, vi } from 'vitest';
 import { cibFile } from '../../../../../src/admin/cib-file.ts';
 import { agentsOfThisMachine } from '../../../../../src/bin/installed-agents.ts';
 import { runCrmCommand } from '../../../../../src/cli/common/pacemaker/command.ts';
 import { crmCommands } from '../../../../../src/cli/pacemaker/all-crm-commands.ts';
 import { runCrmSimulate } from '../../../../../src/cli/pacemaker/crm-simulate/crm-simulate.ts';
 import { success } from '../../../../../src/core/base/result.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { startFakeDaemon } from '../../fake-daemon.ts';
 import { healthy } from '../../fixtures.ts';
 import { run } from '../../run-command.ts';
 
-const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-pcs-calls-'));
-afterAll(() => rmSync(scratch, { recursive: true }));
+const scratch = temporaryDirectory();
 afterEach(() => vi.unstubAllEnvs());
 
 function script(name: string, body: string): string {

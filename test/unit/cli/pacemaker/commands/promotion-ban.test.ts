@@ -1,6 +1,5 @@
 /** DRBD's fence handler lets the primary write alone as soon as `cibadmin` has succeeded in adding its constraint. */
 import { once } from 'node:events';
-import { rmSync } from 'node:fs';
 import { createServer } from 'node:net';
 import { join } from 'node:path';
 import { expect, it, onTestFinished } from 'vitest';
@@ -8,7 +7,7 @@ import { runCrmCommand } from '../../../../../src/cli/common/pacemaker/command.t
 import { cibadmin } from '../../../../../src/cli/pacemaker/commands/cibadmin.ts';
 import { emptyCibText } from '../../../../../src/core/cib/empty.ts';
 import type { PeerCopy } from '../../../../../src/protocol/cib-messages.ts';
-import { temporaryDirectory } from '../../fake-daemon.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 
 const disk = `<resources><clone id="pair"><meta_attributes id="m"><nvpair id="p" name="promotable" value="true"/></meta_attributes>
   <primitive id="disk" class="ocf" provider="linbit" type="drbd"/></clone></resources>`;
@@ -17,7 +16,7 @@ const rule = (role: string): string => `<rsc_location rsc="pair" id="ban"><rule 
 
 /** Adds a constraint. The planner answers each question about the peer with the next of `copies`. After the last, the user presses Ctrl-C. */
 async function create(constraint: string, copies: PeerCopy[]) {
-  const runDir = temporaryDirectory();
+  const runDir = temporaryDirectory(0o755);
   const interruption = new AbortController();
   const valueFor = (ask: string): object => {
     if (ask === 'read') return { text: emptyCibText.replace('<resources/>', disk), base: '' };
@@ -34,7 +33,6 @@ async function create(constraint: string, copies: PeerCopy[]) {
   await once(server, 'listening');
   onTestFinished(() => {
     server.close();
-    rmSync(runDir, { recursive: true });
   });
   let errors = '';
   const terminal = {

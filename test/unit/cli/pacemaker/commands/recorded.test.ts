@@ -1,16 +1,14 @@
 /**
  * The Pacemaker-compatible commands give the output that was recorded from Pacemaker in `answers/` (see answers.ts).
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterAll, describe, expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { crmCommandsReference } from '../../../../../src/cli/pacemaker/crm-commands-reference.ts';
 import { expectGolden } from '../../../../support/golden.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { answerOf, recordedIn } from './answers.ts';
 
-const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-answers-'));
-afterAll(() => rmSync(scratch, { recursive: true }));
+const scratch = temporaryDirectory();
 
 describe.each(['attributes', 'resources', 'cibadmin', 'status', 'others'])('%s', (name) => {
   const recorded = recordedIn(`${name}.txt`);

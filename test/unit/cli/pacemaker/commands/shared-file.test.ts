@@ -1,14 +1,13 @@
 /** Commands that share one CIB: changes at the same time, a file that is held open, and shadows. */
-import { closeSync, copyFileSync, mkdtempSync, openSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { closeSync, copyFileSync, openSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, beforeEach, expect, it } from 'vitest';
+import { beforeEach, expect, it } from 'vitest';
 import { runCrmCommand } from '../../../../../src/cli/common/pacemaker/command.ts';
 import { crmCommands } from '../../../../../src/cli/pacemaker/all-crm-commands.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { run } from '../../run-command.ts';
 
-const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-shared-file-'));
-afterAll(() => rmSync(scratch, { recursive: true }));
+const scratch = temporaryDirectory();
 const file = join(scratch, 'cib.xml');
 beforeEach(() => copyFileSync(join(import.meta.dirname, 'answers/small.xml'), file));
 const text = (): string => readFileSync(file, 'utf8');

@@ -1,6 +1,5 @@
 /** The notifications of `crm_mon -E`: their variables, and that none is sent twice. */
-import { chmodSync, existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { chmodSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import type { NodeHistory, ShownOperation } from '../../../../../src/cli/common/cluster-status/histories.ts';
@@ -10,6 +9,7 @@ import {
   notifyAgent,
 } from '../../../../../src/cli/pacemaker/crm-mon/external-agent.ts';
 import { soon } from '../../../../support/soon.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 
 const operation = (task: string, more: Partial<ShownOperation> = {}): ShownOperation => ({
   call: '1',
@@ -51,7 +51,7 @@ it('describes the operation in the variables of Pacemaker', async () => {
     CRM_notify_target_rc: '0',
     CRM_notify_status: '4',
   });
-  const folder = mkdtempSync(join(tmpdir(), 'pairbeat-agent-'));
+  const folder = temporaryDirectory();
   const [program, notified] = [join(folder, 'agent'), join(folder, 'told')];
   writeFileSync(program, `#!/bin/sh\necho "$CRM_notify_rsc $CRM_notify_task $CRM_notify_recipient" > '${notified}'\n`);
   chmodSync(program, 0o755);
@@ -59,7 +59,6 @@ it('describes the operation in the variables of Pacemaker', async () => {
   await soon(() =>
     expect(existsSync(notified) ? readFileSync(notified, 'utf8') : '').toBe('web monitor a $(touch b)\n'),
   );
-  rmSync(folder, { recursive: true });
 });
 
 it('tolerates a missing program', () => {

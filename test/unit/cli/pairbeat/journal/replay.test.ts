@@ -1,14 +1,14 @@
 /** `pairbeat replay` on the journal of a simulated pair, unchanged and with altered decisions. */
-import { mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterAll, afterEach, beforeAll, describe, expect, it } from 'vitest';
+import { afterEach, beforeAll, describe, expect, it } from 'vitest';
 import { runPairbeat } from '../../../../../src/cli/pairbeat/pairbeat.ts';
 import type { PairbeatServices } from '../../../../../src/cli/pairbeat/session.ts';
 import type { JournalRecord, StepRecord } from '../../../../../src/core/journal/records.ts';
 import type { NodeEffect } from '../../../../../src/core/node/effects.ts';
 import { encodeLine } from '../../../../../src/io/journal/line.ts';
 import { openJournal } from '../../../../../src/io/journal/read.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { bootPair, pass, restoreTime, stopTime } from '../../../daemon/fake-daemon.ts';
 import { expectGolden, type Run, run, transcribe } from '../../run-command.ts';
 
@@ -16,7 +16,7 @@ const services = { version: '0.1.0', openJournal } as unknown as PairbeatService
 let directory: string;
 let journal: readonly JournalRecord[];
 beforeAll(async () => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-replay-'));
+  directory = temporaryDirectory();
   stopTime();
   const [node1, node2] = await bootPair({ texts: { timing: 'keepalive 100ms\ndeadtime 600ms\ninitdead 1200ms' } });
   await pass(1000);
@@ -28,7 +28,6 @@ beforeAll(async () => {
   const head = { kind: 'segment', us: 0, format: 1, number: 1, bootId: 'b', wallSeconds: 0, version: '0.1.0' } as const;
   journal = [head, ...(node1?.journal ?? [])];
 });
-afterAll(() => rmSync(directory, { recursive: true }));
 afterEach(() => rmSync(join(directory, 'journal'), { recursive: true, force: true }));
 
 async function replay(records: readonly (JournalRecord | string)[], ...options: readonly string[]): Promise<Run> {

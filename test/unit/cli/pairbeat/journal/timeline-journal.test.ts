@@ -1,12 +1,10 @@
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it } from 'vitest';
 import { runPairbeat } from '../../../../../src/cli/pairbeat/pairbeat.ts';
 import type { PairbeatServices } from '../../../../../src/cli/pairbeat/session.ts';
 import { exportJournal } from '../../../../../src/io/journal/export.ts';
 import { readHistory } from '../../../../../src/io/journal/history-files.ts';
 import { openJournal } from '../../../../../src/io/journal/read.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { expectGolden, type Run, run, transcribe } from '../../run-command.ts';
 import { writeSplit } from './split-journals.ts';
 
@@ -16,13 +14,12 @@ let zone: string | undefined;
 beforeAll(() => {
   zone = process.env['TZ'];
   process.env['TZ'] = 'UTC';
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-timeline-'));
+  directory = temporaryDirectory();
   writeSplit(directory);
 });
 afterAll(() => {
   process.env['TZ'] = zone ?? '';
   if (zone === undefined) delete process.env['TZ'];
-  rmSync(directory, { recursive: true });
 });
 
 const pairbeat = (line: string): Promise<Run> =>

@@ -13,7 +13,8 @@ import { createReporter } from '../../../../../src/core/config/findings.ts';
 import { parseAuthkeys } from '../../../../../src/core/config/parse/authkeys.ts';
 import { nodeHashes } from '../../../../../src/io/system/hashes.ts';
 import type { KeysOfNode, NodeReport, StatusReport } from '../../../../../src/protocol/status.ts';
-import { type FakeDaemon, startFakeDaemon, temporaryDirectory } from '../../fake-daemon.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
+import { type FakeDaemon, startFakeDaemon } from '../../fake-daemon.ts';
 import { healthy } from '../../fixtures.ts';
 import { type Run, run } from '../../run-command.ts';
 
@@ -47,7 +48,7 @@ afterEach(async () => {
 });
 
 async function createNode(name: Node['name']): Promise<Node> {
-  const haDir = temporaryDirectory();
+  const haDir = temporaryDirectory(0o755);
   writeFileSync(join(haDir, 'authkeys'), first, { mode: 0o600 });
   const node: Omit<Node, 'daemon'> & { daemon?: FakeDaemon } = { name, haDir, active: parse(first), refuses: false };
   node.daemon = await startFakeDaemon({

@@ -4,27 +4,24 @@ import {
   lchownSync,
   linkSync,
   mkdirSync,
-  mkdtempSync,
   readdirSync,
   readFileSync,
-  rmSync,
   statSync,
   symlinkSync,
   writeFileSync,
 } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { createMachineTools } from '../../../../../src/io/agents/built-in/machine-tools.ts';
 import { findLocalUser } from '../../../../../src/io/system/users.ts';
 import { otherUsers } from '../../../../support/abilities.ts';
 import { needs } from '../../../../support/needs.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 
 let directory = '';
 beforeEach(() => {
-  directory = mkdtempSync(join(tmpdir(), 'pairbeat-notes-'));
+  directory = temporaryDirectory();
 });
-afterEach(() => rmSync(directory, { recursive: true }));
 
 const noteOf = (instance: string) => createMachineTools({ directory, instance, environment: {} }).note;
 

@@ -1,17 +1,14 @@
 /** The built-in Stateful agent as an instance of a promotable clone. */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
-import { join } from 'node:path';
-import { expect, it, onTestFinished } from 'vitest';
+import { expect, it } from 'vitest';
 import { groupKey } from '../../../../../src/core/base/types.ts';
 import { promotedRole, promotedSuffix } from '../../../../../src/core/config/crm-configuration.ts';
 import { createBuiltInRunner } from '../../../../../src/io/agents/built-in/runner.ts';
 import type { AgentAction } from '../../../../../src/ports/agents.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { fakeNetwork } from '../../../resource-agents/fake-network.ts';
 
 function stateful() {
-  const agentStateDir = mkdtempSync(join(tmpdir(), 'own-roles-'));
-  onTestFinished(() => rmSync(agentStateDir, { recursive: true }));
+  const agentStateDir = temporaryDirectory();
   const call = { resource: 'db', class: 'ocf', provider: 'pairbeat', type: 'Stateful' };
   const calls = { db: { ...call, parameters: {} } };
   const runner = createBuiltInRunner({

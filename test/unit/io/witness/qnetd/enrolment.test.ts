@@ -2,8 +2,7 @@
  * Tests enrolment with the real corosync-qnetd-certutil. A stand-in for ssh runs each command in a mount namespace, in
  * which temporary folders replace /etc/corosync/qnetd and /run.
  */
-import { cpSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
-import { tmpdir } from 'node:os';
+import { cpSync, mkdirSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished, vi } from 'vitest';
 import type { QnetdCredentials } from '../../../../../src/io/witness/qnetd/credentials.ts';
@@ -11,6 +10,7 @@ import { type Enrolment, enrolOverSsh } from '../../../../../src/io/witness/qnet
 import { openQnetd } from '../../../../../src/io/witness/qnetd/qnetd-witness.ts';
 import { mountNamespace } from '../../../../support/abilities.ts';
 import { needs } from '../../../../support/needs.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { holderAfter } from '../conformance.ts';
 import { holdTimeouts } from './held-timers.ts';
 import { qnetdPrograms, startQnetd } from './qnetd-server.ts';
@@ -37,7 +37,7 @@ describe('enrolment over ssh', () => {
   };
 
   beforeEach(() => {
-    host = mkdtempSync(join(tmpdir(), 'pairbeat-enrol-'));
+    host = temporaryDirectory();
     for (const folder of ['bin', 'etc', 'run/corosync-qnetd', 'tmp'])
       mkdirSync(join(host, folder), { recursive: true });
     install('ssh', sshStandIn);

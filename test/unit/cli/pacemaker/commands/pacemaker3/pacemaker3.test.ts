@@ -2,13 +2,12 @@
  * `crm_resource`, `crm_attribute` and the small tools have the effect and the exit code that were recorded from
  * Pacemaker 3.0.0 (answers.ts), apart from the differences that are listed here with their reasons.
  */
-import { mkdtempSync, rmSync } from 'node:fs';
-import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { afterAll, beforeAll, expect, it, vi } from 'vitest';
 import { agentsOfThisMachine } from '../../../../../../src/bin/installed-agents.ts';
 import { runCrmCommand } from '../../../../../../src/cli/common/pacemaker/command.ts';
 import { crmCommands } from '../../../../../../src/cli/pacemaker/all-crm-commands.ts';
+import { temporaryDirectory } from '../../../../../support/temporary-directory.ts';
 import { run } from '../../../run-command.ts';
 import { recordedAnswers, resultOf } from './answers.ts';
 
@@ -58,8 +57,7 @@ const ownExitCodes = new Map(Object.values(differences).flatMap((commands) => Ob
 beforeAll(() => void vi.useFakeTimers({ toFake: ['Date'], now: new Date(2026, 11, 1, 12) }));
 afterAll(() => vi.useRealTimers());
 
-const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-pacemaker3-'));
-afterAll(() => rmSync(scratch, { recursive: true }));
+const scratch = temporaryDirectory();
 const file = join(scratch, 'cib.xml');
 
 const runOwn = ([name = '', ...argv]: readonly string[]) =>
