@@ -2,10 +2,13 @@
  * Hides the machine's cluster software from the test process. The product has fixed paths for it, and an ordinary user
  * may have no mount namespace, so this wraps the functions of Node.js. A read or a connection finds nothing, as on a
  * machine without that software. An attempt to change or run such a file is refused and recorded.
+ *
+ * Node.js children, such as a real daemon, load this module too, so it may import only modules of Node.js. Other
+ * programs are not covered.
  */
 import childProcess from 'node:child_process';
 import fs from 'node:fs';
-import { syncBuiltinESMExports } from 'node:module';
+import { createRequire, syncBuiltinESMExports } from 'node:module';
 import net from 'node:net';
 import { promisify } from 'node:util';
 
@@ -62,6 +65,34 @@ function forSocket(filter: Filter): Filter {
   };
 }
 
+/** A `data:` URL works in a child without a TypeScript loader, and for a user who cannot read the checkout. */
+const isChild = import.meta.url.startsWith('data:');
+let ownUrl: string | undefined = isChild ? import.meta.url : undefined;
+
+function preloadOption(): string {
+  if (ownUrl === undefined) {
+    const { transformSync }: typeof import('esbuild') = createRequire(import.meta.url)('esbuild');
+    const { code } = transformSync(fs.readFileSync(import.meta.filename), { loader: 'ts', minify: true });
+    ownUrl = `data:text/javascript;base64,${Buffer.from(code).toString('base64')}`;
+  }
+  return ` --import=${ownUrl}`;
+}
+
+/**
+ * Adds the option for Node.js. It stays in the child's environment, because the daemon executes itself again. Other
+ * programs do not inherit it: the demo's nodes have an /etc/ha.d of their own.
+ */
+const filterSpawn: Filter = (args) => {
+  const [file, words, ...rest] = refuseAt(0)(args);
+  const isNode = file === process.execPath;
+  if (!(isNode || isChild) || !Array.isArray(words)) return args;
+  const options = (typeof rest[0] === 'function' ? undefined : rest.shift()) as childProcess.SpawnOptions | undefined;
+  const env = options?.env ?? process.env;
+  const given = (env['NODE_OPTIONS'] ?? '').replace(preloadOption(), '');
+  const NODE_OPTIONS = isNode ? `${given}${preloadOption()}` : given || undefined;
+  return [file, words, { ...options, env: { ...env, NODE_OPTIONS } }, ...rest];
+};
+
 function filtered(original: Call, filter: Filter): Call {
   const wrapper: Call = function (...args) {
     return original.apply(this, filter(args));
@@ -94,7 +125,7 @@ export function hideMachinePaths(): void {
     wrap(module, ['rename', 'copyFile', 'cp', 'link'], refuseAt(0, 1));
     wrap(module, ['symlink'], refuseAt(1));
   }
-  wrap(childProcess, ['spawn', 'execFile'], refuseAt(0));
+  wrap(childProcess, ['spawn', 'execFile'], filterSpawn);
   wrap(net, ['connect', 'createConnection'], forSocket(redirect));
   wrap(net.Server.prototype, ['listen'], forSocket(refuseAt(0)));
   // Fence agents share their directory with programs that the tests need.
@@ -104,3 +135,5 @@ export function hideMachinePaths(): void {
   );
   syncBuiltinESMExports();
 }
+
+if (isChild) hideMachinePaths();

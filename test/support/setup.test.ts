@@ -18,6 +18,13 @@ it.each([haDir, stateDir, runDir, '/usr/lib/ocf', '/etc/init.d'])('hides %s', as
   await expect(once(connect({ path }), 'connect')).rejects.toMatchObject({ address: `/nonexistent${path}` });
 });
 
+it('hides the same paths from the descendants that run Node.js', () => {
+  const inner = `fs.stat('${haDir}', (error) => console.log(error.path))`;
+  const outer = `child_process.spawn(process.execPath, ['--eval', process.argv[1]], { stdio: 'inherit', env: {} })`;
+  const { stdout } = spawnSync(process.execPath, ['--eval', outer, inner], { encoding: 'utf8', env: {} });
+  expect(stdout).toBe(`/nonexistent${haDir}\n`);
+});
+
 it('refuses and records an attempt to change or run a hidden file', () => {
   // None of these calls would have an effect if it were let through.
   const path = '/usr/sbin/fence_absent/absent';

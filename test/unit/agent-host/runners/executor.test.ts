@@ -329,7 +329,8 @@ it.each(['stop', 'notify'] as const)('lets a %s preempt a running status query a
   executor.submit(web(2, 'status'), answer);
   await soon(() => expect(existsSync(join(settings().haDir, 'asked'))).toBe(true));
   executor.submit(web(3, 'status'), answer);
-  executor.submit(web(4, action), answer);
+  // Only the notification of a stop or a demotion preempts. Any other would wait for the query's own timeout.
+  executor.submit({ ...web(4, action), metaAttributes: { notify_operation: 'stop' } }, answer);
   await soon(() => expect(results).toHaveLength(3));
   expect(outcomes()).toEqual([
     [3, 'unknown'],

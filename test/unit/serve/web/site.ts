@@ -9,10 +9,10 @@ import type { StatusReport } from '../../../../src/protocol/status.ts';
 import { type Account, accountsText, createAccount } from '../../../../src/protocol/web-accounts.ts';
 import type { PageSession, PageView, Refusal } from '../../../../src/protocol/web-api.ts';
 import { type ServeOptions, serve } from '../../../../src/serve/server.ts';
+import { until } from '../../../support/soon.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { type FakeDaemon, startFakeDaemon } from '../../cli/fake-daemon.ts';
 import { healthy } from '../../cli/fixtures.ts';
-import { until } from '../../../support/soon.ts';
 
 export const password = 'correct horse';
 export const ann = await createAccount('ann', 'operator', password);
