@@ -29,6 +29,7 @@ export default defineConfig({
   test: {
     include: ['test/**/*.test.ts'],
     testTimeout: 120_000,
+    setupFiles: [join(root, 'test/support/setup.ts')],
     pool: isBatch ? 'forks' : 'threads',
     maxWorkers: isBatch ? 2 : 1,
     ...(isBatch ? { runner: join(import.meta.dirname, 'mutant-runner.ts'), sequence: { sequencer: Order } } : {}),
