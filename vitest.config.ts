@@ -1,17 +1,33 @@
-import { defineConfig } from 'vitest/config';
+/** Turns the suites of test/suites.ts that vitest runs into its projects. */
+
+import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
+import type { Suite } from './test/runner/suite.ts';
+import { suiteOfFile, vitestFiles } from './test/runner/vitest-files.ts';
+import { suites } from './test/suites.ts';
+import { fixedVariables } from './test/support/environment.ts';
+import { keptResults, resultsVariable } from './test/support/results.ts';
 
 /**
- * Configures the unit, contract, property and scenario tests. The simulator and the lab have their own runners
- * (`npm test -- sim`, `npm test -- lab`), and scripts/test.mjs runs all of them.
- *
- * The tests in `shared` run in common worker processes, which is more than twice as fast. They must restore whatever they
- * change in the process. Every other test file gets its own process. That is necessary for tests that run the daemon, the
- * agent host or the simulator, and for tests that replace modules with `vi.mock`.
+ * These files run in common worker processes, which is more than twice as fast. They must restore whatever they change
+ * in the process. Every other file gets its own process. That is necessary for tests that run the daemon or the agent
+ * host, and for tests that replace modules with `vi.mock`.
  */
-const shared = ['unit/core', 'unit/protocol', 'compatibility/scheduler', 'simulation/scenarios', 'unit/cli'].map(
-  (folder) => `test/${folder}/**/*.test.ts`,
-);
-const crmShell = 'test/unit/cli/crm/**/*.test.ts';
+const sharesWorker = /^(unit\/(core|protocol|cli(?!\/crm\/))|compatibility\/scheduler|simulation\/scenarios)\//;
+
+const kept = new Set(keptResults().map(({ file }) => file));
+const dueFiles = vitestFiles().filter((file) => !kept.has(`test/${file}`));
+
+function projectsOf(suite: Suite): TestProjectInlineConfiguration[] {
+  const files = dueFiles.filter((file) => suiteOfFile(suites, file) === suite);
+  return [false, true].map((isolate) => ({
+    extends: true,
+    test: {
+      name: `${suite.name}:${isolate ? 'isolated' : 'shared'}`,
+      include: files.filter((file) => sharesWorker.test(file) !== isolate).map((file) => `test/${file}`),
+      isolate,
+    },
+  }));
+}
 
 export default defineConfig({
   test: {
@@ -19,20 +35,11 @@ export default defineConfig({
     testTimeout: 300_000,
     hookTimeout: 300_000,
     maxWorkers: 2,
-    env: { TZ: 'UTC', LANG: 'C.UTF-8', LC_ALL: 'C.UTF-8' },
     setupFiles: ['test/support/setup.ts', 'test/support/property-seed.ts'],
-    projects: [
-      { extends: true, test: { name: 'shared', include: shared, exclude: [crmShell], isolate: false } },
-      { extends: true, test: { name: 'crm', include: [crmShell] } },
-      {
-        extends: true,
-        test: {
-          name: 'isolated',
-          include: ['test/**/*.test.ts'],
-          exclude: ['test/**/*.lab.test.ts', 'node_modules/**', ...shared],
-        },
-      },
-    ],
+    // Only the reporter may write to the runner's file.
+    env: { ...fixedVariables, [resultsVariable]: '' },
+    passWithNoTests: kept.size > 0,
+    projects: suites.filter(({ program }) => program.kind === 'vitest').flatMap(projectsOf),
     coverage: {
       provider: 'v8',
       include: ['src/**/*.ts', 'resource-agents/**/*.ts'],

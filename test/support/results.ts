@@ -36,7 +36,7 @@ export function reportCheck(name: string, holds: boolean, detail = ''): void {
 export function record(results: readonly Result[]): void {
   hasFailed ||= results.some(({ outcome }) => outcome === 'failed');
   const file = process.env[resultsVariable];
-  if (file !== undefined) appendFileSync(file, serializeResults(results));
+  if (file) appendFileSync(file, serializeResults(results));
 }
 
 /** Returns 1 if this process has recorded a failure, and otherwise 0. */
@@ -47,7 +47,7 @@ export function exitCode(): number {
 /** Returns the results that a resumed run has kept. A program with independent tests does not run these again. */
 export function keptResults(): Result[] {
   const file = process.env[resultsVariable];
-  return file === undefined ? [] : readResults(file);
+  return file ? readResults(file) : [];
 }
 
 export function readResults(file: string): Result[] {

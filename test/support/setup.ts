@@ -9,20 +9,11 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { isMainThread } from 'node:worker_threads';
 import { afterAll, beforeAll, expect } from 'vitest';
+import { removeInheritedVariables } from './environment.ts';
 import { hideMachinePaths, takeRefusedPaths } from './machine-paths.ts';
 import { removeTemporaryDirectories } from './temporary-directory.ts';
 
-/** The variables that the product, its agents or the programs that it starts would obey. */
-const inherited: readonly RegExp[] = [
-  /^(HA|CIB|OCF|CRM|PCMK|DRBD|SBD|ETCD|XDG|SUDO|SSH)_/,
-  /^PAIRBEAT_(\w+_DIR|NODE|ALERT|LAB_USE|WEB_USER)$/,
-  /^(NO_COLOR|FORCE_COLOR|NODE_DISABLE_COLORS|COLORTERM|TERM|COLUMNS|LINES|LANGUAGE)$/,
-  /^(EDITOR|VISUAL|PAGER|SHELL|ENV|BASH_ENV|ZDOTDIR|CDPATH)$/,
-  /^(NOTIFY_SOCKET|JOURNAL_STREAM|INVOCATION_ID|WATCHDOG_\w+|(CREDENTIALS|STATE|RUNTIME)_DIRECTORY)$/,
-];
-
-for (const name of Object.keys(process.env))
-  if (inherited.some((pattern) => pattern.test(name))) delete process.env[name];
+removeInheritedVariables(process.env);
 // A worker thread cannot set the mask.
 if (isMainThread) process.umask(0o022);
 hideMachinePaths();

@@ -4,9 +4,6 @@
 import { inspect, isDeepStrictEqual } from 'node:util';
 import { sleep } from './machine.ts';
 
-/** The error for an exceeded limit. The runner repeats such a test if the machine stalled (test/system/lab/runner.ts). */
-export class LimitExceeded extends Error {}
-
 export function expectTrue(condition: boolean, sentence: string, ...values: readonly unknown[]): void {
   if (!condition) throw new Error(complaint(sentence, values));
 }
@@ -17,7 +14,7 @@ export function expectEqual(actual: unknown, expected: unknown, sentence: string
 }
 
 export function expectAtMost(actual: number, limit: number, sentence: string, ...details: readonly unknown[]): void {
-  if (!(actual <= limit)) throw new LimitExceeded(complaint(`${sentence}: at most ${limit}`, [actual, ...details]));
+  expectTrue(actual <= limit, `${sentence}: at most ${limit}`, actual, ...details);
 }
 
 function complaint(sentence: string, values: readonly unknown[]): string {

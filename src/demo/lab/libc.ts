@@ -45,11 +45,6 @@ const schedSetscheduler = c.func('int sched_setscheduler(int pid, int policy, co
   policy: number,
   parameter: Buffer,
 ) => number;
-const schedSetaffinity = c.func('int sched_setaffinity(int pid, size_t size, const void *mask)') as (
-  pid: number,
-  size: number,
-  mask: Buffer,
-) => number;
 
 const CLOCK_BOOTTIME = 7;
 const SCHED_RR = 2;
@@ -84,13 +79,6 @@ export function runAtRealTimePriority(priority: number): boolean {
   const parameter = Buffer.alloc(4);
   parameter.writeInt32LE(priority);
   return schedSetscheduler(0, SCHED_RR, parameter) === 0;
-}
-
-/** Pins this process to one core. Returns false if it may not use that core. */
-export function pinToCore(core: number): boolean {
-  const mask = Buffer.alloc(128);
-  mask.writeUInt8(1 << (core % 8), Math.floor(core / 8));
-  return schedSetaffinity(0, mask.length, mask) === 0;
 }
 
 /**

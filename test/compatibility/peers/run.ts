@@ -1,11 +1,7 @@
-/**
- * The entry point of `npm test -- peers [[--real | --record] PART OF A NAME ...]`, which runs Pairbeat and
- * Heartbeat 3.0.6 in one cluster. `--real` runs Heartbeat on both nodes, to test the harness and the baselines.
- * `--record` does the same and adds their warnings to baselines.json.
- */
-import { currentLabMode, enterLab, labAvailability } from '../../../src/demo/lab/enter.ts';
+/** The program of the suite `peers`, which runs Pairbeat and Heartbeat 3.0.6 in one cluster. */
+
 import { expectEqual } from '../../../src/demo/lab/expect.ts';
-import { countLine, type LabCount, type LabTest, runLabTests, skipLabTests } from '../../system/lab/runner.ts';
+import { labCommand, runLabProgram } from '../../system/lab/program.ts';
 import { stockScriptTests } from '../../system/lab/stock-scripts.lab.test.ts';
 import { asWrittenTests } from './as-written.ts';
 import { keyTests } from './keys.ts';
@@ -30,12 +26,12 @@ import { requestScenarios } from './scenarios/requests.ts';
 import { splitScenarios } from './scenarios/splits.ts';
 import { realUnavailable } from './software.ts';
 
-const options = process.argv.slice(2).filter((word) => word.startsWith('--'));
-const wanted = process.argv.slice(2).filter((word) => !word.startsWith('--'));
-const recording = options.includes('--record');
-const realOnly = recording || options.includes('--real');
-/** Heartbeat 3 nodes mostly wait, so two labs can run at once. */
-const running = { atOnce: 2, requiredBy: 'PEERS' };
+const command = labCommand('peers', 2)
+  .option('--real', 'run Heartbeat on both nodes, to test the harness and the baselines')
+  .option('--record', 'do the same, and add their warnings to baselines.json')
+  .parse();
+const { record: recording, real } = command.opts<{ readonly record?: true; readonly real?: true }>();
+const realOnly = recording || real;
 
 const scenarios: readonly Scenario[] = [
   ...joiningScenarios,
@@ -49,22 +45,14 @@ const performances = realOnly
   ? matrixOf(scenarios.filter((one) => one.mixedOnly !== true)).map((one) => ({ ...one, cast: realPair }))
   : matrixOf(scenarios);
 const baselines = readBaselines();
-const tests: LabTest[] = [
+const tests = [
   ...performances.map((one) =>
     testOf(one, (complaints) => (recording ? record(one, complaints) : judge(one, complaints))),
   ),
   ...(realOnly ? [] : [...migrationTests, ...asWrittenTests, ...pingPeerTests, ...keyTests, ...stockScriptTests]),
-].filter(({ name }) => wanted.length === 0 || wanted.some((part) => name.includes(part)));
+];
 
-if (tests.length === 0) {
-  console.error(`no test has ${wanted.map((part) => `"${part}"`).join(' or ')} in its name`);
-  process.exit(1);
-}
-const missing = realUnavailable();
-if (missing !== undefined) finish(skipLabTests(tests, missing, running));
-const availability = currentLabMode() === undefined ? labAvailability() : undefined;
-if (availability?.available === false) finish(skipLabTests(tests, availability.reason, running));
-await enterLab(import.meta.url, async () => finish(await runLabTests(tests, running)));
+await runLabProgram(import.meta.url, command, tests, { obstacle: realUnavailable() });
 
 function record({ scenario }: ScenarioRun, complaints: Complaints): void {
   baselines[scenario.name] = merged(baselines[scenario.name], complaints);
@@ -75,9 +63,4 @@ function judge({ scenario }: ScenarioRun, complaints: Complaints): void {
   const recorded = scenario.mixedOnly === true ? baselineOfAnyStart() : baselines[scenario.name];
   const baseline = scenario.eitherSide === true ? ofEitherSide(recorded) : recorded;
   expectEqual(unknownComplaints(complaints, baseline), [], 'complaints that a real peer does not cause');
-}
-
-function finish(count: LabCount): never {
-  console.log(countLine(count));
-  process.exit(count.failed === 0 ? 0 : 1);
 }

@@ -7,7 +7,9 @@
  * in a row, and compares their operations and the resulting placement. `--seed S --show` prints one case with both
  * results, and `--seed S --shrink` a small CIB with the same disagreement.
  */
+
 import { parseArgs } from 'node:util';
+import { exitCode, report, reportCheck } from '../../support/results.ts';
 import { everyday } from './everyday/generate.ts';
 import { reportWalks } from './live/report.ts';
 import { oracleVersion } from './oracle.ts';
@@ -36,7 +38,7 @@ const { values } = parseArgs({
 
 const version = oracleVersion();
 if (version === undefined) {
-  console.log('crm_simulate is not here (Debian: pacemaker-cli-utils): nothing compared');
+  report({ name: 'the comparison', outcome: 'skipped', detail: 'crm_simulate is not installed' });
 } else if (values.live) {
   console.log(await reportWalks(Number(values.first), Number(values.seeds), values.list));
 } else if (values.seed !== undefined) {
@@ -45,6 +47,7 @@ if (version === undefined) {
 } else {
   await main(version);
 }
+process.exitCode = exitCode();
 
 async function main(oracle: string): Promise<void> {
   const first = Number(values.first);
@@ -56,6 +59,12 @@ async function main(oracle: string): Promise<void> {
   );
   console.log(summary(resolutions));
   if (values.features) console.log(featureTable(resolutions));
+  const compared = resolutions.filter(({ kind }) => kind !== 'refused');
+  // Random CIBs reach the deliberate differences, so only the everyday situations must agree.
+  const wrong = compared.filter(({ kind }) => kind === 'product fails' || (values.everyday && kind === 'disagrees'));
+  const name = values.everyday ? 'every everyday situation agrees' : 'the scheduler answers every CIB';
+  const detail = `Of ${compared.length} compared seeds, these are wrong: ${wrong.map(({ seed }) => seed).join(' ')}`;
+  reportCheck(name, compared.length > 0 && wrong.length === 0, detail);
 }
 
 function subjectOf(seed: number): Subject {

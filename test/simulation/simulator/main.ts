@@ -14,6 +14,7 @@
 import { availableParallelism } from 'node:os';
 import { parseArgs } from 'node:util';
 import { nodeHashes as realHashes } from '../../../src/io/system/hashes.ts';
+import { describeResult, exitCode, type Result, record } from '../../support/results.ts';
 import { type Extent, type ManyOptions, mergeFiles, runMany } from './batch.ts';
 import { witnessSeedsFrom } from './draw-witness.ts';
 import { lives, runsWithUpgrades } from './modes.ts';
@@ -90,14 +91,17 @@ function report(totals: Totals): number {
   const asked = standardOf(values);
   const checks = checksOf(totals, totals.seeds >= asked.seeds ? asked : undefined);
   if (!values.json) for (const line of textReport(totals)) console.log(line);
-  for (const { problems } of checks) for (const line of problems) console.log(line);
-  const failed = checks.filter(({ ok }) => !ok);
+  const results = checks.map(
+    ({ text, ok, problems }): Result => ({
+      name: text,
+      outcome: ok ? 'passed' : 'failed',
+      detail: problems.join('\n'),
+    }),
+  );
+  record(results);
+  for (const result of results) if (!values.json || result.outcome === 'failed') console.log(describeResult(result));
   if (values.json) console.log(JSON.stringify(jsonReport(totals)));
-  else {
-    for (const { text, ok } of checks) console.log(`${ok ? 'ok    ' : 'FAILED'} ${text}`);
-    console.log(`${checks.length - failed.length} passed, ${failed.length} failed`);
-  }
-  return failed.length === 0 ? 0 : 1;
+  return exitCode();
 }
 
 process.exitCode = await main();

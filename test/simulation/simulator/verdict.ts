@@ -21,7 +21,7 @@ export interface Standard {
   readonly points?: readonly CoveragePoint[];
 }
 
-/** The batch that `.ci/run` runs. */
+/** The batch of the release tier. */
 export const standard: Standard = { seeds: 900, hoursMin: 100, faultsMin: 5000, spared: Object.keys(witnessFaults) };
 
 /** Returns the standard of a batch. One with a witness is smaller, so it is judged by fewer points. */

@@ -5,7 +5,9 @@
  * Each round is determined by its seed. The program exits with 1 if the checker found a violation, or if an event that
  * the rounds should cover never occurred. `--seed N` prints every event of one round.
  */
+
 import { parseArgs } from 'node:util';
+import { exitCode, reportCheck } from '../../support/results.ts';
 import { missingOf, reportLines } from './report.ts';
 import { runRound } from './round.ts';
 
@@ -32,7 +34,7 @@ for (let seed = first; seed < first + rounds; seed++) {
 const seconds = Number(process.hrtime.bigint() - started) / 1e9;
 for (const line of reportLines(totals)) console.log(line);
 const missing = missingOf(totals);
-for (const what of missing) console.log(`never happened: ${what}`);
 console.log(`${rounds} rounds from seed ${first} in ${seconds.toFixed(1)} s`);
-console.log(`${rounds - failed} passed, ${failed + missing.length} failed`);
-process.exitCode = failed + missing.length === 0 ? 0 : 1;
+reportCheck('no round has a violation', rounds > 0 && failed === 0, `${failed} of ${rounds} rounds failed.`);
+reportCheck('every expected event happened', missing.length === 0, missing.join('\n'));
+process.exitCode = exitCode();

@@ -1,11 +1,13 @@
 /**
  * The entry point of `npm test -- chaos --minutes M`. It runs real daemons, agents and links under random faults, with
- * an independent observer. docs/internals/testing.md describes the faults and the measurements.
+ * an independent observer. test/system/README.md describes the faults and the measurements.
  */
+
 import { existsSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { Command, Option } from 'commander';
 import { enterLab } from '../../../src/demo/lab/enter.ts';
+import { exitCode, record } from '../../support/results.ts';
 import { roleAgent } from './cib.ts';
 import type { ManagerKind, ProtectionKind } from './configuration.ts';
 import { faultTable, linesOfRound, overlapMs, reportLines, spanOf } from './report.ts';
@@ -86,7 +88,9 @@ await enterLab(import.meta.url, async (mode) => {
   else process.stdout.write(`${reportLines(rounds).join('\n')}\n`);
   const violations = [...broken, ...rounds.flatMap((round) => round.violations)];
   say(violations.length === 0 ? 'chaos: no violation' : `chaos: ${violations.length} violations`);
-  return violations.length === 0 ? 0 : 1;
+  const outcome = violations.length === 0 ? 'passed' : 'failed';
+  record([{ name: `${count} rounds from seed ${first}`, outcome, detail: violations.join('\n') }]);
+  return exitCode();
 });
 
 function documentOf(rounds: readonly RoundResult[], broken: readonly string[]): object {

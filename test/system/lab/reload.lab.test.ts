@@ -30,6 +30,7 @@ export const reloadTests: readonly LabTest[] = [
     node2.writeFile('haresources', line(first, `${second}/24/eth0`, 'httpd'));
     await reload(scene, node2);
     await pair.settled();
+    expectEqual(pair.httpdActions(node1).slice(actions), [], 'what was done to the web server to add the address');
 
     // The address now belongs to the group, so the peer takes over both.
     expectEqual((await pair.run(node1, 'hb_standby')).code, 0, 'exit code of hb_standby');
@@ -56,7 +57,7 @@ export const reloadTests: readonly LabTest[] = [
     const touched = pair
       .httpdActions(node1)
       .slice(actions)
-      .filter(({ atUs: us }) => us > movedUs || us < beforeUs);
+      .filter(({ atUs: us }) => us > movedUs);
     expectEqual(touched, [], 'what was done to the web server by the reloads');
     expectEqual(await scene.doubleOwnerMs(), 0, 'two owners');
     await expectNoNodeDeclaredDead(scene);

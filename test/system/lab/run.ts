@@ -1,9 +1,7 @@
-/**
- * The entry point of `npm test -- lab [PART OF A NAME ...]`. It runs the lab tests in one set of namespaces, which
- * disappears afterwards. `--short` runs only the basic tests of takeover, handover and recovery in both modes.
- */
+/** The program of the suites `lab` and `failover`. */
 
-import { currentLabMode, enterLab, labAvailability } from '../../../src/demo/lab/enter.ts';
+import { existsSync } from 'node:fs';
+import { execOrThrow } from '../../../src/demo/lab/processes.ts';
 import { contractTests } from '../../compatibility/contract/contract.lab.test.ts';
 import { addressTests } from './agents/address.lab.test.ts';
 import { clusterAddressTests } from './agents/clusterip.lab.test.ts';
@@ -34,10 +32,11 @@ import { monitoringTests } from './monitoring.lab.test.ts';
 import { networkTests } from './network.lab.test.ts';
 import { pageCommandTests } from './page-commands.lab.test.ts';
 import { pingTests } from './ping.lab.test.ts';
+import { labCommand, runLabProgram } from './program.ts';
 import { recorderTests } from './recorder.lab.test.ts';
 import { reloadTests } from './reload.lab.test.ts';
 import { returningTests } from './returning.lab.test.ts';
-import { countLine, type LabCount, runLabTests, skipLabTests } from './runner.ts';
+import { alone } from './runner.ts';
 import { scriptTests } from './scripts.lab.test.ts';
 import { secretTests } from './secrets.lab.test.ts';
 import { selfTests } from './self.lab.test.ts';
@@ -46,18 +45,19 @@ import { storageFencingTests } from './storage-fencing.lab.test.ts';
 import { takeoverTests } from './takeover.lab.test.ts';
 import { selectedWitnessTests } from './witness/witness.lab.test.ts';
 
-const args = process.argv.slice(2);
-const wanted = args.filter((arg) => arg !== '--short');
-const shortTests = [...selfTests, ...takeoverTests, ...failureTests, ...crmTests];
+const command = labCommand('lab', 3)
+  .option('--short', 'run only the basic tests of takeover, handover and recovery, in both modes')
+  .parse();
+const shortTests = [...alone(selfTests), ...takeoverTests, ...failureTests, ...crmTests];
 const allTests = [
-  ...selfTests,
+  ...alone(selfTests),
   ...takeoverTests,
   ...failureTests,
   ...dyingTests,
   ...networkTests,
   ...returningTests,
   ...fencingTests,
-  ...floodTests,
+  ...alone(floodTests),
   ...hostileAgentTests,
   ...socketTests,
   ...exhaustionTests,
@@ -84,29 +84,18 @@ const allTests = [
   ...crmFencingTests,
   ...storageFencingTests,
   ...configurationTests,
-  ...chaosTests,
+  ...alone(chaosTests),
   ...recorderTests,
   ...secretTests,
   ...pageCommandTests,
   ...contractTests,
   ...selectedWitnessTests,
 ];
-const tests = (args.includes('--short') ? shortTests : allTests).filter(
-  (test) => wanted.length === 0 || wanted.some((part) => test.name.includes(part)),
-);
 
-if (tests.length === 0) {
-  console.error(`no test has ${wanted.map((part) => `"${part}"`).join(' or ')} in its name`);
-  process.exit(1);
-}
-const availability = currentLabMode() === undefined ? labAvailability() : undefined;
-if (availability?.available === false) finish(skipLabTests(tests, availability.reason));
-await enterLab(import.meta.url, async (mode) => {
-  console.log(`lab: ${mode === 'root' ? 'as root' : 'in a user namespace, without real-time priority'}`);
-  return finish(await runLabTests(tests));
-});
+if (command.opts()['short']) await runLabProgram(import.meta.url, command, shortTests, { prepare: hideStockAgents });
+else await runLabProgram(import.meta.url, command, allTests);
 
-function finish(count: LabCount): never {
-  console.log(countLine(count));
-  process.exit(count.failed === 0 ? 0 : 1);
+/** The basic tests must give the same result whichever agents the machine has. The mount exists only in the lab. */
+async function hideStockAgents(): Promise<void> {
+  if (existsSync('/usr/lib/ocf')) await execOrThrow('mount', ['-t', 'tmpfs', '-o', 'mode=0755', 'lab', '/usr/lib/ocf']);
 }

@@ -1,42 +1,35 @@
-/** Tests when the lab's runner repeats a failed test. */
-import { afterEach, expect, it, vi } from 'vitest';
-import { expectAtMost, expectEqual } from '../../../src/demo/lab/expect.ts';
-import { type LabTest, labTest, runLabTests } from './runner.ts';
+import { setImmediate } from 'node:timers/promises';
+import { expect, it } from 'vitest';
+import { expectAtMost } from '../../../src/demo/lab/expect.ts';
+import type { Result } from '../../support/results.ts';
+import { alone, type LabTest, labTest, runLabTests } from './runner.ts';
 
-const printed: string[] = [];
-vi.spyOn(console, 'log').mockImplementation((line: string) => void printed.push(line));
-afterEach(() => void printed.splice(0));
-
-const tooLate = () => expectAtMost(102, 20, 'outage');
-
-/** Runs a test that fails the given number of times, with a core stall of the given length each time. */
-async function run(failures: number, stallMs: number, fail = tooLate) {
-  let runs = 0;
-  const test: LabTest = labTest('a test', async () => {
-    runs += 1;
-    if (runs <= failures) fail();
-  });
-  const count = await runLabTests([test], {
-    cores: { longestSince: async () => stallMs, stop: () => undefined },
-  });
-  return { runs, ...count };
+async function run(tests: LabTest[], jobs = 1) {
+  const results: Result[] = [];
+  await runLabTests(tests, jobs, (result) => results.push(result));
+  return results;
 }
 
 it('a failed test is not run again', async () => {
-  expect(await run(1, 0)).toEqual({ runs: 1, passed: 0, failed: 1, skipped: 0 });
-  expect(await run(1, 14)).toMatchObject({ runs: 1, failed: 1 });
+  let runs = 0;
+  const results = await run([labTest('late at first', async () => expectAtMost(++runs === 1 ? 102 : 0, 20, 'outage'))]);
+  expect(results).toMatchObject([{ outcome: 'failed', detail: expect.stringContaining('outage: at most 20') }]);
+  expect(runs).toBe(1);
 });
 
-it('a test that exceeded a limit during a stall is run again, and that is reported', async () => {
-  expect(await run(1, 101)).toEqual({ runs: 2, passed: 1, failed: 0, skipped: 0 });
-  expect(printed.filter((line) => /stalled for 101 ms/.test(line))).toHaveLength(1);
+it('a skipped test is reported with its reason', async () => {
+  const results = await run([labTest('a test', async ({ skip }) => skip('no etcd'))]);
+  expect(results).toMatchObject([{ name: 'a test', outcome: 'skipped', detail: 'no etcd' }]);
 });
 
-it('a failure other than an exceeded limit counts even during a stall', async () => {
-  const twoOwners = () => expectEqual(3.5, 0, 'two owners');
-  expect(await run(1, 101, twoOwners)).toEqual({ runs: 1, passed: 0, failed: 1, skipped: 0 });
-});
-
-it('a test is not run again forever', async () => {
-  expect(await run(9, 101)).toEqual({ runs: 3, passed: 0, failed: 1, skipped: 0 });
+it('tests run side by side, except those that must run alone', async () => {
+  let running = 0;
+  const counting = (name: string) =>
+    labTest(name, async ({ note }) => {
+      note(String(++running));
+      await setImmediate();
+      running--;
+    });
+  const results = await run([...alone(['a', 'b'].map(counting)), ...['c', 'd', 'e'].map(counting)], 2);
+  expect(results.map(({ name, detail }) => name + detail)).toEqual(['c1', 'd2', 'e2', 'a1', 'b1']);
 });

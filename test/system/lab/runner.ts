@@ -1,17 +1,10 @@
-/**
- * The lab's test runner. Tests run inside one set of namespaces, each in its own labs, and each prints `ran`, `FAILED`
- * or `skipped (reason)`. With `LAB=required`, a skip is a failure.
- *
- * A test that exceeds a time limit while a core of the machine stalled proves nothing, so it is run `again`, at most
- * twice. Any other failure counts, because two owners are wrong on a slow machine too.
- */
+/** Runs lab tests inside one set of namespaces, each in its own labs. No test is ever repeated. */
+
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { LimitExceeded } from '../../../src/demo/lab/expect.ts';
 import { createLab, type Lab, type LabOptions } from '../../../src/demo/lab/lab.ts';
-import { bootTimeUs } from '../../../src/demo/lab/libc.ts';
 import { sleep } from '../../../src/demo/lab/machine.ts';
-import { type CoreWatch, watchCores } from './core-watch.ts';
+import type { Result } from '../../support/results.ts';
 
 export interface LabTestContext {
   /** Creates a lab that is closed when the test ends. */
@@ -26,21 +19,13 @@ export interface LabTest {
   readonly name: string;
   readonly run: (context: LabTestContext) => Promise<void>;
   readonly timeoutMs: number;
-}
-
-export interface LabCount {
-  passed: number;
-  failed: number;
-  skipped: number;
+  readonly runsAlone?: true;
 }
 
 class Skipped extends Error {}
 
 /** The timeout of a test, which allows for several long waits (`expect.ts`). */
 const defaultTimeoutMs = 600_000;
-const attemptsMax = 3;
-/** The shortest stall that counts. The tightest limits of the tests are 20 ms. */
-const stallMs = 15;
 
 export function labTest(
   name: string,
@@ -50,56 +35,32 @@ export function labTest(
   return { name, run, timeoutMs };
 }
 
-export interface RunOptions {
-  /** The number of tests that run at the same time. */
-  readonly atOnce?: number;
-  /** The environment variable that makes a skip a failure when it is `required`. */
-  readonly requiredBy?: string;
-  /** The detector of machine stalls. The default watches all cores. */
-  readonly cores?: CoreWatch;
+/** Marks tests that no other lab test may run beside, because they load the machine or examine all its processes. */
+export function alone(tests: readonly LabTest[]): LabTest[] {
+  return tests.map((test) => ({ ...test, runsAlone: true }));
 }
 
-export async function runLabTests(tests: readonly LabTest[], options: RunOptions = {}): Promise<LabCount> {
-  const { atOnce = 1, requiredBy, cores = watchCores() } = options;
-  const count: LabCount = { passed: 0, failed: 0, skipped: 0 };
-  const waiting = [...tests];
-  const worker = async (): Promise<void> => {
-    for (let test = waiting.shift(); test !== undefined; test = waiting.shift()) {
-      count[await runUntilTrue(test, skipFails(requiredBy), cores)] += 1;
+/** Runs `jobs` tests at a time, and then those that run alone. */
+export async function runLabTests(
+  tests: readonly LabTest[],
+  jobs: number,
+  report: (result: Result) => void,
+): Promise<void> {
+  const runFrom = async (queue: LabTest[]): Promise<void> => {
+    for (let test = queue.shift(); test !== undefined; test = queue.shift()) {
+      const startedMs = performance.now();
+      const result = await runOne(test);
+      report({ name: test.name, ...result, ms: Math.round(performance.now() - startedMs) });
     }
   };
-  await Promise.all(Array.from({ length: atOnce }, worker));
-  cores.stop();
-  return count;
+  const together = tests.filter(({ runsAlone }) => !runsAlone);
+  await Promise.all(Array.from({ length: Math.min(jobs, together.length) }, () => runFrom(together)));
+  await runFrom(tests.filter(({ runsAlone }) => runsAlone));
 }
 
-/** Reports all tests as skipped, when no lab can be created. */
-export function skipLabTests(tests: readonly LabTest[], reason: string, options: RunOptions = {}): LabCount {
-  const required = skipFails(options.requiredBy);
-  for (const test of tests) console.log(`${required ? 'FAILED ' : ''}skipped (${reason})  ${test.name}`);
-  return required ? { passed: 0, failed: tests.length, skipped: 0 } : { passed: 0, failed: 0, skipped: tests.length };
-}
-
-export function countLine({ passed, failed, skipped }: LabCount): string {
-  return `${passed} passed, ${failed} failed${skipped > 0 ? `, ${skipped} skipped` : ''}`;
-}
-
-async function runUntilTrue(test: LabTest, skipIsFailure: boolean, cores: CoreWatch): Promise<keyof LabCount> {
-  for (let attempt = 1; ; attempt += 1) {
-    const sinceUs = bootTimeUs();
-    const outcome = await runOne(test, skipIsFailure);
-    if (outcome !== 'limit exceeded') return outcome;
-    const longestMs = await cores.longestSince(sinceUs);
-    if (longestMs < stallMs || attempt === attemptsMax) return 'failed';
-    console.log(`running the test again: a core of this machine stalled for ${longestMs} ms`);
-  }
-}
-
-async function runOne(test: LabTest, skipIsFailure: boolean): Promise<keyof LabCount | 'limit exceeded'> {
+async function runOne(test: LabTest): Promise<Pick<Result, 'outcome' | 'detail'>> {
   const labs: Lab[] = [];
   const notes: string[] = [];
-  const started = performance.now();
-  const seconds = () => `${((performance.now() - started) / 1000).toFixed(1)} s`;
   const context: LabTestContext = {
     lab: async (options) => {
       const lab = await createLab(options);
@@ -113,17 +74,11 @@ async function runOne(test: LabTest, skipIsFailure: boolean): Promise<keyof LabC
   };
   try {
     await Promise.race([test.run(context), timeoutOf(test)]);
-    console.log(`ran      ${seconds().padStart(7)}  ${test.name}${notes.length > 0 ? `  [${notes.join('; ')}]` : ''}`);
-    return 'passed';
+    return { outcome: 'passed', detail: notes.join('; ') };
   } catch (error) {
-    if (error instanceof Skipped) {
-      console.log(`${skipIsFailure ? 'FAILED ' : ''}skipped (${error.message})  ${test.name}`);
-      return skipIsFailure ? 'failed' : 'skipped';
-    }
-    console.log(`FAILED   ${seconds().padStart(7)}  ${test.name}`);
-    console.log(indent(error instanceof Error ? (error.stack ?? error.message) : String(error)));
-    for (const lab of labs) console.log(indent(logTails(lab)));
-    return error instanceof LimitExceeded ? 'limit exceeded' : 'failed';
+    if (error instanceof Skipped) return { outcome: 'skipped', detail: error.message };
+    const cause = error instanceof Error ? (error.stack ?? error.message) : String(error);
+    return { outcome: 'failed', detail: [cause, ...labs.map(logTails)].join('\n') };
   } finally {
     for (const lab of labs) await lab.close();
   }
@@ -145,10 +100,4 @@ function logTails(lab: Lab): string {
       }),
   );
   return logs.join('\n');
-}
-
-const indent = (text: string): string => text.replace(/^/gm, '    ');
-
-function skipFails(requiredBy = 'LAB'): boolean {
-  return process.env[requiredBy] === 'required';
 }

@@ -28,7 +28,9 @@ export const selfTests: readonly LabTest[] = [
     const outage = await probe.outage(atUs);
     const expected = (outage.toUs - atUs) / 1000;
     context.note(`${ms(outage.ms)}; real time ${probe.realTime}`);
-    expectAtMost(Math.abs(outage.ms - expected), 100, 'ms between the power cut and the silence', outage);
+    // The probe gets no reply while it is stalled itself.
+    const stalledMs = await probe.longestStallMs(outage.fromUs, atUs);
+    expectAtMost(Math.abs(outage.ms - expected) - stalledMs, 100, 'ms between the power cut and the silence', outage);
     expectTrue(outage.ms >= 150, 'it lasted at least until the other host had the address', outage);
     expectEqual([outage.before, outage.after], ['node1', 'node2'], 'owner before and after');
     expectEqual(await neighbourOf(lab, seedAddress), 'node2', 'the neighbour table of the client points to');

@@ -6,13 +6,15 @@ import { mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { Command } from 'commander';
 import { enterLab } from '../../../src/demo/lab/enter.ts';
-import { countLine } from '../lab/runner.ts';
+import { exitCode, report } from '../../support/results.ts';
+import { selectTests } from '../lab/program.ts';
+import { runLabTests } from '../lab/runner.ts';
 import { saveLooks, saveScreenshot, show } from './appearance.ts';
 import { startChromium } from './chromium.ts';
 import { withDemoAfterFailover } from './demo.ts';
 import { stories } from './stories.ts';
 import { wide } from './visit.ts';
-import { runWebTests, selectTests, testsOf } from './web-test.ts';
+import { prepareLoopback, testsOf } from './web-test.ts';
 
 const command = new Command('screenshots')
   .description('take pictures of the web page')
@@ -22,7 +24,7 @@ const command = new Command('screenshots')
 const { all } = command.opts<{ readonly all?: string }>();
 
 if (all === undefined) await saveDemo(join(import.meta.dirname, '../../../../docs/images'));
-else await enterLab(import.meta.url, () => saveStories(resolve(all), command.args));
+else await enterLab(import.meta.url, () => saveStories(resolve(all)));
 
 async function saveDemo(folder: string): Promise<void> {
   const browser = await startChromium();
@@ -40,9 +42,9 @@ async function saveDemo(folder: string): Promise<void> {
   }
 }
 
-async function saveStories(folder: string, parts: readonly string[]): Promise<number> {
+async function saveStories(folder: string): Promise<number> {
   mkdirSync(folder, { recursive: true });
-  const count = await runWebTests(selectTests(testsOf(stories, saveLooks(folder)), parts));
-  console.log(countLine(count));
-  return count.failed === 0 ? 0 : 1;
+  await prepareLoopback();
+  await runLabTests(selectTests(command, testsOf(stories, saveLooks(folder))), 1, report);
+  return exitCode();
 }

@@ -6,7 +6,7 @@ import { writeFileSync } from 'node:fs';
 import type { Browser } from 'playwright-core';
 import { expectEqual } from '../../../src/demo/lab/expect.ts';
 import { execOrThrow } from '../../../src/demo/lab/processes.ts';
-import { type LabCount, type LabTest, labTest, runLabTests } from '../lab/runner.ts';
+import { type LabTest, labTest } from '../lab/runner.ts';
 import type { Examine } from './appearance.ts';
 import { startChromium } from './chromium.ts';
 import { type Cluster, type ClusterOptions, labOptions, type Mode, modes, startCluster } from './cluster.ts';
@@ -76,17 +76,4 @@ export async function prepareLoopback(): Promise<void> {
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'ENOENT') throw error;
   }
-}
-
-export async function runWebTests(tests: readonly LabTest[]): Promise<LabCount> {
-  await prepareLoopback();
-  // No test here has a time limit, so none is repeated after a stall of the machine.
-  return runLabTests(tests, { cores: { longestSince: () => Promise.resolve(0), stop: () => undefined } });
-}
-
-/** Returns the tests whose names contain one of the parts, or all tests if there is no part. */
-export function selectTests(tests: readonly LabTest[], parts: readonly string[]): readonly LabTest[] {
-  const selected = tests.filter(({ name }) => parts.length === 0 || parts.some((part) => name.includes(part)));
-  if (selected.length === 0) throw new Error(`no test has "${parts.join('" or "')}" in its name`);
-  return selected;
 }

@@ -2,7 +2,9 @@
  * The entry point of `npm test -- fuzz [--packets N] [--seed S]`. On a failure it prints the seed of the round and exits
  * with 1.
  */
+
 import { parseArgs } from 'node:util';
+import { exitCode, reportCheck } from '../../support/results.ts';
 import { fuzz } from './fuzz.ts';
 
 const { values } = parseArgs({
@@ -24,5 +26,5 @@ const { packets, strangers, keyholders, believed, stillValid } = report;
 console.log(
   `${packets} packets in ${seconds.toFixed(1)} s: ${strangers} of strangers (${stillValid} left as they were), ${keyholders} under a valid key (${believed} believed); memory ${before} MB after 20,000, ${megabytes()} MB at the end`,
 );
-if (report.wrong !== undefined) console.log(`WRONG  ${report.wrong}`);
-process.exitCode = report.wrong === undefined ? 0 : 1;
+reportCheck('damaged packets change only counters', packets > 0 && report.wrong === undefined, report.wrong);
+process.exitCode = exitCode();

@@ -1,8 +1,13 @@
 /** Checks what `npm pack` would publish. The test reads `dist`, so run `npm run build` first. */
+
 import { spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { benchmarks } from '../../benchmarks.ts';
+import { builtCommand } from '../../runner/build.ts';
+import { tools } from '../../runner/tool.ts';
+import { suites } from '../../suites.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 const root = join(import.meta.dirname, '../../..');
@@ -41,9 +46,10 @@ describe('the published package', () => {
 });
 
 it('the build creates every program that a script in package.json starts', () => {
-  const started = Object.values(manifest.scripts).flatMap((script) => script.match(/\bdist\/\S+\.js/g) ?? []);
+  const ofSuites = suites.flatMap(({ program }) => (program.kind === 'node' ? [program] : []));
+  const started = [...ofSuites, ...benchmarks, ...Object.values(tools)].map(({ file }) => builtCommand(file, [])[1]!);
   expect(started.length).toBeGreaterThan(10);
-  expect(started.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+  expect(started.filter((path) => !existsSync(path))).toEqual([]);
 });
 
 describe('npm pack', () => {

@@ -4,10 +4,12 @@
  *
  * It needs the build. It exits with 1 if a round found a violation, or if nothing was committed or killed.
  */
+
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
+import { exitCode, reportCheck } from '../../../support/results.ts';
 import { realRound } from './round.ts';
 
 const { values } = parseArgs({
@@ -33,7 +35,7 @@ const seconds = Number(process.hrtime.bigint() - started) / 1e9;
 for (const [what, count] of [...totals].sort()) console.log(`${String(count).padStart(9)}  ${what}`);
 const needed = ['committed on both', 'committed here only', 'killed at a moment', 'killed before a step'];
 const missing = rounds < 10 ? [] : needed.filter((what) => !totals.has(what));
-for (const what of missing) console.log(`never happened: ${what}`);
 console.log(`${rounds} real rounds from ${first} in ${seconds.toFixed(1)} s`);
-console.log(`${rounds - failed} passed, ${failed + missing.length} failed`);
-process.exitCode = failed + missing.length === 0 ? 0 : 1;
+reportCheck('no round has a violation', rounds > 0 && failed === 0, `${failed} of ${rounds} rounds failed.`);
+reportCheck('every expected event happened', missing.length === 0, missing.join('\n'));
+process.exitCode = exitCode();

@@ -38,19 +38,13 @@ export const floodTests: readonly LabTest[] = [
 const everyKind: readonly FloodKind[] = ['garbage', 'strangers', 'replay', 'spoofed', 'forged', 'oversized', 'mixed'];
 const secret = 'lab-key-of-thirty-two-characters';
 
-export const longFloodTests: readonly LabTest[] = [
-  'crc',
-  'sha1',
-  'sha256',
-  'sha512',
-  'aes256gcm',
-  'chacha20poly1305',
-].map((method) =>
-  labTest(`every kind of flood under ${method}`, (context) => {
-    const authkeys = `auth 1\n1 ${method}${method === 'crc' ? '' : ` ${secret}`}\n`;
-    return surviveFloods(context, { kinds: everyKind, seconds: 5, authkeys, onTime: true });
-  }),
-);
+export const longFloodTests = (onTime: boolean): LabTest[] =>
+  ['crc', 'sha1', 'sha256', 'sha512', 'aes256gcm', 'chacha20poly1305'].map((method) =>
+    labTest(`every kind of flood under ${method}`, (context) => {
+      const authkeys = `auth 1\n1 ${method}${method === 'crc' ? '' : ` ${secret}`}\n`;
+      return surviveFloods(context, { kinds: everyKind, seconds: 5, authkeys, onTime });
+    }),
+  );
 
 /** Runs each kind of flood against one pair with 100 ms keepalives. No probe runs, because it would be flooded too. */
 export async function surviveFloods(context: LabTestContext, scene: FloodScene): Promise<void> {

@@ -3,20 +3,21 @@
  * long forms: every flood with every authentication method, every misbehaving agent and client, and every kind of
  * unwritable disk. It repeats them for the given minutes, or runs them once.
  */
-import { parseArgs } from 'node:util';
-import { enterLab } from '../../../../src/demo/lab/enter.ts';
-import { countLine, type LabTest, runLabTests } from '../runner.ts';
+import { labCommand, positiveNumber, runLabProgram } from '../program.ts';
 import { hostileAgentTests, longHostileAgentTests } from './agents.lab.test.ts';
 import { exhaustionTests, longExhaustionTests } from './exhaustion.lab.test.ts';
 import { floodTests, longFloodTests } from './flood.lab.test.ts';
 import { longSocketTests, socketTests } from './sockets.lab.test.ts';
 import { stateTests } from './state.lab.test.ts';
 
-const { values, positionals } = parseArgs({ options: { minutes: { type: 'string' } }, allowPositionals: true });
-const minutes = Number(values.minutes ?? 0);
-const all: readonly LabTest[] = [
+const command = labCommand('hostile')
+  .option('--minutes <number>', 'repeat all tests until this time has passed', positiveNumber)
+  .option('--timing', 'also require punctual keepalives during the floods, which needs a quiet machine')
+  .parse();
+const { minutes = 0, timing = false } = command.opts<{ readonly minutes?: number; readonly timing?: true }>();
+const tests = [
   ...floodTests,
-  ...longFloodTests,
+  ...longFloodTests(timing),
   ...socketTests,
   ...longSocketTests,
   ...hostileAgentTests,
@@ -25,19 +26,5 @@ const all: readonly LabTest[] = [
   ...stateTests,
   ...longExhaustionTests,
 ];
-const tests = all.filter(({ name }) => positionals.length === 0 || positionals.some((part) => name.includes(part)));
-if (!(minutes >= 0) || tests.length === 0) {
-  console.error('usage: npm test -- hostile [--minutes M] [PART OF A NAME ...]');
-  process.exit(2);
-}
 
-await enterLab(import.meta.url, async () => {
-  const untilMs = performance.now() + minutes * 60_000;
-  let failed = 0;
-  do {
-    const count = await runLabTests(tests);
-    console.log(countLine(count));
-    failed += count.failed;
-  } while (performance.now() < untilMs);
-  return failed === 0 ? 0 : 1;
-});
+await runLabProgram(import.meta.url, command, tests, { forMs: minutes * 60_000 });

@@ -2,61 +2,40 @@
  * Makes Heartbeat 3.0.6 available to tests without installing it, because its Debian package would start it at once and
  * at every boot.
  *
- * The packages are unpacked next to the project. The program then restarts itself in a private mount namespace, where
+ * The packages are unpacked next to the project. A test program then runs in a private mount namespace, where
  * they are overlaid on /usr, /etc and /var/lib. The overlay disappears with the last process.
  */
-import { spawnSync } from 'node:child_process';
+import { type SpawnSyncOptionsWithStringEncoding, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { projectRoot } from '../support/project-root.ts';
+import { isRootOnDebian } from './system-packages.ts';
 
-const folder = fileURLToPath(new URL('../node_modules/.cache/heartbeat3/', import.meta.url));
+const folder = join(projectRoot, 'node_modules/.cache/heartbeat3');
 const unpacked = join(folder, 'root');
-const marker = 'PAIRBEAT_HEARTBEAT3';
 const daemon = 'usr/libexec/heartbeat/heartbeat';
 
-/**
- * Restarts this program with the overlay and does not return. It returns only if Heartbeat is already present or cannot
- * be fetched.
- */
-export function withHeartbeat3() {
-  if (existsSync(`/${daemon}`) || process.env[marker] !== undefined) return;
-  const can = process.getuid?.() === 0 && existsSync('/etc/debian_version');
-  const reason = can ? unpack() : 'that needs root on Debian or Ubuntu';
-  if (reason !== undefined) {
-    process.stderr.write(
-      `pairbeat: Heartbeat 3 is not available (${reason}); the tests that need it will be reported as skipped\n`,
-    );
-    return;
-  }
-  const again = ['--mount', '--', 'sh', '-c', overlays, 'sh', process.execPath, ...process.argv.slice(1)];
-  const { status, signal } = spawnSync('unshare', again, {
-    stdio: 'inherit',
-    env: { ...process.env, [marker]: unpacked },
-  });
-  process.exit(status ?? (signal === 'SIGINT' ? 130 : 1));
+/** Fetches Heartbeat if necessary. Returns the reason if it cannot be provided. */
+export function whyNoHeartbeat3(): string | undefined {
+  if (existsSync(`/${daemon}`)) return undefined;
+  const canMount = isRootOnDebian() && spawnSync('unshare', ['--mount', 'true']).status === 0;
+  const reason = canMount ? unpack() : 'that needs root and mount namespaces on Debian or Ubuntu';
+  return reason && `Heartbeat 3 is not installed, and cannot be unpacked: ${reason}`;
 }
 
-/** Mounts the overlays. Written files are kept in memory and disappear with the namespace. */
-const overlays = `set -e
-mount --make-rprivate /
-mount -t tmpfs heartbeat3 /mnt
-for place in usr etc var/lib; do
-  [ -d "$${marker}/$place" ] || continue
-  mkdir -p "/mnt/$place/upper" "/mnt/$place/work"
-  mount -t overlay heartbeat3 -o "lowerdir=$${marker}/$place:/$place,upperdir=/mnt/$place/upper,workdir=/mnt/$place/work" "/$place"
-done
-# Its unit: /lib is a link to usr/lib today, not when the package was made.
-if [ -d "$${marker}/lib" ]; then cp -a "$${marker}/lib/." /usr/lib/; fi
-exec "$@"`;
+/** Returns a command that runs `argv` with Heartbeat. That is `argv` itself if Heartbeat is installed or unavailable. */
+export function withHeartbeat3(argv: readonly string[]): readonly string[] {
+  if (existsSync(`/${daemon}`) || whyNoHeartbeat3() !== undefined) return argv;
+  return ['unshare', '--mount', '--', join(projectRoot, 'test/runner/with-overlay.sh'), unpacked, ...argv];
+}
 
 /** Fetches and unpacks the packages. Returns the reason if that fails. */
-function unpack() {
+function unpack(): string | undefined {
   if (existsSync(join(unpacked, daemon)) && existsSync(join(unpacked, 'etc/passwd'))) return undefined;
   rmSync(folder, { recursive: true, force: true });
   const archives = join(folder, 'archives');
   mkdirSync(join(archives, 'partial'), { recursive: true });
-  const quiet = { stdio: ['ignore', 'ignore', 'pipe'], encoding: 'utf8' };
+  const quiet: SpawnSyncOptionsWithStringEncoding = { stdio: ['ignore', 'ignore', 'pipe'], encoding: 'utf8' };
   spawnSync('apt-get', ['update', '-qq'], quiet);
   const fetched = spawnSync(
     'apt-get',
@@ -78,7 +57,7 @@ function unpack() {
 }
 
 /** Adds a user or group that the package would create at installation. */
-function addUser(file, name, line) {
+function addUser(file: string, name: string, line: string): void {
   const lines = readFileSync(`/${file}`, 'utf8');
   writeFileSync(join(unpacked, file), lines.includes(`\n${name}:`) ? lines : `${lines.trimEnd()}\n${line}\n`);
 }

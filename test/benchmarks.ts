@@ -1,0 +1,44 @@
+/** The table of benchmarks, which `npm run bench -- --list` prints. docs/reference/performance.md has their results. */
+import type { RequirementName } from './runner/requirements.ts';
+import type { Benchmark } from './runner/suite.ts';
+
+function bench(name: string, purpose: string, ...needs: readonly RequirementName[]): Benchmark {
+  return { name, purpose, needs, file: `test/bench/${name}.ts` };
+}
+
+export const benchmarks: readonly Benchmark[] = [
+  bench('failover', "A client's outage after a crash, a handover and a failback", 'namespaces'),
+  bench('addresses', 'The takeover of many addresses', 'namespaces'),
+  bench('load', 'False failovers with short timers, beside busy loops', 'namespaces'),
+  bench('databases', "PostgreSQL's outage under Pairbeat, Pacemaker and Patroni", 'hosts'),
+  bench('guardian', "The release of an address after its daemon's death", 'namespaces'),
+  bench('agents', 'The operations of each built-in agent', 'namespaces'),
+  bench('shares', 'The losses and the balance of a CLUSTERIP address', 'namespaces'),
+  { ...bench('scheduler', 'A decision about up to 5,000 resources', 'crm_simulate'), aliases: ['bench:policy'] },
+  bench('size', 'The growth of the commands with the configuration', 'crm_simulate'),
+  bench('resources', 'The start and the memory of a pair with many resources', 'namespaces', 'agents', 'witnesses'),
+  bench('steps', 'The time for which one event blocks the daemon'),
+  bench('witness-load', 'One etcd with many pairs', 'witnesses'),
+  bench('idle', 'The CPU time and memory of an idle node', 'namespaces', 'witnesses'),
+  bench('cli', 'The common crm commands'),
+  bench('commands', "Short commands, beside Pacemaker's", 'namespaces', 'pacemaker'),
+  {
+    name: 'web',
+    purpose: 'The reaction times of the web page',
+    needs: ['namespaces', 'chromium'],
+    file: 'test/system/web/bench.ts',
+  },
+  {
+    name: 'floods',
+    purpose: 'Whether keepalives stay punctual during floods of packets',
+    needs: ['namespaces'],
+    file: 'test/system/lab/hostile/main.ts',
+    args: ['--timing', 'every kind of flood'],
+  },
+  {
+    name: 'scheduler-cases',
+    purpose: 'The agreement with the cases in PAIRBEAT_SCHEDULER_CASES',
+    file: 'test/compatibility/scheduler/run-cases.ts',
+    aliases: ['test:scheduler-cases', 'test:policy-cases'],
+  },
+];

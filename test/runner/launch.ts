@@ -1,0 +1,58 @@
+/** Prepares the machine for a run, and gives each suite its command line and environment. */
+
+import { join } from 'node:path';
+import { fixedVariables, removeInheritedVariables } from '../support/environment.ts';
+import { projectRoot } from '../support/project-root.ts';
+import { currentPackage, packageVariable } from '../system/hosts/packages.ts';
+import { builtCommand, ensureBuild } from './build.ts';
+import { withHeartbeat3 } from './heartbeat3.ts';
+import { installRequirements, type RequirementName, requirementsOfOptions, whyUnmet } from './requirements.ts';
+import type { Launch } from './run-job.ts';
+import { type Job, namedFiles } from './selection.ts';
+import type { Program, Tier } from './suite.ts';
+
+/** Installs the packages and builds. Returns false if the build fails. */
+export async function prepare(jobs: readonly Job[], tier: Tier): Promise<boolean> {
+  if (tier !== 'quick') await installRequirements(jobs.flatMap(requirementsOf));
+  if (jobs.some(({ suite }) => suite.program.kind !== 'script') && !ensureBuild()) return false;
+  // Packaging replaces dist, so it must not happen while another suite runs.
+  if (jobs.length > 1 && jobs.flatMap(requirementsOf).includes('hosts') && whyUnmet(['hosts']) === undefined)
+    process.env[packageVariable] = currentPackage();
+  return true;
+}
+
+export function launchOf(job: Job): Launch {
+  const skipReason = whyUnmet(job.suite.needs ?? []);
+  if (skipReason !== undefined) return { skipReason };
+  const argv = commandOf(job);
+  const env = environmentOf(job.suite.program);
+  return { argv: requirementsOf(job).includes('heartbeat') ? withHeartbeat3(argv) : argv, env };
+}
+
+function environmentOf({ kind }: Program): NodeJS.ProcessEnv {
+  const env = { ...process.env, ...fixedVariables };
+  // Vitest's workers remove the inherited variables themselves. Colours would clutter the log files.
+  if (kind !== 'node') return { ...env, NO_COLOR: '1' };
+  removeInheritedVariables(env);
+  return { ...env, PAIRBEAT_LAB_USE: process.env['PAIRBEAT_LAB_USE'] };
+}
+
+function requirementsOf({ suite, args }: Job): RequirementName[] {
+  return [...(suite.needs ?? []), ...(suite.someNeed ?? []), ...requirementsOfOptions(args)];
+}
+
+function commandOf({ suite, args }: Job): string[] {
+  const { program } = suite;
+  switch (program.kind) {
+    case 'script':
+      return ['npm', 'run', '--silent', program.name, '--', ...args];
+    case 'node':
+      return builtCommand(program.file, [...(program.args ?? []), ...args]);
+    case 'vitest': {
+      const vitest = join(projectRoot, 'node_modules/vitest/vitest.mjs');
+      const projects = suite === namedFiles ? [] : [`--project=${suite.name}:*`];
+      const reporters = ['--reporter=default', '--reporter=./test/runner/vitest-reporter.ts'];
+      return [process.execPath, vitest, 'run', ...projects, ...reporters, ...args];
+    }
+  }
+}

@@ -1,0 +1,34 @@
+/** Prints the tables of suites and benchmarks. */
+import { formatTable } from '../../src/demo/lab/table.ts';
+import { requirements } from './requirements.ts';
+import type { Benchmark, Suite } from './suite.ts';
+
+export function listSuites(suites: readonly Suite[]): string {
+  const rows = suites.map(({ name, tier, needs = [], someNeed = [], purpose }) => {
+    const all = [...needs, ...someNeed.map((need) => `(${need})`)];
+    return [name, tier, purpose, all.join(' ')];
+  });
+  return [
+    textTable(['SUITE', 'TIER', 'PURPOSE', 'NEEDS'], rows),
+    'A suite also runs in the tiers after its own. Only some of its tests need a requirement in parentheses.',
+    listRequirements(),
+  ].join('\n\n');
+}
+
+export function listBenchmarks(benchmarks: readonly Benchmark[]): string {
+  const rows = benchmarks.map(({ name, purpose, needs = [] }) => [name, purpose, needs.join(' ')]);
+  return `${textTable(['BENCHMARK', 'MEASURES', 'NEEDS'], rows)}\n\n${listRequirements()}`;
+}
+
+function textTable(header: readonly string[], rows: readonly (readonly string[])[]): string {
+  return formatTable(header, rows, header.length);
+}
+
+function listRequirements(): string {
+  const rows = Object.entries(requirements).map(([name, { purpose, files = {} }]) => [
+    name,
+    purpose,
+    [...new Set(Object.values(files))].join(' '),
+  ]);
+  return textTable(['REQUIREMENT', 'MEANING', 'DEBIAN PACKAGES'], rows);
+}

@@ -1,0 +1,109 @@
+/** The entry point of `npm test`. test/suites.ts has the table of suites. */
+import { spawnSync } from 'node:child_process';
+import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
+import { Command, Option } from 'commander';
+import { benchmarks } from '../benchmarks.ts';
+import { suites } from '../suites.ts';
+import { projectRoot } from '../support/project-root.ts';
+import { launchOf, prepare } from './launch.ts';
+import { listSuites } from './list.ts';
+import { dueJobs, runPlan } from './run-plan.ts';
+import { RunStore } from './run-store.ts';
+import { findBenchmark, type Plan, planOf, type Selection } from './selection.ts';
+import { type Tier, tiers } from './suite.ts';
+import { summarize } from './summary.ts';
+import { runTool } from './tool.ts';
+
+interface Options {
+  readonly tier?: Tier;
+  readonly list?: true;
+  readonly resume?: true;
+  readonly failed?: true;
+}
+
+const allRuns = join(projectRoot, 'tmp/test-runs');
+/** These limits only end a suite that hangs. */
+const suiteLimitMinutes: Readonly<Record<Tier, number>> = { quick: 30, ci: 60, release: 720 };
+
+const command: Command = new Command('npm test --')
+  .description('Runs a tier of the tests, or one suite. Without arguments, it runs the quick tier.')
+  .argument('[suite]', 'a suite, or the path of a test file or folder')
+  .argument('[args...]', "the suite's own arguments; the options below must stand before its name")
+  .addOption(new Option('--tier <tier>', 'run this tier, or run the suite as this tier does').choices(tiers))
+  .addOption(new Option('--list', 'print the table of suites').conflicts(['resume', 'failed']))
+  .option('--resume', 'continue an interrupted run')
+  .option('--failed', 'repeat the tests that failed')
+  .passThroughOptions()
+  .exitOverride(({ exitCode }) => process.exit(exitCode === 0 ? 0 : 2))
+  .parse();
+const options = command.opts<Options>();
+const [name, ...args] = command.args.filter((arg) => arg !== '--');
+const continues = options.resume === true || options.failed === true;
+
+process.exitCode = await main();
+
+async function main(): Promise<number> {
+  const selection = givenSelection() ?? defaultSelection();
+  const plan = planOf(suites, selection);
+  if (plan === undefined) return runBenchmark();
+  if (!options.list) return run(plan, selection);
+  console.log(listSuites(plan.jobs.map(({ suite }) => suite)));
+  return 0;
+}
+
+function givenSelection(): Selection | undefined {
+  // Scripts that ask for the strict run with LAB=required must not get the quick tier.
+  const tier = options.tier ?? (process.env['LAB'] === 'required' && name === undefined ? 'ci' : undefined);
+  if (name !== undefined) return { kind: 'suite', name, args, ...(tier && { tier }) };
+  return tier && { kind: 'tier', tier };
+}
+
+function defaultSelection(): Selection {
+  if (!continues) return { kind: 'tier', tier: options.list ? 'release' : 'quick' };
+  return RunStore.latestSelection(allRuns) ?? command.error('There is no run to continue. Start one with "npm test".');
+}
+
+function runBenchmark(): Promise<number> {
+  const benchmark = findBenchmark(benchmarks, name ?? '');
+  if (benchmark === undefined) command.error(`There is no suite "${name}". "npm test -- --list" prints the suites.`);
+  if (Object.keys(options).length > 0) command.error(`"${name}" is a benchmark. Use "npm run bench -- ${name}".`);
+  return runTool(benchmark, args);
+}
+
+async function run(plan: Plan, selection: Selection): Promise<number> {
+  const store = new RunStore(allRuns, plan.name);
+  if (!continues) store.clear();
+  else if (!isDeepStrictEqual(store.selection(), selection))
+    command.error(`There is no run of ${plan.name} with these arguments to continue. Leave out --resume and --failed.`);
+  store.open(selection);
+  const continuation = { unfinished: options.resume ?? !continues, failed: options.failed ?? false };
+  // A suite that prints JSON has the standard output to itself.
+  const print = args.includes('--json') ? console.error : console.log;
+  if (!(await prepare(dueJobs(plan, store, continuation), plan.tier))) {
+    print('The build failed, so no test has run.\n0 passed, 1 failed');
+    return 1;
+  }
+
+  const interruption = new AbortController();
+  for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interruption.abort());
+  const limitMs = suiteLimitMinutes[plan.tier] * 60_000;
+  await runPlan(plan, {
+    store,
+    launchOf,
+    continuation,
+    print,
+    mode: selection.kind === 'tier' ? { kind: 'tier', limitMs } : { kind: 'named' },
+    interruption: interruption.signal,
+    version: testedVersion(),
+  });
+  const { lines, hasPassed } = summarize(plan, store);
+  print(['', ...lines].join('\n'));
+  if (interruption.signal.aborted) return 130;
+  return hasPassed ? 0 : 1;
+}
+
+function testedVersion(): string {
+  const git = spawnSync('git', ['describe', '--always', '--dirty'], { cwd: projectRoot, encoding: 'utf8' });
+  return git.status === 0 ? git.stdout.trim() : 'an unknown commit';
+}

@@ -1,0 +1,125 @@
+/** What suites and benchmarks need of the machine, and how the runner finds out whether it is there. */
+
+import { previousRelease, whyNoRelease } from '../support/release-sources.ts';
+import { whyNoHosts } from '../system/hosts/enter.ts';
+import { whyNoLab } from '../system/lab/program.ts';
+import { whyNoHeartbeat3 } from './heartbeat3.ts';
+import { describeMissing, installMissing, type SystemFiles } from './system-packages.ts';
+
+interface Requirement {
+  readonly purpose: string;
+  readonly files?: SystemFiles;
+  /** Returns the reason why the requirement is not met although its files exist. */
+  readonly whyNot?: () => string | undefined;
+}
+
+const labFiles: SystemFiles = {
+  ip: 'iproute2',
+  nft: 'nftables',
+  unshare: 'util-linux',
+  nsenter: 'util-linux',
+  setpriv: 'util-linux',
+  mount: 'mount',
+  hostname: 'hostname',
+};
+
+const table = {
+  namespaces: { purpose: 'Root, or user namespaces', files: labFiles, whyNot: whyNoLab },
+  hosts: {
+    purpose: "Root and a Debian mirror, for hosts with systemd and Pairbeat's package",
+    files: { ...labFiles, debootstrap: 'debootstrap', 'dpkg-buildpackage': 'dpkg-dev', dh: 'debhelper' },
+    whyNot: whyNoHosts,
+  },
+  history: { purpose: 'A git clone that has the previous release', whyNot: () => whyNoRelease(previousRelease) },
+  heartbeat: { purpose: 'Heartbeat 3, which the runner unpacks without installing it', whyNot: whyNoHeartbeat3 },
+  utilities: {
+    purpose: 'Common commands and shells',
+    files: {
+      ps: 'procps',
+      ping: 'iputils-ping',
+      openssl: 'openssl',
+      perl: 'perl',
+      man: 'man-db',
+      fish: 'fish',
+      zsh: 'zsh',
+    },
+  },
+  agents: {
+    purpose: "The distribution's resource agents",
+    files: {
+      '/usr/lib/ocf/resource.d/heartbeat/Dummy': 'resource-agents',
+      '/usr/lib/ocf/resource.d/pacemaker/Dummy': 'pacemaker-resource-agents',
+    },
+  },
+  witnesses: { purpose: 'The witness servers', files: { etcd: 'etcd-server', 'corosync-qnetd': 'corosync-qnetd' } },
+  chromium: {
+    purpose: 'A browser; the variable CHROMIUM names another build',
+    files: process.env['CHROMIUM'] ? {} : { chromium: 'chromium' },
+  },
+  ipmi: {
+    purpose: 'A BMC simulator and its fence agents',
+    files: { ipmi_sim: 'openipmi', ipmitool: 'ipmitool', fence_ipmilan: 'fence-agents', stonith: 'cluster-glue' },
+  },
+  services: {
+    purpose: 'The servers that the recipes and the stock agents manage',
+    files: {
+      nginx: 'nginx-light',
+      haproxy: 'haproxy',
+      ldirectord: 'ldirectord',
+      pg_ctlcluster: 'postgresql',
+      pgpool: 'pgpool2',
+      mariadbd: 'mariadb-server',
+      'redis-server': 'redis-server',
+      drbdadm: 'drbd-utils',
+      fuser: 'psmisc',
+      'mkfs.ext4': 'e2fsprogs',
+    },
+  },
+  crm_simulate: {
+    purpose: "Pacemaker's scheduler",
+    files: { crm_simulate: 'pacemaker-cli-utils', '/usr/bin/time': 'time' },
+  },
+  pacemaker: {
+    purpose: 'Pacemaker and Corosync',
+    files: { corosync: 'corosync', pacemakerd: 'pacemaker', crm_mon: 'pacemaker-cli-utils' },
+  },
+  keepalived: { purpose: 'keepalived', files: { keepalived: 'keepalived' } },
+  qemu: {
+    purpose: 'Virtual machines and their disks',
+    files: {
+      'qemu-system-x86_64': 'qemu-system-x86',
+      'qemu-img': 'qemu-utils',
+      mke2fs: 'e2fsprogs',
+      cpio: 'cpio',
+      xz: 'xz-utils',
+      zstd: 'zstd',
+    },
+  },
+} satisfies Record<string, Requirement>;
+
+export type RequirementName = keyof typeof table;
+export const requirements: Readonly<Record<RequirementName, Requirement>> = table;
+
+/** These options have the same meaning in every program that has them. */
+const optionNeeds = new Map<string, readonly RequirementName[]>([
+  ['--peers', ['keepalived', 'heartbeat']],
+  ['--pacemaker', ['pacemaker']],
+  ['--witness', ['witnesses']],
+]);
+
+export function requirementsOfOptions(args: readonly string[]): RequirementName[] {
+  return args.flatMap((arg) => optionNeeds.get(arg.replace(/=.*/, '')) ?? []);
+}
+
+export function installRequirements(names: readonly RequirementName[]): Promise<void> {
+  return installMissing(filesOf(names));
+}
+
+/** Returns the reason why this machine does not meet the requirements, if there is one. */
+export function whyUnmet(names: readonly RequirementName[]): string | undefined {
+  return describeMissing(filesOf(names)) ?? names.map((name) => requirements[name].whyNot?.()).find(Boolean);
+}
+
+function filesOf(names: readonly RequirementName[]): SystemFiles {
+  return Object.assign({}, ...names.map((name) => requirements[name].files));
+}

@@ -1,0 +1,51 @@
+/** Runs the suites of a plan side by side, and stores their results. */
+import type { Result } from '../support/results.ts';
+import { Progress } from './progress.ts';
+import { type JobContext, runJob } from './run-job.ts';
+import type { RunStore } from './run-store.ts';
+import type { Job, Plan } from './selection.ts';
+import type { Suite } from './suite.ts';
+import { type Continuation, isFailure, resultsToKeep } from './verdict.ts';
+
+export interface RunContext extends JobContext {
+  readonly continuation: Continuation;
+  readonly version: string;
+  readonly print: (text: string) => void;
+}
+
+export function dueJobs({ jobs, tier }: Plan, store: RunStore, { unfinished, failed }: Continuation): Job[] {
+  return jobs.filter(
+    ({ suite: { name } }) =>
+      (unfinished && store.completion(name) === undefined) ||
+      (failed && store.results(name).some((result) => isFailure(result, tier))),
+  );
+}
+
+export async function runPlan(plan: Plan, context: RunContext): Promise<void> {
+  const { store, continuation, interruption, version } = context;
+  const due = dueJobs(plan, store, continuation);
+  const progress = context.mode.kind === 'tier' ? new Progress(plan, store, context.print) : undefined;
+  const isRepeated = (result: Result): boolean => continuation.failed && isFailure(result, plan.tier);
+
+  async function runInTurn(load: Suite['load']): Promise<void> {
+    for (const job of due.filter(({ suite }) => suite.load === load)) {
+      if (interruption.aborted) return;
+      const { name, program } = job.suite;
+      const startedMs = performance.now();
+      store.begin(name, resultsToKeep(program, store.results(name), isRepeated));
+      progress?.started(name);
+      const results = await runJob(job, context);
+      if (interruption.aborted) return;
+      store.complete(name, results, { ms: performance.now() - startedMs, version });
+      progress?.ended(name);
+    }
+  }
+
+  for (const job of plan.jobs) if (!due.includes(job)) progress?.kept(job.suite.name);
+  try {
+    await Promise.all([runInTurn('computes'), runInTurn('waits')]);
+    await runInTurn('alone');
+  } finally {
+    progress?.stop();
+  }
+}

@@ -1,0 +1,52 @@
+/** Turns the command line's choice into the suites to run, each with its arguments. */
+import { type Benchmark, type Suite, type Tier, tiers } from './suite.ts';
+
+export type Selection =
+  | { readonly kind: 'tier'; readonly tier: Tier }
+  | { readonly kind: 'suite'; readonly name: string; readonly args: readonly string[]; readonly tier?: Tier };
+
+export interface Job {
+  readonly suite: Suite;
+  readonly args: readonly string[];
+}
+
+export interface Plan {
+  /** The name under which the run is stored. */
+  readonly name: string;
+  /** The tier whose rules apply. Only the quick tier installs nothing and permits skips. */
+  readonly tier: Tier;
+  readonly jobs: readonly Job[];
+}
+
+/** Runs the test files that the arguments name, whichever suites they belong to. */
+export const namedFiles: Suite = {
+  name: 'files',
+  purpose: 'The test files that the command line names',
+  tier: 'quick',
+  program: { kind: 'vitest', paths: [] },
+  load: 'computes',
+};
+
+/** Returns nothing if the selection names no suite. */
+export function planOf(suites: readonly Suite[], selection: Selection): Plan | undefined {
+  if (selection.kind === 'tier') {
+    const { tier } = selection;
+    const included = suites.filter((suite) => tiers.indexOf(suite.tier) <= tiers.indexOf(tier));
+    return { name: tier, tier, jobs: included.map((suite) => ({ suite, args: suite.args?.[tier] ?? [] })) };
+  }
+  const { name, tier } = selection;
+  const isPath = name.includes('/') || name.endsWith('.test.ts');
+  const suite = isPath ? namedFiles : suites.find((one) => namesOf(one, 'test').includes(name));
+  if (suite === undefined) return undefined;
+  const ofTier = (tier && suite.args?.[tier]) ?? [];
+  const args = [...(isPath ? [name] : ofTier), ...selection.args];
+  return { name: suite.name, tier: tier ?? suite.tier, jobs: [{ suite, args }] };
+}
+
+export function findBenchmark(benchmarks: readonly Benchmark[], name: string): Benchmark | undefined {
+  return benchmarks.find((one) => namesOf(one, 'bench').includes(name));
+}
+
+export function namesOf({ name, aliases = [] }: Suite | Benchmark, prefix: 'test' | 'bench'): string[] {
+  return [name, `${prefix}:${name}`, ...aliases];
+}

@@ -1,0 +1,68 @@
+import { existsSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import { benchmarks } from '../benchmarks.ts';
+import { suites } from '../suites.ts';
+import { projectRoot } from '../support/project-root.ts';
+import { findBenchmark, namesOf, planOf } from './selection.ts';
+import { type Tier, tiers } from './suite.ts';
+import { pathsOf, suiteOfFile, vitestFiles } from './vitest-files.ts';
+
+const files = vitestFiles();
+const programs = suites.flatMap(({ program }) => (program.kind === 'node' ? [program.file] : []));
+const jobsOf = (tier: Tier) => planOf(suites, { kind: 'tier', tier })!.jobs;
+
+it('every test file and every test program belongs to a suite', () => {
+  expect(files.filter((file) => suiteOfFile(suites, file) === undefined)).toEqual([]);
+  const entries = readdirSync(join(projectRoot, 'test'), { recursive: true })
+    .map((file) => `test/${file}`)
+    .filter((file) => /\/(run|main)\.ts$/.test(file));
+  expect(entries.filter((file) => !programs.includes(file)).sort()).toEqual([
+    'test/runner/main.ts',
+    'test/system/week/run.ts',
+  ]);
+});
+
+it('every path in the tables exists', () => {
+  expect(suites.flatMap(pathsOf).filter((path) => !files.some((file) => file.startsWith(path)))).toEqual([]);
+  const all = [...programs, ...benchmarks.map(({ file }) => file)];
+  expect(all.filter((file) => !existsSync(join(projectRoot, file)))).toEqual([]);
+});
+
+it('no two suites or tiers have the same name', () => {
+  const names = [...tiers, ...suites.flatMap((suite) => namesOf(suite, 'test'))];
+  expect(names.filter((name, index) => names.indexOf(name) !== index)).toEqual([]);
+});
+
+it('the release tier runs every suite', () => {
+  expect(jobsOf('release').map(({ suite }) => suite)).toEqual(suites);
+});
+
+it.each(['/gate.test.ts', '/lease-model.test.ts', '/tidy.test.ts', '/differential/recorded.test.ts'])(
+  'the quick tier runs %s',
+  (end) => {
+    const found = files.filter((file) => file.endsWith(end));
+    expect(found.map((file) => suiteOfFile(suites, file)?.tier)).toEqual(['quick']);
+  },
+);
+
+it('a named suite gets the arguments of a tier only if that tier is named too', () => {
+  const week = { kind: 'suite', name: 'week', args: ['--json'] } as const;
+  expect(planOf(suites, week)).toMatchObject({ tier: 'ci', jobs: [{ args: ['--json'] }] });
+  expect(planOf(suites, { ...week, tier: 'ci' })).toMatchObject({ jobs: [{ args: ['--short', '--json'] }] });
+});
+
+it('the names of the npm scripts of release 1.0.0 select a suite or a benchmark', () => {
+  const named = (prefix: string, names: string) => names.split(' ').map((name) => prefix + name);
+  const scripts = [
+    ...named('', 'hostile chaos fuzz sim sim:mutants sim:store'),
+    ...named('test:', 'deb lab hosts week soak overload story manual move-in differential apt pcs witness web kernel'),
+    ...named('test:', 'recipes pacemaker agents peers verdicts fencing store'),
+    ...named('test:', 'scheduler-cases policy-cases scheduler-random policy-random'),
+    ...named('bench:', 'web failover addresses load databases guardian agents shares scheduler policy size resources'),
+    ...named('bench:', 'steps witness-load idle cli commands'),
+  ];
+  const isKnown = (name: string) =>
+    planOf(suites, { kind: 'suite', name, args: [] }) ?? findBenchmark(benchmarks, name);
+  expect([...scripts, 'test:nothing'].filter((name) => !isKnown(name))).toEqual(['test:nothing']);
+});

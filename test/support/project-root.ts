@@ -1,0 +1,11 @@
+import { existsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+/** The folder of the checkout. It is searched for, because the tests run from `test` and from `dist/test`. */
+export const projectRoot: string = findRoot(import.meta.dirname);
+
+function findRoot(folder: string): string {
+  if (existsSync(join(folder, 'tsconfig.build.json'))) return folder;
+  if (dirname(folder) === folder) throw new Error('The tests are not inside a checkout of Pairbeat.');
+  return findRoot(dirname(folder));
+}
