@@ -3,18 +3,20 @@ import { setTimeout as sleep } from 'node:timers/promises';
 
 /** The timeout is long, so that a busy machine cannot fail a test. */
 const timeoutSeconds = 240;
-const intervalMs = 5;
+const pauseMs = { least: 5, most: 200 };
 
 /** Repeats a check until it does not throw, and returns its value. */
 export async function soon<Value>(check: () => Value | Promise<Value>): Promise<Value> {
   const deadline = process.uptime() + timeoutSeconds;
   for (;;) {
+    const began = process.uptime();
     try {
       return await check();
     } catch (error) {
       if (process.uptime() > deadline) throw error;
     }
-    await sleep(intervalMs);
+    // An expensive check pauses for longer, so that it leaves the processor to the awaited work.
+    await sleep(Math.min(pauseMs.most, pauseMs.least + (process.uptime() - began) * 1000));
   }
 }
 

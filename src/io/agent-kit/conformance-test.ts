@@ -23,7 +23,7 @@ import { summarizeOutput } from '../process/output-summary.ts';
 import type { CallableAgent } from './callable-agents.ts';
 
 /** The state directory that the distribution's agents expect. */
-const stateDirectory = '/run/resource-agents';
+const defaultStateDirectory = '/run/resource-agents';
 const defaultTimeoutMs = 20_000;
 const slowMonitorMs = 2000;
 const noSuchAction = 'nonsense';
@@ -36,6 +36,7 @@ async function call(
   action: string,
   parameters: Readonly<Record<string, string>>,
   timeoutMs: number,
+  stateDirectory: string = defaultStateDirectory,
 ): Promise<CallResult> {
   const [file, ...args] = command;
   const settings = { haDir: '/etc/ha.d', agentStateDir: stateDirectory, environment: {} };
@@ -80,6 +81,7 @@ export async function fetchMetadata(agent: CallableAgent): Promise<Result<AgentM
 export async function runConformanceTest(
   agent: CallableAgent,
   parameters: Readonly<Record<string, string>>,
+  stateDirectory: string = defaultStateDirectory,
 ): Promise<Result<ConformanceReport>> {
   mkdirSync(stateDirectory, { recursive: true });
   const metadata = await fetchMetadata(agent);
@@ -94,7 +96,7 @@ export async function runConformanceTest(
     return parseDurationMs(advised) || defaultTimeoutMs;
   };
   const runStep = async (step: ConformanceStep): Promise<boolean> => {
-    const { output: _, ...end } = await call(agent, step.action, parameters, timeoutOf(step.action));
+    const { output: _, ...end } = await call(agent, step.action, parameters, timeoutOf(step.action), stateDirectory);
     // A step has a fault if the agent did not exit, or exited with a code that the step does not expect.
     const fault = problemOfStep(step, end);
     steps.push({ action: step.action, ...end, isRight: fault === undefined });
@@ -111,7 +113,7 @@ export async function runConformanceTest(
   // Once a start has been tried, the resource is stopped again, even after a failure.
   if (isStarted) {
     for (const step of stopSteps) await runStep(step);
-    const unknown = await call(agent, noSuchAction, parameters, defaultTimeoutMs);
+    const unknown = await call(agent, noSuchAction, parameters, defaultTimeoutMs, stateDirectory);
     // An unknown action must exit with 3 (OCF_ERR_UNIMPLEMENTED).
     const isRefused = { action: noSuchAction, expected: [3], problemCode: 'ra-accepts-anything' };
     const fault = problemOfStep(isRefused, { ...unknown, outputSummary: '' });

@@ -42,7 +42,7 @@ async function faultsWith(
   writeFileSync(file, text, { mode: 0o755 });
   const found = findAgent(file, search);
   if (!found.ok) throw new Error(found.problem.code);
-  const report = await runConformanceTest(found.value, parameters);
+  const report = await runConformanceTest(found.value, parameters, directory);
   return report.ok ? report.value.faults.map(({ code }) => code) : [report.problem.code];
 }
 
@@ -113,7 +113,7 @@ it('passes the agent that it has generated', async () => {
   const file = join(directory, 'mine');
   writeFileSync(file, agentTemplate('mine'), { mode: 0o755 });
   const found = findAgent(file, search);
-  const report = found.ok ? await runConformanceTest(found.value, {}) : found;
+  const report = found.ok ? await runConformanceTest(found.value, {}, directory) : found;
   expect(report).toMatchObject({ ok: true, value: { faults: [] } });
   expect(await fetchMetadata((found as { value: Parameters<typeof fetchMetadata>[0] }).value)).toMatchObject({
     value: { name: 'mine', parameters: [{ name: 'program', usual: '/bin/sleep 1000000' }] },

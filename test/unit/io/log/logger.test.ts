@@ -2,7 +2,7 @@ import { closeSync, openSync, readFileSync, statSync } from 'node:fs';
 import { mkdir, readFile, rename } from 'node:fs/promises';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { afterAll, afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { LoggingConfiguration } from '../../../../src/core/config/configuration.ts';
 import { createLogger, type Logger, type LoggerOptions } from '../../../../src/io/log/logger.ts';
 import { soon } from '../../../support/soon.ts';
@@ -15,8 +15,11 @@ beforeEach(async () => {
   directory = temporaryDirectory();
   standardError = openSync(join(directory, 'stderr'), 'a');
 });
-afterEach(async () => {
-  closeSync(standardError);
+// A logger may still write after its test has ended, so the next test must not get the same descriptor.
+const used: number[] = [];
+afterEach(() => void used.push(standardError));
+afterAll(() => {
+  for (const descriptor of used) closeSync(descriptor);
 });
 
 describe('logger', () => {
