@@ -53,7 +53,7 @@ function compare(state: NodeState, effects: unknown, copy: NodeState, expected: 
 /** Returns the state without its caches. */
 const known = (state: NodeState): NodeState => ({ ...state, idle: undefined, listsMemo: undefined });
 
-it.for([1, 3, 7])('seed %i: the skipped work would have changed nothing', { timeout: 120_000 }, (seed, context) => {
+it.for([1, 3, 7])('seed %i: the skipped work would have changed nothing', (seed, context) => {
   skipIfPlanLacksCore(context, drawPlan(seed));
   Object.assign(seen, { steps: 0, atRest: 0, different: [] });
   expect(runPlan({ ...drawPlan(seed), faultsForMs: 20_000 }).violation).toBeUndefined();

@@ -15,5 +15,4 @@ it.each(['haresources', 'crm'] as const)(
     }
     expect(yields).toBeGreaterThan(20);
   },
-  120_000,
 );

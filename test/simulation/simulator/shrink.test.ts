@@ -35,7 +35,7 @@ it('reduces hundreds of faults to a short list', (context) => {
   expect(short.faultsForMs).toBeLessThan(plan.faultsForMs);
   const again = runPlan(editedPlan(drawPlan(plan.seed), writtenPlan(short)));
   expect(again.violation).toEqual(violation);
-}, 120_000);
+});
 
 it('returns nothing for a plan without a violation', (context) => {
   skipWithoutEarlierCores(context);

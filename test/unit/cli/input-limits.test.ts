@@ -36,7 +36,7 @@ async function refusalOf(command: string, file = cib): Promise<string> {
   return String(all).replace(/\s+/g, ' ');
 }
 
-describe('a command names the limit and changes nothing', { timeout: 60_000 }, () => {
+describe('a command names the limit and changes nothing', () => {
   it.each([
     'crm',
     'crm -f large',

@@ -42,7 +42,7 @@ async function expectInterrupted(child: ReturnType<typeof start>) {
   expect(all).not.toContain('schema');
 }
 
-describe('an interrupted command changes nothing', { timeout: 60_000 }, () => {
+describe('an interrupted command changes nothing', () => {
   it.each([
     ['crm configure load replace -', 'SIGINT', statement],
     ['crm configure load update -', 'SIGHUP', statement],
@@ -83,7 +83,7 @@ describe('an interrupted command changes nothing', { timeout: 60_000 }, () => {
   });
 });
 
-describe('Ctrl-C while an editor runs', { timeout: 60_000 }, () => {
+describe('Ctrl-C while an editor runs', () => {
   // Node.js blocks signals while it starts a child. Another thread would take this one, possibly after the editor's exit.
   const pressControlC = `until grep -q '^SigBlk:.0*$' /proc/$PPID/status; do :; done; kill -INT $PPID`;
   const writeEditor = (lastLine: string) =>
@@ -104,7 +104,7 @@ describe('Ctrl-C while an editor runs', { timeout: 60_000 }, () => {
   });
 });
 
-it('replaces the configuration by an empty pipe only with --force', { timeout: 60_000 }, async () => {
+it('replaces the configuration by an empty pipe only with --force', async () => {
   const refused = start('crm configure load replace -');
   refused.stdin.end();
   expect(await refused).toMatchObject({ exitCode: 1, all: expect.stringContaining('The pipe is empty') });
@@ -115,7 +115,7 @@ it('replaces the configuration by an empty pipe only with --force', { timeout: 6
   expect(storedCib()).not.toBe(emptyPair);
 });
 
-it('refuses an empty pipe that has a name', { timeout: 60_000 }, async () => {
+it('refuses an empty pipe that has a name', async () => {
   await execa('mkfifo', [join(folder, 'fifo')]);
   const child = start('crm configure load replace fifo');
   await (await open(join(folder, 'fifo'), 'w')).close();
@@ -123,14 +123,14 @@ it('refuses an empty pipe that has a name', { timeout: 60_000 }, async () => {
   expect(storedCib()).toBe(emptyPair);
 });
 
-it('outlasts the second SIGHUP of a closing terminal', { timeout: 60_000 }, async () => {
+it('outlasts the second SIGHUP of a closing terminal', async () => {
   writeFileSync(join(folder, 'editor'), '#!/bin/sh\nkill -HUP $PPID; sleep 0.3; kill -HUP $PPID; exit 1\n', {
     mode: 0o755,
   });
   expect((await start('crm configure edit')).exitCode).toBe(1);
 });
 
-it('takes a password from a pipe that never ends', { timeout: 60_000 }, async () => {
+it('takes a password from a pipe that never ends', async () => {
   const child = start('pairbeat web-user add admin');
   child.stdin.write('short\n'.repeat(10_000));
   expect((await child).all).toContain('characters');

@@ -145,7 +145,7 @@ describe('a monitor of a stock agent', () => {
     score('5');
     instead = () => score('7');
     expect(await call('crm_attribute --promotion -v 10')).toBe('whole crm_attribute.js\n99');
-  }, 60_000);
+  });
 
   it.each([
     'crm_attribute -N node1 -N node2 -l reboot -n a -v 1',

@@ -62,13 +62,13 @@ mcast lo 225.0.0.79 ${port} 0 1\nnode node1 node2\napiauth crm_node uid=root\n`,
     );
   };
   await until(isSettled);
-}, 120_000);
+});
 
 afterAll(async () => {
   const gone = once(daemon, 'exit');
   daemon.kill('SIGTERM');
   await gone;
-}, 120_000);
+});
 
 /** With `bin`, the fake of Node.js shows if the planner did not answer. */
 async function run(commands: 'bin' | 'full', line: string, user = {}): Promise<Printed> {

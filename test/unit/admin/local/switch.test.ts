@@ -145,7 +145,7 @@ class Pair {
 it.each([
   ['continues', 'Pairbeat', 'heartbeat'],
   ['goes back', 'Pacemaker', 'pacemaker'],
-] as const)('%s after an interruption at any command', { timeout: 120_000 }, async (_what, manager, service) => {
+] as const)('%s after an interruption at any command', async (_what, manager, service) => {
   const whole = new Pair();
   expect(await whole.run()).toBe('Pairbeat');
   for (let failsAt = 1; failsAt <= whole.commands; failsAt += 1) {

@@ -207,7 +207,7 @@ describe('the runtime drop-in', () => {
     await run('start');
     writeFileSync(join(directory, 'reload-hangs'), '');
     expect(await run('stop', 'systemd::web', 5000)).toEqual({ outcome: 'done' });
-  }, 30_000);
+  });
 
   it('leaves other drop-ins of the unit in place', async () => {
     setUnit(directory, 'web.service', {});

@@ -14,4 +14,4 @@ it('commits every statement and every change of a resource', async () => {
   const results = await Promise.all(lines.map((line) => shell.crm(line.split(' '))));
   expect(results.filter(({ code, error }) => code !== 0 || error.includes('ERROR'))).toEqual([]);
   expect((await shell.crm(['configure', 'show'])).out.match(/new-/g)).toHaveLength(9);
-}, 120_000);
+});

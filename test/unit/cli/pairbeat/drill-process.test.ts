@@ -32,7 +32,7 @@ const modelWithWebOn = (owner: string): ClusterModel => ({
 it.each([
   ['output that cannot be written, as after a logout', 'passed', '/dev/full', undefined],
   ['SIGQUIT', 'failed', '/dev/null', 'SIGQUIT'],
-] as const)('brings the resources back despite %s', { timeout: 120_000 }, async (_what, outcome, output, signal) => {
+] as const)('brings the resources back despite %s', async (_what, outcome, output, signal) => {
   let owner = 'node1';
   const done = success({ state: 'done' });
   const daemon = await startFakeDaemon({

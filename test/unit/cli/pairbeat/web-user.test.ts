@@ -11,8 +11,6 @@ import { isPasswordOf } from '../../../../src/protocol/web-accounts.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { run } from '../run-command.ts';
 
-vi.setConfig({ testTimeout: 60_000 });
-
 const serve = vi.fn<PairbeatServices['serve']>(async () => failure('serve-address-unusable'));
 const services = {
   version: '0.1.0',

@@ -170,4 +170,4 @@ it('evaluates a chain of colocations that is longer than the call stack', async 
   );
   expect(code).toBe(0);
   expect(out).toContain('r2999');
-}, 120_000);
+});

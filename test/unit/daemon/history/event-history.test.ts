@@ -57,7 +57,7 @@ it('keeps 30 days at the default limit, although ten resources and a link flap e
   expect(occurrences(events.filter(({ code }) => code === 'link-dead'))).toBe(rounds);
   expect(bytesStored()).toBeLessThan(defaultBytes / 2);
   if (process.env['PRINT_FIGURES'] !== undefined) console.log(`${bytesStored() / 30} bytes a day`);
-}, 120_000);
+});
 
 it('keeps the first day although every event has a subject of its own', async () => {
   const history = open(1 << 18);
@@ -68,7 +68,7 @@ it('keeps the first day although every event has a subject of its own', async ()
   }
   history.flushSync();
   expect((await stored())[0]?.subject).toBe('first');
-}, 120_000);
+});
 
 it('does not store each round of a restart loop for ever', async () => {
   for (let round = 0; round < 100; round++) {
@@ -183,7 +183,7 @@ it('copies a long backlog in bounded batches over a link that loses and repeats 
   }
   copies.flushSync();
   expect(await stored(join(directory, 'b'))).toEqual(await stored(join(directory, 'a')));
-}, 60_000);
+});
 
 it('survives an event whose text cannot be built, and stores the others', () => {
   const history = open();

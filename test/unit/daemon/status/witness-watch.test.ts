@@ -15,24 +15,20 @@ it.each([
   [32, []],
   [29, ['future']],
   [-1, ['past']],
-])(
-  'warns of a certificate with %d days left only within 30 days',
-  async (days, tenses) => {
-    needs(openssl);
-    const credentialsDirectory = temporaryDirectory();
-    const { cert } = createAuthority(credentialsDirectory).issue('/CN=site', { days });
-    copyFileSync(cert, join(credentialsDirectory, 'cert.pem'));
-    const watch = new WitnessWatch({
-      engine: engineOf(configurationOf('node1')),
-      witness: () => ({ kind: 'etcd', addresses: [], name: 'site', credentialsDirectory }),
-      nowUs: () => 0,
-    });
-    onTestFinished(() => {
-      watch.close();
-    });
-    watch.begin();
-    await soon(() => expect(watch.troubles().certificateExpiry).toBeDefined());
-    expect(watch.troubles().warnings.map(({ fields }) => fields['tense'])).toEqual(tenses);
-  },
-  60_000,
-);
+])('warns of a certificate with %d days left only within 30 days', async (days, tenses) => {
+  needs(openssl);
+  const credentialsDirectory = temporaryDirectory();
+  const { cert } = createAuthority(credentialsDirectory).issue('/CN=site', { days });
+  copyFileSync(cert, join(credentialsDirectory, 'cert.pem'));
+  const watch = new WitnessWatch({
+    engine: engineOf(configurationOf('node1')),
+    witness: () => ({ kind: 'etcd', addresses: [], name: 'site', credentialsDirectory }),
+    nowUs: () => 0,
+  });
+  onTestFinished(() => {
+    watch.close();
+  });
+  watch.begin();
+  await soon(() => expect(watch.troubles().certificateExpiry).toBeDefined());
+  expect(watch.troubles().warnings.map(({ fields }) => fields['tense'])).toEqual(tenses);
+});

@@ -17,8 +17,6 @@ import { needs } from '../../../support/needs.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { accountsFile, ann, Browser, detail, password, startDaemon, startSite, tryToServe, vic } from './site.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-
 const cleanup = { kind: 'cleanup' };
 /** Stands in for `crm`, and prints its arguments. */
 const programOf = () => ['/bin/echo', 'ran'] as const;

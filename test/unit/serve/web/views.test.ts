@@ -13,8 +13,6 @@ import { until } from '../../../support/soon.ts';
 import { healthy, timeline } from '../../cli/fixtures.ts';
 import { accountsFile, ann, detailed, password, startDaemon, startSite } from './site.ts';
 
-vi.setConfig({ testTimeout: 120_000 });
-
 const ofNode2: StatusReport = {
   ...healthy,
   node: 'node2',

@@ -12,7 +12,7 @@ import { needs } from '../../../../support/needs.ts';
 import { base64, type EtcdServer, etcdPrograms, startEtcd } from '../../../io/witness/etcd/etcd-server.ts';
 import { type FakeNode, startFakePair } from './fake-pair.ts';
 
-describe('pairbeat witness', { timeout: 120_000 }, () => {
+describe('pairbeat witness', () => {
   needs(...etcdPrograms);
   let etcd: EtcdServer;
   let given: AddOptions['given'];
@@ -23,7 +23,7 @@ describe('pairbeat witness', { timeout: 120_000 }, () => {
     etcd = await startEtcd({ isSecure: true });
     const folder = etcd.configurationFor('any').credentialsDirectory;
     given = Object.fromEntries(credentialNames.map((name) => [name, readFileSync(join(folder, name))]));
-  }, 180_000);
+  });
   afterAll(() => etcd.close());
   beforeEach(async () => {
     [node1, node2] = await startFakePair();

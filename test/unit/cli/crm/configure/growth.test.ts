@@ -34,22 +34,18 @@ function expectLinear(work: (count: number) => void): void {
   expect(timeOf(720) / small).toBeLessThan(3);
 }
 
-it.each(['groups', 'long-group', 'chain'] as const)(
-  'edits and previews the shape %s in linear time',
-  (shape) => {
-    expectLinear((count) => {
-      const statements = [...pairStatements, ...shapes[shape](count)];
-      const workingCopy = loaded(statements);
-      const { session } = workingCopy;
-      expect(load(session, 'replace', statements.join('\n')).faults).toEqual([]);
-      expect(workingCopy.validate({ askAgent: agents, agents: { list: () => [] } }).errors).toEqual([]);
-      expect(previewOf(empty, workingCopy.document()!.cib).actions).toHaveLength(count);
-      for (const id of resourceNames(count)) session.run(`delete ${id}`);
-      expect(session.draft.objects().map(({ name }) => name)).toEqual(['node', 'node']);
-    });
-  },
-  120_000,
-);
+it.each(['groups', 'long-group', 'chain'] as const)('edits and previews the shape %s in linear time', (shape) => {
+  expectLinear((count) => {
+    const statements = [...pairStatements, ...shapes[shape](count)];
+    const workingCopy = loaded(statements);
+    const { session } = workingCopy;
+    expect(load(session, 'replace', statements.join('\n')).faults).toEqual([]);
+    expect(workingCopy.validate({ askAgent: agents, agents: { list: () => [] } }).errors).toEqual([]);
+    expect(previewOf(empty, workingCopy.document()!.cib).actions).toHaveLength(count);
+    for (const id of resourceNames(count)) session.run(`delete ${id}`);
+    expect(session.draft.objects().map(({ name }) => name)).toEqual(['node', 'node']);
+  });
+});
 
 const placedCount = (statements: readonly string[]): number =>
   valueOrThrow(previewCluster(loaded(statements).document()!.cib)).simulation.report.actions.length;
@@ -58,7 +54,7 @@ it('places a chain that is longer than the call stack', () => {
   const ids = resourceNames(3000);
   const statements = [...ids.map((id) => `primitive ${id} Dummy`), `colocation c inf: ${ids.toReversed().join(' ')}`];
   expect(placedCount(statements)).toBe(3000);
-}, 120_000);
+});
 
 it('places resources that are connected by more paths than can be followed one by one', () => {
   const pairs = Array.from({ length: 40 }, (_, at) => `( ${resourceNames(2, 2 * at).join(' ')} )`);

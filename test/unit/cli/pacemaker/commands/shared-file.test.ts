@@ -34,7 +34,7 @@ it('makes all independent changes that start at the same time, each once', async
   expect(new Set(await codesOf(calls))).toEqual(new Set([0]));
   expect(text().match(/^.*"new-.*$/gm)).toHaveLength(12);
   expect(text()).toContain('name="priority" value="6"');
-}, 120_000);
+});
 
 it('fails one of two changes that conflict, or that name the same version', async () => {
   const version = '<version><source admin_epoch="0" epoch="5" num_updates="2"/></version>';

@@ -24,4 +24,4 @@ it('gives complete texts, whose advice removes no protection', () => {
   const texts = Array.from({ length: 200 }, (_, index) => textsFor(index + 1)).flat();
   expect(texts.length).toBeGreaterThan(1000);
   expect(texts.filter((text) => /undefined|\?|\{|-> .*(delete|remove|stonith-enabled=false)/i.test(text))).toEqual([]);
-}, 120_000);
+});
