@@ -40,9 +40,9 @@ export const otherUsers: Ability = ability(
     succeeds('chown', [`${nobody.uid}:${nobody.gid}`, temporaryDirectory()]),
 );
 
-/** Node.js or the checkout may be in root's home directory. Ask for `otherUsers` first. */
-export const publicCheckout: Ability = ability('Node.js and the checkout in directories that every user can read', () =>
-  succeeds(process.execPath, ['--eval', 'fs.readFileSync(process.argv[1])', import.meta.filename], nobody),
+/** Root's Node.js may be in a directory that no other user can read. */
+export const publicNode: Ability = ability('Node.js in a directory that an ordinary user can read', () =>
+  succeeds(process.execPath, ['--version'], process.geteuid?.() === 0 ? nobody : {}),
 );
 
 export const mountNamespace: Ability = ability('the right to create a mount namespace (CAP_SYS_ADMIN)', () =>

@@ -3,21 +3,19 @@ import { once } from 'node:events';
 import { afterEach, beforeEach, expect, it } from 'vitest';
 import { findCommand } from '../../../src/demo/lab/enter.ts';
 import { eventually } from '../../../src/demo/lab/expect.ts';
-import { ability, succeeds } from '../../support/abilities.ts';
+import { ability, publicNode, succeeds } from '../../support/abilities.ts';
 import { needs } from '../../support/needs.ts';
 import { Installation, ordinaryUser } from './running-demo.ts';
 
-const works = (command: string, ...args: string[]): boolean => succeeds(command, args, ordinaryUser);
-/** Root's Node.js may be in a directory that no other user can read. */
-const publicNode = ability('Node.js in a directory that every user can read', () =>
-  works(process.execPath, '--version'),
-);
 const userNamespaces = ability('user namespaces for an ordinary user, and ip (Debian package iproute2)', () =>
-  works(
+  succeeds(
     'unshare',
-    ...'--user --map-root-user --net --mount --pid --fork --mount-proc'.split(' '),
-    findCommand('ip') ?? 'ip',
-    ...'link add try type bridge'.split(' '),
+    [
+      ...'--user --map-root-user --net --mount --pid --fork --mount-proc'.split(' '),
+      findCommand('ip') ?? 'ip',
+      ...'link add try type bridge'.split(' '),
+    ],
+    ordinaryUser,
   ),
 );
 

@@ -18,12 +18,12 @@ export interface Printed {
  * Fills `folder` with the scripts (`bin`), with commands that always start the full program (`full`), and with a fake of
  * Node.js (`node`) that prints its arguments and `CIB_file`.
  */
-export function installCommands(folder: string): void {
+export function installCommands(folder: string, programs: string = dist): void {
   for (const name of ['bin', 'full']) mkdirSync(join(folder, name));
   const write = (path: string, text: string): void => writeFileSync(join(folder, path), text, { mode: 0o755 });
   for (const name of queryCommands) {
-    write(`bin/${name}`, queryScript(name, dist));
-    write(`full/${name}`, `#!/bin/sh\nexec '${process.execPath}' '${dist}/bin/${name}.js' "$@"\n`);
+    write(`bin/${name}`, queryScript(name, programs));
+    write(`full/${name}`, `#!/bin/sh\nexec '${process.execPath}' '${programs}/bin/${name}.js' "$@"\n`);
   }
   write(
     'node',

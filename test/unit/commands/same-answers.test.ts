@@ -2,13 +2,13 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { createSocket } from 'node:dgram';
 import { once } from 'node:events';
-import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
+import { chmodSync, cpSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, beforeAll, describe, expect, it } from 'vitest';
 import { ask } from '../../../src/client/connection.ts';
-import { otherUsers, publicCheckout } from '../../support/abilities.ts';
+import { otherUsers, publicNode } from '../../support/abilities.ts';
 import { needs } from '../../support/needs.ts';
-import { soon, until } from '../../support/soon.ts';
+import { soon } from '../../support/soon.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { dist, installCommands, type Printed, perl, runLine } from './query-client.ts';
 
@@ -37,7 +37,10 @@ beforeAll(async () => {
   await once(socket, 'listening');
   const { port } = socket.address();
   socket.close();
-  installCommands(folder);
+  // Another user may be unable to read the checkout, so the programs run from a copy.
+  for (const part of ['bin', 'commands', 'native', '../package.json'])
+    cpSync(join(dist, part), join(folder, 'dist', part), { recursive: true });
+  installCommands(folder, join(folder, 'dist'));
   const files = {
     'ha.d/ha.cf': `crm respawn\nkeepalive 100ms\ndeadtime 2\ninitdead 2\nrealtime off\nudpport ${port}
 mcast lo 225.0.0.79 ${port} 0 1\nnode node1 node2\napiauth crm_node uid=root\n`,
@@ -51,17 +54,14 @@ mcast lo 225.0.0.79 ${port} 0 1\nnode node1 node2\napiauth crm_node uid=root\n`,
   }
   const places = ['--ha-dir', join(folder, 'ha.d'), '--state-dir', join(folder, 'state'), '--run-dir', runDir];
   const env = { PATH: process.env['PATH'] };
-  daemon = spawn(process.execPath, [join(dist, 'bin/heartbeat.js'), '-f', ...places], { stdio: 'ignore', env });
-  const isSettled = async (): Promise<boolean> => {
+  daemon = spawn(process.execPath, [join(folder, 'dist/bin/heartbeat.js'), '-f', ...places], { stdio: 'ignore', env });
+  await soon(async () => {
     const { out } = await run('bin', 'crm_mon -1');
-    return (
-      /db.*Started node1/.test(out) &&
-      out.includes('Started: [ node1 ]') &&
-      out.includes('No script was found') &&
-      !/broken.*node1\n/.test(out)
-    );
-  };
-  await until(isSettled);
+    expect(out).toMatch(/db.*Started node1/);
+    expect(out).toContain('Started: [ node1 ]');
+    expect(out).toContain('No script was found');
+    expect(out).not.toMatch(/broken.*node1\n/);
+  });
 });
 
 afterAll(async () => {
@@ -133,7 +133,7 @@ describe('the planner and the full program', () => {
   const nobody = { uid: 65534, gid: 65534 };
 
   it('give other users the same rights', async () => {
-    needs(otherUsers, publicCheckout);
+    needs(otherUsers, publicNode);
     expect(await run('bin', 'cibadmin -Q', nobody)).toMatchObject({ out: 'full cibadmin.js -Q\n' });
     // The test machine need not have the group haclient.
     for (const name of ['cib.sock', 'query.sock']) chmodSync(join(runDir, name), 0o666);
