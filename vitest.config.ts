@@ -1,5 +1,6 @@
 /** Turns the suites of test/suites.ts that vitest runs into its projects. */
 
+import { readFileSync } from 'node:fs';
 import { defineConfig, type TestProjectInlineConfiguration } from 'vitest/config';
 import type { Suite } from './test/runner/suite.ts';
 import { suiteOfFile, vitestFiles } from './test/runner/vitest-files.ts';
@@ -8,11 +9,17 @@ import { fixedVariables } from './test/support/environment.ts';
 import { keptResults, resultsVariable } from './test/support/results.ts';
 
 /**
- * These files run in common worker processes, which is more than twice as fast. They must restore whatever they change
- * in the process. Every other file gets its own process. That is necessary for tests that run the daemon or the agent
- * host, and for tests that replace modules with `vi.mock`.
+ * The tests in these folders run in common worker processes, which is more than twice as fast. They must restore whatever
+ * they change in the process. Every other file gets its own process. That is necessary for tests that run the daemon or
+ * the agent host, and for tests that replace modules with `vi.mock`.
  */
-const sharesWorker = /^(unit\/(core|protocol|cli(?!\/crm\/))|compatibility\/scheduler|simulation\/scenarios)\//;
+const sharedFolders =
+  /^(unit\/(core|protocol|cli|planner)|compatibility\/scheduler|simulation\/(scenarios|simulator))\//;
+
+function sharesWorker(file: string): boolean {
+  const source = readFileSync(new URL(`test/${file}`, import.meta.url), 'utf8');
+  return sharedFolders.test(file) && !/vi\.(mock|doMock)\(|\/mocks\.ts'/.test(source);
+}
 
 const kept = new Set(keptResults().map(({ file }) => file));
 const dueFiles = vitestFiles().filter((file) => !kept.has(`test/${file}`));
@@ -23,7 +30,7 @@ function projectsOf(suite: Suite): TestProjectInlineConfiguration[] {
     extends: true,
     test: {
       name: `${suite.name}:${isolate ? 'isolated' : 'shared'}`,
-      include: files.filter((file) => sharesWorker.test(file) !== isolate).map((file) => `test/${file}`),
+      include: files.filter((file) => sharesWorker(file) !== isolate).map((file) => `test/${file}`),
       isolate,
     },
   }));

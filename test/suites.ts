@@ -10,6 +10,9 @@ const resumable = (file: string, ...args: string[]): Program => ({
   resumes: true,
 });
 
+/** Every path begins with this one, so no test file is without a suite. */
+const everyOtherFile = '';
+
 /** Both modes get the same number of seeds. The release tier runs the simulator's standard batches. */
 const plainSeeds = { ci: ['--seeds', '100'] };
 const witnessSeeds = { ci: ['--seeds', '20'] };
@@ -70,10 +73,20 @@ export const suites: readonly Suite[] = [
   },
   {
     name: 'integration',
-    purpose: 'Unit tests with real processes, sockets and servers',
+    purpose: 'The slower unit tests, and those with real servers',
     tier: 'ci',
-    program: vitest(''),
-    someNeed: ['namespaces', 'utilities', 'witnesses'],
+    program: vitest(
+      everyOtherFile,
+      'unit/cli/crm/configure/growth.test.ts',
+      'unit/cli/input-limits.test.ts',
+      'unit/cli/interruption.test.ts',
+      'unit/core/lease/witnessed-pair.test.ts',
+      'unit/core/node/groups/group-machine.test.ts',
+      'unit/core/node/haresources/heartbeat3/mixed-pair.test.ts',
+      'compatibility/differential/virtual/',
+      'compatibility/scheduler/twice.test.ts',
+    ),
+    someNeed: ['namespaces', 'utilities', 'witnesses', 'agents'],
     load: 'computes',
   },
   {
@@ -164,6 +177,20 @@ export const suites: readonly Suite[] = [
     program: program('system/hosts/deb.ts'),
     needs: ['hosts', 'history'],
     load: 'waits',
+  },
+  {
+    name: 'sim-long',
+    purpose: 'The fixed cases that simulate for a long time',
+    tier: 'release',
+    program: vitest(
+      'simulation/simulator/at-rest.test.ts',
+      'simulation/simulator/crm-runs.test.ts',
+      'simulation/simulator/maintenance.test.ts',
+      'simulation/simulator/shrink.test.ts',
+      'simulation/simulator/verdict.test.ts',
+    ),
+    someNeed: ['history'],
+    load: 'computes',
   },
   {
     name: 'mutants-generated',

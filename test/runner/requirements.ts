@@ -1,6 +1,6 @@
 /** What suites and benchmarks need of the machine, and how the runner finds out whether it is there. */
 
-import { previousRelease, whyNoRelease } from '../support/release-sources.ts';
+import { oldestRelease, previousRelease, whyNoRelease } from '../support/release-sources.ts';
 import { whyNoHosts } from '../system/hosts/enter.ts';
 import { whyNoLab } from '../system/lab/program.ts';
 import { whyNoHeartbeat3 } from './heartbeat3.ts';
@@ -30,7 +30,10 @@ const table = {
     files: { ...labFiles, debootstrap: 'debootstrap', 'dpkg-buildpackage': 'dpkg-dev', dh: 'debhelper' },
     whyNot: whyNoHosts,
   },
-  history: { purpose: 'A git clone that has the previous release', whyNot: () => whyNoRelease(previousRelease) },
+  history: {
+    purpose: 'A git clone that has the earlier releases',
+    whyNot: () => whyNoRelease(previousRelease) ?? whyNoRelease(oldestRelease),
+  },
   heartbeat: { purpose: 'Heartbeat 3, which the runner unpacks without installing it', whyNot: whyNoHeartbeat3 },
   utilities: {
     purpose: 'Common commands and shells',
@@ -38,8 +41,8 @@ const table = {
       ps: 'procps',
       ping: 'iputils-ping',
       openssl: 'openssl',
-      perl: 'perl',
-      man: 'man-db',
+      perl: 'perl-base',
+      groff: 'groff-base',
       fish: 'fish',
       zsh: 'zsh',
     },
@@ -51,7 +54,10 @@ const table = {
       '/usr/lib/ocf/resource.d/pacemaker/Dummy': 'pacemaker-resource-agents',
     },
   },
-  witnesses: { purpose: 'The witness servers', files: { etcd: 'etcd-server', 'corosync-qnetd': 'corosync-qnetd' } },
+  witnesses: {
+    purpose: 'The witness servers',
+    files: { etcd: 'etcd-server', 'corosync-qnetd': 'corosync-qnetd', certutil: 'libnss3-tools' },
+  },
   chromium: {
     purpose: 'A browser; the variable CHROMIUM names another build',
     files: process.env['CHROMIUM'] ? {} : { chromium: 'chromium' },

@@ -6,6 +6,8 @@ import { fileURLToPath } from 'node:url';
 
 /** The commit of release 1.0.0. */
 export const previousRelease: string = '6159318d';
+/** The commit of the first release. */
+export const oldestRelease: string = '838c15b';
 
 /** This file runs from `test` and from `dist/test`. */
 function findRoot(folder: string): string {

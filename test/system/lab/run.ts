@@ -46,9 +46,9 @@ import { takeoverTests } from './takeover.lab.test.ts';
 import { selectedWitnessTests } from './witness/witness.lab.test.ts';
 
 const command = labCommand('lab', 3)
-  .option('--short', 'run only the basic tests of takeover, handover and recovery, in both modes')
+  .option('--short', 'run only the basic tests of takeover and handover, in both modes')
   .parse();
-const shortTests = [...alone(selfTests), ...takeoverTests, ...failureTests, ...crmTests];
+const shortTests = [...takeoverTests, ...crmTests];
 const allTests = [
   ...alone(selfTests),
   ...takeoverTests,

@@ -7,7 +7,7 @@ import type { Engine, EngineEffect, EngineEvent } from '../../../../src/core/eng
 import { recordedEffects, recordedEvents } from '../../../../src/core/journal/recorded-names.ts';
 import { formerNames } from '../../../../src/core/journal/recording/former-names.ts';
 import { type Core, type EarlierVersion, presentCore } from '../../../../src/simulator/world/versions.ts';
-import { previousRelease, whyNoRelease } from '../../../support/release-sources.ts';
+import { oldestRelease, previousRelease, whyNoRelease } from '../../../support/release-sources.ts';
 import { loadFromRelease } from './load.ts';
 import { createAliaser } from './present-names.ts';
 
@@ -44,7 +44,7 @@ const releases: Readonly<Record<EarlierVersion, Release>> = {
       export const capabilities = ['guardian', 'parts', 'lease'];`,
   },
   oldest: {
-    commit: '838c15b',
+    commit: oldestRelease,
     entry: `
       export { engineDeadline, stepEngine, stepTimers } from './src/core/engine.ts';
       export { createNode } from './src/core/node-state.ts';
