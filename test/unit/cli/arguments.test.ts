@@ -164,6 +164,14 @@ it('crm_mon starts its background process without --daemonize, and with an absol
   ]);
 });
 
+it('crm_mon names the PID file among the arguments of its background process, where ClusterMon expects it', () => {
+  const order = [
+    { long: 'pid-file', value: '/run/mon.pid' },
+    { long: 'daemonize', value: '' },
+  ];
+  expect(backgroundArguments({ options: parsedOptionsOf(order, []) })).toEqual(['--pid-file=/run/mon.pid']);
+});
+
 it('crm refuses an option without its value, and crm and heartbeat warn about options without effect', () => {
   expect(readOptions(['-c'], {})).toEqual({ complaint: 'Missing argument for -c' });
   const warnings: string[] = [];

@@ -169,10 +169,11 @@ async function startInBackground(call: Call): Promise<number> {
 
 /**
  * Returns the options for the background process. Output files get absolute paths, because that process runs in `/`.
+ * `--pid-file` has no effect there, but the agent ClusterMon recognizes its process by that file's name.
  */
 export function backgroundArguments({ options }: Pick<Call, 'options'>): string[] {
   return options.order
-    .filter(({ long }) => long !== 'daemonize' && long !== 'pid-file')
+    .filter(({ long }) => long !== 'daemonize')
     .map(({ long, value }) => {
       if (long === 'output-to' || long === 'as-html') return `--${long}=${resolve(value)}`;
       return value === '' ? `--${long}` : `--${long}=${value}`;
