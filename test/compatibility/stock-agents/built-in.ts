@@ -35,7 +35,8 @@ const agents: Readonly<Record<string, readonly string[]>> = {
 
 export const ownAgentTests: readonly LabTest[] = [
   labTest('ocf-tester accepts the built-in agents', async (context) => {
-    if (findCommand('ocf-tester') === undefined) context.skip('ocf-tester is not installed');
+    for (const command of ['ocf-tester', 'xmllint'])
+      if (findCommand(command) === undefined) context.skip(`${command} is not installed`);
     // pingd sets a node attribute, so it needs a running cluster.
     const { node1 } = await openScene(context);
     await node1.exec(['mkdir', '-p', '/run/resource-agents']);

@@ -51,7 +51,7 @@ const runs: readonly Life[] = [
   },
   { agent: 'heartbeat:SendArp', parameters: { ip: '192.168.1.6', nic: 'eth0' } },
   { agent: 'heartbeat:Route', parameters: { destination: '10.99.0.0/24', device: 'eth0' } },
-  { agent: 'heartbeat:Filesystem', before: [['mkdir', '-p', '/run/mounted']] },
+  { agent: 'heartbeat:Filesystem', needs: ['modprobe'], before: [['mkdir', '-p', '/run/mounted']] },
   // Its validation contacts a server that is not running yet.
   { agent: 'heartbeat:nginx', life: withoutValidation, needs: ['nginx'], before: [['mkdir', '-p', '/var/log/nginx']] },
   { agent: 'heartbeat:anything', parameters: { binfile: '/bin/sleep', cmdline_options: '1000' } },
@@ -91,16 +91,18 @@ export const stockAgentTests: readonly LabTest[] = [
     await node1.exec(['mkdir', '-p', '/run/resource-agents']);
     const disk = openDisk();
     const odd: string[] = [];
+    const skipped: string[] = [];
     try {
       for (const one of runs) {
         const told = await walk(node1, one, disk);
         context.note(`${one.agent}${told === '' ? '' : `: ${told}`}`);
-        if (told !== '' && !told.startsWith('skipped')) odd.push(`${one.agent}: ${told}`);
+        if (told !== '') (told.startsWith('skipped') ? skipped : odd).push(`${one.agent}: ${told}`);
       }
     } finally {
       execFileSync('losetup', ['--detach', disk]);
     }
     expectEqual(odd, [], 'agents with other exit codes than expected');
+    if (skipped.length > 0) context.skip(skipped.join('; '));
   }),
 ];
 

@@ -12,6 +12,7 @@ import { storageDirectory } from '../../../../src/demo/lab/storage.ts';
 import { writeCib } from '../crm.lab.test.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import { openScene, type Scene } from '../scene.ts';
+import { skipUnlessInstalled } from './recipe.ts';
 
 const mountPoint = '/run/disk';
 const diskBytes = 16 << 20;
@@ -21,6 +22,7 @@ export const crmServiceTests: readonly LabTest[] = [
   labTest(
     'crm mode: disk, address and nginx stay together through failures and a crash, and the disk is mounted on one node only',
     async (context) => {
+      skipUnlessInstalled(context, ['nginx', '/usr/lib/ocf/resource.d/heartbeat/Filesystem', 'modprobe']);
       const image = join(storageDirectory('disks'), 'web.img');
       const device = attachDisk(image);
       try {

@@ -2,7 +2,6 @@
  * Tests docs/recipes/drbd/cluster.crm with the stock agents. `drbdadm` and `drbdsetup` are fakes, so the kernel needs
  * no DRBD.
  */
-import { existsSync } from 'node:fs';
 import { eventually, expectEqual } from '../../../../src/demo/lab/expect.ts';
 import type { Host } from '../../../../src/demo/lab/host.ts';
 import { seedHosts } from '../../../../src/demo/lab/lab.ts';
@@ -14,6 +13,7 @@ import { openScene } from '../scene.ts';
 import { Clients } from './clients.ts';
 import { watchMounts } from './crm-services.lab.test.ts';
 import { authkeys, cibOfRecipe, must, putCib } from './database-pair.ts';
+import { skipUnlessInstalled } from './recipe.ts';
 import { openDisk } from './recipes.lab.test.ts';
 
 /** Creates the package's directories after each boot. */
@@ -24,8 +24,7 @@ async function prepare(host: Host): Promise<void> {
 
 export const drbdTests: readonly LabTest[] = [
   labTest('recipe: drbd in crm mode, the disk is mounted where it is promoted, and nowhere else', async (context) => {
-    for (const needed of [drbdAgent, '/etc/init.d/nginx'])
-      if (!existsSync(needed)) context.skip(`${needed} is not installed`);
+    skipUnlessInstalled(context, [drbdAgent, '/etc/init.d/nginx', 'modprobe']);
     const disk = openDisk();
     try {
       const lab = { hosts: seedHosts.map((host) => ({ ...host, ownOcfDirectory: true })) };

@@ -30,8 +30,7 @@ export interface Cooked {
 }
 
 export async function cook(context: LabTestContext, name: string, options: RecipeOptions): Promise<Cooked> {
-  const missing = options.needs.find((need) => !(need.startsWith('/') ? existsSync(need) : findCommand(need)));
-  if (missing !== undefined) return context.skip(`${missing} is not installed`);
+  skipUnlessInstalled(context, options.needs);
   const lab = await context.lab(options.lab);
   const read = (file: string): string | undefined => {
     const path = join(recipes, name, file);
@@ -80,4 +79,10 @@ export async function put(host: Host, path: string, text: string): Promise<void>
   if (path.startsWith('/etc/ha.d/')) return host.writeFile(path.slice('/etc/ha.d/'.length), text);
   host.writeFile(`files${path}`, text);
   await host.exec(['mount', '--bind', `/etc/ha.d/files${path}`, path]);
+}
+
+/** Skips the test if one of these commands or files is missing. */
+export function skipUnlessInstalled(context: LabTestContext, needs: readonly string[]): void {
+  const missing = needs.find((need) => !(need.startsWith('/') ? existsSync(need) : findCommand(need)));
+  if (missing !== undefined) context.skip(`${missing} is not installed`);
 }

@@ -149,7 +149,7 @@ export const recipeTests: readonly LabTest[] = [
     const disk = openDisk();
     try {
       const cooked = await cook(context, 'drbd', {
-        needs: [...nginx, '/usr/lib/ocf/resource.d/heartbeat/Filesystem'],
+        needs: [...nginx, '/usr/lib/ocf/resource.d/heartbeat/Filesystem', 'modprobe'],
         instead: { '/dev/drbd0': disk.device },
         prepare: async (host) => {
           await installDrbd(host);
@@ -164,7 +164,7 @@ export const recipeTests: readonly LabTest[] = [
   }),
 
   labTest('recipe: database', async (context) => {
-    const needs = ['/etc/init.d/postgresql', '/usr/lib/ocf/resource.d/heartbeat/Filesystem'];
+    const needs = ['/etc/init.d/postgresql', '/usr/lib/ocf/resource.d/heartbeat/Filesystem', 'modprobe'];
     const disk = openDisk('/var/lib/postgresql');
     try {
       const cooked = await cook(context, 'database', {
