@@ -79,6 +79,8 @@ const table = {
       drbdadm: 'drbd-utils',
       fuser: 'psmisc',
       'mkfs.ext4': 'e2fsprogs',
+      modprobe: 'kmod',
+      xmllint: 'libxml2-utils',
     },
   },
   crm_simulate: {
