@@ -6,7 +6,18 @@
  * this node has accepted. The result is true if that report has a group whose stop failed or, in crm mode, any resource
  * failure other than a "degraded" result, because `on-fail=fence` could apply to it. Without a report, it is false.
  */
-import { reportsFailure } from '../core/node/crm/fence-live-peer.ts';
-import type { NodeState } from '../core/node/state.ts';
+import { promotedSuffix } from '../core/config/crm-configuration.ts';
+import type { Daemon } from './world/daemon.ts';
 
-export const peerReportsFailure = ({ peer }: NodeState): boolean => reportsFailure(peer.report);
+/** OCF_DEGRADED and OCF_DEGRADED_PROMOTED, and the success code with which an administrator sets a fail count. */
+const harmlessCodes: readonly number[] = [190, 191, 0];
+
+export function peerReportsFailure({ engine, machine }: Daemon): boolean {
+  const { groups = [], crm } = engine.node.peer.report ?? {};
+  if (machine.other.history.hasFailedStop && groups.some(({ ownership }) => ownership === 'stopFailed')) return true;
+  // The monitor of a Promoted role has failed if it finds the instance unpromoted, which it reports as a success.
+  return (crm?.failures ?? []).some(
+    ({ task, resource, exitCode }) =>
+      task !== 'monitor' || !harmlessCodes.includes(exitCode) || (exitCode === 0 && resource.endsWith(promotedSuffix)),
+  );
+}

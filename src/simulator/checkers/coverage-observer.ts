@@ -12,12 +12,12 @@
  */
 
 import type { Problem } from '../../core/base/result.ts';
-import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import { betterReach } from '../../core/node/ping/reach.ts';
 import type { CoveragePoint } from '../coverage.ts';
 import type { Machine } from '../world/machine.ts';
 import { ownershipOf, statementOf } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
+import { isHeld } from './definitions.ts';
 
 /** The coverage point that each log message counts. */
 const ofLogCode: Readonly<Record<string, CoveragePoint>> = {

@@ -8,14 +8,13 @@
  */
 
 import { usPerMs } from '../../core/base/types.ts';
-import { leaseTiming, takeoverWaitMs } from '../../core/config/runtime/lease-timing.ts';
-import { isHandingOver } from '../../core/node/groups/handover-phase.ts';
-import { isHeld, isInTransition } from '../../core/node/ownership/ownership-state.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import type { Setup } from '../world/setup.ts';
 import { ownershipOf, statementOf } from '../world/versions.ts';
 import type { World } from '../world/world.ts';
 import { areBothMembers } from './contact.ts';
+import { isHeld, isInTransition } from './definitions.ts';
+import { isExcused } from './exceptions.ts';
 
 /**
  * Returns the conditions that are not met yet, or an empty list if the pair has recovered. `exceptFailed` exempts the
@@ -24,12 +23,18 @@ import { areBothMembers } from './contact.ts';
 export function unmetConditions(world: World, exceptFailed: boolean): string[] {
   if (!areBothMembers(world)) return ['the nodes do not agree that both are members'];
   // In crm mode, a failed resource can keep others stopped through constraints.
-  if (exceptFailed && world.machines.some(({ daemon }) => hasFailedInCrmMode(daemon!.engine.node))) return [];
+  if (
+    exceptFailed &&
+    world.machines.some(({ daemon }) =>
+      isExcused('L1: a resource has failed in crm mode', hasFailedInCrmMode(daemon!.engine.node)),
+    )
+  )
+    return [];
   const problems: string[] = [];
   const [first, second] = world.machines;
   // A handover is an agreed move of groups to the peer, as after a standby request.
   for (const { name, daemon } of world.machines)
-    if (isHandingOver(daemon!.engine.node)) problems.push(`${name} is still handing over`);
+    if (daemon!.engine.node.handoverPhase.value !== 'idle') problems.push(`${name} is still handing over`);
   for (const configuration of world.files.groups) {
     const { key, resources } = configuration;
     const known = world.machines.map(({ daemon }) =>
@@ -40,8 +45,18 @@ export function unmetConditions(world: World, exceptFailed: boolean): string[] {
       continue;
     }
     // `leftOut` lists resources that a reload added but that failed to start. They wait for a cleanup.
-    if (exceptFailed && known.some((group) => group!.leftOut.length > 0)) continue;
-    if (exceptFailed && resources.some(({ written }) => hasFailedStopElsewhere(world, key, written))) continue;
+    if (
+      exceptFailed &&
+      known.some((group) => isExcused('L1: an added resource has failed to start', group!.leftOut.length > 0))
+    )
+      continue;
+    if (
+      exceptFailed &&
+      resources.some(({ written }) =>
+        isExcused('L1: a stop has failed in the former group', hasFailedStopElsewhere(world, key, written)),
+      )
+    )
+      continue;
     const states = world.machines.map((machine) =>
       ownershipOf(machine.daemon!.engine.node.groups.find((group) => group.configuration.key === key)!),
     );
@@ -51,7 +66,11 @@ export function unmetConditions(world: World, exceptFailed: boolean): string[] {
       problems.push(`${key}: still in transition (${states.join(' ')})`);
       continue;
     }
-    if (exceptFailed && (states.includes('stopFailed') || states.includes('startFailed'))) continue;
+    if (
+      exceptFailed &&
+      isExcused('L1: the group has failed', states.includes('stopFailed') || states.includes('startFailed'))
+    )
+      continue;
     const running = [first, second].map(
       ({ index }) => resources.filter(({ written }) => world.truth.find(index, written) !== undefined).length,
     );
@@ -106,7 +125,10 @@ function leftovers(world: World, exceptFailed: boolean): string[] {
       const failed = daemon?.engine.node.groups.some(
         (each) => each.configuration.key === group && ownershipOf(each) === 'stopFailed',
       );
-      return named.includes(written) || (exceptFailed && failed) ? [] : [`${written} still runs on ${name}`];
+      return named.includes(written) ||
+        (exceptFailed && isExcused('L1: a removed resource could not be stopped', failed === true))
+        ? []
+        : [`${written} still runs on ${name}`];
     }),
   );
 }
@@ -158,8 +180,9 @@ export function recoveryBoundUs({ setup, files, longestDeadtimeMs }: World): num
 /** Returns the longest wait for the end of a lease, and for the boot after a reset by the watchdog. */
 function leaseMs({ witness }: Setup, deadtimeMs: number): number {
   if (witness === undefined) return 0;
-  return (
-    takeoverWaitMs({ kind: 'watchdog', timeoutMs: deadtimeMs + 1000 }, leaseTiming(deadtimeMs).leaseMs) +
-    witness.bootUs[1] / usPerMs
-  );
+  const baseMs = Math.max(deadtimeMs, 1000);
+  const lengthMs = baseMs + Math.min(baseMs / 2, 5000);
+  // The simulated watchdog fires up to a tenth of its timeout and 500 ms late, and the clocks may differ by 1 %.
+  const watchdogMs = 1.1 * (deadtimeMs + 1000) + 500;
+  return Math.ceil(1.01 * (lengthMs + watchdogMs)) + witness.bootUs[1] / usPerMs;
 }

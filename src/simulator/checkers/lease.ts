@@ -9,7 +9,6 @@
  * are checked at the end of a run, in test/simulation/simulator/witness-trials.ts.
  */
 import { usPerMs } from '../../core/base/types.ts';
-import { staysRunning } from '../../core/node/groups/maintenance.ts';
 import { protectionOf } from '../../core/node/status/protection.ts';
 import type { CoveragePoint } from '../coverage.ts';
 import { isShared } from '../world/clones.ts';
@@ -18,6 +17,8 @@ import type { Machine } from '../world/machine.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 import { areBothMembers } from './contact.ts';
+import { holdsCededVote, isUnmanaged, leaseLeftUs } from './definitions.ts';
+import { isExcused } from './exceptions.ts';
 
 const ofLogCode: Readonly<Record<string, CoveragePoint>> = {
   'witness-vote-won': 'vote won',
@@ -33,8 +34,6 @@ const feedWithinUs = 300_000;
 const stepsBetweenStatusChecks = 50;
 
 export function createLeaseChecker(): Checker {
-  /** The daemons whose last answer from the witness gave them the vote. */
-  const voted = new WeakSet<Daemon>();
   /** For each machine, the last time at which a resource stopped there, or its daemon asked for an operation. */
   const busyUs = [0, 0];
   /** For each machine, since when its daemon has reported a protection that the peer lacks. */
@@ -42,7 +41,7 @@ export function createLeaseChecker(): Checker {
   let steps = 0;
   return {
     effect(world, daemon, effect) {
-      if (effect.type === 'fence') checkFencing(world, daemon, voted.has(daemon));
+      if (effect.type === 'fence') checkFencing(world, daemon);
       if (effect.type === 'hostLease' && effect.lease === undefined) world.count('freed from the lease');
       if (effect.type !== 'log') return;
       const point = ofLogCode[effect.message.code];
@@ -57,8 +56,6 @@ export function createLeaseChecker(): Checker {
       if (event?.event.type === 'witnessAnswer' && event.event.answer.ok) {
         const { holder } = event.event.answer;
         if (holder === 'unrecorded') world.count('witness has no record');
-        if (holder === 'self') voted.add(daemon);
-        else if (holder !== 'unrecorded') voted.delete(daemon);
       }
       if (world.witness === undefined || ++steps % stepsBetweenStatusChecks !== 0) return;
       for (const machine of world.machines) {
@@ -76,7 +73,8 @@ export function createLeaseChecker(): Checker {
       const { host, frozen, thawedUs, index } = machine;
       world.count(frozen ? 'hung node reset by its watchdog' : 'node reset by its watchdog');
       const leasing = host?.alive === true ? host.leasing : undefined;
-      if (leasing?.enforcer.lease === undefined || leasing.watchdog.view()?.state !== 'armed' || frozen) return;
+      if (leasing?.enforcer.lease === undefined || leasing.watchdog.view()?.state !== 'armed') return;
+      if (isExcused('watchdog: the processes hang', frozen)) return;
       const isIdle = host!.inventory.size === 0 && !host!.busy;
       if (isIdle && world.nowUs - Math.max(busyUs[index]!, thawedUs) > feedWithinUs)
         world.violate('watchdog', `${machine.name}: is reset although it has stopped everything`);
@@ -87,14 +85,20 @@ export function createLeaseChecker(): Checker {
 /** A false confirmation gives a node a lease that neither the peer nor the witness has granted. */
 function checkLeaseHasEnded(world: World, machine: Machine): void {
   const { other, name } = machine;
-  if (world.machines.some((each) => world.fences.isFalselyConfirmedOff(each))) return;
-  const leftUs = (other.host?.leasing?.enforcer.lease?.untilUs ?? 0) - other.clock();
-  if (other.host?.alive === true && leftUs > 0)
+  if (
+    isExcused(
+      'lease: a confirmation was false',
+      world.machines.some((each) => world.fences.isFalselyConfirmedOff(each)),
+    )
+  )
+    return;
+  const leftUs = leaseLeftUs(other);
+  if (leftUs > 0)
     world.violate('lease', `${name}: declares the lease of ${other.name} ended, which lasts another ${leftUs} us`);
-  if (other.daemon?.runs !== true) return;
-  const { node } = other.daemon.engine;
-  const kept = node.groups.find(
-    (group) => group.ownership === 'running' && !group.isShared && !staysRunning(node, group),
+  const { daemon } = other;
+  if (daemon?.runs !== true) return;
+  const kept = daemon.engine.node.groups.find(
+    ({ key, ownership }) => ownership === 'running' && !needsNoLease(daemon, key),
   );
   if (kept !== undefined)
     world.violate(
@@ -104,13 +108,21 @@ function checkLeaseHasEnded(world: World, machine: Machine): void {
   if ([...world.truth.all(other.index)].length === 0) world.count('loser had stopped in time');
 }
 
-function checkFencing(world: World, { machine, engine: { node, lease } }: Daemon, wasVoted: boolean): void {
-  const isOrdered = node.fencing.ordered !== undefined || node.fencing.confirmation !== undefined;
-  if (node.lease === undefined || node.peer.presence === 'up' || isOrdered) return;
+function needsNoLease(daemon: Daemon, key: string): boolean {
+  return isExcused(
+    'lease: the resource is a clone or unmanaged',
+    isShared(daemon.machine.world, key) || isUnmanaged(daemon, key),
+  );
+}
+
+function checkFencing(world: World, daemon: Daemon): void {
+  const { machine, engine } = daemon;
+  const { openOrders, hasVote } = machine.history.ofDaemon;
+  // S6 (no needless fencing) covers a live peer.
+  if (engine.node.lease === undefined || engine.node.peer.presence === 'up') return;
+  if (isExcused('S5: an operator has ordered the fencing', openOrders.size > 0)) return;
   world.count('fenced with the vote');
-  // The answer that wins the vote causes the fencing in the same step, before `wasVoted` shows it.
-  const isHolder = lease.witness.holder === 'self';
-  if (!wasVoted && !isHolder && !lease.record.holdsCession)
+  if (!hasVote && !isExcused('S5: the peer has ceded its vote', holdsCededVote(daemon)))
     world.violate('S5', `${machine.name}: fences its peer without the vote`);
 }
 
@@ -121,9 +133,7 @@ function claimsProtection(world: World, { daemon }: Machine): boolean {
 /** Returns a managed resource on the machine that would outlive its lease if all of our processes hung. */
 export function unenforcedOn(world: World, { index, kernel, daemon }: Machine): string | undefined {
   if (kernel.isWatchdogArmed) return undefined;
-  const { node } = daemon!.engine;
-  const isManaged = (key: string): boolean => !node.groups.some((each) => each.key === key && staysRunning(node, each));
   return [...world.truth.all(index)].find(
-    ({ written, group }) => !kernel.hasLifetime(written) && !isShared(world, group) && isManaged(group),
+    ({ written, group }) => !kernel.hasLifetime(written) && !needsNoLease(daemon!, group),
   )?.written;
 }

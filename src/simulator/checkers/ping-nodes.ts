@@ -8,6 +8,7 @@
 import { usPerMs } from '../../core/base/types.ts';
 import type { World } from '../world/world.ts';
 import { type Checker, isLog } from './checker.ts';
+import { isExcused } from './exceptions.ts';
 
 /** The allowance for replies in transit, late timers and a starting process. */
 const slackUs = 2_000_000;
@@ -17,7 +18,8 @@ export function createPingNodeChecker(): Checker {
   const update = (world: World): void => {
     // A frozen machine sends no pings, so the replies that it missed still count after it resumes.
     for (const { index, frozen, thawedUs } of world.machines) {
-      if (frozen || !world.network.reachesOutside(index)) lastCutUs[index] = world.nowUs;
+      if (isExcused('outside: the machine is frozen', frozen) || !world.network.reachesOutside(index))
+        lastCutUs[index] = world.nowUs;
       // This checker may not have run while the machine was frozen, so it also uses the end of the last freeze
       // (`thawedUs`).
       lastCutUs[index] = Math.max(lastCutUs[index]!, thawedUs);

@@ -23,14 +23,14 @@
 import { usPerMs } from '../../core/base/types.ts';
 import type { EngineEffect, EngineEvent } from '../../core/engine.ts';
 import type { StartEvidence } from '../../core/node/evidence.ts';
-import { effectiveOwner } from '../../core/node/ownership/gate.ts';
-import { isHeld, isOffered } from '../../core/node/ownership/ownership-state.ts';
 import { decodeReport } from '../../core/node/ownership/report.ts';
 import type { Report } from '../../core/node/ownership/report-state.ts';
 import { textOf } from '../../core/transport/codec/message.ts';
 import type { VerifiedPacket } from '../../core/transport/codec/packet-header.ts';
 import { guardianReportType } from '../../core/transport/liveness/guardian-report.ts';
 import type { Daemon } from '../world/daemon.ts';
+import { hasOutlastedPeerLease, isHeld, isOffered } from './definitions.ts';
+import { isExcused } from './exceptions.ts';
 import { WholePackets } from './whole-packets.ts';
 
 type Confirmed = Extract<StartEvidence, { kind: 'peerConfirmedStopped' }>;
@@ -193,7 +193,8 @@ export class ReferenceModel {
         if (this.#proven === undefined) return 'no device has confirmed';
         return this.#highestAccepted > this.#proven ? 'a newer incarnation was accepted since' : undefined;
       case 'unprotected':
-        if (engine.node.fencing.proof?.by === 'witness') return undefined;
+        if (isExcused('reference: an unenforced lease has ended', hasOutlastedPeerLease(this.#daemon)))
+          return undefined;
         if (engine.node.options.fencing !== undefined || this.#pairIsFenced) return 'there are fence devices';
         return this.#hasLease(machine.clock(), engine.node.peer.generation) ? 'its lease still runs' : undefined;
     }
@@ -243,9 +244,13 @@ export class ReferenceModel {
     if (isHeld(statement.ownership)) return `the report shows ${statement.ownership}`;
     const ours = this.#daemon.engine.node.groups.find(({ configuration }) => configuration.key === group)!;
     // `owner` is the preferred node in haresources. If the two nodes' files disagree, the lower name wins.
-    const owner = effectiveOwner(ours.configuration.owner, statement.owner);
+    const [owner] = [ours.configuration.owner, statement.owner].sort();
     // `found` means that the group was found running here, so this node need not be its preferred owner.
-    if (found !== true && owner !== this.#daemon.machine.name && !isOffered(statement.ownership))
+    if (
+      !isExcused('reference: the group was found running', found === true) &&
+      owner !== this.#daemon.machine.name &&
+      !isOffered(statement.ownership)
+    )
       return 'it is neither ours nor offered';
     const withdrawnAt = this.#withdrawnAt.get(group);
     // `ack` is the version of our newest report that the peer had seen when it wrote this one.

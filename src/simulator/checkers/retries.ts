@@ -6,6 +6,7 @@ import { usPerSecond } from '../../core/base/types.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Checker } from './checker.ts';
+import { isExcused } from './exceptions.ts';
 
 /**
  * The limit allows the first attempt, its immediate retry, and two more after an operator's cleanup or the loss of the
@@ -43,7 +44,14 @@ export function createRetryChecker(): Checker {
       // In haresources mode the administrator configures how often and how fast a stop is retried.
       // Such retries (`stopRetryMax`) are exempt. A stop with the outcome `unknown` was lost rather than failed, and
       // counts.
-      if (action === 'stop' && outcome !== 'unknown' && daemon.engine.node.options.stopRetryMax > 1) return;
+      if (
+        action === 'stop' &&
+        isExcused(
+          'S18: the retries of a stop are configured',
+          outcome !== 'unknown' && daemon.engine.node.options.stopRetryMax > 1,
+        )
+      )
+        return;
       // `index` is the position of the resource in its group.
       const name = `${daemon.machine.name}: ${action} of ${group}#${index}`;
       const recent = [...(failedAtUs.get(name) ?? []), world.nowUs].filter((atUs) => world.nowUs - atUs < usPerSecond);

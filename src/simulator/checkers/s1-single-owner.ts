@@ -23,6 +23,7 @@ import { ownershipOf } from '../world/versions.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 import { areBothMembers, isOneInContact } from './contact.ts';
+import { isExcused } from './exceptions.ts';
 
 /** The longest time between two reports of a guardian, on its own clock. `worldUsFor` converts it to simulated time. */
 const reportIntervalUs = 500_000;
@@ -34,9 +35,9 @@ export function createSingleOwnerChecker(): Checker {
   return {
     started(world, node, instance) {
       const other = world.truth.find(1 - node, instance.written);
-      if (other === undefined || isShared(world, instance.group)) return;
+      if (other === undefined || isExcused('S1: the resource is a clone', isShared(world, instance.group))) return;
       const name = instance.written;
-      if (!instance.unprotected && !other.unprotected) {
+      if (!isExcused('S1: one of the two starts was unprotected', instance.unprotected || other.unprotected)) {
         world.violate(
           'S1',
           `${name} runs on both nodes; here on ${instance.evidence}, there on ${other.evidence} since ${other.sinceUs}`,
@@ -47,8 +48,10 @@ export function createSingleOwnerChecker(): Checker {
       const wasSuspended = [instance, other].some(
         ({ evidence, unprotected }) => evidence === 'leaseEnded' && unprotected,
       );
-      if (wasSuspended) world.count('double running (suspended machine)');
-      else if (requirement.holds(world) && !world.machines.some((each) => world.fences.isFalselyConfirmedOff(each)))
+      const wasMisled = world.machines.some((each) => world.fences.isFalselyConfirmedOff(each));
+      if (isExcused('S1: a pair with devices had a suspension', wasSuspended))
+        world.count('double running (suspended machine)');
+      else if (requirement.holds(world) && !isExcused('S1: a pair with devices had a false confirmation', wasMisled))
         world.violate('S1', `${name} runs on both nodes, although one of them has fence devices that report correctly`);
       world.count(
         world.setup.fencing === undefined ? 'double running (unprotected)' : 'double running (false confirmation)',
@@ -128,7 +131,11 @@ function checkOverlapsEnd(world: World, { machine }: Daemon, since: Map<string, 
   const boundUs = (2 * world.longestDeadtimeMs + 1000 + stopsMs) * usPerMs;
   for (const [name, sinceUs] of since) {
     // The time limit does not run while the nodes cannot end the overlap by themselves.
-    if (hasFailedStop(world, name) || hasDivergedDefinitions(world, name)) since.set(name, world.nowUs);
+    if (
+      isExcused('S1: a failed stop prolongs the overlap', hasFailedStop(world, name)) ||
+      isExcused('S1: the nodes define the resource differently', hasDivergedDefinitions(world, name))
+    )
+      since.set(name, world.nowUs);
     else if (world.nowUs - Math.max(sinceUs, contactSinceUs) >= boundUs)
       world.violate(
         'S1',
@@ -156,10 +163,13 @@ function hasDivergedDefinitions(world: World, name: string): boolean {
 
 /** Returns whether a stop of the resource has failed or may fail. Only an operator can end such an overlap. */
 function hasFailedStop(world: World, name: string): boolean {
-  return world.machines.some(({ index, daemon, agents }) => {
+  return world.machines.some(({ index, daemon, agents, history }) => {
     const key = world.truth.find(index, name)?.group;
     const group = daemon?.engine.node.groups.find((candidate) => candidate.configuration.key === key);
-    return agents.faults.stopFails > 0 || (group !== undefined && ownershipOf(group) === 'stopFailed');
+    return (
+      agents.faults.stopFails > 0 ||
+      (history.hasFailedStop && group !== undefined && ownershipOf(group) === 'stopFailed')
+    );
   });
 }
 
@@ -171,7 +181,8 @@ function checkGuardianWasInTime(world: World, node: number, instance: Instance, 
   const there = world.machines[1 - node]!;
   const here = world.machines[node]!;
   // `lastBeatUs` is the time of that machine's last keepalive. A machine that was frozen since then could not act.
-  if (there.daemon !== undefined || !there.powered || there.frozen || there.thawedUs > (there.lastBeatUs ?? 0)) return;
+  if (isExcused('S1: the guardian was frozen', there.frozen || there.thawedUs > (there.lastBeatUs ?? 0))) return;
+  if (there.daemon !== undefined || !there.powered) return;
   // The guarantee needs a live agent host, and covers only a resource that already ran at the last keepalive.
   if (
     there.host === undefined ||
@@ -181,23 +192,38 @@ function checkGuardianWasInTime(world: World, node: number, instance: Instance, 
   )
     return;
   // A last keepalive arrived after a partition, so the nodes are about to resolve the split brain in the normal way.
-  if (here.daemon?.engine.node.peer.presence === 'up') return;
+  if (isExcused('S1: a last keepalive has ended a partition', here.daemon?.engine.node.peer.presence === 'up')) return;
   const peer = here.daemon?.engine.transport.peer;
   // If this node missed that last keepalive, its deadtime began earlier than the guardian assumes. `lastStatusUs` is
   // the arrival of the last one that it received, and `clockOf` converts simulated time to its clock.
-  if (peer === undefined || here.clockOf(there.lastBeatUs) > peer.lastStatusUs) return;
+  if (
+    peer === undefined ||
+    isExcused('S1: the last keepalive was lost', here.clockOf(there.lastBeatUs) > peer.lastStatusUs)
+  )
+    return;
   if (!other.isAddress) {
     // Only addresses must be gone in time. For a slower resource the guardian must still be sending reports, provided
     // that it knows of a peer that reads them (`incarnationWithListener`).
     const isReporting = world.nowUs - there.host.reportedUs <= there.worldUsFor(reportIntervalUs);
-    if (!isReporting && there.host.incarnationWithListener !== undefined)
+    if (
+      !isReporting &&
+      !isExcused('S1: the guardian knows no reader of its reports', there.host.incarnationWithListener === undefined)
+    )
       world.violate('S1', `guardian silent: the peer started ${instance.written} without a report that it still runs`);
     return;
   }
   // An injected fault of the agents excuses a late release.
-  if (there.agents.faults.stopFails > 0 || there.agents.faults.slow > 0 || there.agents.broken.size > 0) return;
+  const { faults, broken } = there.agents;
+  if (isExcused("S1: the guardian's agents are faulty", faults.stopFails > 0 || faults.slow > 0 || broken.size > 0))
+    return;
   // So does an earlier failed stop of this address, which the agent host's list of resources still records.
-  if (there.host.inventory.get(other.written)?.state === 'stop-failed') return;
+  if (
+    isExcused(
+      'S1: the address could not be stopped earlier',
+      there.host.inventory.get(other.written)?.state === 'stop-failed',
+    )
+  )
+    return;
   world.violate(
     'S1',
     `guardian too late: ${instance.group}#${instance.index} was still there when the peer started it`,

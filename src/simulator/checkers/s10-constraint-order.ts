@@ -9,7 +9,9 @@
 import { crmResource } from '../../core/config/crm-configuration.ts';
 import { stageOf } from '../../core/node/state.ts';
 import type { Daemon } from '../world/daemon.ts';
+import type { Instance } from '../world/truth.ts';
 import type { Checker } from './checker.ts';
+import { isExcused } from './exceptions.ts';
 
 export function createConstraintOrderChecker(): Checker {
   return {
@@ -21,7 +23,8 @@ export function createConstraintOrderChecker(): Checker {
       const orders = machine.files.orders ?? [];
       // Order cannot be kept if the agent host (the process that runs the agents) is dead, or has `acted`: stopped
       // everything by itself because the daemon died or hung.
-      if (machine.host?.alive !== true || machine.host.acted) return;
+      if (isExcused('S10: the agent host cannot keep a constraint', machine.host?.alive !== true || machine.host.acted))
+        return;
       // Starting a running resource only adopts it, and stopping a stopped one changes nothing, so order does not
       // matter for these.
       const isThere = world.truth.ofGroup(machine.index, group).length > 0;
@@ -49,8 +52,26 @@ function isToStop(daemon: Daemon, key: string, base: string): boolean {
   const group = daemon.engine.node.groups.find((each) => each.key === key);
   // `isUnmanaged` comes from the CIB and always exempts the resource. `group.unmanaged` comes from the command
   // `pairbeat unmanage`, which a shutdown overrides.
-  if (crmResource(daemon.engine.node.options.crm, key)?.isUnmanaged === true) return false;
-  return group?.ownership === 'running' && (group.unmanaged === undefined || isLeavingInOrder(daemon, base));
+  if (
+    isExcused(
+      'S10: the CIB makes the dependent unmanaged',
+      crmResource(daemon.engine.node.options.crm, key)?.isUnmanaged === true,
+    )
+  )
+    return false;
+  if (group === undefined) return false;
+  // The daemon's state already shows the stops that follow in this step, but the agent host has not received them yet.
+  const { world, index, host } = daemon.machine;
+  const isUntouched = ({ written }: Instance): boolean =>
+    host?.inventory.get(written)?.state === 'running' && !host.isBusyWith(written);
+  const isStoppedLater = group.ownership === 'stopping' && world.truth.ofGroup(index, key).some(isUntouched);
+  return (
+    (group.ownership === 'running' || isStoppedLater) &&
+    !isExcused(
+      'S10: a command has made the dependent unmanaged',
+      group.unmanaged !== undefined && !isLeavingInOrder(daemon, base),
+    )
+  );
 }
 
 /**

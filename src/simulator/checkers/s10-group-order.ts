@@ -12,6 +12,7 @@
 import type { Daemon } from '../world/daemon.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
+import { isExcused } from './exceptions.ts';
 
 export function createGroupOrderChecker(): Checker {
   return {
@@ -21,18 +22,26 @@ export function createGroupOrderChecker(): Checker {
       if (action !== 'start' && action !== 'stop') return;
       // A node that runs the oldest release is exempt, because that release is known to break the order: if a
       // resource fails to start after a reload, it still starts the ones behind it.
-      if (action === 'start' && daemon.machine.version === 'oldest') return;
+      if (action === 'start' && isExcused('S10: the node runs the oldest release', daemon.machine.version === 'oldest'))
+        return;
       const state = daemon.engine.node.groups.find(({ configuration }) => configuration.key === group);
       if (state === undefined) return;
       const { resources } = state.configuration;
       const index = resources.findIndex(({ written }) => written === resource.written);
       if (index < 0) return;
       // `beingRemoved` lists the resources that a reload has removed from the group and that are still to be stopped.
-      const before = resources.slice(0, index).filter((each) => !state.beingRemoved.includes(each));
+      const before = resources
+        .slice(0, index)
+        .filter((each) => !isExcused('S10: a reload removes the earlier resource', state.beingRemoved.includes(each)));
       if (action === 'start') checkStartOrder(world, daemon, group, before, resource.written);
       // While a reload changes the group in place, single resources may stop out of order. The change is over once the
       // definition in use (`configuration`) is the configured one (`wanted`).
-      else if (state.beingRemoved.length === 0 && state.configuration === state.wanted)
+      else if (
+        !isExcused(
+          'S10: a reload changes the group',
+          state.beingRemoved.length > 0 || state.configuration !== state.wanted,
+        )
+      )
         checkStopOrder(world, daemon, group, resources.slice(index + 1), resource.written);
     },
   };
@@ -45,7 +54,7 @@ function checkStopOrder(
   behind: readonly { readonly written: string }[],
   written: string,
 ): void {
-  if (machine.host?.acted === true) return;
+  if (isExcused('S10: the guardian has stopped the group', machine.host?.acted === true)) return;
   const up = behind.filter((each) => machine.host?.inventory.get(each.written)?.state === 'running');
   if (up.length > 0)
     world.violate(
@@ -63,7 +72,7 @@ function checkStartOrder(
 ): void {
   const { host } = machine;
   // After the guardian has stopped everything, it refuses every start until the daemon acknowledges that.
-  if (host?.alive !== true || host.acted) return;
+  if (host?.alive !== true || isExcused('S10: the agent host refuses the start', host.acted)) return;
   const missing = before.filter((each) => host.inventory.get(each.written) === undefined);
   if (missing.length > 0)
     world.violate(

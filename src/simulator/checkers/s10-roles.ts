@@ -9,6 +9,7 @@
  */
 import { promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { Checker } from './checker.ts';
+import { isExcused } from './exceptions.ts';
 
 export function createRoleOrderChecker(): Checker {
   return {
@@ -19,7 +20,7 @@ export function createRoleOrderChecker(): Checker {
       if (role === undefined) return;
       if (world.truth.ofGroup(machine.index, role.key).length === 0) return;
       // An instance whose demotion has failed is stopped anyway.
-      if (role.ownership !== 'stopFailed')
+      if (!isExcused('S10: the demotion has failed', role.ownership === 'stopFailed' && machine.history.hasFailedStop))
         world.violate('S10', `${machine.name}: stops ${group}, which is promoted (${role.ownership})`);
     },
     started(world, node, { group }) {

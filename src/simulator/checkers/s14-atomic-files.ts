@@ -9,6 +9,7 @@
  */
 import { peersFile } from '../../daemon/state/records.ts';
 import type { Machine } from '../world/machine.ts';
+import { isExcused } from './exceptions.ts';
 
 /** The contents that one file may legitimately have. */
 interface Versions {
@@ -88,10 +89,14 @@ export class AtomicFileChecker {
     const versions = this.#of(name);
     const found = bytes === undefined ? undefined : textOf(bytes);
     // The content of a backup is not known here, so the first read after a restore defines the expected content.
-    if (versions.unknown && !versions.possible.includes(found ?? '')) versions.sure = found;
+    if (
+      isExcused('S14: the disk was restored from a backup', versions.unknown) &&
+      !versions.possible.includes(found ?? '')
+    )
+      versions.sure = found;
     versions.unknown = false;
     const allowed = [versions.sure, ...versions.possible];
-    if (this.#corrupted.has(name)) allowed.push(...versions.before);
+    if (isExcused('S14: the current copy is corrupted', this.#corrupted.has(name))) allowed.push(...versions.before);
     if (!allowed.includes(found))
       this.#machine.world.violate('S14', `${this.#machine.name}: ${name} reads as ${found}, not as ${versions.sure}`);
     if (versions.possible.includes(found ?? '')) this.#machine.world.count('unfinished write survived');

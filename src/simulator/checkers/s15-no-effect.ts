@@ -6,6 +6,7 @@
  * restarts.
  */
 import type { Daemon } from '../world/daemon.ts';
+import { isExcused } from './exceptions.ts';
 import { WholePackets } from './whole-packets.ts';
 
 /**
@@ -27,7 +28,8 @@ export function expectNoEffect(daemon: Daemon, take: () => void): void {
   stopWatching();
   // The transport (the daemon's packet layer) is `paused` from a noticed stall until the daemon has rejoined, and is
   // not `started` until the daemon has finished booting. The check covers only normal operation.
-  if (hasStalled || transport.paused || !transport.started) return;
+  if (isExcused('S15: the daemon is booting or has stalled', hasStalled || transport.paused || !transport.started))
+    return;
   if (seen.length > 0) machine.world.violate('S15', `${machine.name}: a forged packet causes ${seen.join(' ')}`);
   const after = fingerprint(daemon);
   if (after !== before) machine.world.violate('S15', `${machine.name}: a forged packet changes ${before} to ${after}`);
@@ -74,7 +76,7 @@ export class ReplayChecker {
     const name = `${packet.uuid} ${packet.generation} ${packet.sequence}`;
     const { world, disk, name: node } = daemon.machine;
     // A machine that lost its record of the peer's generation (run number) to a disk fault cannot recognize a replay.
-    if (this.#seen.has(name) && !disk.hasForgottenPeer)
+    if (this.#seen.has(name) && !isExcused('S16: a node that lost its record accepts a replay', disk.hasForgottenPeer))
       world.violate(
         'S16',
         `${node}: acts twice on ${packet.type} ${packet.sequence} of generation ${packet.generation}`,

@@ -4,6 +4,7 @@
  * peer has not reached.
  */
 import type { Checker } from './checker.ts';
+import { isExcused } from './exceptions.ts';
 
 export function createGenerationChecker(): Checker {
   const highest = [0, 0];
@@ -15,7 +16,7 @@ export function createGenerationChecker(): Checker {
       if (peer === undefined || peer.heard === 'never') return;
       const node = machine.index;
       // A corrupted or restored disk has lost the stored generation of the peer, which excuses accepting an older one.
-      if (machine.disk.takeForgotPeer()) {
+      if (isExcused('S16: a node that lost its record accepts an older generation', machine.disk.takeForgotPeer())) {
         world.count('older peer generation after bit rot');
         highest[node] = 0;
       }

@@ -2,7 +2,6 @@
  * The simulator's checker for the memory part of S18 (bounded resources). At intervals, it compares the size of every
  * collection in a daemon's state with its limit.
  */
-import { historyLength } from '../../core/transport/state.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Checker } from './checker.ts';
 
@@ -17,7 +16,7 @@ function sizes({ engine: { transport, node } }: Daemon): readonly (readonly [str
   const groups = node.groups.length;
   return [
     // For retransmission: the messages that we have sent, and the numbers of those that we have not received.
-    ['sent messages kept', transport.history.length, historyLength],
+    ['sent messages kept', transport.history.length, 500],
     ['missing messages', transport.peer?.window.missing.size ?? 0, 250],
     // The peers' run numbers (generations) on disk, and the state of the rate limits per log message and per sender.
     ['persisted generations', transport.persistedGenerations.size, 17],

@@ -9,6 +9,7 @@ import { textOf } from '../../core/transport/codec/message.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
+import { isExcused } from './exceptions.ts';
 import { WholePackets } from './whole-packets.ts';
 
 /**
@@ -47,7 +48,12 @@ export function createTrafficChecker(): Checker {
   return {
     stepped(world, daemon, _event, effects) {
       // A daemon that runs an earlier release is not checked, and neither is one whose process has `ended`.
-      if (effects.length === 0 || daemon.core !== world.coreOf('present') || daemon.ended) return;
+      if (
+        effects.length === 0 ||
+        isExcused('S18: the node runs an earlier release', daemon.core !== world.coreOf('present')) ||
+        daemon.ended
+      )
+        return;
       let traffic = all.get(daemon);
       if (traffic === undefined) {
         const windowStartUs = daemon.engine.transport.nowUs;
@@ -88,7 +94,7 @@ function checkSizes(world: World, { engine: { transport }, machine }: Daemon, ef
     // `readsParts` says whether the peer can join parts, and is `undefined` until the first contact.
     const mayBeOlder = peer?.readsParts === undefined && nowUs - startedUs >= options.timing.initdeadMs * usPerMs;
     // `hasOnlySmallDatagrams` is false once either node has run the oldest release.
-    if (!mayBeOlder && world.network.hasOnlySmallDatagrams)
+    if (!isExcused('S18: the peer may be unable to join parts', mayBeOlder || !world.network.hasOnlySmallDatagrams))
       world.violate('S18', `${machine.name}: a datagram of ${effect.bytes.length} bytes, at most ${datagramBytesMax}`);
   }
 }

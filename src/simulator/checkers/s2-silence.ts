@@ -14,6 +14,7 @@ import { readHeader } from '../../core/transport/codec/packet-header.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { World } from '../world/world.ts';
 import { type Checker, isLog } from './checker.ts';
+import { isExcused } from './exceptions.ts';
 
 export function createSilenceChecker(): Checker {
   return {
@@ -37,7 +38,11 @@ function check(world: World, daemon: Daemon): void {
   for (const { atUs, bytes } of daemon.arrivals) {
     const arrivedUs = machine.clockOf(atUs);
     // A keepalive that arrives within the last millisecond races with the deadtime's timer, and is not counted.
-    if (arrivedUs <= heardUs || arrivedUs >= deadlineUs - usPerMs) continue;
+    if (
+      arrivedUs <= heardUs ||
+      isExcused('S2: the keepalive races with the deadtime', arrivedUs >= deadlineUs - usPerMs)
+    )
+      continue;
     if (isNewKeepalive(daemon, bytes))
       world.violate(
         'S2',
@@ -58,7 +63,7 @@ function isNewKeepalive({ engine }: Daemon, bytes: Uint8Array): boolean {
   const packet = readHeader(transport.options.links[0]!, opened.value);
   if (packet?.type !== 'status' || textOf(packet.message, 'src') !== peer.name) return false;
   if (packet.generation !== peer.generation || packet.sequence <= peer.lastStatusSequence) return false;
-  if (wasGivenUp(engine, packet.sequence)) return false;
+  if (isExcused('S2: the keepalive could be a replay', wasGivenUp(engine, packet.sequence))) return false;
   // `forPairbeat` has the header fields that Pairbeat adds to Heartbeat's: the ID of the sender's incarnation, and the
   // generation and ID of ours that the sender has accepted.
   const { acceptedGeneration, acceptedIncarnationId: acceptedId, incarnationId: senderId } = packet.forPairbeat ?? {};

@@ -16,9 +16,12 @@ import { decodeOwnership } from '../../core/node/ownership/state-letters.ts';
 import { isShared } from '../world/clones.ts';
 import type { Daemon } from '../world/daemon.ts';
 import { isUnprotected } from '../world/started-instance.ts';
+import type { Instance } from '../world/truth.ts';
 import { ownershipOf } from '../world/versions.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
+import { hasOutlastedPeerLease } from './definitions.ts';
+import { isExcused } from './exceptions.ts';
 
 type Fenced = Extract<StartEvidence, { kind: 'peerFenced' }>;
 type Start = Extract<EngineEffect, { type: 'operation' }>;
@@ -46,7 +49,7 @@ export function createEvidenceChecker(): Checker {
 function check(world: World, daemon: Daemon, start: Start, evidence: StartEvidence, left: ReadonlySet<string>): void {
   // The daemon was stalled and does not know yet that its guardian has stopped everything. The agent host refuses this
   // start.
-  if (daemon.machine.host?.acted === true) return;
+  if (isExcused('S2: the agent host refuses the start', daemon.machine.host?.acted === true)) return;
   switch (evidence.kind) {
     case 'peerConfirmedStopped':
       world.count('start: peerConfirmedStopped');
@@ -72,7 +75,8 @@ function check(world: World, daemon: Daemon, start: Start, evidence: StartEviden
     case 'operator':
       world.count('start: operator');
       // The operator has either confirmed that the peer is off, or cleaned up a stop that failed on the peer.
-      if (daemon.engine.node.fencing.proof?.by === 'operator') return reallyOff(world, daemon, start);
+      if (daemon.engine.node.fencing.proof?.by === 'operator' && daemon.machine.history.hasOperatorConfirmed)
+        return reallyOff(world, daemon, start);
       if (!daemon.operatorCleaned.has(start.operation.group))
         reportViolation(world, daemon, start, 'no operator confirmed it');
       return;
@@ -91,13 +95,17 @@ function check(world: World, daemon: Daemon, start: Start, evidence: StartEviden
  * without fencing.
  */
 function heldHere(world: World, daemon: Daemon, start: Start): void {
-  if (isShared(world, start.operation.group)) return;
+  if (isExcused('S2: the added resource is a clone', isShared(world, start.operation.group))) return;
   const { machine } = daemon;
   // The start inherits the excuse of its group, if that was taken over without fencing or on a false confirmation.
-  if (machine.host !== undefined && isUnprotected(machine, start.operation, start.evidence)) return;
+  if (
+    machine.host !== undefined &&
+    isExcused('S2: the added resource is unprotected', isUnprotected(machine, start.operation, start.evidence))
+  )
+    return;
   const { written } = start.operation.resource;
   const there = world.truth.find(machine.other.index, written);
-  const other = there?.unprotected === true ? undefined : there;
+  const other = there !== undefined && mayOverlap(there) ? undefined : there;
   if (other !== undefined)
     reportViolation(world, daemon, start, `it runs there on ${other.evidence} since ${other.sinceUs}`);
 }
@@ -115,7 +123,12 @@ function confirmedStopped(world: World, daemon: Daemon, start: Start): void {
   // A report from before that takeover may still arrive within this time, through retransmission or network delay.
   const windowUs = (world.longestDeadtimeMs + repeatedWithinMs) * usPerMs + world.longestDelayUs;
   for (const instance of world.truth.ofGroup(other.index, group)) {
-    if (!instance.unprotected || world.nowUs - instance.sinceUs > windowUs)
+    if (
+      !isExcused(
+        'S2: no report can show the takeover yet',
+        instance.unprotected && world.nowUs - instance.sinceUs <= windowUs,
+      )
+    )
       return reportViolation(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
   }
   // A start that the peer has decided on may not have reached its agent yet, so the peer's daemon is checked too.
@@ -133,7 +146,7 @@ function shutDown(world: World, daemon: Daemon, start: Start, hasLeft: boolean):
   if (!hasLeft) return reportViolation(world, daemon, start, 'the peer announced no shutdown');
   const { other } = daemon.machine;
   for (const instance of world.truth.ofGroup(other.index, start.operation.group)) {
-    if (!instance.unprotected)
+    if (!mayOverlap(instance))
       reportViolation(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
   }
 }
@@ -142,14 +155,15 @@ function shutDown(world: World, daemon: Daemon, start: Start, hasLeft: boolean):
 function stoppedByGuardian(world: World, daemon: Daemon, start: Start): void {
   const { other } = daemon.machine;
   for (const instance of world.truth.ofGroup(other.index, start.operation.group)) {
-    if (!instance.unprotected)
+    if (!mayOverlap(instance))
       reportViolation(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
   }
 }
 
 /** Checks that the watchdog or the kernel has ended the group on the peer, unless a suspension has held them up. */
 function leaseEnded(world: World, daemon: Daemon, start: Start): void {
-  if (!daemon.machine.other.kernel.isDelayed) reallyOff(world, daemon, start);
+  if (!isExcused('S2: a suspension holds up the enforcement of a lease', daemon.machine.other.kernel.isDelayed))
+    reallyOff(world, daemon, start);
 }
 
 /** Checks that a device confirmed this fence request, and that the confirmation is true. */
@@ -166,8 +180,9 @@ function fenced(world: World, daemon: Daemon, start: Start, { confirmedUs }: Fen
 function reallyOff(world: World, daemon: Daemon, start: Start): void {
   const { other } = daemon.machine;
   const [instance] = world.truth.ofGroup(other.index, start.operation.group);
-  if (instance === undefined || instance.unprotected) return;
-  if (world.fences.isFalselyConfirmedOff(other)) return world.count('start on a false confirmation');
+  if (instance === undefined || mayOverlap(instance)) return;
+  if (isExcused('S2: the confirmation was false', world.fences.isFalselyConfirmedOff(other)))
+    return world.count('start on a false confirmation');
   reportViolation(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
 }
 
@@ -177,8 +192,11 @@ function reallyOff(world: World, daemon: Daemon, start: Start): void {
  */
 function silent(world: World, daemon: Daemon, start: Start, peerSeen: boolean): void {
   const { node, transport } = daemon.engine;
-  // A pair with nothing but a witness may rely on the end of a lease that nothing enforces. `lease.ts` checks that end.
-  if (node.options.fencing?.isWitnessOnly === true && node.fencing.proof?.by === 'witness')
+  // A pair with nothing but a witness may rely on the end of a lease that nothing enforces.
+  if (
+    node.options.fencing?.isWitnessOnly === true &&
+    isExcused('S2: an unenforced lease has ended', hasOutlastedPeerLease(daemon))
+  )
     return world.count('start: lease ended without enforcement');
   // Invariant S8 forbids a takeover without fencing on a node that has fence devices.
   if (node.options.fencing !== undefined) return reportViolation(world, daemon, start, 'fencing is configured (S8)');
@@ -194,6 +212,9 @@ function silent(world: World, daemon: Daemon, start: Start, peerSeen: boolean): 
   if (waitedMs < daemon.waitMs)
     reportViolation(world, daemon, start, `it waited only ${waitedMs} of ${daemon.waitMs} ms for the peer`);
 }
+
+const mayOverlap = ({ unprotected }: Instance): boolean =>
+  isExcused("S2: the peer's start was unprotected", unprotected);
 
 function reportViolation(world: World, { machine }: Daemon, start: Start, why: string): void {
   world.violate('S2', `${machine.name}: start of ${start.operation.group} on ${start.evidence?.kind}, but ${why}`);

@@ -11,6 +11,7 @@ import { protectionOf } from '../../core/node/status/protection.ts';
 import { ownershipOf, presentCore } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
 import { areBothMembers } from './contact.ts';
+import { isExcused } from './exceptions.ts';
 
 /** The number of steps between two checks. A step is one event that a daemon processes. */
 const every = 50;
@@ -27,13 +28,19 @@ export function createHonestStatusChecker(): Checker {
       // A daemon learns the deadtime of a restart in place before it boots, and has no status yet.
       if (event?.event.type === 'reconfigure' && machine.lastBooted !== daemon) return;
       // Only the present release is checked; a simulated node may also run the previous one.
-      if (daemon.core === presentCore && protectionOf(node).state === 'PROTECTED') {
+      if (
+        !isExcused('S20: the node runs an earlier release', daemon.core !== presentCore) &&
+        protectionOf(node).state === 'PROTECTED'
+      ) {
         const why = node.options.fencing === undefined ? 'without fence devices' : 'without contact to its peer';
         if (node.options.fencing === undefined || node.peer.presence !== 'up')
           world.violate('S20', `${machine.name}: reports PROTECTED ${why}`);
         const there = machine.other.daemon?.engine.node.options.fencing?.devices.length ?? 0;
         // `lease.ts` checks the protection by a witness.
-        const needsDevice = protectionOf(node).code !== 'protection-witness';
+        const needsDevice = !isExcused(
+          'S20: a witness protects the pair',
+          world.witness !== undefined && protectionOf(node).code === 'protection-witness',
+        );
         if (there > 0 || !needsDevice || !areBothMembers(world)) lacksSinceUs.delete(machine.index);
         else if (!lacksSinceUs.has(machine.index)) lacksSinceUs.set(machine.index, world.nowUs);
         const sinceUs = lacksSinceUs.get(machine.index) ?? world.nowUs;
@@ -44,12 +51,20 @@ export function createHonestStatusChecker(): Checker {
       }
       // `acted`: the agent host has stopped everything by itself because the daemon hung, and the daemon does not know
       // it yet.
-      if (machine.host?.alive !== true || machine.host.acted) return;
+      if (machine.host?.alive !== true || isExcused('S20: the guardian has stopped the group', machine.host.acted))
+        return;
       for (const group of node.groups) {
         const { key } = group.configuration;
         // A resource that is migrating to this node enters the inventory before it arrives.
         // Such a resource (`isArriving`) is skipped, and so is a group with a start or stop in progress (`inFlight`).
-        if (ownershipOf(group) !== 'stopped' || group.inFlight !== undefined || group.isArriving === true) continue;
+        if (
+          ownershipOf(group) !== 'stopped' ||
+          isExcused(
+            'S20: an operation on the group is in progress',
+            group.inFlight !== undefined || group.isArriving === true,
+          )
+        )
+          continue;
         // `written` is a resource's ID. A resource on which an agent is working right now does not count.
         const held = [...machine.host.inventory.values()].filter((entry) => entry.group === key);
         const running = held.find(

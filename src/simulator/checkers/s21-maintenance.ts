@@ -7,10 +7,11 @@
  * daemon dies or hangs. `world.truth` is what really runs, as opposed to what the daemons believe.
  */
 import { crmResource } from '../../core/config/crm-configuration.ts';
-import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import { isShared } from '../world/clones.ts';
 import type { Machine } from '../world/machine.ts';
 import type { Checker } from './checker.ts';
+import { isHeld } from './definitions.ts';
+import { isExcused } from './exceptions.ts';
 
 export function createMaintenanceChecker(): Checker {
   /** For each machine, the resources that were running there when its daemon last knew them as unmanaged. */
@@ -32,15 +33,22 @@ export function createMaintenanceChecker(): Checker {
     stopOrdered(world, machine, group) {
       // `stopOrder` is the guardian's copy of the configuration, which can differ from the daemon's. A stop is a
       // violation only if that copy also marks the resource as unmanaged.
-      if (!unmanaged[machine.index]!.has(group) || machine.host?.stopOrder?.[group]?.isUnmanaged !== true) return;
-      if (!isActiveOnPeer(machine, group))
+      if (
+        !unmanaged[machine.index]!.has(group) ||
+        isExcused('S21: the guardian has another configuration', machine.host?.stopOrder?.[group]?.isUnmanaged !== true)
+      )
+        return;
+      if (!isExcused('S21: the peer runs the resource too', isActiveOnPeer(machine, group)))
         world.violate('S21', `${machine.name}: stop of ${group}, which is unmanaged`);
     },
     effect(world, { machine, engine: { node } }, effect) {
       const { crm } = node.options;
       // An administrator has ordered the fencing, or has confirmed that the peer is off. That is allowed in
       // maintenance.
-      const isOrdered = node.fencing.ordered !== undefined || node.fencing.confirmation !== undefined;
+      const isOrdered = isExcused(
+        'S21: an operator has ordered the fencing',
+        machine.history.ofDaemon.openOrders.size > 0,
+      );
       if (effect.type === 'fence' && crm?.maintenance?.isClusterWide === true && !isOrdered)
         world.violate('S21', `${machine.name}: fences ${effect.target} in maintenance mode`);
       if (effect.type !== 'operation' || effect.operation.action !== 'start') return;

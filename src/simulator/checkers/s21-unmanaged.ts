@@ -11,10 +11,11 @@
  */
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { EngineEvent } from '../../core/engine.ts';
-import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import { stageOf } from '../../core/node/state.ts';
 import type { Daemon } from '../world/daemon.ts';
 import { type Checker, isLog } from './checker.ts';
+import { isHeld } from './definitions.ts';
+import { isExcused } from './exceptions.ts';
 
 /**
  * The events that may stop an unmanaged group: a stall, the guardian's report that it has stopped everything, the death
@@ -47,8 +48,12 @@ export function createUnmanagedChecker(): Checker {
         node.groups.some(({ key, ownership }) => key === name && isHeld(ownership));
       yielding.set(daemon, yielded.filter(isThere));
       // A node that is joining, stalled or shutting down is not a `member`, and is exempt.
-      if (stageOf(node) !== 'member' || isForced(event)) return;
-      if (daemon.machine.version === 'oldest') return;
+      if (
+        isExcused('S21: the node is joining, stalled or leaving', stageOf(node) !== 'member') ||
+        isExcused('S21: the event overrides the unmanaged state', isForced(event))
+      )
+        return;
+      if (isExcused('S21: the node runs the oldest release', daemon.machine.version === 'oldest')) return;
       for (const effect of effects) {
         // `announce` only repeats the gratuitous ARP of an address.
         if (effect.type !== 'operation' || effect.operation.action === 'announce') continue;
@@ -56,10 +61,18 @@ export function createUnmanagedChecker(): Checker {
         // In a promotable clone, the daemon models the Promoted role as a separate group beside the instance. A status
         // check of that role is allowed while the instance is unmanaged, because the node must know whether it is
         // promoted.
-        if (action === 'status' && !wasUnmanaged.includes(group)) continue;
+        if (
+          action === 'status' &&
+          isExcused("S21: only the clone's other role is monitored", !wasUnmanaged.includes(group))
+        )
+          continue;
         // `instanceOf` maps the group of a promoted role to its clone instance. If either of the two is unmanaged, an
         // operation on the other is thus a violation too.
-        if (!wasUnmanaged.some((key) => instanceOf(key) === instanceOf(group)) || yielded.includes(group)) continue;
+        if (
+          !wasUnmanaged.some((key) => instanceOf(key) === instanceOf(group)) ||
+          isExcused('S21: the node has lost a split brain', yielded.includes(group))
+        )
+          continue;
         world.violate('S21', `${daemon.machine.name}: ${action} of ${group}, which is unmanaged`);
       }
     },

@@ -13,6 +13,7 @@ import { stageOf } from '../../core/node/state.ts';
 import type { World } from '../world/world.ts';
 import { type Checker, isLog } from './checker.ts';
 import { areBothMembers } from './contact.ts';
+import { isExcused } from './exceptions.ts';
 
 /** A node's decision to fence its peer, with the delay that it chose. */
 interface FenceDecision {
@@ -41,18 +42,28 @@ export function createOneSurvivorChecker(): Checker {
     },
     effect(world, { machine, engine }, effect) {
       // With a witness, the vote replaces the delay (`lease.ts`).
-      if (!isLog(effect, 'fencing-needed') || engine.node.lease !== undefined) return;
+      if (
+        !isLog(effect, 'fencing-needed') ||
+        isExcused('S5: a vote replaces the delay', world.witness !== undefined && engine.node.lease !== undefined)
+      )
+        return;
       const decision = { atUs: world.nowUs, delayMs: Number(effect.message.fields['delayMs']), states, agreedUs };
       decisions[machine.index] = decision;
       const theirs = decisions[1 - machine.index];
       // Both decisions must belong to the same loss of contact.
       const isOneSilence = theirs !== undefined && theirs.agreedUs === agreedUs && hasNotBooted(world, agreedUs);
       // With a configured `fence_delay` of 0, neither node is meant to wait.
-      if (!isOneSilence || engine.node.options.fencing!.delayMs === 0) return;
+      if (!isOneSilence || isExcused('S5: no delay is configured', engine.node.options.fencing!.delayMs === 0)) return;
       if (theirs.delayMs === 0 && decision.delayMs > 0) world.count('the peer fences first');
       // After this time, every earlier report has arrived and been processed.
       const settledUs = 3 * world.longestDeadtimeMs * usPerMs + world.longestDelayUs;
-      if (agreedUs - sameSinceUs < settledUs || stageOf(engine.node) !== 'member') return;
+      if (
+        isExcused(
+          'S5: the state changed just before the partition',
+          agreedUs - sameSinceUs < settledUs || stageOf(engine.node) !== 'member',
+        )
+      )
+        return;
       if (decision.delayMs === 0 && theirs.delayMs === 0)
         world.violate('S5', `both nodes fence without a delay (${states})`);
       if (decision.delayMs > 0 && theirs.delayMs > 0) world.violate('S5', `both nodes wait for the other (${states})`);

@@ -8,34 +8,36 @@
  */
 
 import { usPerMs } from '../../core/base/types.ts';
-import { hasLeftResourcesRunning } from '../../core/node/fencing/maintenance.ts';
-import { managedAgainAtPeer } from '../../core/node/ownership/unmanaged-at-peer.ts';
 import { peerReportsFailure } from '../failed-stop.ts';
 import type { Checker } from './checker.ts';
+import { isExcused } from './exceptions.ts';
 
 export function createNeedlessFencingChecker(): Checker {
   return {
-    effect(world, { machine, engine }, effect) {
+    effect(world, daemon, effect) {
       if (effect.type !== 'fence') return;
+      const { machine, engine } = daemon;
       const { peer } = engine.transport;
       const reportViolation = (why: string): void =>
         world.violate('S6', `${machine.name}: fences ${effect.target}, ${why}`);
       if (effect.target !== machine.other.name) reportViolation('which is not its peer');
       if (engine.node.options.fencing?.devices.every(({ name }) => name !== effect.device))
         reportViolation(`with ${effect.device}, which is not its device`);
-      // An administrator may fence a stopped node that has left unmanaged resources running, by ordering it (`ordered`)
-      // or by declaring the node off (`confirmation`).
-      const { confirmation, ordered } = engine.node.fencing;
-      if ((confirmation ?? ordered) !== undefined && hasLeftResourcesRunning(engine.node)) return;
+      // These unmanaged resources have outlived the peer's daemon, and this node has accepted no later daemon.
+      const { groups = [], generation = 0 } = machine.other.history.leftRunning ?? {};
+      const hasLeftSome = groups.length > 0 && generation >= (peer?.generation ?? 0);
+      const isOrdered = machine.history.ofDaemon.openOrders.size > 0;
+      if (isExcused('S6: an operator fences a peer that left resources running', hasLeftSome && isOrdered)) return;
       // `presence` is the membership logic's view of the peer, which unlike `heard` knows of a clean shutdown.
       if (engine.node.peer.presence === 'left') reportViolation('which has shut down cleanly');
-      // The peer's guardian has reported that its daemon is gone, and a resource that it has left running is managed again.
-      if (hasLeftResourcesRunning(engine.node) && managedAgainAtPeer(engine.node).length > 0) return;
+      const unmanaged = machine.files.maintenance?.[machine.other.name]?.unmanaged ?? [];
+      const isManagedAgain = hasLeftSome && groups.some((key) => !unmanaged.includes(key));
+      if (isExcused("S6: a resource that the peer's guardian left is managed again", isManagedAgain)) return;
       // A peer that was never heard has no deadtime to wait for. The S7 checker (wait for all) covers that case.
-      if (peer === undefined || peer.heard === 'never') return;
+      if (peer === undefined || isExcused('S6: the peer was never heard', peer.heard === 'never')) return;
       // A live peer may be fenced while its keepalives report a failed stop or, in crm mode, another resource failure
       // to which `on-fail=fence` could apply.
-      if (peerReportsFailure(engine.node)) return;
+      if (isExcused('S6: the peer reports a failure', peerReportsFailure(daemon))) return;
       const silentMs = (machine.clock() - peer.lastStatusUs) / usPerMs;
       if (peer.heard === 'up' || silentMs < peer.deadtimeMs)
         reportViolation(`whose last keepalive arrived ${silentMs} ms ago`);

@@ -14,6 +14,8 @@ import { stageOf } from '../../core/node/state.ts';
 import type { HostHello } from '../../ports/agents.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Checker } from './checker.ts';
+import { holdsCededVote } from './definitions.ts';
+import { isExcused } from './exceptions.ts';
 
 /** The five minutes for which the loss of the peer is inherited. */
 const pendingForUs = 300_000_000;
@@ -24,8 +26,8 @@ export function createWaitForAllChecker(): Checker {
   const released = new WeakSet<Daemon>();
   /** The daemons that may start resources because a device reported the peer as off. They may not fence yet. */
   const mayStart = new WeakSet<Daemon>();
-  /** The daemons that began to fence while `wait_for_all` was off. */
-  const fencedAtOnce = new WeakSet<Daemon>();
+  /** The fence attempts that each daemon began while `wait_for_all` was off. */
+  const earlyAttempts = new WeakMap<Daemon, readonly number[]>();
   /**
    * The last time at which a released daemon had lost its peer without proof that it is off, by its machine's clock.
    */
@@ -51,25 +53,36 @@ export function createWaitForAllChecker(): Checker {
       const { machine, engine } = daemon;
       if (engine.node.options.fencing?.waitForAll !== true) {
         // The result of this attempt still counts if a reload turns `wait_for_all` on meanwhile.
-        if (effect.type === 'fence') fencedAtOnce.add(daemon);
+        if (effect.type === 'fence') earlyAttempts.set(daemon, [...(earlyAttempts.get(daemon) ?? []), effect.attempt]);
         return;
       }
-      if (fencedAtOnce.has(daemon) && effect.type === 'operation' && effect.evidence?.kind === 'peerFenced') return;
       const isStart = effect.type === 'operation' && effect.operation.action === 'start';
       if (!isStart && effect.type !== 'fence') return;
+      const { confirmedAttempts, hasVote, hasReceivedDatagram } = machine.history.ofDaemon;
+      const wasFenced = earlyAttempts.get(daemon)?.some((attempt) => confirmedAttempts.has(attempt)) === true;
+      if (
+        isStart &&
+        effect.evidence?.kind === 'peerFenced' &&
+        isExcused('S7: a fencing from before wait_for_all has succeeded', wasFenced)
+      )
+        return;
       // The vote of a witness with state shows that the peer has not served alone since the nodes were together.
-      if (isStart && engine.node.lease?.hasVote === true && engine.node.options.witness?.keepsState === true) return;
+      if (
+        isStart &&
+        isExcused('S7: a witness with state has given its vote', hasVote && world.setup.witness?.kind === 'etcd')
+      )
+        return;
       // So does a vote that the peer has ceded, which a daemon inherits only together with a valid lease.
-      if (isStart && engine.lease.record.holdsCession) return;
+      if (isStart && isExcused('S7: the peer has ceded its vote', holdsCededVote(daemon))) return;
       const { presence } = engine.node.peer;
-      if (released.has(daemon) || presence === 'up' || presence === 'left') return;
+      if (released.has(daemon) || (hasReceivedDatagram && (presence === 'up' || presence === 'left'))) return;
       // `heldHere` means that the start is inside a group that already runs here, because an earlier daemon of this
       // boot started it.
-      if (isStart && effect.evidence?.kind === 'heldHere') return;
+      if (isStart && isExcused('S7: the group already runs here', effect.evidence?.kind === 'heldHere')) return;
       // `hasReportedOff` is true if the latest power report that this machine got since its boot says that the peer is
       // off.
       if (isStart && world.fences.hasReportedOff(machine)) mayStart.add(daemon);
-      if (isStart && mayStart.has(daemon)) return;
+      if (isStart && isExcused('S7: a device has reported the peer as off', mayStart.has(daemon))) return;
       world.violate(
         'S7',
         `${machine.name}: ${isStart ? 'starts' : 'fences'} although it has not seen its peer or a confirmation since it started (${stageOf(engine.node)})`,
@@ -92,7 +105,8 @@ export function createWaitForAllChecker(): Checker {
           what.nowUs - what.hello.lastBeatUs <= daemon.machine.files.deadtimeMs * usPerMs) ||
           inheritsRelease(daemon, what.hello));
       // `silent` releases the daemon too, because only a peer that was heard before can fall silent.
-      if (presence === 'up' || presence === 'left' || presence === 'silent' || isConfirmation || follows)
+      const hasSeenPeer = presence !== 'never' && daemon.machine.history.ofDaemon.hasReceivedDatagram;
+      if (hasSeenPeer || isConfirmation || isExcused('S7: the daemon follows one that was released', follows))
         released.add(daemon);
       const isLost = (presence === 'silent' || presence === 'never') && proof === undefined;
       if (isLost && released.has(daemon)) lostUs.set(daemon, daemon.machine.clock());

@@ -13,6 +13,7 @@ import { isShared } from '../world/clones.ts';
 import type { Daemon } from '../world/daemon.ts';
 import { statementOf } from '../world/versions.ts';
 import { type Checker, isLog } from './checker.ts';
+import { isExcused } from './exceptions.ts';
 
 /** Returns whether the peer's current report shows that the stop is no longer failed. */
 function isClearedByPeer({ engine }: Daemon, key: string): boolean {
@@ -30,9 +31,10 @@ export function createFailedStopChecker(): Checker {
       if (effect.type !== 'operation' || effect.operation.action !== 'start') return;
       const { group } = effect.operation;
       // A clone instance may run on both nodes anyway.
-      if (isShared(world, group)) return;
-      if (isClearedByPeer(daemon, group)) return;
-      if (provesStoppedOnPeer(effect.evidence?.kind)) known.get(daemon)?.delete(group);
+      if (isExcused('S9: the resource is a clone', isShared(world, group))) return;
+      if (isExcused('S9: the peer reports that the failure has ended', isClearedByPeer(daemon, group))) return;
+      if (isExcused('S9: the evidence shows that the resource has stopped', provesStoppedOnPeer(effect.evidence?.kind)))
+        known.get(daemon)?.delete(group);
       if (!known.get(daemon)?.has(group)) return;
       world.violate(
         'S9',

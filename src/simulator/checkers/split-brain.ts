@@ -14,6 +14,7 @@ import type { Instance } from '../world/truth.ts';
 import { statementOf } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
 import { isLog } from './checker.ts';
+import { isExcused } from './exceptions.ts';
 
 /**
  * Creates the checker. Set `linksAreSymmetric` for a run without long one-way faults, in which an apparent one-way link
@@ -28,7 +29,7 @@ export function createSplitBrainChecker(linksAreSymmetric = false): Checker {
       world.count('split yielded');
       const { machine, engine } = daemon;
       // The peer does not receive our packets, so it cannot see the conflict and this node must yield.
-      if (engine.node.peer.notReceivingSinceUs !== undefined) {
+      if (isExcused('split: the link is one-way', engine.node.peer.notReceivingSinceUs !== undefined)) {
         world.count('yielded over a one-way link');
         if (!linksAreSymmetric) return;
       }
@@ -36,19 +37,49 @@ export function createSplitBrainChecker(linksAreSymmetric = false): Checker {
       // blocks every start).
       // The first field of the log message is the name of the group.
       const group = String(Object.values(effect.message.fields)[0]);
-      if (peerReportsStopFailed(engine.node, group)) return;
+      if (
+        isExcused(
+          'split: the peer could not stop the group',
+          machine.other.history.hasFailedStop && peerReportsStopFailed(engine.node, group),
+        )
+      )
+        return;
       const ours = world.truth.ofGroup(machine.index, group)[0];
       const theirs = world.truth.ofGroup(1 - machine.index, group)[0];
       if (ours === undefined || theirs === undefined) return;
-      if (hasForgotten(machine, ours) || hasForgotten(machine.other, theirs)) return;
+      if (
+        isExcused(
+          'split: a daemon died before it stored its takeover',
+          hasForgotten(machine, ours) || hasForgotten(machine.other, theirs),
+        )
+      )
+        return;
       // A start on an operator's confirmation is flagged as unfenced. If both starts are flagged, other rules decide.
-      if (isTakenUnfenced(engine.node, group) && ours.evidence === 'operator') return;
+      if (
+        isExcused(
+          "split: the start followed an operator's confirmation",
+          isTakenUnfenced(engine.node, group) && ours.evidence === 'operator',
+        )
+      )
+        return;
       // If two fence devices reported falsely, neither start is flagged, so ping nodes and UUIDs decide
       // (docs/configure/fencing.md).
-      if (theirs.evidence === 'peerFenced' && !isTakenUnfenced(engine.node, group)) return;
+      if (
+        isExcused(
+          'split: a fence device reported falsely',
+          theirs.evidence === 'peerFenced' && !isTakenUnfenced(engine.node, group),
+        )
+      )
+        return;
       // The daemon has restarted since the start, and may have read an outdated list of unfenced takeovers from disk.
       // `hasRotted` means that a file there was corrupted or restored from a backup at some time in this run.
-      if (isTakenUnfenced(engine.node, group) && daemon.bootedUs > ours.sinceUs && machine.disk.hasRotted) return;
+      if (
+        isExcused(
+          'split: the stored takeovers may be outdated',
+          isTakenUnfenced(engine.node, group) && daemon.bootedUs > ours.sinceUs && machine.disk.hasRotted,
+        )
+      )
+        return;
       // Only the peer's instance comes from a takeover, so this node ran the group first and should have kept it.
       if (!ours.unprotected && theirs.unprotected) {
         world.violate('split', `${machine.name}: yields ${group}, which it had before the split`);

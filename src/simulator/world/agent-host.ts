@@ -182,6 +182,7 @@ export class AgentHost {
   run(operation: Operation, evidence: StartEvidence | undefined, client: Daemon): void {
     const done = (outcome: OperationOutcome): void => {
       const nowUs = this.#machine.clock();
+      this.#machine.history.operationEnded(operation, outcome);
       // The monitor of a running instance reports its role in the exit code, which is 8 if it is promoted.
       const code = outcome === 'running' ? roleCodeOf(this.#machine.world.truth, this.#machine.index, operation) : {};
       client.deliver('host', () =>
@@ -300,6 +301,7 @@ export class AgentHost {
       isAlive: () => this.alive,
       reported: () => {
         this.reportedUs = this.#machine.world.nowUs;
+        this.#machine.history.daemonGone();
       },
       held: () => [...this.inventory.values()].map(({ group }) => group),
       busy: () =>
@@ -390,6 +392,7 @@ export class AgentHost {
     const { operation, evidence } = job;
     const { world, index: node } = this.#machine;
     const { written } = operation.resource;
+    this.#machine.history.operationEnded(operation, outcome);
     world.trace(this.#machine, 'agent', () => `${operation.action} ${operation.resource.written}: ${outcome}`);
     if (operation.action === 'status') {
       const reported = this.#machine.agents.statusOf(operation, world.truth.find(node, written) !== undefined);

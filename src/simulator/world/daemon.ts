@@ -29,6 +29,7 @@ import {
   wouldConfirmFalsely,
 } from './daemon-events.ts';
 import { createEngine, settingsOf, transportSettings } from './engine.ts';
+import { DaemonHistory } from './history.ts';
 import type { Machine } from './machine.ts';
 import type { ScheduledEvent } from './queue.ts';
 import { describeFiles, type Setup } from './setup.ts';
@@ -99,6 +100,7 @@ export class Daemon {
   constructor(machine: Machine, generation: number, written: StoredRecords) {
     const { world } = machine;
     this.machine = machine;
+    machine.history.ofDaemon = new DaemonHistory();
     this.written = written;
     this.bootedUs = world.nowUs;
     this.waitingSinceUs = world.nowUs;
@@ -288,6 +290,7 @@ export class Daemon {
   feed(event: EngineEvent): void {
     if (this.ended) return;
     modelOf(this.machine.world, this)?.takes(event);
+    this.machine.history.delivered(event);
     this.machine.world.step(this, event, () => this.core.stepEngine(this.engine, event, this.machine.clock()));
     this.#afterwards();
   }
@@ -337,6 +340,7 @@ export class Daemon {
   carryOut(effect: EngineEffect): void {
     const { machine } = this;
     const { world } = machine;
+    machine.history.carriedOut(effect);
     switch (effect.type) {
       case 'transmit':
         return world.network.transmit(machine.index, effect.link, effect.bytes);

@@ -210,7 +210,7 @@ export class FenceDevices {
     if (hit === machine) return;
     const { node } = daemon.engine;
     // A live peer may be fenced while it reports a failure, such as a failed stop.
-    if (node.peer.presence === 'up' && !peerReportsFailure(node))
+    if (node.peer.presence === 'up' && !peerReportsFailure(daemon))
       this.#world.violate('S6', `${hit.name} is powered off by ${machine.name}, which receives its keepalives`);
   }
 

@@ -18,6 +18,7 @@ import { Daemon } from './daemon.ts';
 import { SimDisk } from './disk.ts';
 import { Draw } from './draw.ts';
 import { type FenceLines, firstFenceLines } from './fence-devices.ts';
+import { MachineHistory } from './history.ts';
 import { Kernel } from './kernel.ts';
 import { firstKeys } from './keys.ts';
 import { nodeNames, type Setup } from './setup.ts';
@@ -38,6 +39,7 @@ export class Machine {
   readonly disk: SimDisk;
   readonly agents: Agents;
   readonly kernel: Kernel;
+  readonly history: MachineHistory = new MachineHistory(this);
   /** The release that the next daemon on this machine runs. */
   version: Version;
   /** Checks that no datagram takes effect twice on this machine, in runs with an attacker. */
@@ -261,6 +263,7 @@ export class Machine {
     if (this.host === undefined) return;
     this.host.disconnect();
     if (!keepHost) {
+      this.history.daemonGone();
       // `sender` sends the guardian's reports to the peer.
       this.host.sender.stopSending();
       if (this.host.alive) this.host.leasing?.enforcer.daemonLeft();

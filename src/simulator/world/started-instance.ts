@@ -4,11 +4,11 @@
  * (single owner) allows an overlap only for such starts.
  *
  * Evidence is the reason that allowed a start. `unprotected` is a takeover on silence alone, `peerFenced` and
- * `operator` are confirmations that the peer is off, and `heldHere` means that the group already runs here; its `first`
- * is the kind of evidence with which the group began.
+ * `operator` are confirmations that the peer is off, and `heldHere` means that the group already runs here.
  */
 import type { StartEvidence } from '../../core/node/evidence.ts';
 import type { Operation } from '../../ports/agents.ts';
+import { isExcused } from '../checkers/exceptions.ts';
 import type { Machine } from './machine.ts';
 import type { Instance } from './truth.ts';
 
@@ -36,23 +36,43 @@ export function isUnprotected(
   const { world, index, daemon } = machine;
   if (evidence?.kind === 'unprotected') return true;
   // A suspended machine whose watchdog and kernel stand still is outside the promise of a witness.
-  if (evidence?.kind === 'leaseEnded') return machine.other.kernel.isDelayed;
+  if (evidence?.kind === 'leaseEnded')
+    return isExcused('S1: a suspension holds up the enforcement of a lease', machine.other.kernel.isDelayed);
   const isConfirmation = evidence?.kind === 'peerFenced' || evidence?.kind === 'operator';
-  if (isConfirmation && world.fences.isFalselyConfirmedOff(machine.other)) return true;
+  if (
+    isConfirmation &&
+    isExcused('S1: the start follows a false confirmation', world.fences.isFalselyConfirmedOff(machine.other))
+  )
+    return true;
   if (evidence?.kind !== 'heldHere') return false;
-  const proof = daemon?.engine.node.fencing.proof;
-  return (
-    evidence.first === 'unprotected' ||
-    // A reload may move a resource of the lost peer into this group, when its lease has ended and nothing enforced that.
-    (proof?.by === 'witness' && (proof.action === 'none' || machine.other.kernel.isDelayed)) ||
-    // Without fencing, a peer that is out of contact may have taken the group over meanwhile. With fence devices, a
-    // silent peer never excuses an overlap.
-    (world.setup.fencing === undefined &&
-      daemon?.engine.node.lease === undefined &&
-      daemon?.engine.node.peer.presence !== 'up') ||
+  // Without fencing, a peer that is out of contact may have taken the group over meanwhile. With fence devices, a
+  // silent peer never excuses an overlap. `s2-silence.ts` verifies each loss of contact.
+  const hasNoFencing = world.setup.fencing === undefined && daemon?.leaseOrder?.lease === undefined;
+  const isInherited =
+    machine.history.ofDaemon.startedUnfenced.has(group) ||
     world.truth.ofGroup(index, group).some(({ unprotected }) => unprotected) ||
     // The resource may have died as the only running part of its group. Its restart then inherits the flag from its
     // previous run (`last`).
-    world.truth.last(index, resource.written)?.unprotected === true
+    world.truth.last(index, resource.written)?.unprotected === true;
+  return (
+    // A reload may move a resource of the lost peer into this group.
+    isExcused(
+      'S1: an added resource has outlived an unenforced lease',
+      hasOutlivedLease(machine.other, resource.written),
+    ) ||
+    isExcused(
+      'S1: a resource is added without contact or fencing',
+      hasNoFencing && daemon?.engine.node.peer.presence !== 'up',
+    ) ||
+    isExcused('S1: a resource is added to a group that was taken unfenced', isInherited)
   );
+}
+
+/** Returns whether the resource still runs after the end of the machine's lease, with nothing to end it in time. */
+function hasOutlivedLease(machine: Machine, written: string): boolean {
+  const { world, index, host, kernel } = machine;
+  const lease = host?.leasing?.recorded;
+  if (lease === undefined || lease.untilUs > machine.clock() || world.truth.find(index, written) === undefined)
+    return false;
+  return kernel.isDelayed || !(kernel.isWatchdogArmed || kernel.hasLifetime(written));
 }

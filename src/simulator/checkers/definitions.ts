@@ -1,0 +1,45 @@
+/**
+ * The checkers' own definitions of terms that the product defines too. They are repeated on purpose: a checker that
+ * shared a definition with the product would accept every mistake in it.
+ */
+import { crmResource } from '../../core/config/crm-configuration.ts';
+import type { OwnershipState } from '../../core/node/ownership/ownership-state.ts';
+import type { Daemon } from '../world/daemon.ts';
+import type { Machine } from '../world/machine.ts';
+
+/** Returns whether a node in this state permits its peer to start the group. */
+export const isOffered = (state: OwnershipState): boolean => state === 'offered' || state === 'startFailed';
+
+/** Returns whether the group runs or may run on a node in this state. */
+export const isHeld = (state: OwnershipState): boolean => state !== 'stopped' && !isOffered(state);
+
+export const isInTransition = (state: OwnershipState): boolean => ['starting', 'stopping', 'unknown'].includes(state);
+
+/** Returns whether the last CIB that this machine's processes were given makes the resource unmanaged. */
+export function isUnmanaged({ machine, engine }: Daemon, key: string): boolean {
+  const { crm } = engine.node.options;
+  if (crm === undefined) return machine.host?.stopOrder?.[key]?.isUnmanaged === true;
+  const resource = crmResource(crm, key);
+  // A deleted resource stays untouched while its node is in maintenance.
+  return resource === undefined ? crm.maintenance?.onlyHere !== undefined : resource.isUnmanaged === true;
+}
+
+/** Returns how long the lease that the machine's agent host enforces still lasts, or 0. */
+export function leaseLeftUs(machine: Machine): number {
+  const lease = machine.host?.alive === true ? machine.host.leasing?.enforcer.lease : undefined;
+  return Math.max(0, (lease?.untilUs ?? 0) - machine.clock());
+}
+
+/**
+ * Returns whether the daemon claims that its peer's lease has ended, and that is true. A false confirmation gives the
+ * peer a lease of which this node cannot know.
+ */
+export function hasOutlastedPeerLease({ engine, machine: { world, other } }: Daemon): boolean {
+  if (world.witness === undefined || engine.node.fencing.proof?.by !== 'witness') return false;
+  return leaseLeftUs(other) === 0 || world.machines.some((each) => world.fences.isFalselyConfirmedOff(each));
+}
+
+/** Returns whether the daemon claims to hold its peer's vote, and the peer has really ceded it. */
+export function holdsCededVote({ engine, machine }: Daemon): boolean {
+  return engine.lease.record.holdsCession && machine.history.mayHoldCession;
+}
