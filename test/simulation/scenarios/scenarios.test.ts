@@ -27,8 +27,14 @@ describe('scenarios', () => {
   });
 
   it('shows a violation in the trace', () => {
-    const scenario = parseScenario('at 0s node1 on\nat 0s node2 on\nuntil 3s');
-    const wrong = { ...scenario, setup: { ...scenario.setup, groups: [] } };
-    expect(runScenario(wrong).trace).not.toBe(runScenario(scenario).trace);
+    // The address is added by hand on the standby, where no daemon watches it, so the overlap never ends.
+    const script = 'at 0s node1 on\nat 0s node2 on\nat 1s node2 runs vip#0\nat 59s node1 off\nuntil 60s';
+    const { trace, violation } = runScenario(parseScenario(script));
+    expect(violation).toMatchObject({
+      checker: 'S1',
+      text: expect.stringContaining('10.0.0.0 still runs on both nodes'),
+    });
+    const lastLine = trace.trimEnd().split('\n').at(-1)?.trim();
+    expect(lastLine).toBe(`${(violation!.atUs / 1e6).toFixed(6)} VIOLATION S1: ${violation!.text}`);
   });
 });

@@ -1,7 +1,9 @@
 /** Tests that every bug in the ledger has a regression test, and that these tests exist. */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
+import { createVitest } from 'vitest/node';
+import type { LabTest } from '../../system/lab/runner.ts';
 import { ledger } from './ledger.ts';
 import { mutants } from './mutant-list.ts';
 
@@ -29,10 +31,48 @@ it('names scenarios, plans and mutants that exist', () => {
   expect(ledger.flatMap(({ mutant }) => mutant ?? []).filter((name) => !names.has(name))).toEqual([]);
 });
 
-it('names tests that exist, by their titles', () => {
+/** Loads the test files without running them, and returns the full names of the tests that each one registers. */
+async function registeredTests(files: readonly string[]): Promise<Map<string, string[]>> {
+  const titles = new Map<string, string[]>();
+  for (const file of files.filter((each) => each.endsWith('.lab.test.ts'))) {
+    const lists = (await import(join(root, file))) as Record<string, readonly LabTest[]>;
+    titles.set(
+      file,
+      Object.values(lists).flatMap((tests) => tests.map(({ name }) => name)),
+    );
+  }
+  const include = files.filter((file) => !titles.has(file));
+  const vitest = await createVitest('test', {
+    config: false,
+    root,
+    include,
+    watch: false,
+    isolate: false,
+    maxWorkers: 1,
+    reporters: [{}],
+  });
+  try {
+    for (const module of (await vitest.collect()).testModules) {
+      expect(module.errors(), module.relativeModuleId).toEqual([]);
+      const tests = [...module.children.allTests()].filter(({ options }) => options.mode !== 'todo');
+      titles.set(
+        module.relativeModuleId,
+        tests.map(({ fullName }) => fullName),
+      );
+    }
+  } finally {
+    await vitest.close();
+  }
+  return titles;
+}
+
+it('names tests that exist, by their titles', async () => {
+  const titles = await registeredTests([...new Set(ledger.flatMap(({ test }) => test ?? []))]);
   const missing = ledger.filter(({ test, named }) => {
-    if (test === undefined) return named !== undefined;
-    return !existing(test) || !readFileSync(join(root, test), 'utf8').includes(named ?? '');
+    if (test === undefined || named === undefined) return test !== named;
+    // `%s` stands for a parameter of `it.each`.
+    const pattern = new RegExp(named.replace(/[\\^$.*+?()[\]{}|]/g, '\\$&').replaceAll('%s', '.+'));
+    return !titles.get(test)?.some((title) => pattern.test(title));
   });
   expect(missing).toEqual([]);
 });

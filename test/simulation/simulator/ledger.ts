@@ -198,41 +198,49 @@ export const ledger: readonly LedgerEntry[] = [
   {
     what: "the daemon crashed when an operator confirmed that the peer was off while a device's result was being written to disk",
     test: 'test/unit/core/node/fencing/workflow.test.ts',
+    named: "is reported as not needed while a device's confirmation is being written",
     found: 'simulator',
   },
   {
     what: 'replayed packets at 20,000 a second were each parsed in full, so keepalives were lost in the full buffer',
     test: 'test/unit/core/transport/auth/admission.test.ts',
+    named: 'is heard beside a flood of its own packets, repeated',
     found: 'hostile input',
   },
   {
     what: "an unprivileged user who sent endless requests delayed the daemon's keepalives, and it grew by 150 MB in two seconds",
     test: 'test/unit/daemon/control/request-queue.test.ts',
+    named: 'limits the requests per second for all clients together',
     found: 'hostile input',
   },
   {
     what: 'an inventory that was damaged, or truncated by a full disk, was treated as empty',
     test: 'test/unit/io/agent-host/inventory-file.test.ts',
+    named: 'when it is truncated before its last line',
     found: 'hostile input',
   },
   {
     what: 'a node with an unreadable generation took a new one from the clock, which may be lower',
     test: 'test/unit/daemon/state/malformed-state.test.ts',
+    named: 'all files are %s: the start is refused',
     found: 'hostile input',
   },
   {
     what: 'a truncated hb_generation was read as a lower generation',
     test: 'test/unit/daemon/state/malformed-state.test.ts',
+    named: 'is truncated at any length: the generation still grows',
     found: 'hostile input',
   },
   {
     what: 'a FIFO in place of a state file made the daemon hang at its start',
     test: 'test/unit/daemon/state/malformed-state.test.ts',
+    named: 'the generation never drops, and the UUID never changes silently',
     found: 'hostile input',
   },
   {
     what: 'a stop that could not fork a process failed at once, and blocked its group',
     test: 'test/unit/agent-host/runners/script-runner.test.ts',
+    named: 'is retried until it can, and its stop succeeds',
     found: 'hostile input',
   },
   {
