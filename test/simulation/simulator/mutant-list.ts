@@ -1,15 +1,18 @@
 /**
  * Hand-written mutants: wrong versions of the product, with one change each. They test the tests, because a checker
  * that no mutant triggers proves nothing. `npm test -- mutants` requires that a simulator seed catches each mutant, or
- * else the scenario or test that the mutant names.
+ * else the scenario, situation or test that the mutant names.
  *
  * `find` must occur exactly once in its file. It is matched by tokens, so formatting, comments and most renames do not
  * affect it (mutation/code-pattern.ts).
  */
 
+import type { CheckerException } from '../../../src/simulator/checkers/exceptions.ts';
 import { mutantsOfClones } from './mutants-of-clones.ts';
+import { mutantsOfExceptions } from './mutants-of-exceptions.ts';
 import { mutantsOfUpgrades } from './mutants-of-upgrades.ts';
 import { mutantsOfWitness } from './mutants-of-witness.ts';
+import type { SituationName } from './mutation/situations.ts';
 
 export interface Mutant {
   readonly name: string;
@@ -25,9 +28,15 @@ export interface Mutant {
   readonly scenario?: string;
   /** The path of a unit or contract test that must fail. */
   readonly test?: string;
+  /** The situation in which a checker must report a violation. */
+  readonly situation?: SituationName;
+  /** The exceptions of the checker `by` that would hide this violation if they always applied. */
+  readonly exceptions?: readonly CheckerException[];
+  /** Whether `--short` runs this mutant. */
+  readonly isInShortRun?: true;
 }
 
-export const mutants: readonly Mutant[] = [
+const mutantsOfRules: readonly Mutant[] = [
   {
     name: 'a renamed resource starts while it still runs here under its old name',
     file: 'src/core/node/groups/resource-lists.ts',
@@ -111,6 +120,7 @@ export const mutants: readonly Mutant[] = [
     find: '[...new Set([...groups, ...busy])].map(',
     replace: '[...new Set([...groups, ...busy])].slice(1).map(',
     by: 'S2',
+    situation: 'a daemon is killed',
   },
   {
     name: 'a guardian report for an earlier incarnation permits a start',
@@ -164,6 +174,7 @@ export const mutants: readonly Mutant[] = [
     file: 'src/core/node/membership/membership.ts',
     find: 'if (!knowsUs || report.ackGeneration !== state.generation || report.ack < (last?.ack ?? 0))',
     replace: 'if (report.ack < (last?.ack ?? 0))',
+    situation: 'the owner reboots and only receives',
   },
   {
     name: 'an older report is read after a newer one',
@@ -177,6 +188,7 @@ export const mutants: readonly Mutant[] = [
     file: 'src/core/node/ownership/gate.ts',
     find: 'if (!isOwner && !isOffered(ownership))',
     replace: 'if (false)',
+    situation: 'a pair starts',
   },
   {
     name: 'a group that the peer is stopping counts as stopped',
@@ -195,6 +207,7 @@ export const mutants: readonly Mutant[] = [
     file: 'src/core/node/groups/group-machine.ts',
     find: "target: 'retrying', actions: [countAttempt, 'armRetry'] },\n          { target: 'stopFailed', actions: 'stopFailedForGood' }",
     replace: "target: 'retrying', actions: [countAttempt, 'armRetry'] },\n          { target: 'finishing' }",
+    situation: 'a node crashes after a failed stop',
   },
   {
     name: 'a failed stop on the peer is forgotten when contact is lost',
@@ -209,6 +222,7 @@ export const mutants: readonly Mutant[] = [
     find: "context.effects.push({ type: 'drainSockets', token: state.drain.token });",
     replace: 'judgeAfterDrain(context, state.drain.token);',
     by: 'S2',
+    situation: 'a keepalive waits in the socket when the deadtime expires',
   },
   {
     name: 'a stall is not detected',
@@ -216,6 +230,7 @@ export const mutants: readonly Mutant[] = [
     find: 'return nowUs - state.lastKeepaliveUs >',
     replace: 'return false && nowUs - state.lastKeepaliveUs >',
     by: 'F2',
+    situation: 'a machine is suspended during a partition',
   },
   {
     name: 'after a stall the addresses are released only in stop order',
@@ -223,6 +238,7 @@ export const mutants: readonly Mutant[] = [
     find: 'releaseAddresses(state, toStop);',
     replace: '',
     by: 'F2',
+    situation: 'a machine is suspended during a partition',
   },
   {
     name: 'both nodes yield after a split brain',
@@ -254,7 +270,9 @@ export const mutants: readonly Mutant[] = [
     file: 'src/core/transport/liveness/generation.ts',
     find: 'generation <= (state.persistedGenerations.get(uuid) ?? 0)',
     replace: 'generation < (state.persistedGenerations.get(uuid) ?? 0) - 1',
+    exceptions: ['S16: a node that lost its record accepts an older generation'],
     by: 'S16',
+    situation: 'packets of an earlier boot are replayed',
   },
   {
     name: "two nodes that stall at once wait for each other's old incarnation",
@@ -268,12 +286,14 @@ export const mutants: readonly Mutant[] = [
     file: 'src/core/node/haresources/handover.ts',
     find: 'if (handover.moving && !underWay)',
     replace: 'if (false)',
+    situation: 'the giver of a handover cannot stop',
   },
   {
     name: 'a one-way link is ignored',
     file: 'src/core/node/groups/split-brain.ts',
     find: 'return isLinkOneWay(state);',
     replace: 'return false;',
+    situation: 'a link stays one-way',
   },
   {
     name: "a split brain counts as resolved when the peer's state is unknown",
@@ -295,6 +315,7 @@ export const mutants: readonly Mutant[] = [
     find: 'retryPersist(context, peer, pending);',
     replace: '',
     by: 'L1',
+    situation: 'a disk fails while the peer reboots',
   },
   {
     name: 'an unmanaged group is still monitored',
@@ -302,6 +323,7 @@ export const mutants: readonly Mutant[] = [
     find: 'if (!hasOwnMonitors || group.unmanaged !== undefined)',
     replace: 'if (!hasOwnMonitors)',
     by: 'S21',
+    situation: 'a group is unmanaged',
   },
   {
     name: 'an unmanaged group is handed over',
@@ -309,12 +331,14 @@ export const mutants: readonly Mutant[] = [
     find: "group.ownership === 'running' && group.unmanaged === undefined &&",
     replace: "group.ownership === 'running' &&",
     by: 'S21',
+    situation: 'a node with an unmanaged group goes to standby',
   },
   {
     name: 'a restart in place releases the group',
     file: 'src/core/node/groups/group-machine.ts',
     find: "trimming: 'starting',",
     replace: "trimming: 'stopped',",
+    situation: 'a service dies on the node that does not own it',
   },
   {
     name: "a stall counts against this node's ping nodes",
@@ -322,6 +346,7 @@ export const mutants: readonly Mutant[] = [
     find: 'if (lateUs > intervalUs) node.heardUs',
     replace: 'if (false) node.heardUs',
     by: 'outside',
+    situation: 'a daemon with a ping node stalls',
   },
   {
     name: 'ipfail hands over to a node that reaches no more ping nodes',
@@ -329,18 +354,21 @@ export const mutants: readonly Mutant[] = [
     find: 'known && ours < theirs',
     replace: 'known && ours <= theirs',
     by: 'outside',
+    situation: 'a node with a ping node runs undisturbed',
   },
   {
     name: 'a resource that the peer runs in another group is started here too',
     file: 'src/core/node/groups/reconfigure.ts',
     find: 'if (isAgentNameInUse(context.state, group)) return false;',
     replace: 'return !isAgentNameInUse(context.state, group);',
+    situation: 'a resource moves to a group on the peer',
   },
   {
     name: 'a reload does not stop a removed resource',
     file: 'src/core/node/groups/change-plan.ts',
     find: 'isRemoved(merged[index]!) || (!isAdded(',
     replace: '(!isAdded(',
+    situation: 'a resource is removed',
   },
   {
     name: 'a longer deadtime applies before the peer has acknowledged it',
@@ -355,7 +383,9 @@ export const mutants: readonly Mutant[] = [
     file: 'src/core/transport/reliability/sequence-window.ts',
     find: "if (!window.missing.delete(sequence)) return 'duplicate';",
     replace: "if (!window.missing.delete(sequence)) return 'filled';",
+    exceptions: ['S16: a node that lost its record accepts a replay'],
     by: 'S16',
+    situation: 'packets are replayed',
   },
   {
     name: 'an equal generation is accepted as a new one',
@@ -413,6 +443,7 @@ export const mutants: readonly Mutant[] = [
     file: 'src/core/engine.ts',
     find: "if (first.to !== 'transport' && hasStalled(engine.transport, nowUs))",
     replace: 'if (false)',
+    test: 'test/simulation/simulator/stall-order.test.ts',
   },
   {
     name: 'the clock stops while the machine is suspended',
@@ -434,6 +465,7 @@ export const mutants: readonly Mutant[] = [
     find: '!system.inventory.isEmpty()) return act();',
     replace: '!system.inventory.isEmpty()) return;',
     by: 'S1',
+    situation: 'a daemon is killed',
   },
   {
     name: 'the guardian counts from the notification and not from the keepalive',
@@ -477,6 +509,7 @@ export const mutants: readonly Mutant[] = [
     find: 'for (const group of state.groups) group.stopFailedAtPeer = keys.includes(group.configuration.key);',
     replace: '',
     by: 'S9',
+    situation: 'a daemon restarts after a failed stop on its crashed peer',
   },
   {
     name: "an operator's confirmation overrides a later report of the peer",
@@ -808,3 +841,5 @@ export const mutants: readonly Mutant[] = [
   ...mutantsOfUpgrades,
   ...mutantsOfWitness,
 ];
+
+export const mutants: readonly Mutant[] = [...mutantsOfRules, ...mutantsOfExceptions(mutantsOfRules)];

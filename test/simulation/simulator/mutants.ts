@@ -1,8 +1,9 @@
 /**
  * The entry point of `npm test -- mutants`, which checks that the tests catch wrong versions of the product.
  *
- * - `[NAME-PART]` runs the hand-written mutants (`mutant-list.ts`). Each is first tried with the seed that caught it
- *   last time. `--measure` starts at seed 1 and stores the results.
+ * - `[NAME-PART...] [--jobs N]` runs the hand-written mutants (`mutant-list.ts`). One that needs a seed is tried with the
+ *   seed that caught it last time, and then with up to `--seeds N` others. `--measure` stores the seeds and tests that it finds.
+ * - `--short` runs a few of them, from both modes and with a witness.
  * - `--generated [--file PART] [--only PART] [--budget-seconds B] [--seeds N] [--turns LIST]` mutates every condition
  *   of the safety-critical files, one at a time. A survivor needs a judgement in `mutation/survivors.ts`.
  * - `--continue OUTPUT` skips the mutants that an earlier output for the same sources lists as killed.
@@ -15,11 +16,11 @@ import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 import { parseArgs } from 'node:util';
-import { witnessSeedsFrom } from './draw-witness.ts';
+import { exitCode, keptResults, record, report } from '../../support/results.ts';
 import { mutants } from './mutant-list.ts';
 import { allStages, tryGenerated } from './mutation/generated.ts';
-import { describeHandMade, firstSeedsFile, firstSeedsOf, isCaught, tryHandMade } from './mutation/hand-made.ts';
-import { killedBefore, lineOf, mean, summarize, tableOf } from './mutation/report-generated.ts';
+import { firstSeeds, firstSeedsFile, firstTests, firstTestsFile, tryHandMade } from './mutation/hand-made.ts';
+import { killedBefore, lineOf, summarize, tableOf } from './mutation/report-generated.ts';
 import { survivors } from './mutation/survivors.ts';
 
 const { values, positionals } = parseArgs({
@@ -33,6 +34,8 @@ const { values, positionals } = parseArgs({
     turns: { type: 'string', default: allStages.join(',') },
     continue: { type: 'string' },
     measure: { type: 'boolean', default: false },
+    short: { type: 'boolean', default: false },
+    jobs: { type: 'string', default: '2' },
     json: { type: 'boolean', default: false },
   },
 });
@@ -40,30 +43,38 @@ const { values, positionals } = parseArgs({
 const scratch = mkdtempSync(join(tmpdir(), 'pairbeat-mutants-'));
 
 async function handMade(): Promise<number> {
-  const wanted = mutants.filter(({ name }) => name.includes(positionals[0] ?? ''));
+  const wanted = mutants
+    .filter(({ isInShortRun }) => isInShortRun === true || !values.short)
+    .filter(({ name }) => positionals.length === 0 || positionals.some((part) => name.includes(part)));
+  const jobs = Number(values.jobs);
+  if (wanted.length === 0 || !Number.isInteger(jobs) || jobs < 1) {
+    console.error(wanted.length === 0 ? 'No mutant has such a name.' : '--jobs needs a positive whole number.');
+    return 2;
+  }
+  const kept = new Set(keptResults().map(({ name }) => name));
+  const open = wanted.filter(({ name }) => !kept.has(name));
+  const seeds = { ...firstSeeds };
+  const titles = { ...firstTests };
   const startedMs = performance.now();
-  const verdicts = await tryHandMade(wanted, {
+  let caught = 0;
+  await tryHandMade(open, {
     seedsMax: Number(values.seeds ?? 1500),
-    measure: values.measure,
+    jobs,
     scratch,
-    onVerdict: (verdict) => console.log(describeHandMade(verdict)),
-    onProblem: (words) => console.log(words),
+    onVerdict({ mutant: { name }, isCaught, detail, seed, title, ms }) {
+      report({ name, outcome: isCaught ? 'passed' : 'failed', detail, ms });
+      if (isCaught) caught++;
+      if (!values.measure) return;
+      if (seed !== undefined) seeds[name] = seed;
+      if (title !== undefined) titles[name] = title;
+      writeFileSync(firstTestsFile, `${JSON.stringify(titles, undefined, 2)}\n`);
+      writeFileSync(firstSeedsFile, `${JSON.stringify(seeds, undefined, 2)}\n`);
+    },
   });
-  if (values.measure) writeFileSync(firstSeedsFile, `${JSON.stringify(firstSeedsOf(verdicts), undefined, 2)}\n`);
-  const caught = verdicts.filter(isCaught).length;
-  const seeds = verdicts
-    .flatMap((verdict) => (isCaught(verdict) ? (verdict.seeds ?? []) : []))
-    .map((seed) => seed % witnessSeedsFrom);
-  const meanSeeds = mean(seeds) ?? 0;
-  const tookS = (performance.now() - startedMs) / 1000;
-  console.log(
-    `mean seeds to catch: ${meanSeeds.toFixed(1)}, the most ${Math.max(0, ...seeds)}, over ${seeds.length} mutants that the ` +
-      `simulator catches; ${verdicts.length - seeds.length} by a scenario or test named for them; ${tookS.toFixed(0)} s`,
-  );
-  console.log(`${caught} passed, ${verdicts.length - caught} failed`);
-  if (values.json)
-    console.log(JSON.stringify({ mutants: verdicts.length, caught, meanSeedsToKill: meanSeeds, seconds: tookS }));
-  return caught === verdicts.length && caught > 0 ? 0 : 1;
+  const seconds = (performance.now() - startedMs) / 1000;
+  console.log(`${caught} of ${open.length} mutants were caught in ${seconds.toFixed(0)} s.`);
+  if (values.json) console.log(JSON.stringify({ mutants: open.length, caught, seconds }));
+  return exitCode();
 }
 
 async function generated(): Promise<number> {
@@ -79,19 +90,21 @@ async function generated(): Promise<number> {
     onVerdict: (verdict) => console.log(lineOf(verdict)),
     onProgress: (words) => console.log(words),
   });
-  const report = summarize(verdicts, survivors, file === '' && only === '');
+  const summary = summarize(verdicts, survivors, file === '' && only === '');
   for (const line of tableOf(verdicts)) console.log(line);
-  for (const key of report.caughtSince) console.log(`JUDGED A SURVIVOR, BUT CAUGHT ${key}`);
-  for (const key of report.gone) console.log(`JUDGED, BUT NO SUCH MUTANT ${key}`);
-  for (const key of report.unjudged) console.log(`WITHOUT A JUDGEMENT ${key}`);
-  const passed = report.killed + report.judged.length;
+  for (const key of summary.caughtSince) console.log(`JUDGED A SURVIVOR, BUT CAUGHT ${key}`);
+  for (const key of summary.gone) console.log(`JUDGED, BUT NO SUCH MUTANT ${key}`);
+  for (const key of summary.unjudged) console.log(`WITHOUT A JUDGEMENT ${key}`);
+  const passed = summary.killed + summary.judged.length;
   console.log(
-    `${report.mutants} mutants: ${report.killed} killed, ${report.judged.length} judged survivors, ` +
-      `${report.unjudged.length} survivors without a judgement, ${report.notRun} not run`,
+    `${summary.mutants} mutants: ${summary.killed} killed, ${summary.judged.length} judged survivors, ` +
+      `${summary.unjudged.length} survivors without a judgement, ${summary.notRun} not run`,
   );
-  console.log(`${passed} passed, ${report.unjudged.length} failed`);
-  if (values.json) console.log(JSON.stringify(report));
-  return report.unjudged.length === 0 && passed > 0 ? 0 : 1;
+  const name = 'every generated mutant that ran is caught or has a judgement';
+  const detail = [`${passed} caught or judged, ${summary.notRun} not run`, ...summary.unjudged].join('\n');
+  record([{ name, outcome: summary.unjudged.length === 0 && passed > 0 ? 'passed' : 'failed', detail }]);
+  if (values.json) console.log(JSON.stringify(summary));
+  return exitCode();
 }
 
 try {

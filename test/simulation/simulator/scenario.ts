@@ -70,7 +70,7 @@ export function runScenario(scenario: Scenario, more: Pick<WorldOptions, 'planne
 }
 
 /** Performs one action: `cut`, `cut node1>node2`, `mend`, or a node's name followed by an action on it. */
-function act(world: World, words: readonly string[]): void {
+export function act(world: World, words: readonly string[]): void {
   const [subject = '', verb = '', ...rest] = words;
   if (subject === 'cut' || subject === 'mend') {
     cut(world, subject === 'cut', verb);

@@ -1,126 +1,82 @@
 /**
- * Runs the hand-written mutants of `../mutant-list.ts`. A mutant that names a scenario or a test must be caught by it.
- * Every other mutant is run with simulator seeds until a checker reports a violation.
+ * Runs the hand-written mutants of `../mutant-list.ts`. A mutant that names a scenario, a situation or a test must be
+ * caught by it. Every other mutant is run with simulator seeds until a checker reports a violation.
  */
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { witnessSeedsFrom } from '../draw-witness.ts';
 import type { Mutant } from '../mutant-list.ts';
-import { bundleWorker } from './bundle.ts';
+import { Bundler } from './bundle.ts';
 import { replaceCode } from './code-pattern.ts';
-import { jobTimeoutMs } from './generated.ts';
 import { inParallel, Worker } from './pool.ts';
 import { root } from './root.ts';
+import { jobTimeoutMs, UnchangedProduct } from './unchanged-product.ts';
 import { UnitTests } from './unit-tests.ts';
-import type { Job } from './worker.ts';
+import type { Job, JobResult } from './worker.ts';
 
-export interface HandMadeVerdict {
-  readonly mutant: Mutant;
-  /** The checker, scenario or test that caught the mutant. */
-  readonly caughtBy: string | undefined;
+interface Finding {
+  readonly isCaught: boolean;
+  /** The checker, scenario or test that caught the mutant, or the reason why it does not count as caught. */
+  readonly detail: string;
   /** The seed that caught the mutant, if a seed did. */
-  readonly seeds?: number;
+  readonly seed?: number;
+  /** The full name of the test that caught the mutant, if a test did. */
+  readonly title?: string;
 }
 
-const width = 2;
+export interface HandMadeVerdict extends Finding {
+  readonly mutant: Mutant;
+  readonly ms: number;
+}
+
+/** These two files store what caught each mutant last time. It is tried first, which only saves time. */
+export const firstTestsFile = join(root, 'test/simulation/simulator/mutation/first-tests.json');
 export const firstSeedsFile = join(root, 'test/simulation/simulator/mutation/first-seeds.json');
-const firstSeeds = JSON.parse(readFileSync(firstSeedsFile, 'utf8')) as Readonly<Record<string, number>>;
+export const firstTests = JSON.parse(readFileSync(firstTestsFile, 'utf8')) as Readonly<Record<string, string>>;
+export const firstSeeds = JSON.parse(readFileSync(firstSeedsFile, 'utf8')) as Readonly<Record<string, number>>;
 
 export interface HandMadeOptions {
+  /** The number of seeds to try if the stored one does not catch the mutant. */
   readonly seedsMax: number;
-  /** Whether to try seeds from 1, instead of first trying the seed that caught the mutant last time. */
-  readonly measure: boolean;
+  readonly jobs: number;
   readonly scratch: string;
   readonly onVerdict: (verdict: HandMadeVerdict) => void;
-  /** Reports a test or seed that fails without a mutant. */
-  readonly onProblem: (text: string) => void;
 }
 
-export async function tryHandMade(
-  mutants: readonly Mutant[],
-  options: HandMadeOptions,
-): Promise<readonly HandMadeVerdict[]> {
-  const { scratch, onProblem, onVerdict } = options;
-  const verdicts: HandMadeVerdict[] = [];
-  const all = mutants.map((mutant, index) => ({ mutant, directory: join(scratch, String(index)) }));
-  const right = await RightVersion.build(join(scratch, 'right'), onProblem);
+/** Lets a job make one exception of a checker apply always. `worker.ts` sets the variable. */
+const widening = {
+  name: 'an exception always applies',
+  file: 'src/simulator/checkers/exceptions.ts',
+  find: 'return applies;',
+  replace: 'return applies || _name === globalThis.widenedException;',
+};
+
+/** These results show that the mutant or the machine is broken, and not that a check works. */
+const isBreakdown = (objection: string): boolean => /^(?:hangs$|dies$|vitest: )|cannot be loaded$/.test(objection);
+const missed = (detail: string): Finding => ({ isCaught: false, detail });
+
+export async function tryHandMade(mutants: readonly Mutant[], options: HandMadeOptions): Promise<void> {
+  const { scratch, jobs, seedsMax, onVerdict } = options;
+  const unchanged = new UnchangedProduct(join(scratch, 'unchanged.mjs'));
+  const lanes = Array.from({ length: jobs }, (_, lane) => new UnitTests(join(scratch, String(lane)), new Map()));
+  const files = [widening, ...mutants.filter(({ test }) => test === undefined)].map(({ file }) => file);
+  const bundlers = lanes.map((_, lane) => new Bundler(join(scratch, `${lane}.mjs`), files));
   try {
-    await inParallel(all, width, async ({ mutant, directory }) => {
-      const verdict = await judge(mutant, options, directory, right);
-      verdicts.push(verdict);
-      onVerdict(verdict);
+    await inParallel(mutants, jobs, async (mutant, lane) => {
+      const startedMs = performance.now();
+      const judging =
+        mutant.test === undefined
+          ? bySimulator(mutant, bundlers[lane]!, seedsMax, unchanged)
+          : byTest(mutant, mutant.test, lanes[lane]!, unchanged);
+      const finding = await judging.catch((error: unknown) => missed(String(error)));
+      onVerdict({ ...finding, mutant, ms: performance.now() - startedMs });
     });
   } finally {
-    right.end();
+    unchanged.end();
+    for (const unitTests of lanes) unitTests.end();
+    for (const bundler of bundlers) await bundler.end();
   }
-  return verdicts;
-}
-
-/** Runs the unchanged product. A test or seed that fails here too proves nothing about a mutant. */
-class RightVersion {
-  readonly #worker: Worker<Job>;
-  readonly #unitTests: UnitTests;
-  readonly #passed = new Map<string, Promise<boolean>>();
-  readonly #onProblem: (text: string) => void;
-  /** The last queued job. Jobs run one at a time. */
-  #last: Promise<boolean> = Promise.resolve(true);
-
-  static async build(directory: string, onProblem: (text: string) => void): Promise<RightVersion> {
-    const bundle = join(directory, 'worker.mjs');
-    await bundleWorker(bundle, new Map());
-    const worker = new Worker<Job>(bundle, { timeoutMs: jobTimeoutMs });
-    return new RightVersion(worker, new UnitTests(directory, new Map()), onProblem);
-  }
-
-  constructor(worker: Worker<Job>, unitTests: UnitTests, onProblem: (text: string) => void) {
-    this.#worker = worker;
-    this.#unitTests = unitTests;
-    this.#onProblem = onProblem;
-  }
-
-  passes(job: Job): Promise<boolean> {
-    const what = job.seed === undefined ? 'a scenario' : `seed ${job.seed}`;
-    return this.#enqueue(async () => {
-      const { objection, text } = await this.#worker.run(job);
-      return objection === undefined ? undefined : `${what}: ${objection} ${text}`;
-    });
-  }
-
-  passesTest(test: string): Promise<boolean> {
-    const known = this.#passed.get(test) ?? this.#enqueue(() => this.#unitTests.objection(0, [test]));
-    this.#passed.set(test, known);
-    return known;
-  }
-
-  #enqueue(objection: () => Promise<string | undefined>): Promise<boolean> {
-    this.#last = this.#last.then(async () => {
-      const text = await objection();
-      if (text !== undefined) this.#onProblem(`FAILS WITHOUT ANY MUTANT, so it is not used: ${text}`);
-      return text === undefined;
-    });
-    return this.#last;
-  }
-
-  end(): void {
-    this.#unitTests.end();
-    this.#worker.end();
-  }
-}
-
-function* seedsToTry({ name, needsWitness }: Mutant, { seedsMax, measure }: HandMadeOptions): Generator<number> {
-  const first = measure ? undefined : firstSeeds[name];
-  if (first !== undefined) yield first;
-  const from = needsWitness ? witnessSeedsFrom : 0;
-  for (let seed = from + 1; seed <= from + seedsMax; seed++) if (seed !== first) yield seed;
-}
-
-/** Returns the stored first seeds, updated with those of `verdicts`. */
-export function firstSeedsOf(verdicts: readonly HandMadeVerdict[]): Readonly<Record<string, number>> {
-  const measured = verdicts.flatMap((verdict): [string, number][] =>
-    isCaught(verdict) && verdict.seeds !== undefined ? [[verdict.mutant.name, verdict.seeds]] : [],
-  );
-  return { ...firstSeeds, ...Object.fromEntries(measured) };
 }
 
 /** Returns the mutated source of the mutant's file. Throws unless the code to replace occurs exactly once. */
@@ -137,63 +93,82 @@ export function changedSource({
   }
 }
 
-async function judge(
+async function byTest(
   mutant: Mutant,
-  options: HandMadeOptions,
-  directory: string,
-  right: RightVersion,
-): Promise<HandMadeVerdict> {
-  const changed = new Map([[mutant.file, changedSource(mutant)]]);
-  if (mutant.test !== undefined) return byTest(mutant, mutant.test, new UnitTests(directory, changed), right);
-  const bundle = join(directory, 'worker.mjs');
-  await bundleWorker(bundle, changed);
-  const worker = new Worker<Job>(bundle, { timeoutMs: jobTimeoutMs });
+  test: string,
+  unitTests: UnitTests,
+  unchanged: UnchangedProduct,
+): Promise<Finding> {
+  unitTests.use(new Map([[mutant.file, changedSource(mutant)]]));
+  const stored = firstTests[mutant.name];
+  let objection = stored === undefined ? undefined : await unitTests.objection(0, [test], stored);
+  if (objection === undefined || isBreakdown(objection)) objection = await unitTests.objection(0, [test]);
+  if (objection === undefined) return missed(`survives ${test}`);
+  if (isBreakdown(objection)) return missed(objection);
+  const title = objection.startsWith(`${test} > `)
+    ? objection.slice(`${test} > `.length).split('\nunhandled: ')[0]
+    : undefined;
+  await unchanged.mustPassTest(test, title, unitTests);
+  return { isCaught: true, detail: objection, ...(title === undefined ? {} : { title }) };
+}
+
+async function bySimulator(
+  mutant: Mutant,
+  bundler: Bundler,
+  seedsMax: number,
+  unchanged: UnchangedProduct,
+): Promise<Finding> {
+  const changes = mutant.exceptions === undefined ? [mutant] : [mutant, widening];
+  await bundler.write(new Map(changes.map((change) => [change.file, changedSource(change)])));
+  const worker = new Worker<Job>(bundler.outfile, { timeoutMs: jobTimeoutMs });
   try {
-    if (mutant.scenario !== undefined) return await byScenario(mutant, worker, mutant.scenario, right);
-    for (const seed of seedsToTry(mutant, options)) {
-      const { objection } = await worker.run({ awake: 0, seed });
-      if (objection !== undefined && (await right.passes({ awake: 0, seed })))
-        return { mutant, caughtBy: objection, seeds: seed };
+    let last = 'has no stored seed';
+    for (const [where, job] of jobsFor(mutant, seedsMax)) {
+      const watched = mutant.by === undefined ? job : { ...job, only: mutant.by };
+      const result = await worker.run(watched);
+      const { objection, text = '' } = result;
+      last = objection === undefined ? `survives ${where}` : `${where} ends with "${objection}" instead: ${text}`;
+      if (objection === undefined || isBreakdown(objection) || objection !== (mutant.by ?? objection)) continue;
+      await unchanged.mustPass(job);
+      const detail = `${objection} in ${where}: ${text.split('\n')[0]}`;
+      const unrelated = await unrelatedExceptions(mutant, worker, watched, result);
+      if (unrelated.length > 0) return missed(`${detail}, which does not depend on: ${unrelated.join('; ')}`);
+      return { isCaught: true, detail, ...(job.seed === undefined ? {} : { seed: job.seed }) };
     }
-    return { mutant, caughtBy: undefined, seeds: options.seedsMax };
+    return missed(last);
   } finally {
     worker.end();
   }
 }
 
-async function byTest(
-  mutant: Mutant,
-  test: string,
-  unitTests: UnitTests,
-  right: RightVersion,
-): Promise<HandMadeVerdict> {
-  try {
-    const objection = await unitTests.objection(0, [test]);
-    return { mutant, caughtBy: objection !== undefined && (await right.passesTest(test)) ? objection : undefined };
-  } finally {
-    unitTests.end();
+/** Yields the simulator runs that may catch the mutant, each after its description. */
+function* jobsFor({ name, scenario, situation, needsWitness }: Mutant, seedsMax: number): Generator<[string, Job]> {
+  if (situation !== undefined) return yield [`the situation "${situation}"`, { awake: 0, situation }];
+  if (scenario !== undefined) {
+    const text = readFileSync(join(root, 'test/simulation/scenarios', `${scenario}.txt`), 'utf8');
+    return yield [`the scenario ${scenario}`, { awake: 0, scenario: text }];
   }
+  const first = firstSeeds[name];
+  if (first !== undefined) yield [`seed ${first}`, { awake: 0, seed: first }];
+  const from = needsWitness ? witnessSeedsFrom : 0;
+  for (let seed = from + 1; seed <= from + seedsMax; seed++)
+    if (seed !== first) yield [`seed ${seed}`, { awake: 0, seed }];
 }
 
-async function byScenario(
+/**
+ * Returns the exceptions that the mutant names without testing them. If an exception is made to apply always and the
+ * same violation is still reported, the mutant would not reveal that the exception has disabled its checker.
+ */
+async function unrelatedExceptions(
   mutant: Mutant,
   worker: Worker<Job>,
-  name: string,
-  right: RightVersion,
-): Promise<HandMadeVerdict> {
-  const scenario = readFileSync(join(root, 'test/simulation/scenarios', `${name}.txt`), 'utf8');
-  const { objection } = await worker.run({ awake: 0, scenario });
-  const isCaught = objection !== undefined && (await right.passes({ awake: 0, scenario }));
-  return { mutant, caughtBy: isCaught ? `scenario ${name}` : undefined };
-}
-
-export function isCaught({ mutant, caughtBy }: HandMadeVerdict): boolean {
-  return caughtBy !== undefined && (mutant.by === undefined || mutant.by === caughtBy);
-}
-
-export function describeHandMade(verdict: HandMadeVerdict): string {
-  const { mutant, caughtBy, seeds } = verdict;
-  if (caughtBy === undefined) return `SURVIVED ${mutant.name}`;
-  const wrong = isCaught(verdict) ? '' : ` (expected ${mutant.by})`;
-  return `caught by ${caughtBy}${seeds === undefined ? '' : ` at seed ${seeds}`}: ${mutant.name}${wrong}`;
+  job: Job,
+  caught: JobResult,
+): Promise<string[]> {
+  const unrelated: string[] = [];
+  for (const widened of mutant.exceptions ?? []) {
+    const { objection = '', text } = await worker.run({ ...job, widened });
+    if (text === caught.text || isBreakdown(objection)) unrelated.push(widened);
+  }
+  return unrelated;
 }

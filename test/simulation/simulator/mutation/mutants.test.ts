@@ -1,13 +1,15 @@
 /** Tests the list of hand-written mutants and the code that generates mutants, without running any mutant. */
-import { existsSync, readFileSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { checkerExceptions } from '../../../../src/simulator/checkers/exceptions.ts';
 import { mutants } from '../mutant-list.ts';
 import { findGuards } from './guards.ts';
-import { changedSource } from './hand-made.ts';
+import { changedSource, firstSeeds } from './hand-made.ts';
 import { instrument, switchboard } from './instrument.ts';
 import { killedBefore, lineOf, summarize } from './report-generated.ts';
 import { root } from './root.ts';
+import { situations } from './situations.ts';
 
 describe('hand-written mutants', () => {
   it('are at least thirty, with unique names', () => {
@@ -33,6 +35,36 @@ describe('hand-written mutants', () => {
       scenario === undefined ? (test ?? []) : `test/simulation/scenarios/${scenario}.txt`,
     );
     expect(paths.filter((path) => !existsSync(join(root, path)))).toEqual([]);
+  });
+
+  it('have a stored seed if only a seed catches them', () => {
+    const bySeed = mutants.filter(({ test, scenario, situation }) => (test ?? scenario ?? situation) === undefined);
+    expect(Object.keys(firstSeeds).sort()).toEqual(bySeed.map(({ name }) => name).sort());
+  });
+
+  it('cover both modes and the witness in a short run', () => {
+    const short = mutants.flatMap(({ isInShortRun, situation }) =>
+      isInShortRun && situation ? [situations[situation]] : [],
+    );
+    const kinds = short.map((each) => ('scene' in each ? 'crm' : 'witness' in each ? 'witness' : 'haresources'));
+    expect(new Set(kinds)).toEqual(new Set(['crm', 'witness', 'haresources']));
+  });
+});
+
+describe('each exception of a checker', () => {
+  it('has a mutant that this checker must catch in the simulator', () => {
+    const covered = mutants.flatMap(({ by, test, exceptions = [] }) =>
+      exceptions.filter((name) => test === undefined && name.startsWith(`${by}: `)),
+    );
+    expect(checkerExceptions.filter((name) => !covered.includes(name))).toEqual([]);
+  });
+
+  it('is used in one place, so that a new condition cannot borrow the mutant of another', () => {
+    const folder = join(root, 'src/simulator');
+    const used = readdirSync(folder, { recursive: true, encoding: 'utf8' })
+      .filter((name) => name.endsWith('.ts'))
+      .flatMap((name) => [...readFileSync(join(folder, name), 'utf8').matchAll(/isExcused\(\s*(['"])(.+?)\1,/g)]);
+    expect(used.map((match) => match[2]).sort()).toEqual(checkerExceptions.toSorted());
   });
 });
 

@@ -2,9 +2,13 @@
  * The worker process for simulator mutants. It is bundled with mutated sources (`bundle.ts`), runs one seed or scenario
  * at a time, and reports any violation. The parent kills it if a mutant never ends.
  */
+import type { CheckerException } from '../../../../src/simulator/checkers/exceptions.ts';
+import { World } from '../../../../src/simulator/world/world.ts';
 import { runSeed } from '../run-seed.ts';
 import { parseScenario, runScenario } from '../scenario.ts';
 import { switchboard } from './instrument.ts';
+import { runSituation } from './run-situation.ts';
+import { type SituationName, situations } from './situations.ts';
 
 export interface Job {
   /** The ID of the generated mutant to activate, or 0 for the sources as bundled. */
@@ -12,6 +16,11 @@ export interface Job {
   readonly seed?: number;
   /** The whole text of a scenario file. */
   readonly scenario?: string;
+  readonly situation?: SituationName;
+  /** The only checker whose violations count, so that no other one ends the run first. */
+  readonly only?: string;
+  /** An exception that applies always in this run. */
+  readonly widened?: CheckerException;
 }
 
 export interface JobResult {
@@ -23,6 +32,9 @@ export interface JobResult {
 }
 
 const switches = switchboard();
+const { violate } = World.prototype;
+/** A run cannot continue after these violations. */
+const fatal: readonly string[] = ['no exception', 'livelock'];
 
 process.on('message', (job: Job) => process.send?.(perform(job)));
 process.on('disconnect', () => process.exit(0));
@@ -30,14 +42,19 @@ process.on('disconnect', () => process.exit(0));
 function perform(job: Job): JobResult {
   switches.awake = job.awake;
   switches.reached.fill(0);
+  Object.assign(globalThis, { widenedException: job.widened });
+  World.prototype.violate = function (checker: string, text: string): void {
+    if (checker === (job.only ?? checker) || fatal.includes(checker)) violate.call(this, checker, text);
+  };
   const found = attempt(job);
   const reached = [...switches.reached.keys()].filter((id) => switches.reached[id] === 1);
   return { ...found, reached: job.awake === 0 ? reached : [] };
 }
 
-function attempt({ seed, scenario }: Job): { readonly objection?: string; readonly text?: string } {
+function attempt({ seed, scenario, situation }: Job): { readonly objection?: string; readonly text?: string } {
   try {
     if (seed !== undefined) return objectionOf(runSeed(seed).violation);
+    if (situation !== undefined) return objectionOf(runSituation(situations[situation]).violation);
     const parsed = parseScenario(scenario!);
     const { trace, violation } = runScenario(parsed);
     if (violation !== undefined) return objectionOf(violation);
