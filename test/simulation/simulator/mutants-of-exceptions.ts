@@ -35,7 +35,6 @@ const entries: readonly Entry[] = [
     change: 'witness: the derived wait leaves out the enforcement',
     situation: 'witness: the active node hangs',
     exceptions: ['S1: a suspension holds up the enforcement of a lease'],
-    isInShortRun: true,
   },
   {
     by: 'S1',
@@ -297,7 +296,6 @@ const entries: readonly Entry[] = [
     change: 'a lost peer is fenced in maintenance mode',
     situation: 'crm: a partition in maintenance mode',
     exceptions: ['S21: an operator has ordered the fencing'],
-    isInShortRun: true,
   },
   {
     by: 'S21',
@@ -391,7 +389,6 @@ const entries: readonly Entry[] = [
       'split: a fence device reported falsely',
       'split: the stored takeovers may be outdated',
     ],
-    isInShortRun: true,
   },
   {
     by: 'watchdog',
