@@ -24,7 +24,12 @@ export interface MachinePlan {
 /** The limit for every wait. It is long because emulation on a busy machine is a hundred times slower than hardware. */
 export const patienceMs = 600_000;
 /** Options that save time in emulation. */
-const kernelOptions = 'mitigations=off norandmaps cryptomgr.notests no_timer_check tsc=reliable apparmor=0 loglevel=4';
+const kernelOptions = 'mitigations=off norandmaps cryptomgr.notests no_timer_check apparmor=0 loglevel=4';
+/**
+ * The kernel measures the rate of the TSC at boot. On a busy machine the result can be far off, and all timeouts of the
+ * guest then expire early. The HPET reports its own rate.
+ */
+const clockOptions = 'tsc=unstable clocksource=hpet';
 
 export class Machine extends EventEmitter {
   readonly name: string;
@@ -139,7 +144,7 @@ export class Machine extends EventEmitter {
     return [
       ...'-accel tcg -smp 1 -m 1024 -nodefaults -display none -no-reboot -serial stdio'.split(' '),
       ...['-kernel', join(image, 'vmlinux'), '-initrd', join(image, 'initrd')],
-      ...['-append', `console=ttyS0 panic=1 net.ifnames=0 ${kernelOptions} number=${number}`],
+      ...['-append', `console=ttyS0 panic=1 net.ifnames=0 ${kernelOptions} ${clockOptions} number=${number}`],
       ...drives.flatMap((drive, index) => [
         ...['-drive', `${drive},if=none,id=disk${index}`],
         ...['-device', `virtio-blk-pci,drive=disk${index}`],
