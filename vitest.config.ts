@@ -42,6 +42,7 @@ export default defineConfig({
     testTimeout: 300_000,
     hookTimeout: 300_000,
     maxWorkers: 2,
+    allowOnly: false,
     setupFiles: ['test/support/setup.ts', 'test/support/property-seed.ts'],
     // Only the reporter may write to the runner's file.
     env: { ...fixedVariables, [resultsVariable]: '' },

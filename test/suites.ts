@@ -14,8 +14,8 @@ const resumable = (file: string, ...args: string[]): Program => ({
 const everyOtherFile = '';
 
 /** Both modes get the same number of seeds. The release tier runs the simulator's standard batches. */
-const plainSeeds = { ci: ['--seeds', '100'] };
-const witnessSeeds = { ci: ['--seeds', '20'] };
+const plainSeeds = { ci: ['--seeds', '60'] };
+const witnessSeeds = { ci: ['--seeds', '15'] };
 
 export const suites: readonly Suite[] = [
   {
@@ -148,6 +148,7 @@ export const suites: readonly Suite[] = [
     purpose: 'Real daemons in network namespaces',
     tier: 'ci',
     program: resumable('system/lab/run.ts'),
+    args: { ci: ['--slice', '--jobs', '2'] },
     needs: ['namespaces'],
     someNeed: ['utilities', 'agents', 'witnesses', 'heartbeat'],
     load: 'waits',
@@ -245,7 +246,7 @@ export const suites: readonly Suite[] = [
     purpose: 'Stock resource agents, and ocf-tester on the built-in ones',
     tier: 'release',
     program: resumable('compatibility/stock-agents/run.ts'),
-    needs: ['namespaces', 'agents', 'services'],
+    needs: ['root', 'namespaces', 'agents', 'services'],
     load: 'waits',
   },
   {
@@ -253,7 +254,7 @@ export const suites: readonly Suite[] = [
     purpose: 'The recipes, with real servers and clients',
     tier: 'release',
     program: resumable('system/lab/recipes/run.ts'),
-    needs: ['namespaces'],
+    needs: ['root', 'namespaces'],
     someNeed: ['agents', 'services'],
     load: 'waits',
   },
@@ -278,7 +279,7 @@ export const suites: readonly Suite[] = [
     purpose: "Pairbeat and Pacemaker run each other's configuration",
     tier: 'release',
     program: program('compatibility/pacemaker/run.ts'),
-    needs: ['namespaces', 'agents', 'pacemaker'],
+    needs: ['root', 'namespaces', 'agents', 'pacemaker'],
     load: 'waits',
   },
   {

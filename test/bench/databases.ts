@@ -3,7 +3,7 @@
  * PostgreSQL acknowledges no writes after a crash and in a switchover, with Pairbeat, Pacemaker and Patroni. The products
  * run one after another on the same whole hosts (test/system/hosts). It fails if an acknowledged write is lost.
  */
-import { parseArgs } from 'node:util';
+import { parseArguments } from '../support/arguments.ts';
 import { enterHosts } from '../system/hosts/enter.ts';
 import type { Site } from '../system/hosts/site.ts';
 import { recordAgentCalls } from './databases/agent-calls.ts';
@@ -23,7 +23,7 @@ const logFolder = '/var/tmp/pairbeat-bench-databases';
 /** corosync.conf(5) requires that a 4.2th of the token timeout is more than 30 ms. Pairbeat gets the same time. */
 const shortestTokenMs = '131';
 
-const { values, positionals } = parseArgs({
+const { values, positionals } = parseArguments({
   allowPositionals: true,
   options: {
     rounds: { type: 'string', default: '3' },

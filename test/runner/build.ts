@@ -1,11 +1,13 @@
 /** Builds the project for the tests, unless nothing has changed since the last build. */
+
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync, lstatSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from '../support/project-root.ts';
+import { isVitestFile } from './vitest-files.ts';
 
-const inputFolders = ['src', 'resource-agents', 'scripts', 'packaging', 'docs', 'test'];
+const inputFolders = ['src', 'resource-agents', 'scripts', 'packaging', 'docs/reference', 'test'];
 const inputFiles = ['package.json', 'package-lock.json', 'tsconfig.json', 'tsconfig.build.json'];
 const stamp = join(projectRoot, 'dist/.inputs');
 
@@ -32,7 +34,9 @@ function digestOfInputs(): string {
     readdirSync(join(projectRoot, folder), { recursive: true, encoding: 'utf8' }).map((file) => join(folder, file));
   // The build holds V8 code caches, which fit one version of Node.js.
   const hash = createHash('sha256').update(process.version);
-  for (const file of [...inputFiles, ...inputFolders.flatMap(below)])
-    hash.update(`${file} ${lstatSync(join(projectRoot, file)).ctimeMs}\n`);
+  for (const file of [...inputFiles, ...inputFolders.flatMap(below)]) {
+    const status = lstatSync(join(projectRoot, file));
+    if (!status.isDirectory() && !isVitestFile(file)) hash.update(`${file} ${status.ctimeMs}\n`);
+  }
   return hash.digest('hex');
 }

@@ -1,5 +1,6 @@
 /** Prepares the machine for a run, and gives each suite its command line and environment. */
 
+import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { fixedVariables, removeInheritedVariables } from '../support/environment.ts';
 import { projectRoot } from '../support/project-root.ts';
@@ -16,9 +17,21 @@ export async function prepare(jobs: readonly Job[], tier: Tier): Promise<boolean
   if (tier !== 'quick') await installRequirements(jobs.flatMap(requirementsOf));
   if (jobs.some(({ suite }) => suite.program.kind !== 'script') && !ensureBuild()) return false;
   // Packaging replaces dist, so it must not happen while another suite runs.
-  if (jobs.length > 1 && jobs.flatMap(requirementsOf).includes('hosts') && whyUnmet(['hosts']) === undefined)
-    process.env[packageVariable] = currentPackage();
-  return true;
+  const needsPackage = jobs.length > 1 && jobs.flatMap(requirementsOf).includes('hosts');
+  try {
+    if (needsPackage && whyUnmet(['hosts']) === undefined) process.env[packageVariable] = currentPackage();
+    return true;
+  } catch (error) {
+    console.error((error as Error).message);
+    return false;
+  }
+}
+
+/** Runs a suite's program for its `--help` or `--list`, without installing packages or replacing its stored run. */
+export function askProgram(job: Job): number {
+  if (!ensureBuild()) return 1;
+  const [command, ...args] = commandOf(job);
+  return spawnSync(command!, args, { cwd: projectRoot, stdio: 'inherit' }).status ?? 1;
 }
 
 export function launchOf(job: Job): Launch {

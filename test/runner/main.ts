@@ -1,4 +1,5 @@
 /** The entry point of `npm test`. test/suites.ts has the table of suites. */
+
 import { spawnSync } from 'node:child_process';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
@@ -6,8 +7,10 @@ import { Command, Option } from 'commander';
 import { benchmarks } from '../benchmarks.ts';
 import { suites } from '../suites.ts';
 import { projectRoot } from '../support/project-root.ts';
-import { launchOf, prepare } from './launch.ts';
+import { askProgram, launchOf, prepare } from './launch.ts';
 import { listSuites } from './list.ts';
+import { lockFolder } from './lock.ts';
+import { findMistake } from './mistakes.ts';
 import { dueJobs, runPlan } from './run-plan.ts';
 import { RunStore } from './run-store.ts';
 import { findBenchmark, type Plan, planOf, type Selection } from './selection.ts';
@@ -44,9 +47,12 @@ const continues = options.resume === true || options.failed === true;
 process.exitCode = await main();
 
 async function main(): Promise<number> {
+  const mistake = findMistake(command.args);
+  if (mistake !== undefined) command.error(mistake);
   const selection = givenSelection() ?? defaultSelection();
   const plan = planOf(suites, selection);
   if (plan === undefined) return runBenchmark();
+  if (args.includes('--help') || args.includes('--list')) return askProgram(plan.jobs[0]!);
   if (!options.list) return run(plan, selection);
   console.log(listSuites(plan.jobs.map(({ suite }) => suite)));
   return 0;
@@ -73,6 +79,8 @@ function runBenchmark(): Promise<number> {
 
 async function run(plan: Plan, selection: Selection): Promise<number> {
   const store = new RunStore(allRuns, plan.name);
+  if (!(await lockFolder(store.folder)))
+    command.error(`Another run of "${plan.name}" is under way in this checkout. Wait for its end.`);
   if (!continues) store.clear();
   else if (!isDeepStrictEqual(store.selection(), selection))
     command.error(`There is no run of ${plan.name} with these arguments to continue. Leave out --resume and --failed.`);
@@ -80,13 +88,21 @@ async function run(plan: Plan, selection: Selection): Promise<number> {
   const continuation = { unfinished: options.resume ?? !continues, failed: options.failed ?? false };
   // A suite that prints JSON has the standard output to itself.
   const print = args.includes('--json') ? console.error : console.log;
-  if (!(await prepare(dueJobs(plan, store, continuation), plan.tier))) {
+  const due = dueJobs(plan, store, continuation);
+  const title = `the ${selection.kind} "${plan.name}"`;
+  if (due.length === 0)
+    command.error(
+      `The last run of ${title} has nothing to ${options.resume ? 'resume' : 'repeat'}. To continue another run, name its tier or suite.`,
+    );
+  print(`${continues ? 'Continuing' : 'Running'} ${title}.`);
+  if (!(await prepare(due, plan.tier))) {
     print('The build failed, so no test has run.\n0 passed, 1 failed');
     return 1;
   }
 
   const interruption = new AbortController();
   for (const signal of ['SIGINT', 'SIGTERM', 'SIGHUP']) process.on(signal, () => interruption.abort());
+  process.stdout.on('error', () => interruption.abort());
   const limitMs = suiteLimitMinutes[plan.tier] * 60_000;
   await runPlan(plan, {
     store,

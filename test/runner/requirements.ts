@@ -25,6 +25,10 @@ const labFiles: SystemFiles = {
 
 const table = {
   namespaces: { purpose: 'Root, or user namespaces', files: labFiles, whyNot: whyNoLab },
+  root: {
+    purpose: 'Root, for loop devices and the users of servers',
+    whyNot: () => (process.getuid?.() === 0 ? undefined : 'the tests need root'),
+  },
   hosts: {
     purpose: "Root and a Debian mirror, for hosts with systemd and Pairbeat's package",
     files: { ...labFiles, debootstrap: 'debootstrap', 'dpkg-buildpackage': 'dpkg-dev', dh: 'debhelper' },

@@ -15,7 +15,7 @@ type SuiteResult = Result & { readonly suite: string };
 const slowestCount = 5;
 const shownFailureLines = 8;
 
-export function summarize({ jobs, tier }: Plan, store: RunStore): Summary {
+export function summarize({ name, jobs, tier }: Plan, store: RunStore): Summary {
   const suites = jobs.map(({ suite }) => suite.name);
   const results = suites.flatMap((suite) => store.results(suite).map((result) => ({ ...result, suite })));
   const unfinished = suites.filter((suite) => store.completion(suite) === undefined);
@@ -26,11 +26,13 @@ export function summarize({ jobs, tier }: Plan, store: RunStore): Summary {
     ...skipLines(results, (skip) => (isFailure(skip, tier) ? `FAILED  (the ${tier} tier permits no skip)` : 'skipped')),
     ...results.filter(({ outcome }) => outcome === 'failed').flatMap(failureLines),
   ];
+  const again = name === tier ? `npm test -- --tier ${tier}` : 'npm test --';
   if (hasFailed)
-    lines.push(`The results are in ${relative('.', store.folder)}. "npm test -- --failed" repeats the failed tests.`);
+    lines.push(`The results are in ${relative('.', store.folder)}. "${again} --failed" repeats the failed tests.`);
   if (unfinished.length > 0)
-    lines.push(`These suites have not finished: ${unfinished.join(', ')}. "npm test -- --resume" continues the run.`);
-  if (results.length > 0) lines.push(countLine(results, tier));
+    lines.push(`These suites have not finished: ${unfinished.join(', ')}. "${again} --resume" continues the run.`);
+  // A count would make an unfinished run look complete.
+  else if (results.length > 0) lines.push(countLine(results, tier));
   return { lines, hasPassed: !hasFailed && unfinished.length === 0 };
 }
 

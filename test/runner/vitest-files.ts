@@ -4,10 +4,15 @@ import { join } from 'node:path';
 import { projectRoot } from '../support/project-root.ts';
 import type { Suite } from './suite.ts';
 
-/** Returns the paths below `test/`. The lab's own programs run the files that end in `.lab.test.ts`. */
+/** The lab's own programs run the files that end in `.lab.test.ts`. */
+export function isVitestFile(file: string): boolean {
+  return /(?<!\.lab)\.test\.ts$/.test(file);
+}
+
+/** Returns the paths below `test/`. */
 export function vitestFiles(): string[] {
   const files = readdirSync(join(projectRoot, 'test'), { recursive: true, encoding: 'utf8' });
-  return files.filter((file) => /(?<!\.lab)\.test\.ts$/.test(file));
+  return files.filter(isVitestFile);
 }
 
 /** Returns the suite with the longest path that the file begins with. */

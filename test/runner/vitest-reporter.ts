@@ -24,8 +24,11 @@ export default class ResultsReporter implements Reporter {
 
 /** Vitest also reports a test as skipped if the option `-t` has excluded it. */
 function isSelected(test: TestCase): boolean {
-  const result = test.result();
-  return result.state !== 'skipped' || result.note !== undefined || !test.project.globalConfig.testNamePattern;
+  return test.project.globalConfig.testNamePattern?.test(spacedName(test)) ?? true;
+}
+
+function spacedName({ name, parent }: TestCase | TestSuite): string {
+  return parent.type === 'module' ? name : `${spacedName(parent)} ${name}`;
 }
 
 function resultOf(test: TestCase): Result {

@@ -1,29 +1,21 @@
 /** Extracts the sources of an earlier release from the git history, for tests that run it with the present code. */
 import { execFileSync, spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs';
-import { dirname, join } from 'node:path';
-import { fileURLToPath } from 'node:url';
+import { join } from 'node:path';
+import { projectRoot } from './project-root.ts';
 
 /** The commit of release 1.0.0. */
 export const previousRelease: string = '6159318d';
 /** The commit of the first release. */
 export const oldestRelease: string = '838c15b';
 
-/** This file runs from `test` and from `dist/test`. */
-function findRoot(folder: string): string {
-  if (existsSync(join(folder, 'package-lock.json'))) return folder;
-  if (dirname(folder) === folder) throw new Error('the tests are not inside a checkout of Pairbeat');
-  return findRoot(dirname(folder));
-}
-
-const root: string = findRoot(dirname(fileURLToPath(import.meta.url)));
-const cache: string = join(root, 'node_modules/.cache/pairbeat-releases');
+const cache: string = join(projectRoot, 'node_modules/.cache/pairbeat-releases');
 
 /**
  * Naming the repository keeps git from finding an unrelated one above an unpacked archive. It also lets git read a
  * clone that belongs to another user, whose code these tests run anyway.
  */
-const repository: string = `--git-dir=${join(root, '.git')}`;
+const repository: string = `--git-dir=${join(projectRoot, '.git')}`;
 
 /** Returns the reason why the sources of `commit` are not available, or undefined if they are. */
 export function whyNoRelease(commit: string): string | undefined {
@@ -43,7 +35,7 @@ export function releaseSources(commit: string): string {
   const scratch = mkdtempSync(`${folder}.partial-`);
   try {
     const archive = join(scratch, 'tree.tar');
-    execFileSync('git', [repository, 'archive', '--prefix=tree/', `--output=${archive}`, commit], { cwd: root });
+    execFileSync('git', [repository, 'archive', '--prefix=tree/', `--output=${archive}`, commit], { cwd: projectRoot });
     execFileSync('tar', ['--no-same-owner', '--no-same-permissions', '-xf', archive, '-C', scratch]);
     renameSync(join(scratch, 'tree'), folder);
   } catch (error) {

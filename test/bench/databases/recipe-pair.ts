@@ -1,7 +1,7 @@
 /** The recipe docs/recipes/postgresql with a fence device, under a cluster manager that has Pacemaker's commands. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { projectRoot } from '../../system/hosts/commands.ts';
+import { projectRoot } from '../../support/project-root.ts';
 import type { Host } from '../../system/hosts/host.ts';
 import type { Site } from '../../system/hosts/site.ts';
 import { boot, type Contender, postgresBin, until } from './contender.ts';

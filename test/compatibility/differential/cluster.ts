@@ -1,7 +1,7 @@
 /** The only part that differs between the two cluster managers: how each is set up, and what its services are called. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { projectRoot } from '../../system/hosts/commands.ts';
+import { projectRoot } from '../../support/project-root.ts';
 import type { Site } from '../../system/hosts/site.ts';
 
 export interface Manager {

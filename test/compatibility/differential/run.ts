@@ -4,9 +4,9 @@
  */
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
+import { parseArguments } from '../../support/arguments.ts';
+import { projectRoot } from '../../support/project-root.ts';
 import { exitCode, reportCheck } from '../../support/results.ts';
-import { projectRoot } from '../../system/hosts/commands.ts';
 import { enterHosts } from '../../system/hosts/enter.ts';
 import type { Site } from '../../system/hosts/site.ts';
 import { pacemaker, pairbeat, setUp } from './cluster.ts';
@@ -18,7 +18,7 @@ import { Player } from './player.ts';
 import { stories } from './stories.ts';
 import type { Story } from './story.ts';
 
-const { values, positionals } = parseArgs({
+const { values, positionals } = parseArguments({
   allowPositionals: true,
   options: {
     record: { type: 'boolean' },

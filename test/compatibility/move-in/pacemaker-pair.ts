@@ -5,7 +5,8 @@
  */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { projectRoot, within } from '../../system/hosts/commands.ts';
+import { projectRoot } from '../../support/project-root.ts';
+import { within } from '../../system/hosts/commands.ts';
 import type { Host } from '../../system/hosts/host.ts';
 import { addressOf } from '../../system/hosts/network.ts';
 import type { Site } from '../../system/hosts/site.ts';

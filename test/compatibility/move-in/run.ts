@@ -5,11 +5,11 @@
  */
 import { spawnSync } from 'node:child_process';
 import { fileURLToPath } from 'node:url';
-import { parseArgs } from 'node:util';
+import { parseArguments } from '../../support/arguments.ts';
 
 const cases = ['pacemaker', 'pacemaker-stay', 'pacemaker-qdevice', 'keepalived'];
 
-const { values, positionals } = parseArgs({ options: { package: { type: 'string' } }, allowPositionals: true });
+const { values, positionals } = parseArguments({ options: { package: { type: 'string' } }, allowPositionals: true });
 const unknown = positionals.find((name) => !cases.includes(name));
 if (unknown !== undefined) {
   process.stderr.write(`There is no case ${unknown}. The cases are: ${cases.join(', ')}.\n`);

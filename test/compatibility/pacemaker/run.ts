@@ -11,8 +11,8 @@ import type { Host } from '../../../src/demo/lab/host.ts';
 import { createLab } from '../../../src/demo/lab/lab.ts';
 import { Pair } from '../../../src/demo/lab/pair.ts';
 import { exitCode, report } from '../../support/results.ts';
-import { whyNoLab } from '../../system/hosts/enter.ts';
 import { reportRun } from '../../system/hosts/steps.ts';
+import { whyNoLab } from '../../system/lab/program.ts';
 import { configurations } from './configurations.ts';
 import { missingPrograms, RealPacemaker } from './real-pacemaker.ts';
 

@@ -6,7 +6,8 @@ import { existsSync, readFileSync } from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { text } from 'node:stream/consumers';
-import { type Outcome, outputOf, projectRoot, within } from '../../system/hosts/commands.ts';
+import { projectRoot } from '../../support/project-root.ts';
+import { type Outcome, outputOf, within } from '../../system/hosts/commands.ts';
 import type { Host } from '../../system/hosts/host.ts';
 import type { Site } from '../../system/hosts/site.ts';
 

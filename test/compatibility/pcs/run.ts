@@ -2,7 +2,7 @@
  * `npm test -- pcs [--package FILE] [--only everyday|others]`: runs Debian 13's unmodified pcs, Ansible's Pacemaker
  * modules and the calls of Checkmk's agent against a pair on whole hosts, and checks the effect of each command.
  */
-import { parseArgs } from 'node:util';
+import { parseArguments } from '../../support/arguments.ts';
 import { exitCode, reportCheck } from '../../support/results.ts';
 import { enterHosts } from '../../system/hosts/enter.ts';
 import { furtherOperations } from './further-operations.ts';
@@ -11,7 +11,7 @@ import { everydayOperations } from './operations.ts';
 import { checkAnsible, checkCheckmk } from './other-clients.ts';
 import { Pair } from './pair.ts';
 
-const { values } = parseArgs({ options: { package: { type: 'string' }, only: { type: 'string' } } });
+const { values } = parseArguments({ options: { package: { type: 'string' }, only: { type: 'string' } } });
 const packages = ['pcs', 'ansible', 'resource-agents', 'nginx-light', 'iputils-ping'];
 
 async function checkPcs(pair: Pair, kind: string, operations: readonly Operation[]): Promise<void> {

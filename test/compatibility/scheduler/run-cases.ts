@@ -6,7 +6,7 @@
  * `--mutated N [--first S] [--jobs J] [--list]` compares N mutated cases with `crm_simulate`. `--seed S --show` prints
  * one of them with both results, and `--seed S --shrink` a small CIB with the same disagreement.
  */
-import { parseArgs } from 'node:util';
+import { parseArguments } from '../../support/arguments.ts';
 import { caseNowS, casesFolder, inOlderVocabulary, loadCases, type SchedulerCase } from './cases.ts';
 import { classOf } from './classify.ts';
 import { type Comparison, compare } from './compare.ts';
@@ -15,7 +15,7 @@ import { askProduct } from './product.ts';
 import type { SimulationReport } from './report-types.ts';
 import { runMutated } from './run-mutated.ts';
 
-const { values, positionals } = parseArgs({
+const { values, positionals } = parseArguments({
   allowPositionals: true,
   options: {
     oracle: { type: 'boolean', default: false },

@@ -8,7 +8,7 @@
  * results, and `--seed S --shrink` a small CIB with the same disagreement.
  */
 
-import { parseArgs } from 'node:util';
+import { parseArguments } from '../../support/arguments.ts';
 import { exitCode, report, reportCheck } from '../../support/results.ts';
 import { everyday } from './everyday/generate.ts';
 import { reportWalks } from './live/report.ts';
@@ -19,7 +19,7 @@ import { judgeSeeds, type Subject } from './seeds.ts';
 import { show, shrinkAndShow } from './show.ts';
 import { featureTable, summary } from './statistics.ts';
 
-const { values } = parseArgs({
+const { values } = parseArguments({
   options: {
     seeds: { type: 'string', default: '2000' },
     first: { type: 'string', default: '1' },

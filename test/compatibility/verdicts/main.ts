@@ -10,7 +10,7 @@ import { enterLab } from '../../../src/demo/lab/enter.ts';
 import type { Host } from '../../../src/demo/lab/host.ts';
 import { createLab } from '../../../src/demo/lab/lab.ts';
 import { exitCode, report, reportCheck } from '../../support/results.ts';
-import { whyNoLab } from '../../system/hosts/enter.ts';
+import { whyNoLab } from '../../system/lab/program.ts';
 import { generateJob, type Job, plainAuthkeys, plainHaCf, plainHaresources } from './generate.ts';
 import type { Judged } from './judge-main.ts';
 

@@ -12,8 +12,8 @@
  */
 
 import { availableParallelism } from 'node:os';
-import { parseArgs } from 'node:util';
 import { nodeHashes as realHashes } from '../../../src/io/system/hashes.ts';
+import { parseArguments } from '../../support/arguments.ts';
 import { describeResult, exitCode, type Result, record } from '../../support/results.ts';
 import { type Extent, type ManyOptions, mergeFiles, runMany } from './batch.ts';
 import { witnessSeedsFrom } from './draw-witness.ts';
@@ -22,9 +22,9 @@ import { reportSkippedUpgrades } from './previous/skip.ts';
 import { jsonReport, textReport } from './report.ts';
 import { runOne } from './single-seed.ts';
 import type { Totals } from './totals.ts';
-import { checksOf, standardOf } from './verdict.ts';
+import { checksOf, faultRate, standardOf } from './verdict.ts';
 
-const { values, positionals } = parseArgs({
+const { values, positionals } = parseArguments({
   allowPositionals: true,
   options: {
     seeds: { type: 'string' },
@@ -89,7 +89,8 @@ function hashesOption() {
 /** Prints the result. Each requirement counts as one test. */
 function report(totals: Totals): number {
   const asked = standardOf(values);
-  const checks = checksOf(totals, totals.seeds >= asked.seeds ? asked : undefined);
+  const checks =
+    totals.seeds >= asked.seeds ? checksOf(totals, asked) : [...checksOf(totals, undefined), faultRate(totals)];
   if (!values.json) for (const line of textReport(totals)) console.log(line);
   const results = checks.map(
     ({ text, ok, problems }): Result => ({

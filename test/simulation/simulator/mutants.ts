@@ -15,7 +15,7 @@
 import { mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
+import { parseArguments } from '../../support/arguments.ts';
 import { exitCode, keptResults, record, report } from '../../support/results.ts';
 import { mutants } from './mutant-list.ts';
 import { allStages, tryGenerated } from './mutation/generated.ts';
@@ -23,7 +23,7 @@ import { firstSeeds, firstSeedsFile, firstTests, firstTestsFile, tryHandMade } f
 import { killedBefore, lineOf, summarize, tableOf } from './mutation/report-generated.ts';
 import { survivors } from './mutation/survivors.ts';
 
-const { values, positionals } = parseArgs({
+const { values, positionals } = parseArguments({
   allowPositionals: true,
   options: {
     generated: { type: 'boolean', default: false },

@@ -58,7 +58,7 @@ export interface Check {
 export function checksOf(totals: Totals, asked: Standard | undefined): Check[] {
   const { violations, notRepeatable, repeated, seeds } = totals;
   const always = [
-    check(`${violations.length} violations in ${seeds} runs`, violations.length === 0),
+    check(`${violations.length} violations in ${seeds} runs`, violations.length === 0 && seeds > 0),
     check(
       `${repeated} seeds run twice, ${notRepeatable.length} of them came out otherwise`,
       notRepeatable.length === 0,
@@ -92,12 +92,15 @@ function coverage(totals: Totals, { hoursMin, faultsMin, spared = [], points = c
       `at least ${totals.leastFaultsPerMinute.toFixed(2)} faults a minute in the first phase of every run`,
       totals.leastFaultsPerMinute >= faultsPerMinuteMin,
     ),
-    check(
-      `${(totals.faults / (hours * 60)).toFixed(1)} faults a simulated minute on average`,
-      totals.faults >= hours * 60 * faultsPerMinuteMin,
-    ),
+    faultRate(totals),
     check(`at least 1 % of the seeds run twice`, totals.repeated * 100 >= totals.seeds),
   ];
+}
+
+/** Even a small batch must show that faults strike. */
+export function faultRate({ faults, simulatedUs }: Totals): Check {
+  const perMinute = faults / (simulatedUs / 6e7);
+  return check(`${perMinute.toFixed(1)} faults a simulated minute on average`, perMinute >= faultsPerMinuteMin);
 }
 
 function check(text: string, ok: boolean, problems: readonly string[] = []): Check {

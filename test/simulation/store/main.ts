@@ -6,12 +6,12 @@
  * the rounds should cover never occurred. `--seed N` prints every event of one round.
  */
 
-import { parseArgs } from 'node:util';
+import { parseArguments } from '../../support/arguments.ts';
 import { exitCode, reportCheck } from '../../support/results.ts';
 import { missingOf, reportLines } from './report.ts';
 import { runRound } from './round.ts';
 
-const { values } = parseArgs({
+const { values } = parseArguments({
   options: {
     rounds: { type: 'string', default: '10000' },
     first: { type: 'string', default: '1' },

@@ -1,9 +1,9 @@
 /** Runs programs for the test hosts without blocking the event loop, on which the power strip answers. */
+
 import { spawn } from 'node:child_process';
-import { existsSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { fileURLToPath } from 'node:url';
+import { projectRoot } from '../../support/project-root.ts';
 
 export interface Outcome {
   /** The exit code. It is 124 after a timeout and 137 after any other signal. */
@@ -16,15 +16,6 @@ export interface RunOptions {
   readonly input?: string;
   /** Default: five minutes. */
   readonly timeoutMs?: number;
-}
-
-/** The checkout, whether this file runs from the source or from `dist`. */
-export const projectRoot: string = findRoot(dirname(fileURLToPath(import.meta.url)));
-
-function findRoot(folder: string): string {
-  if (existsSync(join(folder, 'test/system/hosts/boot.sh'))) return folder;
-  if (folder === '/') throw new Error('test/system/hosts/boot.sh is missing from the checkout');
-  return findRoot(dirname(folder));
 }
 
 /** The path of a shell script in this folder. */

@@ -23,13 +23,6 @@ export interface HostsOptions {
 
 const planVariable = 'PAIRBEAT_HOSTS_PLAN';
 
-/** Returns the reason why this process cannot enter a lab, if there is one. */
-export function whyNoLab(): string | undefined {
-  if (currentLabMode() !== undefined) return undefined;
-  const lab = labAvailability();
-  return lab.available ? undefined : lab.reason;
-}
-
 /** Returns the reason why this machine cannot have whole hosts, if there is one. */
 export function whyNoHosts(): string | undefined {
   if (process.getuid?.() !== 0) return 'hosts with systemd need root, for control groups and overlay mounts';

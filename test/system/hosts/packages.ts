@@ -2,9 +2,9 @@
 import { spawnSync } from 'node:child_process';
 import { copyFileSync, cpSync, existsSync, readdirSync, rmSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
+import { projectRoot } from '../../support/project-root.ts';
 import { previousRelease, releaseSources } from '../../support/release-sources.ts';
 import { cache, createOnce } from './cache.ts';
-import { projectRoot } from './commands.ts';
 
 /** `npm run deb` rebuilds `dist`, so the runner builds the package before any suite starts, and names it here. */
 export const packageVariable: string = 'PAIRBEAT_TEST_PACKAGE';

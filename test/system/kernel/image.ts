@@ -5,7 +5,8 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
-import { must, projectRoot } from '../hosts/commands.ts';
+import { projectRoot } from '../../support/project-root.ts';
+import { must } from '../hosts/commands.ts';
 import { ensureImage } from '../hosts/image.ts';
 
 const cache = '/var/tmp/pairbeat-kernel';

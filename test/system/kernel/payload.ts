@@ -5,7 +5,8 @@
 import { randomBytes } from 'node:crypto';
 import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { must, projectRoot, script } from '../hosts/commands.ts';
+import { projectRoot } from '../../support/project-root.ts';
+import { must, script } from '../hosts/commands.ts';
 
 export interface Configuration {
   /** Lines for ha.cf, in addition to those for the nodes, links, timers and fence device. */

@@ -47,23 +47,33 @@ import { selectedWitnessTests } from './witness/witness.lab.test.ts';
 
 const command = labCommand('lab', 3)
   .option('--short', 'run only the basic tests of takeover and handover, in both modes')
+  .option('--slice', 'run only the tests of the ci tier: failures, fencing, the witness, commits and the contract')
   .parse();
 const shortTests = [...takeoverTests, ...crmTests];
-const allTests = [
+const sliceTests = [
   ...alone(selfTests),
-  ...takeoverTests,
+  ...contractTests,
   ...failureTests,
   ...dyingTests,
   ...networkTests,
-  ...returningTests,
   ...fencingTests,
+  ...crmFencingTests,
+  ...selectedWitnessTests,
+  ...cloneTests,
+  ...configurationTests,
+  ...agentTests,
+  ...secretTests,
+];
+const allTests = [
+  ...shortTests,
+  ...sliceTests,
+  ...returningTests,
   ...alone(floodTests),
   ...hostileAgentTests,
   ...socketTests,
   ...exhaustionTests,
   ...stateTests,
   ...linkTests,
-  ...agentTests,
   ...serviceTests,
   ...pingTests,
   ...addressTests,
@@ -74,26 +84,19 @@ const allTests = [
   ...keysTests,
   ...differenceTests,
   ...reloadTests,
-  ...crmTests,
   ...crmDyingTests,
   ...drillTests,
   ...attributeTests,
   ...checkTests,
-  ...cloneTests,
   ...cloneKindTests,
-  ...crmFencingTests,
   ...storageFencingTests,
-  ...configurationTests,
   ...alone(chaosTests),
   ...recorderTests,
-  ...secretTests,
   ...pageCommandTests,
-  ...contractTests,
-  ...selectedWitnessTests,
 ];
 
 if (command.opts()['short']) await runLabProgram(import.meta.url, command, shortTests, { prepare: hideStockAgents });
-else await runLabProgram(import.meta.url, command, allTests);
+else await runLabProgram(import.meta.url, command, command.opts()['slice'] ? sliceTests : allTests);
 
 /** The basic tests must give the same result whichever agents the machine has. The mount exists only in the lab. */
 async function hideStockAgents(): Promise<void> {

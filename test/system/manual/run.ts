@@ -5,8 +5,9 @@
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { firstMissingLine, type Instruction, instructionsOf } from '../../compatibility/peers/guide.ts';
+import { projectRoot } from '../../support/project-root.ts';
 import { exitCode } from '../../support/results.ts';
-import { type Outcome, projectRoot, within } from '../hosts/commands.ts';
+import { type Outcome, within } from '../hosts/commands.ts';
 import { enterHosts } from '../hosts/enter.ts';
 import type { Host } from '../hosts/host.ts';
 import { packageFilesOf } from '../hosts/packages.ts';

@@ -1,11 +1,14 @@
 /** The fuzzer's corpus: all recorded packets of real nodes, and Pairbeat's own packets in every format. */
+
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import type { Authentication } from '../../../src/core/config/configuration.ts';
 import { encodePacket, type PacketFormat } from '../../../src/core/transport/auth/packet.ts';
 import { compressMessage } from '../../../src/core/transport/codec/compression.ts';
 import type { Message } from '../../../src/core/transport/codec/message.ts';
 import { createSerialReader, frameForSerial, readSerial } from '../../../src/core/transport/links/serial-framing.ts';
 import { nodeZlib } from '../../../src/io/system/zlib.ts';
+import { projectRoot } from '../../support/project-root.ts';
 import { messageIn } from '../core/transport/harness.ts';
 import { hashes, keys, readCaptures } from '../core/transport/support.ts';
 
@@ -56,7 +59,7 @@ function ownFamily(name: string, authentication: Authentication, messages: reado
 
 function serialFamily(): Family {
   const text = readFileSync(
-    new URL('../core/transport/captures-serial/heartbeat-3.0.6.txt', import.meta.url),
+    join(projectRoot, 'test/unit/core/transport/captures-serial/heartbeat-3.0.6.txt'),
     'latin1',
   );
   const reader = createSerialReader();
@@ -66,8 +69,8 @@ function serialFamily(): Family {
 }
 
 function recordedPacket(name: string): Uint8Array {
-  const url = new URL(`../core/transport/captures-compressed/${name}.txt`, import.meta.url);
-  const line = readFileSync(url, 'latin1')
+  const file = join(projectRoot, `test/unit/core/transport/captures-compressed/${name}.txt`);
+  const line = readFileSync(file, 'latin1')
     .split('\n')
     .find((candidate) => candidate !== '' && !candidate.startsWith('#'));
   return new Uint8Array(Buffer.from(line!.split(' ')[3]!, 'hex'));

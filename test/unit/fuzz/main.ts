@@ -3,11 +3,11 @@
  * with 1.
  */
 
-import { parseArgs } from 'node:util';
+import { parseArguments } from '../../support/arguments.ts';
 import { exitCode, reportCheck } from '../../support/results.ts';
 import { fuzz } from './fuzz.ts';
 
-const { values } = parseArgs({
+const { values } = parseArguments({
   options: { packets: { type: 'string', default: '1000000' }, seed: { type: 'string', default: '1' } },
 });
 const megabytes = (): number => {

@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { pathToFileURL } from 'node:url';
 import { type BuildContext, context, type Plugin } from 'esbuild';
-import { root } from './root.ts';
+import { projectRoot as root } from '../../../support/project-root.ts';
 
 /** The replacement text of each changed file, by its path from the project root. */
 export type ChangedSources = ReadonlyMap<string, string>;

@@ -4,11 +4,11 @@
  */
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { projectRoot as root } from '../../../support/project-root.ts';
 import { bundleWorker } from './bundle.ts';
 import { guardedFiles, mutantsOf } from './guarded-files.ts';
 import type { GuardMutant } from './guards.ts';
 import { inParallel, Worker } from './pool.ts';
-import { root } from './root.ts';
 import { runUnitBatch } from './unit-batch.ts';
 import { UnitTests } from './unit-tests.ts';
 import type { Job } from './worker.ts';

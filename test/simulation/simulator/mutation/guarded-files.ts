@@ -4,9 +4,9 @@
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { projectRoot as root } from '../../../support/project-root.ts';
 import { findGuards, type GuardMutant, type Site } from './guards.ts';
 import { instrument } from './instrument.ts';
-import { root } from './root.ts';
 
 const files = [
   'src/core/node/ownership/gate.ts',

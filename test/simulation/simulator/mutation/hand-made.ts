@@ -5,12 +5,12 @@
 
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { projectRoot as root } from '../../../support/project-root.ts';
 import { witnessSeedsFrom } from '../draw-witness.ts';
 import type { Mutant } from '../mutant-list.ts';
 import { Bundler } from './bundle.ts';
 import { replaceCode } from './code-pattern.ts';
 import { inParallel, Worker } from './pool.ts';
-import { root } from './root.ts';
 import { jobTimeoutMs, UnchangedProduct } from './unchanged-product.ts';
 import { UnitTests } from './unit-tests.ts';
 import type { Job, JobResult } from './worker.ts';

@@ -8,9 +8,9 @@ import { join, relative } from 'node:path';
 import type { RunnerTestCase } from 'vitest';
 import { VitestTestRunner } from 'vitest/runners';
 import { getFn } from 'vitest/suite';
+import { projectRoot as root } from '../../../support/project-root.ts';
 import { type BatchLine, type BatchPlan, batchVariable, beganPrefix, readLines } from './batch-files.ts';
 import { switchboard } from './instrument.ts';
-import { root } from './root.ts';
 
 /** More site visits than any finite test makes. */
 const plenty = 1e12;

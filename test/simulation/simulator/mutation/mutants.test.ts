@@ -3,12 +3,12 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { checkerExceptions } from '../../../../src/simulator/checkers/exceptions.ts';
+import { projectRoot as root } from '../../../support/project-root.ts';
 import { mutants } from '../mutant-list.ts';
 import { findGuards } from './guards.ts';
 import { changedSource, firstSeeds } from './hand-made.ts';
 import { instrument, switchboard } from './instrument.ts';
 import { killedBefore, lineOf, summarize } from './report-generated.ts';
-import { root } from './root.ts';
 import { situations } from './situations.ts';
 
 describe('hand-written mutants', () => {

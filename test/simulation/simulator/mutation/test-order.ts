@@ -1,7 +1,7 @@
 /** Orders the test files of a mutation batch so that the tests next to a mutated source file run first. */
 import { dirname, relative } from 'node:path';
 import { BaseSequencer, type TestSpecification } from 'vitest/node';
-import { root } from './root.ts';
+import { projectRoot as root } from '../../../support/project-root.ts';
 
 export class TestOrder extends BaseSequencer {
   readonly #mirrors: ReadonlySet<string>;

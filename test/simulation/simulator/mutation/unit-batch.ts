@@ -4,10 +4,9 @@
 import { spawn } from 'node:child_process';
 import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { projectRoot as root } from '../../../support/project-root.ts';
 import { type BatchLine, batchVariable, beganPrefix, readLines } from './batch-files.ts';
 import type { GuardMutant } from './guards.ts';
-
-import { root } from './root.ts';
 import { sourcesVariable } from './unit-tests.ts';
 
 export interface BatchOptions {

@@ -4,8 +4,8 @@
  */
 import { join } from 'node:path';
 import { createVitest } from 'vitest/node';
+import { projectRoot as root } from '../../../support/project-root.ts';
 import { awakeVariable } from './instrument.ts';
-import { root } from './root.ts';
 import type { JobResult } from './worker.ts';
 
 export interface UnitJob {

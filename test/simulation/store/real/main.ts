@@ -8,11 +8,11 @@
 import { mkdtempSync, rmSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join } from 'node:path';
-import { parseArgs } from 'node:util';
+import { parseArguments } from '../../../support/arguments.ts';
 import { exitCode, reportCheck } from '../../../support/results.ts';
 import { realRound } from './round.ts';
 
-const { values } = parseArgs({
+const { values } = parseArguments({
   options: { rounds: { type: 'string', default: '20' }, first: { type: 'string', default: '1' } },
 });
 const rounds = Number(values.rounds);

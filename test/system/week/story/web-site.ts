@@ -2,7 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ask } from '../../../../src/client/connection.ts';
-import { projectRoot, waitUntil, within } from '../../hosts/commands.ts';
+import { projectRoot } from '../../../support/project-root.ts';
+import { waitUntil, within } from '../../hosts/commands.ts';
 import type { Host } from '../../hosts/host.ts';
 import type { Site } from '../../hosts/site.ts';
 

@@ -1,6 +1,9 @@
 /** Shared by the transport tests: real hash functions, keys, and packets of real Heartbeat nodes. */
+
 import { readdirSync, readFileSync } from 'node:fs';
+import { pathToFileURL } from 'node:url';
 import type { Authentication, AuthenticationMethod } from '../../../../src/core/config/configuration.ts';
+import { projectRoot } from '../../../support/project-root.ts';
 
 export { nodeHashes as hashes } from '../../../../src/io/system/hashes.ts';
 
@@ -21,7 +24,7 @@ export interface Capture {
   readonly packets: readonly CapturedPacket[];
 }
 
-const directory = new URL('./captures/', import.meta.url);
+const directory = pathToFileURL(`${projectRoot}/test/unit/core/transport/captures/`);
 
 /** Packets of real nodes, recorded with the key `labsecret`. */
 export function readCaptures(): Capture[] {

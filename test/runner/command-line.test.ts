@@ -1,0 +1,15 @@
+import { execa } from 'execa';
+import { expect, it } from 'vitest';
+import { projectRoot } from '../support/project-root.ts';
+
+it.each([
+  ['an unknown suite', ['lba'], {}, 'There is no suite "lba"'],
+  ['its own option after the suite', ['lab', '--failed'], {}, 'must stand before'],
+  ['a mistyped second file', ['runner/lock.test.ts', 'typo.test.ts'], {}, 'No test file matches "typo.test.ts"'],
+  ['an option that npm has taken for itself', [], { npm_config_tier: 'ci' }, 'npm test -- --tier'],
+])('the runner refuses %s', async (_what, args, env, message) => {
+  // With --list, a runner that fails to refuse starts no test.
+  const argv = ['--import=tsx', 'test/runner/main.ts', '--list', ...args];
+  const ended = await execa(process.execPath, argv, { cwd: projectRoot, env, reject: false });
+  expect(ended).toMatchObject({ exitCode: 2, stderr: expect.stringContaining(message) });
+});
