@@ -36,7 +36,7 @@ import { compareText } from '../../base/types.ts';
 import type { GroupConfiguration, ResourceConfiguration, ResourceList } from '../../config/configuration.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import { ownConfigurationChanged } from '../membership/configuration-difference.ts';
-import { mayRunAtPeer } from '../ownership/facts.ts';
+import { mayRunAtPeer, peerStatementOf } from '../ownership/facts.ts';
 import { unpublished } from '../ownership/ownership-record.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import { changePingNodes } from '../ping/reach.ts';
@@ -194,6 +194,8 @@ function applyGroups(state: NodeState, configured: readonly GroupConfiguration[]
     const group = createGroup({ ...configuration }, state.options.stopRetryMax);
     group.wanted = configuration;
     group.isPending = true;
+    // The peer may fall silent before its next report would set this.
+    group.stopFailedAtPeer = peerStatementOf(state, group)?.ownership === 'stopFailed';
     if (traitsOf(state).probesAddedGroups) group.isNew = true;
     // An earlier group of this name may have been offered, so the peer must acknowledge that the offer is over.
     else group.withdrawnAtVersion = unpublished;

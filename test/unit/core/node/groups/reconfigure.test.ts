@@ -332,3 +332,15 @@ it('with fencing, an added resource is not started while the absent peer is not 
   node.pass(600);
   expect(node.operations).toContain('start vip#1');
 });
+
+it.each([
+  ['stopFailed', false],
+  ['stopped', true],
+] as const)('takes over an added group that the silent peer last reported as %s: %s', (ownership, starts) => {
+  const node = LoneNode.settled();
+  const added: GroupConfiguration = { ...web, key: groupKey('added'), index: 2, resources: nonEmpty([nfs]) };
+  const statement = { key: added.key, ownership, takenUnfenced: false, owner: added.owner };
+  node.peerReports({}, { groups: [...node.state.peer.report!.groups, statement] });
+  reread(node, [vip, web, added]).silent();
+  expect(node.operations.includes('start added#0')).toBe(starts);
+});
