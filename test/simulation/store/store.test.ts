@@ -32,6 +32,10 @@ describe('the configuration store', () => {
     expect(reached.size).toBe(4 * 4 * 12);
   });
 
+  it('keeps more than 64 commits beside a sick disk that could not store the end of a divergence', () => {
+    expect(runRound(456).objections).toEqual([]);
+  });
+
   it('is deterministic', () => {
     expect(runRound(5)).toEqual(runRound(5));
   });

@@ -145,8 +145,14 @@ function recordWrite({ files }: StoreState, { name, bytes, entry }: Write): void
 function protectedDigests(state: StoreState, { entry }: LoadedVersion): readonly string[] {
   // `lastAtPeer` is the last version that the peer was known to have. That field does not survive a restart, so also
   // keep the newest version that was made with the peer present, which is one without `alone`.
-  const lastShared = entriesOf(state.files, isRingFile).find(({ alone }) => alone === undefined);
-  const atPeer = [state.lastAtPeer, lastShared?.digest ?? ''];
+  const ring = entriesOf(state.files, isRingFile);
+  const lastShared = ring.find(({ alone }) => alone === undefined);
+  // After a divergence, the peer's version is in no ring file of this node. Only the settlement names it, as its parent
+  // or as the loser.
+  const settlement = ring.find(
+    ({ parent, settled }) => settled !== undefined && ['', parent, settled.lost].includes(state.lastAtPeer),
+  );
+  const atPeer = [state.lastAtPeer, lastShared?.digest ?? '', settlement?.digest ?? ''];
   return [currentDigest(state), entry.digest, entry.unconfirmed?.before ?? '', ...atPeer];
 }
 
