@@ -2,8 +2,10 @@
  * A simulator checker for the reaction to failed agent actions. A failed action must not be retried at a high rate
  * (S18, bounded resources), and `migrate_from` must not follow a failed `migrate_to` (S1, single owner).
  */
+
 import { usPerSecond } from '../../core/base/types.ts';
 import type { Operation } from '../../ports/agents.ts';
+import type { AgentHost } from '../world/agent-host.ts';
 import type { Daemon } from '../world/daemon.ts';
 import type { Checker } from './checker.ts';
 import { isExcused } from './exceptions.ts';
@@ -16,7 +18,7 @@ const failuresPerSecondMax = 4;
 
 export function createRetryChecker(): Checker {
   const inFlight = new WeakMap<Daemon, Map<number, Operation>>();
-  const failedAtUs = new Map<string, readonly number[]>();
+  const failures = new Map<string, readonly { readonly atUs: number; readonly host: AgentHost | undefined }[]>();
   /**
    * The resources whose last `migrate_to` failed, so that they may still run on the source node. They are stored by
    * `group`, because migration exists only in crm mode, where each group is one resource.
@@ -54,8 +56,13 @@ export function createRetryChecker(): Checker {
         return;
       // `index` is the position of the resource in its group.
       const name = `${daemon.machine.name}: ${action} of ${group}#${index}`;
-      const recent = [...(failedAtUs.get(name) ?? []), world.nowUs].filter((atUs) => world.nowUs - atUs < usPerSecond);
-      failedAtUs.set(name, recent);
+      // Each new agent host must get the operation that was lost with its predecessor.
+      const { host } = daemon.machine;
+      const earlier = (failures.get(name) ?? []).filter(
+        (failure) => !isExcused('S18: the failure was under an earlier agent host', failure.host !== host),
+      );
+      const recent = [...earlier, { atUs: world.nowUs, host }].filter(({ atUs }) => world.nowUs - atUs < usPerSecond);
+      failures.set(name, recent);
       if (recent.length > failuresPerSecondMax)
         world.violate('S18', `${name} failed ${recent.length} times in a second`);
     },

@@ -129,9 +129,12 @@ function checkOverlapsEnd(world: World, { machine }: Daemon, since: Map<string, 
     Math.max(...world.files.groups.map((group) => group.resources.length + 1)) *
     (setup.stopTimeoutMs + setup.startTimeoutMs);
   const boundUs = (2 * world.longestDeadtimeMs + 1000 + stopsMs) * usPerMs;
+  // Delayed and replayed keepalives can make a node believe in a contact that no cable provides.
+  const isCut = world.network.paths.flat().every(({ cut }) => cut);
   for (const [name, sinceUs] of since) {
     // The time limit does not run while the nodes cannot end the overlap by themselves.
     if (
+      isExcused('S1: every path is cut', isCut) ||
       isExcused('S1: a failed stop prolongs the overlap', hasFailedStop(world, name)) ||
       isExcused('S1: the nodes define the resource differently', hasDivergedDefinitions(world, name))
     )

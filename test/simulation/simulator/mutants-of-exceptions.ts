@@ -51,7 +51,11 @@ const entries: readonly Entry[] = [
     by: 'S1',
     change: 'neither node yields after a split brain',
     situation: 'a partition ends',
-    exceptions: ['S1: a failed stop prolongs the overlap', 'S1: the nodes define the resource differently'],
+    exceptions: [
+      'S1: a failed stop prolongs the overlap',
+      'S1: every path is cut',
+      'S1: the nodes define the resource differently',
+    ],
   },
   {
     by: 'S1',
@@ -266,7 +270,7 @@ const entries: readonly Entry[] = [
       replace: "target: 'retrying', actions: [countAttempt, 'armRetry'] }, { target: 'retrying', actions: 'armRetry' }",
     },
     situation: 'crm: a stop keeps failing',
-    exceptions: ['S18: the retries of a stop are configured'],
+    exceptions: ['S18: the retries of a stop are configured', 'S18: the failure was under an earlier agent host'],
   },
   {
     by: 'S18',
