@@ -13,8 +13,10 @@
  * The status shows the device as `waiting` (for the first keepalive), `armed`, `unavailable`, or `condemned` (no longer
  * fed, so the reset is coming).
  */
+
 import type { Problem, Result } from '../../core/base/result.ts';
 import type { WatchdogSettings, WatchdogView } from '../../core/config/runtime/watchdog.ts';
+import { resetSeconds } from '../../core/config/runtime/watchdog-driver.ts';
 import type { WatchdogDevice } from '../../io/system/watchdog-device.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { LogLevel } from '../../ports/log.ts';
@@ -125,9 +127,9 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
     const withTimeout = effective === undefined ? {} : { timeoutSeconds: effective };
     system.log('notice', {
       code: 'watchdog-armed',
-      fields: { device: path, ...(effective === undefined ? {} : { seconds: effective }) },
+      fields: { device: path, ...(effective === undefined ? {} : { seconds: resetSeconds(device.driver, effective) }) },
     });
-    setView({ device: path, state: 'armed', ...withTimeout });
+    setView({ device: path, state: 'armed', driver: device.driver, ...withTimeout });
     if (device.noWayOut) system.log('warning', { code: 'watchdog-no-way-out', fields: logFields(view) });
   };
 
@@ -150,6 +152,10 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
   const deferredInPlace = (): WatchdogSettings | undefined =>
     deferred?.reopens === undefined && deferred?.wanted?.device === settings?.device ? deferred?.wanted : undefined;
 
+  /** Returns the time until the reset that this timeout would give on the open device, if that can be promised. */
+  const promiseMsFor = (timeoutSeconds: number): number | undefined =>
+    device?.driver.hasMagicClose === true ? resetSeconds(device.driver, timeoutSeconds) * 1000 : undefined;
+
   const promisedSeconds = (): number | undefined => {
     const seconds = view?.timeoutSeconds;
     if (device === undefined || isExtended || seconds === undefined) return undefined;
@@ -169,7 +175,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
     const set = device.setTimeoutSeconds(next.timeoutSeconds);
     if (set.ok && set.value <= promised && set.value * 1000 >= keepalivesInTimeout * next.keepaliveMs) {
       [settings, deferred] = [next, undefined];
-      return setView({ device: next.device, state: 'armed', timeoutSeconds: set.value });
+      return setView({ device: next.device, state: 'armed', driver: device.driver, timeoutSeconds: set.value });
     }
     if (set.ok) device.setTimeoutSeconds(seconds);
     deferred = { wanted, reopens: true };
@@ -214,7 +220,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
     },
     promisedMs() {
       const seconds = promisedSeconds();
-      return seconds === undefined ? undefined : seconds * 1000;
+      return seconds === undefined ? undefined : promiseMsFor(seconds);
     },
     stopFeeding(code = 'watchdog-condemned') {
       if (device === undefined || isFeedingStopped) return;
@@ -222,7 +228,10 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
       const seconds = view?.timeoutSeconds;
       system.log('critical', {
         code,
-        fields: { device: settings?.device ?? '', ...(seconds === undefined ? {} : { seconds }) },
+        fields: {
+          device: settings?.device ?? '',
+          ...(seconds === undefined ? {} : { seconds: resetSeconds(device.driver, seconds) }),
+        },
       });
       if (view !== undefined) setView({ ...view, state: 'condemned' });
     },

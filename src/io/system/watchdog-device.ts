@@ -6,12 +6,15 @@
  * Native calls are direct calls into the C library through the package koffi. `libc()` provides them, and returns
  * undefined on a platform for which koffi has no build.
  */
+
 import { closeSync, constants, openSync, readFileSync, writeSync } from 'node:fs';
 import { basename } from 'node:path';
 import { failure, type Result, success } from '../../core/base/result.ts';
+import { driverOf, type WatchdogDriver } from '../../core/config/runtime/watchdog-driver.ts';
 import { intBytes, libc, littleEndian } from './libc.ts';
 
 export interface WatchdogDevice {
+  readonly driver: WatchdogDriver;
   /** Returns undefined if the device does not report its timeout. */
   timeoutSeconds(): number | undefined;
   /**
@@ -28,6 +31,10 @@ export interface WatchdogDevice {
 /** _IOWR('W', 6, int) and _IOR('W', 7, int), which are the same on every architecture that Node supports. */
 const WDIOC_SETTIMEOUT = 0xc0045706;
 const WDIOC_GETTIMEOUT = 0x80045707;
+/** _IOR('W', 0, struct watchdog_info): 32 bits of options, 32 bits of firmware version, and a name of 32 bytes. */
+const WDIOC_GETSUPPORT = 0x80285700;
+/** The most timeouts that are tried after a refusal. */
+const longerTimeoutsMax = 120;
 
 /** Any byte except V feeds the device. */
 const feedByte = Buffer.from([0]);
@@ -48,6 +55,15 @@ export function openWatchdogDevice(path: string): Result<WatchdogDevice> {
     if (native.ioctl(descriptor, request, value) !== 0) return { ok: false, problem: native.lastError() };
     return success(new DataView(value.buffer).getInt32(0, littleEndian));
   };
+  /** A driver refuses a timeout below its minimum and keeps the present one, which may be far longer than that. */
+  const setTimeoutSeconds = (seconds: number): Result<number, string> => {
+    let set = control(WDIOC_SETTIMEOUT, seconds);
+    if (set.ok || set.problem !== 'EINVAL') return set;
+    const present = control(WDIOC_GETTIMEOUT, 0);
+    const longest = present.ok ? Math.min(present.value, seconds + longerTimeoutsMax) : seconds;
+    for (let longer = seconds + 1; !set.ok && longer <= longest; longer += 1) set = control(WDIOC_SETTIMEOUT, longer);
+    return set;
+  };
   const write = (bytes: Buffer): Result<void> => {
     try {
       writeSync(descriptor, bytes);
@@ -57,18 +73,26 @@ export function openWatchdogDevice(path: string): Result<WatchdogDevice> {
     }
   };
   return success({
+    driver: identify(descriptor),
     noWayOut: isNoWayOut(path),
     timeoutSeconds() {
       const answer = control(WDIOC_GETTIMEOUT, 0);
       return answer.ok ? answer.value : undefined;
     },
-    setTimeoutSeconds: (seconds) => control(WDIOC_SETTIMEOUT, seconds),
+    setTimeoutSeconds,
     feed: () => write(feedByte),
     release() {
       write(magicClose);
       closeSync(descriptor);
     },
   });
+}
+
+function identify(descriptor: number): WatchdogDriver {
+  const info = new Uint8Array(40);
+  if (libc()?.ioctl(descriptor, WDIOC_GETSUPPORT, info) !== 0) return driverOf('', 0);
+  const [identity = ''] = Buffer.from(info.subarray(8)).toString('latin1').split('\0');
+  return driverOf(identity.trim(), new DataView(info.buffer).getUint32(0, littleEndian));
 }
 
 function isNoWayOut(path: string): boolean {

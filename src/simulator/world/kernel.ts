@@ -3,8 +3,10 @@
  * of addresses. Both act as late as core/config/runtime/lease-timing.ts allows, and often exactly that late. Both stand
  * still while the whole machine is suspended, which is outside the product's promise.
  */
+
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { usPerSecond } from '../../core/base/types.ts';
+import { softdog } from '../../core/config/runtime/watchdog-driver.ts';
 import type { WatchdogDevice } from '../../io/system/watchdog-device.ts';
 import { Draw } from './draw.ts';
 import type { Machine } from './machine.ts';
@@ -64,6 +66,7 @@ export class Kernel {
     };
     feed();
     return success({
+      driver: softdog,
       noWayOut: false,
       feed,
       timeoutSeconds: () => this.#watchdogSeconds,

@@ -8,7 +8,8 @@
 
 /**
  * What ends a node's resources when its lease has ended and its processes do not: a watchdog device that resets the
- * machine, or the kernel's lifetime of addresses. With `none`, only the node's own daemon stops them.
+ * machine, or the kernel's lifetime of addresses. With `none`, only the node's own daemon stops them. The
+ * `timeoutMs` of a watchdog is the time until its reset, which is twice the device's timeout for some drivers.
  */
 export type Enforcement =
   | { readonly kind: 'watchdog'; readonly timeoutMs: number }

@@ -3,6 +3,7 @@
  * settings to the agent host, the separate process that runs resource agents. That process feeds the device and reports
  * its state for `pairbeat status`.
  */
+import type { WatchdogDriver } from './watchdog-driver.ts';
 
 export interface WatchdogSettings {
   readonly device: string;
@@ -20,6 +21,8 @@ export interface WatchdogView {
   readonly state: 'waiting' | 'armed' | 'unavailable' | 'condemned';
   /** The timeout that the device reports. Absent if it cannot be queried. */
   readonly timeoutSeconds?: number;
+  /** The driver of an open device. An agent host of release 1.0.0 or earlier does not report it. */
+  readonly driver?: WatchdogDriver;
   readonly reason?: string;
 }
 

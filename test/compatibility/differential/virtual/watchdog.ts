@@ -1,6 +1,8 @@
 /** The watchdog device of a virtual machine. Its timer outlives the processes, as that of a real device does. */
+
 import type { WatchdogSystem } from '../../../../src/agent-host/guardian/watchdog.ts';
 import { failure, success } from '../../../../src/core/base/result.ts';
+import { softdog } from '../../../../src/core/config/runtime/watchdog-driver.ts';
 
 export class VirtualWatchdog {
   /** Without its driver, the device cannot be opened. */
@@ -17,6 +19,7 @@ export class VirtualWatchdog {
     if (!this.hasDriver) return failure('watchdog-unavailable', { device: '/dev/watchdog', reason: 'ENOENT' });
     this.#feed();
     return success({
+      driver: softdog,
       noWayOut: false,
       timeoutSeconds: () => this.#seconds,
       setTimeoutSeconds: (seconds) => {

@@ -1,4 +1,5 @@
 /** Tests the watchdog's rules with a fake device that records its calls, and the real device code with a FIFO. */
+
 import { execFileSync } from 'node:child_process';
 import { closeSync, constants, openSync, readSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,6 +7,7 @@ import { beforeEach, describe, expect, it } from 'vitest';
 import { createWatchdog, type Watchdog } from '../../../../src/agent-host/guardian/watchdog.ts';
 import { failure, success } from '../../../../src/core/base/result.ts';
 import { type WatchdogView, watchdogTimeoutSeconds } from '../../../../src/core/config/runtime/watchdog.ts';
+import { softdog } from '../../../../src/core/config/runtime/watchdog-driver.ts';
 import { openWatchdogDevice } from '../../../../src/io/system/watchdog-device.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
@@ -43,6 +45,7 @@ beforeEach(() => {
           return takes ? success(undefined) : failure('watchdog-write', { device, reason: 'EAGAIN' });
         },
         release: () => void actions.push('V, close'),
+        driver: softdog,
         noWayOut,
       });
     },
@@ -57,7 +60,7 @@ describe('the watchdog', () => {
     watchdog.keepaliveSent();
     watchdog.keepaliveSent();
     expect(actions).toEqual(['open /dev/watchdog', 'timeout 31', 'tickle', 'tickle']);
-    expect(views.at(-1)).toEqual({ device: '/dev/watchdog', state: 'armed', timeoutSeconds: 31 });
+    expect(views.at(-1)).toEqual({ device: '/dev/watchdog', state: 'armed', driver: softdog, timeoutSeconds: 31 });
     await new Promise((resolve) => setImmediate(resolve));
     expect(actions.length).toBe(4);
     expect(logged).toEqual(['notice watchdog-armed']);
