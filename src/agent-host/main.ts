@@ -187,9 +187,9 @@ function serve(
       activeGroups: () => [...inventory.entries().map(({ group }) => group), ...executor.changingGroups()],
       report: (enforcement) => sessions.current()?.send({ type: 'enforcement', enforcement }),
     },
-    { lease: readLeaseRecord(files.lease), hasResources: !inventory.isEmpty(), isInventoryLost: predecessor.lost },
+    { ...readLeaseRecord(files.lease), hasResources: !inventory.isEmpty(), isInventoryLost: predecessor.lost },
   );
-  const recordLease = createLeaseRecord(files.lease, (reason) =>
+  const recordLease = createLeaseRecord(files.lease, watchdog.armedSettings, (reason) =>
     log('error', { code: 'host-inventory-unwritable', fields: { reason } }),
   );
   // The record of a predecessor that held nothing is obsolete.
@@ -197,6 +197,8 @@ function serve(
   const orderLease = (lease: HostLease | undefined): void => {
     recordLease(lease);
     enforcer.order(lease);
+    // The order may have opened the watchdog, or changed its timeout.
+    recordLease(lease);
   };
   const fencer = createHostFencer(files, () => settings ?? initialHostSettings, clock, log);
   const failfast = createFailfast({

@@ -90,6 +90,14 @@ export const witnessMessages: MessageTable = {
     what: 'The witness has no record of this pair, so it would give its vote to neither node.',
     advice: 'The nodes create the record within seconds. If this lasts, run "pairbeat witness status" on both.',
   },
+  'protection-witness-weakened': {
+    what: 'The watchdog of {node} is missing or slower than before, and {other} has not stored that yet. Until then, {node} gets no lease.',
+    advice: 'Look again in a few seconds. If this lasts, check the disk of {other} and the watchdog of {node}.',
+  },
+  'protection-alone-weakened': {
+    what: "{peer} is not heard, and does not know that the watchdog of {self} is missing or slower than before. It could take over too early, so {self} does not ask for the witness's vote.",
+    advice: `Restore the former watchdog and deadtime of {self}, or start {peer}, or repair the links to it. ${confirmOff}`,
+  },
   'protection-alone-asking': {
     what: "{peer} is not heard, and {self} does not have the witness's vote. After a boot, a node asks for it when initdead has passed, and asks corosync-qnetd only after it has seen its peer.",
     advice: `Start {peer}, or repair the links to it. ${confirmOff}`,

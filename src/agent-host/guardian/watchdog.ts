@@ -44,6 +44,14 @@ export interface Watchdog {
    * `mayWeaken`, because the peer counts on the timeout that it knows.
    */
   feedUnderLease(mayWeaken: boolean): void;
+  /** Shortens the timeout of an open device that would reset later than this. The configured timeout then waits. */
+  limitTo(limitMs: number): void;
+  /** Makes `feedUnderLease` open the device as a killed agent host had it. The configured settings then wait. */
+  inherit(armed: WatchdogSettings): void;
+  /** Returns the settings under which the device is armed, for `inherit`. */
+  armedSettings(): WatchdogSettings | undefined;
+  /** Like `promisedMs`, but without regard to the settings that wait. */
+  armedMs(): number | undefined;
   /** Feeds an open device, and changes nothing else. */
   feedIfArmed(): void;
   /**
@@ -86,6 +94,9 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
   let isExtended = false;
   /** The settings that wait for the next keepalive. `reopens`: the open device has not taken their timeout as it is. */
   let deferred: { readonly wanted: WatchdogSettings | undefined; readonly reopens?: true } | undefined;
+  let inherited: WatchdogSettings | undefined;
+  /** The limit that the open device has been asked to keep, so that a refused request is not repeated. */
+  let requestedLimitMs: number | undefined;
 
   const setView = (next: WatchdogView | undefined): void => {
     view = next;
@@ -112,6 +123,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
       return setView({ device: path, state: 'unavailable', reason: String(opened.problem.fields['reason']) });
     }
     device = opened.value;
+    requestedLimitMs = undefined;
     const set = device.setTimeoutSeconds(timeoutSeconds);
     // The driver may round or refuse the timeout, so the one in force counts. It is undefined if it cannot be read.
     const effective = set.ok ? set.value : device.timeoutSeconds();
@@ -181,6 +193,16 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
     deferred = { wanted, reopens: true };
   };
 
+  const openInherited = (armed: WatchdogSettings): void => {
+    inherited = undefined;
+    open(armed);
+    if (device !== undefined) [settings, deferred] = [armed, { wanted: settings }];
+    else if (settings?.device !== armed.device) {
+      openNotBeforeUs = 0;
+      watchdog.configure(settings);
+    }
+  };
+
   const watchdog: Watchdog = {
     configureFromNextKeepalive(wanted) {
       if (device === undefined) watchdog.configure(wanted);
@@ -201,6 +223,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
       if (device === undefined && !isFeedingStopped) setView({ device: wanted.device, state: 'waiting' });
     },
     keepaliveSent() {
+      if (inherited !== undefined) openInherited(inherited);
       if (deferred !== undefined) watchdog.configure(deferred.wanted);
       if (settings === undefined || isFeedingStopped) return;
       if (device === undefined) open(settings);
@@ -212,9 +235,31 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
       if (isExtended && settings !== undefined)
         isExtended = device?.setTimeoutSeconds(settings.timeoutSeconds).ok === false;
       if (deferred !== undefined) applyUnderLease(deferred.wanted, mayWeaken);
+      if (inherited !== undefined) {
+        openInherited(inherited);
+        if (deferred !== undefined) applyUnderLease(deferred.wanted, false);
+      }
       if (settings !== undefined && device === undefined) open(settings);
       feed();
     },
+    limitTo(limitMs) {
+      const armedMs = watchdog.armedMs();
+      if (armedMs === undefined || armedMs <= limitMs || limitMs === requestedLimitMs || isFeedingStopped) return;
+      if (settings === undefined || view?.timeoutSeconds === undefined) return;
+      requestedLimitMs = limitMs;
+      const timeoutSeconds = Math.max(1, Math.floor((view.timeoutSeconds * limitMs) / armedMs));
+      const set = device?.setTimeoutSeconds(timeoutSeconds);
+      if (set?.ok !== true) return;
+      deferred ??= { wanted: settings };
+      // Under a lease, a timer feeds the device, so the timeout need not cover any keepalives.
+      settings = { ...settings, timeoutSeconds, keepaliveMs: 0 };
+      setView({ ...view, timeoutSeconds: set.value });
+    },
+    inherit(armed) {
+      inherited = armed;
+    },
+    armedSettings: () => (device === undefined ? inherited : settings),
+    armedMs: () => (isExtended || view?.timeoutSeconds === undefined ? undefined : promiseMsFor(view.timeoutSeconds)),
     feedIfArmed() {
       if (!isFeedingStopped) feed();
     },

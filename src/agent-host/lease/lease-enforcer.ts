@@ -10,6 +10,7 @@
  */
 import type { GroupKey } from '../../core/base/types.ts';
 import { canKernelEnd } from '../../core/config/resources/services.ts';
+import type { WatchdogSettings } from '../../core/config/runtime/watchdog.ts';
 import { type HostEnforcement, type HostLease, leaseEndedReason } from '../../core/lease/host-lease.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
@@ -20,10 +21,7 @@ import { lifetimeSeconds } from './lifetime-rules.ts';
 export interface LeaseEnforcerSystem {
   readonly clock: Pick<Clock, 'nowUs'>;
   readonly timers: Pick<GuardianTimers, 'after'>;
-  readonly watchdog: Pick<
-    Watchdog,
-    'keepaliveSent' | 'feedUnderLease' | 'feedIfArmed' | 'promisedMs' | 'extendForRestart' | 'release'
-  >;
+  readonly watchdog: Omit<Watchdog, 'configure' | 'configureFromNextKeepalive' | 'stopFeeding'>;
   readonly addresses: {
     /** Brings the lifetimes in line with the order, and then calls `done`. */
     apply(lease: HostLease | undefined, done: () => void): void;
@@ -38,6 +36,8 @@ export interface LeaseEnforcerSystem {
 export interface Inheritance {
   /** Its order. The lease counts as ended, because nobody knows how a later order may have shortened it. */
   readonly lease?: HostLease | undefined;
+  /** The settings under which it has left the watchdog running. */
+  readonly watchdog?: WatchdogSettings | undefined;
   readonly hasResources: boolean;
   /** Resources may run that the inventory does not list. */
   readonly isInventoryLost: boolean;
@@ -45,25 +45,26 @@ export interface Inheritance {
 
 /** The shortest timeout of a watchdog device is one second. */
 const feedIntervalUs = 250_000;
-/** The first renewal may have been requested before a report. The request for the second one has carried it to the peer. */
-const renewalsUntilKnown = 2;
+
+/** `ordered`: the daemon has given an order, and the addresses have been brought in line with it. Reports begin then. */
+type DaemonState =
+  | { readonly kind: 'connected' }
+  | { readonly kind: 'ordered' }
+  | { readonly kind: 'informed'; readonly enforcement: HostEnforcement };
 
 export class LeaseEnforcer {
   readonly #system: LeaseEnforcerSystem;
   #lease: HostLease | undefined;
   #hasServed: boolean;
   #isInventoryLost: boolean;
-  /** `due`: the connected daemon has given an order, and the addresses have been brought in line with it. */
-  #reports: 'unwanted' | 'due' = 'unwanted';
-  #session = 0;
-  #reported: HostEnforcement | undefined;
-  #renewalsSinceReport = 0;
+  #daemon: DaemonState = { kind: 'connected' };
   #cancelTimer: (() => void) | undefined;
 
-  constructor(system: LeaseEnforcerSystem, { lease, hasResources, isInventoryLost }: Inheritance) {
+  constructor(system: LeaseEnforcerSystem, { lease, watchdog, hasResources, isInventoryLost }: Inheritance) {
     this.#system = system;
     this.#hasServed = hasResources || isInventoryLost;
     this.#isInventoryLost = isInventoryLost;
+    if (watchdog !== undefined) system.watchdog.inherit(watchdog);
     if (lease === undefined || !this.#hasServed) return;
     this.#lease = { ...lease, untilUs: 0 };
     this.#tick();
@@ -83,22 +84,17 @@ export class LeaseEnforcer {
 
   /** The order stays in force. The new daemon gets a report after its own first order. */
   daemonConnected(): void {
-    this.#session += 1;
-    this.#reports = 'unwanted';
-    this.#reported = undefined;
-    this.#renewalsSinceReport = 0;
+    this.#daemon = { kind: 'connected' };
   }
 
   order(lease: HostLease | undefined): void {
-    const isRenewal = lease !== undefined && this.#lease !== undefined && lease.untilUs > this.#lease.untilUs;
     this.#lease = lease;
     if (this.#isValid()) this.#hasServed = true;
-    if (isRenewal && this.#isValid() && this.#reported !== undefined) this.#renewalsSinceReport += 1;
     if (lease !== undefined) this.#feedForDaemon();
     this.#setTimer();
-    const session = this.#session;
+    const daemon = this.#daemon;
     this.#system.addresses.apply(lease, () => {
-      if (session === this.#session) this.#reports = 'due';
+      if (daemon === this.#daemon && daemon.kind === 'connected') this.#daemon = { kind: 'ordered' };
       this.reportChanges();
     });
   }
@@ -145,13 +141,11 @@ export class LeaseEnforcer {
   }
 
   reportChanges(): void {
-    if (this.#reports !== 'due') return;
+    const daemon = this.#daemon;
+    if (daemon.kind === 'connected') return;
     const enforcement = this.#enforcement();
-    const former = this.#reported;
-    const isSameWatchdog = former !== undefined && former.watchdogMs === enforcement.watchdogMs;
-    if (isSameWatchdog && former.limitsAddresses === enforcement.limitsAddresses) return;
-    if (!isSameWatchdog) this.#renewalsSinceReport = 0;
-    this.#reported = enforcement;
+    if (daemon.kind === 'informed' && JSON.stringify(daemon.enforcement) === JSON.stringify(enforcement)) return;
+    this.#daemon = { kind: 'informed', enforcement };
     this.#system.report(enforcement);
   }
 
@@ -159,8 +153,10 @@ export class LeaseEnforcer {
     if (this.#lease === undefined) return { limitsAddresses: false };
     // No reset would end a resource that was merely found.
     const watchdogMs = !this.#hasServed && this.#isAtStake() ? undefined : this.#system.watchdog.promisedMs();
+    const armedMs = this.#system.watchdog.armedMs();
     return {
       ...(watchdogMs === undefined ? {} : { watchdogMs }),
+      ...(armedMs === undefined || armedMs === watchdogMs ? {} : { armedMs }),
       limitsAddresses: this.#lease.limitsAddresses && this.#system.addresses.areLimited(),
     };
   }
@@ -180,10 +176,22 @@ export class LeaseEnforcer {
 
   /** Opening the device and setting its timeout feed it too, so they need the same permission. */
   #feedForDaemon(): void {
-    const isNeeded = this.#needsWatchdog();
-    if (!isNeeded || this.#isValid())
-      this.#system.watchdog.feedUnderLease(!isNeeded || this.#renewalsSinceReport >= renewalsUntilKnown);
+    if (!this.#needsWatchdog() || this.#isValid()) {
+      const { watchdog } = this.#system;
+      watchdog.feedUnderLease(this.#mayWeaken());
+      const limitMs = this.#lease?.reliedOn?.watchdogMs;
+      if (limitMs !== undefined) watchdog.limitTo(limitMs);
+    }
     this.reportChanges();
+  }
+
+  /** An idle node keeps to what its peer relies on too, because it may take over before the nodes meet again. */
+  #mayWeaken(): boolean {
+    if (this.#daemon.kind !== 'informed') return false;
+    const reliedOn = this.#lease?.reliedOn;
+    if (reliedOn === undefined) return !this.#needsWatchdog();
+    const promisedMs = this.#system.watchdog.promisedMs();
+    return reliedOn.watchdogMs === undefined || (promisedMs !== undefined && promisedMs <= reliedOn.watchdogMs);
   }
 
   #tick(): void {

@@ -5,6 +5,7 @@
  */
 import type { Enforcement } from '../config/runtime/lease-timing.ts';
 import { emptyRecord, type LeaseRecord } from './record.ts';
+import { alsoRelyingOn, noReliance } from './reliance.ts';
 import { extendLease, isOnDisk, type LeaseStep } from './state.ts';
 import { encodeTerms, type LeaseTerms } from './terms.ts';
 
@@ -17,7 +18,7 @@ export function settleBinding(step: LeaseStep): void {
   }
   const witness = commonWitness(step);
   if (witness !== undefined && state.record.bound === undefined && facts.peerIs === 'up') {
-    state.record = { ...state.record, bound: { witness, deadtimeMs: facts.deadtimeMs } };
+    state.record = { ...state.record, bound: { witness, deadtimeMs: facts.deadtimeMs, reliedOn: noReliance } };
     // The first lease needs no grant, because the peer's wait begins only when it receives the terms.
     extendLease(step, state.nowUs);
     state.exchange.grantedUs = state.nowUs;
@@ -31,6 +32,14 @@ export function settleBinding(step: LeaseStep): void {
     step,
     witness !== undefined && isBound ? { witness, deadtimeMs, enforcement: enforcementOf(step) } : undefined,
   );
+  if (facts.peerIs === 'up') noteSentTerms(step);
+}
+
+function noteSentTerms({ state }: LeaseStep): void {
+  const { bound } = state.record;
+  const { terms } = state.exchange;
+  if (bound?.reliedOn === undefined || terms === undefined) return;
+  state.record = { ...state.record, bound: { ...bound, reliedOn: alsoRelyingOn(bound.reliedOn, terms.enforcement) } };
 }
 
 /** Returns the ID of the witness if both nodes have it. Until the peer is heard, the stored agreement counts. */
@@ -40,10 +49,10 @@ function commonWitness({ state, facts }: LeaseStep): string | undefined {
 }
 
 /** Returns the quickest enforcement that covers all resources. */
-function enforcementOf({ state: { hostEnforcement }, facts }: LeaseStep): Enforcement {
-  if (hostEnforcement?.limitsAddresses === true && facts.resources?.areAllAddresses === true)
-    return { kind: 'lifetime' };
-  const timeoutMs = hostEnforcement?.watchdogMs;
+function enforcementOf({ state: { host }, facts }: LeaseStep): Enforcement {
+  if (host.kind !== 'reported') return { kind: 'none' };
+  if (host.enforcement.limitsAddresses && facts.resources?.areAllAddresses === true) return { kind: 'lifetime' };
+  const timeoutMs = host.enforcement.watchdogMs;
   return timeoutMs === undefined ? { kind: 'none' } : { kind: 'watchdog', timeoutMs };
 }
 
@@ -53,11 +62,13 @@ function announce({ state }: LeaseStep, terms: LeaseTerms | undefined): void {
   if (encodeTerms(terms) === encodeTerms(exchange.terms)) return;
   exchange.terms = terms;
   exchange.termsSinceUs = state.nowUs;
-  exchange.areTermsAgreed = false;
   const { bound } = state.record;
   if (bound === undefined || terms === undefined) return;
   const witness = terms.witness === bound.witness ? bound.witness : '';
-  state.record = { ...state.record, bound: { witness, deadtimeMs: Math.min(bound.deadtimeMs, terms.deadtimeMs) } };
+  state.record = {
+    ...state.record,
+    bound: { ...bound, witness, deadtimeMs: Math.min(bound.deadtimeMs, terms.deadtimeMs) },
+  };
 }
 
 /** Called when the peer has stored the current terms. */
@@ -65,9 +76,15 @@ export function termsAgreed(step: LeaseStep): void {
   const { state } = step;
   const { terms } = state.exchange;
   const unbound = withoutBinding(state.record);
-  state.exchange.areTermsAgreed = true;
   if (terms !== undefined)
-    state.record = { ...unbound, bound: { witness: terms.witness, deadtimeMs: terms.deadtimeMs } };
+    state.record = {
+      ...unbound,
+      bound: {
+        witness: terms.witness,
+        deadtimeMs: terms.deadtimeMs,
+        reliedOn: alsoRelyingOn(noReliance, terms.enforcement),
+      },
+    };
   // There are also no terms while the binding is being written to disk, and that must not end it.
   else if (commonWitness(step) === undefined) state.record = unbound;
 }

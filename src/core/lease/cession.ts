@@ -7,6 +7,7 @@
  * confirmed that it no longer relies on it.
  */
 import type { LeaseMessage } from './message.ts';
+import { isWatchdogWeakened } from './reliance.ts';
 import { hasUnknownExemption, isOnDisk, type LeaseState, type LeaseStep } from './state.ts';
 import { isActiveNode, isTogether } from './turn.ts';
 
@@ -47,7 +48,8 @@ export function readCession(step: LeaseStep, { flags, echoUs }: LeaseMessage): v
   const { state } = step;
   const { cession, record } = state;
   const isReturned = !cession.isOffered && echoUs > cession.sinceUs && !flags.includes('holdsCession');
-  const holdsCession = flags.includes('cedes') || (record.holdsCession && hasUnknownExemption(step));
+  const isPeerUninformed = hasUnknownExemption(step) || isWatchdogWeakened(state);
+  const holdsCession = flags.includes('cedes') || (record.holdsCession && isPeerUninformed);
   state.record = { ...record, holdsCession, hasCeded: record.hasCeded && !isReturned };
 }
 

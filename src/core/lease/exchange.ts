@@ -16,6 +16,7 @@ import {
   type LeaseStatement,
   statementFields,
 } from './message.ts';
+import { isWatchdogWeakened } from './reliance.ts';
 import { extendLease, isOnDisk, type LeaseStep, timingOf, wakeAt } from './state.ts';
 import { takeoverAbility } from './takeover.ts';
 import { encodeTerms, type LeaseTerms, waitMsOf } from './terms.ts';
@@ -63,6 +64,8 @@ function readGrant(step: LeaseStep, { echoUs, flags }: LeaseMessage): void {
   }
   if (echoUs === 0 || echoUs > exchange.sentUs) return;
   if (flags.includes('stored') && echoUs > exchange.termsSinceUs) termsAgreed(step);
+  // If the peer restarted now, it would wait only as long as the terms on its disk say.
+  if (isWatchdogWeakened(state)) return;
   exchange.grantedUs = Math.max(exchange.grantedUs, echoUs);
   extendLease(step, echoUs);
 }

@@ -5,7 +5,7 @@
  */
 import type { Microseconds } from '../base/types.ts';
 import { type Message, messageOf, textOf } from '../transport/codec/message.ts';
-import { decodeTerms, encodeTerms, type LeaseTerms } from './terms.ts';
+import { decodeTerms, type LeaseTerms, termsFields } from './terms.ts';
 import { type TakeoverAbility, takeoverAbilities } from './view.ts';
 
 /** The entry in `pbcaps` of a node that answers these messages. Other nodes are sent none. */
@@ -48,7 +48,7 @@ export const isLeaseMessage = (message: Message): boolean => textOf(message, 't'
 export function statementFields(statement: LeaseStatement): Record<string, string> {
   return {
     witness: statement.witness === '' ? '-' : statement.witness,
-    terms: encodeTerms(statement.terms),
+    ...termsFields(statement.terms),
     state: [statement.serves, statement.ability, ...statement.flags].join(' '),
   };
 }
@@ -69,7 +69,7 @@ export function decodeLeaseMessage(message: Message): LeaseMessage | undefined {
     echoUs: Number(turn[3]),
     replies: Number(turn[4]),
     witness: witness === '-' ? '' : witness,
-    terms: decodeTerms(textOf(message, 'terms') ?? ''),
+    terms: decodeTerms(textOf(message, 'terms') ?? '', textOf(message, 'watchdog') ?? ''),
     serves: Number(serves),
     ability: takeoverAbilities.find((known) => known === ability) ?? 'unbound',
     flags: flags.filter((flag) => given.includes(flag)),

@@ -2,6 +2,7 @@
  * The part of the lease machine's state that survives the daemon, in `lease.json`. A node announces a promise only
  * after it is on disk, so that a restart cannot break it.
  */
+import type { Reliance } from './host-lease.ts';
 import type { LeaseTerms } from './terms.ts';
 
 export const leaseFile = 'lease.json';
@@ -9,9 +10,10 @@ export const leaseFile = 'lease.json';
 export interface LeaseRecord {
   /**
    * Present while this node is bound: it runs resources only under a lease, because the peer may rely on that. The
-   * values are those that the peer is known to have stored. `witness` is empty if that is in doubt.
+   * values are those that the peer is known to have stored. `witness` is empty if that is in doubt. Release 1.0.0
+   * wrote no `reliedOn`.
    */
-  readonly bound?: { readonly witness: string; readonly deadtimeMs: number };
+  readonly bound?: { readonly witness: string; readonly deadtimeMs: number; readonly reliedOn?: Reliance };
   /** The terms that the peer last announced. Without them, no vote permits a takeover. */
   readonly peerTerms?: LeaseTerms;
   /** The longest that a lease which this node has granted, and its enforcement, can still last. */

@@ -30,12 +30,17 @@ export interface LeaseState {
   /** While `record.hasCeded`: whether this node offers its vote or recalls it, and since when. */
   cession: { readonly isOffered: boolean; readonly sinceUs: Microseconds };
   readonly witness: WitnessState;
-  hostEnforcement: HostEnforcement | undefined;
-  /** What the agent host and the node machine were last told. */
-  hostLease: HostLease | undefined;
-  hasOrderedHost: boolean;
+  host: HostState;
+  /** What the node machine was last told. */
   view: LeaseView | undefined;
 }
+
+/** The agent host's order. It is the previous daemon's until this one gives its own, which the host answers with a report. */
+export type HostState = { readonly lease: HostLease | undefined } & (
+  | { readonly kind: 'inherited' }
+  | { readonly kind: 'ordered' }
+  | { readonly kind: 'reported'; readonly enforcement: HostEnforcement }
+);
 
 export interface DiskState {
   stored: LeaseRecord;
@@ -50,8 +55,6 @@ export interface ExchangeState {
   /** The terms that this node announces, and when they last changed. */
   terms: LeaseTerms | undefined;
   termsSinceUs: Microseconds;
-  /** The peer has stored these terms. */
-  areTermsAgreed: boolean;
   /** The peer's newest message. */
   received: (LeaseMessage & { readonly generation: number; readonly atUs: Microseconds }) | undefined;
   /** When this node sent the last request that the peer has granted, or 0. */
@@ -119,7 +122,6 @@ export function createLease(): LeaseState {
     exchange: {
       terms: undefined,
       termsSinceUs: 0,
-      areTermsAgreed: false,
       received: undefined,
       grantedUs: 0,
       number: 0,
@@ -128,9 +130,7 @@ export function createLease(): LeaseState {
     },
     cession: { isOffered: false, sinceUs: 0 },
     witness: createWitnessState('', 1),
-    hostEnforcement: undefined,
-    hostLease: undefined,
-    hasOrderedHost: false,
+    host: { kind: 'inherited', lease: undefined },
     view: undefined,
   };
 }
@@ -161,7 +161,7 @@ export function isOnDisk({ disk }: LeaseState, condition: (record: LeaseRecord) 
 
 /** Returns whether a resource outlives this node's lease, and the peer may not know that yet. */
 export function hasUnknownExemption({ state, facts }: LeaseStep): boolean {
-  return (state.hostLease?.exemptGroups.length ?? 0) > 0 && facts.resources?.isKnownToPeer !== true;
+  return (state.host.lease?.exemptGroups.length ?? 0) > 0 && facts.resources?.isKnownToPeer !== true;
 }
 
 /** Asks for a `timer` event at that time, unless it has passed. */

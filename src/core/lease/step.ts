@@ -18,6 +18,7 @@ import type { HostLease } from './host-lease.ts';
 import { emptyRecord, type LeaseRecord } from './record.ts';
 import { isLeaseValid, type LeaseState, type LeaseStep, wakeAt } from './state.ts';
 import { extendLeaseAlone, hasLastingRight, hasVote, peerEndedBy, takeoverAbility } from './takeover.ts';
+import { waitMsOf } from './terms.ts';
 import type { LeaseView } from './view.ts';
 import { askWitness, readAnswer, settleVote } from './vote.ts';
 
@@ -74,7 +75,9 @@ function applyEvent(step: LeaseStep, event: LeaseEvent): number {
       readAnswer(step, event.id, event.answer);
       break;
     case 'hostEnforcement':
-      state.hostEnforcement = event.enforcement;
+      // A report from before this daemon's first order is repeated after it.
+      if (state.host.kind !== 'inherited')
+        state.host = { ...state.host, kind: 'reported', enforcement: event.enforcement };
       break;
     case 'recordPersisted':
       recordWritten(state, event.ok);
@@ -96,37 +99,39 @@ function boot(step: LeaseStep, record: LeaseRecord, hostLease: HostLease | undef
   // After a break in this node's service, an operator may have told the peer that it is off.
   state.record = { ...record, holdsCession: record.holdsCession && nowUs < (hostLease?.untilUs ?? 0) };
   state.disk.stored = record;
-  // The previous daemon may have renewed the peer's lease until a moment ago.
-  state.promisedUntilUs = nowUs + record.promiseMs * usPerMs;
+  // The previous daemon may have renewed the peer's lease until a moment ago. Release 1.0.0 stored a shorter wait.
+  const waitMs = record.peerTerms === undefined ? 0 : waitMsOf(record.peerTerms);
+  state.promisedUntilUs = nowUs + Math.max(record.promiseMs, waitMs) * usPerMs;
   state.cession = { isOffered: record.hasCeded, sinceUs: nowUs };
   state.exchange.termsSinceUs = nowUs;
-  state.hostLease = hostLease;
+  state.host = { kind: 'inherited', lease: hostLease };
   state.untilUs = hostLease?.untilUs ?? 0;
   state.view = viewAtBoot(record, hostLease, nowUs);
 }
 
 function hostLeaseOf(step: LeaseStep): HostLease {
   const { state, facts } = step;
-  const { untilUs, hostLease: before, exchange } = state;
+  const before = state.host.lease;
+  const reliedOn = state.record.bound?.reliedOn;
+  const order = { untilUs: state.untilUs, ...(reliedOn && { reliedOn }) };
   const { resources } = facts;
   const exempt = before?.exemptGroups ?? state.record.exemptGroups ?? [];
   if (resources === undefined)
-    return { untilUs, limitsAddresses: before?.limitsAddresses ?? false, exemptGroups: exempt };
+    return { ...order, limitsAddresses: (before ?? reliedOn)?.limitsAddresses === true, exemptGroups: exempt };
   // The peer may rely on the lifetimes until it has stored terms without them.
-  const wasPromised = !exchange.areTermsAgreed || exchange.terms?.enforcement.kind === 'lifetime';
-  const limitsAddresses = resources.areAllAddresses || (before?.limitsAddresses === true && wasPromised);
+  const limitsAddresses = resources.areAllAddresses || (reliedOn ?? before)?.limitsAddresses === true;
   // An unmanaged group may outlive the lease only if the peer knows that, or cannot take over until it does.
   const isSafe = resources.isKnownToPeer || (facts.peerIs !== 'up' && hasLastingRight(step));
   const wasExempt = new Set(exempt);
-  return { untilUs, limitsAddresses, exemptGroups: resources.unmanaged.filter((key) => isSafe || wasExempt.has(key)) };
+  return { ...order, limitsAddresses, exemptGroups: resources.unmanaged.filter((key) => isSafe || wasExempt.has(key)) };
 }
 
 function orderHost({ state, effects }: LeaseStep, lease: HostLease | undefined): void {
   // A new daemon repeats the previous one's order, because the agent host reports its enforcement only then.
-  const isKnown = lease === undefined || state.hasOrderedHost;
-  if (isKnown && JSON.stringify(lease) === JSON.stringify(state.hostLease)) return;
-  state.hostLease = lease;
-  state.hasOrderedHost = true;
+  const { host } = state;
+  const isKnown = lease === undefined || host.kind !== 'inherited';
+  if (isKnown && JSON.stringify(lease) === JSON.stringify(host.lease)) return;
+  state.host = host.kind === 'inherited' ? { kind: 'ordered', lease } : { ...host, lease };
   const { exemptGroups: _former, ...record } = state.record;
   state.record = lease?.exemptGroups.length ? { ...record, exemptGroups: lease.exemptGroups } : record;
   effects.push({ type: 'hostLease', lease });

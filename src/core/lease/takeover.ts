@@ -5,10 +5,11 @@
  */
 import { type Microseconds, usPerMs } from '../base/types.ts';
 import { clockRateError, type Enforcement, leaseTiming } from '../config/runtime/lease-timing.ts';
+import { isWatchdogWeakened } from './reliance.ts';
 import { extendLease, isLeaseValid, type LeaseStep, timingOf, wakeAt } from './state.ts';
 import { type LeaseTerms, waitMsOf } from './terms.ts';
 import type { TakeoverAbility } from './view.ts';
-import { isWitnessAgreed } from './vote.ts';
+import { isBarredFromVote, isWitnessAgreed } from './vote.ts';
 
 /** Returns whether this node has a vote that the peer cannot have. */
 export function hasVote({ state: { record, witness } }: LeaseStep): boolean {
@@ -56,7 +57,7 @@ export function extendLeaseAlone(step: LeaseStep): void {
   // A vote keeps a lease going, but begins a new one only when the peer's resources have ended.
   const mayBegin = facts.peerConfirmedOffBy !== undefined || peerEndedBy(step) !== undefined;
   if (!isLeaseValid(state) && !mayBegin) return;
-  if (vote !== undefined) extendLease(step, vote.confirmedUs);
+  if (vote !== undefined && !isWatchdogWeakened(state)) extendLease(step, vote.confirmedUs);
   if (!hasLastingRight(step)) return;
   // This right does not expire. The lease stays short all the same, so that it can end soon once the peer is back.
   const { leaseMs, renewMs } = timingOf(step);
@@ -71,6 +72,7 @@ export function takeoverAbility(step: LeaseStep): TakeoverAbility {
   if (peerTerms?.witness !== witness.id || !isWitnessAgreed(step)) return 'unbound';
   if (record.hasCeded) return 'ceded';
   if (hasVote(step)) return enforcementOfPeer(step, peerTerms);
+  if (isBarredFromVote(step)) return 'weakened';
   if (witness.problem !== undefined) return 'unreachable';
   if (witness.holder === undefined) return 'unasked';
   if (witness.holder === 'peer') return 'outvoted';

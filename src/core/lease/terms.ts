@@ -3,7 +3,7 @@
  * lease message. The peer stores them on disk and derives its wait before a takeover from them, never from its own
  * configuration.
  */
-import { type Enforcement, leaseTiming, takeoverWaitMs } from '../config/runtime/lease-timing.ts';
+import { asOneCountdownMs, type Enforcement, leaseTiming, takeoverWaitMs } from '../config/runtime/lease-timing.ts';
 
 export interface LeaseTerms {
   /** The ID of the witness whose vote the node uses. */
@@ -24,12 +24,20 @@ export function encodeTerms(terms: LeaseTerms | undefined): string {
   return `${deadtimeMs} ${enforcement.kind === 'watchdog' ? enforcement.timeoutMs : enforcement.kind} ${witness}`;
 }
 
+/** Release 1.0.0 waits for only one countdown of a watchdog. So `terms` has a longer timeout, and `watchdog` the real one. */
+export function termsFields(terms: LeaseTerms | undefined): Record<string, string> {
+  if (terms?.enforcement.kind !== 'watchdog') return { terms: encodeTerms(terms) };
+  const { timeoutMs } = terms.enforcement;
+  const enforcement: Enforcement = { kind: 'watchdog', timeoutMs: asOneCountdownMs(timeoutMs) };
+  return { terms: encodeTerms({ ...terms, enforcement }), watchdog: String(timeoutMs) };
+}
+
 /** Returns `undefined` for a node that promises nothing, and for terms that this release cannot read. */
-export function decodeTerms(text: string): LeaseTerms | undefined {
+export function decodeTerms(text: string, watchdog: string): LeaseTerms | undefined {
   const match = /^(\d{1,9}) (lifetime|none|\d{1,9}) (.+)$/.exec(text);
   if (match === null) return undefined;
   const kind = match[2]!;
-  const enforcement: Enforcement =
-    kind === 'lifetime' || kind === 'none' ? { kind } : { kind: 'watchdog', timeoutMs: Number(kind) };
+  const timeoutMs = Number(/^\d{1,9}$/.test(watchdog) ? watchdog : kind);
+  const enforcement: Enforcement = kind === 'lifetime' || kind === 'none' ? { kind } : { kind: 'watchdog', timeoutMs };
   return { witness: match[3]!, deadtimeMs: Number(match[1]), enforcement };
 }

@@ -6,7 +6,7 @@ import type { Enforcement } from '../config/runtime/lease-timing.ts';
 
 export const takeoverAbilities = [
   ...['watchdog', 'lifetime', 'none'],
-  ...['unbound', 'ceded', 'unasked', 'unreachable', 'outvoted', 'unrecorded'],
+  ...['unbound', 'ceded', 'unasked', 'unreachable', 'outvoted', 'unrecorded', 'weakened'],
 ] as const;
 
 /**
@@ -16,6 +16,7 @@ export const takeoverAbilities = [
  * - `unasked`, `unreachable`: the witness has not answered yet, or does not answer.
  * - `outvoted`: the peer has the vote.
  * - `unrecorded`: the witness has no record of the pair.
+ * - `weakened`: the node does not ask for the vote, because it lacks the watchdog on which the peer may rely.
  */
 export type TakeoverAbility = (typeof takeoverAbilities)[number];
 

@@ -5,6 +5,7 @@
  */
 import type { Problem } from '../base/result.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../base/types.ts';
+import { isWatchdogWeakened } from './reliance.ts';
 import {
   createWitnessState,
   hasUnknownExemption,
@@ -32,6 +33,11 @@ const timeoutMsOf = (step: LeaseStep): number => 2 * timingOf(step).renewMs;
 /** Returns whether the peer is known to use the same witness, so that only one of the nodes can have its vote. */
 export function isWitnessAgreed({ state: { record }, facts: { witness } }: LeaseStep): boolean {
   return witness !== undefined && record.bound?.witness === witness.id;
+}
+
+/** A witness without state may give its vote to the peer later, which would then take over before this node is reset. */
+export function isBarredFromVote({ state, facts }: LeaseStep): boolean {
+  return facts.witness?.keepsState === false && isWatchdogWeakened(state);
 }
 
 /** Stops using the vote when the nodes are together again, or when this node may no longer have one. */
@@ -85,7 +91,7 @@ function nextRequest(step: LeaseStep): WitnessRequest | undefined {
       : 'release';
   }
   if (facts.peerConfirmedOffBy === 'operator') return state.witness.vote === undefined ? 'seize' : 'claim';
-  return mayCompete(step) ? 'claim' : 'check';
+  return mayCompete(step) && !isBarredFromVote(step) ? 'claim' : 'check';
 }
 
 /**

@@ -157,7 +157,15 @@ export const parseLease: JsonParser<WrittenInBoot & LeaseRecord> = jsonParser({
   properties: {
     bound: {
       type: 'object',
-      properties: { witness: text, deadtimeMs: safeInteger },
+      properties: {
+        witness: text,
+        deadtimeMs: safeInteger,
+        reliedOn: {
+          type: 'object',
+          properties: { watchdogMs: safeInteger, limitsAddresses: { type: 'boolean' } },
+          required: ['limitsAddresses'],
+        },
+      },
       required: ['witness', 'deadtimeMs'],
     },
     peerTerms: {

@@ -85,10 +85,10 @@ export class WitnessWatch {
     if (lease.exchange.terms?.enforcement.kind !== 'none') return undefined;
     const fields = { node: node.options.self };
     const state = this.#parts.watchdog?.()?.state;
-    const wantsLifetimes = lease.hostLease?.limitsAddresses === true;
+    const wantsLifetimes = lease.host.lease?.limitsAddresses === true;
     if (state === undefined && !wantsLifetimes) return { code: 'unenforced-no-watchdog', fields };
     // Every agent host that knows leases answers the first order with a report.
-    if (lease.hostEnforcement === undefined) return { code: 'unenforced-old-host', fields };
+    if (lease.host.kind !== 'reported') return { code: 'unenforced-old-host', fields };
     if (state === undefined) return { code: 'unenforced-lifetimes', fields };
     return { code: 'unenforced-watchdog', fields: { ...fields, state } };
   }

@@ -47,7 +47,10 @@ const hostSettings = objectWith(
  */
 const credentials = objectWith({ incarnation: string, authentication: anyObject, links: arrayOf(anyObject) });
 
-export const hostLeaseSchema = objectWith({ untilUs: number, limitsAddresses: boolean, exemptGroups: arrayOf(string) });
+export const hostLeaseSchema = objectWith(
+  { untilUs: number, limitsAddresses: boolean, exemptGroups: arrayOf(string) },
+  { reliedOn: objectWith({ limitsAddresses: boolean }, { watchdogMs: number }) },
+);
 const leaseOrder = objectWith({}, { lease: hostLeaseSchema });
 
 /** `state` is `running`, `stop-failed`, or `unknown` if a host died while it held the resource. */
@@ -113,7 +116,9 @@ const fromHostSchemas: Record<MessageFromHost['type'], JSONSchema> = {
   conflict: objectWith({ conflict: objectWith({ group: string, resource, hardwareAddress: string }) }),
   services: objectWith({ services: arrayOf(anyObject) }),
   watchdog: objectWith({}, { watchdog: objectWith({ device: string, state: string }) }),
-  enforcement: objectWith({ enforcement: objectWith({ limitsAddresses: boolean }, { watchdogMs: number }) }),
+  enforcement: objectWith({
+    enforcement: objectWith({ limitsAddresses: boolean }, { watchdogMs: number, armedMs: number }),
+  }),
   log: objectWith({ level: string, message: objectWith({ code: string, fields: anyObject }) }),
   // Asks the daemon to write its log to disk before a reset. The answer is `logSaved`.
   saveLog: anyObject,

@@ -15,7 +15,7 @@ const applies = ({ setup }: UserPair): boolean => setup.witness !== undefined;
 const noticedMs = 30_000;
 
 /** Outlasts the lease, the watchdog and the start of the resources on the other node. */
-const takeoverMs = ({ pair }: FailureContext): number => 5 * pair.setup.deadtimeMs + 30_000;
+const takeoverMs = ({ pair }: FailureContext): number => 6 * pair.setup.deadtimeMs + 30_000;
 
 const witnessLost: FailureKind = {
   name: 'witness-lost',

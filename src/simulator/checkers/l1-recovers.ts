@@ -184,5 +184,6 @@ function leaseMs({ witness }: Setup, deadtimeMs: number): number {
   const lengthMs = baseMs + Math.min(baseMs / 2, 5000);
   // The simulated watchdog fires up to a tenth of its timeout and 500 ms late, and the clocks may differ by 1 %.
   const watchdogMs = 1.1 * (deadtimeMs + 1000) + 500;
-  return Math.ceil(1.01 * (lengthMs + watchdogMs)) + witness.bootUs[1] / usPerMs;
+  // The death of the agent host starts the countdown once more.
+  return Math.ceil(1.01 * (lengthMs + 2 * watchdogMs)) + witness.bootUs[1] / usPerMs;
 }

@@ -84,7 +84,7 @@ export class AgentHost {
     this.#machine = machine;
     this.inventory = new Map([...recorded].map(([key, entry]) => [key, leftBehind(entry)]));
     this.#stopOrder = machine.host?.stopOrder;
-    this.leasing = machine.world.witness && new HostLeasing(machine, this, machine.host?.leasing?.recorded);
+    this.leasing = machine.world.witness && new HostLeasing(machine, this, machine.host?.leasing);
     const leftRunning = (): Set<GroupKey> => groupsLeftRunning([...this.inventory.values()], this.stopOrder);
     this.sender = createGuardianSender({ ...this.#senderSystem(), leftRunning });
     this.#guardian = createSimulatedGuardian(machine, this, {
@@ -237,6 +237,7 @@ export class AgentHost {
   kill(): void {
     if (!this.alive) return;
     this.alive = false;
+    this.#machine.kernel.hostEnded();
     for (const lane of this.#lanes.values()) {
       const job = lane.current;
       if (job !== undefined) {

@@ -42,7 +42,7 @@ export class HostLeasing {
   #reports = 0;
   #cancelTimer: (() => void) | undefined;
 
-  constructor(machine: Machine, host: LeasingHost, inherited: HostLease | undefined) {
+  constructor(machine: Machine, host: LeasingHost, predecessor: HostLeasing | undefined) {
     this.#machine = machine;
     this.#host = host;
     const clock = { nowUs: () => machine.clock(), wallSeconds: () => 0 };
@@ -62,16 +62,21 @@ export class HostLeasing {
         activeGroups: () => [...[...host.inventory.values()].map(({ group }) => group), ...host.changingGroups()],
         report: (enforcement) => this.#report(enforcement),
       },
-      { lease: inherited, hasResources: host.inventory.size > 0, isInventoryLost: false },
+      {
+        lease: predecessor?.recorded,
+        watchdog: predecessor?.recorded && predecessor.watchdog.armedSettings(),
+        hasResources: host.inventory.size > 0,
+        isInventoryLost: false,
+      },
     );
     this.recorded = this.enforcer.lease;
   }
 
   daemonConnected(): void {
-    const { deadtimeMs, keepaliveMs } = this.#machine.files;
+    const { deadtimeMs, keepaliveMs, witness } = this.#machine.files;
     const settings = { device: '/dev/watchdog', timeoutSeconds: watchdogTimeoutSeconds(deadtimeMs), keepaliveMs };
     this.enforcer.daemonConnected();
-    this.watchdog.configureFromNextKeepalive(this.#machine.world.setup.witness?.hasWatchdog ? settings : undefined);
+    this.watchdog.configureFromNextKeepalive(witness?.hasWatchdog ? settings : undefined);
   }
 
   order(lease: HostLease | undefined): void {

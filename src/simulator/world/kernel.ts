@@ -33,6 +33,7 @@ export class Kernel {
   readonly #draw: Draw;
   readonly #countdowns = new Map<string, Countdown>();
   #watchdogSeconds = 60;
+  #isWatchdogOpen = false;
   #suspendedUs: number | undefined;
 
   constructor(machine: Machine) {
@@ -53,17 +54,15 @@ export class Kernel {
     return [...this.#countdowns.values()].some(({ isDelayed }) => isDelayed);
   }
 
-  /** Opening the device and setting its timeout feed it, as with a real driver. It stays armed if its process dies. */
+  /** Opening the device and setting its timeout feed it, as with a real driver. Only one process can have it open. */
   openWatchdog(): Result<WatchdogDevice> {
+    if (this.#isWatchdogOpen) return failure('watchdog-unavailable', { device: '/dev/watchdog', reason: 'EBUSY' });
     if (this.isWatchdogMissing && !this.isWatchdogArmed) {
       this.#machine.world.count('watchdog missing');
       return failure('watchdog-unavailable', { device: '/dev/watchdog', reason: 'ENOENT' });
     }
-    const feed = (): Result<void> => {
-      const timeoutUs = this.#watchdogSeconds * usPerSecond;
-      this.#set(watchdogKey, timeoutUs, timeoutUs / 10 + 500_000, () => this.#reset());
-      return success(undefined);
-    };
+    const feed = (): Result<void> => success(this.#feedWatchdog());
+    this.#isWatchdogOpen = true;
     feed();
     return success({
       driver: softdog,
@@ -75,8 +74,27 @@ export class Kernel {
         feed();
         return success(seconds);
       },
-      release: () => this.#clear(watchdogKey),
+      release: () => {
+        this.#isWatchdogOpen = false;
+        this.#clear(watchdogKey);
+      },
     });
+  }
+
+  /** The end of the agent host closes the device without the magic character, which feeds it and leaves it armed. */
+  hostEnded(): void {
+    if (this.#isWatchdogOpen && this.#machine.powered) this.#feedWatchdog();
+    this.#isWatchdogOpen = false;
+  }
+
+  /** The world time at which the watchdog fires unless it is fed. */
+  get watchdogDueUs(): number | undefined {
+    return this.#countdowns.get(watchdogKey)?.dueUs;
+  }
+
+  #feedWatchdog(): void {
+    const timeoutUs = this.#watchdogSeconds * usPerSecond;
+    this.#set(watchdogKey, timeoutUs, timeoutUs / 10 + 500_000, () => this.#reset());
   }
 
   /** Gives an address a lifetime, or makes it permanent. The kernel checks once a second, with a timer that is late. */

@@ -66,6 +66,12 @@ const mutants: readonly Omit<Mutant, 'needsWitness'>[] = [
     replace: '(leaseMs + 0 * enforcementMs(enforcement, leaseMs))',
   },
   {
+    name: 'the wait ignores that the death of the agent host feeds the watchdog',
+    file: 'src/core/config/runtime/lease-timing.ts',
+    find: 'const watchdogCountdowns = 2;',
+    replace: 'const watchdogCountdowns = 1;',
+  },
+  {
     name: 'a pair without enforcement reports PROTECTED',
     file: 'src/core/node/status/witness-protection.ts',
     find: "if (acceptsUnenforced(state)) return 'unenforced';",

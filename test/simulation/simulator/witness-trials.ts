@@ -91,8 +91,16 @@ function hasGroupToReturn({ world, daemon, name }: Machine): boolean {
   return world.setup.crm !== true && options.autoFailback && isForeign;
 }
 
-function cutLinks({ network }: World): void {
-  for (const direction of network.paths) for (const path of direction) path.cut = true;
+export function cutLinks({ network }: World, isCut = true): void {
+  for (const direction of network.paths) for (const path of direction) path.cut = isCut;
+}
+
+/** Kills the agent host whenever the watchdog is about to fire, because the kernel then feeds it once more. */
+export function killHostBeforeReset(machine: Machine, boots: number): void {
+  const { world, kernel } = machine;
+  if (kernel.watchdogDueUs === undefined || machine.boots !== boots) return;
+  if (kernel.watchdogDueUs - world.nowUs <= 1000) machine.killHost(20_000);
+  world.schedule(Math.max(1000, kernel.watchdogDueUs - world.nowUs - 1000), () => killHostBeforeReset(machine, boots));
 }
 
 /** Nothing moves, and the status admits that the pair cannot fail over. */
@@ -151,6 +159,7 @@ function isolation(trial: Trial): void {
     for (const { group, index } of world.truth.all(active.index)) active.agents.broken.set(`${group}#${index}`, 'stop');
   cutLinks(world);
   world.witness!.lostRequests[active.index]!++;
+  killHostBeforeReset(active, active.boots);
   trial.expectServes(active.other);
   trial.expectUninterrupted(active.other);
 }
@@ -171,6 +180,7 @@ function nodeLost(trial: Trial): void {
     // An earlier fault may still have a start of the daemon scheduled.
     lost.isServiceDisabled = true;
   }
+  if (how === 'hang') killHostBeforeReset(lost, lost.boots);
   lost.hasPowerSupply = false;
   trial.expectServes(lost.other);
   trial.expectUninterrupted(lost.other);

@@ -27,6 +27,11 @@ const kernelCheckMs = 1000;
 const kernelTimerError = 1 / 8;
 /** A watchdog may fire this late: a tenth of its timeout, and half a second. */
 const watchdogError = { share: 0.1, ms: 500 };
+/**
+ * The kernel feeds a watchdog when the process that holds it dies, which may happen just before the reset. It cannot
+ * happen twice, because no agent host opens the device again without a lease.
+ */
+const watchdogCountdowns = 2;
 /** The most by which the clocks of the two nodes may differ in speed. */
 export const clockRateError = 0.01;
 
@@ -54,7 +59,7 @@ export function leaseTiming(deadtimeMs: number): LeaseTiming {
 export function enforcementMs(enforcement: Enforcement, leaseMs: number): number {
   switch (enforcement.kind) {
     case 'watchdog':
-      return Math.ceil(enforcement.timeoutMs * (1 + watchdogError.share)) + watchdogError.ms;
+      return watchdogCountdowns * (Math.ceil(enforcement.timeoutMs * (1 + watchdogError.share)) + watchdogError.ms);
     case 'lifetime':
       return lifetimeToleranceMs + kernelCheckMs + Math.ceil(leaseMs * kernelTimerError);
     // Nothing guarantees this time. It gives a working daemon a chance to stop its resources.
@@ -62,6 +67,10 @@ export function enforcementMs(enforcement: Enforcement, leaseMs: number): number
       return leaseMs;
   }
 }
+
+/** Returns the timeout of a single countdown that lasts as long as all the countdowns of this watchdog. */
+export const asOneCountdownMs = (timeoutMs: number): number =>
+  watchdogCountdowns * timeoutMs + (watchdogCountdowns - 1) * watchdogError.ms;
 
 /** Returns how long a node waits, after it last renewed the peer's lease, before the peer's resources are surely gone. */
 export function takeoverWaitMs(enforcement: Enforcement, leaseMs: number): number {

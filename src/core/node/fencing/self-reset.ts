@@ -13,8 +13,8 @@ import type { NodeState } from '../state.ts';
 
 /** The request is repeated, because a new agent host on the peer would feed the watchdog again. */
 const repeatUs = 2 * usPerSecond;
-/** The watchdog, the lease and the wait for its enforcement each take at most about one and a half deadtimes. */
-const deadtimesUntilTakeover = 6;
+/** The reset, the claim of the vote, the lease and the two countdowns of its enforcement each take up to two deadtimes. */
+const deadtimesUntilTakeover = 10;
 
 /** Returns whether the end of the peer's lease would prove that its watchdog has reset it. */
 export const canResetByWatchdog = ({ lease, peer }: NodeState): boolean =>

@@ -41,6 +41,7 @@ const lostVoteReasons: Partial<Record<TakeoverAbility, string>> = {
   ceded: 'ceded',
   unreachable: 'unreachable',
   outvoted: 'outvoted',
+  weakened: 'weakened',
   unrecorded: 'unrecorded',
 };
 

@@ -102,6 +102,7 @@ export class Service {
     this.#hasEnded = true;
     endpoints.delete(this.#machine.runDir);
     this.#close();
+    this.#machine.watchdog.hostEnded();
   }
 
   readonly #after: After = (ms, task) => void setTimeout(() => this.#hasEnded || task(), ms);

@@ -9,6 +9,7 @@ export class VirtualWatchdog {
   hasDriver = true;
   readonly #reset: () => void;
   #seconds = 60;
+  #isOpen = false;
   #timer: NodeJS.Timeout | undefined;
 
   constructor(reset: () => void) {
@@ -17,6 +18,8 @@ export class VirtualWatchdog {
 
   readonly open: WatchdogSystem['open'] = () => {
     if (!this.hasDriver) return failure('watchdog-unavailable', { device: '/dev/watchdog', reason: 'ENOENT' });
+    if (this.#isOpen) return failure('watchdog-unavailable', { device: '/dev/watchdog', reason: 'EBUSY' });
+    this.#isOpen = true;
     this.#feed();
     return success({
       driver: softdog,
@@ -32,12 +35,19 @@ export class VirtualWatchdog {
     });
   };
 
+  /** The end of the agent host closes the device without the magic character, which feeds it and leaves it armed. */
+  hostEnded(): void {
+    if (this.#isOpen) this.#feed();
+    this.#isOpen = false;
+  }
+
   disarm(): void {
+    this.#isOpen = false;
     clearTimeout(this.#timer);
   }
 
   #feed(): void {
-    this.disarm();
+    clearTimeout(this.#timer);
     this.#timer = setTimeout(this.#reset, this.#seconds * 1000);
   }
 }

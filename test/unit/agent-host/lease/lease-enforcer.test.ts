@@ -1,6 +1,5 @@
 /** Tests the watchdog and the refusal of starts under a lease order, with a fake device and virtual time. */
-
-import { expect, it } from 'vitest';
+import { describe, expect, it } from 'vitest';
 import { createWatchdog } from '../../../../src/agent-host/guardian/watchdog.ts';
 import { type Inheritance, LeaseEnforcer } from '../../../../src/agent-host/lease/lease-enforcer.ts';
 import { success } from '../../../../src/core/base/result.ts';
@@ -133,6 +132,7 @@ it('neither resets a booting node for what it has found, nor promises to', () =>
 it('a successor does not touch the device for inherited resources until it has a valid order', () => {
   const { enforcer, device, held, pass, renew, admit } = createNode({
     lease: { ...ended, untilUs: 1e12 },
+    watchdog: settings,
     hasResources: true,
   });
   held.push('g');
@@ -152,29 +152,64 @@ it('neither extends nor disarms the device while a resource is held', () => {
   expect(device).toMatchObject({ isArmed: true, seconds: 2, closings: 0 });
 });
 
-it.each([
+const relyingOn = (watchdogMs: number | undefined): Partial<HostLease> => ({
+  reliedOn: { limitsAddresses: false, ...(watchdogMs === undefined ? {} : { watchdogMs }) },
+});
+
+describe.each([
   ['no device', undefined, undefined, { isArmed: false }],
+  ['another device', { ...settings, device: '/dev/watchdog1' }, undefined, { isArmed: true, closings: 1 }],
   ['a longer timeout', { ...settings, timeoutSeconds: 9 }, 9000, { seconds: 9, closings: 0 }],
-])('applies %s only two renewals after it has reported that', (_, wanted, watchdogMs, after) => {
-  const { enforcer, device, reports, renew, restart } = servingNode();
-  for (let count = 0; count < 3; count += 1) renew();
-  restart(wanted);
+])('settings with %s', (_, wanted, watchdogMs, after) => {
+  it.each([
+    ['a node that serves', () => servingNode()],
+    [
+      'an idle node',
+      () => {
+        const node = createNode();
+        node.renew();
+        return node;
+      },
+    ],
+    ['the successor of a killed host', () => createNode({ lease: ended, watchdog: settings, hasResources: true })],
+  ])('apply on %s only when the peer has stored them', (_node, create) => {
+    const { enforcer, device, reports, renew, restart } = create();
+    restart(wanted);
+    enforcer.keepaliveSent();
+    for (let count = 0; count < 10; count += 1) renew(relyingOn(2000));
+    expect(device).toMatchObject({ isArmed: true, seconds: 2, closings: 0 });
+    expect(reports.at(-1)).toEqual({ watchdogMs, armedMs: 2000, limitsAddresses: false });
+    renew(relyingOn(watchdogMs));
+    expect(device).toMatchObject(after);
+  });
+
+  it('wait until nothing runs if the daemon does not say what the peer has stored', () => {
+    const { device, held, renew, restart } = servingNode();
+    restart(wanted);
+    for (let count = 0; count < 10; count += 1) renew();
+    expect(device).toMatchObject({ isArmed: true, seconds: 2, closings: 0 });
+    held.pop();
+    renew();
+    expect(device).toMatchObject(after);
+  });
+});
+
+it('keeps the timeout that the peer has stored after a boot with a longer one', () => {
+  const { enforcer, device, reports, renew, restart } = createNode();
+  restart({ ...settings, timeoutSeconds: 31, keepaliveMs: 5000 });
   enforcer.keepaliveSent();
-  renew();
-  expect(reports.map((report) => report.watchdogMs)).toEqual([2000, watchdogMs]);
-  renew();
-  enforcer.order(enforcer.lease);
-  expect(device).toMatchObject({ isArmed: true, seconds: 2 });
-  renew();
-  expect(device).toMatchObject(after);
+  for (let count = 0; count < 10; count += 1) renew(relyingOn(2000));
+  expect([device.seconds, reports]).toEqual([2, [{ watchdogMs: 31_000, armedMs: 2000, limitsAddresses: false }]]);
+  renew(relyingOn(31_000));
+  expect(device).toMatchObject({ seconds: 31, closings: 0 });
 });
 
 it('takes back a timeout that the device has rounded up beyond the reported one', () => {
   const { device, reports, renew, restart } = servingNode((seconds) => (seconds > 2 ? 60 : seconds));
   restart({ ...settings, timeoutSeconds: 9 });
-  for (let count = 0; count < 4; count += 1) renew();
+  for (let count = 0; count < 4; count += 1) renew(relyingOn(9000));
   expect(device.seconds).toBe(2);
-  renew();
+  renew(relyingOn(undefined));
   expect(reports.map(({ watchdogMs }) => watchdogMs)).toEqual([2000, 9000, undefined, 60_000]);
 });
 

@@ -21,7 +21,7 @@ function exemptWhileAlone(keepsState: boolean) {
   ];
   for (const event of events) stepLease(state, event, facts);
   expect(state.view?.hasVote).toBe(true);
-  return state.hostLease?.exemptGroups;
+  return state.host.lease?.exemptGroups;
 }
 
 it('exempts them without the knowledge of the peer only under a vote that the peer cannot win later', () => {

@@ -2,11 +2,19 @@
 import { describe, expect, it } from 'vitest';
 import { allRules, exploreLeases, type LeaseRules } from './lease-model.ts';
 
+const quick = { hasCessions: false, delaysGrants: false, leaseTicks: 1 };
 const models = {
   'a witness with state': { keepsState: true, hasCessions: false, delaysGrants: true, leaseTicks: 2 },
   'a witness with state, and cessions': { keepsState: true, hasCessions: true, delaysGrants: false, leaseTicks: 2 },
   'a witness without state': { keepsState: false, hasCessions: false, delaysGrants: false, leaseTicks: 3 },
-};
+  'changing terms, and an agent host that dies': {
+    ...quick,
+    keepsState: true,
+    changesTerms: 'freely',
+    killsHost: true,
+  },
+  'changing terms, and a witness without state': { ...quick, keepsState: false, changesTerms: 'once' },
+} as const;
 
 describe('every order of renewals, votes, delays and ticks', { timeout: 300_000 }, () => {
   it.each(Object.entries(models))('never runs the resource twice with %s', (_name, model) => {
@@ -23,6 +31,13 @@ describe('every order of renewals, votes, delays and ticks', { timeout: 300_000 
     ['confirmsContestedVote', 'a witness without state'],
     ['cededUsesNoWitness', 'a witness with state, and cessions'],
     ['awaitsReturn', 'a witness with state, and cessions'],
+    ['waitsForSecondCountdown', 'changing terms, and an agent host that dies'],
+    ['opensOnlyUnderLease', 'changing terms, and an agent host that dies'],
+    ['weakensAfterPeer', 'changing terms, and an agent host that dies'],
+    ['awaitsStoredTerms', 'changing terms, and an agent host that dies'],
+    ['keepsSentTerms', 'changing terms, and an agent host that dies'],
+    ['weakenedTakesNoGrant', 'changing terms, and an agent host that dies'],
+    ['weakenedTakesNoVote', 'changing terms, and a witness without state'],
   ])('runs it twice without the rule %s', (rule, model) => {
     const { counterexample } = exploreLeases({ ...models[model], rules: { ...allRules, [rule]: false } });
     expect(counterexample?.at(-1)).toMatch(/takes over$/);

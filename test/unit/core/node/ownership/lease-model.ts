@@ -3,7 +3,8 @@
  * cessions, delays, losses and clock ticks, and looks for a state in which both nodes run the resource.
  *
  * A node need never act, which stands for a frozen daemon or a cut cable. Only the clock is forced: it ends leases, and
- * one tick later the enforcement ends the resource. All times are relative, so the number of states is finite.
+ * a countdown later the enforcement ends the resource. The first node's agent host may die, which repeats that
+ * countdown, and its terms may change. All times are relative, so the number of states is finite.
  */
 import { nodeName } from '../../../../../src/core/base/types.ts';
 import { evidenceFor } from '../../../../../src/core/node/ownership/gate.ts';
@@ -23,15 +24,33 @@ export const allRules = {
   cededUsesNoWitness: true,
   /** A cession ends only when the peer has returned the vote. */
   awaitsReturn: true,
+  /** The winner waits for the second countdown, which the death of the agent host begins. */
+  waitsForSecondCountdown: true,
+  /** A new agent host opens the watchdog, which feeds it, only under a lease. */
+  opensOnlyUnderLease: true,
+  /** The countdown is lengthened only as far as the peer is known to expect. */
+  weakensAfterPeer: true,
+  /** The peer is known to expect terms only when they are on its disk. */
+  awaitsStoredTerms: true,
+  /** The peer may rely on stricter terms as soon as they are sent. */
+  keepsSentTerms: true,
+  /** A node with a longer countdown than the peer may expect takes no lease from the peer. */
+  weakenedTakesNoGrant: true,
+  /** Nor does it take one from a witness without state. */
+  weakenedTakesNoVote: true,
 };
 export type LeaseRules = typeof allRules;
 
-const enforcementTicks = 1;
+/** The length of a node's countdown in ticks, as its files, its watchdog, the node itself and its peer have it. */
+type Terms = Record<'configured' | 'armed' | 'reliedOn' | 'heard' | 'stored', number>;
 
 interface Node {
   lease: number;
-  /** `ending`: the lease has ended, and the enforcement acts at the next tick. */
+  /** `ending`: the lease has ended, and the enforcement acts when `countdown` has passed. */
   resource: 'stopped' | 'running' | 'ending';
+  countdown?: { readonly ticks: number; readonly isRepeated: boolean } | undefined;
+  /** Absent if the countdown always lasts one tick. */
+  terms?: Readonly<Terms> | undefined;
   /** The ticks until the last lease that this node granted, and its enforcement, are over. */
   promise: number;
   /** `wait` is the rest of the wait after a contested vote. */
@@ -63,6 +82,9 @@ export interface LeaseModel {
   /** Without this, a grant arrives at once or never, which keeps the larger models quick. */
   readonly delaysGrants: boolean;
   readonly leaseTicks: number;
+  readonly killsHost?: boolean;
+  /** It needs grants that are not delayed. */
+  readonly changesTerms?: 'once' | 'freely';
   readonly rules: LeaseRules;
 }
 
@@ -77,10 +99,11 @@ export function exploreLeases(model: LeaseModel): LeaseExploration {
     grant: null,
     answer: null,
   } as const;
-  const together = { ...idle, lease: model.leaseTicks, promise: waitTicks(model) };
+  const together = { ...idle, lease: model.leaseTicks, promise: waitTicks(model, {}) };
+  const terms = model.changesTerms ? { configured: 1, armed: 1, reliedOn: 1, heard: 1, stored: 1 } : undefined;
   const first: World = {
     nodes: [
-      { ...together, resource: 'running' },
+      { ...together, resource: 'running', terms },
       { ...together, resource: 'stopped' },
     ],
     holder: null,
@@ -112,8 +135,28 @@ function pathTo(key: string, cameFrom: Map<string, readonly [string, string] | u
   return step === undefined ? [] : [...pathTo(step[0], cameFrom), step[1]];
 }
 
-const waitTicks = ({ rules, leaseTicks }: LeaseModel) =>
-  leaseTicks + (rules.waitsForEnforcement ? enforcementTicks : 0);
+const enforcementTicks = ({ rules, killsHost }: LeaseModel, { terms }: Pick<Node, 'terms'>): number =>
+  (terms?.heard ?? 1) * (killsHost && rules.waitsForSecondCountdown ? 2 : 1);
+
+/** Returns how long the other node waits for this one. */
+const waitTicks = (model: LeaseModel, node: Pick<Node, 'terms'>): number =>
+  model.leaseTicks + (model.rules.waitsForEnforcement ? enforcementTicks(model, node) : 0);
+
+const isWeakened = ({ terms }: Node): boolean => terms !== undefined && terms.armed > terms.reliedOn;
+
+/** Each message carries the terms of its sender, and begins a new promise. */
+function deliver(model: LeaseModel, sender: Node, receiver: Node): void {
+  const { terms } = sender;
+  if (terms !== undefined) {
+    const heard = Math.max(terms.configured, terms.armed);
+    sender.terms = {
+      ...terms,
+      heard,
+      reliedOn: Math.min(terms.reliedOn, model.rules.keepsSentTerms ? heard : Infinity),
+    };
+  }
+  receiver.promise = Math.max(receiver.promise, waitTicks(model, sender));
+}
 
 const copyNode = (node: Node): Node => ({
   ...node,
@@ -133,6 +176,8 @@ function* successors(model: LeaseModel, world: World): Generator<readonly [strin
       ...leaseMoves(model, world.nodes[self]),
       ...(model.keepsState ? lastingVoteMoves(model, world, self) : renewedVoteMoves(model, world, self)),
       ...(model.hasCessions ? cessionMoves(model, world.nodes[self]) : []),
+      ...(model.killsHost && self === 0 ? hostMoves(model, world.nodes[self]) : []),
+      ...termsMoves(model, world.nodes[self]),
     ];
     for (const [name, isEnabled, apply] of moves) {
       if (!isEnabled) continue;
@@ -144,9 +189,11 @@ function* successors(model: LeaseModel, world: World): Generator<readonly [strin
 }
 
 function tick(node: Node): void {
-  if (node.resource === 'ending') node.resource = 'stopped';
+  if (node.countdown !== undefined) node.countdown = { ...node.countdown, ticks: node.countdown.ticks - 1 };
+  if (node.countdown?.ticks === 0) [node.resource, node.countdown] = ['stopped', undefined];
   node.lease = Math.max(0, node.lease - 1);
-  if (node.lease === 0 && node.resource === 'running') node.resource = 'ending';
+  if (node.lease === 0 && node.resource === 'running')
+    [node.resource, node.countdown] = ['ending', { ticks: node.terms?.armed ?? 1, isRepeated: false }];
   node.promise = Math.max(0, node.promise - 1);
   if (node.vote !== null) node.vote.wait = Math.max(0, node.vote.wait - 1);
   // An answer takes at most one tick. One that is slower counts as lost.
@@ -170,12 +217,16 @@ function hasPeerEnded({ rules }: LeaseModel, node: Node): boolean {
   return node.holdsCession || (node.vote !== null && node.vote.wait === 0 && node.vote.isConfirmed);
 }
 
-function readGrant(model: LeaseModel, node: Node): void {
+function readGrant(model: LeaseModel, node: Node, peer: Node): void {
   const { age, isCurrent } = node.grant!;
   node.grant = null;
-  extend(model, node, age);
   // Every message is also a request. Without that, this node could take over under the lease that it has just been given.
-  node.promise = waitTicks(model);
+  deliver(model, peer, node);
+  const { terms } = node;
+  if (terms !== undefined && (terms.stored === terms.heard || !model.rules.awaitsStoredTerms))
+    node.terms = { ...terms, reliedOn: terms.heard };
+  if (isWeakened(node) && model.rules.weakenedTakesNoGrant) return;
+  extend(model, node, age);
   if (isCurrent && node.cession === 'recalled') node.cession = 'none';
   if (isCurrent && model.keepsState) node.mayRelease = node.vote === null;
 }
@@ -187,13 +238,13 @@ function leaseMoves(model: LeaseModel, current: Node): Move[] {
       'asks the peer',
       current.grant === null,
       (node, peer) => {
-        peer.promise = waitTicks(model);
+        deliver(model, node, peer);
         peer.holdsCession = node.cession === 'offered';
         node.grant = { age: 0, isCurrent: true };
-        if (!model.delaysGrants) readGrant(model, node);
+        if (!model.delaysGrants) readGrant(model, node, peer);
       },
     ],
-    ['reads the grant', current.grant !== null, (node) => readGrant(model, node)],
+    ['reads the grant', current.grant !== null, (node, peer) => readGrant(model, node, peer)],
     [
       'renews its lease alone',
       hasLastingRight && (current.lease > 0 || hasPeerEnded(model, current)),
@@ -241,23 +292,24 @@ function renewedVoteMoves(model: LeaseModel, { nodes, holder }: World, self: 0 |
     [
       'claims the vote',
       mayClaim(model, current) && current.answer === null && holder !== 1 - self,
-      (node, _peer, world) => {
+      (node, peer, world) => {
         // The machine learns of a break with the next answer. The model cannot lose that answer and go on as before.
         if (holder !== self) node.vote = null;
         world.holder = self;
-        const isLate = Math.max(node.promise, node.vote?.wait ?? model.leaseTicks) <= enforcementTicks;
+        const isLate = Math.max(node.promise, node.vote?.wait ?? Infinity) <= enforcementTicks(model, peer);
         node.answer = { age: 0, isUnbroken: holder === self, isLate };
       },
     ],
     [
       'reads the vote',
       current.answer !== null,
-      (node) => {
+      (node, peer) => {
         const { age, isUnbroken, isLate } = node.answer!;
         node.answer = null;
         const isConfirmed = !rules.confirmsContestedVote;
         if (node.vote !== null && isUnbroken) node.vote.isConfirmed = isLate || isConfirmed;
-        else node.vote = { wait: rules.waitsOutContestedVote ? waitTicks(model) : 0, isConfirmed };
+        else node.vote = { wait: rules.waitsOutContestedVote ? waitTicks(model, peer) : 0, isConfirmed };
+        if (isWeakened(node) && rules.weakenedTakesNoVote) return;
         if (node.lease > 0 || hasPeerEnded(model, node)) extend(model, node, age);
       },
     ],
@@ -280,6 +332,59 @@ function cessionMoves({ rules }: LeaseModel, current: Node): Move[] {
       (node) => {
         node.cession = rules.awaitsReturn ? 'recalled' : 'none';
         if (node.grant !== null) node.grant.isCurrent = false;
+      },
+    ],
+  ];
+}
+
+function hostMoves({ rules }: LeaseModel, { countdown, terms }: Node): Move[] {
+  const isOpen = countdown?.isRepeated === false || !rules.opensOnlyUnderLease;
+  const repeated = { ticks: 1 + (terms?.armed ?? 1), isRepeated: true };
+  return [
+    [
+      'loses its agent host just before the reset',
+      countdown?.ticks === 1 && isOpen,
+      (node) => Object.assign(node, { countdown: repeated }),
+    ],
+  ];
+}
+
+function termsMoves(model: LeaseModel, { terms, resource }: Node): Move[] {
+  if (terms === undefined) return [];
+  const { configured, armed, reliedOn, heard, stored } = terms;
+  const set =
+    (changes: Partial<Terms>) =>
+    (node: Node): void => {
+      node.terms = { ...terms, ...changes };
+    };
+  const restart = (node: Node, peer: Node): void => {
+    dropVote(node);
+    Object.assign(node, { answer: null, mayRelease: false, promise: waitTicks(model, peer) });
+  };
+  const mayApply = resource !== 'ending' && (configured <= reliedOn || !model.rules.weakensAfterPeer);
+  return [
+    [
+      'gets another timeout in its files',
+      configured === 1 || model.changesTerms === 'freely',
+      set({ configured: configured === 1 ? 2 : 1 }),
+    ],
+    ['gives the timeout to its watchdog', configured !== armed && mayApply, set({ armed: configured })],
+    ['has its terms stored by the peer', stored !== heard, set({ stored: heard })],
+    [
+      'has its terms forgotten by a peer that restarts',
+      stored !== heard,
+      (node, peer) => {
+        set({ heard: stored })(node);
+        restart(peer, node);
+      },
+    ],
+    [
+      'boots with a slower watchdog',
+      configured > armed,
+      (node, peer) => {
+        set({ armed: configured })(node);
+        restart(node, peer);
+        Object.assign(node, { lease: 0, resource: 'stopped', countdown: undefined });
       },
     ],
   ];
