@@ -359,10 +359,10 @@ export const suites: readonly Suite[] = [
   },
   {
     name: 'kernel',
-    purpose: 'DRBD and LVS on virtual machines',
+    purpose: 'DRBD, LVS and watchdogs on virtual machines',
     tier: 'release',
     program: program('system/kernel/run.ts'),
-    needs: ['hosts', 'qemu'],
+    needs: ['hosts', 'qemu', 'witnesses'],
     load: 'alone',
   },
   {

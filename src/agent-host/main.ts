@@ -125,6 +125,7 @@ function serve(
   const inventory = createInventory(inventoryFile, predecessor.entries, () => {
     networkRefresher.inventoryChanged();
     limiter.inventoryChanged();
+    if (!inventory.isEmpty()) watchdog.endTest();
   });
   // Completes a daemon's settings with the agents and parameters (`calls`) of resources that still run here but are no
   // longer configured, so that they can be stopped.
@@ -317,6 +318,7 @@ function serve(
   };
 
   const handle = (session: Session, message: MessageToHost): void => {
+    if (endsWatchdogTest(message)) watchdog.endTest();
     switch (message.type) {
       case 'hello':
         // Any running fencing attempt was requested by the previous daemon, and must not outlive it.
@@ -334,6 +336,10 @@ function serve(
         watchdog.configureFromNextKeepalive(settings.watchdog);
         if (message.leaseOrder !== undefined) orderLease(message.leaseOrder.lease);
         session.send(watchdogMessage(watchdog.view()));
+        break;
+      case 'testWatchdog':
+        if (!message.isTesting) watchdog.endTest();
+        else if (inventory.isEmpty() && [...executor.changingGroups()].length === 0) watchdog.beginTest();
         break;
       case 'resetByWatchdog':
         watchdog.stopFeeding('watchdog-reset-requested');
@@ -518,6 +524,12 @@ function readEndedIncarnation(files: HostFiles): string | undefined {
   } catch {
     return undefined;
   }
+}
+
+/** A test must not reset a node that gets a resource, and needs the daemon that has begun it. */
+function endsWatchdogTest(message: MessageToHost): boolean {
+  if (message.type === 'run') return ['start', 'migrate_from'].includes(message.operation.action);
+  return ['keep', 'hello', 'dismiss'].includes(message.type);
 }
 
 const watchdogMessage = (view: WatchdogView | undefined): MessageFromHost => ({

@@ -5,6 +5,7 @@
  * The core is the daemon's pure logic, which takes events and returns effects. The agent host is the separate process
  * that runs resource agents. It outlives the daemon, and its guardian stops the resources if the daemon dies or hangs.
  */
+
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import type { EngineEvent } from '../core/engine.ts';
 import { peerStatus } from '../core/node/cluster-events.ts';
@@ -41,6 +42,7 @@ import { buildStatus } from './status/status-report.ts';
 import { TroubleWatch } from './status/trouble-watch.ts';
 import { createMachineSupervision, type MachineSupervision } from './supervision/machine-supervision.ts';
 import { productVersion } from './version.ts';
+import { createNodeWatchdog, type NodeWatchdog } from './watchdog/node-watchdog.ts';
 import { WitnessLink } from './witness-link.ts';
 
 /** What the components need of `running-node.ts`. */
@@ -72,6 +74,7 @@ export class NodeComponents {
   readonly pidFiles: readonly string[];
   /** Looks after the respawn programs, the watchdog device and the scheduling priority. */
   readonly supervision: MachineSupervision;
+  readonly watchdog: NodeWatchdog;
   readonly troubleWatch: TroubleWatch;
   readonly fenceProber: FenceProber;
   /** Observes the `sbd` daemon, and unfences this node. */
@@ -105,7 +108,17 @@ export class NodeComponents {
         void this.driver.command({ verb: 'attribute', name, ...(value === undefined ? {} : { value }) }, 'a check'),
     });
     this.startStop = createStartStop(parts.configuration.directory, parts.host, parts.log);
-    this.supervision = createMachineSupervision({ ...parts, activity }, () => this.status());
+    this.watchdog = createNodeWatchdog({
+      ...parts,
+      stateDir: parts.directories.stateDir,
+      feed: (event) => this.driver.feed(event),
+      deliver: (enforcement) => this.hostEvents.handlers.enforcement?.(enforcement),
+      status: () => this.status(),
+      statusChanged: () => activity.noteChange(),
+    });
+    this.supervision = createMachineSupervision({ ...parts, activity, watchdog: this.watchdog.reliance }, () =>
+      this.status(),
+    );
     const { self, peer } = parts.engine.node.options;
     this.fenceProber = createFenceProber(parts.configuration, peer, parts.host);
     this.diskFencing = createDiskFencing({
@@ -156,7 +169,9 @@ export class NodeComponents {
       storeMessage: (message) => {
         if (!this.troubleWatch.receive(message)) parts.crm?.fromPeer(message);
       },
-      historyMessage: (message) => parts.history.fromPeer(message),
+      historyMessage: (message) => {
+        if (!this.watchdog.receive(message)) parts.history.fromPeer(message);
+      },
       attributeChanged: alerts.wrapAttributeListener(parts.attributeChanged),
       clusterEvent: (event) => {
         this.#hostCache.onClusterEvent(event);
@@ -257,11 +272,18 @@ export class NodeComponents {
         this.hostPid = hello.hostPid;
         this.hostEvents.handlers.ready(hello);
       },
+      lost: (reason) => {
+        this.watchdog.reliance.hostLost();
+        this.hostEvents.handlers.lost(reason);
+      },
+      enforcement: (enforcement) => this.watchdog.reliance.enforcementReported(enforcement),
       ...this.supervision.handlers,
       ...this.fenceProber.handlers((event) => this.driver.feed({ to: 'node', event }), clock),
       // The agent host asks for this before it resets the machine.
       syncLog: () => log.save(),
     };
+    // The outcome of the watchdog's test must be known before the host reports its enforcement.
+    await this.watchdog.records.open();
     try {
       // systemd's start timeout is extended during this wait. `connect` detects by itself if the agent host is stuck.
       const hello = await withoutStartTimeout(host.connect(guardianSettingsOf(configuration), handlers));

@@ -57,6 +57,7 @@ export function openControlSockets(
     linkQuality: () => meter.report(),
     reloadKeys: (options) => components.reloadKeys(options),
     probeFence: () => components.fenceProber.run(),
+    watchdogTest: components.watchdog.test,
     switchOnPeer: () => components.fenceProber.switchOn(),
   });
   return createControlServer({

@@ -97,6 +97,7 @@ export class RunningNode {
     this.#parts.crm?.connect({ ...this.#parts, driver: components.driver, activity: components.activity });
     components.troubleWatch.begin();
     components.diskFencing.open();
+    void components.watchdog.test.resume();
     this.#closeFifo = openFifo(this.#parts, components);
     void components.alerts.open();
     if (this.#stopAsked) void components.startStop.run('pre-stop').then(() => components.driver.requestStop());
@@ -150,7 +151,7 @@ export class RunningNode {
     notifyServiceManager('STOPPING=1');
     components.checks.close();
     components.notifier.stop();
-    await Promise.all([components.supervision.end(), components.alerts.finish()]);
+    await Promise.all([components.supervision.end(), components.alerts.finish(), components.watchdog.test.close()]);
     // The agent host runs this hook to its end even after it has been dismissed.
     void components.startStop.run('post-stop', code);
     host.dismiss(keepHost);

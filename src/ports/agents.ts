@@ -210,6 +210,8 @@ export interface AgentHost {
   setLease(lease: HostLease | undefined): void;
   /** Stops feeding the watchdog for good, because the peer has asked this node to reset itself. */
   resetByWatchdog?(): void;
+  /** Stops feeding the watchdog for a test, unless a resource is held, or feeds it again. */
+  testWatchdog?(isTesting: boolean): void;
   /** Reports that a keepalive was sent, whether or not it arrives. This moves the guardian's deadline. */
   keepaliveSent(sentUs: Microseconds): void;
   /**

@@ -10,6 +10,7 @@ import type { HistoryEvent } from '../core/journal/history/event.ts';
 import type { FenceProbeReport } from './fence-probe.ts';
 import type { LinkTestReport } from './link-test.ts';
 import type { FailoverReport, MembershipReport, StatusReport } from './status.ts';
+import type { WatchdogTestPlan } from './supervision-report.ts';
 import type { Verb } from './verbs.ts';
 import type { LinkQuality } from './web-api.ts';
 
@@ -181,6 +182,8 @@ export const argumentSchemas = {
     required: ['node', 'action'],
     additionalProperties: false,
   },
+  // A real test is answered only if the machine was not reset. Closing the connection cancels it.
+  watchdogTest: { type: 'object', properties: { dryRun: { type: 'boolean' } }, additionalProperties: false },
   // Clears the record of a past split brain.
   acknowledgeSplit: nothing,
   configuration: nothing,
@@ -223,6 +226,7 @@ export interface VerbArguments {
   readonly probeFence: FromSchema<Schemas['probeFence']>;
   readonly confirmOff: FromSchema<Schemas['confirmOff']>;
   readonly fence: FromSchema<Schemas['fence']>;
+  readonly watchdogTest: FromSchema<Schemas['watchdogTest']>;
   readonly acknowledgeSplit: FromSchema<Schemas['acknowledgeSplit']>;
   readonly configuration: FromSchema<Schemas['configuration']>;
   readonly reloadKeys: FromSchema<Schemas['reloadKeys']>;
@@ -260,6 +264,7 @@ export interface VerbResults {
   readonly probeFence: FenceProbeReport;
   readonly confirmOff: CommandReport;
   readonly fence: CommandReport;
+  readonly watchdogTest: WatchdogTestPlan;
   readonly acknowledgeSplit: CommandReport;
   readonly configuration: ConfigurationReport;
   readonly reloadKeys: KeysReport;

@@ -64,6 +64,7 @@ export const verbs = {
     summary: 'confirm that the peer is off: {node: string, force?: string}',
   },
   fence: { rights: 'admin', summary: 'fence a node, even a live one: {node, action: reset | off | on}' },
+  watchdogTest: { rights: 'admin', summary: 'let the watchdog reset this node, if it runs nothing: {dryRun?}' },
   acknowledgeSplit: {
     rights: 'operate',
     summary: 'clear the record of a split brain, and of the commits that it has cost',

@@ -20,6 +20,7 @@ const hiddenPaths: readonly string[] = [
   '/usr(/local)?/lib(64)?/(ocf|stonith)',
   '(/usr|/usr/local)?/sbin/(fence_[^/]*|stonith|sbd)',
   '(/etc|/run|/lib|/usr/lib|/usr/local/lib)/systemd/system',
+  '/sys/class/watchdog',
   '/dev/watchdog\\d*',
 ];
 const hiddenPattern = new RegExp(`^(${hiddenPaths.join('|')})(/|$)`);

@@ -72,6 +72,9 @@ export interface Watchdog {
   extendForRestart(seconds: number): void;
   /** Disarms the device, when no managed resource is held any more and the daemon has shut down or is gone. */
   release(): void;
+  /** Feeds an armed device once more, and then not until `endTest`. The caller makes sure that no resource is held. */
+  beginTest(): void;
+  endTest(): void;
   view(): WatchdogView | undefined;
 }
 
@@ -151,6 +154,7 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
   });
 
   const feed = (): void => {
+    if (view?.isTesting) return;
     const fed = device?.feed();
     if (fed === undefined || fed.ok) {
       writeErrorLogged = false;
@@ -293,6 +297,17 @@ export function createWatchdog(system: WatchdogSystem): Watchdog {
       // After a failed stop the reset must happen, because a resource may still be running here.
       if (!isFeedingStopped) release();
       openNotBeforeUs = 0;
+    },
+    beginTest() {
+      if (device === undefined || view?.state !== 'armed' || deferred !== undefined || isExtended) return;
+      feed();
+      setView({ ...view, isTesting: true });
+    },
+    endTest() {
+      if (!view?.isTesting) return;
+      const { isTesting: _isTesting, ...armed } = view;
+      setView(armed);
+      watchdog.feedIfArmed();
     },
     view: () => view,
   };

@@ -28,6 +28,7 @@ const commands: readonly (readonly [names: readonly string[], load: () => Promis
   [['fence-status'], async () => (await import('./operate/fence-status.ts')).addFenceStatus],
   [['confirm-off'], async () => (await import('./operate/confirm-off.ts')).addConfirmOff],
   [['witness'], async () => (await import('./witness/witness.ts')).addWitnessCommand],
+  [['watchdog-test'], async () => (await import('./operate/watchdog-test.ts')).addWatchdogTest],
   [['unmanage', 'manage'], async () => (await import('./operate/manage.ts')).addManage],
   [['acknowledge-split'], async () => (await import('./operate/cleanup.ts')).addAcknowledgeSplit],
   [['keygen'], async () => (await import('./keys/keygen-command.ts')).addKeygen],

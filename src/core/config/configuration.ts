@@ -12,6 +12,7 @@ import type { GroupKey, LinkId, NodeName } from '../base/types.ts';
 import type { CrmConfiguration } from './crm-configuration.ts';
 import type { FencingConfiguration } from './fencing/fence-device.ts';
 import type { Tracking } from './runtime/checks.ts';
+import type { WatchdogDoubt, WatchdogDriver } from './runtime/watchdog-driver.ts';
 import type { WitnessConfiguration } from './runtime/witness.ts';
 import type { Tuning } from './tuning.ts';
 
@@ -57,6 +58,8 @@ export interface Configuration {
   readonly clients: readonly ClientRule[];
   /** The device of the `watchdog` line. */
   readonly watchdog?: string;
+  /** What `pairbeat check` has found out about that device on this machine. */
+  readonly installedWatchdog?: { readonly driver: WatchdogDriver; readonly doubt: WatchdogDoubt | undefined };
   /** Absent if pairbeat.conf has no `witness` line. */
   readonly witness?: WitnessConfiguration;
   /** Absent if ha.cf has no `stonith` or `stonith_host` line. */

@@ -62,6 +62,8 @@ export interface HostFacts {
   /** Returns the paths at which a fence device of this type was not found, or undefined if it is installed. */
   readonly fenceProgramMissing?: (type: string) => { readonly places: string; readonly agent: boolean } | undefined;
   readonly fenceFile?: (path: string) => FenceFile;
+  /** Returns systemd's `RebootWatchdogSec`, unless it is off. */
+  readonly rebootWatchdog?: () => string | undefined;
   readonly sbdSettings?: () => SbdSettings;
   /** The SBD devices of the CIB, each with its timeout if the CIB sets one. Only `pairbeat check` knows them. */
   readonly sbdDevicesInCib?: readonly FenceDevice[];

@@ -16,6 +16,7 @@ import type { NodeName } from '../base/types.ts';
 import { nodeName } from '../base/types.ts';
 import { buildConfiguration } from './build-configuration.ts';
 import { checkDirectives } from './check/directives.ts';
+import { checkRebootWatchdog } from './check/reboot-watchdog.ts';
 import { resourceManagerOf } from './check/resource-manager.ts';
 import { checkSerial } from './check/serial-speed.ts';
 import { checkServiceAddresses } from './check/service-addresses.ts';
@@ -132,6 +133,7 @@ function parseTexts(texts: ConfigurationTexts, host: HostFacts, reporter: Report
   // A link or ping node must not use an address that moves between the nodes as a resource.
   checkServiceAddresses(haCf, groupConfigurations, reporter);
   checkWitness(haCf, tuning, groupConfigurations, host, reporter);
+  checkRebootWatchdog(haCf, tuning, host, reporter);
   // A serial link must be fast enough for the keepalives, whose size depends on the groups and the signing method.
   if (authentication !== undefined) checkSerial(haCf, groupConfigurations, authentication, reporter);
   const tracking = trackingOf(tuning, {

@@ -17,6 +17,7 @@ import { explainShebangFault, shebangFault } from '../../io/agents/shebang.ts';
 import { missingFenceProgram } from '../../io/fencing/find-device.ts';
 import { readSbdSettings } from '../../io/fencing/sbd-settings.ts';
 import { machineAddresses } from '../../io/netlink/machine-addresses.ts';
+import { rebootWatchdog } from '../../io/system/watchdog-facts.ts';
 import { refusalOf } from '../checks/program-call.ts';
 import { readFenceFile } from './fence-file.ts';
 import { missingDependency } from './script-dependencies.ts';
@@ -47,6 +48,7 @@ type MachineFacts = Pick<
   | 'fenceProgramMissing'
   | 'fenceFile'
   | 'witnessCredentials'
+  | 'rebootWatchdog'
   | 'sbdSettings'
 >;
 
@@ -70,6 +72,7 @@ export function machineFacts(haDirectory: string): MachineFacts {
     // Reads the parameter file that a `stonith` line of ha.cf names.
     fenceFile: readFenceFile,
     witnessCredentials: examineCredentials,
+    rebootWatchdog,
     sbdSettings: readSbdSettings,
     scriptExists: (type) => builtInAgentTypes.includes(type) || scriptOf(haDirectory, type) !== undefined,
     // The OCF agent or systemd unit that runs instead of a missing script.

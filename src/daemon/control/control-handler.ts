@@ -30,6 +30,7 @@ import type { CommandProgress } from '../driver/pending-commands.ts';
 import type { EventHistory } from '../history/event-history.ts';
 import type { ChangeKeysOptions } from '../reload/change-keys.ts';
 import type { ReloadOptions } from '../reload/reload.ts';
+import type { ResetTest } from '../watchdog/reset-test.ts';
 import type { Administration } from './cluster-administration.ts';
 import type { Caller, RequestHandler } from './control-server.ts';
 import { watchPromptly } from './prompt-watch.ts';
@@ -43,6 +44,7 @@ export interface ControlHandlerOptions {
   readonly linkTest: (durationMs: number) => Promise<Result<LinkTestReport>>;
   readonly linkQuality: () => readonly LinkQuality[];
   readonly probeFence: () => Promise<Result<FenceProbeReport>>;
+  readonly watchdogTest?: Pick<ResetTest, 'run'>;
   readonly switchOnPeer: () => Promise<Result<void>>;
   readonly reloadKeys: (options: ChangeKeysOptions) => Promise<Result<KeysReport>>;
   /** Restarts the respawn programs that were given up after too many failures. */
@@ -156,6 +158,11 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
       }
       case 'manage':
         return runCommand({ verb, group: args.group }, caller);
+      case 'watchdogTest':
+        return (
+          options.watchdogTest?.run(args.dryRun === true, caller.who, caller.gone) ??
+          Promise.resolve(failure('watchdog-test-no-device', { node: options.self }))
+        );
       case 'probeFence':
         return options.probeFence();
       // An administrator states that the peer is powered off, which replaces fencing.

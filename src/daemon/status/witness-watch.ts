@@ -8,16 +8,17 @@ import { join } from 'node:path';
 import type { Problem } from '../../core/base/result.ts';
 import { usPerMs } from '../../core/base/types.ts';
 import { expiryWarningDays } from '../../core/config/check/witness.ts';
-import type { WatchdogView } from '../../core/config/runtime/watchdog.ts';
+import { doubtCodes } from '../../core/config/messages/watchdog-doubts.ts';
 import type { WitnessConfiguration } from '../../core/config/runtime/witness.ts';
 import type { Engine } from '../../core/engine.ts';
 import { certificateExpiry } from '../../io/witness/qnetd/credentials.ts';
+import type { WatchdogReport } from '../../protocol/supervision-report.ts';
 import type { DaemonAlarm } from '../daemon-alarms.ts';
 
 export interface WitnessWatchParts {
   readonly engine: Pick<Engine, 'node' | 'lease'>;
   readonly witness?: () => WitnessConfiguration | undefined;
-  readonly watchdog?: () => WatchdogView | undefined;
+  readonly watchdog?: () => WatchdogReport | undefined;
   readonly nowUs: () => number;
 }
 
@@ -35,7 +36,12 @@ const msPerDay = 86_400_000;
 /** The agent host needs a moment to report its enforcement after a start or a reload. */
 const enforcementGraceMs = 3000;
 /** The other causes are a choice of configuration, or have an alarm of their own. */
-const enforcementFaults: ReadonlySet<string> = new Set(['unenforced-old-host', 'unenforced-lifetimes']);
+const enforcementFaults: ReadonlySet<string> = new Set([
+  'unenforced-old-host',
+  'unenforced-lifetimes',
+  doubtCodes.untested,
+  doubtCodes['no-magic-close'],
+]);
 
 export class WitnessWatch {
   readonly #parts: WitnessWatchParts;
@@ -84,12 +90,13 @@ export class WitnessWatch {
     const { node, lease } = this.#parts.engine;
     if (lease.exchange.terms?.enforcement.kind !== 'none') return undefined;
     const fields = { node: node.options.self };
-    const state = this.#parts.watchdog?.()?.state;
+    const { state, doubt } = this.#parts.watchdog?.() ?? {};
     const wantsLifetimes = lease.host.lease?.limitsAddresses === true;
     if (state === undefined && !wantsLifetimes) return { code: 'unenforced-no-watchdog', fields };
     // Every agent host that knows leases answers the first order with a report.
     if (lease.host.kind !== 'reported') return { code: 'unenforced-old-host', fields };
     if (state === undefined) return { code: 'unenforced-lifetimes', fields };
+    if (doubt !== undefined) return { code: doubtCodes[doubt], fields };
     return { code: 'unenforced-watchdog', fields: { ...fields, state } };
   }
 

@@ -20,10 +20,12 @@ import type { Journal } from '../../io/journal/journal.ts';
 import type { AgentHost, AgentHostHandlers } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { StatusReport } from '../../protocol/status.ts';
+import type { WatchdogReport } from '../../protocol/supervision-report.ts';
 import type { Activity } from '../activity.ts';
 import { createDaemonAlarms, type DaemonAlarm } from '../daemon-alarms.ts';
 import { guardedReport } from '../reporting-guard.ts';
 import type { RunRecord } from '../state/run-record.ts';
+import type { WatchdogReliance } from '../watchdog/watchdog-reliance.ts';
 import { applyPriority, type PriorityParts } from './priority.ts';
 import { createRespawnPrograms } from './respawn-programs.ts';
 import { statusLine } from './status-line.ts';
@@ -41,7 +43,7 @@ export interface MachineSupervision {
   end(): Promise<void>;
   report(): {
     readonly services: readonly RespawnView[];
-    readonly watchdog: WatchdogView | undefined;
+    readonly watchdog: WatchdogReport | undefined;
     readonly alarms: readonly DaemonAlarm[];
   };
 }
@@ -50,6 +52,7 @@ export interface MachineSupervisionParts extends PriorityParts {
   readonly configuration: Configuration;
   readonly engine: Engine;
   readonly host: Pick<AgentHost, 'setRespawnPrograms' | 'retryRespawnPrograms'>;
+  readonly watchdog: Pick<WatchdogReliance, 'viewChanged' | 'report'>;
   readonly clock: Clock;
   readonly activity: Activity;
   readonly journal: Pick<Journal, 'trouble'>;
@@ -74,12 +77,11 @@ export function createMachineSupervision(
     activity: parts.activity,
     status: () => line() ?? 'UNKNOWN: the status cannot be built; see the log',
   });
-  let watchdog: WatchdogView | undefined;
   return {
     handlers: {
       services: (views) => respawnPrograms.onViews(views),
       watchdog(view) {
-        watchdog = view;
+        parts.watchdog.viewChanged(view);
         const deviceIfIn = (state: WatchdogView['state']) => (view?.state === state ? [view.device] : []);
         // `set` raises the alarm for each listed subject and ends it for all others, so an empty list clears it.
         alarms.set('watchdog-not-guarding', deviceIfIn('unavailable'), { reason: view?.reason ?? '' });
@@ -104,6 +106,9 @@ export function createMachineSupervision(
       const problem = journal.trouble();
       for (const code of diskCodes)
         alarms.set(code, problem?.code === code ? [String(problem.fields['file'])] : [], problem?.fields);
+      const watchdog = parts.watchdog.report();
+      const failed = watchdog?.doubt === 'test-failed' ? [watchdog.device] : [];
+      alarms.set('watchdog-ineffective', failed, { node: configuration.localNode });
       return { services: respawnPrograms.views(), watchdog, alarms: [...alarms.list(), ...runRecord.alarms()] };
     },
   };

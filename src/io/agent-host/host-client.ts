@@ -364,6 +364,7 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
       credentials = newCredentials;
       connection?.send({ type: 'credentials', credentials });
     },
+    testWatchdog: (isTesting) => connection?.send({ type: 'testWatchdog', isTesting }),
     resetByWatchdog: () => connection?.send({ type: 'resetByWatchdog' }),
     setLease(lease) {
       leaseOrder = lease === undefined ? {} : { lease };

@@ -63,6 +63,8 @@ export type MessageToHost =
   | ({ readonly type: 'lease' } & LeaseOrder)
   /** Stops feeding the watchdog for good. A host of an older release ignores this message. */
   | { readonly type: 'resetByWatchdog' }
+  /** Begins or ends `pairbeat watchdog-test`. Only a host that reports the watchdog's driver is sent this. */
+  | { readonly type: 'testWatchdog'; readonly isTesting: boolean }
   /** The keys and links with which the guardian reports to the peer when the daemon is gone. */
   | { readonly type: 'credentials'; readonly credentials: GuardianCredentials }
   | { readonly type: 'run'; readonly operation: Operation }

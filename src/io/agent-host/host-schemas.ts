@@ -59,6 +59,7 @@ export const inventoryEntrySchema = objectWith({ group: string, index: number, r
 const toHostSchemas: Record<MessageToHost['type'], JSONSchema> = {
   hello: objectWith({ version: number, guardianSettings, settings: hostSettings }, { credentials, leaseOrder }),
   lease: leaseOrder,
+  testWatchdog: objectWith({ isTesting: boolean }),
   resetByWatchdog: objectWith({}),
   credentials: objectWith({ credentials }),
   run: objectWith({ operation }),

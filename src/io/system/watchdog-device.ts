@@ -7,11 +7,11 @@
  * undefined on a platform for which koffi has no build.
  */
 
-import { closeSync, constants, openSync, readFileSync, writeSync } from 'node:fs';
-import { basename } from 'node:path';
+import { closeSync, constants, openSync, writeSync } from 'node:fs';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { driverOf, type WatchdogDriver } from '../../core/config/runtime/watchdog-driver.ts';
 import { intBytes, libc, littleEndian } from './libc.ts';
+import { watchdogAttribute } from './watchdog-facts.ts';
 
 export interface WatchdogDevice {
   readonly driver: WatchdogDriver;
@@ -74,7 +74,7 @@ export function openWatchdogDevice(path: string): Result<WatchdogDevice> {
   };
   return success({
     driver: identify(descriptor),
-    noWayOut: isNoWayOut(path),
+    noWayOut: watchdogAttribute(path, 'nowayout') === '1',
     timeoutSeconds() {
       const answer = control(WDIOC_GETTIMEOUT, 0);
       return answer.ok ? answer.value : undefined;
@@ -93,16 +93,6 @@ function identify(descriptor: number): WatchdogDriver {
   if (libc()?.ioctl(descriptor, WDIOC_GETSUPPORT, info) !== 0) return driverOf('', 0);
   const [identity = ''] = Buffer.from(info.subarray(8)).toString('latin1').split('\0');
   return driverOf(identity.trim(), new DataView(info.buffer).getUint32(0, littleEndian));
-}
-
-function isNoWayOut(path: string): boolean {
-  // /dev/watchdog is the old name of the first device, which sysfs lists only as `watchdog0`.
-  const name = basename(path) === 'watchdog' ? 'watchdog0' : basename(path);
-  try {
-    return readFileSync(`/sys/class/watchdog/${name}/nowayout`, 'latin1').trim() === '1';
-  } catch {
-    return false;
-  }
 }
 
 const codeOf = (error: unknown): string => (error as NodeJS.ErrnoException).code ?? String(error);

@@ -19,6 +19,8 @@ export interface MachinePlan {
   /** The folders for the machine's disks, and for the file with its console. */
   readonly disks: string;
   readonly logs: string;
+  /** More arguments of QEMU, for each of the two machines. */
+  readonly hardware?: readonly [readonly string[], readonly string[]] | undefined;
 }
 
 /** The limit for every wait. It is long because emulation on a busy machine is a hundred times slower than hardware. */
@@ -135,7 +137,7 @@ export class Machine extends EventEmitter {
   }
 
   #arguments(): string[] {
-    const { number, image, payload } = this.#plan;
+    const { number, image, payload, hardware } = this.#plan;
     const drives = [
       `file=${this.#disk('system')},format=qcow2`,
       `file=${this.#disk('data')},format=raw`,
@@ -143,6 +145,7 @@ export class Machine extends EventEmitter {
     ];
     return [
       ...'-accel tcg -smp 1 -m 1024 -nodefaults -display none -no-reboot -serial stdio'.split(' '),
+      ...(hardware?.[number - 1] ?? []),
       ...['-kernel', join(image, 'vmlinux'), '-initrd', join(image, 'initrd')],
       ...['-append', `console=ttyS0 panic=1 net.ifnames=0 ${kernelOptions} ${clockOptions} number=${number}`],
       ...drives.flatMap((drive, index) => [

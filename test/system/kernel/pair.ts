@@ -11,6 +11,7 @@ export const serviceAddress = '192.168.1.100';
 /** The cases of one recipe. They share one boot, and each begins by restoring a healthy pair, so any can run alone. */
 export interface Suite {
   readonly name: string;
+  readonly hardware?: MachinePlan['hardware'];
   readonly configuration: () => Configuration;
   /** Runs once, on booted machines on which Pairbeat has not started. */
   readonly prepare: (pair: Pair) => Promise<void>;

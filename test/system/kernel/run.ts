@@ -1,10 +1,11 @@
 /**
- * `npm test -- kernel [PART OF A NAME ... PACKAGE.deb ...]`: runs the DRBD and LVS recipes on two virtual machines
+ * `npm test -- kernel [PART OF A NAME ... PACKAGE.deb ...]`: tests DRBD, LVS and watchdogs on two virtual machines
  * with Debian's kernel. Without packages it builds them from this checkout.
  *
  * Each suite gets new machines. For that the program starts itself again as process 1 of a lab's namespaces
  * (src/demo/lab/enter.ts), so the kernel removes the machines, their networks and their disks however the suite ends.
  */
+
 import { existsSync, mkdirSync, mkdtempSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { join, resolve } from 'node:path';
@@ -20,6 +21,7 @@ import { ensureBootImage } from './image.ts';
 import { lvsSuite } from './lvs.ts';
 import { Pair, type Suite } from './pair.ts';
 import { packPayload } from './payload.ts';
+import { watchdogSuites } from './watchdog.ts';
 
 /** What the outer process tells the process in the lab. */
 interface SuitePlan {
@@ -31,7 +33,7 @@ interface SuitePlan {
   readonly logs: string;
 }
 
-const suites: readonly Suite[] = [lvsSuite, ...drbdSuites];
+const suites: readonly Suite[] = [lvsSuite, ...drbdSuites, ...watchdogSuites];
 
 if (currentLabMode() === undefined) process.exit(await runSuites(process.argv.slice(2)));
 await enterLab(import.meta.url, () => runSuite(JSON.parse(process.argv[2]!) as SuitePlan));
@@ -72,7 +74,7 @@ async function runSuites(words: readonly string[]): Promise<number> {
 
 function whyNoMachines(): string | undefined {
   if (process.arch !== 'x64') return 'the image of the virtual machines is built from x86-64 packages';
-  const commands = ['qemu-system-x86_64', 'qemu-img', 'mke2fs', 'cpio', 'xz', 'zstd'];
+  const commands = ['qemu-system-x86_64', 'qemu-img', 'mke2fs', 'cpio', 'xz', 'zstd', 'etcd'];
   const missing = commands.filter((command) => findCommand(command) === undefined);
   return missing.length > 0 ? `missing commands: ${missing.join(', ')}` : whyNoHosts();
 }
@@ -93,6 +95,7 @@ async function bootPair(suite: Suite, { image, packages, logs }: SuitePlan): Pro
     image,
     disks,
     logs,
+    hardware: suite.hardware,
     payload: await packPayload(disks, packages, suite.configuration()),
   });
   await suite.prepare(pair);

@@ -99,6 +99,8 @@ const otherHyphenatedWords = new Set(
     stale-incarnation
     start-failed
     stop-failed
+    no-magic-close
+    test-failed
     two-keepalives
     utf-8
     validate-all

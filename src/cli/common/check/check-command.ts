@@ -22,6 +22,7 @@ import { renderFinding } from '../../../core/config/messages/render-finding.ts';
 import { type LoadedConfiguration, loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
 import { loadWithSbdHeaders } from '../../../daemon/configuration/with-sbd-headers.ts';
 import type { WithLastCib } from '../../../daemon/crm/last-cib.ts';
+import { withInstalledWatchdog } from '../../../daemon/watchdog/installed-watchdog.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { directoriesFrom } from '../../../protocol/directories.ts';
 import { lsb } from '../../../protocol/exit-codes.ts';
@@ -45,7 +46,10 @@ export interface CheckOptions {
 }
 
 export async function runCheck(options: CheckOptions, write: (text: string) => void): Promise<number> {
-  const { haDir, runDir } = directoriesFrom({ haDir: options.directory, runDir: options.runDir }, process.env);
+  const { haDir, runDir, stateDir } = directoriesFrom(
+    { haDir: options.directory, runDir: options.runDir },
+    process.env,
+  );
   const loaded =
     options.node === undefined
       ? await loadWithSbdHeaders(haDir, runDir)
@@ -54,7 +58,9 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
   // Valid files also give 6 if the running daemon would refuse to reload them.
   const code = refused || options.refusal !== undefined ? lsb.notConfigured : lsb.ok;
   const cib = await cibForWitness(loaded, options);
-  const judged = cib?.configuration ?? loaded.configuration;
+  const known = cib?.configuration ?? loaded.configuration;
+  const judged =
+    known === undefined || options.node !== undefined ? known : await withInstalledWatchdog(known, stateDir);
   if (options.json) write(`${JSON.stringify(jsonAnswer(options, loaded, judged, code), undefined, 2)}\n`);
   else {
     const columns = options.columns ?? 80;

@@ -10,13 +10,13 @@
  */
 
 import type { ConfiguredProtection } from '../../../core/config/check/protection.ts';
-import { configuredFailoverMs } from '../../../core/config/check/witness-protection.ts';
+import { configuredFailoverMs, configuredResetSeconds } from '../../../core/config/check/witness-protection.ts';
 import type { Configuration, GroupConfiguration, LinkConfiguration } from '../../../core/config/configuration.ts';
 import type { FencingConfiguration } from '../../../core/config/fencing/fence-device.ts';
+import { doubtClauses } from '../../../core/config/messages/watchdog-doubts.ts';
 import { clusterAddressPartOf } from '../../../core/config/resources/cluster-address.ts';
 import { trackingLines } from '../../../core/config/runtime/checks.ts';
 import { guardianMarginMs } from '../../../core/config/runtime/guardian-margin.ts';
-import { watchdogTimeoutSeconds } from '../../../core/config/runtime/watchdog.ts';
 import type { WitnessConfiguration } from '../../../core/config/runtime/witness.ts';
 import type { Tuning } from '../../../core/config/tuning.ts';
 import { isEncryptionMethod } from '../../../core/transport/auth/mac.ts';
@@ -201,8 +201,10 @@ function witnessText({ kind, addresses, name }: WitnessConfiguration): string {
   return `${kind} at ${addresses.join(', ')}; this pair is named ${name}`;
 }
 
-function watchdogText({ watchdog = '', timing, witness }: Configuration): string {
-  const seconds = watchdogTimeoutSeconds(timing.deadtimeMs);
+function watchdogText(configuration: Configuration): string {
+  const { watchdog = '', witness, installedWatchdog } = configuration;
+  if (installedWatchdog?.doubt !== undefined) return `${watchdog} ${doubtClauses[installedWatchdog.doubt]}`;
+  const seconds = configuredResetSeconds(configuration);
   if (witness !== undefined)
     return `${watchdog} resets this machine ${seconds} s after its lease has ended, unless its resources have stopped`;
   return `${watchdog} resets this machine after ${seconds} s without a keepalive\nthis does not replace fencing: the peer does not rely on it`;

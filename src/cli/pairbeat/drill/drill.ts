@@ -2,7 +2,7 @@
  * `pairbeat drill [NODE]`: a planned switchover and back, with the outage measured. This file shows the plan, asks for
  * confirmation, and has the daemon record the result. src/admin/drill moves and measures.
  */
-import { createInterface } from 'node:readline/promises';
+
 import type { Command } from 'commander';
 import { type Probe, tcpProbe, watchAddresses } from '../../../admin/drill/address-watch.ts';
 import { type DrillAccess, openDrill, type PreviewedPlan } from '../../../admin/drill/open-drill.ts';
@@ -13,6 +13,7 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { fail, type Invocation, printProblem, succeed, warn } from '../../common/report.ts';
+import { isConfirmed } from '../confirmation.ts';
 import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { methodText, planText, recordOf, resultText, routeText } from './drill-text.ts';
@@ -69,7 +70,7 @@ async function drillCommand(
     );
   if (!json) terminal.out(planText(terminal, plan));
   if (options.yes !== true) {
-    if (json || !(await isConfirmed())) return failure('drill-not-confirmed');
+    if (json || !(await isConfirmed('Run the drill?'))) return failure('drill-not-confirmed');
     // The question may have been open for a long time.
     const current = await openDrill(runDir, node, timeoutMs);
     if (!current.ok) return current;
@@ -89,16 +90,6 @@ async function probeFor({ rounds }: PreviewedPlan, port: number | undefined): Pr
     rounds.flatMap(({ addresses }) => addresses),
   );
   return (await endProbing(false)).length > 0 ? success(probe) : failure('drill-port-closed', { port });
-}
-
-async function isConfirmed(): Promise<boolean> {
-  if (!process.stdin.isTTY) return false;
-  const lines = createInterface({ input: process.stdin, output: process.stderr });
-  // Ctrl-C and Ctrl-D close the interface.
-  const closed = new Promise<string>((resolve) => lines.once('close', () => resolve('')));
-  const answer = await Promise.race([lines.question('Run the drill? [y/N] ').catch(() => ''), closed]);
-  lines.close();
-  return /^y(es)?$/i.test(answer.trim());
 }
 
 /** A login through a service address ends when that address moves, so a hangup must also take the way back. */

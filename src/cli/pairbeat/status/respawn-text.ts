@@ -3,8 +3,9 @@
  * the state of the watchdog.
  */
 
+import { doubtClauses } from '../../../core/config/messages/watchdog-doubts.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
-import type { RespawnReport, WatchdogReport } from '../../../protocol/supervision-report.ts';
+import type { RespawnReport, WatchdogReport, WatchdogTestReport } from '../../../protocol/supervision-report.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { type Cell, type Tone, table, wrap } from '../../common/text.ts';
 
@@ -47,11 +48,24 @@ const watchdogStateTexts: Readonly<Record<string, string>> = {
 
 function watchdogText(terminal: Terminal, watchdog: WatchdogReport | undefined): string {
   if (watchdog === undefined) return '';
-  const { device, state, timeoutSeconds, reason } = watchdog;
+  const { device, state, timeoutSeconds, resetSeconds = timeoutSeconds, reason, doubt, lastTest } = watchdog;
+  const upTo = resetSeconds === timeoutSeconds ? '' : 'up to ';
   const waits =
-    state === 'armed' && timeoutSeconds !== undefined
-      ? `: resets this machine ${timeoutSeconds} s after the last keepalive`
+    state === 'armed' && resetSeconds !== undefined && doubt === undefined
+      ? `: resets this machine ${upTo}${resetSeconds} s after the last keepalive`
       : '';
   const why = reason === undefined ? '' : ` (${reason})`;
-  return wrap(`Watchdog ${device} ${watchdogStateTexts[state] ?? state}${waits}${why}.`, terminal.columns, '  ', '');
+  const sentences = [
+    `Watchdog ${device} ${watchdogStateTexts[state] ?? state}${waits}${why}.`,
+    ...(doubt === undefined ? [] : [`It ${doubtClauses[doubt]}.`]),
+    ...(lastTest === undefined ? [] : [testText(lastTest)]),
+    ...(watchdog.isTesting ? ['A test is running, so this machine is about to be reset.'] : []),
+  ];
+  return wrap(sentences.join(' '), terminal.columns, '  ', '');
+}
+
+function testText({ atMs, outcome, resetAfterMs, limitMs }: WatchdogTestReport): string {
+  const seconds = (ms: number): string => `${(ms / 1000).toFixed(1)} s`;
+  const reset = resetAfterMs === undefined ? 'no reset' : `reset after ${seconds(resetAfterMs)}`;
+  return `Test ${outcome} on ${new Date(atMs).toISOString().slice(0, 10)}: ${reset}, limit ${seconds(limitMs)}.`;
 }

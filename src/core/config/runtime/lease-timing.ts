@@ -55,11 +55,15 @@ export function leaseTiming(deadtimeMs: number): LeaseTiming {
   };
 }
 
+/** Returns the longest time from the last feed of a watchdog to its reset. `pairbeat watchdog-test` verifies it. */
+export const latestResetMs = (timeoutMs: number): number =>
+  Math.ceil(timeoutMs * (1 + watchdogError.share)) + watchdogError.ms;
+
 /** Returns the longest time from the end of a lease until its enforcement has acted. */
 export function enforcementMs(enforcement: Enforcement, leaseMs: number): number {
   switch (enforcement.kind) {
     case 'watchdog':
-      return watchdogCountdowns * (Math.ceil(enforcement.timeoutMs * (1 + watchdogError.share)) + watchdogError.ms);
+      return watchdogCountdowns * latestResetMs(enforcement.timeoutMs);
     case 'lifetime':
       return lifetimeToleranceMs + kernelCheckMs + Math.ceil(leaseMs * kernelTimerError);
     // Nothing guarantees this time. It gives a working daemon a chance to stop its resources.

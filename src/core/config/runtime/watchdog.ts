@@ -23,6 +23,8 @@ export interface WatchdogView {
   readonly timeoutSeconds?: number;
   /** The driver of an open device. An agent host of release 1.0.0 or earlier does not report it. */
   readonly driver?: WatchdogDriver;
+  /** The device is not fed, for `pairbeat watchdog-test`. */
+  readonly isTesting?: true;
   readonly reason?: string;
 }
 

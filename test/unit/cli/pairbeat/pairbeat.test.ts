@@ -278,6 +278,21 @@ describe('pairbeat confirm-off', () => {
   });
 });
 
+describe('pairbeat watchdog-test', () => {
+  it('shows the plan, and begins no test without a confirmation', async () => {
+    const device = { device: '/dev/watchdog', identity: 'iTCO_wdt', timeoutSeconds: 10, limitMs: 22_500 };
+    const daemon = await daemonWith({ watchdogTest: success({ node: 'node1', peer: 'node2', ...device }) });
+    const lines = [
+      'watchdog-test',
+      'watchdog-test --json',
+      'watchdog-test --dry-run --yes',
+      'watchdog-test --dry-run --json',
+    ];
+    await golden('watchdog-test', lines, daemon);
+    expect(daemon.asked.map(({ args }) => args)).toEqual(lines.map(() => ({ dryRun: true })));
+  });
+});
+
 describe('pairbeat fence-status', () => {
   const report = (...devices: object[]) => success({ node: 'node1', peer: 'node2', devices });
   const works = { name: 'fence_ipmilan', type: 'fence_ipmilan', ok: true, detail: '' };

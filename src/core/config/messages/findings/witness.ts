@@ -85,6 +85,13 @@ export const witnessTexts = {
     advice: () =>
       'Add `watchdog /dev/watchdog` to ha.cf on both nodes. A witness alone protects only a pair that runs nothing but addresses.',
   },
+  'watchdog-taken-at-reboot': {
+    ...warning,
+    problem: ({ value }) =>
+      `systemd takes over the watchdog during a reboot (RebootWatchdogSec=${value}), so a forced reboot that hangs can keep mounts and addresses after the peer has taken over`,
+    advice: () =>
+      'Set RebootWatchdogSec=0 in /etc/systemd/system.conf on both nodes, and run `systemctl daemon-reexec`.',
+  },
   'witness-fence-delay': {
     ...note,
     problem: () => 'fence_delay has no effect with a witness, because only the node that has the vote may fence',
