@@ -12,6 +12,7 @@ import { failure, type Result, success } from '../core/base/result.ts';
 import type { Configuration } from '../core/config/configuration.ts';
 import type { FenceDevice } from '../core/config/fencing/fence-device.ts';
 import { isHeuristic } from '../core/config/fencing/no-proof.ts';
+import { sbdAgentTimeoutMs } from '../core/config/fencing/sbd.ts';
 import { isStorageDevice } from '../core/config/fencing/storage-fencing.ts';
 import { witnessSettings } from '../core/config/runtime/witness.ts';
 import { tuningFor } from '../core/config/tuning.ts';
@@ -160,6 +161,7 @@ function fencingSettings(
     ...(isRequested ? {} : { isWitnessOnly: true }),
     devices: (fencing?.devices ?? []).map((device) => {
       const { name, type, timeoutMs } = device;
+      const agentTimeoutMs = sbdAgentTimeoutMs(device);
       const isNew = before !== undefined && !before.some((known) => isDeepStrictEqual(known, device));
       const cutsOnlyStorage = (device.parts ?? [device]).every(
         (part) => isStorageDevice(part) || isHeuristic(part.type),
@@ -169,6 +171,7 @@ function fencingSettings(
         type,
         ...(cutsOnlyStorage ? { cutsOnlyStorage } : {}),
         ...(isNew ? { isNew } : {}),
+        ...(agentTimeoutMs === undefined ? {} : { agentTimeoutMs }),
         ...(timeoutMs === undefined ? {} : { timeoutMs }),
       };
     }),

@@ -192,8 +192,7 @@ export const cibMessages: MessageTable = {
   },
   'cib-secret-in-file': {
     what: '[Line {line}, column {column}: ]The parameter {parameter} of {resource} refers to a secret file of Pacemaker, which Pairbeat does not read.',
-    meaning:
-      'The agent receives "lrm://" instead of the secret. A fence device then cannot log in, and fences nothing.',
+    meaning: 'The agent receives "lrm://" instead of the secret. A fence device with such a parameter is not used.',
     advice: 'Import the value with "crm resource secret {resource} unstash {parameter}", or set it again.',
   },
   'cib-too-many-findings': {

@@ -30,8 +30,9 @@ export const diskFencingMessages: MessageTable = {
   },
   'sbd-timeout-short': {
     what: 'The timeout of the fence device {device}, {seconds} s, is not above the msgwait of its disks, {msgwait} s.',
-    meaning: 'Every attempt would reset the peer and then time out, so no takeover would follow.',
-    advice: 'Set fence_timeout (in the CIB: stonith-timeout) to at least 1.2 times msgwait.',
+    meaning: 'Every attempt would reset the peer and then time out, so the device is not used.',
+    advice:
+      'Set fence_timeout (in the CIB: stonith-timeout), and power_timeout if the device has it, to at least 1.2 times msgwait.',
   },
   'sbd-ended-unannounced': {
     what: 'The sbd daemon of this node has ended, and {peer} has not acknowledged that.',
@@ -64,8 +65,18 @@ export const diskFencingMessages: MessageTable = {
     advice: 'Name the same disks in the device and in SBD_DEVICE on both nodes. "sbd -d DISK dump" shows their UUIDs.',
   },
   'protection-fence-sbd-msgwait-short': {
-    what: 'The msgwait on the disks of {device} is not above their watchdog timeout, so it may report success while {other} still runs.',
-    advice: 'Stop both nodes, and initialise the disks with a msgwait of twice the watchdog timeout.',
+    what: 'The msgwait on the disks of {device} is too short for their watchdog timeout, so it may report success while {other} still runs.',
+    advice:
+      'Stop both nodes, and initialise the disks with a msgwait of twice the watchdog timeout, and at least 5 s above it.',
+  },
+  'protection-fence-sbd-timeout-short': {
+    what: 'The timeout of {device} on {node} is not above the msgwait of its disks, so no attempt to fence {other} could succeed.',
+    advice:
+      'Set fence_timeout (in the CIB: stonith-timeout), and power_timeout if the device has it, to at least 1.2 times msgwait.',
+  },
+  'sbd-result-early': {
+    what: '{device} has reported success before the msgwait of its disks had passed.',
+    meaning: '{peer} may still be running, so its resources are started only after another {msgwait} s.',
   },
   'crm-watchdog-no-witness': {
     what: '{option}={value} needs a running node with a witness: two nodes cannot self-fence safely on their own.',

@@ -18,7 +18,7 @@
 import { setTimeout as delay } from 'node:timers/promises';
 import { nodeName } from '../../core/base/types.ts';
 import { type FenceDevice, hostCheckOf, outletsIn, plugOf } from '../../core/config/fencing/fence-device.ts';
-import { sbdDisksOf, usesSbd } from '../../core/config/fencing/sbd.ts';
+import { sbdAgentTimeoutMs, sbdDisksOf, usesSbd } from '../../core/config/fencing/sbd.ts';
 import { isStorageDevice } from '../../core/config/fencing/storage-fencing.ts';
 import type { ProcessResult } from '../process/agent-process.ts';
 import {
@@ -52,6 +52,8 @@ interface Capabilities {
   readonly method?: string;
   /** The agent drives a BMC over IPMI, as `fence_ipmilan` and its variants for iLO and iDRAC do. */
   readonly isIpmi?: true;
+  /** The agent has the parameter `disable_timeout`. */
+  readonly canDisableTimeouts?: true;
 }
 
 /** The capabilities assumed for an agent without usable metadata. */
@@ -70,8 +72,12 @@ const harmlessActions = /^(on|status|monitor|list|list-status|meta-?data|manpage
 
 /** `isOneOfSeveral`: other devices of a level feed the same machine, so a reset by this one alone would not stop it. */
 export function createFenceAgent(device: FenceDevice, file: string, isOneOfSeveral = false): FenceAdapter {
-  const callAgent = (run: FenceRun, action: string, target: string, { plug }: Capabilities): Promise<ProcessResult> =>
-    run.call({ file, args: [], input: inputOf(device, action, target, plug) });
+  const callAgent = (
+    run: FenceRun,
+    action: string,
+    target: string,
+    capabilities: Capabilities,
+  ): Promise<ProcessResult> => run.call({ file, args: [], input: inputOf(device, action, target, capabilities) });
   // As in Pacemaker, `pcmk_reboot_action=off` turns a reset into a power-off.
   const rebootAction = parameterOf(device, 'pcmk_reboot_action');
   const staysOff = rebootAction === 'off';
@@ -105,11 +111,16 @@ export function createFenceAgent(device: FenceDevice, file: string, isOneOfSever
       run.isEnded() ? { ...report, ...restorePower } : report;
     // The attempt was cancelled while it was queued or while the metadata was read. Nothing has been switched.
     if (run.isEnded()) return { outcome: 'unknown', verified: false, detail: 'the attempt was cancelled' };
-    const end = await callAgent(run, verb, target, capabilities);
+    const first = await callAgent(run, verb, target, capabilities);
+    const end = hasSkippedSbdMessage(device, first)
+      ? await askFenceAgent(cycling(device), file, run, 'reboot', target)
+      : first;
     // The outcome is `failed`, or `unknown` if the agent was killed and so may have acted.
     if (exitCodeOf(end) !== 0) return restoringIfCancelled(unconfirmedReport(device, verb, end));
     const done = { detail: describeResult(device, verb, end) };
-    if (verb === 'reboot' || !capabilities.actions.has('status'))
+    // The status of `fence_sbd` only repeats the message, and fails if any one of three disks does.
+    const isStatusUseless = usesSbd(device.type) && !isOneOfSeveral;
+    if (verb === 'reboot' || !capabilities.actions.has('status') || isStatusUseless)
       return { ...done, outcome: 'confirmed', verified: false, ...restorePower };
     const status = await pollUntilOff(run, () => callAgent(run, 'status', target, capabilities));
     if (exitCodeOf(status) !== statusIsOff) return restoringIfCancelled(notVerifiedOff(device, status));
@@ -163,8 +174,8 @@ export async function askFenceAgent(
   action: string,
   target: string,
 ): Promise<ProcessResult> {
-  const { plug } = await capabilitiesOf(file, run);
-  return run.call({ file, args: [], input: inputOf(device, action, target, plug) });
+  const capabilities = await capabilitiesOf(file, run);
+  return run.call({ file, args: [], input: inputOf(device, action, target, capabilities) });
 }
 
 /** A timeout may end a program this long before the run's own clock shows it. */
@@ -216,17 +227,25 @@ const notForAgents = /^(pcmk_|action$|nodename$|provides$)/;
  * Builds the agent's standard input. `pcmk_host_argument` overrides the name of the outlet parameter, and
  * `pcmk_off_action` and the like override the names of actions.
  */
-function inputOf(device: FenceDevice, verb: string, target: string, defaultPlug: string | undefined): string {
+function inputOf(device: FenceDevice, verb: string, target: string, capabilities: Capabilities): string {
   const values = device.parameters.form === 'named' ? device.parameters.values : {};
   const argument = values['pcmk_host_argument'];
   // The value `none` means that no outlet parameter is added for the target.
-  const plug = argument === 'none' ? undefined : (argument ?? defaultPlug);
+  const plug = argument === 'none' ? undefined : (argument ?? capabilities.plug);
   const action = values[`pcmk_${verb}_action`] ?? verb;
   const outlet = outletOf(device, target);
   // Without a configured outlet, the target's node name selects it.
   const defaultOutlet = outlet === undefined && plug !== undefined ? { [plug]: target } : {};
   const mapped = outlet !== undefined && plug !== undefined ? { [plug]: outlet } : {};
-  const lines = { ...defaultOutlet, ...values, ...defaultDisks(device), ...mapped, nodename: target, action };
+  const lines = {
+    ...defaultOutlet,
+    ...values,
+    ...withoutOwnTimeouts(device, capabilities),
+    ...defaultDisks(device),
+    ...mapped,
+    nodename: target,
+    action,
+  };
   return (
     Object.entries(lines)
       // `action` and `nodename` pass, because the values set above have replaced any configured ones.
@@ -234,6 +253,40 @@ function inputOf(device: FenceDevice, verb: string, target: string, defaultPlug:
       .map(([name, value]) => `${name}=${value}\n`)
       .join('')
   );
+}
+
+const timeoutParameters = ['disable_timeout', 'power_timeout', 'shell_timeout', 'login_timeout'];
+/** Longer than any `msgwait`. The timeout of the attempt ends the agent first. */
+const longPowerTimeoutSeconds = 86_400;
+
+/**
+ * Returns the parameters that leave the time limit to the attempt, as under Pacemaker, unless the device sets its own.
+ * With its default, `fence_sbd` gives up after 30 s, however long `msgwait` is.
+ */
+function withoutOwnTimeouts(device: FenceDevice, { canDisableTimeouts }: Capabilities): Record<string, string> {
+  const isSbd = usesSbd(device.type);
+  const isLimited = isSbd
+    ? sbdAgentTimeoutMs(device) !== undefined
+    : timeoutParameters.some((name) => parameterOf(device, name) !== undefined);
+  if (isLimited) return {};
+  if (canDisableTimeouts) return { disable_timeout: 'true' };
+  return isSbd ? { power_timeout: String(longPowerTimeoutSeconds) } : {};
+}
+
+/**
+ * The `off` of `fence_sbd` writes nothing if it finds a message in the slot. A failed attempt may have left that on a
+ * minority of the disks, which the target need not be able to read.
+ */
+const hasSkippedSbdMessage = (device: FenceDevice, end: ProcessResult): boolean =>
+  usesSbd(device.type) && end.kind === 'exited' && end.exitCode === 0 && /already off/i.test(end.output);
+
+/** With these parameters, `reboot` always writes its message. A target that has read the earlier `off` stays off. */
+function cycling(device: FenceDevice): FenceDevice {
+  const values = device.parameters.form === 'named' ? device.parameters.values : {};
+  return {
+    ...device,
+    parameters: { form: 'named', values: { ...values, method: 'cycle', pcmk_reboot_action: 'reboot' } },
+  };
 }
 
 /** Under Pacemaker, `fence_sbd` without `devices` inherits the disks of the `sbd` daemon's settings. */
@@ -284,6 +337,7 @@ export function readMetadata(text: string): Capabilities | undefined {
   return {
     actions,
     ...(method === undefined ? {} : { method }),
+    ...(parameters.has('disable_timeout') ? { canDisableTimeouts: true } : {}),
     ...(parameters.has('lanplus') ? { isIpmi: true } : {}),
     plug: parameters.has('plug') ? 'plug' : parameters.has('port') ? 'port' : undefined,
     // These attributes of `on` ask for unfencing, which a running node needs only after it was cut off from a fabric.

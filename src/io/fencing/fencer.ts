@@ -19,7 +19,7 @@ import { readFileSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Problem } from '../../core/base/result.ts';
 import { type NodeName, nodeName } from '../../core/base/types.ts';
-import { type FenceDevice, ownOutletOf } from '../../core/config/fencing/fence-device.ts';
+import { type FenceDevice, missingSecretOf, ownOutletOf } from '../../core/config/fencing/fence-device.ts';
 import { isHeuristic, type NoProofReason, noProofReason, noProofTexts } from '../../core/config/fencing/no-proof.ts';
 import type { FenceCall, FenceProbe, FenceProbeResult, FenceResult } from '../../ports/agents.ts';
 import type { LogLevel } from '../../ports/log.ts';
@@ -163,6 +163,9 @@ export function createFencer(system: FencerSystem): Fencer {
     // Some types of device, such as `ssh`, do not prove that the target has stopped.
     const reason = noProofReason(device.type);
     if (reason !== undefined) return noProofText(reason);
+    // The test of some devices passes without a login.
+    const secret = missingSecretOf(device);
+    if (secret !== undefined) return `its parameter ${secret} holds a placeholder: set the real value`;
     // A device whose outlet is this node's own would switch off the wrong machine.
     const ownOutlet = ownOutletOf(device, target);
     if (ownOutlet !== undefined)

@@ -1,10 +1,18 @@
 /**
- * Warns about settings that keep SBD from working: a watchdog that both Pairbeat and the `sbd` daemon want, and a fence
- * timeout that ends every attempt before it can succeed. The daemon's settings and the disks' headers come from the
- * facts about this machine.
+ * Warns about settings that keep SBD from working: a watchdog that both Pairbeat and the `sbd` daemon want, a fence
+ * timeout that ends every attempt before it can succeed, and a `msgwait` that is too short for the watchdog. The
+ * daemon's settings and the disks' headers come from the facts about this machine.
  */
 import type { FenceDevice } from '../fencing/fence-device.ts';
-import { isSameWatchdog, sbdDisksOf, usesSbd } from '../fencing/sbd.ts';
+import {
+  isSameWatchdog,
+  type SbdHeader,
+  safeMsgwaitSeconds,
+  sbdAgentTimeoutMs,
+  sbdDisksOf,
+  shortestMsgwaitSeconds,
+  usesSbd,
+} from '../fencing/sbd.ts';
 import { type Place, type Reporter, wholeFile } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';
 import { numberValue } from '../parse/directive-value.ts';
@@ -31,11 +39,26 @@ export function checkSbd(haCf: ParsedDirectives, tuning: ParsedDirectives, host:
     ...inCib.map((device) => ({ ...device, place: wholeFile('ha.cf') })),
   ];
   for (const device of devices) {
-    const timeoutMs = device.timeoutMs ?? numberValue(tuning, 'fence_timeout');
+    const timeoutMs = Math.min(
+      device.timeoutMs ?? numberValue(tuning, 'fence_timeout'),
+      sbdAgentTimeoutMs(device) ?? Infinity,
+    );
     const named = sbdDisksOf(device);
     const disks = named.length > 0 ? named : settings.disks;
-    const msgwait = Math.max(0, ...disks.map((disk) => host.sbdHeader?.(disk)?.msgwaitSeconds ?? 0));
+    const headers = disks.flatMap((disk) => host.sbdHeader?.(disk) ?? []);
+    if (headers.length === 0) continue;
+    checkMsgwait(device, headers, reporter);
+    const msgwait = Math.max(...headers.map(({ msgwaitSeconds }) => msgwaitSeconds));
     if (timeoutMs <= msgwait * 1000)
       reporter.report('sbd-timeout-short', device.place, { timeout: printTime(timeoutMs), type: device.type, msgwait });
   }
+}
+
+function checkMsgwait({ type, place }: PlacedDevice, headers: readonly SbdHeader[], reporter: Reporter): void {
+  const msgwait = shortestMsgwaitSeconds(headers);
+  const watchdog = Math.max(...headers.map(({ watchdogSeconds }) => watchdogSeconds));
+  const needed = safeMsgwaitSeconds(headers);
+  const advised = Math.max(needed, 2 * watchdog);
+  if (msgwait < needed) reporter.report('sbd-msgwait-short', place, { type, msgwait, needed, advised });
+  else if (msgwait < advised) reporter.report('sbd-msgwait-below-twice', place, { type, msgwait, watchdog, advised });
 }

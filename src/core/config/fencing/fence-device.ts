@@ -144,3 +144,9 @@ export const outletsIn = (text: string | undefined): string[] =>
     .split(/[,;]/)
     .map((outlet) => outlet.trim())
     .filter((outlet) => outlet !== '');
+
+/** Returns the name of a parameter that holds Pacemaker's reference to a secret file, or a mask, instead of its value. */
+export function missingSecretOf({ parameters }: FenceDevice): string | undefined {
+  const entries = parameters.form === 'named' ? Object.entries(parameters.values) : [];
+  return entries.find(([, value]) => value === 'lrm://' || value === '******')?.[0];
+}

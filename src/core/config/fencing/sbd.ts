@@ -17,6 +17,37 @@ export interface SbdHeader {
   readonly uuid: string;
   readonly watchdogSeconds: number;
   readonly msgwaitSeconds: number;
+  /** The pause between two reads of the disk. Default: 1. */
+  readonly loopSeconds?: number;
+}
+
+/** The daemon's default I/O timeout of 3 s, and 1 s for the reset itself. */
+const marginSeconds = 4;
+
+/**
+ * Returns the shortest `msgwait` that is safe for these disks. After its last good read, the daemon keeps feeding the
+ * watchdog until its next read has timed out.
+ */
+export const safeMsgwaitSeconds = (headers: readonly SbdHeader[]): number =>
+  Math.max(...headers.map(({ watchdogSeconds, loopSeconds = 1 }) => watchdogSeconds + loopSeconds + marginSeconds));
+
+export const shortestMsgwaitSeconds = (headers: readonly SbdHeader[]): number =>
+  Math.min(...headers.map(({ msgwaitSeconds }) => msgwaitSeconds));
+
+const defaultPowerTimeoutMs = 30_000;
+
+/** Returns the time after which the parameters make `fence_sbd` give up on its message, if they set a limit. */
+export function sbdAgentTimeoutMs(device: Pick<FenceDevice, 'type' | 'parameters' | 'parts'>): number | undefined {
+  const { type, parameters, parts } = device;
+  if (parts !== undefined) {
+    const limitsMs = parts.flatMap((part) => sbdAgentTimeoutMs(part) ?? []);
+    return limitsMs.length === 0 ? undefined : Math.min(...limitsMs);
+  }
+  if (fenceProgramOf(type) !== 'fence_sbd' || parameters.form !== 'named') return undefined;
+  const { disable_timeout: disabled, power_timeout: seconds } = parameters.values;
+  if (/^(1|yes|on|true)$/i.test(disabled ?? '')) return undefined;
+  if (Number(seconds) > 0) return Number(seconds) * 1000;
+  return disabled === undefined ? undefined : defaultPowerTimeoutMs;
 }
 
 /** `type` may be that of a fencing level, which joins the types of its devices with `+`. */
@@ -45,7 +76,9 @@ export function parseSbdHeader(output: string): SbdHeader | undefined {
   const watchdog = /^Timeout \(watchdog\)\s*:\s*(\d+)/m.exec(output)?.[1];
   const msgwait = /^Timeout \(msgwait\)\s*:\s*(\d+)/m.exec(output)?.[1];
   if (uuid === undefined || watchdog === undefined || msgwait === undefined) return undefined;
-  return { uuid: uuid.toLowerCase(), watchdogSeconds: Number(watchdog), msgwaitSeconds: Number(msgwait) };
+  const loopSeconds = Number(/^Timeout \(loop\)\s*:\s*(\d+)/m.exec(output)?.[1]);
+  const loop = loopSeconds > 1 ? { loopSeconds } : {};
+  return { uuid: uuid.toLowerCase(), watchdogSeconds: Number(watchdog), msgwaitSeconds: Number(msgwait), ...loop };
 }
 
 /** `/dev/watchdog` is another name of the first watchdog. */

@@ -24,6 +24,8 @@ export interface FenceAttempt {
   readonly startedUs: Microseconds;
   /** If no result has arrived by this time, the outcome is unknown. */
   readonly limitUs: Microseconds;
+  /** An SBD device has reported this before `msgwait` had passed. It becomes the result at `limitUs`. */
+  readonly earlySuccess?: { readonly detail: string };
 }
 
 /** An explicit order to fence the peer, as from `stonith_admin`. `who` names the user. */

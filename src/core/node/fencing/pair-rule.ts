@@ -84,12 +84,17 @@ export function fencingReportKey(state: NodeState): string {
 
 /** Reads the fencing report from a status of the peer's current incarnation. */
 export function readFencingReport(state: NodeState, status: Message): void {
+  readSbdFields(state, status);
+  readUnfencingField(state, status);
+  readFencingRule(state, status);
+}
+
+/** Reads the part of the report that a short status has too. On a lossy link, no other status may arrive. */
+export function readFencingRule(state: NodeState, status: Message): void {
   const { fencing, peer } = state;
   // The peer is heard, which ends a wait for it that was carried across a reload.
   fencing.waitsOn = false;
   readSurvivedGeneration(state, status);
-  readSbdFields(state, status);
-  readUnfencingField(state, status);
   const text = textOf(status, 'pbprot');
   if (text !== fencing.peerReportText || fencing.peerReport === undefined) {
     fencing.peerReportText = text;

@@ -22,8 +22,16 @@ export interface SbdObservation {
 /**
  * Why an SBD device proves nothing about its target. `unknown`: the target has announced nothing. `unreadable`: this
  * node has not read the device's disks. `msgwait-short`: the device reports success before the watchdog has run out.
+ * `timeout-short`: every attempt would be ended before `msgwait`.
  */
-export const sbdObstacles = [...sbdDaemonFaults, 'unknown', 'unreadable', 'other-disks', 'msgwait-short'] as const;
+export const sbdObstacles = [
+  ...sbdDaemonFaults,
+  'unknown',
+  'unreadable',
+  'other-disks',
+  'msgwait-short',
+  'timeout-short',
+] as const;
 
 export type SbdObstacle = (typeof sbdObstacles)[number];
 

@@ -14,7 +14,7 @@
  */
 import { arm } from '../../base/timers.ts';
 import { usPerMs } from '../../base/types.ts';
-import { usesSbd } from '../../config/fencing/sbd.ts';
+import { safeMsgwaitSeconds, shortestMsgwaitSeconds, usesSbd } from '../../config/fencing/sbd.ts';
 import { type Field, type Message, textOf } from '../../transport/codec/message.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeState } from '../state.ts';
@@ -67,8 +67,30 @@ export function sbdObstacleOf(state: NodeState, device: string): SbdObstacle | u
   // that the two majorities meet.
   const disks = new Set(headers.map(({ uuid }) => uuid));
   if (disks.size !== daemon.disks.length || !daemon.disks.every((uuid) => disks.has(uuid))) return 'other-disks';
-  const isWaitShort = headers.some(({ msgwaitSeconds, watchdogSeconds }) => msgwaitSeconds <= watchdogSeconds);
-  return isWaitShort ? 'msgwait-short' : undefined;
+  if (shortestMsgwaitSeconds(headers) < safeMsgwaitSeconds(headers)) return 'msgwait-short';
+  return shortTimeouts(state).some((short) => short.device === device) ? 'timeout-short' : undefined;
+}
+
+/** Lists the devices whose attempts would be ended before `msgwait` has passed. */
+function shortTimeouts(state: NodeState): { device: string; msgwait: number; seconds: number }[] {
+  const commonMs = state.options.fencing?.timeoutMs ?? 0;
+  return sbdDevices(state).flatMap(({ name: device, timeoutMs = commonMs, agentTimeoutMs = timeoutMs }) => {
+    const headers = state.fencing.sbd?.own?.headers[device] ?? [];
+    const msgwait = Math.max(0, ...headers.map(({ msgwaitSeconds }) => msgwaitSeconds));
+    const seconds = Math.min(timeoutMs, agentTimeoutMs) / 1000;
+    return seconds > msgwait ? [] : [{ device, msgwait, seconds }];
+  });
+}
+
+/** Returns how long the target may run after the device has written its message, or 0 for any other kind of device. */
+export function msgwaitSecondsOf(state: NodeState, device: string): number {
+  const headers = isSbdDevice(state, device) ? state.fencing.sbd?.own?.headers[device] : undefined;
+  return headers === undefined ? 0 : shortestMsgwaitSeconds(headers);
+}
+
+/** Called for a new incarnation of the peer, whose machine may have booted without its `sbd` daemon. */
+export function forgetSbdAnnouncement({ fencing }: NodeState): void {
+  if (fencing.sbd !== undefined) fencing.sbd.peer = undefined;
 }
 
 /** Returns the same for the peer's device against this node, as the peer has reported it. */
@@ -139,11 +161,7 @@ function updateAlarms(state: NodeState, { own }: SbdState): void {
     state.effects.push({ type: 'log', level: 'error', message: { code, fields } });
   };
   const fault = needsSbd(state) ? own?.daemon.kind : undefined;
-  const { self: node, peer: other, fencing: settings } = state.options;
+  const { self: node, peer: other } = state.options;
   for (const kind of sbdDaemonFaults) update(`sbd-${kind}`, kind === fault ? { node, other } : undefined);
-  const tooShort = sbdDevices(state).flatMap(({ name: device, timeoutMs = settings!.timeoutMs }) => {
-    const msgwait = Math.max(0, ...(own?.headers[device] ?? []).map(({ msgwaitSeconds }) => msgwaitSeconds));
-    return timeoutMs > msgwait * 1000 ? [] : [{ device, msgwait, seconds: timeoutMs / 1000 }];
-  });
-  update('sbd-timeout-short', tooShort[0]);
+  update('sbd-timeout-short', shortTimeouts(state)[0]);
 }

@@ -44,6 +44,8 @@ export interface FenceDeviceSettings {
   readonly isNew?: boolean;
   /** If absent, the common timeout applies. */
   readonly timeoutMs?: number;
+  /** The agent of an SBD device is configured to give up after this time. */
+  readonly agentTimeoutMs?: number;
   /** The configuration shows that the device leaves its target running, without access to the shared storage. */
   readonly cutsOnlyStorage?: true;
 }

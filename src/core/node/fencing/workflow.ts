@@ -37,7 +37,7 @@ import { delayBeforeFirstAttemptMs } from './precedence.ts';
 import { lastPeerGeneration } from './predecessor.ts';
 import { takeProof, useProof } from './proof.ts';
 import { type FenceRequestEvent, fenceRequestMachine } from './request-machine.ts';
-import { isSbdDevice, sbdObstacleOf } from './sbd.ts';
+import { isSbdDevice, msgwaitSecondsOf, sbdObstacleOf } from './sbd.ts';
 import { askPeerToReset, canResetByWatchdog } from './self-reset.ts';
 import type { FenceOutcome } from './settings.ts';
 import { fencesUnheardPeer, offWhileJoining } from './unheard-peer.ts';
@@ -108,11 +108,31 @@ export function fenceResult(state: NodeState, event: EventOf<'fenceResult'>): vo
   if (state.fencing.heldUpUs !== undefined) wakeAt(state, Math.max(state.nowUs, state.fencing.heldUpUs));
   const isCurrent = attempt.requestId === state.fencing.requestId && fencePhaseOf(state.fencing) === 'attempting';
   if (!isCurrent) return logLate(state, event.outcome, event.detail);
+  const msgwait = msgwaitSecondsOf(state, attempt.device);
+  const isEarly = event.outcome === 'confirmed' && state.nowUs < attempt.startedUs + msgwait * usPerSecond;
+  if (isEarly) awaitMsgwait(state, attempt, msgwait, event.detail);
+  else takeResult(state, attempt, event);
+}
+
+/** The message may have reached the disks only now, so the whole `msgwait` begins now. */
+function awaitMsgwait(state: NodeState, attempt: FenceAttempt, msgwait: number, detail: string): void {
+  const limitUs = state.nowUs + msgwait * usPerSecond;
+  state.fencing.attempt = { ...attempt, limitUs, earlySuccess: { detail } };
+  wakeAt(state, limitUs);
+  const fields = { peer: state.options.peer, device: attempt.device, msgwait };
+  state.effects.push({ type: 'log', level: 'notice', message: { code: 'sbd-result-early', fields } });
+}
+
+function takeResult(
+  state: NodeState,
+  attempt: FenceAttempt,
+  { outcome, verified, detail }: Pick<EventOf<'fenceResult'>, 'outcome' | 'verified' | 'detail'>,
+): void {
   // A live peer may have announced the end of its `sbd` daemon during the attempt.
   if (sbdObstacleOf(state, attempt.device) !== undefined)
     return attemptEnded(state, attempt, 'failed', false, 'the sbd daemon of the peer is no longer known to run');
   // The status of an SBD device only repeats the message that it has written.
-  attemptEnded(state, attempt, event.outcome, event.verified && !isSbdDevice(state, attempt.device), event.detail);
+  attemptEnded(state, attempt, outcome, verified && !isSbdDevice(state, attempt.device), detail);
 }
 
 /** Accepts a manual confirmation, whose action is recorded as `word`. `device` is set if a device has verified it. */
@@ -346,6 +366,8 @@ function settleAttempting(state: NodeState): void {
   assert(attempt !== undefined, 'the attempting phase needs a running attempt');
   if (state.nowUs < attempt.limitUs) return;
   state.fencing.attempt = undefined;
+  if (attempt.earlySuccess !== undefined)
+    return takeResult(state, attempt, { outcome: 'confirmed', verified: false, ...attempt.earlySuccess });
   attemptEnded(state, attempt, 'unknown', false, 'no answer');
 }
 

@@ -21,6 +21,8 @@ import { isShortStatus } from '../../transport/codec/short-status.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
 import { endOrderOnPeerReturn } from '../fencing/order.ts';
+import { readFencingRule } from '../fencing/pair-rule.ts';
+import { forgetSbdAnnouncement } from '../fencing/sbd.ts';
 import { resetFencing } from '../fencing/workflow.ts';
 import { forgetPeerReports, peerStatementOf } from '../ownership/facts.ts';
 import { decodeReport } from '../ownership/report.ts';
@@ -39,7 +41,10 @@ export function peerHeard(state: NodeState, event: EventOf<'peerHeard'>): void {
   const { peer } = state;
   peer.linkViewVersion = Math.max(peer.linkViewVersion, event.linkViewVersion);
   peer.lastHeardUs = event.nowUs;
-  if (event.generation !== peer.generation || event.uuid !== peer.uuid) forgetPeerReports(state);
+  if (event.generation !== peer.generation || event.uuid !== peer.uuid) {
+    forgetPeerReports(state);
+    forgetSbdAnnouncement(state);
+  }
   // Its report from before the silence may be outdated.
   peer.fresh = false;
   // A Heartbeat 3 peer must prove again, by answering a request for its node list, that it receives our packets.
@@ -144,6 +149,7 @@ export function peerMessage(state: NodeState, event: EventOf<'message'>): boolea
   if (isShortStatus(event.message)) {
     // The peer is alive, but none of its reports has arrived complete for a deadtime.
     peer.fresh = false;
+    readFencingRule(state, event.message);
     return false;
   }
   // A Heartbeat 3 peer sends no report. haresources/heartbeat3 derives one from its messages.

@@ -264,3 +264,46 @@ test('metadata', () => {
     fabric: true,
   });
 });
+
+describe("an agent's own timeouts", () => {
+  test.each([
+    ['fence_a', 'disable_timeout', 'ip=x', ['disable_timeout=true']],
+    ['fence_a', 'plug', 'ip=x', []],
+    ['fence_a', 'disable_timeout', 'login_timeout=3', ['login_timeout=3']],
+    ['fence_a', 'disable_timeout', 'disable_timeout=false', ['disable_timeout=false']],
+    ['fence_sbd', 'disable_timeout', 'devices=a login_timeout=3', ['login_timeout=3', 'disable_timeout=true']],
+    ['fence_sbd', 'disable_timeout', 'devices=a power_timeout=90', ['power_timeout=90']],
+    ['fence_sbd', 'plug', 'devices=a', ['power_timeout=86400']],
+  ])('%s that declares %s and has %s gets %j', async (type, declared, parameters, expected) => {
+    bench.device(type, parameters, agentHead('off', declared));
+    await bench.fence('off');
+    expect(bench.lines('input').filter((line) => line.includes('_timeout='))).toEqual(expected);
+  });
+});
+
+describe('fence_sbd', () => {
+  test.each([
+    [0, 'confirmed'],
+    [1, 'failed'],
+  ])('writes again if it finds a message in the slot, and exit code %i of that is %s', async (code, outcome) => {
+    const script = `${agentHead(all)}case $action in off) echo 'Success: Already OFF';; status) exit 2;; *) exit ${code};; esac`;
+    bench.device('fence_sbd', 'devices=a,b,c method=onoff pcmk_reboot_action=off', script);
+    expect(await bench.fence('off')).toMatchObject({ outcome });
+    expect(bench.lines('actions')).toEqual(['off', 'reboot']);
+    expect(bench.lines('input').findLast((line) => line.startsWith('method='))).toBe('method=cycle');
+  });
+
+  test('succeeds although a failed disk makes its status fail', async () => {
+    bench.device('fence_sbd', 'devices=a,b,c', `${agentHead(all)}[ $action = off ]`);
+    expect(await bench.fence('off')).toMatchObject({ outcome: 'confirmed', verified: false });
+  });
+});
+
+test.each(['lrm://', '******'])('a device with the password %s fails a test that needs no login', async (password) => {
+  const part = bench.device('fence_a', `password=${password}`, `${agentHead(all)}exit 0`);
+  const failed = { ok: false, detail: expect.stringContaining('password holds a placeholder') };
+  expect(await bench.probe()).toMatchObject(failed);
+  const other = bench.device('fence_b', 'ip=x', `${agentHead(all)}exit 0`);
+  bench.use({ ...other, parts: [other, part] });
+  expect(await bench.probe()).toMatchObject(failed);
+});

@@ -160,12 +160,27 @@ export const fencingTexts = {
     problem: ({ device }) => `the sbd daemon also uses ${device}, and only one program can open a watchdog`,
     advice: () => 'Remove this line, or give sbd another watchdog with SBD_WATCHDOG_DEV in its settings.',
   },
+  'sbd-msgwait-short': {
+    severity: 'warning',
+    heartbeat: 'ignores',
+    problem: ({ type, msgwait, needed }) =>
+      `the msgwait of the disks of ${type} is ${msgwait} s, but a node that loses them can run for ${needed} s, so the device is not used`,
+    advice: ({ advised }) => `Stop both nodes, and initialise the disks with a msgwait of at least ${advised} s.`,
+  },
+  'sbd-msgwait-below-twice': {
+    severity: 'warning',
+    heartbeat: 'ignores',
+    problem: ({ type, msgwait, watchdog }) =>
+      `the msgwait of the disks of ${type}, ${msgwait} s, is less than twice their watchdog timeout of ${watchdog} s, which leaves little time for a late reset`,
+    advice: ({ advised }) => `Stop both nodes, and initialise the disks with a msgwait of at least ${advised} s.`,
+  },
   'sbd-timeout-short': {
     severity: 'warning',
     heartbeat: 'ignores',
     problem: ({ timeout, type, msgwait }) =>
       `the fence timeout, ${timeout}, is not above the msgwait of the disks of ${type} (${msgwait} s), so every attempt would time out`,
-    advice: () => 'Set fence_timeout (in the CIB: stonith-timeout) to at least 1.2 times msgwait.',
+    advice: () =>
+      'Set fence_timeout (in the CIB: stonith-timeout), and power_timeout if the device has it, to at least 1.2 times msgwait.',
   },
   'fence-timeout-short': {
     severity: 'warning',

@@ -2,7 +2,7 @@
 
 import { expect, it } from 'vitest';
 import type { FenceDevice } from '../../../../../src/core/config/fencing/fence-device.ts';
-import { parseSbdSettings } from '../../../../../src/core/config/fencing/sbd.ts';
+import { parseSbdHeader, parseSbdSettings } from '../../../../../src/core/config/fencing/sbd.ts';
 import { parseAdded } from '../parsing.ts';
 
 function findings(lines: string, settings: string, msgwaitSeconds = 10, sbdDevicesInCib: FenceDevice[] = []): string[] {
@@ -42,4 +42,24 @@ it.each([
   const parameters = { form: 'named', values: { devices: '/dev/a' } } as const;
   const inCib = { name: 'd', type: 'fence_sbd', kind: 'agent', parameters, ...(timeoutMs && { timeoutMs }) } as const;
   expect(findings('', '', 20, [inCib])).toEqual(expected);
+});
+
+it.each([
+  ['power_timeout=40', ['sbd-timeout-short']],
+  ['disable_timeout=false', ['sbd-timeout-short']],
+  ['power_timeout=40 disable_timeout=true', []],
+  ['power_timeout=50', []],
+])('judges the timeout of the agent with %s', (parameters, expected) => {
+  expect(findings(`${device.trim()} ${parameters}\n`, '', 40)).toEqual(expected);
+});
+
+it.each([
+  [14, 1, ['sbd-msgwait-short']],
+  [15, 1, ['sbd-msgwait-below-twice']],
+  [20, 1, []],
+  [20, 7, ['sbd-msgwait-short']],
+])('judges msgwait %i with a watchdog timeout of 10 and a loop timeout of %i', (msgwait, loop, expected) => {
+  const dump = `UUID : ${'a'.repeat(36)}\nTimeout (watchdog) : 10\nTimeout (loop)     : ${loop}\nTimeout (msgwait)  : ${msgwait}\n`;
+  const parsed = parseAdded(device, { sbdSettings: () => parseSbdSettings(''), sbdHeader: () => parseSbdHeader(dump) });
+  expect(parsed.findings.map(({ code }) => code).filter((code) => code.startsWith('sbd-'))).toEqual(expected);
 });

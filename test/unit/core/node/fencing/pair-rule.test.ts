@@ -1,8 +1,10 @@
 /** Tests that both nodes' configurations decide whether fencing is required and whether the pair is PROTECTED. */
+
 import { describe, expect, it } from 'vitest';
 import type { FencingSettings } from '../../../../../src/core/node/fencing/settings.ts';
 import type { NodeSettings } from '../../../../../src/core/node/settings.ts';
 import { protectionOf } from '../../../../../src/core/node/status/protection.ts';
+import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import { nodeOptions } from '../lone-node.ts';
 import { type Name, TwoNodes } from '../two-nodes.ts';
 import { fencing, type Pair, pairWith } from './fenced-pair.ts';
@@ -100,4 +102,13 @@ it('a peer that cannot reach its own device leaves the pair unprotected', () => 
   const pair = pairWith();
   pair.sendEvent('node2', { type: 'fenceDeviceProbed', device: 'ipmi', ok: false, detail: 'no route' }).run(10);
   expect(word(pair, 'node1')).toBe('CANNOT FAIL OVER protection-fence-failing node2');
+});
+
+it('learns from a short status that the peer has lost its device', () => {
+  const pair = pairWith();
+  const { node } = pair.members.node1.engine;
+  const { generation, linkViewVersion } = node.peer;
+  const message = messageOf('status', { pbshort: '1', pbver: '1', pbsees: 'up', pbprot: 'proof none -' });
+  pair.sendEvent('node1', { type: 'message', from: node.options.peer, generation, linkViewVersion, message });
+  expect(protectionOf(node)).toMatchObject({ state: 'CANNOT FAIL OVER', code: 'protection-fence-none' });
 });
