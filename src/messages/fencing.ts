@@ -183,6 +183,11 @@ export const fencingMessages: MessageTable = {
     meaning: 'Nothing was changed by this request.',
     advice: 'Wait for the result of that request.',
   },
+  'fencing-disabled': {
+    what: 'The fencing of {peer} has ended without a result, because stonith-enabled is false.',
+    meaning: '{peer} may still run its resources. A device that has already accepted a request may still carry it out.',
+    advice: 'Make sure that {peer} is off, or restore the links to it.',
+  },
   'fencing-called-back': {
     what: '{peer} is sending keepalives again, so the request to {device} to power it off was cancelled.',
     meaning:

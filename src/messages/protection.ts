@@ -18,6 +18,10 @@ export const protectionMessages: MessageTable = {
     advice:
       'Add a witness (docs/configure/witness.md) or a fence device (docs/configure/fencing.md). Without either, use two links that share no cable, switch or device.',
   },
+  'protection-fencing-disabled': {
+    what: 'With stonith-enabled=false, {node} uses no fence device and takes over after the deadtime, so a network failure can make resources run on both nodes.',
+    advice: 'When the fence devices work, run "crm configure property stonith-enabled=true".',
+  },
   'protection-peer-untold': {
     what: '{self} can fence {peer}, but {peer} does not report whether it can fence {self} or would take over without fencing.',
     advice:

@@ -27,6 +27,7 @@ import { createDopd, type DopdState } from './clients/dopd-state.ts';
 import { type CrmState, createCrm } from './crm/crm-state.ts';
 import type { NodeEffect } from './effects.ts';
 import { createFencing, type FencingState } from './fencing/fencing-state.ts';
+import { fencingPolicyOf } from './fencing/policy.ts';
 import type { StandbyRequest } from './groups/command-types.ts';
 import { createGroup, type GroupState, type Handover, type PendingTakeover } from './groups/group-state.ts';
 import type { FormerGroup } from './groups/renaming/former-group.ts';
@@ -231,11 +232,11 @@ export interface IdleKeepalive {
 
 /**
  * Returns whether a takeover needs a confirmation that the peer is off: safety rule S8 (with fencing, silence alone
- * permits no start). `pairNeedsProof` covers fence devices that only the peer has, or that were removed while it was
+ * permits no start). `pairRule` covers fence devices that only the peer has, or that were removed while it was
  * silent.
  */
 export function needsProof({ options, fencing }: NodeState): boolean {
-  return options.fencing !== undefined || fencing.pairNeedsProof;
+  return fencingPolicyOf(options) !== 'silence' || fencing.pairRule.kind === 'proof';
 }
 
 /**

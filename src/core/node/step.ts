@@ -29,7 +29,7 @@ import type { NodeEffect } from './effects.ts';
 import type { NodeEvent } from './events.ts';
 import { fenceDeviceProbed, fenceDevicesChanged, probeFenceDevices } from './fencing/devices.ts';
 import { askAboutLatePeer, askAboutLivePeer } from './fencing/late-peer.ts';
-import { keepRule, recordRule } from './fencing/pair-rule.ts';
+import { keepRule, liftRuleIfDisabled, recordRule } from './fencing/pair-rule.ts';
 import { recordContact } from './fencing/predecessor.ts';
 import { heardFencedPeer, isOfFencedIncarnation, recordProof } from './fencing/proof.ts';
 import { noteSbdObservation, settleSbd } from './fencing/sbd.ts';
@@ -247,10 +247,12 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
     case 'command':
       return runCommand(state, event, manager);
     case 'reconfigure': {
-      const before = state.options.crm;
+      const former = state.options;
+      const before = former.crm;
       // A reload must not lift the requirement to fence a peer that is silent.
       keepRule(state);
       reconfigure(state, event.settings);
+      liftRuleIfDisabled(state, former);
       ownDevicesChanged(state);
       manager.reconfigured(state);
       cancelRemovedMonitors(state, before);

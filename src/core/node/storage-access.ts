@@ -3,7 +3,9 @@
  * takes away a node's access to the shared disks, and leaves the node running. Unfencing (fencing/unfencing.ts) gives a
  * node that access, and is run on the node itself. An own device is one that acts on this node.
  */
+
 import { crmResource } from '../config/crm-configuration.ts';
+import { isFencingDisabled } from './fencing/policy.ts';
 import type { OwnDevice } from './fencing/unfencing-state.ts';
 import type { NodeState } from './state.ts';
 
@@ -23,9 +25,14 @@ export function cutsOnlyStorage(state: NodeState, name: string): boolean {
 export const hasStorageAccess = (state: NodeState): boolean =>
   ownStorageDevices(state).every(({ hasAccess }) => hasAccess);
 
-/** Only an explicit `requires` other than `unfencing` exempts a resource. */
-export const requiresUnfencing = ({ options }: NodeState, key: string): boolean =>
-  crmResource(options.crm, key)?.skipsUnfencing !== true;
+/** An explicit `requires` other than `unfencing` exempts a resource. */
+export const requiresUnfencing = (state: NodeState, key: string): boolean =>
+  crmResource(state.options.crm, key)?.skipsUnfencing !== true && !isUnfencingWaived(state);
+
+/** With `stonith-enabled=false`, a start waits only for an unfencing that can be expected to succeed. */
+const isUnfencingWaived = (state: NodeState): boolean =>
+  isFencingDisabled(state.options) &&
+  (state.peer.presence !== 'up' || (failedUnfencing(state) ?? failedUnfencingAtPeer(state)) !== undefined);
 
 /** Returns whether the group must not start here yet. */
 export function awaitsUnfencing(state: NodeState, key: string): boolean {

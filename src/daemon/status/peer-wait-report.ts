@@ -6,6 +6,7 @@
 import { type Microseconds, usPerMs } from '../../core/base/types.ts';
 import { fencePhaseOf } from '../../core/node/fencing/fencing-state.ts';
 import { isFencingSuspended } from '../../core/node/fencing/maintenance.ts';
+import { hasEnabledDevices } from '../../core/node/fencing/policy.ts';
 import { fencesUnheardPeer } from '../../core/node/fencing/unheard-peer.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../../core/node/state.ts';
 import { describeLine } from '../../messages/catalogue.ts';
@@ -37,7 +38,7 @@ export function peerWaitReport(node: NodeState, nowUs: Microseconds): Pick<Statu
 /** With a witness, the node asks for its vote if the witness can decide, and otherwise needs an operator. */
 function stepWithWitness({ options, lease, fencing }: NodeState): 'witness' | 'operator' | undefined {
   if (options.witness === undefined) return undefined;
-  if (lease === undefined) return options.fencing?.devices.length === 0 ? 'operator' : undefined;
+  if (lease === undefined) return hasEnabledDevices(options) ? undefined : 'operator';
   const hasSeenPeer = fencing.peerSeen || fencing.inherited !== undefined;
   const canDecide = options.witness.keepsState || options.fencing?.waitForAll === false;
   return canDecide || hasSeenPeer || lease.hasVote ? 'witness' : 'operator';

@@ -31,6 +31,7 @@ import { guardianReportType } from '../../core/transport/liveness/guardian-repor
 import type { Daemon } from '../world/daemon.ts';
 import { hasOutlastedPeerLease, isHeld, isOffered } from './definitions.ts';
 import { isExcused } from './exceptions.ts';
+import { ignoresItsDevices } from './fencing-disabled.ts';
 import { WholePackets } from './whole-packets.ts';
 
 type Confirmed = Extract<StartEvidence, { kind: 'peerConfirmedStopped' }>;
@@ -195,7 +196,8 @@ export class ReferenceModel {
       case 'unprotected':
         if (isExcused('reference: an unenforced lease has ended', hasOutlastedPeerLease(this.#daemon)))
           return undefined;
-        if (engine.node.options.fencing !== undefined || this.#pairIsFenced) return 'there are fence devices';
+        if (!ignoresItsDevices(this.#daemon) && (engine.node.options.fencing !== undefined || this.#pairIsFenced))
+          return 'there are fence devices';
         return this.#hasLease(machine.clock(), engine.node.peer.generation) ? 'its lease still runs' : undefined;
     }
   }

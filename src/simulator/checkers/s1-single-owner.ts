@@ -24,6 +24,7 @@ import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 import { areBothMembers, isOneInContact } from './contact.ts';
 import { isExcused } from './exceptions.ts';
+import { hasFencingDisabled } from './fencing-disabled.ts';
 
 /** The longest time between two reports of a guardian, on its own clock. `worldUsFor` converts it to simulated time. */
 const reportIntervalUs = 500_000;
@@ -84,6 +85,11 @@ class FencingRequirement {
   #agreedUs = 0;
 
   update(world: World): void {
+    // `stonith-enabled=false` on one node ends the requirement, even during a partition.
+    if (world.machines.some(({ daemon }) => daemon !== undefined && hasFencingDisabled(daemon))) {
+      this.#sinceUs = undefined;
+      return;
+    }
     if (world.setup.fencing === undefined || !areBothMembers(world)) return;
     const isFenced = world.machines.some(({ daemon }) => {
       const fencing = daemon?.engine.node.options.fencing;

@@ -22,6 +22,7 @@ import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 import { hasOutlastedPeerLease } from './definitions.ts';
 import { isExcused } from './exceptions.ts';
+import { hasFencingDisabled, ignoresItsDevices } from './fencing-disabled.ts';
 
 type Fenced = Extract<StartEvidence, { kind: 'peerFenced' }>;
 type Start = Extract<EngineEffect, { type: 'operation' }>;
@@ -194,12 +195,14 @@ function silent(world: World, daemon: Daemon, start: Start, peerSeen: boolean): 
   const { node, transport } = daemon.engine;
   // A pair with nothing but a witness may rely on the end of a lease that nothing enforces.
   if (
-    node.options.fencing?.isWitnessOnly === true &&
+    (node.options.fencing?.isWitnessOnly === true ||
+      (node.options.witness !== undefined && hasFencingDisabled(daemon))) &&
     isExcused('S2: an unenforced lease has ended', hasOutlastedPeerLease(daemon))
   )
     return world.count('start: lease ended without enforcement');
   // Invariant S8 forbids a takeover without fencing on a node that has fence devices.
-  if (node.options.fencing !== undefined) return reportViolation(world, daemon, start, 'fencing is configured (S8)');
+  if (node.options.fencing !== undefined && !ignoresItsDevices(daemon))
+    return reportViolation(world, daemon, start, 'fencing is configured (S8)');
   if (transport.peer?.heard === 'up')
     return reportViolation(world, daemon, start, "the transport receives the peer's keepalives");
   // `presence` is the node's view of its peer. A peer that was seen must since have been declared `silent`.

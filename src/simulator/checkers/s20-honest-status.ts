@@ -12,6 +12,7 @@ import { ownershipOf, presentCore } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
 import { areBothMembers } from './contact.ts';
 import { isExcused } from './exceptions.ts';
+import { hasFencingDisabled } from './fencing-disabled.ts';
 
 /** The number of steps between two checks. A step is one event that a daemon processes. */
 const every = 50;
@@ -35,6 +36,8 @@ export function createHonestStatusChecker(): Checker {
         const why = node.options.fencing === undefined ? 'without fence devices' : 'without contact to its peer';
         if (node.options.fencing === undefined || node.peer.presence !== 'up')
           world.violate('S20', `${machine.name}: reports PROTECTED ${why}`);
+        if (hasFencingDisabled(daemon) && protectionOf(node).code !== 'protection-witness')
+          world.violate('S20', `${machine.name}: reports PROTECTED by devices although stonith-enabled is false`);
         const there = machine.other.daemon?.engine.node.options.fencing?.devices.length ?? 0;
         // `lease.ts` checks the protection by a witness.
         const needsDevice = !isExcused(

@@ -9,8 +9,10 @@
 
 import { usPerMs } from '../../core/base/types.ts';
 import { peerReportsFailure } from '../failed-stop.ts';
+import { presentCore } from '../world/versions.ts';
 import type { Checker } from './checker.ts';
 import { isExcused } from './exceptions.ts';
+import { hasFencingDisabled } from './fencing-disabled.ts';
 
 export function createNeedlessFencingChecker(): Checker {
   return {
@@ -27,6 +29,9 @@ export function createNeedlessFencingChecker(): Checker {
       const { groups = [], generation = 0 } = machine.other.history.leftRunning ?? {};
       const hasLeftSome = groups.length > 0 && generation >= (peer?.generation ?? 0);
       const isOrdered = machine.history.ofDaemon.openOrders.size > 0;
+      // Earlier releases fence whenever they have a device.
+      if (hasFencingDisabled(daemon) && !isOrdered && daemon.core === presentCore)
+        reportViolation('although stonith-enabled is false');
       if (isExcused('S6: an operator fences a peer that left resources running', hasLeftSome && isOrdered)) return;
       // `presence` is the membership logic's view of the peer, which unlike `heard` knows of a clean shutdown.
       if (engine.node.peer.presence === 'left') reportViolation('which has shut down cleanly');

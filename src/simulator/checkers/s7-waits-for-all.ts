@@ -16,6 +16,7 @@ import type { Daemon } from '../world/daemon.ts';
 import type { Checker } from './checker.ts';
 import { holdsCededVote } from './definitions.ts';
 import { isExcused } from './exceptions.ts';
+import { ignoresItsDevices } from './fencing-disabled.ts';
 
 /** The five minutes for which the loss of the peer is inherited. */
 const pendingForUs = 300_000_000;
@@ -51,7 +52,7 @@ export function createWaitForAllChecker(): Checker {
   return {
     effect(world, daemon, effect) {
       const { machine, engine } = daemon;
-      if (engine.node.options.fencing?.waitForAll !== true) {
+      if (engine.node.options.fencing?.waitForAll !== true || ignoresItsDevices(daemon)) {
         // The result of this attempt still counts if a reload turns `wait_for_all` on meanwhile.
         if (effect.type === 'fence') earlyAttempts.set(daemon, [...(earlyAttempts.get(daemon) ?? []), effect.attempt]);
         return;

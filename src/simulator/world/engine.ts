@@ -68,7 +68,7 @@ function crmConfiguration(files: Setup): CrmConfiguration {
       ...(isShared === undefined ? {} : { isShared }),
       ...(roleOf === undefined ? {} : { roleOf }),
     })),
-    requiresFencing: fencing !== undefined,
+    requiresFencing: fencing !== undefined && files.isFencingDisabled !== true,
     isStartFailureFatal: true,
     ...(stopOrder === undefined ? {} : { stopOrder }),
   };

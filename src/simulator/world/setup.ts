@@ -45,6 +45,8 @@ export interface Setup {
   readonly stopOrder?: StopOrderTable;
   /** The resources that this CIB version makes unmanaged, by node. */
   readonly maintenance?: Readonly<Record<string, NodeMaintenance>>;
+  /** The CIB has `stonith-enabled=false`, even if there are fence devices. */
+  readonly isFencingDisabled?: boolean;
   /** The order constraints, for the checkers: `then` starts only where `first` runs, and stops before it. */
   readonly orders?: readonly (readonly [first: string, then: string])[];
   readonly startTimeoutMs: number;

@@ -38,6 +38,8 @@ const edits = {
     text.replace(/<(?:group|clone) id="\w+">/, `$&${meta('maintenance', 'true')}`),
   'is-managed=false for the last primitive': (text: string) =>
     text.replace(/^(.*<primitive [^>]*)\/>/s, `$1>${meta('is-managed', 'false')}</primitive>`),
+  'stonith-enabled=false': (text: string) =>
+    text.replace('"stonith-enabled" value="true"', '"stonith-enabled" value="false"'),
 };
 export type MaintenanceKind = keyof typeof edits;
 const kinds = Object.keys(edits) as MaintenanceKind[];
@@ -52,7 +54,10 @@ function cibWith(kind: MaintenanceKind, scene: CrmScene, hasFencing: boolean): C
 }
 
 /** Returns the settings that this kind of maintenance gives each node, as the product's planner computes them. */
-export function filesWith(kind: MaintenanceKind, scene: CrmScene): Pick<Setup, 'crmDigest' | 'maintenance'> {
+export function filesWith(
+  kind: MaintenanceKind,
+  scene: CrmScene,
+): Pick<Setup, 'crmDigest' | 'maintenance' | 'isFencingDisabled'> {
   const cib = cibWith(kind, scene, false);
   const on = (node: string): NodeMaintenance => {
     const { resources, maintenance } = prepareConfiguration(cib, '', node, environment).configuration;
@@ -60,7 +65,7 @@ export function filesWith(kind: MaintenanceKind, scene: CrmScene): Pick<Setup, '
     return { unmanaged, ...(maintenance === undefined ? {} : { maintenance }) };
   };
   const maintenance = Object.fromEntries(nodeNames.map((node) => [node, on(node)]));
-  return { crmDigest: digestOf(kinds.indexOf(kind)), maintenance };
+  return { crmDigest: digestOf(kinds.indexOf(kind)), maintenance, isFencingDisabled: kind === 'stonith-enabled=false' };
 }
 
 export function plannerFor(scene: CrmScene, hasFencing: boolean): NonNullable<WorldOptions['planner']> {
@@ -73,9 +78,21 @@ export function plannerFor(scene: CrmScene, hasFencing: boolean): NonNullable<Wo
   };
 }
 
-export function maintenancePlan(seed: number): Plan {
+export const maintenancePlan = (seed: number): Plan =>
+  withCommits(
+    crmPlan(seed),
+    kinds.filter((kind) => kind !== 'stonith-enabled=false'),
+  );
+
+/** Returns a plan in which `stonith-enabled` is set to false and back, while the devices stay configured. */
+export function fencingTogglePlan(seed: number): Plan {
   const plan = crmPlan(seed);
-  const { faultsForMs, setup } = plan;
+  const faults = plan.faults.filter(({ kind }) => kind !== 'fenceLines');
+  return withCommits({ ...plan, faults }, ['stonith-enabled=false']);
+}
+
+function withCommits(plan: Plan, choices: readonly MaintenanceKind[]): Plan {
+  const { seed, faultsForMs, setup } = plan;
   const draw = new Draw(seed, 'maintenance');
   const commit = (kind: MaintenanceKind, atMs: number) => ({
     kind: 'reload',
@@ -94,7 +111,7 @@ export function maintenancePlan(seed: number): Plan {
     order: draw.uint32(),
   });
   const times = Array.from({ length: draw.between(4, 12) }, () => draw.between(3000, faultsForMs - 1000));
-  const added = times.flatMap((atMs) => [commit(draw.chance(0.3) ? 'none' : draw.pick(kinds), atMs), accident(atMs)]);
+  const added = times.flatMap((atMs) => [commit(draw.chance(0.3) ? 'none' : draw.pick(choices), atMs), accident(atMs)]);
   const others = plan.faults.filter(({ kind }) => kind !== 'reload');
   return { ...plan, faults: [...others, ...added, commit('none', faultsForMs - 500)] };
 }

@@ -1,5 +1,7 @@
 /** Crm mode: unmanaged resources survive the end of their daemon, and the peer does not start them while they may run. */
+
 import { describe, expect, it } from 'vitest';
+import { protectionOf } from '../../../src/core/node/status/protection.ts';
 import { allCheckers } from '../../../src/simulator/checkers/all.ts';
 import { unmetConditions } from '../../../src/simulator/checkers/l1-recovers.ts';
 import type { FenceSetup } from '../../../src/simulator/world/fence-devices.ts';
@@ -269,4 +271,53 @@ it('a node that ends maintenance during a partition fences the peer that is stil
 
 it.each([1, 2, 3])('run %i with random maintenance and faults keeps every invariant', (seed) => {
   expect(runMaintenance(maintenancePlan(seed)).violation).toBeUndefined();
+});
+
+describe('stonith-enabled=false, with devices from ha.cf', () => {
+  const off = 'stonith-enabled=false';
+  const phaseOf = ({ daemon }: Machine) => daemon?.engine.node.fencing.phase.value;
+
+  it.each(['waiting', 'attempting'])('ends a request that is %s', (phase) => {
+    const pair = new Pair(chain(1), true, 'none');
+    const [active, standby] =
+      pair.runningOn(pair.node1).length > 0 ? [pair.node1, pair.node2] : [pair.node2, pair.node1];
+    pair.cut(true).commit(off, [active]);
+    for (let steps = 0; steps < 1000 && phaseOf(standby) !== phase; steps++) pair.pass(0.01);
+    expect(phaseOf(standby)).toBe(phase);
+    const effects: string[] = [];
+    pair.world.addChecker({ effect: (_world, _daemon, { type }) => void effects.push(type) });
+    pair.commit(off, [standby]).pass(4);
+    expect(effects.filter((type) => /^(endF|f)ence$/.test(type))).toEqual(phase === 'waiting' ? [] : ['endFence']);
+    expect(pair.runningOn(standby)).not.toEqual([]);
+  });
+
+  it.each([0, 500])('lets a node that boots alone start, if it gets the CIB after %i ms', (configuredInMs) => {
+    const pair = new Pair(chain(1), true, 'none').cut(true);
+    pair.configuredInMs = configuredInMs;
+    for (const machine of pair.world.machines) machine.crash();
+    for (const machine of pair.commit(off).world.machines) machine.powerOn();
+    pair.pass(10);
+    expect(pair.actions.filter((action) => action.endsWith('fences'))).toEqual([]);
+    expect(pair.runningOn(pair.node2)).not.toEqual([]);
+  });
+
+  it.each(['lost', 'never seen'])('stops no clone, role or address when it ends while the peer is %s', (peer) => {
+    const pair = new Pair(replicated(), true, off);
+    const [lost, survivor] = pair.runningOn(pair.node1).includes('vip')
+      ? [pair.node1, pair.node2]
+      : [pair.node2, pair.node1];
+    lost.crash();
+    if (peer === 'never seen') survivor.crash();
+    survivor.powerOn();
+    expect(pair.pass(10).runningOn(survivor)).toEqual(['db', 'db#promoted', 'vip']);
+    pair.actions.length = 0;
+    expect(pair.commit('none').pass(6).actions).toEqual(peer === 'lost' ? [`${survivor.name} fences`] : []);
+  });
+
+  it('makes both nodes say UNPROTECTED as soon as one has applied it', () => {
+    const pair = new Pair(chain(1), true, 'none');
+    const { machines } = pair.commit(off, [pair.node1]).pass(1).world;
+    const verdict = { state: 'UNPROTECTED', code: 'protection-fencing-disabled', fields: { node: 'node1' } };
+    expect(machines.map(({ daemon }) => protectionOf(daemon!.engine.node))).toMatchObject([verdict, verdict]);
+  });
 });

@@ -1,7 +1,7 @@
 /** Maps a seed to its simulation plan and its run function, for each of the two modes. */
 import type { Plan } from '../../../src/simulator/plan.ts';
 import { commitsPlan, runCommits } from './crm-commits.ts';
-import { maintenancePlan, runMaintenance } from './crm-maintenance.ts';
+import { fencingTogglePlan, maintenancePlan, runMaintenance } from './crm-maintenance.ts';
 import { crmPlan, everyFaultFrom, runCrm } from './crm-runs.ts';
 import { withOneRelease, withRollingUpgrades } from './draw-upgrades.ts';
 import { whyNoEarlierCores } from './previous/release.ts';
@@ -19,8 +19,11 @@ const hasStores = (seed: number): boolean => seed % 11 === 0;
 
 const hasMaintenance = (seed: number): boolean => seed % 13 === 5;
 
+const togglesFencing = (seed: number): boolean => seed % 13 === 9 && crmPlan(seed).setup.fencing !== undefined;
+
 function crmLife(seed: number): Pick<ModeRuns, 'plan' | 'run'> {
   if (hasStores(seed)) return { plan: commitsPlan, run: runCommits };
+  if (togglesFencing(seed)) return { plan: fencingTogglePlan, run: runMaintenance };
   return hasMaintenance(seed) ? { plan: maintenancePlan, run: runMaintenance } : { plan: crmPlan, run: runCrm };
 }
 

@@ -651,7 +651,7 @@ const mutantsOfRules: readonly Mutant[] = [
     name: 'a node that boots alone fences first',
     file: 'src/core/node/fencing/unheard-peer.ts',
     find: 'return options.fencing?.waitForAll === false && !fencing.waitsOn;',
-    replace: 'return options.fencing !== undefined;',
+    replace: "return fencingPolicyOf(options) !== 'silence';",
     test: 'test/unit/core/node/fencing/workflow.test.ts',
   },
   {
@@ -678,16 +678,23 @@ const mutantsOfRules: readonly Mutant[] = [
   {
     name: 'a node without fence devices takes over unfenced although its peer has some',
     file: 'src/core/node/state.ts',
-    find: 'return options.fencing !== undefined || fencing.pairNeedsProof;',
+    find: "return fencingPolicyOf(options) !== 'silence' || fencing.pairRule.kind === 'proof';",
     replace: 'return options.fencing !== undefined;',
     test: 'test/unit/core/node/fencing/pair-rule.test.ts',
   },
   {
     name: 'a reload that removes the fence devices permits an unfenced takeover during a silence',
     file: 'src/core/node/fencing/pair-rule.ts',
-    find: 'else if (options.fencing !== undefined) fencing.pairNeedsProof = true;',
-    replace: 'else fencing.pairNeedsProof = false;',
+    find: "else if (policy !== 'silence') fencing.pairRule = proofRule(isEnforced);",
+    replace: "else fencing.pairRule = { kind: 'silence' };",
     test: 'test/unit/core/node/fencing/pair-rule.test.ts',
+  },
+  {
+    name: 'a node fences although stonith-enabled is false',
+    file: 'src/core/node/fencing/policy.ts',
+    find: 'crm?.requiresFencing === false',
+    replace: 'false',
+    test: 'test/simulation/outputs/fencing-disabled.test.ts',
   },
   {
     name: 'a pair is PROTECTED although the peer cannot fence',

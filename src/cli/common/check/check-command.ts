@@ -57,7 +57,7 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
   const refused = options.asHeartbeat ? !heartbeatVerdictOf(loaded.findings).loads : hasErrors(loaded.findings);
   // Valid files also give 6 if the running daemon would refuse to reload them.
   const code = refused || options.refusal !== undefined ? lsb.notConfigured : lsb.ok;
-  const cib = await cibForWitness(loaded, options);
+  const cib = await cibForProtection(loaded, options);
   const known = cib?.configuration ?? loaded.configuration;
   const judged =
     known === undefined || options.node !== undefined ? known : await withInstalledWatchdog(known, stateDir);
@@ -66,22 +66,23 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
     const columns = options.columns ?? 80;
     write(wrapLines(options.asHeartbeat ? heartbeatText(loaded) : pairbeatText(loaded, options), columns));
     if (!options.asHeartbeat && judged !== undefined) {
-      if (cib?.hasFenceDelay) write(wrapLines(idleDelayNote, columns));
+      if (cib?.hasFenceDelay && judged.witness !== undefined) write(wrapLines(idleDelayNote, columns));
       write(`\n${summarize(judged, configuredProtection(judged, hasCib()), columns)}`);
     }
   }
   return code;
 }
 
-/** In crm mode, the protection by a witness depends on the resources and fence devices of the CIB. */
-async function cibForWitness(
+/** In crm mode, the protection by a witness depends on the CIB, which can also disable the devices of ha.cf. */
+async function cibForProtection(
   { configuration }: LoadedConfiguration,
   { node, runDir }: CheckOptions,
 ): Promise<WithLastCib | undefined> {
-  if (configuration?.witness === undefined || configuration.resourceManager !== 'crm' || node !== undefined)
-    return undefined;
+  if (configuration?.resourceManager !== 'crm' || node !== undefined) return undefined;
+  if (configuration.witness === undefined && configuration.fencing === undefined) return undefined;
   const { withLastCib } = await import('../../../daemon/crm/last-cib.ts');
-  return withLastCib(configuration, directoriesFrom({ runDir }, process.env).runDir);
+  const cib = withLastCib(configuration, directoriesFrom({ runDir }, process.env).runDir);
+  return configuration.witness !== undefined || cib?.configuration.crm?.requiresFencing === false ? cib : undefined;
 }
 
 const idleDelayNote =

@@ -63,7 +63,7 @@ function takeoverText(configuration: Configuration): string {
     return `at most ${duration(configuredFailoverMs(configuration, witness))} after a node fails, with the vote of the witness`;
   const silence = `after ${duration(timing.deadtimeMs)} of silence`;
   const boot = `at boot after ${duration(timing.initdeadMs)}`;
-  if (fencing === undefined) return `${silence}; ${boot}`;
+  if (fencing === undefined || configuration.crm?.requiresFencing === false) return `${silence}; ${boot}`;
   if (fencing.devices.length === 0) return `${silence}, once an operator has confirmed that the peer is off`;
   return `${silence}, once the peer is fenced${tuning.waitForAll ? '' : `; ${boot}, also after fencing`}`;
 }

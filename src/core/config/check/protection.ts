@@ -19,6 +19,13 @@ export interface ConfiguredProtection {
   readonly advice: string;
 }
 
+const fencingDisabled: ConfiguredProtection = {
+  state: 'UNPROTECTED',
+  reason:
+    "stonith-enabled=false: the fence devices are not used, so after deadtime of silence, the peer's resources are started without proof that it has stopped",
+  advice: 'run "crm configure property stonith-enabled=true"',
+};
+
 /** Returns the verdict with its reason and advice. `hasCib` is true if this node has a CIB for crm mode. */
 export function configuredProtection(configuration: Configuration, hasCib = false): ConfiguredProtection {
   if (configuration.resourceManager === 'crm' && !hasCib) {
@@ -38,6 +45,7 @@ export function configuredProtection(configuration: Configuration, hasCib = fals
   }
   const { witness, fencing } = configuration;
   const byWitness = witness === undefined ? undefined : witnessProtection(configuration, witness);
+  if (fencing !== undefined && configuration.crm?.requiresFencing === false) return byWitness ?? fencingDisabled;
   // A witness with enforcement needs no device. Without enforcement, the devices decide.
   if (byWitness !== undefined && (byWitness.state === 'PROTECTED' || fencing === undefined)) return byWitness;
   if (fencing !== undefined) return withFencing(configuration, fencing);

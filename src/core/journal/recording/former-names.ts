@@ -121,6 +121,10 @@ export const formerNames: readonly Rename[] = [
   { in: 'fencing.power', from: 'saidUs', to: 'repliedUs' },
   { in: 'fencing.peerReport', from: 'saidUs', to: 'repliedUs' },
   { in: '', from: 'twins', to: 'resourceHolderHistory' },
+  { in: 'fencing', from: 'pairNeedsProof', to: 'pairRule.kind' },
+  { in: 'fencing', from: 'pairNeedsEnforcement', to: 'pairRule.needsEnforcement' },
+  { in: 'fencing.pairRule', property: 'kind', from: false, to: 'silence' },
+  { in: 'fencing.pairRule', property: 'kind', from: true, to: 'proof' },
 ];
 
 /**

@@ -10,10 +10,10 @@ export interface Rename {
    * an array and every value of a map or record.
    */
   readonly in: string;
-  /** If present, `from` and `to` are string values of this property. Otherwise they are dotted property paths. */
+  /** If present, `from` and `to` are values of this property. Otherwise they are dotted property paths. */
   readonly property?: string;
-  readonly from: string;
-  readonly to: string;
+  readonly from: string | boolean;
+  readonly to: string | boolean;
 }
 
 type Fields = Record<string, unknown>;
@@ -30,7 +30,7 @@ export function revertRenames(root: unknown, renames: readonly Rename[]): void {
 
 function applyRename(root: unknown, { in: path, property, from, to }: Rename): void {
   for (const owner of objectsAt(root, path)) {
-    if (property === undefined) moveProperty(owner, from, to);
+    if (property === undefined) moveProperty(owner, String(from), String(to));
     else if (owner[property] === from) owner[property] = to;
   }
 }

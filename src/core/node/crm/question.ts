@@ -305,13 +305,25 @@ function presenceAtPeer(state: NodeState, group: NodeState['groups'][number]): C
   if (isLeftRunningAtPeer(state, group)) return 'running';
   const mayRun = state.peer.presence === 'silent' && guardianVerdict(state, group) !== 'stopped';
   const ownership =
-    mayRun && needsProof(state) ? peerStatementOf(state, group)?.ownership : peerOwnership(state, group);
+    mayRun && needsProof(state) && !hasTakenOverOnSilence(state)
+      ? peerStatementOf(state, group)?.ownership
+      : peerOwnership(state, group);
   if (ownership === undefined) return undefined;
   if (ownership === 'running' && peerCrmReport(state)?.outdated?.includes(group.key) === true) return 'outdated';
   const presence = presences[ownership];
   // An action on a silent peer never reports its end, and the resource may run.
   return presence === 'changing' && state.peer.presence === 'silent' ? 'running' : presence;
 }
+
+/**
+ * Returns whether fencing was enabled only after this node had taken over from the silent peer. With the peer's last
+ * report, the scheduler would find those resources active on both nodes, and stop them here.
+ */
+const hasTakenOverOnSilence = ({ groups, peer }: NodeState): boolean =>
+  groups.some(
+    ({ takenUnfenced, evidence }) =>
+      takenUnfenced && evidence?.kind === 'unprotected' && evidence.silentSinceUs === peer.silentSinceUs,
+  );
 
 /**
  * Returns whether the scheduler is told that the absent peer still runs a resource that it left running as unmanaged.

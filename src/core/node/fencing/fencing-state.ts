@@ -51,6 +51,15 @@ export interface PastAttempt {
   readonly who: string | undefined;
 }
 
+/**
+ * What a takeover needs. It is a proof if either node uses fence devices or a witness. With both, `needsEnforcement`
+ * says that the end of the peer's lease counts only if something enforces it.
+ */
+export type PairRule = { readonly kind: 'silence' } | { readonly kind: 'proof'; readonly needsEnforcement?: true };
+
+export const needsEnforcement = ({ pairRule }: FencingState): boolean =>
+  pairRule.kind === 'proof' && pairRule.needsEnforcement === true;
+
 export interface FencingState {
   /** The state of the current request (request-machine.ts). */
   phase: StoredSnapshot<undefined>;
@@ -99,13 +108,8 @@ export interface FencingState {
   /** The last content written to peer-contact.json. */
   contactRecorded: string;
   readonly devices: Map<string, DeviceHealth>;
-  /** One of the nodes had fence devices when the peer was last heard, so its silence alone permits no start. */
-  pairNeedsProof: boolean;
-  /**
-   * Set only with a witness, if one of the nodes demanded fencing when the peer was last heard. The end of the peer's
-   * lease then permits a start only if something enforces it.
-   */
-  pairNeedsEnforcement?: true;
+  /** The rule that applied when the peer was last heard (pair-rule.ts). */
+  pairRule: PairRule;
   /**
    * A reload came while this node was waiting for a peer that it has never heard. It keeps waiting until the peer is
    * heard, even if the reload turned `wait_for_all` off: S7 (a booting node waits for its peer).
@@ -193,7 +197,7 @@ export function createFencing(): FencingState {
     inherited: undefined,
     contactRecorded: noContact,
     devices: new Map(),
-    pairNeedsProof: false,
+    pairRule: { kind: 'silence' },
     waitsOn: false,
     ruleRecorded: '{"needsProof":false,"liars":[]}',
     peerReportText: undefined,
@@ -213,6 +217,10 @@ export function createFencing(): FencingState {
 
 /** The content of fenced-peer.json without a confirmation. */
 export const noProof = '{}';
+
+/** An administrator has ordered the fencing, directly or by repeating a `confirm-off` that a device contradicted. */
+export const isOrderedByOperator = ({ ordered, confirmation }: FencingState): boolean =>
+  ordered !== undefined || confirmation?.attemptsBeforeInsisting !== undefined;
 
 export const fencePhaseOf = (fencing: FencingState): FencePhase => fencing.phase.value as FencePhase;
 

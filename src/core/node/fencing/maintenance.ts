@@ -5,10 +5,12 @@
  *
  * A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
  */
+
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import { guardianHasStoppedAll } from '../ownership/peer-guardian.ts';
 import { managedAgainAtPeer, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import type { NodeState } from '../state.ts';
+import { isOrderedByOperator } from './fencing-state.ts';
 
 /**
  * Returns whether the peer's daemon has ended cleanly, by a shutdown or through its guardian, and has left unmanaged
@@ -28,11 +30,8 @@ export function hasLeftResourcesRunning(state: NodeState): boolean {
  * the resource has stopped there before it may start it here.
  */
 export function isFencingSuspended(state: NodeState): boolean {
-  const { fencing, options, peer } = state;
-  // An administrator has ordered the fencing, directly or by repeating a `confirm-off` that a device contradicted.
-  // `confirm-off` declares that the peer is off, and `attemptsBeforeInsisting` is set by such a repetition; its value
-  // does not matter here.
-  if (fencing.ordered !== undefined || fencing.confirmation?.attemptsBeforeInsisting !== undefined) return false;
+  const { options, peer } = state;
+  if (isOrderedByOperator(state.fencing)) return false;
   if (options.crm?.maintenance?.isClusterWide === true) return true;
   if (!hasLeftResourcesRunning(state)) return false;
   return peer.presence === 'left' || managedAgainAtPeer(state).length === 0;

@@ -13,6 +13,7 @@ import { type Message, messageOf, textOf } from '../../transport/codec/message.t
 import { replyToCommand } from '../manager.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { fencePhaseOf } from './fencing-state.ts';
+import { hasDisabledDevices } from './policy.ts';
 import { trustedDevices } from './power.ts';
 import { canResetByWatchdog, isResetOverdue } from './self-reset.ts';
 import type { FenceAction } from './settings.ts';
@@ -118,7 +119,8 @@ function askPeer(state: NodeState, action: FenceAction, requestId: number | unde
   const fields = { node: options.self, peer: options.peer };
   const peerAbility = fencing.peerReport?.ability;
   const canPeerFence = peerAbility === 'works' || peerAbility === 'unasked' || state.lease?.peerAbility === 'watchdog';
-  if (peer.presence !== 'up' || !canPeerFence)
+  // The peer does not report disabled devices. It answers with a failure if it has none.
+  if (peer.presence !== 'up' || !(canPeerFence || hasDisabledDevices(options)))
     return reportOutcome(state, requestId, { code: 'fence-order-peer-cannot', fields });
   const message = messageOf(messageType, { action, who: `${who}@${options.self}` });
   state.effects.push({ type: 'send', message, dest: options.peer });

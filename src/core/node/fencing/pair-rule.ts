@@ -5,6 +5,7 @@
  *
  * The rule that applied when the peer fell silent stays in effect, even if a reload or a restart removes the devices.
  * Only the peer's return, an administrator or a device ends the wait. That is why the rule is stored on disk.
+ * `stonith-enabled=false` is such a decision of an administrator, so it applies at once, whatever devices the peer has.
  *
  * An incarnation is one run of a daemon, and its generation is the increasing number of that run. A proof is the
  * confirmation, by a fence device or an administrator, that the peer is off.
@@ -18,7 +19,8 @@ import { cutsOnlyStorage } from '../storage-access.ts';
 import { distrustDevice, distrustedDevices } from './devices.ts';
 import type { FencingReport, FencingRule, PeerFencingReport } from './fencing-report.ts';
 import { abilities } from './fencing-report.ts';
-import { healthOf } from './fencing-state.ts';
+import { healthOf, needsEnforcement, type PairRule } from './fencing-state.ts';
+import { fencingPolicyOf, hasDisabledDevices, isFencingDisabled, type PolicySettings } from './policy.ts';
 import { readSbdFields, sbdFields, sbdObstacleOf } from './sbd.ts';
 import { readUnfencingField, unfencingFields } from './unfencing.ts';
 
@@ -28,10 +30,12 @@ import { readUnfencingField, unfencingFields } from './unfencing.ts';
  */
 export function ownFencingReport(state: NodeState): FencingReport {
   const settings = state.options.fencing;
-  // `needsProof` is true if this node has fencing configured, or the pair's rule (`pairNeedsProof`) demands it.
+  // `needsProof` is true if this node has fencing configured, or the pair's rule (`pairRule`) demands it.
   const report = { needsProof: needsProof(state), device: '', repliedUs: 0 };
   // `unconfigured` means that this node has no fencing configuration of its own.
-  if (settings === undefined) return { ...report, ability: 'unconfigured' };
+  const policy = fencingPolicyOf(state.options);
+  if (settings === undefined || policy === 'silence') return { ...report, ability: 'unconfigured' };
+  if (policy === 'witness') return { ...report, ability: 'none' };
   // fence_kdump confirms only a node whose kernel has crashed, and never one that has lost power or hangs.
   const general = settings.devices.filter(({ type }) => !/(^|\+)fence_kdump($|\+)/.test(type));
   const health = general.map(({ name }) => ({
@@ -91,7 +95,7 @@ export function readFencingReport(state: NodeState, status: Message): void {
 
 /** Reads the part of the report that a short status has too. On a lossy link, no other status may arrive. */
 export function readFencingRule(state: NodeState, status: Message): void {
-  const { fencing, peer } = state;
+  const { fencing } = state;
   // The peer is heard, which ends a wait for it that was carried across a reload.
   fencing.waitsOn = false;
   readSurvivedGeneration(state, status);
@@ -100,21 +104,29 @@ export function readFencingRule(state: NodeState, status: Message): void {
     fencing.peerReportText = text;
     fencing.peerReport = decode(text, state.nowUs);
   }
-  // A peer that sends no `pbprot` (`untold`) may still have fence devices in the ha.cf lines that were fetched from it.
-  const theirs = isConfigured(fencing.peerReport) || (text === undefined && state.exchange.theirs?.some(isFenceLine));
-  // `pairNeedsProof` is the rule. It is set at once, but is cleared only by a keepalive that is known to be current
-  // (`fresh`: written for our incarnation). Heartbeat 3 cannot mark its keepalives so.
-  if (theirs === true || state.options.fencing !== undefined) fencing.pairNeedsProof = true;
-  else if (peer.fresh || peer.product === 'heartbeat') fencing.pairNeedsProof = false;
-  const hasPeerDevices = isConfigured(fencing.peerReport) && fencing.peerReport.ability !== 'none';
-  if (state.options.witness !== undefined && (hasPeerDevices || demandsFencing(state)))
-    fencing.pairNeedsEnforcement = true;
-  else if (peer.fresh && fencing.pairNeedsEnforcement) delete fencing.pairNeedsEnforcement;
+  fencing.pairRule = ruleAfterReport(state, fencing.peerReport);
 }
 
-/** Returns whether this node's configuration asks for more than a witness. */
-const demandsFencing = ({ options: { fencing } }: NodeState): boolean =>
-  fencing !== undefined && fencing.isWitnessOnly !== true;
+/**
+ * The rule becomes stricter at once, but is relaxed only by a keepalive that is known to be current (`fresh`: written
+ * for our incarnation). Heartbeat 3 cannot mark its keepalives so.
+ */
+function ruleAfterReport({ options, fencing, peer, exchange }: NodeState, report: PeerFencingReport): PairRule {
+  const policy = fencingPolicyOf(options);
+  const countsDevices = !isFencingDisabled(options);
+  const hasPeerDevices = countsDevices && isConfigured(report) && report.ability !== 'none';
+  // A peer that sends no `pbprot` may still have fence devices in the ha.cf lines that were fetched from it.
+  const hasPeerLines =
+    countsDevices && fencing.peerReportText === undefined && exchange.theirs?.some(isFenceLine) === true;
+  // A peer that has only a witness reports `none`.
+  if (policy === 'silence' && !hasPeerDevices && !hasPeerLines && report.ability !== 'none')
+    return peer.fresh || peer.product === 'heartbeat' ? { kind: 'silence' } : fencing.pairRule;
+  const isDemanded = options.witness !== undefined && (hasPeerDevices || policy === 'fencing');
+  return proofRule(isDemanded || (!peer.fresh && needsEnforcement(fencing)));
+}
+
+const proofRule = (isEnforced: boolean): PairRule =>
+  isEnforced ? { kind: 'proof', needsEnforcement: true } : { kind: 'proof' };
 
 /**
  * Disables a device if the peer reports (`pbalive`) that the incarnation which the device confirmed as off has
@@ -151,19 +163,31 @@ function decode(text: string | undefined, nowUs: Microseconds): PeerFencingRepor
  */
 export function keepRule(state: NodeState): void {
   const { peer, fencing, options } = state;
+  const policy = fencingPolicyOf(options);
+  const isEnforced = needsEnforcement(fencing) || (options.witness !== undefined && policy === 'fencing');
   // A peer that has shut down cleanly is not waited for, so the new configuration alone sets the rule.
-  if (peer.presence === 'left') fencing.pairNeedsProof = false;
-  else if (options.fencing !== undefined) fencing.pairNeedsProof = true;
-  if (peer.presence === 'left') delete fencing.pairNeedsEnforcement;
-  else if (options.witness !== undefined && demandsFencing(state)) fencing.pairNeedsEnforcement = true;
+  if (peer.presence === 'left') fencing.pairRule = { kind: 'silence' };
+  else if (policy !== 'silence') fencing.pairRule = proofRule(isEnforced);
   // The node goes on waiting for the unheard peer, even if the reload turns `wait_for_all` off.
   if (peer.presence === 'never' && options.fencing?.waitForAll === true) fencing.waitsOn = true;
+}
+
+/**
+ * Drops the demands of fence devices from the rule when `stonith-enabled=false` takes effect. Those of a witness stay.
+ * `before` are the settings that a reload has replaced.
+ */
+export function liftRuleIfDisabled({ options, fencing }: NodeState, before?: PolicySettings): void {
+  if (!isFencingDisabled(options) || (before !== undefined && isFencingDisabled(before))) return;
+  // Before the first CIB, the rule comes from the disk. If no device explains it, it may be that of a removed witness.
+  if (before?.crm === undefined && !hasDisabledDevices(options)) return;
+  const hadWitness = needsEnforcement(fencing) || (options.witness ?? before?.witness) !== undefined;
+  fencing.pairRule = { kind: hadWitness ? 'proof' : 'silence' };
 }
 
 /** Writes the rule to disk if it has changed. Called at the end of a step. */
 export function recordRule(state: NodeState): void {
   const { fencing } = state;
-  const content = ruleRecord(needsProof(state), distrustedDevices(state), fencing.pairNeedsEnforcement);
+  const content = ruleRecord(needsProof(state), distrustedDevices(state), needsEnforcement(fencing));
   if (content === fencing.ruleRecorded) return;
   fencing.ruleRecorded = content;
   state.effects.push({ type: 'persist', recordId: state.nextRecordId++, name: 'fencing-rule.json', content });
@@ -175,12 +199,13 @@ export function recordRule(state: NodeState): void {
  */
 export function adoptRule(state: NodeState, rule: FencingRule | undefined): void {
   if (rule === undefined) return;
-  state.fencing.pairNeedsProof = rule.needsProof;
-  if (rule.needsEnforcement === true) state.fencing.pairNeedsEnforcement = true;
-  state.fencing.ruleRecorded = ruleRecord(rule.needsProof, rule.liars, state.fencing.pairNeedsEnforcement);
+  const isEnforced = rule.needsEnforcement === true;
+  state.fencing.pairRule = rule.needsProof ? proofRule(isEnforced) : { kind: 'silence' };
+  state.fencing.ruleRecorded = ruleRecord(rule.needsProof, rule.liars, isEnforced);
+  liftRuleIfDisabled(state);
   for (const device of rule.liars)
     if (state.options.fencing?.devices.some(({ name }) => name === device) === true) distrustDevice(state, device);
 }
 
-const ruleRecord = (proof: boolean, distrusted: readonly string[], needsEnforcement: true | undefined): string =>
-  JSON.stringify({ needsProof: proof, liars: distrusted, needsEnforcement });
+const ruleRecord = (proof: boolean, distrusted: readonly string[], isEnforced: boolean): string =>
+  JSON.stringify({ needsProof: proof, liars: distrusted, needsEnforcement: isEnforced || undefined });

@@ -10,7 +10,8 @@ import { arm } from '../../base/timers.ts';
 import { usPerSecond } from '../../base/types.ts';
 import type { NodeState } from '../state.ts';
 import { cutsOnlyStorage, hasStorageAccess } from '../storage-access.ts';
-import { healthOf } from './fencing-state.ts';
+import { healthOf, isOrderedByOperator } from './fencing-state.ts';
+import { isFencingDisabled } from './policy.ts';
 import { isSbdDevice, sbdObstacleOf } from './sbd.ts';
 import type { FencePower } from './settings.ts';
 
@@ -38,6 +39,12 @@ export function trustedDevices(state: NodeState): string[] {
         (hasStorageAccess(state) || !cutsOnlyStorage(state, name)),
     );
 }
+
+/** With `stonith-enabled=false`, only an administrator can have the peer fenced. */
+export const isFencingForbidden = ({ options, fencing }: NodeState): boolean =>
+  isFencingDisabled(options) && !isOrderedByOperator(fencing);
+
+export const canAttempt = (state: NodeState): boolean => !isFencingForbidden(state) && trustedDevices(state).length > 0;
 
 /** The status of other devices is that of a slot on a disk or of a reservation, and says nothing about the power. */
 export const knowsPower = (state: NodeState, device: string): boolean =>

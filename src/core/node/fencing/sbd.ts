@@ -17,7 +17,7 @@ import { usPerMs } from '../../base/types.ts';
 import { safeMsgwaitSeconds, shortestMsgwaitSeconds, usesSbd } from '../../config/fencing/sbd.ts';
 import { type Field, type Message, textOf } from '../../transport/codec/message.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
-import type { NodeState } from '../state.ts';
+import { type NodeState, needsProof } from '../state.ts';
 import {
   type SbdDaemon,
   type SbdObservation,
@@ -143,7 +143,7 @@ export function settleSbd(state: NodeState): boolean {
   updateAlarms(state, sbd);
   if (sbd.lapsedUs === undefined) return false;
   const { presence } = state.peer;
-  const isNeeded = proof === undefined && presence !== 'left';
+  const isNeeded = proof === undefined && presence !== 'left' && needsProof(state);
   const dueUs = sbd.lapsedUs + state.options.deadtimeMs * usPerMs;
   if (isNeeded && presence === 'up' && state.nowUs < dueUs) {
     arm(state.timers, 'sbd lapse', dueUs);

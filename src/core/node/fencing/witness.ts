@@ -4,11 +4,14 @@
  * proof: the confirmation that permits starting the peer's resources. The lease machine (core/lease) says when it has
  * ended.
  */
+
 import type { FenceProof } from '../evidence.ts';
 import { unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import type { NodeState } from '../state.ts';
+import { needsEnforcement } from './fencing-state.ts';
 import { hasLeftResourcesRunning } from './maintenance.ts';
-import { trustedDevices } from './power.ts';
+import { fencingPolicyOf } from './policy.ts';
+import { canAttempt } from './power.ts';
 import { lastPeerGeneration } from './predecessor.ts';
 
 /** Returns whether a lost peer is not fenced, because this node lacks the vote or a device. An order is carried out. */
@@ -16,7 +19,7 @@ export function isLeftToWitness(state: NodeState): boolean {
   const { lease, fencing, peer } = state;
   if (lease === undefined || fencing.ordered !== undefined || peer.presence === 'up') return false;
   if (fencing.confirmation?.attemptsBeforeInsisting !== undefined) return false;
-  return !lease.hasVote || trustedDevices(state).length === 0;
+  return !lease.hasVote || !canAttempt(state);
 }
 
 /**
@@ -25,7 +28,7 @@ export function isLeftToWitness(state: NodeState): boolean {
  * peer is silent still count (pair-rule.ts).
  */
 export function acceptsUnenforced({ options, fencing }: NodeState): boolean {
-  return options.fencing?.isWitnessOnly === true && fencing.pairNeedsEnforcement !== true;
+  return fencingPolicyOf(options) === 'witness' && !needsEnforcement(fencing);
 }
 
 /** Returns the proof for a lost peer whose lease has ended, or `undefined` if there is none yet. */

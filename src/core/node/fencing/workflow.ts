@@ -32,7 +32,7 @@ import { askAgainIfPeerWasOn, isLatePeerOff } from './late-peer.ts';
 import { hasLeftResourcesRunning, isFencingSuspended, noteSparedPeer } from './maintenance.ts';
 import { type ConfirmOff, confirmOff, settleConfirmation } from './manual-confirmation.ts';
 import { settleOrder } from './order.ts';
-import { pollPower, trustedDevices } from './power.ts';
+import { canAttempt, isFencingForbidden, pollPower, trustedDevices } from './power.ts';
 import { delayBeforeFirstAttemptMs } from './precedence.ts';
 import { lastPeerGeneration } from './predecessor.ts';
 import { takeProof, useProof } from './proof.ts';
@@ -62,6 +62,7 @@ export function settleFencing(state: NodeState): void {
   // These two advance an administrator's `confirm-off` and an explicit order to fence, and reply when they are decided.
   settleConfirmation(state, confirmationActions);
   settleOrder(state);
+  if (isFencingForbidden(state)) endAutomaticRequest(state);
   const phase = fencePhaseOf(state.fencing);
   // The peer is spared if it would be fenced, but maintenance mode or unmanaged resources forbid that.
   const isSpared = phase !== 'recording' && phase !== 'confirmed' && isTarget(state) && isFencingSuspended(state);
@@ -213,6 +214,23 @@ function giveUpRequest(state: NodeState, phase: FencePhase): void {
   if (phase === 'waiting' || phase === 'attempting') resetFencing(state);
 }
 
+/** Ends the delay, the attempt or the retries of a request that began before `stonith-enabled=false`. A proof stays. */
+function endAutomaticRequest(state: NodeState): void {
+  const { fencing, options } = state;
+  const phase = fencePhaseOf(fencing);
+  if (phase === 'recording' || phase === 'confirmed') return;
+  fencing.mustFencePeer = false;
+  // A witness may still demand a proof. Such a request makes no attempt, and waits for an administrator.
+  if (needsProof(state) && (phase === 'idle' || fencing.attempts === 0)) return;
+  resetFencing(state);
+  if (phase === 'idle') return;
+  state.effects.push({
+    type: 'log',
+    level: 'warning',
+    message: { code: 'fencing-disabled', fields: { peer: options.peer } },
+  });
+}
+
 function settleIdle(state: NodeState): void {
   const { options, fencing } = state;
   // Without an order, nothing is fenced if the pair uses no fencing (`needsProof`), or there is no CIB yet or no
@@ -286,19 +304,18 @@ function begin(state: NodeState, delayMs: number): void {
   const code = fencing.mustFencePeer ? 'fencing-failed-stop' : 'fencing-needed';
   const message = { code, fields: { peer: options.peer, delayMs } };
   // An order has already been logged.
-  if (trustedDevices(state).length > 0 && fencing.ordered === undefined)
+  if (canAttempt(state) && fencing.ordered === undefined)
     state.effects.push({ type: 'log', level: 'warning', message });
   settleWaiting(state);
 }
 
 function settleWaiting(state: NodeState): void {
-  const { fencing, options } = state;
+  const { fencing } = state;
   // A request that may not fence ends here, unless an administrator is insisting: repeating a `confirm-off` although a
   // device reports the peer as ON.
   if (!mayFence(state) && fencing.confirmation?.attemptsBeforeInsisting === undefined) return resetFencing(state);
   if (isLeftToWitness(state)) return resetFencing(state);
-  // The trusted devices are those that are not disabled after a false confirmation.
-  if (options.fencing === undefined || trustedDevices(state).length === 0) return withoutDevice(state);
+  if (!canAttempt(state)) return withoutDevice(state);
   endAlarm(state, 'fencing-no-device');
   if (fencing.attempts === 0 && state.nowUs < fencing.dueUs && isLatePeerOff(state)) skipDelay(state);
   // The power query for a manual confirmation goes first.

@@ -13,6 +13,7 @@ import { hasAlarm } from '../alarms.ts';
 import type { FencingReport, PeerFencingReport } from '../fencing/fencing-report.ts';
 import { fencePhaseOf } from '../fencing/fencing-state.ts';
 import { ownFencingReport } from '../fencing/pair-rule.ts';
+import { hasDisabledDevices, isFencingDisabled } from '../fencing/policy.ts';
 import { hasPowerAgain } from '../fencing/power.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
@@ -139,6 +140,9 @@ function fencingOfPair(state: NodeState, cannot: Cannot): ProtectionView {
   const { self, peer } = state.options;
   const ours = ownFencingReport(state);
   const theirs: PeerFencingReport = state.fencing.peerReport ?? { ability: 'untold' };
+  const node = nodeWithFencingDisabled(state, ours, theirs);
+  if (node !== undefined)
+    return { state: 'UNPROTECTED', code: 'protection-fencing-disabled', fields: { peer, self, node } };
   if (ours.ability === 'unconfigured' && (theirs.ability === 'unconfigured' || theirs.ability === 'untold')) {
     // The devices were removed, but the requirement to fence stays until the peer has confirmed that it has none
     // either.
@@ -153,6 +157,19 @@ function fencingOfPair(state: NodeState, cannot: Cannot): ProtectionView {
   if (theirs.ability === 'untold')
     return { state: 'UNPROTECTED', code: 'protection-peer-untold', fields: { peer, self } };
   return storageProtection(state) ?? { state: 'PROTECTED', code: 'protection-fenced', fields: { peer, self } };
+}
+
+/** Returns the node that would take over on silence although the pair has devices. A commit reaches one node first. */
+function nodeWithFencingDisabled(
+  { options }: NodeState,
+  ours: FencingReport,
+  theirs: PeerFencingReport,
+): string | undefined {
+  if (options.crm === undefined || theirs.ability === 'untold') return undefined;
+  if (!isFencingDisabled(options)) return ours.ability === 'works' && !theirs.needsProof ? options.peer : undefined;
+  return !ours.needsProof && (hasDisabledDevices(options) || theirs.ability !== 'unconfigured')
+    ? options.self
+    : undefined;
 }
 
 /** Returns why `node` could not fence `other` now, or `undefined` if it could. */

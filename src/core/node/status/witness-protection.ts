@@ -3,8 +3,10 @@
  * anything would enforce the end of the peer's lease. Each node reports its own ability to the other. The texts for the
  * reasons are in src/messages/witness.ts.
  */
+
 import type { Problem } from '../../base/result.ts';
 import type { LeaseView, TakeoverAbility } from '../../lease/view.ts';
+import { hasEnabledDevices } from '../fencing/policy.ts';
 import { acceptsUnenforced } from '../fencing/witness.ts';
 import type { NodeState } from '../state.ts';
 
@@ -32,7 +34,7 @@ export function witnessVerdict(state: NodeState, survivor: string): WitnessVerdi
 export function waitForWitness(state: NodeState, lease: LeaseView): string | undefined {
   if (!lease.hasVote) return `protection-alone-${lostVoteReasons[lease.ability] ?? 'asking'}`;
   // With a device, the fencing rules explain what is happening.
-  if ((state.options.fencing?.devices.length ?? 0) > 0) return undefined;
+  if (hasEnabledDevices(state.options)) return undefined;
   const isStuck = lease.ability === 'unbound' || (lease.ability === 'none' && !acceptsUnenforced(state));
   return isStuck ? 'protection-alone-unenforced' : 'protection-alone-waiting';
 }

@@ -21,7 +21,8 @@ export function createAliaser(renames: readonly Rename[]): (node: object) => voi
       for (const owner of ownersAt(node as Fields, path)) {
         if (owner === undefined || done.has(owner)) continue;
         done.add(owner);
-        for (const { from, to } of ofPath) addGetter(owner, to.split('.'), readerOf(owner, from.split('.')));
+        for (const { from, to } of ofPath)
+          addGetter(owner, String(to).split('.'), readerOf(owner, String(from).split('.')));
       }
   };
 }

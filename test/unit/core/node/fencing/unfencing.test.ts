@@ -1,8 +1,10 @@
 /** Tests storage fencing: when a node unfences itself, and what a node does that was fenced and keeps running. */
+
 import { describe, expect, it } from 'vitest';
 import type { FencingSettings } from '../../../../../src/core/node/fencing/settings.ts';
 import type { NodeOptions } from '../../../../../src/core/node/settings.ts';
 import { protectionOf } from '../../../../../src/core/node/status/protection.ts';
+import { awaitsUnfencing } from '../../../../../src/core/node/storage-access.ts';
 import { nodeOptions, vip, web } from '../lone-node.ts';
 import { type Name, TwoNodes } from '../two-nodes.ts';
 import { fencing } from './fenced-pair.ts';
@@ -204,4 +206,23 @@ it('calls a pair with storage fencing PROTECTED only if it runs no address', () 
     (groups) => protectionOf(storagePair({ groups }).boot().members.node1.engine.node).state,
   );
   expect(states).toEqual(['PROTECTED', 'UNPROTECTED']);
+});
+
+it.each([true, false])(
+  'after a failed unfencing with stonith-enabled=%s, a start waits only if that is true',
+  (requiresFencing) => {
+    const { pair, broken } = storagePair();
+    broken.add('node1');
+    const { node } = pair.boot('node1').boot('node2').run(500).members.node1.engine;
+    const crm = { digest: '', resources: [], requiresFencing, isStartFailureFatal: true };
+    expect(awaitsUnfencing({ ...node, options: { ...node.options, crm } }, 'web')).toBe(requiresFencing);
+  },
+);
+
+it('a node with a power device knows that the storage device of its peer protects no address', () => {
+  const { pair, verdict } = storagePair();
+  const { node } = pair.boot('node1').boot('node2').run(500).members.node1.engine;
+  const settings = { ...node.options, fencing: { ...settingsFor(), devices: fencing.devices } };
+  pair.sendEvent('node1', { type: 'reconfigure', settings }).run(500);
+  expect(verdict('node1')).toBe('protection-storage-not-addresses');
 });
