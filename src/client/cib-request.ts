@@ -9,7 +9,7 @@
 import type { Readable, Writable } from 'node:stream';
 import { setTimeout as delay } from 'node:timers/promises';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
-import { describe } from '../messages/catalogue.ts';
+import { describe, describeWithAdvice } from '../messages/catalogue.ts';
 import {
   type CibCommit,
   type CibPeer,
@@ -100,7 +100,8 @@ export function plannerCibSource(
     const answer = (await send(request)) as Result<CibCommit>;
     if (!answer.ok || answer.value.notice?.fields['why'] !== 'slow') return toCommitted(answer);
     const copy = await waitForPeerCopy(peerCopy, ['lacking'], slowPeerWaitMs);
-    return copy.ok && copy.value === 'stored' ? success({ version: answer.value.version }) : toCommitted(answer);
+    const { notice: _outdated, ...stored } = answer.value;
+    return toCommitted(copy.ok && copy.value === 'stored' ? success(stored) : answer);
   };
   return {
     name,
@@ -129,12 +130,11 @@ export function plannerCibSource(
  */
 function toCommitted(answer: Result<CibCommit>): Result<CibCommitted> {
   if (!answer.ok) return answer;
-  const { version, notice } = answer.value;
-  if (notice === undefined) return { ok: true, value: { version } };
-  return {
-    ok: true,
-    value: { version, notice: noticeText(notice), ...(isWaitingForPeer(notice) ? { isHeldUp: true } : {}) },
-  };
+  const { version, notice, warning } = answer.value;
+  const texts = [...(warning ? [describeWithAdvice(warning)] : []), ...(notice ? [noticeText(notice)] : [])];
+  if (texts.length === 0) return success({ version });
+  const isHeldUp = notice !== undefined && isWaitingForPeer(notice);
+  return success({ version, notice: texts.join(' '), ...(isHeldUp ? { isHeldUp } : {}) });
 }
 
 /**

@@ -21,7 +21,7 @@ export interface CibReading {
 export interface CibCommitted {
   /** The new version, as `admin_epoch.epoch.num_updates`. */
   readonly version: string;
-  /** A warning for the user, present if the commit is stored on this node only. It includes the reason. */
+  /** A warning for the user, for example that the commit is stored on this node only, or lowers the protection. */
   readonly notice?: string;
   /** The peer is up but does not have the commit yet. The cluster does not act on it until the peer has it. */
   readonly isHeldUp?: true;

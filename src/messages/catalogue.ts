@@ -40,6 +40,7 @@ import { pageCommandMessages } from './page-commands.ts';
 import { pingMessages } from './ping.ts';
 import { plainText } from './plain-text.ts';
 import { protectionMessages } from './protection.ts';
+import { protectionLossMessages } from './protection-loss.ts';
 import { proveMessages } from './prove.ts';
 import { qnetdMessages } from './qnetd.ts';
 import { quorumMessages } from './quorum.ts';
@@ -77,6 +78,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Witness and lease': witnessMessages,
   'Setting up a witness': witnessSetupMessages,
   'The witness in the status': witnessStatusMessages,
+  'Changes that lower the protection': protectionLossMessages,
   'Reaching the witness': witnessClientMessages,
   'A qnetd witness': qnetdMessages,
   'Links and packets': linkMessages,
@@ -134,6 +136,10 @@ export function describeLine(problem: Problem): string {
   const { what, meaning } = describe(problem);
   return meaning === '' ? what : `${what} ${meaning}`;
 }
+
+/** Like `describeLine`, followed by the advice. */
+export const describeWithAdvice = (problem: Problem): string =>
+  `${describeLine(problem)} ${describe(problem).advice}`.trim();
 
 export function templateOf(code: string): MessageTemplate | undefined {
   for (const area of Object.values(catalogue)) {

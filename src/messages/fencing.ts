@@ -154,7 +154,7 @@ export const fencingMessages: MessageTable = {
   },
   'fencing-now-power': { what: '{peer} was off, and {device} reports that it is on again; it has not rejoined yet.' },
   'fencing-now-reset': {
-    what: '{peer} was powered off with {device} and is being powered on again; it has not rejoined yet.',
+    what: '{device} has confirmed the reset of {peer}; it has not rejoined yet.',
   },
   'fencing-now-operator': { what: '{peer} is off: {who} has confirmed it.' },
   'confirm-off-peer-has-power': {

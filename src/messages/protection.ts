@@ -75,7 +75,7 @@ export const protectionMessages: MessageTable = {
     advice: 'If {peer} is off, run "pairbeat confirm-off {peer} --yes". Then make ha.cf the same on both nodes.',
   },
   'protection-peer-was-reset': {
-    what: '{device} has powered {peer} off and is powering it on again, but {peer} has not rejoined. No node could take over from this node.',
+    what: '{device} has confirmed the reset of {peer}, but {peer} has not rejoined. No node could take over from this node.',
     advice: 'If {peer} does not come back, check that it boots, that heartbeat runs there, and that the links work.',
   },
   'protection-waiting-for-peer': {
@@ -91,7 +91,7 @@ export const protectionMessages: MessageTable = {
     advice: 'Start heartbeat on {peer}, and check that both nodes have the same links, port and keys.',
   },
   'protection-peer-silent': {
-    what: '{peer} is dead, so no node could take over from this node.',
+    what: '{peer} is dead or unreachable, so no node could take over from this node.',
     advice: 'Bring {peer} back.',
   },
   'protection-peer-left': {

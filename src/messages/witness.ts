@@ -18,7 +18,7 @@ export const witnessMessages: MessageTable = {
   'witness-vote-won': { what: "{peer} no longer renews this node's lease, and this node has the witness's vote." },
   'witness-vote-lost': {
     what: "{peer} has the witness's vote.",
-    meaning: 'This node runs no resources until it hears {peer} again.',
+    meaning: 'This node may run no managed resources until it hears {peer} again.',
     advice: 'Repair the links between the nodes, or start {peer}.',
   },
   'witness-vote-ceded': {
@@ -31,11 +31,11 @@ export const witnessMessages: MessageTable = {
     advice: 'Check the links between the nodes, and run "pairbeat witness status".',
   },
   'peer-lease-ended': {
-    what: 'The lease of {peer} has ended, and {enforcement}.',
+    what: 'The lease of {peer} has ended, and {enforcement}[. Unmanaged resources outlive a lease, so {unmanaged} may still run there].',
     values: {
       enforcement: {
-        watchdog: 'its watchdog has reset it unless it had stopped its resources',
-        lifetime: 'its kernel has removed its addresses',
+        watchdog: 'its watchdog has had the time to reset it if a managed resource was still running',
+        lifetime: 'its kernel has had the time to remove its managed addresses',
         none: 'nothing guarantees that it has stopped its resources (UNPROTECTED)',
       },
     },
@@ -48,7 +48,7 @@ export const witnessMessages: MessageTable = {
   'evidence-leaseEnded': { what: "This node had the witness's vote, and the lease of {peer} had ended." },
   'quorum-witness': { what: '{self} is alone, and keeps quorum as long as its lease is renewed.' },
   'quorum-no-lease': {
-    what: "{self} is alone and does not have the witness's vote, so it runs no resources.",
+    what: "{self} is alone and does not have the witness's vote, so it may run no managed resources.",
     advice: 'Start {peer}, or repair the links to it. "pairbeat witness status" shows who has the vote.',
   },
   'protection-witness': {
@@ -107,7 +107,7 @@ export const witnessMessages: MessageTable = {
     advice: `Start {peer}, or repair the links to it. ${confirmOff}`,
   },
   'protection-alone-unreachable': {
-    what: '{self} reaches neither {peer} nor the witness, so it runs no resources once its lease has ended.',
+    what: '{self} reaches neither {peer} nor the witness, so it may run no managed resources once its lease has ended.',
     advice: `Repair the network of {self}, or the witness. ${confirmOff}`,
   },
   'protection-alone-outvoted': {
@@ -131,7 +131,7 @@ export const witnessMessages: MessageTable = {
     advice: 'Keep {peer} off until {self} reaches the witness again, or until the links between the nodes work.',
   },
   'protection-alone-survivor': {
-    what: "{self} serves alone with the witness's vote, because the lease of {peer} has ended.",
+    what: "{peer} is not heard, and its lease has ended. {self} continues with the witness's vote.",
     advice: 'Start {peer}, or repair the links to it.',
   },
 };

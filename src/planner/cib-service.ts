@@ -61,6 +61,8 @@ export interface CibServiceOptions {
   readonly nodes: readonly string[];
   /** Returns the wall-clock time, for the configuration history. */
   readonly now: () => string;
+  /** Is called before a commit. The result is called after it, and returns a warning if it has lowered the protection. */
+  readonly watchProtection?: () => () => Promise<Problem | undefined>;
   /** Writes a line to the daemon's log. */
   readonly log?: (problem: Problem) => void;
 }
@@ -85,10 +87,12 @@ export class CibService {
       return success({ peer: peerCopyOf(this.#options.store.state, situation) });
     }
     const named = { ...question, tool: printableTool(question.tool) };
+    const protectionLoss = this.#options.watchProtection?.();
     const result = await (named.ask === 'confirm' ? this.#confirm(named, user) : this.#commit(named, user));
     // `ConfigurationManager` logs the commits that succeed, because tools are not their only source.
     if (!result.ok) this.logRefusal(named.tool, user, result.problem);
-    return result;
+    const warning = result.ok ? await protectionLoss?.() : undefined;
+    return result.ok && warning !== undefined ? success({ ...result.value, warning }) : result;
   }
 
   /** Logs only the code of the problem, because its fields may quote the submitted document. */

@@ -246,6 +246,18 @@ export class PlannerProcess {
     }
   }
 
+  /** Only the daemon can judge a commit, because the protection also depends on its files and on the watchdogs. */
+  #watchProtection(): () => Promise<Problem | undefined> {
+    const replaced = this.#digest;
+    const settings = (): unknown => [this.#configured?.fencing, { ...this.#configured?.configuration, digest: '' }];
+    const before = settings();
+    return async () => {
+      if (replaced === '' || isDeepStrictEqual(before, settings())) return undefined;
+      const loss = (await this.#requestSituation())?.protectionLoss;
+      return loss?.replaced === replaced ? loss.warning : undefined;
+    };
+  }
+
   async #serve({ runDir, access }: ToPlanner & { readonly type: 'serve' }): Promise<void> {
     this.#runDir = runDir;
     this.#writeFiles();
@@ -266,6 +278,7 @@ export class PlannerProcess {
       withStatus: (cib, situation) =>
         this.#planService?.withStatus(cib, situation, nowS()) ??
         withStatus(cib, situation, { nowS: nowS(), digestOf: () => '' }),
+      watchProtection: () => this.#watchProtection(),
       nodes: this.#members(),
       now: () => new Date().toISOString(),
       log: (problem) => this.#send({ type: 'problem', problem }),

@@ -55,6 +55,8 @@ export interface CibCommit {
   readonly version: string;
   /** Present if only one node has stored the commit. It gives the reason. */
   readonly notice?: Problem;
+  /** Present if the commit has lowered the protection of the pair. */
+  readonly warning?: Problem;
 }
 
 /**

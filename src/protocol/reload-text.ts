@@ -22,8 +22,11 @@ export function reloadText(report: ReloadReport): string {
   if (later.length > 0)
     parts.push('These changes need "heartbeat -R", which keeps the resources running:\n', ...later.map(lineText));
   if (now.length > 0) parts.push('The peer needs the same files: reload it too.\n');
-  return parts.join('');
+  return parts.join('') + warningsText(report);
 }
+
+export const warningsText = ({ warnings = [] }: Pick<ReloadReport, 'warnings'>): string =>
+  warnings.map((warning) => `WARNING: ${plainText(warning)}\n`).join('');
 
 const lineText = ({ sign, line }: ReloadReport['changes'][number]): string => `  ${sign} ${plainText(line)}\n`;
 

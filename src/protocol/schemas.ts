@@ -269,7 +269,7 @@ export interface VerbResults {
   readonly configuration: ConfigurationReport;
   readonly reloadKeys: KeysReport;
   readonly reload: ReloadReport;
-  readonly restart: CommandReport;
+  readonly restart: RestartReport;
   readonly stop: CommandReport;
 }
 
@@ -328,7 +328,11 @@ export interface ReloadReport {
   /** The groups that the reload would start on this node. Only a dry run reports them. */
   readonly starts?: readonly ReloadStartReport[];
   readonly keysChanged: boolean;
+  /** Present if the changes lower the protection of the pair. */
+  readonly warnings?: readonly string[];
 }
+
+export type RestartReport = CommandReport & Pick<ReloadReport, 'warnings'>;
 
 export interface ReloadStartReport {
   readonly group: string;

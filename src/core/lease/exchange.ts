@@ -16,7 +16,7 @@ import {
   type LeaseStatement,
   statementFields,
 } from './message.ts';
-import { isWatchdogWeakened } from './reliance.ts';
+import { hasNoWatchdog, isWatchdogWeakened } from './reliance.ts';
 import { extendLease, isOnDisk, type LeaseStep, timingOf, wakeAt } from './state.ts';
 import { takeoverAbility } from './takeover.ts';
 import { encodeTerms, type LeaseTerms, waitMsOf } from './terms.ts';
@@ -109,5 +109,6 @@ function ownStatement(step: LeaseStep): LeaseStatement {
   if (mayHoldCession(state)) flags.push('holdsCession');
   if (state.witness.problem !== undefined) flags.push('noWitness');
   const { terms } = state.exchange;
+  if (terms?.enforcement.kind === 'lifetime' && hasNoWatchdog(state)) flags.push('noWatchdog');
   return { witness: facts.witness?.id ?? '', terms, serves: facts.serves, ability: takeoverAbility(step), flags };
 }

@@ -12,7 +12,7 @@ import { type TakeoverAbility, takeoverAbilities } from './view.ts';
 export const leaseCapability = 'lease';
 const messageType = 'pblease';
 
-const flags = ['stored', 'votes', 'claims', 'cedes', 'holdsCession', 'noWitness'] as const;
+const flags = ['stored', 'votes', 'claims', 'cedes', 'holdsCession', 'noWitness', 'noWatchdog'] as const;
 /**
  * - `stored`: the terms of the echoed message are on the sender's disk.
  * - `votes`: the sender uses the witness's vote.
@@ -20,6 +20,7 @@ const flags = ['stored', 'votes', 'claims', 'cedes', 'holdsCession', 'noWitness'
  * - `cedes`: the sender has ceded its vote to the receiver.
  * - `holdsCession`: the sender may still be using the receiver's vote.
  * - `noWitness`: the sender cannot reach the witness.
+ * - `noWatchdog`: the sender's terms name address lifetimes, and it has no watchdog that could take their place.
  */
 export type LeaseFlag = (typeof flags)[number];
 

@@ -23,3 +23,14 @@ export function isWatchdogWeakened({ record, host }: LeaseState): boolean {
   const armedMs = host.enforcement.armedMs ?? host.enforcement.watchdogMs;
   return armedMs === undefined || armedMs > limitMs;
 }
+
+export const hasNoWatchdog = ({ host }: LeaseState): boolean =>
+  host.kind === 'reported' && host.enforcement.watchdogMs === undefined;
+
+/** Returns whether either node of a bound pair is known to have no watchdog on which the other could rely. */
+export function pairLacksWatchdog(state: LeaseState): boolean {
+  const { record, exchange } = state;
+  const isMissingOnPeer =
+    record.peerTerms?.enforcement.kind === 'none' || exchange.received?.flags.includes('noWatchdog') === true;
+  return record.bound !== undefined && (hasNoWatchdog(state) || isMissingOnPeer);
+}

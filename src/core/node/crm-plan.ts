@@ -4,6 +4,7 @@
  * planner has the CIB and decides placement, but only the ownership gate permits a start. Journals record these types,
  * so a renamed property needs an entry in `serialized-names.ts`.
  */
+import type { Problem } from '../base/result.ts';
 import type { WitnessFacts } from '../cib/watchdog-options.ts';
 
 /** The state of a resource on a node, as far as it is known. */
@@ -84,6 +85,8 @@ export interface CrmQuestion {
   readonly canFence: boolean;
   /** Present if this node has a witness. Only a situation for tools has it. */
   readonly witness?: WitnessFacts;
+  /** The last change that lowered the protection, with the digest that it replaced. Only a situation for tools has it. */
+  readonly protectionLoss?: { readonly replaced: string; readonly warning: Problem };
   readonly nodes: readonly CrmNode[];
 }
 

@@ -14,6 +14,7 @@
 
 import { isDeepStrictEqual } from 'node:util';
 import { groupKey, usPerMs } from '../../core/base/types.ts';
+import { protectionLoss } from '../../core/config/check/protection-loss.ts';
 import type {
   AlertAgent,
   Configuration,
@@ -25,6 +26,7 @@ import { clusterAddressType } from '../../core/config/resources/cluster-address.
 import { leaseTiming, takeoverWaitMs } from '../../core/config/runtime/lease-timing.ts';
 import { watchdogTimeoutSeconds } from '../../core/config/runtime/watchdog.ts';
 import type { Engine } from '../../core/engine.ts';
+import { pairLacksWatchdog } from '../../core/lease/reliance.ts';
 import type { PermanentChange } from '../../core/node/clients/script-messages.ts';
 import { isQuiet, situationNow } from '../../core/node/crm/question.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';
@@ -93,6 +95,7 @@ export class CrmMode {
   #link: StoreLink | undefined;
   #configured: Configured | undefined;
   #calls: Readonly<Record<string, AgentCall>> = {};
+  #protectionLoss: CrmQuestion['protectionLoss'];
   #onFirstAnswer = (): void => undefined;
   #stopRefreshing = (): void => undefined;
   readonly #failoverPlans: FailoverPlanCache;
@@ -246,7 +249,8 @@ export class CrmMode {
 
   /** Adds the witness, on which it depends whether a CIB needs a fence device and may rely on a watchdog. */
   #situationForTools(): CrmQuestion | undefined {
-    const situation = this.#situation();
+    const known = this.#situation();
+    const situation = known && { ...known, ...(this.#protectionLoss && { protectionLoss: this.#protectionLoss }) };
     const configuration = this.#running?.live.configuration;
     if (situation === undefined || configuration?.witness === undefined) return situation;
     const { deadtimeMs } = configuration.timing;
@@ -265,10 +269,12 @@ export class CrmMode {
    */
   #activateConfiguration(): void {
     if (this.#running === undefined) return;
-    const { host, live } = this.#running;
+    const { host, live, engine } = this.#running;
     // These are the fence devices before the change, from which `nodeSettings` tells which ones are new.
     const devices = live.configuration.fencing?.devices ?? [];
-    live.replace(this.apply(live.configuration));
+    const after = this.apply(live.configuration);
+    this.#noteProtectionLoss(live.configuration, after, engine);
+    live.replace(after);
     const { crm, fencing } = live.configuration;
     host.reconfigure({
       calls: this.#calls,
@@ -277,6 +283,16 @@ export class CrmMode {
     });
     const settings = nodeSettings(live.configuration, devices);
     this.#feedNode({ type: 'reconfigure', nowUs: this.#parts.nowUs(), settings });
+  }
+
+  /** Logs the warning, and keeps it for the planner, which passes it to the tool that has made the commit. */
+  #noteProtectionLoss(before: Configuration, after: Configuration, { lease }: Engine): void {
+    const warning = protectionLoss({ before, after, when: 'now', lacksWatchdog: pairLacksWatchdog(lease) });
+    if (warning !== undefined) {
+      this.#parts.log.write('warning', warning);
+      this.#protectionLoss = { replaced: before.crm?.digest ?? '', warning };
+    }
+    if (this.#protectionLoss?.replaced === after.crm?.digest) this.#protectionLoss = undefined;
   }
 
   /** Whether `enable-acl=true` leaves all changes to root. */

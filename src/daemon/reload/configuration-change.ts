@@ -18,7 +18,7 @@ import { execAgain } from '../../io/system/replace-process.ts';
 import type { AgentHost } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Directories } from '../../protocol/directories.ts';
-import type { CommandReport, ReloadReport } from '../../protocol/schemas.ts';
+import type { ReloadReport, RestartReport } from '../../protocol/schemas.ts';
 import { agentEnvironment } from '../configuration/agent-environment.ts';
 import { guardianSettingsOf } from '../configuration/guardian-settings.ts';
 import { loadConfiguration } from '../configuration/load-configuration.ts';
@@ -28,6 +28,7 @@ import { nodeSettings, transportSettings } from '../engine-factory.ts';
 import type { Hooks } from '../hooks/hooks.ts';
 import type { RunRecord } from '../state/run-record.ts';
 import { dropsWitnessTooEarly, findObstacle } from './obstacles.ts';
+import { warnOfLowerProtection } from './protection-warnings.ts';
 import { type ReloadOptions, type ReloadParts, reload } from './reload.ts';
 import { prepareRestart } from './restart.ts';
 import { createStartCheck } from './start-check.ts';
@@ -56,7 +57,7 @@ export interface ConfigurationChange {
    */
   advertise(deadtimeMs: number): void;
   /** Restarts the daemon in place. On success the answer is sent first, and then the process is replaced. */
-  restart(who: string): Promise<Result<CommandReport>>;
+  restart(who: string): Promise<Result<RestartReport>>;
 }
 
 /** The time allowed for the answer to reach the client before the process is replaced. */
@@ -105,7 +106,7 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
   }
 
   /** Checks the files first, because the daemon must not exit if it could not start again with them. */
-  async function restartNow(who: string): Promise<Result<CommandReport>> {
+  async function restartNow(who: string): Promise<Result<RestartReport>> {
     const loaded = await load();
     const errors = loaded.findings.filter(({ severity }) => severity === 'error').length;
     if (loaded.configuration === undefined || hasErrors(loaded.findings))
@@ -128,7 +129,10 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
     if (!ready.ok) return ready;
     parts.log.write('notice', { code: 'restarting', fields: { who } });
     setTimeout(() => reexecute(parts), lastAnswerMs);
-    return success({ state: 'accepted' });
+    return success({
+      state: 'accepted',
+      ...warnOfLowerProtection(parts, 'restart', configuration, loaded.configuration),
+    });
   }
 
   return {

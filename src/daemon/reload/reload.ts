@@ -29,6 +29,7 @@ import type { ChangeKeysOptions } from './change-keys.ts';
 import { groupPlan } from './group-plan.ts';
 import { dropsWitnessTooEarly, findObstacle, type StartCheck } from './obstacles.ts';
 import { previewStarts } from './preview-starts.ts';
+import { warnOfLowerProtection } from './protection-warnings.ts';
 
 export interface ReloadParts {
   readonly live: LiveConfiguration;
@@ -91,6 +92,7 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
     groups: groupPlan(parts.engine, after.groups),
     keysChanged: keys.value.changed,
     dryRun: options.dryRun === true,
+    ...warnOfLowerProtection(parts, options.dryRun === true ? 'dryRun' : 'reload', before, after),
   };
   if (options.dryRun === true) {
     const settings = nodeSettings(reloadableConfiguration(before, after), before.fencing?.devices ?? []);

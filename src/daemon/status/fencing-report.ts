@@ -11,6 +11,7 @@
 import { usPerMs } from '../../core/base/types.ts';
 import { fencePhaseOf, healthOf } from '../../core/node/fencing/fencing-state.ts';
 import { hasPowerAgain } from '../../core/node/fencing/power.ts';
+import { unmanagedAtPeer } from '../../core/node/ownership/unmanaged-at-peer.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { cutsOnlyStorage } from '../../core/node/storage-access.ts';
 import { describeLine } from '../../messages/catalogue.ts';
@@ -88,8 +89,13 @@ function currentActivityText(node: NodeState): string | undefined {
   // A device reports power on a peer that was confirmed off and has not been heard since.
   if (hasPowerAgain(node))
     return describeLine({ code: 'fencing-now-power', fields: { peer, device: fencing.power?.device ?? '' } });
-  if (proof?.by === 'witness')
-    return describeLine({ code: 'peer-lease-ended', fields: { peer, enforcement: proof.action } });
+  if (proof?.by === 'witness') {
+    const unmanaged = unmanagedAtPeer(node).join(', ');
+    return describeLine({
+      code: 'peer-lease-ended',
+      fields: { peer, enforcement: proof.action, ...(unmanaged === '' ? {} : { unmanaged }) },
+    });
+  }
   if (proof?.by === 'operator')
     return describeLine({ code: 'fencing-now-operator', fields: { peer, who: proof.name } });
   if (proof !== undefined && cutsOnlyStorage(node, proof.name))

@@ -90,7 +90,7 @@ describe.each(modes)('in %s mode, with a witness', (mode) => {
       const history = site.pair.services.get('node2')!.history!;
       history.flushSync();
       const texts = history.latest(50).map(({ text }) => text);
-      expect(texts.join('\n')).toMatch(/has the witness's vote[\s\S]*detect 2\d{3}\.\d ms, lease [45]\d{3}\.\d ms/);
+      expect(texts.join('\n')).toMatch(/has the witness's vote[\s\S]*detect 2\d{3}\.\d ms, lease 8\d{3}\.\d ms/);
     });
   });
 
@@ -134,7 +134,7 @@ describe('in crm mode, with a witness', () => {
   it('what-if knows the vote and the lease', () =>
     withSite('crm', etcd, async (site) => {
       const nodeDown = await site.crm('what-if node-down node1');
-      expect(nodeDown).toMatch(/waits until the lease of node1 has ended, at most 6.9 s[\s\S]*web .*node2/);
+      expect(nodeDown).toMatch(/waits until the lease of node1 has ended, at most 10.8 s[\s\S]*web .*node2/);
       expect(nodeDown).not.toContain('Fencing is off');
       expect(await site.crm('what-if split')).toMatch(/^node1 would continue[\s\S]*Nothing would be started/);
       expect(await site.crm('what-if witness-down')).toContain('node2 would cede its vote');

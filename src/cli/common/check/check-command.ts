@@ -57,7 +57,7 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
   const refused = options.asHeartbeat ? !heartbeatVerdictOf(loaded.findings).loads : hasErrors(loaded.findings);
   // Valid files also give 6 if the running daemon would refuse to reload them.
   const code = refused || options.refusal !== undefined ? lsb.notConfigured : lsb.ok;
-  const cib = await cibForProtection(loaded, options);
+  const cib = await activeCib(loaded, options);
   const known = cib?.configuration ?? loaded.configuration;
   const judged =
     known === undefined || options.node !== undefined ? known : await withInstalledWatchdog(known, stateDir);
@@ -73,16 +73,14 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
   return code;
 }
 
-/** In crm mode, the protection by a witness depends on the CIB, which can also disable the devices of ha.cf. */
-async function cibForProtection(
+/** In crm mode, the protection depends on the resources and fence devices of the CIB. */
+async function activeCib(
   { configuration }: LoadedConfiguration,
   { node, runDir }: CheckOptions,
 ): Promise<WithLastCib | undefined> {
   if (configuration?.resourceManager !== 'crm' || node !== undefined) return undefined;
-  if (configuration.witness === undefined && configuration.fencing === undefined) return undefined;
   const { withLastCib } = await import('../../../daemon/crm/last-cib.ts');
-  const cib = withLastCib(configuration, directoriesFrom({ runDir }, process.env).runDir);
-  return configuration.witness !== undefined || cib?.configuration.crm?.requiresFencing === false ? cib : undefined;
+  return withLastCib(configuration, directoriesFrom({ runDir }, process.env).runDir);
 }
 
 const idleDelayNote =

@@ -9,8 +9,12 @@
  * A group is one line of haresources, and its `owner` is the preferred node that the line names.
  */
 
-import type { ConfiguredProtection } from '../../../core/config/check/protection.ts';
-import { configuredFailoverMs, configuredResetSeconds } from '../../../core/config/check/witness-protection.ts';
+import { type ConfiguredProtection, enabledFencing } from '../../../core/config/check/protection.ts';
+import {
+  configuredEnforcement,
+  configuredFailoverMs,
+  configuredResetSeconds,
+} from '../../../core/config/check/witness-protection.ts';
 import type { Configuration, GroupConfiguration, LinkConfiguration } from '../../../core/config/configuration.ts';
 import type { FencingConfiguration } from '../../../core/config/fencing/fence-device.ts';
 import { doubtClauses } from '../../../core/config/messages/watchdog-doubts.ts';
@@ -27,7 +31,7 @@ export function summarize(configuration: Configuration, protection: ConfiguredPr
   const rows: [string, string][] = [
     ['nodes', nodes.map((node) => (node === localNode ? `${node} (this node)` : node)).join(', ')],
     ['keepalive', `every ${duration(timing.keepaliveMs)}, late after ${duration(timing.warntimeMs)}`],
-    ['takeover', takeoverText(configuration)],
+    ['takeover', takeoverText(configuration, protection)],
     ['links', links.map(linkText).join('\n')],
     [configuration.resourceManager === 'crm' ? 'resources' : 'groups', groupsText(configuration)],
     ['failback', failbackText(configuration)],
@@ -56,14 +60,28 @@ export function summarize(configuration: Configuration, protection: ConfiguredPr
     .join('');
 }
 
+function takeoverText(configuration: Configuration, { state }: ConfiguredProtection): string {
+  const { resourceManager, crm, fencing, witness } = configuration;
+  if (crm?.maintenance?.isClusterWide === true) return 'none while the cluster is in maintenance';
+  if (resourceManager === 'crm' && crm === undefined)
+    return `${takeoverTimeText(configuration)}\nonly if the CIB permits it, which was not examined`;
+  const needsOperator = witness === undefined && crm === undefined && fencing?.devices.length === 0;
+  return state === 'CANNOT FAIL OVER' && !needsOperator
+    ? `not assured: see ${state} below`
+    : takeoverTimeText(configuration);
+}
+
 /** With `waitForAll`, a node that boots alone never takes over by itself, so no time is given for the boot. */
-function takeoverText(configuration: Configuration): string {
-  const { timing, fencing, tuning, witness } = configuration;
+function takeoverTimeText(configuration: Configuration): string {
+  const { timing, tuning, witness } = configuration;
+  const fencing = enabledFencing(configuration);
+  if (witness !== undefined && fencing !== undefined && configuredEnforcement(configuration).kind === 'none')
+    return `after ${duration(timing.deadtimeMs)} of silence, with the vote of the witness, once the peer is fenced`;
   if (witness !== undefined)
     return `at most ${duration(configuredFailoverMs(configuration, witness))} after a node fails, with the vote of the witness`;
   const silence = `after ${duration(timing.deadtimeMs)} of silence`;
   const boot = `at boot after ${duration(timing.initdeadMs)}`;
-  if (fencing === undefined || configuration.crm?.requiresFencing === false) return `${silence}; ${boot}`;
+  if (fencing === undefined) return `${silence}; ${boot}`;
   if (fencing.devices.length === 0) return `${silence}, once an operator has confirmed that the peer is off`;
   return `${silence}, once the peer is fenced${tuning.waitForAll ? '' : `; ${boot}, also after fencing`}`;
 }
@@ -180,7 +198,11 @@ function respawnText({ kind, user, file, args }: Configuration['respawnPrograms'
   return kind === 'failfast' ? `${program} (failfast: this machine reboots if it exits)` : program;
 }
 
-function fencingText({ tuning, localNode, nodes, witness }: Configuration, { devices }: FencingConfiguration): string {
+function fencingText(
+  { tuning, localNode, nodes, witness, crm }: Configuration,
+  { devices }: FencingConfiguration,
+): string {
+  if (crm?.requiresFencing === false) return 'disabled by stonith-enabled=false';
   if (devices.length === 0) return 'no device that this node can use';
   const peer = nodes.find((node) => node !== localNode) ?? 'the peer';
   const probed = tuning.fenceProbeIntervalMs === 0 ? 'never' : `every ${duration(tuning.fenceProbeIntervalMs)}`;

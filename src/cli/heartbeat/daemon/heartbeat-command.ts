@@ -12,8 +12,8 @@ import { findDaemon, isStillRunning, nodeNameIn } from '../../../daemon/pid-file
 import { describe, describeLine } from '../../../messages/catalogue.ts';
 import type { Directories } from '../../../protocol/directories.ts';
 import { lsb, lsbStatus } from '../../../protocol/exit-codes.ts';
-import { reloadText } from '../../../protocol/reload-text.ts';
-import type { ReloadReport } from '../../../protocol/schemas.ts';
+import { reloadText, warningsText } from '../../../protocol/reload-text.ts';
+import type { ReloadReport, RestartReport } from '../../../protocol/schemas.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { type HeartbeatOptions, heartbeatUsage, readHeartbeatOptions } from './heartbeat-options.ts';
 
@@ -28,7 +28,7 @@ export type LoadPurpose = 'start' | 'reload' | 'print';
 export interface DaemonRequests {
   status(runDir: string): Promise<Result<StatusReport>>;
   reload(runDir: string): Promise<Result<ReloadReport>>;
-  restart(runDir: string): Promise<Result<unknown>>;
+  restart(runDir: string): Promise<Result<RestartReport>>;
 }
 
 export interface HeartbeatServices {
@@ -213,6 +213,7 @@ async function restart(options: HeartbeatOptions, services: HeartbeatServices): 
   if (!before.ok) return refuseRequest(services, before.problem);
   const accepted = await services.daemon.restart(runDir);
   if (!accepted.ok) return refuseRequest(services, accepted.problem);
+  if (accepted.value.warnings !== undefined) services.error(warningsText(accepted.value));
   for (let waitedMs = 0; waitedMs < restartTimeoutMs; waitedMs += restartPollMs) {
     await services.pause(restartPollMs);
     const now = await services.daemon.status(runDir);

@@ -166,7 +166,7 @@ async function remove({ invocation, pair }: Call): Promise<number> {
     const rest =
       remaining === undefined
         ? protectionText(status, invocation.terminal.columns)
-        : `When ${remaining} is online, run there: ${localRemoveCommand}\n`;
+        : `${protectionText(status, invocation.terminal.columns)}When ${remaining} is online, run there: ${localRemoveCommand}\n`;
     const isFencingMissing = status.resourceManager === 'crm' && status.fencing?.devices.length === 0;
     return `The witness has been removed from ${nodes.join(' and ')}.\n${rest}${isFencingMissing ? withoutFencing : ''}`;
   });

@@ -43,12 +43,32 @@ export function configuredProtection(configuration: Configuration, hasCib = fals
       advice: 'name the second machine on the node line of ha.cf on both nodes',
     };
   }
-  const { witness, fencing } = configuration;
+  const { witness, crm, tuning } = configuration;
+  if (witness === undefined && crm !== undefined && !tuning.twoNode && crm.noQuorumPolicy !== 'ignore') {
+    return {
+      state: 'CANNOT FAIL OVER',
+      reason: 'with two_node off, a node that loses its peer has no quorum, and takes nothing over',
+      advice: 'set "two_node on" in pairbeat.conf on both nodes, or add a witness (pairbeat witness add)',
+    };
+  }
+  const fencing = enabledFencing(configuration);
   const byWitness = witness === undefined ? undefined : witnessProtection(configuration, witness);
-  if (fencing !== undefined && configuration.crm?.requiresFencing === false) return byWitness ?? fencingDisabled;
   // A witness with enforcement needs no device. Without enforcement, the devices decide.
-  if (byWitness !== undefined && (byWitness.state === 'PROTECTED' || fencing === undefined)) return byWitness;
+  if (byWitness?.state === 'PROTECTED') return byWitness;
+  const unarmed = crm?.requiresFencing === true ? withoutDevice(configuration, byWitness) : undefined;
+  if (unarmed !== undefined) return unarmed;
   if (fencing !== undefined) return withFencing(configuration, fencing);
+  if (byWitness !== undefined) return byWitness;
+  if (configuration.fencing !== undefined) return fencingDisabled;
+  if (crm !== undefined) {
+    return {
+      state: 'UNPROTECTED',
+      reason:
+        'with stonith-enabled=false, the resources of a silent peer are started without fencing, so they can run on both nodes',
+      advice:
+        'set stonith-enabled=true with a fence device for each node (docs/configure/fencing.md), or add a witness (pairbeat witness add)',
+    };
+  }
   // Several links over one device share its cable.
   const devices = [...new Set(configuration.links.map(({ device }) => device))];
   return {
@@ -59,6 +79,25 @@ export function configuredProtection(configuration: Configuration, hasCib = fals
       devices.length > 1
         ? `add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md) or a witness (pairbeat witness add); links over ${devices.length} devices make a split brain unlikely if they use separate cables and switches`
         : `add a fence device (a stonith_host line in ha.cf, docs/configure/fencing.md) or a witness (pairbeat witness add), and a link over another network; with only ${devices.join()}, one broken cable causes a split brain`,
+  };
+}
+
+/** Returns the devices that fence a lost peer. With `stonith-enabled=false`, none does. */
+export const enabledFencing = ({ fencing, crm }: Configuration): FencingConfiguration | undefined =>
+  crm?.requiresFencing === false ? undefined : fencing;
+
+/** Judges a CIB that demands fencing. Returns `undefined` if each node has a device for the other. */
+function withoutDevice(
+  { fencing, localNode, nodes }: Configuration,
+  byWitness: ConfiguredProtection | undefined,
+): ConfiguredProtection | undefined {
+  const unfenced = nodes.filter((node) => (node === localNode ? !fencing?.peerCanFence : !fencing?.devices.length));
+  if (unfenced.length === 0) return undefined;
+  const reason = `the CIB demands fencing, and no fence device can fence ${unfenced.join(' or ')}, so nothing is taken over if that node fails`;
+  return {
+    state: 'CANNOT FAIL OVER',
+    reason: byWitness === undefined ? reason : `${byWitness.reason}; ${reason}`,
+    advice: byWitness?.advice ?? 'add or start a stonith resource for each node (docs/configure/fencing.md)',
   };
 }
 

@@ -90,7 +90,7 @@ async function heartbeat(
     daemon: {
       status: () => Promise.resolve(success(healthy)),
       reload: () => Promise.resolve(success(reloaded)),
-      restart: () => Promise.resolve(success({ state: 'accepted' })),
+      restart: () => Promise.resolve(success({ state: 'accepted' as const })),
     },
     directives: [
       { name: 'keepalive', default: '1', summary: 'interval of keepalives' },
@@ -278,10 +278,11 @@ describe('heartbeat -R', () => {
     const daemon = {
       ...noRequests,
       status: () => Promise.resolve(success({ ...healthy, generation: ++asked < 4 ? 7 : 8 })),
-      restart: () => Promise.resolve(success({ state: 'accepted' })),
+      restart: () => Promise.resolve(success({ state: 'accepted' as const, warnings: ['No watchdog.'] })),
     };
     const answer = await heartbeat('-R', { daemon });
     expect(answer).toMatchObject({ code: 0, out: expect.stringContaining('kept running') });
+    expect(answer.error).toBe('WARNING: No watchdog.\n');
     expect(asked).toBe(4);
   });
 
