@@ -11,6 +11,8 @@ import { must, script } from '../hosts/commands.ts';
 export interface Configuration {
   /** Lines for ha.cf, in addition to those for the nodes, links, timers and fence device. */
   readonly haCf: readonly string[];
+  /** In seconds. Default: 60. */
+  readonly deadtime?: number;
   /** Default: true. */
   readonly hasFenceDevice?: boolean;
   /** Contents by absolute path. */
@@ -30,8 +32,6 @@ const haCf = [
   'ucast eth0 192.168.122.102',
   'bcast eth1',
   'keepalive 2',
-  'warntime 30',
-  'deadtime 60',
   'initdead 600',
   'realtime off',
 ];
@@ -51,8 +51,10 @@ export async function packPayload(folder: string, packages: readonly string[], s
   write('/usr/sbin/fence_strip', readFileSync(script('fence_strip'), 'utf8'), 0o755);
   write('/etc/hosts', '127.0.0.1 localhost\n192.168.122.101 node1\n192.168.122.102 node2\n');
   write('/etc/ha.d/authkeys', `auth 1\n1 sha256 ${randomBytes(32).toString('hex')}\n`, 0o600);
+  const { deadtime = 60 } = suite;
+  const timers = [`warntime ${deadtime / 2}`, `deadtime ${deadtime}`];
   const fencing = suite.hasFenceDevice === false ? [] : ['stonith_host * fence_strip delay=0'];
-  write('/etc/ha.d/ha.cf', `${[...haCf, ...fencing, ...suite.haCf].join('\n')}\n`, 0o600);
+  write('/etc/ha.d/ha.cf', `${[...haCf, ...timers, ...fencing, ...suite.haCf].join('\n')}\n`, 0o600);
   write('/etc/ha.d/pairbeat.conf', `${pairbeatConf.join('\n')}\n`);
   for (const [path, text] of Object.entries(suite.files)) write(path, text);
   await must(['tar', '--owner=0', '--group=0', '-C', tree, '-cf', `${tree}.tar`, '.']);

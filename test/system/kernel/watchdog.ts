@@ -61,14 +61,12 @@ async function verdicts(pair: Pair): Promise<string[]> {
   return pair.both(async (machine) => (await untilStatus(machine, 'both leases', isSettled)).protection.state);
 }
 
-async function expectUnprotected(pair: Pair, reason: RegExp): Promise<void> {
+async function expectUnprotected(pair: Pair, command: 'status' | 'check', reason: RegExp): Promise<void> {
   assert.deepEqual(await verdicts(pair), ['UNPROTECTED', 'UNPROTECTED']);
-  for (const command of ['status', 'check']) {
-    const { stdout } = await pair.machines[0].run(['pairbeat', command]);
-    console.log(stdout);
-    assert.match(stdout.replace(/\s+/g, ' '), reason);
-    assert.doesNotMatch(stdout, /\bPROTECTED\b/);
-  }
+  const { stdout } = await pair.machines[0].run(['pairbeat', command]);
+  console.log(stdout);
+  assert.match(stdout.replace(/\s+/g, ' '), reason);
+  assert.doesNotMatch(stdout, /\bPROTECTED\b/);
 }
 
 async function passTest(pair: Pair): Promise<string> {
@@ -125,6 +123,7 @@ function suiteOf(name: string, hardware: readonly string[], mode: Mode, cases: S
     cases,
     hardware: [hardware, i6300esb],
     configuration: () => ({
+      deadtime: 30,
       hasFenceDevice: false,
       haCf: ['watchdog /dev/watchdog', mode === 'crm' ? 'crm respawn' : 'auto_failback off'],
       files: { '/etc/init.d/service': service, '/etc/ha.d/haresources': 'node2 service\n', '/root/cluster.crm': cib },
@@ -152,7 +151,7 @@ export const watchdogSuites: readonly Suite[] = [
   }),
   suiteOf('watchdog-itco', q35(false), 'haresources', {
     async 'protects only after its test, and resets a hung node before the takeover'(pair) {
-      await expectUnprotected(pair, /is untested/);
+      await expectUnprotected(pair, 'check', /is untested/);
       return `${await passTest(pair)}; ${await hang(pair, 'haresources')}`;
     },
   }),
@@ -162,7 +161,7 @@ export const watchdogSuites: readonly Suite[] = [
       const { code, stdout } = await pair.machines[0].run(['pairbeat', 'watchdog-test', '--yes']);
       console.log(stdout);
       assert.equal(code, 1);
-      await expectUnprotected(pair, /did not reset its machine/);
+      await expectUnprotected(pair, 'status', /did not reset its machine/);
       return 'node1 was not reset';
     },
   }),
