@@ -123,6 +123,7 @@ export class NodeComponents {
     this.fenceProber = createFenceProber(parts.configuration, peer, parts.host);
     this.diskFencing = createDiskFencing({
       ...parts,
+      isWatchdogReliable: (driver) => this.watchdog.records.doubtAbout(driver) === undefined,
       activity,
       node: () => parts.engine.node,
       feed: (event) => this.driver.feed({ to: 'node', event }),

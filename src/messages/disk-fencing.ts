@@ -9,6 +9,8 @@ const startSbd = (node: string): string =>
   `Set SBD_DEVICE in /etc/default/sbd (or /etc/sysconfig/sbd) on ${node}, then run "systemctl enable --now pairbeat-sbd" there.`;
 const giveWatchdog = (node: string): string =>
   `Set SBD_WATCHDOG_DEV on ${node} to a watchdog that nothing else uses, then run "systemctl restart pairbeat-sbd" there.`;
+const replaceWatchdog = (node: string): string =>
+  `Set SBD_WATCHDOG_DEV on ${node} to another watchdog, such as an i6300esb, or test this one (docs/configure/sbd.md).`;
 const checkSlot = (node: string): string =>
   `Check on ${node} that "sbd -d DISK list" works and names ${node}. If sbd uses another name, set SBD_OPTS="-n ${node}".`;
 
@@ -22,6 +24,16 @@ export const diskFencingMessages: MessageTable = {
     what: 'The sbd daemon on {node} holds no watchdog.',
     meaning: 'Nothing would reset {node} if it hung or lost the disks, so {other} does not use its SBD device.',
     advice: giveWatchdog('{node}'),
+  },
+  'sbd-weak-watchdog': {
+    what: 'The watchdog of the sbd daemon on {node} may not reset it.',
+    meaning:
+      'It is an untested TCO timer in a virtual machine, has failed its test, or has no magic close. So {other} does not use its SBD device.',
+    advice: replaceWatchdog('{node}'),
+  },
+  'sbd-second-stage': {
+    what: '{device} has reported success, but the watchdog of {peer} may need twice its timeout.',
+    meaning: 'The resources of {peer} are started after another {msgwait} s.',
   },
   'sbd-no-slot': {
     what: 'The sbd daemon on {node} is not known to read a slot with the name {node}.',
@@ -46,6 +58,10 @@ export const diskFencingMessages: MessageTable = {
   'protection-fence-sbd-no-watchdog': {
     what: 'The sbd daemon on {other} holds no watchdog, so {node} cannot fence it with {device}.',
     advice: giveWatchdog('{other}'),
+  },
+  'protection-fence-sbd-weak-watchdog': {
+    what: 'The watchdog of the sbd daemon on {other} may not reset it, so {node} cannot fence it with {device}.',
+    advice: replaceWatchdog('{other}'),
   },
   'protection-fence-sbd-no-slot': {
     what: 'The sbd daemon on {other} is not known to read a slot with that name, so {node} cannot fence it with {device}.',

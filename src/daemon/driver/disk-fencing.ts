@@ -3,8 +3,10 @@
  * itself. For SBD, it reports the state of the `sbd` daemon whenever that changes. For storage fencing, it carries out
  * the `unfence` effects. A pair without such devices runs no program here and reads no file.
  */
+
 import { isDeepStrictEqual } from 'node:util';
 import type { Configuration } from '../../core/config/configuration.ts';
+import type { WatchdogDriver } from '../../core/config/runtime/watchdog-driver.ts';
 import type { NodeEffect } from '../../core/node/effects.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
 import { needsSbd } from '../../core/node/fencing/sbd.ts';
@@ -13,6 +15,7 @@ import { createFenceRun } from '../../io/fencing/fence-run.ts';
 import { SbdObserver, sbdCommand } from '../../io/fencing/sbd-observer.ts';
 import { readSbdSettings } from '../../io/fencing/sbd-settings.ts';
 import { runOnOwnDevice, type UnfenceReport } from '../../io/fencing/unfence.ts';
+import { listedDriver } from '../../io/system/watchdog-facts.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Activity } from '../activity.ts';
 
@@ -23,6 +26,7 @@ export interface DiskFencingParts {
   readonly configuration: Pick<Configuration, 'fencing' | 'directory' | 'localNode'>;
   readonly node: () => NodeState;
   readonly feed: (event: NodeEvent) => void;
+  readonly isWatchdogReliable: (driver: WatchdogDriver) => boolean;
   readonly activity: Activity;
   readonly clock: Pick<Clock, 'nowUs'>;
 }
@@ -34,13 +38,16 @@ export interface DiskFencing {
   close(): void;
 }
 
-export function createDiskFencing({ configuration, node, feed, activity, clock }: DiskFencingParts): DiskFencing {
+export function createDiskFencing(parts: DiskFencingParts): DiskFencing {
+  const { configuration, node, feed, activity, clock } = parts;
   const nowMs = (): number => clock.nowUs() / 1000;
   // These programs need none of the helper tools of cluster-glue scripts.
   const environment = { toolsDir: '/usr/sbin', marker: `own node ${process.pid}`, nowMs };
   const observer = new SbdObserver({
     node: configuration.localNode,
     command: sbdCommand(environment),
+    listedDriver,
+    isReliable: parts.isWatchdogReliable,
     defaultDisks: () => readSbdSettings().disks,
     nowMs,
   });

@@ -4,7 +4,7 @@
  */
 import { isDeepStrictEqual } from 'node:util';
 import type { WatchdogView } from '../../core/config/runtime/watchdog.ts';
-import { resetSeconds, type WatchdogDriver } from '../../core/config/runtime/watchdog-driver.ts';
+import { resetSeconds, unlistedDriver, type WatchdogDriver } from '../../core/config/runtime/watchdog-driver.ts';
 import type { HostEnforcement } from '../../core/lease/host-lease.ts';
 import type { WatchdogReport } from '../../protocol/supervision-report.ts';
 import type { TestRecords } from './test-records.ts';
@@ -15,8 +15,6 @@ export interface RelianceParts {
   readonly listedDriver: (device: string) => WatchdogDriver | undefined;
   readonly deliver: (enforcement: HostEnforcement) => void;
 }
-
-const unlistedDriver: WatchdogDriver = { identity: '', hasMagicClose: true };
 
 export class WatchdogReliance {
   readonly #parts: RelianceParts;

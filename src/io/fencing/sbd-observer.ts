@@ -6,9 +6,11 @@
  * watchdog open, and has a child for each disk whose title names the disk, the slot and the disk's UUID. The `sbd`
  * command is run only for what is not known yet: the header of a disk, and the name on a slot.
  */
+
 import { readdir, readFile, readlink } from 'node:fs/promises';
 import type { FenceDevice } from '../../core/config/fencing/fence-device.ts';
 import { parseSbdHeader, type SbdHeader, sbdDisksOf, usesSbd } from '../../core/config/fencing/sbd.ts';
+import { isTwoStage, unlistedDriver, type WatchdogDriver } from '../../core/config/runtime/watchdog-driver.ts';
 import type { SbdDaemon, SbdObservation } from '../../core/node/fencing/sbd-state.ts';
 import { createFenceRun, type FenceEnvironment } from './fence-run.ts';
 
@@ -32,6 +34,8 @@ export interface SbdObserverParts {
   readonly command: SbdCommand;
   /** Returns the disks of the daemon's settings, for a device whose parameters name none. */
   readonly defaultDisks: () => readonly string[];
+  readonly listedDriver: (device: string) => WatchdogDriver | undefined;
+  readonly isReliable: (driver: WatchdogDriver) => boolean;
   readonly nowMs: () => number;
   readonly procDir?: string;
 }
@@ -97,8 +101,12 @@ export class SbdObserver {
     const pid = this.#pid;
     if (pid === 0) return { kind: 'not-running' };
     for (const watcher of await this.#watchers(pid)) this.#checkSlot(watcher);
-    if (!(await this.#holdsWatchdog(pid))) return { kind: 'no-watchdog' };
-    return this.#watched.size === 0 ? { kind: 'no-slot' } : { kind: 'watching', pid, disks: [...this.#watched].sort() };
+    const device = await this.#heldWatchdog(pid);
+    if (device === undefined) return { kind: 'no-watchdog' };
+    const driver = this.#parts.listedDriver(device) ?? unlistedDriver;
+    if (!this.#parts.isReliable(driver)) return { kind: 'weak-watchdog' };
+    if (this.#watched.size === 0) return { kind: 'no-slot' };
+    return { kind: 'watching', pid, disks: [...this.#watched].sort(), ...(isTwoStage(driver) && { isTwoStage: true }) };
   }
 
   /** Forgets everything when the daemon changes, because its disks may have been initialised again. */
@@ -144,11 +152,11 @@ export class SbdObserver {
     });
   }
 
-  async #holdsWatchdog(pid: number): Promise<boolean> {
+  async #heldWatchdog(pid: number): Promise<string | undefined> {
     const directory = `${this.#procDir}/${pid}/fd`;
     const names = await readdir(directory).catch(() => []);
     const files = await Promise.all(names.map((name) => readlink(`${directory}/${name}`).catch(() => '')));
-    return files.some((file) => /^\/dev\/watchdog\d*$/.test(file));
+    return files.find((file) => /^\/dev\/watchdog\d*$/.test(file));
   }
 
   #read(pid: number, file: string): Promise<string> {

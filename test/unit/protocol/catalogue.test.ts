@@ -105,6 +105,7 @@ const otherHyphenatedWords = new Set(
     utf-8
     validate-all
     warm-up
+    weak-watchdog
     while-paused
     wrong-key-accepted
     wrong-result

@@ -11,6 +11,8 @@ export interface WatchdogDriver {
 }
 
 export const softdog: WatchdogDriver = { identity: 'Software Watchdog', hasMagicClose: true };
+/** Stands for a device that another process holds, and that sysfs does not describe. */
+export const unlistedDriver: WatchdogDriver = { identity: '', hasMagicClose: true };
 
 const WDIOF_MAGICCLOSE = 0x0100;
 /** These devices reset the machine when their timeout ends. */
@@ -21,12 +23,12 @@ export function driverOf(identity: string, options: number): WatchdogDriver {
   return { identity, hasMagicClose: (options & WDIOF_MAGICCLOSE) !== 0 || identity === 'IPMI' };
 }
 
-/** Intel's TCO timer may reset only at its second expiry. */
-export const isTcoTimer = ({ identity }: WatchdogDriver): boolean => identity === 'iTCO_wdt';
+/** Intel's TCO timer may reset only at its second expiry, and so may a device that is not known. */
+export const isTwoStage = ({ identity }: WatchdogDriver): boolean => !singleStage.has(identity);
 
-/** Returns the longest time from the last feed to the reset. A device that is not known may have two stages too. */
-export function resetSeconds({ identity }: WatchdogDriver, timeoutSeconds: number): number {
-  return singleStage.has(identity) ? timeoutSeconds : 2 * timeoutSeconds;
+/** Returns the longest time from the last feed to the reset. */
+export function resetSeconds(driver: WatchdogDriver, timeoutSeconds: number): number {
+  return isTwoStage(driver) ? 2 * timeoutSeconds : timeoutSeconds;
 }
 
 /** Why the peer must not rely on a device. */
@@ -41,5 +43,5 @@ export function doubtAbout(
   if (!driver.hasMagicClose) return 'no-magic-close';
   if (test !== undefined) return test === 'failed' ? 'test-failed' : undefined;
   // Every q35 guest has a TCO timer, and it cannot see whether the hypervisor acts on it. ACPI may present it as WDAT.
-  return isGuest && (isTcoTimer(driver) || driver.identity === 'wdat_wdt') ? 'untested' : undefined;
+  return isGuest && ['iTCO_wdt', 'wdat_wdt'].includes(driver.identity) ? 'untested' : undefined;
 }

@@ -5,12 +5,15 @@
 import type { Microseconds } from '../../base/types.ts';
 import type { SbdHeader } from '../../config/fencing/sbd.ts';
 
-/** Why a node's `sbd` daemon would not reset it. `no-slot`: it reads no slot under the node's name. */
-export const sbdDaemonFaults = ['not-running', 'no-watchdog', 'no-slot'] as const;
+/**
+ * Why a node's `sbd` daemon would not reset it. `no-slot`: it reads no slot under the node's name. `weak-watchdog`: its
+ * watchdog cannot be relied on (config/runtime/watchdog-driver.ts).
+ */
+export const sbdDaemonFaults = ['not-running', 'no-watchdog', 'no-slot', 'weak-watchdog'] as const;
 
-/** `disks` are the sorted UUIDs of the disks that the daemon reads. */
+/** `disks` are the sorted UUIDs of the disks that the daemon reads. `isTwoStage`: its watchdog may need two timeouts. */
 export type SbdDaemon =
-  | { readonly kind: 'watching'; readonly pid: number; readonly disks: readonly string[] }
+  | { readonly kind: 'watching'; readonly pid: number; readonly disks: readonly string[]; readonly isTwoStage?: true }
   | { readonly kind: (typeof sbdDaemonFaults)[number] };
 
 export interface SbdObservation {

@@ -9,6 +9,7 @@
  *
  * The keepalive fields:
  *   pbsbd     `PID UUID,UUID` for a daemon that works, or its fault, such as `not-running`.
+ *   pbsbdwd   `2` if that daemon's watchdog may need twice its timeout. It is stored as a third word of `pbsbd`.
  *   pbsbdack  Sent by a node with SBD devices: the PID that it counts on, or 0. If its first such device cannot be
  *             used, the obstacle and the device's name follow.
  */
@@ -48,7 +49,7 @@ function peerDaemon(state: NodeState): SbdDaemon | undefined {
   const text = lastSbdAnnouncement(state);
   const fault = sbdDaemonFaults.find((kind) => kind === text);
   if (fault !== undefined) return { kind: fault };
-  const match = /^(\d{1,10}) ([0-9a-f,-]{1,200})$/.exec(text ?? '');
+  const match = /^(\d{1,10}) ([0-9a-f,-]{1,200})(?: 2)?$/.exec(text ?? '');
   return match === null ? undefined : { kind: 'watching', pid: Number(match[1]), disks: match[2]!.split(',') };
 }
 
@@ -88,6 +89,14 @@ export function msgwaitSecondsOf(state: NodeState, device: string): number {
   return headers === undefined ? 0 : shortestMsgwaitSeconds(headers);
 }
 
+/** Returns how long the peer may outlive `msgwait`, because its watchdog resets it only at the second expiry. */
+export function secondStageSecondsOf(state: NodeState, device: string): number {
+  const headers = isSbdDevice(state, device) ? state.fencing.sbd?.own?.headers[device] : undefined;
+  if (headers === undefined || lastSbdAnnouncement(state)?.split(' ')[2] !== '2') return 0;
+  const doubled = headers.map((header) => ({ ...header, watchdogSeconds: 2 * header.watchdogSeconds }));
+  return Math.max(0, safeMsgwaitSeconds(doubled) - shortestMsgwaitSeconds(headers));
+}
+
 /** Called for a new incarnation of the peer, whose machine may have booted without its `sbd` daemon. */
 export function forgetSbdAnnouncement({ fencing }: NodeState): void {
   if (fencing.sbd !== undefined) fencing.sbd.peer = undefined;
@@ -114,6 +123,7 @@ export function sbdFields(state: NodeState): Field[] {
   if (daemon !== undefined && needsSbd(state)) {
     const value = daemon.kind === 'watching' ? `${daemon.pid} ${daemon.disks.join(',')}` : daemon.kind;
     fields.push({ name: 'pbsbd', value });
+    if (daemon.kind === 'watching' && daemon.isTwoStage) fields.push({ name: 'pbsbdwd', value: '2' });
   }
   const [first] = sbdDevices(state);
   if (first === undefined) return fields;
@@ -122,12 +132,12 @@ export function sbdFields(state: NodeState): Field[] {
   return [...fields, { name: 'pbsbdack', value: `${pidOf(peerDaemon(state))}${refusal}` }];
 }
 
-/** Reads the two fields from a keepalive of the peer. */
+/** Reads these fields from a keepalive of the peer. */
 export function readSbdFields(state: NodeState, status: Message): void {
   const [announcement, ack] = [textOf(status, 'pbsbd'), textOf(status, 'pbsbdack')];
   if (announcement === undefined && ack === undefined && state.fencing.sbd === undefined) return;
   const sbd = sbdStateOf(state);
-  sbd.peer = announcement?.slice(0, 250);
+  sbd.peer = announcement?.slice(0, 250).concat(textOf(status, 'pbsbdwd') === '2' ? ' 2' : '');
   sbd.peerAck = ack?.slice(0, 250);
   const countedPid = Number.parseInt(ack ?? '0', 10);
   if (state.peer.fresh && (countedPid === 0 || countedPid === pidOf(sbd.own?.daemon))) sbd.lapsedUs = undefined;

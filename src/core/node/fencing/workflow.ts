@@ -37,7 +37,7 @@ import { delayBeforeFirstAttemptMs } from './precedence.ts';
 import { lastPeerGeneration } from './predecessor.ts';
 import { takeProof, useProof } from './proof.ts';
 import { type FenceRequestEvent, fenceRequestMachine } from './request-machine.ts';
-import { isSbdDevice, msgwaitSecondsOf, sbdObstacleOf } from './sbd.ts';
+import { isSbdDevice, msgwaitSecondsOf, sbdObstacleOf, secondStageSecondsOf } from './sbd.ts';
 import { askPeerToReset, canResetByWatchdog } from './self-reset.ts';
 import type { FenceOutcome } from './settings.ts';
 import { fencesUnheardPeer, offWhileJoining } from './unheard-peer.ts';
@@ -111,17 +111,20 @@ export function fenceResult(state: NodeState, event: EventOf<'fenceResult'>): vo
   if (!isCurrent) return logLate(state, event.outcome, event.detail);
   const msgwait = msgwaitSecondsOf(state, attempt.device);
   const isEarly = event.outcome === 'confirmed' && state.nowUs < attempt.startedUs + msgwait * usPerSecond;
-  if (isEarly) awaitMsgwait(state, attempt, msgwait, event.detail);
+  const secondStage = event.outcome === 'confirmed' ? secondStageSecondsOf(state, attempt.device) : 0;
+  // After an early success, the message may have reached the disks only now, so the whole `msgwait` begins now.
+  if (isEarly) awaitReset(state, attempt, 'sbd-result-early', msgwait + secondStage, event.detail);
+  else if (secondStage > 0) awaitReset(state, attempt, 'sbd-second-stage', secondStage, event.detail);
   else takeResult(state, attempt, event);
 }
 
-/** The message may have reached the disks only now, so the whole `msgwait` begins now. */
-function awaitMsgwait(state: NodeState, attempt: FenceAttempt, msgwait: number, detail: string): void {
+/** Postpones the success of an SBD device by `msgwait` seconds. `code` names the log message. */
+function awaitReset(state: NodeState, attempt: FenceAttempt, code: string, msgwait: number, detail: string): void {
   const limitUs = state.nowUs + msgwait * usPerSecond;
   state.fencing.attempt = { ...attempt, limitUs, earlySuccess: { detail } };
   wakeAt(state, limitUs);
   const fields = { peer: state.options.peer, device: attempt.device, msgwait };
-  state.effects.push({ type: 'log', level: 'notice', message: { code: 'sbd-result-early', fields } });
+  state.effects.push({ type: 'log', level: 'notice', message: { code, fields } });
 }
 
 function takeResult(

@@ -1,8 +1,10 @@
 /** Tests how the state of the `sbd` daemon is read from a copy of /proc and from the output of the `sbd` command. */
+
 import { mkdirSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { type FenceDevice, readParameters } from '../../../../src/core/config/fencing/fence-device.ts';
+import { doubtAbout } from '../../../../src/core/config/runtime/watchdog-driver.ts';
 import { SbdObserver } from '../../../../src/io/fencing/sbd-observer.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 
@@ -33,12 +35,14 @@ function addDaemon({ slot = 1, opened = '/dev/watchdog', userId = 0 } = {}): voi
 }
 
 /** Returns a function that observes twice, because the commands answer in the background. */
-function observing(devices: readonly FenceDevice[] = []) {
+function observing(devices: readonly FenceDevice[] = [], identity = 'i6300ESB timer', isGuest = true) {
   const outputs = { dump, list: '0\tnode2\tclear\t\n1\tnode1\tclear\t\n' };
   const observer = new SbdObserver({
     node: 'node1',
     command: (disk, command) => Promise.resolve(disk === '/dev/vdc' ? outputs[command] : ''),
     defaultDisks: () => ['/dev/vdc'],
+    listedDriver: () => ({ identity, hasMagicClose: true }),
+    isReliable: (driver) => doubtAbout(driver, isGuest, undefined) === undefined,
     nowMs: () => 0,
     procDir,
   });
@@ -75,4 +79,10 @@ it.each([
     { name: 'd', type, kind: 'agent', parameters: readParameters(text.split(' ')) },
   ])();
   expect(headers).toEqual(isKnown ? { d: [{ uuid, watchdogSeconds: 10, msgwaitSeconds: 20 }] } : {});
+});
+
+it('reports the two stages of a TCO timer, and does not count an untested one in a guest', async () => {
+  addDaemon();
+  expect((await observing([], 'iTCO_wdt', false)()).daemon).toMatchObject({ kind: 'watching', isTwoStage: true });
+  expect((await observing([], 'iTCO_wdt', true)()).daemon).toEqual({ kind: 'weak-watchdog' });
 });

@@ -38,6 +38,7 @@ describe('an SBD device', () => {
   it.each<[string, SbdDaemon | undefined]>([
     ['not-running', { kind: 'not-running' }],
     ['no-watchdog', { kind: 'no-watchdog' }],
+    ['weak-watchdog', { kind: 'weak-watchdog' }],
     ['no-slot', { kind: 'no-slot' }],
     ['unknown', undefined],
     ['other-disks', watching(7, ['bb'])],
@@ -72,6 +73,17 @@ describe('an SBD device', () => {
     pair.device = () => ({ kills: false, says: 'confirmed', afterMs: 3000 });
     expect(evidenceOf(pair.crash('node1').run(10_000), 'node2', 'vip')).toBeUndefined();
     expect(evidenceOf(pair.run(1000), 'node2', 'vip')).toMatchObject({ kind: 'peerFenced', verified: false });
+  });
+
+  it.each([
+    [7100, 9100],
+    [3000, 12_000],
+  ])('waits for the second stage of the watchdog after a success at %i ms', (afterMs, safeMs) => {
+    const pair = sbdPair({ kind: 'watching', pid: 7, disks: ['aa'], isTwoStage: true });
+    pair.device = () => ({ kills: false, says: 'confirmed', afterMs });
+    expect(verdicts(pair)).toEqual(['protection-fenced', 'protection-fenced']);
+    expect(evidenceOf(pair.crash('node1').run(safeMs), 'node2', 'vip')).toBeUndefined();
+    expect(evidenceOf(pair.run(1000), 'node2', 'vip')).toMatchObject({ kind: 'peerFenced' });
   });
 
   it('drops an early success if the peer returns', () => {
