@@ -181,6 +181,7 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
     ...addressFieldsOf(agent, parameters, instance),
     ...(instance?.isShared === true ? { isShared: true } : {}),
     ...times,
+    ...(meta.get('multiple-active')?.toLowerCase() === 'stop_start' ? { stopsBothCopies: true as const } : {}),
     ...(stoppedMonitor === undefined || skipsProbe ? {} : { stoppedMonitor }),
   });
 

@@ -190,7 +190,9 @@ async function perform(
   if (operation.action === 'status') return statusOf(agent, call);
   // Only OCF agents have the `notify` action.
   if (operation.action === 'notify' && convention !== 'ocf') return { outcome: 'done' };
-  if (operation.action === 'start' && convention !== 'ocf') {
+  // A service that a reload adds to a line of haresources has had no probe. Its start is `careful`: no client waits.
+  const mayRunAlready = operation.careful === true && operation.resource.kind !== 'call';
+  if (operation.action === 'start' && (convention !== 'ocf' || mayRunAlready)) {
     const before = await statusOf(agent, call);
     if (before.outcome === 'running') return { outcome: 'done', reason: 'it was running already' };
     if (before.outcome === 'timeout')

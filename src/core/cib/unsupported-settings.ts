@@ -71,6 +71,8 @@ const isFenceParameters = (set: RawElement, { name, attributes }: RawElement): b
 function unsupportedMarkOf(option: OptionDefinition, value: string): Unsupported | undefined {
   const { mark } = option;
   // In Pacemaker, an empty value and `#default` mean that the option is not set.
+  if (option.unsupportedValues?.values.includes(value.toLowerCase()) === true)
+    return { kind: 'unsupported', consequence: option.unsupportedValues.consequence };
   if (mark.kind !== 'unsupported' || value === '' || value === '#default') return undefined;
   return mark.except !== undefined && meaningOf(option, value) === meaningOf(option, mark.except) ? undefined : mark;
 }

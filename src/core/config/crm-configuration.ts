@@ -57,6 +57,8 @@ export interface CrmResource {
   readonly stoppedMonitor?: CrmMonitor;
   /** Present if `resource-discovery` forbids looking for the resource on this node. */
   readonly skipsProbe?: true;
+  /** Present if `multiple-active=stop_start` is set explicitly, so that a second copy also stops the first. */
+  readonly stopsBothCopies?: true;
   /** Present if `requires` is set to anything but `unfencing`, so that the resource does not wait for the unfencing. */
   readonly skipsUnfencing?: true;
   /** The age at which a failure expires. If absent, a failure counts until a cleanup. */

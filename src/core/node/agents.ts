@@ -57,6 +57,8 @@ export interface Operation {
    * It means that this resource may stay as it was found, so no start follows.
    */
   readonly isAdopted?: true;
+  /** Set with `isAdopted` if the agent has reported the resource as running, and has not merely failed to deny it. */
+  readonly isConfirmed?: true;
   /** The interval of a recurring `status` (a monitor). It is absent for a probe. */
   readonly intervalMs?: number;
 }

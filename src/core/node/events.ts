@@ -52,6 +52,8 @@ export type NodeEvent =
       readonly stopFailedAtPeer?: readonly string[];
       /** The groups of a split brain that no administrator has acknowledged yet. */
       readonly splitGroups?: readonly string[];
+      /** The groups that waited for their failback under a previous daemon of this boot. */
+      readonly awaitingFailback?: readonly string[];
       /** The groups that were unmanaged under a previous daemon of this boot. */
       readonly unmanaged?: readonly UnmanagedGroup[];
       /** The unmanaged resources that the peer last held, in this boot or an earlier one. */

@@ -48,6 +48,7 @@ import { isAgentNameInInventory, resolveInventory } from './groups/renaming/iden
 import { reprobe } from './groups/reprobe.ts';
 import { handleStoppedMonitorResult } from './groups/stopped-monitor.ts';
 import { adoptUnmanaged } from './groups/unmanage.ts';
+import { inheritFailback } from './haresources/failback-due.ts';
 import type { Manager } from './manager.ts';
 import { sendToMembership, waitForPeer } from './membership/stage.ts';
 import { renewed } from './membership/stale-incarnation.ts';
@@ -105,15 +106,14 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   }
   // Groups that were taken over without fencing keep that mark, which makes this node yield them after a split brain.
   adoptTakenUnfenced(state, event.takenUnfenced?.map(currentName) ?? []);
-  // Agents set promotion scores when they start a resource, and an unmanaged one is not started again.
-  if (
-    event.hello.adopted ||
-    inventory.some(({ group, isLeftRunning }) => isLeftRunning ?? isUnmanaged(state, { key: group }))
-  )
+  // Unless the node has left the cluster in order, its resources may still run, even if the agent host has died too.
+  const isContinued = event.hello.adopted || (event.predecessor !== undefined && event.predecessor.end.kind !== 'stop');
+  inheritFailback(state, event, isContinued, wasGuarded(state, event.hello));
+  // Agents set promotion scores when they start a resource, and an adopted one is not started again.
+  if (isContinued || inventory.some(({ group, isLeftRunning }) => isLeftRunning ?? isUnmanaged(state, { key: group })))
     adoptAttributes(state, event.attributes ?? []);
   adoptUnmanagedAtPeer(state, event.unmanagedAtPeer);
-  // `hello.adopted` means that the agent host outlived the previous daemon. Only then do its fail counts still apply.
-  adoptFailures(state, event.crmFailures ?? [], event.hello.adopted);
+  adoptFailures(state, event.crmFailures ?? [], isContinued);
   adoptStopFailedAtPeer(state, event.stopFailedAtPeer ?? []);
   adoptUnmanaged(state, event.unmanaged ?? [], currentName);
   // These restore the confirmation that the peer is off, unless the gap was unguarded, and whether the pair requires

@@ -35,7 +35,7 @@ export interface ManagerTraits {
    * restarts it. If this is false, the shared rules replace the resource in place.
    */
   readonly restartsOnChangedParameters: boolean;
-  /** A group that a new configuration adds is probed before its first start. */
+  /** Every group that a new configuration adds is probed at once. */
   readonly probesAddedGroups: boolean;
   /** A probe that finds a resource which is no longer configured leads to its stop, whatever the peer reports. */
   readonly stopsProbedOrphans: boolean;

@@ -52,6 +52,8 @@ export interface LastPersisted {
   takenUnfenced: string | undefined;
   /** The keys of the groups whose stop failed on the peer, in the same form. */
   stopFailedAtPeer: string | undefined;
+  /** The keys of the groups that wait for their failback, joined by spaces. It is absent if there have been none. */
+  awaitingFailback?: string;
   /** The JSON record of the unmanaged groups. */
   unmanaged: string;
 }

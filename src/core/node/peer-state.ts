@@ -68,6 +68,10 @@ export interface PeerState {
   notReceivingForUs: Microseconds;
   /** The peer has (re)joined, so auto_failback may return its groups to it. */
   failbackDue: boolean;
+  /** After a restart of this daemon, a peer that is first heard before this time has not been away. */
+  expectedUntilUs?: Microseconds;
+  /** Until this time, the failback with which an older release answers that restart is refused. */
+  refusesFailbackUntilUs?: Microseconds;
   /**
    * Until this time the peer counts as alive although one node rejects the other's generation as outdated, as after a
    * restore from backup. Its silence then permits no start.

@@ -23,6 +23,7 @@ import type { GroupState } from './groups/group-state.ts';
 import { isAddress } from './groups/is-address.ts';
 import { staysRunning } from './groups/maintenance.ts';
 import { probeResultOf } from './groups/probe.ts';
+import { copyRankOf } from './groups/probe-state.ts';
 import { reportedLists } from './groups/reservations.ts';
 import { heldClass, heldClassesOf } from './haresources/held-classes.ts';
 import type { Manager } from './manager.ts';
@@ -32,7 +33,7 @@ import { isSameCrmReport } from './ownership/crm-report.ts';
 import { unpublished } from './ownership/ownership-record.ts';
 import { isInTransition } from './ownership/ownership-state.ts';
 import { encodeReport, reportContent } from './ownership/report.ts';
-import type { CrmReport, GroupStatement, Report } from './ownership/report-state.ts';
+import { type CrmReport, type GroupStatement, isFoundRunning, type Report } from './ownership/report-state.ts';
 import { servedHere } from './ping/carrier-view.ts';
 import { reachReport } from './ping/reach.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from './state.ts';
@@ -123,6 +124,7 @@ function isReportCurrent(state: NodeState, crmReport: CrmReport | undefined): bo
       return false;
     if (statement.served !== servedHere(state, groups[at]!)) return false;
     if (statement.probeResult !== probeResultOf(groups[at]!)) return false;
+    if (statement.copyRank !== undefined && statement.copyRank !== copyRankOf(groups[at]?.probe)) return false;
     if ((statement.staysRunning === true) !== staysRunning(state, groups[at]!)) return false;
     if ((statement.unmanaged === true) !== (unmanaged !== undefined) || statement.resources !== lists?.[at])
       return false;
@@ -140,7 +142,10 @@ function isSameReach(published: Report['pings'], now: Report['pings']): boolean 
  * crm.
  */
 const isProbingMany = (state: NodeState): boolean =>
-  traitsOf(state).batchesProbeReports && state.probes.size >= manyProbes;
+  traitsOf(state).batchesProbeReports &&
+  state.probes.size >= manyProbes &&
+  // The peer must learn of a second copy, which may be gone by the next keepalive.
+  !state.groups.some((group) => group.ownership === 'stopping' && isFoundRunning(group.releasedProbeResult));
 const manyProbes = 8;
 
 /**
@@ -246,6 +251,7 @@ function statementFor(state: NodeState, group: GroupState, resources: GroupState
   if (staysRunning(state, group)) statement.staysRunning = true;
   if (served !== undefined) statement.served = served;
   if (found !== undefined) statement.probeResult = found;
+  if (isFoundRunning(found)) statement.copyRank = copyRankOf(group.probe);
   if (resources !== undefined) statement.resources = resources;
   return statement;
 }

@@ -48,6 +48,7 @@ import { announceAfterReconnect, handlePeerGone, settleGroups } from './groups/s
 import { republishHolds, settleDisputes } from './groups/split-brain.ts';
 import { settleStoppedMonitors } from './groups/stopped-monitor.ts';
 import { recordUnmanaged, settleUnmanaged } from './groups/unmanage.ts';
+import { noteReturn } from './haresources/failback-due.ts';
 import { handoverTimer, settleHeartbeat3Peer, settleHeartbeat3Split } from './heartbeat-protocol.ts';
 import {
   addressConflict,
@@ -159,6 +160,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
     case 'peerHeard':
       // Hearing a run of the peer's daemon that was confirmed to be off only raises an alarm.
       if (isOfFencedIncarnation(state, event.generation, event.uuid)) return heardFencedPeer(state);
+      noteReturn(state);
       peerHeard(state, event);
       askAboutLivePeer(state);
       if (!event.returning) return;

@@ -31,6 +31,8 @@ export interface PersistedState {
   readonly takenUnfenced: readonly string[];
   /** The groups of a split brain that no operator has acknowledged. */
   readonly splitGroups: readonly string[];
+  /** The groups that wait for their failback. */
+  readonly awaitingFailback?: readonly string[];
   /** The groups whose stop failed on the peer, and which may therefore still run there. */
   readonly stopFailedAtPeer: readonly string[];
   /** The groups that an operator has set unmanaged on this node. `unmanagedAtPeer` has those of the peer. */
@@ -79,6 +81,7 @@ export function bootEvent({ nowUs, generation, hello, persisted, network }: Boot
     stopFailedAtPeer,
     unmanaged,
     ...(persisted.unmanagedAtPeer === undefined ? {} : { unmanagedAtPeer: persisted.unmanagedAtPeer }),
+    ...(persisted.awaitingFailback === undefined ? {} : { awaitingFailback: persisted.awaitingFailback }),
     ...(persisted.crmFailures === undefined ? {} : { crmFailures: persisted.crmFailures }),
     ...(fencedPeer === undefined ? {} : { fencedPeer }),
     ...(persisted.fencingRule === undefined ? {} : { fencingRule: persisted.fencingRule }),

@@ -23,6 +23,7 @@ import type { FenceProof } from '../../core/node/evidence.ts';
 import type { FencingRule } from '../../core/node/fencing/fencing-report.ts';
 import { type PeerContact, peerContactFile } from '../../core/node/fencing/predecessor-state.ts';
 import type { UnmanagedGroup } from '../../core/node/groups/command-types.ts';
+import { failbackFile } from '../../core/node/haresources/failback-due.ts';
 import type { UnmanagedAtPeer } from '../../core/node/ownership/report-state.ts';
 import { unmanagedAtPeerFile } from '../../core/node/ownership/unmanaged-at-peer.ts';
 import type { PersistedPeer } from '../../core/transport/settings.ts';
@@ -63,6 +64,7 @@ const peersMax = 32;
  *  - `takenUnfenced`: the groups taken over without fencing in this boot.
  *  - `splitGroups`: the groups of a split brain that no operator has acknowledged.
  *  - `unmanaged`, `unmanagedAtPeer`: the unmanaged groups here (in this boot) and on the peer.
+ *  - `awaitingFailback`: the groups that wait for their failback in this boot.
  *  - `crmFailures`: the resource failures of crm mode in this boot.
  *  - `fencedPeer`: the confirmation, from this boot, that the peer is off.
  *  - `fencingRule`: whether a takeover requires fencing.
@@ -74,6 +76,7 @@ export interface StoredRecords {
   readonly stickyStopFailures: readonly string[];
   readonly takenUnfenced: readonly string[];
   readonly splitGroups: readonly string[];
+  readonly awaitingFailback?: readonly string[];
   readonly stopFailedAtPeer: readonly string[];
   readonly unmanaged: readonly UnmanagedGroup[];
   readonly unmanagedAtPeer?: UnmanagedAtPeer;
@@ -155,6 +158,9 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
   /** Returns the groups of a record only if it was written in this boot. */
   const ofThisBoot = (record: GroupsRecord | undefined): readonly string[] =>
     record?.bootId === bootId ? record.groups : [];
+  // Without this record a group only stays where it is, so a damaged one does not prevent the start.
+  const failback = parseRecord(failbackFile, yield failbackFile, parseGroups);
+  const awaitingFailback = failback.ok ? ofThisBoot(failback.value) : [];
   // The incarnation ID is a random name of the peer's run. It tells apart two runs that have the same generation.
   const persistedPeers = (persisted.value ?? []).map(
     ({ node, uuid, generation, life: incarnationId }): PersistedPeer => ({
@@ -170,6 +176,7 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
     stickyStopFailures: ofThisBoot(failedStops.value),
     takenUnfenced: ofThisBoot(taken.value),
     splitGroups: split.value?.groups ?? [],
+    ...(awaitingFailback.length === 0 ? {} : { awaitingFailback }),
     stopFailedAtPeer: failedAtPeer.value?.groups ?? [],
     unmanaged: unmanaged.value?.bootId === bootId ? unmanaged.value.unmanaged : [],
     // `groups` are the unmanaged groups that the peer last held, and `others` are the rest of those that it listed.

@@ -33,6 +33,7 @@ import type {
 import type { Log } from '../../ports/log.ts';
 import type { AgentCall } from '../../ports/planner.ts';
 import { createBuiltInRunner } from '../agents/built-in/runner.ts';
+import { markAdopted } from '../agents/fallback-markers.ts';
 import type { HostSettings } from '../agents/host-settings.ts';
 import { createFencer, daemonMarker, reapFencing } from '../fencing/fencer.ts';
 import { createNetworkTools } from '../netlink/network-tools.ts';
@@ -307,7 +308,8 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
     },
     // Tells the host about resources that were found running, so that its guardian stops them too. No agent is called.
     keep(operations) {
-      connection?.send({ type: 'keep', operations });
+      const settings = hostSettingsOf(options);
+      connection?.send({ type: 'keep', operations: operations.map((operation) => markAdopted(settings, operation)) });
     },
     releaseAddresses(operations) {
       for (const operation of operations) pending.add(operation);

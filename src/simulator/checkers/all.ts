@@ -8,6 +8,7 @@
 import type { Checker } from './checker.ts';
 import { createCoverageObserver } from './coverage-observer.ts';
 import { createLeaseChecker } from './lease.ts';
+import { createNeedlessStartChecker } from './needless-start.ts';
 import { createPingNodeChecker } from './ping-nodes.ts';
 import { createReferenceChecker } from './reference-checker.ts';
 import { createRetryChecker } from './retries.ts';
@@ -57,6 +58,7 @@ export function allCheckers(): readonly Checker[] {
     createGroupOrderChecker(),
     createConstraintOrderChecker(),
     createRoleOrderChecker(),
+    createNeedlessStartChecker(),
     // These three bound the rate of retries, the size of the daemon's state, and the packets that it sends.
     createRetryChecker(),
     createMemoryChecker(),

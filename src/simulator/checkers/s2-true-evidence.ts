@@ -32,6 +32,13 @@ export function createEvidenceChecker(): Checker {
   const left = new Set<string>();
   return {
     effect(world, daemon, effect) {
+      if (effect.type === 'keep') {
+        // An adoption needs the same evidence as a start.
+        const operation = effect.operations.find(({ isAdopted }) => isAdopted === true);
+        const evidence = daemon.engine.node.groups.find(({ key }) => key === operation?.group)?.evidence;
+        if (operation !== undefined && evidence !== undefined)
+          check(world, daemon, { type: 'operation', operation, evidence }, evidence, left);
+      }
       if (effect.type !== 'operation' || effect.operation.action !== 'start') return;
       if (effect.evidence === undefined)
         world.violate('S2', `${daemon.machine.name}: start of ${effect.operation.group} without evidence`);

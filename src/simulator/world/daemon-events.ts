@@ -37,6 +37,7 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
     takenUnfenced: written.takenUnfenced,
     stopFailedAtPeer: written.stopFailedAtPeer,
     splitGroups: written.splitGroups,
+    ...(written.awaitingFailback === undefined ? {} : { awaitingFailback: written.awaitingFailback }),
     // The groups that were unmanaged here and on the peer, and the resource failures of crm mode.
     unmanaged: written.unmanaged,
     ...(written.unmanagedAtPeer === undefined ? {} : { unmanagedAtPeer: written.unmanagedAtPeer }),

@@ -37,6 +37,7 @@ function endMaintenance(
 
   const earlyStops: string[] = [];
   const stopped: string[] = [];
+  const originals = [...truth.all(home)];
   world.addChecker({
     effect(_, { machine: { index, files } }, effect) {
       if (effect.type !== 'operation') return;
@@ -49,6 +50,7 @@ function endMaintenance(
   });
   commit('none');
   expect(unmetConditions(world, false)).toEqual([]);
+  expect(originals.filter((instance) => truth.find(home, instance.written) !== instance)).toEqual([]);
   return { earlyStops, stopped };
 }
 
@@ -63,15 +65,12 @@ describe.each([
   });
 });
 
-describe.each([[['r1']], [['r0', 'r1']], [['r0', 'r1', 'r2', 'r3']]])(
-  'copies of %j on the node that wins a tie',
-  (copies) => {
-    const scene = { ...chain(4), constraints: '<rsc_location id="l" rsc="all" node="node2" score="100"/>' };
+describe.each([[['r1']], [['r0', 'r1']], [['r0', 'r1', 'r2', 'r3']]])('copies of %j on the coordinator', (copies) => {
+  const scene = { ...chain(4), constraints: '<rsc_location id="l" rsc="all" node="node2" score="100"/>' };
 
-    it.each([1, 2, 4, 5])('stop in order, whichever node ends maintenance first (seed %i)', (seed) => {
-      const { earlyStops, stopped } = endMaintenance(scene, seed, copies, [1, 0]);
-      expect(stopped).toEqual(expect.arrayContaining(copies));
-      expect(earlyStops).toEqual([]);
-    });
-  },
-);
+  it.each([1, 2, 4, 5])('stop in order, whichever node ends maintenance first (seed %i)', (seed) => {
+    const { earlyStops, stopped } = endMaintenance(scene, seed, copies, [1, 0]);
+    expect(stopped).toEqual(expect.arrayContaining(copies));
+    expect(earlyStops).toEqual([]);
+  });
+});

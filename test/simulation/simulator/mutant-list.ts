@@ -144,6 +144,13 @@ const mutantsOfRules: readonly Mutant[] = [
     test: 'test/unit/core/node/groups/probe.test.ts',
   },
   {
+    name: 'a resource that is found running is started again',
+    file: 'src/core/node/groups/probe-adoption.ts',
+    find: 'probe.running : healthyIndexes(state, group, probe);',
+    replace: 'probe.running : [];',
+    test: 'test/simulation/simulator/adoption.test.ts',
+  },
+  {
     name: 'a withdrawn offer needs no acknowledgement',
     file: 'src/core/node/ownership/gate.ts',
     find: 'if (peer.ack < facts.withdrawnAtVersion)',

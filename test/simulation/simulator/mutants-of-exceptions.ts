@@ -227,7 +227,7 @@ const entries: readonly Entry[] = [
     change: {
       name: 'a start skips a resource of the group',
       file: 'src/core/node/groups/group-machine.ts',
-      find: 'at: ({ context }) => context.at + 1',
+      find: 'at: ({ context }) => nextToStart(context)',
       replace: 'at: ({ context }) => context.size - 1',
     },
     situation: 'a group is handed over',

@@ -217,14 +217,12 @@ function restart(trial: Trial): void {
   const { world, draw } = trial;
   const machine = draw.pick(world.machines);
   const daemon = machine.daemon!;
-  // With auto_failback, a new daemon counts as a node that returns, so each group goes back to its preferred node.
-  const keepers = world.machines.some(hasGroupToReturn) ? [] : world.machines;
   // The restart needs no witness.
   if (draw.chance(0.3)) world.witness!.stop();
   restartInPlace(daemon, draw.between(200, 3000));
   trial.wait(3);
   trial.expect(daemon.restart === 'done', `${machine.name} refuses to restart`);
-  for (const each of keepers) trial.expectUninterrupted(each);
+  for (const each of world.machines) trial.expectUninterrupted(each);
 }
 
 const trials = {

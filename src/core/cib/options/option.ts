@@ -26,6 +26,8 @@ export interface OptionDefinition {
    */
   readonly status?: 'informative' | 'deprecated' | 'gone';
   readonly mark: Mark;
+  /** The values of an honoured option that Pairbeat does not support, and what happens instead. */
+  readonly unsupportedValues?: { readonly values: readonly string[]; readonly consequence: string };
   /** The description for users. Unless the option is honoured, it gives the effect in Pacemaker. */
   readonly description: string;
 }

@@ -84,7 +84,12 @@ export const resourceOptions: readonly OptionDefinition[] = [
     type: 'choice',
     default: 'stop_start',
     values: ['block', 'stop_only', 'stop_start', 'stop_unexpected'],
-    description: 'The response when the resource is found running on both nodes.',
+    unsupportedValues: {
+      values: ['block', 'stop_only'],
+      consequence: 'The copy that the cluster started keeps running, and the second copy is stopped.',
+    },
+    description:
+      'The response when the resource is found running on both nodes. Unless stop_start is set explicitly, a running pair keeps the copy that it started and stops the other one. block and stop_only apply only in simulations, and cause a warning.',
   },
   {
     name: 'allow-migrate',

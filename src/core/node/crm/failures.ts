@@ -157,13 +157,13 @@ export function recordFailures(state: NodeState): void {
 }
 
 /**
- * Restores the failures that an earlier daemon of this boot saved, if its agent host still runs. Otherwise they are
+ * Restores the failures that an earlier daemon of this boot saved, unless it has left the cluster. Then they are
  * dropped, and the file is rewritten. `failuresRecorded` is the content of the file, so `recordFailures` notices the
  * difference.
  */
-export function adoptFailures({ crm }: NodeState, recorded: readonly OwnFailure[], isHostThere: boolean): void {
+export function adoptFailures({ crm }: NodeState, recorded: readonly OwnFailure[], isContinued: boolean): void {
   if (crm === undefined) return;
-  if (isHostThere) crm.failures = recorded;
+  if (isContinued) crm.failures = recorded;
   crm.failuresRecorded = JSON.stringify(recorded);
 }
 

@@ -35,6 +35,8 @@ export interface GroupContext {
    * Whether the current start keeps a group that a probe found running, so that any of its resources may run already.
    */
   readonly wasFound?: boolean;
+  /** With `wasFound`, the indexes of the resources that run well, and which the start leaves out. */
+  readonly adopted?: readonly number[];
   /** The indexes that a change has yet to stop and to start. The first one is in progress. */
   readonly stops: readonly number[];
   readonly starts: readonly number[];
@@ -63,6 +65,8 @@ export type GroupEvent =
   | { readonly type: 'retry' }
   /** The whole group already runs, for example under an agent host that outlived the previous daemon. */
   | { readonly type: 'adopt' }
+  /** These resources of a probed group run well. The `start` that follows is for the others. */
+  | { readonly type: 'adoptPart'; readonly indexes: readonly number[] }
   /** A probe begins (probe.ts). The group counts as held until that is decided. */
   | { readonly type: 'probe' }
   /** The probe found nothing running. */
@@ -109,6 +113,13 @@ export const ownershipOfMachineState: Readonly<Record<string, OwnershipState>> =
   arriving: 'starting',
 };
 
+/** Returns the index of the next resource after `at` that needs a start. */
+function nextToStart({ at, wasFound, adopted = [] }: GroupContext): number {
+  let index = at + 1;
+  while (wasFound === true && adopted.includes(index)) index += 1;
+  return index;
+}
+
 const machineSetup = setup({
   types: { context: {} as GroupContext, events: {} as GroupEvent, input: {} as { size: number; stopRetryMax: number } },
   actions: {
@@ -131,7 +142,7 @@ const machineSetup = setup({
     leftOut: (_, _params: { at: number; behind: readonly number[] }) => {},
   },
   guards: {
-    isLast: ({ context }) => context.at + 1 >= context.size,
+    isLast: ({ context }) => nextToStart(context) >= context.size,
     isFirst: ({ context }) => context.at <= 0,
     mayRetry: ({ context }) => context.attempts + 1 < context.stopRetryMax,
     thenOffered: ({ context }) => context.after === 'offered',
@@ -153,9 +164,12 @@ const runStop = { type: 'runStop', params: ({ context }: { context: GroupContext
 /** Prepares a start from the first resource. `rewindFound` also notes that any resource may be running already. */
 const rewind = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({ at: 0, attempts: 0, wasFound: false });
 const rewindFound = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({
-  at: 0,
+  at: ({ context }) => nextToStart({ ...context, at: -1, wasFound: true }),
   attempts: 0,
   wasFound: true,
+});
+const rememberAdopted = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({
+  adopted: ({ event }) => (event.type === 'adoptPart' ? event.indexes : []),
 });
 /** After a probe, resources to the right of the current one may run too, so the stop then begins with the last one. */
 const fromLastPossiblyRunning = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({
@@ -166,7 +180,9 @@ const fromEnd = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({
   at: ({ context }) => context.size - 1,
   attempts: 0,
 });
-const next = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({ at: ({ context }) => context.at + 1 });
+const next = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({
+  at: ({ context }) => nextToStart(context),
+});
 const previous = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>({
   at: ({ context }) => context.at - 1,
   attempts: 0,
@@ -425,7 +441,8 @@ export const groupMachine = machineSetup.createMachine({
         absent: 'stopped',
         /** The group is kept as it is, without calling any agent. */
         adopt: 'running',
-        /** All or part of the group runs. An agent's start leaves a running resource as it is. */
+        adoptPart: { target: 'found', actions: rememberAdopted },
+        /** Part of the group runs, and the rest is started. */
         start: { target: 'starting', actions: [rewindFound, runStart] },
         stop: { target: 'stopping', actions: [fromEnd, rememberAfter, runStop] },
         suspect: 'unknown',

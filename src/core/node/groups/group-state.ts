@@ -30,6 +30,10 @@ export interface Probe {
   pending: readonly { readonly id: number; readonly index: number; readonly isRetry: boolean }[];
   /** The indexes of the resources that run here. */
   running: readonly number[];
+  /** The indexes whose last answer was not "running". They may count as running, but are not known to run well. */
+  unconfirmed?: readonly number[];
+  /** Set if the cluster had started or adopted this copy before the probe began. */
+  readonly isClusterCopy?: true;
   /**
    * The indexes of resources that an earlier daemon started and whose status has never reported "running". Their
    * "stopped" is not trusted.
@@ -110,7 +114,7 @@ export interface GroupState extends OwnershipRecord {
   backOff?: { readonly [Action in RetriedAction]?: FailedAttempts | undefined } | undefined;
   /** The time at which the group last left the state `running` on this node. */
   ranUntilUs?: Microseconds | undefined;
-  /** In crm mode, true for a group that was added after boot and has not been probed yet, and false afterwards. */
+  /** True for a group that was added after boot and is yet to be probed, and false afterwards. */
   isNew?: boolean | undefined;
   /** Whether the peer is migrating the group here, so that it may run here without having been started here. */
   isArriving?: boolean | undefined;

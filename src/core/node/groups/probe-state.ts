@@ -2,6 +2,7 @@
 
 import type { ResourceConfiguration } from '../../config/configuration.ts';
 import { endAlarm } from '../alarms.ts';
+import type { CopyRank } from '../ownership/report-state.ts';
 import type { NodeState } from '../state.ts';
 import type { GroupState, Probe } from './group-state.ts';
 import { isAddress } from './is-address.ts';
@@ -18,3 +19,13 @@ export const isProbedAsUnmanaged = (state: NodeState, group: GroupState): boolea
 
 export const hasAddress = ({ running }: Probe, resources: readonly ResourceConfiguration[]): boolean =>
   running.some((index) => isAddress(resources[index]!));
+
+/** Returns the indexes of the resources that their agents have reported as running. */
+export const confirmedIndexes = ({ running, unconfirmed = [] }: Probe): readonly number[] =>
+  running.filter((index) => !unconfirmed.includes(index));
+
+/** Returns the rank of the copy that a probe has found. A copy whose probe has ended is being stopped. */
+export function copyRankOf(probe: Probe | undefined): CopyRank {
+  if (probe === undefined || confirmedIndexes(probe).length + probe.unproven.length === 0) return 'failed';
+  return probe.isClusterCopy === true ? 'cluster' : 'stray';
+}

@@ -2,8 +2,8 @@
  * Decides whether this node keeps or stops a group that a probe (probe.ts) has found running.
  *
  *   the peer holds it                  It is stopped here, unless it is a clone that may run on both nodes.
- *   the peer is up and does not        It is kept, and missing resources are started. If both nodes found it, the one with
- *                                      the address keeps it, and otherwise the owner.
+ *   the peer is up and does not        It is kept, and missing resources are started. If both nodes found it, the copy that
+ *                                      the cluster started stays, else the one with the address, else the owner's.
  *   first start, peer never seen       It is kept unless another machine answers for its address. Missing resources are
  *                                      started after initdead.
  *   any other case                     It is stopped.
@@ -19,16 +19,17 @@
  */
 
 import { type Microseconds, usPerMs } from '../../base/types.ts';
-import { factsFor, peerStatementOf } from '../ownership/facts.ts';
+import { factsFor } from '../ownership/facts.ts';
 import { effectiveOwner, evidenceForFound } from '../ownership/gate.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
-import type { ProbeResult } from '../ownership/report-state.ts';
+import { copyRanks, type GroupStatement } from '../ownership/report-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import type { GroupState, Probe } from './group-state.ts';
 import { isUnmanaged } from './maintenance.ts';
-import { hasAddress, isProbedAsUnmanaged } from './probe-state.ts';
+import { copyRankOf, hasAddress, isProbedAsUnmanaged } from './probe-state.ts';
 import { isBeingRenamed, peerHoldOfSameResource } from './renaming/identity.ts';
+import { mustStopBothCopies, peerCopyOf } from './second-copy.ts';
 
 type Verdict = 'wait' | 'keep' | 'release';
 
@@ -36,7 +37,8 @@ type Verdict = 'wait' | 'keep' | 'release';
 export function decideVerdict(state: NodeState, group: GroupState, probe: Probe): Verdict {
   const { peer } = state;
   if (stageOf(state) === 'leaving') return isUnmanaged(state, group) ? 'wait' : 'release';
-  if (probe.conflict) return 'release';
+  if (probe.conflict && !mayOutlastConflict(state, probe)) return 'release';
+  if (mustStopBothCopies(state, group)) return 'release';
   // Keeping it would start or promote a resource that may never have run here, even against a ban or its target role.
   if (probe.hasTimedOut === true && !isUnmanaged(state, group)) return 'release';
   // An unmanaged role may neither be demoted nor be adopted as promoted. It stays held, and is probed until it answers.
@@ -65,6 +67,16 @@ export function decideVerdict(state: NodeState, group: GroupState, probe: Probe)
 }
 
 /**
+ * If both nodes have an address, each probe hears the other node answer for it. The cluster's copy is then left to the
+ * peer's report, or both would stop. Without a report it waits only if it was unmanaged, which rules out a takeover.
+ */
+function mayOutlastConflict(state: NodeState, { isClusterCopy, wasUnmanaged, sinceUs }: Probe): boolean {
+  if (isClusterCopy !== true) return false;
+  if (state.peer.presence === 'up' && state.peer.fresh) return true;
+  return wasUnmanaged === true && stageOf(state) === 'joining' && state.nowUs < sinceUs + peerWaitUs(state);
+}
+
+/**
  * Returns whether a group that is no longer configured may keep running, as it is or under a new name. `keepsRemoved`
  * is set by maintenance mode and by `stop-orphan-resources=false`.
  */
@@ -85,7 +97,7 @@ function mayKeepAddedGroup(state: NodeState, group: GroupState): boolean {
 function verdictFromPeerReport(state: NodeState, group: GroupState, probe: Probe): Verdict {
   // This is what the peer reports about the group or, after a rename in crm mode, about its resource under the other
   // name.
-  const peerStatement = peerStatementOf(state, group) ?? peerHoldOfSameResource(state, group);
+  const peerStatement = peerCopyOf(state, group) ?? peerHoldOfSameResource(state, group);
   // The peer does not list the group. In crm mode it has not applied the configuration yet.
   if (peerStatement === undefined) return traitsOf(state).replicatesConfiguration ? 'wait' : 'release';
   // The peer's instance of a clone is not a duplicate. The gate accepts both instances once this node has the CIB.
@@ -95,13 +107,13 @@ function verdictFromPeerReport(state: NodeState, group: GroupState, probe: Probe
   // The peer saw both probe results before this node did, and has already decided to stop it.
   if (peerStatement.probeResult !== undefined && peerStatement.ownership === 'stopping') return 'wait';
   if (peerStatement.probeResult !== undefined) {
-    probe.keepsHere = winsTieBreak(state, group, probe, peerStatement.probeResult, peerStatement.owner);
+    probe.keepsHere = winsTieBreak(state, group, probe, peerStatement);
     return probe.keepsHere ? 'wait' : 'release';
   }
   // Both nodes found it, and the peer is still releasing it. `keepsHere` remembers that this node won the tie-break
-  // above.
-  if (probe.keepsHere && (peerStatement.ownership === 'unknown' || peerStatement.ownership === 'stopping'))
-    return 'wait';
+  // above. A copy that is only probed again has been held without a gap, so it needs no tie-break.
+  const hasPrecedence = probe.keepsHere || (probe.wasUnmanaged === true && copyRankOf(probe) === 'cluster');
+  if (hasPrecedence && (peerStatement.ownership === 'unknown' || peerStatement.ownership === 'stopping')) return 'wait';
   // The resource runs unmanaged on the peer (`staysRunning`). The peer does not monitor it, but probes it when it reads
   // that it was found here (reprobe.ts).
   if (peerStatement.staysRunning === true) return 'wait';
@@ -117,9 +129,11 @@ function winsTieBreak(
   state: NodeState,
   group: GroupState,
   probe: Probe,
-  peerResult: ProbeResult,
-  ownerByPeer: string,
+  { probeResult: peerResult, copyRank: peerRank, owner: ownerByPeer }: GroupStatement,
 ): boolean {
+  // An older release sends no rank and ignores ours, so both nodes must then decide without it.
+  const lead = peerRank === undefined ? 0 : copyRanks.indexOf(copyRankOf(probe)) - copyRanks.indexOf(peerRank);
+  if (lead !== 0) return lead > 0;
   const hasAddressHere = hasAddress(probe, group.configuration.resources);
   const hasAddressAtPeer = peerResult === 'address';
   if (hasAddressHere !== hasAddressAtPeer) return hasAddressHere;

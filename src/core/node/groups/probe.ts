@@ -9,8 +9,7 @@
  * Crm mode also follows dependencies: a resource is kept only if those it depends on run here, and its dependents stop
  * before it.
  *
- * Keeping a group is a start like any other: the ownership gate decides, and an agent's start leaves a running resource
- * as it is.
+ * Keeping a group passes the ownership gate like a start. Only its missing resources are started (probe-adoption.ts).
  *
  * Terms:
  * - A group is a line of haresources, or one resource or Promoted role in crm mode.
@@ -49,6 +48,7 @@ import { isGivingAway } from './handover-phase.ts';
 import { isAddress } from './is-address.ts';
 import { isUnmanaged } from './maintenance.ts';
 import { hasStandardStatus } from './monitor-state.ts';
+import { adoptRunning } from './probe-adoption.ts';
 import { endProbe, hasAddress, isProbedAsUnmanaged } from './probe-state.ts';
 import { demoteFirst, stopDependentsFirst, waitsForDependent, waitsForEndOfMaintenance } from './probe-stops.ts';
 import { decideVerdict, peerWaitUs } from './probe-verdict.ts';
@@ -64,7 +64,7 @@ const failedButActiveCodes: ReadonlySet<number> = new Set([1, 9]);
 
 /**
  * Begins to probe every resource of the group. `entries` is what the agent host's inventory records for it.
- * `wasUnmanaged` says that the resource was left running as unmanaged, so it is adopted without a start if it is kept.
+ * `wasUnmanaged` says that the resource was left running as unmanaged, so it is adopted even if it has failed.
  */
 export function startProbe(
   state: NodeState,
@@ -94,6 +94,7 @@ export function startProbe(
     conflict: false,
     nextProbeUs: 0,
     ...(wasUnmanaged ? { wasUnmanaged } : {}),
+    ...(entries.some(({ found }) => found !== true) ? { isClusterCopy: true } : {}),
   };
   // With `resource-discovery`, the probe finds nothing without asking the agent. That does not hold for a resource that
   // this node has started, or that an administrator was free to start: it could end up on both nodes.
@@ -139,6 +140,9 @@ export function handleProbeResult(state: NodeState, result: OperationResult): bo
   if (group?.probe === undefined || request === undefined) return true;
   const { index, isRetry } = request;
   group.probe.pending = group.probe.pending.filter(({ id }) => id !== result.id);
+  const others = (group.probe.unconfirmed ?? []).filter((other) => other !== index);
+  if (result.outcome === 'running') group.probe.unconfirmed = others;
+  else if (result.outcome !== 'unknown' || isRetry) group.probe.unconfirmed = [...others, index];
   // A lost result is retried once. If the agent host is dying, its successor gets all probes again.
   if (result.outcome === 'unknown' && !isRetry) requestStatus(state, group, [index], /* isRetry */ true);
   else if (countsAsRunning(group, index, result))
@@ -150,8 +154,18 @@ export function handleProbeResult(state: NodeState, result: OperationResult): bo
   } else group.probe.running = group.probe.running.filter((other) => other !== index);
   // The agent of an unmanaged role has answered at last.
   if (result.outcome === 'running' && isUnmanaged(state, group)) delete group.probe.hasTimedOut;
-  if (result.conflictWith !== undefined) group.probe.conflict = true;
+  if (result.conflictWith !== undefined) noteConflict(state, group, index, result.conflictWith);
   return true;
+}
+
+/** Another machine answers for an address. The cluster's own copy may stay in spite of that, so it is logged. */
+function noteConflict(state: NodeState, group: GroupState, index: number, hardwareAddress: string): void {
+  const { probe, key, configuration } = group;
+  if (probe === undefined || probe.conflict) return;
+  probe.conflict = true;
+  if (probe.isClusterCopy !== true) return;
+  const fields = { group: key, resource: configuration.resources[index]?.written ?? '', hardwareAddress };
+  state.effects.push({ type: 'log', level: 'warning', message: { code: 'address-shared', fields } });
 }
 
 /**
@@ -234,16 +248,10 @@ function tryKeep(state: NodeState, group: GroupState, probe: Probe): boolean {
     release(state, group, { missing: missing.written });
     return true;
   }
-  // An unmanaged resource is adopted: it counts as running without any call of its agent's start.
-  const isAdopted = isProbedAsUnmanaged(state, group);
+  const event = adoptRunning(state, group, probe);
   endProbe(state, group);
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'found-kept', fields: { group: key } } });
-  if (isAdopted) {
-    group.startedUs = state.nowUs;
-    const operations = probe.running.map((index) => ({ ...operationFor(state, group, index, 'start'), isAdopted }));
-    state.effects.push({ type: 'keep', operations });
-  }
-  startGroup(state, group, evidence.value, isAdopted ? 'adopt' : 'start');
+  startGroup(state, group, evidence.value, event);
   return true;
 }
 

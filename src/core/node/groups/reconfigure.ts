@@ -77,7 +77,7 @@ import {
   otherGroupAtPeer,
   reservationsOf,
 } from './reservations.ts';
-import { recordIdenticalResources } from './resource-lists.ts';
+import { recordIdenticalResources, resourceId } from './resource-lists.ts';
 
 /** Stores the new settings, and makes their groups the `wanted` ones. Nothing is started or stopped yet. */
 export function reconfigure(state: NodeState, settings: NodeSettings): void {
@@ -198,11 +198,26 @@ function applyGroups(state: NodeState, configured: readonly GroupConfiguration[]
     group.stopFailedAtPeer = peerStatementOf(state, group)?.ownership === 'stopFailed';
     if (traitsOf(state).probesAddedGroups) group.isNew = true;
     // An earlier group of this name may have been offered, so the peer must acknowledge that the offer is over.
-    else group.withdrawnAtVersion = unpublished;
+    else {
+      group.withdrawnAtVersion = unpublished;
+      if (isNewService(state, configuration, configured)) group.isNew = true;
+    }
     state.groups.push(group);
   }
   state.groups.sort((left, right) => place(left) - place(right));
   applyDeferredFailedStops(state);
+}
+
+/**
+ * Returns whether an added line has a service, and shares no resource with a former or present line. The probe of a
+ * shared resource would report on that other line.
+ */
+function isNewService(state: NodeState, added: GroupConfiguration, configured: readonly GroupConfiguration[]): boolean {
+  if (added.resources.every(isAddress)) return false;
+  const ids = new Set(added.resources.map(resourceId));
+  return [...configured, ...state.groups.map(({ configuration }) => configuration)].every(
+    ({ key, resources }) => key === added.key || resources.every((resource) => !ids.has(resourceId(resource))),
+  );
 }
 
 /** Removes the timer and alarms of a group that is being dropped. Returns false, for use in a filter. */
@@ -239,7 +254,7 @@ function settleList(context: ListContext, group: GroupState, wanted: GroupConfig
     // that `wanted` has.
     if (!hasSameItems(group.configuration.resources, resources)) setResources(group, resources);
     else if (complete) group.configuration = { ...group.configuration, resources };
-    if (complete) probeIfNew(state, group);
+    if (complete && traitsOf(state).probesAddedGroups) probeIfNew(state, group);
     return;
   }
   // Only a running, idle group is changed in place, and not while an administrator has unmanaged it.

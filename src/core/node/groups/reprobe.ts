@@ -16,10 +16,12 @@
  * - A group with `isShared` is a clone instance, which may run on both nodes at once.
  * - `hostReady` means that the agent host, the separate process that runs resource agents, is connected.
  */
+
 import { type CrmConfiguration, isUnmanagedIn } from '../../config/crm-configuration.ts';
 import { factsFor, peerStatementOf } from '../ownership/facts.ts';
 import { evidenceForFound } from '../ownership/gate.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
+import { isFoundRunning } from '../ownership/report-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import type { GroupState } from './group-state.ts';
@@ -27,6 +29,7 @@ import { isUnmanaged } from './maintenance.ts';
 import { checkAllNow } from './monitor.ts';
 import { startProbe } from './probe.ts';
 import { isReloading } from './reload-parameters.ts';
+import { peerCopyOf } from './second-copy.ts';
 
 /**
  * Probes a running or stopped group. The `entries` tell the probe what is believed to run. A resource is `proven` if
@@ -72,9 +75,8 @@ export function reprobeManagedAgain(state: NodeState, before: CrmConfiguration |
  */
 export function reprobeFoundByPeer(state: NodeState, group: GroupState): void {
   if (group.ownership !== 'running' || group.isShared || state.peer.presence !== 'up' || !state.peer.fresh) return;
-  const theirs = peerStatementOf(state, group);
-  const isFound =
-    theirs?.ownership === 'unknown' && (theirs.probeResult === 'address' || theirs.probeResult === 'service');
+  const theirs = peerCopyOf(state, group);
+  const isFound = theirs?.ownership === 'unknown' && isFoundRunning(theirs.probeResult);
   if (isFound && state.hostReady && isUnmanaged(state, group)) reprobe(state, group);
 }
 

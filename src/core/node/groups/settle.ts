@@ -33,11 +33,13 @@ import { settleProbe } from './probe.ts';
 import { reprobeFoundByPeer } from './reprobe.ts';
 import { knowsPeerLists } from './reservations.ts';
 import { settleRole, stopRoleFirst } from './roles.ts';
+import { settleSecondCopy } from './second-copy.ts';
 import { competingPeerStatement, peerHasAcknowledgedHold } from './split-brain.ts';
 import { stopDependents, waitingToStop } from './stop-order.ts';
 
 /** Applies the shared rules, and then the manager's rule, to each group. */
 export function settleGroups(state: NodeState, manager: Manager): void {
+  for (const group of state.groups) settleSecondCopy(state, group);
   stopDependents(state);
   // These groups have to wait until their dependents have stopped.
   const waiting = waitingToStop(state);

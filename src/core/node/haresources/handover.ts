@@ -33,6 +33,7 @@ import { isStepFull } from '../pace.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { withoutHeldBack } from './check-verdicts.ts';
 import { mayFailBack, noteFetched } from './failback.ts';
+import { refusesOldFailback } from './failback-due.ts';
 import { type HandoverEvent, handoverMachine } from './handover-machine.ts';
 import { armAskAgain, askGiveUpUs, extendRequest, warnOfIgnoredRequest } from './handover-retry.ts';
 import { askedGroups, cannotNarrow, groupsInScope } from './handover-scope.ts';
@@ -209,7 +210,8 @@ function peerAsks(state: NodeState, event: MessageEvent, named: readonly string[
   // `pbto` names the run of this daemon that the request was sent to. A request to an earlier one is refused.
   const isAcceptable = isHeartbeat3Peer(state)
     ? canTake(state, scope)
-    : Number.parseInt(textOf(event.message, 'pbto') ?? '0', 16) === state.generation;
+    : Number.parseInt(textOf(event.message, 'pbto') ?? '0', 16) === state.generation &&
+      !refusesOldFailback(state, event.message);
   const peerFirst = isHeartbeat3Peer(state) || compareText(state.options.self, state.options.peer) > 0;
   const crossing = state.handoverPhase.value === 'asking' && peerFirst;
   // Nothing moves in the peer's handover, so the administrator's request is postponed instead of failing.
@@ -417,7 +419,10 @@ function recordRequest(state: NodeState, reason: 'standby' | 'failback', from: N
 function sendAskResources(state: NodeState, info: 'me' | 'other' | 'no' | 'done'): void {
   const { handover } = state;
   const fields = { rsc_hold: handover?.scope ?? 'all', info, pbask: handover?.keys.join(' ') ?? '' };
-  state.effects.push({ type: 'send', message: messageOf('ask_resources', fields) });
+  // Only a request for the peer's own groups could be mistaken for the failback of an older release.
+  const isAmbiguous = info === 'me' && handover?.scope === 'foreign' && !isHeartbeat3Peer(state);
+  const reason = isAmbiguous ? { pbwhy: handover.reason } : {};
+  state.effects.push({ type: 'send', message: messageOf('ask_resources', { ...fields, ...reason }) });
 }
 
 /** Moves the handshake to its next phase. */

@@ -12,8 +12,9 @@
  */
 
 import { sendToGroup, startGroup, stopGroup } from '../groups/group-driver.ts';
-import type { GroupState } from '../groups/group-state.ts';
+import { type GroupState, isListSettled } from '../groups/group-state.ts';
 import { isGivingAway, isHandingOver } from '../groups/handover-phase.ts';
+import { probeIfNew } from '../groups/probe.ts';
 import { isReadyToStart } from '../groups/reconfigure.ts';
 import type { Manager } from '../manager.ts';
 import { factsFor, peerStatementOf } from '../ownership/facts.ts';
@@ -24,6 +25,7 @@ import { isTooCutOffFor } from '../ping/carrier-view.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { settleCarrier } from './carrier.ts';
 import { settleChecks } from './checks.ts';
+import { recordFailback } from './failback-due.ts';
 import { askStandby, settleFailback, settleHandover } from './handover.ts';
 import { settleFailedClass } from './heartbeat3/failure.ts';
 import { settleLegacyFailback } from './heartbeat3/legacy-failback.ts';
@@ -53,6 +55,7 @@ export const haresources: Manager = {
   },
   settleGroup(state, group) {
     if (group.ownership === 'offered') settleOffer(state, group);
+    if (group.isNew === true && isReadyToProbe(state, group)) probeIfNew(state, group);
     // A group is not ready while a reload is still moving its resources, or the delay after a failed start lasts.
     if (group.ownership !== 'stopped' || !isReadyToStart(state, group)) return;
     const evidence = evidenceFor(factsFor(state, group, isPromised(state, group)));
@@ -66,7 +69,7 @@ export const haresources: Manager = {
   message: () => {},
   plannerEvent: () => {},
   reconfigured: () => {},
-  persist: () => {},
+  persist: recordFailback,
   probed: () => undefined,
   // With false, the shared rules restart a failed resource in place (groups/monitor.ts).
   handleMonitorFailure: () => false,
@@ -90,6 +93,13 @@ export const haresources: Manager = {
   clearFailures: () => {},
   crmReport: () => undefined,
 };
+
+/** An added line is probed once the peer has it too. Before that, a service that is found running could not be kept. */
+function isReadyToProbe(state: NodeState, group: GroupState): boolean {
+  if (!isListSettled(group) || stageOf(state) !== 'member' || !state.hostReady) return false;
+  if (state.peer.presence !== 'up') return evidenceFor(factsFor(state, group)).ok;
+  return state.peer.fresh && peerStatementOf(state, group) !== undefined;
+}
 
 /**
  * Returns whether the start cannot wait for the next step, because its permission may be gone by then. The peer

@@ -12,7 +12,7 @@ export const haresourcesTraits: ManagerTraits = {
   regroupsResources: true,
   /** A resource with changed arguments is a different resource, which the shared rules put in place of the old one. */
   restartsOnChangedParameters: false,
-  /** A group that a reload adds starts without a probe. */
+  /** A line that a reload adds is probed only if its services are new, and only once the peer has it too. */
   probesAddedGroups: false,
   /** A running resource that is no longer configured is not stopped merely because a probe found it. */
   stopsProbedOrphans: false,
@@ -40,9 +40,12 @@ export const haresourcesTraits: ManagerTraits = {
   /** A failed monitor is acted on at once. */
   awaitsRecovery: () => false,
   idleReason: () => undefined,
-  /** Reloaded settings are used as they are. The callbacks below maintain records that only crm mode has. */
+  /** Reloaded settings are used as they are. The next two callbacks maintain records that only crm mode has. */
   completeSettings: (_state, settings) => settings,
   stopOrderAdopted: () => {},
   groupRenamed: () => {},
-  invalidatePersisted: () => {},
+  invalidatePersisted({ persisted }) {
+    // No list of keys is a single space, so the file is written again.
+    if (persisted.awaitingFailback !== undefined) persisted.awaitingFailback = ' ';
+  },
 };

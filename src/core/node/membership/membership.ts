@@ -62,8 +62,6 @@ export function peerHeard(state: NodeState, event: EventOf<'peerHeard'>): void {
   peer.uuid = event.uuid;
   peer.presence = 'up';
   endAlarm(state, 'peer-does-not-hear-us');
-  // auto_failback may now return the peer's groups.
-  peer.failbackDue = true;
   peer.returnedUs = event.returning ? event.nowUs : undefined;
   const code = event.returning ? 'peer-returned' : 'peer-heard';
   const fields = {

@@ -20,6 +20,16 @@ import type { OwnershipState } from './ownership-state.ts';
  */
 export type ProbeResult = 'probing' | 'address' | 'service' | 'nothing';
 
+export const isFoundRunning = (result: ProbeResult | undefined): boolean =>
+  result === 'address' || result === 'service';
+
+/**
+ * The ranks of a copy that a probe has found, lowest first: it has failed, it was started outside the cluster, or the
+ * cluster has started it. Of two copies, the higher one stays. The index is its code on the wire.
+ */
+export const copyRanks = ['failed', 'stray', 'cluster'] as const;
+export type CopyRank = (typeof copyRanks)[number];
+
 /** A resource of a group, by its ID. A `reserved` one is configured but not active yet (groups/reservations.ts). */
 export interface ReportedResource {
   readonly id: string;
@@ -55,6 +65,8 @@ export interface GroupStatement {
   readonly served?: boolean;
   /** Present while the sender is probing the group, or stopping it because of a probe. */
   readonly probeResult?: ProbeResult;
+  /** Present if the probe has found something running. Releases up to 1.0.0 do not send it. */
+  readonly copyRank?: CopyRank;
   /** The node that may start the group without an offer, according to the sender. */
   readonly owner: string;
   /** The resources of the group. They are sent only when the digest `lists` is not enough (groups/reservations.ts). */

@@ -6,6 +6,7 @@
  *   pbrep   version, ack, stage letter, and the acknowledged generation in hexadecimal
  *   pbgrp   for each group its state letter, flag sign, owner and key, as in `r.node1:web`
  *   pbfnd   one character for each group: its probe result
+ *   pbrank  one character for each group: the rank of the copy that its probe has found
  *   pbunm   one character for each group: whether it stays running without its daemon
  *   pbcar   one character for each group: whether its device has a carrier
  *   pbcfg   the digest of the resource lists          pbres   the lists themselves
@@ -27,7 +28,14 @@ import type { Field, Message } from '../../transport/codec/message.ts';
 import { textOf, textOfFields } from '../../transport/codec/message.ts';
 import { decodeCrmReport, encodeCrmReport } from './crm-report.ts';
 import type { OwnershipState } from './ownership-state.ts';
-import type { GroupStatement, PingReport, Report, ReportedResource, ReportStage } from './report-state.ts';
+import {
+  copyRanks,
+  type GroupStatement,
+  type PingReport,
+  type Report,
+  type ReportedResource,
+  type ReportStage,
+} from './report-state.ts';
 import { decodeOwnership, decodeProbeResult, encodeOwnership, encodeProbeResult } from './state-letters.ts';
 
 /** The most groups in a report, which is more than any pair has. A longer report is rejected. */
@@ -71,6 +79,8 @@ function encodeBody(report: Report): Field[] {
         .map(({ probeResult }) => (probeResult === undefined ? '.' : encodeProbeResult(probeResult)))
         .join(''),
     });
+  if (report.groups.some(({ copyRank }) => copyRank !== undefined))
+    fields.push({ name: 'pbrank', value: report.groups.map(rankSignOf).join('') });
   if (report.groups.some(({ staysRunning }) => staysRunning === true))
     fields.push({ name: 'pbunm', value: report.groups.map(({ staysRunning }) => (staysRunning ? 'y' : '.')).join('') });
   if (report.lists !== undefined) fields.push({ name: 'pbcfg', value: report.lists });
@@ -98,7 +108,10 @@ export function decodeReport(message: Message): Report | undefined {
   if (match === null || stage === undefined) return undefined;
   const lists = textOf(message, 'pbcfg');
   if (lists !== undefined && !/^[0-9a-f]{16}$/.test(lists)) return undefined;
-  const groups = groupsIn([body, ...['pbres', 'pbcar', 'pbfnd', 'pbunm'].map((name) => textOf(message, name) ?? '')]);
+  const groups = groupsIn([
+    body,
+    ...['pbres', 'pbcar', 'pbfnd', 'pbunm', 'pbrank'].map((name) => textOf(message, name) ?? ''),
+  ]);
   if (groups === undefined) return undefined;
   const crmReport = decodeCrmReport(message);
   return {
@@ -132,7 +145,7 @@ function groupsIn(fields: readonly string[]): readonly GroupStatement[] | undefi
   return groups;
 }
 
-function decodeGroups([body = '', lists = '', served = '', found = '', staying = '']: readonly string[]):
+function decodeGroups([body = '', lists = '', served = '', found = '', staying = '', ranks = '']: readonly string[]):
   | GroupStatement[]
   | undefined {
   const entries = body === '' ? [] : body.split(' ');
@@ -150,6 +163,8 @@ function decodeGroups([body = '', lists = '', served = '', found = '', staying =
     if (resources.length > 0) statement.resources = resources[at]!;
     const probeResult = decodeProbeResult(found.charAt(at));
     if (probeResult !== undefined) statement.probeResult = probeResult;
+    const copyRank = copyRanks[Number.parseInt(ranks.charAt(at), 10)];
+    if (copyRank !== undefined) statement.copyRank = copyRank;
     if (staying[at] === 'y') statement.staysRunning = true;
     // This reverses the substitution that `encodeBody` makes for older releases.
     if (staying[at] === 'y' && statement.ownership === 'stopFailed') statement.ownership = 'running';
@@ -157,6 +172,9 @@ function decodeGroups([body = '', lists = '', served = '', found = '', staying =
   }
   return groups;
 }
+
+const rankSignOf = ({ copyRank }: GroupStatement): string =>
+  copyRank === undefined ? '.' : String(copyRanks.indexOf(copyRank));
 
 function carrierSignOf({ served }: GroupStatement): string {
   if (served === undefined) return '.';

@@ -165,9 +165,10 @@ export async function openDatabase(
   context: LabTestContext,
   database: DatabasePair,
   arrange: (scene: Scene) => (cib: string) => string = () => (cib) => cib,
+  timing: { readonly deadtimeMs?: number } = {},
 ): Promise<Scene> {
   const pairbeatConf = 'fence_timeout 60\n';
-  const scene = await openScene(context, { start: false, extra: ['crm respawn'], authkeys, pairbeatConf });
+  const scene = await openScene(context, { start: false, extra: ['crm respawn'], authkeys, pairbeatConf, ...timing });
   const arranged = arrange(scene);
   const { node1, node2, pair } = scene;
   for (const host of [node1, node2]) await prepare(host, database);

@@ -1,15 +1,19 @@
 /** Tests docs/recipes/postgresql with its wrapper, the stock agent and the distribution's PostgreSQL. */
-import { mkdirSync } from 'node:fs';
+
+import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
-import { eventually } from '../../../../src/demo/lab/expect.ts';
+import { eventually, expectEqual } from '../../../../src/demo/lab/expect.ts';
 import type { Host } from '../../../../src/demo/lab/host.ts';
+import { sendSignal } from '../../../../src/demo/lab/machine.ts';
 import { seedAddress } from '../../../../src/demo/lab/seed.ts';
-import type { LabTest } from '../runner.ts';
+import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import {
   attribute,
   type DatabasePair,
   databaseTest,
+  inSync,
   must,
+  openDatabase,
   recipeFile,
   runScript,
   usePrivateAgents,
@@ -57,7 +61,36 @@ export const postgresql: DatabasePair = {
   read: `runuser -u postgres -- ${psql} -h /run/postgresql -Atc 'select number from ledger' postgres`,
 };
 
+async function killAllProcesses(context: LabTestContext): Promise<void> {
+  for (const needed of postgresql.needs) if (!existsSync(needed)) context.skip(`${needed} is not installed`);
+  const scene = await openDatabase(context, postgresql, undefined, { deadtimeMs: 60_000 });
+  const { pair } = scene;
+  const hosts = await inSync(scene, postgresql);
+  const servers = (): Promise<string[]> =>
+    Promise.all(hosts.map((host) => query(host, 'select pg_is_in_recovery(), pg_postmaster_start_time()')));
+  const before = await servers();
+  expectEqual(
+    before.map((row) => row[0]),
+    ['f', 't'],
+    'whether the servers are replicas',
+  );
+  for (const host of hosts) {
+    const helpers = host
+      .processes()
+      .filter(({ argv }) => argv.some((word) => /\/(planner|agent-host)\.js$/.test(word)));
+    expectEqual(helpers.length >= 2, true, 'the planner and the agent host are found');
+    pair.daemon(host).kill('SIGKILL');
+    for (const { pid } of helpers) sendSignal(pid, 'SIGKILL');
+    await pair.daemon(host).exited;
+    await pair.start(host);
+    await pair.settled(600_000);
+    await inSync(scene, postgresql);
+    expectEqual(await servers(), before, `the roles and start times after the kill on ${host.name}`);
+  }
+}
+
 export const postgresqlTests: readonly LabTest[] = [
+  labTest('recipe: postgresql keeps running when all processes of Pairbeat are killed', killAllProcesses, 1_800_000),
   databaseTest(postgresql),
   databaseTest({
     ...postgresql,

@@ -7,6 +7,7 @@ import { createExecutor, type Executor } from '../../../../src/agent-host/runner
 import { groupKey } from '../../../../src/core/base/types.ts';
 import { promotedRole } from '../../../../src/core/config/crm-configuration.ts';
 import { createBuiltInRunner } from '../../../../src/io/agents/built-in/runner.ts';
+import { markAdopted } from '../../../../src/io/agents/fallback-markers.ts';
 import { type HostSettings, initialHostSettings } from '../../../../src/io/agents/host-settings.ts';
 import type { AgentAction, Operation, OperationResult } from '../../../../src/ports/agents.ts';
 import type { AgentCall } from '../../../../src/ports/planner.ts';
@@ -546,4 +547,9 @@ it('does not let a fallback agent stop a service that a since removed script has
   expect((await run('stop')).outcome, 'put back').toBe('done');
   rmSync(script);
   expect([(await run('start')).outcome, (await run('stop')).outcome], 'its own start').toEqual(['done', 'done']);
+  const found = { id: 1, group: groupKey('g'), index: 0, resource, action: 'start', timeoutMs: 5000 } as const;
+  inventory.keep(markAdopted(settings(), { ...found, isAdopted: true }));
+  expect((await run('stop')).outcome, 'adopted without an answer of the fallback').toBe('failed');
+  inventory.keep(markAdopted(settings(), { ...found, isAdopted: true, isConfirmed: true }));
+  expect((await run('stop')).outcome, 'adopted after its own probe').toBe('done');
 });

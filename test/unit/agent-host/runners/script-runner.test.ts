@@ -20,7 +20,13 @@ afterEach(() => {
 
 const web: ResourceConfiguration = { written: 'web', kind: 'script', type: 'web', args: [] };
 
-function run(action: AgentAction, timeoutMs = 20_000, resource = web, more = {}): ScriptRun {
+function run(
+  action: AgentAction,
+  timeoutMs = 20_000,
+  resource = web,
+  more = {},
+  flags: { careful?: true } = {},
+): ScriptRun {
   const settings = {
     haDir: directory,
     initDir: '/nonexistent',
@@ -31,7 +37,7 @@ function run(action: AgentAction, timeoutMs = 20_000, resource = web, more = {})
     stopTimeoutMs: 5000,
     ...more,
   };
-  const operation = { id: 1, group: groupKey('g'), index: 0, resource, action, timeoutMs };
+  const operation = { id: 1, group: groupKey('g'), index: 0, resource, action, timeoutMs, ...flags };
   return runScript(operation, settings, 'test', false, () => undefined);
 }
 
@@ -45,6 +51,17 @@ it('passes the arguments of a missing script to its fallback agent, with an inst
     outcome: 'not-running',
     reason: 'Filesystem_dev_sdb1_srv /dev/sdb1 /srv monitor',
   });
+});
+
+it.each([
+  [0, 'done'],
+  [7, 'failed'],
+])('starts an added OCF resource only if it does not run: its monitor exits with %i', async (code, outcome) => {
+  mkdirSync(join(directory, 'ocf/resource.d/heartbeat'), { recursive: true });
+  const agent = `#!/bin/sh\n[ "$1" = monitor ] && exit ${code}\nexit 1\n`;
+  writeFileSync(join(directory, 'ocf/resource.d/heartbeat/Filesystem'), agent, { mode: 0o755 });
+  const resource = { written: 'Filesystem', kind: 'script', type: 'Filesystem', args: ['/dev/sdb1', '/srv'] } as const;
+  expect(await run('start', 20_000, resource, {}, { careful: true }).result).toMatchObject({ outcome });
 });
 
 /** Opens the script for writing, so that the kernel refuses to run it (ETXTBSY in execve(2)). */

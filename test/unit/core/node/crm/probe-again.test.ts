@@ -126,3 +126,28 @@ describe('maintenance', () => {
     expect(site.pair.held).toEqual({ node1: [], node2: ['web'] });
   });
 });
+
+describe.each([
+  [{}, ['stop node2']],
+  [{ 'multiple-active': 'stop_unexpected' }, ['stop node2']],
+  [{ 'multiple-active': 'stop_start' }, ['start node1', 'stop node1', 'stop node2']],
+])('a second copy with the options %j', (meta, expected) => {
+  const changes = (calls: string[]): string[] => calls.filter((call) => !call.startsWith('probe')).sort();
+
+  it.each(['refresh', 'maintenance'])(`leads to ${expected.join(', ')} after a %s`, (cause) => {
+    const site = new Site(web(meta));
+    if (cause === 'maintenance') site.commit(web({ ...meta, maintenance: 'true' }));
+    site.runsOn.add('node2');
+    // The stop takes long enough for a report to show it.
+    const node = site.pair.nodes.node2;
+    const { answer } = node;
+    node.answer = (operation) => {
+      const outcome = answer(operation);
+      return operation.action === 'stop' ? 'hold' : outcome;
+    };
+    const calls = cause === 'refresh' ? site.cleanup(true) : site.commit(web(meta));
+    for (const operation of [...node.held]) node.result(operation, 'done');
+    expect(changes([...calls, ...site.settle()])).toEqual(expected);
+    expect(site.pair.held).toEqual({ node1: ['web'], node2: [] });
+  });
+});

@@ -10,14 +10,17 @@ const chain = `<group id="all">${dummy('disk')}${dummy('database')}${dummy('webs
 
 /**
  * Daemon and agent host were killed. Everything is in the inventory, but `dead` no longer runs. The peer holds nothing.
+ * The probe of `failed` returns an error, so that it gets a start.
  */
-function returned(dead: readonly string[] = []): LoneNode {
+function returned(dead: readonly string[] = [], failed?: string): LoneNode {
   const { options } = new Pair(cibOf(chain)).nodes.node1.state;
   const node = new LoneNode(options);
   node.answer = ({ action, group }) =>
-    action === 'status' ? (dead.includes(group) ? 'not-running' : 'running') : 'hold';
+    action === 'status' && group !== failed ? (dead.includes(group) ? 'not-running' : 'running') : 'hold';
   const inventory = options.groups.flatMap((group) => inventoryOf(group, 'unknown'));
   node.boot({ inventory: inventory.map((entry) => ({ ...entry, wasRunning: true })) }).heard();
+  for (const probe of node.held.filter(({ action }) => action === 'status'))
+    node.result(probe, 'failed', { exitCode: 1 });
   return node.peerReports();
 }
 
@@ -33,9 +36,9 @@ function answerAll(node: LoneNode): string[] {
   return asked;
 }
 
-it('keeps the resources that it finds, from the beginning of their chain', () => {
+it('adopts the resources that it finds without a start', () => {
   const node = returned();
-  expect(answerAll(node)).toEqual(['start disk', 'start database', 'start website']);
+  expect(answerAll(node)).toEqual([]);
   expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['running', 'running', 'running']);
 });
 
@@ -46,19 +49,19 @@ it('stops resources whose dependency is missing, from the end of the chain', () 
 
 it('keeps the resources before one that does not run', () => {
   const node = returned(['database']);
-  expect(answerAll(node)).toEqual(['stop website start disk', 'stop database']);
+  expect(answerAll(node)).toEqual(['stop website', 'stop database']);
   expect(node.state.groups.map(({ ownership }) => ownership)).toEqual(['running', 'stopped', 'stopped']);
 });
 
 it('does not stop a resource that failed to start while a dependent is still stopping', () => {
-  const node = returned(['database']);
+  const node = returned(['database'], 'disk');
   node.result(node.held.find(({ group }) => group === 'website')!, 'done');
   node.result(node.held.find(({ group }) => group === 'disk')!, 'failed');
   expect(answerAll(node)).toEqual(['stop database', 'stop disk']);
 });
 
 it('stops the dependents of a resource that fails to start before that resource', () => {
-  const node = returned();
+  const node = returned([], 'disk');
   const [disk] = node.held;
   expect(disk).toMatchObject({ action: 'start', group: 'disk' });
   node.result(disk!, 'failed');

@@ -158,7 +158,7 @@ class ModelGroup {
   }
 }
 
-const plain = (...types: Exclude<GroupEvent['type'], 'stop' | 'change'>[]): GroupEvent[] =>
+const plain = (...types: Exclude<GroupEvent['type'], 'stop' | 'change' | 'adoptPart'>[]): GroupEvent[] =>
   types.map((type) => ({ type }));
 const change = (size: number, stops: number[], starts: number[], optional: number[] = []): GroupEvent => ({
   type: 'change',
@@ -236,6 +236,12 @@ describe('a group', () => {
     expect([group.state, group.flight]).toEqual(['found', undefined]);
     expect(run(3, ...plain('probe', 'absent')).state).toBe('stopped');
     expect(run(3, ...plain('probe'), stop('stopped')).flight).toEqual({ action: 'stop', at: 2 });
+  });
+
+  it('that partly runs starts only the rest, and all of it the next time', () => {
+    const first: GroupEvent[] = [{ type: 'probe' }, { type: 'adoptPart', indexes: [0, 2] }, ...plain('start', 'done')];
+    const group = run(3, ...first, stop('stopped'), ...plain('done', 'done', 'done', 'start', 'done', 'done'));
+    expect(group.log.filter((line) => line.startsWith('runStart'))).toEqual([1, 0, 1, 2].map((at) => `runStart ${at}`));
   });
 
   it('that was found running and fails to start is stopped as a whole', () => {

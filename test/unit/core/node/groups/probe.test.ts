@@ -41,7 +41,7 @@ describe('a group that already runs when the daemon starts', () => {
     'is kept by %s without a stop if the peer does not hold it, and missing resources are started',
     (self) => {
       const node = finding(['vip#1'], self).boot().heard().peerReports();
-      expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
+      expect(node.changes).toEqual(['start vip#0']);
       expect(node.evidence[0]).toBe('vip#0 peerConfirmedStopped');
       expect(node.states.split(' ')[0]).toBe('running');
     },
@@ -96,7 +96,37 @@ describe('a group that both nodes find running', () => {
     node.peerReports({ vip: 'stopping' }, peerProbeFields(undefined));
     expect(node.changes).toEqual([]);
     node.peerReports({ vip: 'stopped' });
-    expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
+    expect([node.states, ...node.changes]).toEqual(['running', 'announce vip#0']);
+  });
+});
+
+describe('the copy that the cluster started', () => {
+  const inventory = inventoryOf(vip).map((entry) => ({ ...entry, state: 'unknown' as const, wasRunning: true }));
+
+  it.each([
+    ['stays if the peer has a stray one', { pbrank: '1' }, 'unknown'],
+    ['yields to the owner if that runs an older release, which waits for that', {}, 'stopped'],
+  ])('%s', (_, rank, expected) => {
+    const node = finding(['vip#0', 'vip#1'], 'node2').boot({ inventory }).heard();
+    node.peerReports({ vip: 'unknown' }, { fields: { pbfnd: 'a', ...rank } });
+    expect(node.states).toBe(expected);
+  });
+
+  it('stays although the stray copy answers for the address, which is then announced', () => {
+    const node = finding([]);
+    node.answer = () => 'hold';
+    node.boot({ inventory }).heard().peerReports({ vip: 'unknown' }, peerProbeFields('probing'));
+    for (const operation of [...node.held]) node.result(operation, 'running', { conflictWith: '02:00:00:00:00:09' });
+    node.peerReports({ vip: 'stopped' });
+    expect([node.states, ...node.changes]).toEqual(['running', 'announce vip#0']);
+  });
+
+  it.each([
+    [{ kind: 'crash' }, '100'],
+    [{ kind: 'stop', atUs: 1 }, undefined],
+  ] as const)('after the end %j of all processes, finds the attribute %s', (end, value) => {
+    const left = { attributes: [{ name: 'pingd', value: '100' }], predecessor: { beganUs: 0, followedUs: 2, end } };
+    expect(finding(['vip#0']).boot({ inventory }, left).state.attributes.own.get('pingd')).toBe(value);
   });
 });
 
@@ -105,7 +135,7 @@ it('the owner keeps a group that its faster peer is already releasing', () => {
   node.peerReports({ vip: 'stopping' }, peerProbeFields('service'));
   expect([node.states, ...node.changes]).toEqual(['unknown']);
   node.peerReports({ vip: 'stopped' });
-  expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
+  expect(node.changes).toEqual(['start vip#0']);
 });
 
 it('the probe result stays in the report until the group has stopped', () => {
@@ -122,8 +152,8 @@ describe('the first start on a server that is already in service', () => {
     expect([node.states, ...node.changes]).toEqual(['unknown']);
     expect(node.alarms).toContain('found-running-kept vip');
     node.pass(1);
-    expect(node.changes.slice(0, 2)).toEqual(['start vip#0', 'start vip#1']);
-    expect(node.evidence[0]).toBe('vip#0 unprotected');
+    expect(node.changes).toEqual(['announce vip#0', 'start vip#1']);
+    expect(node.evidence[0]).toBe('vip#1 unprotected');
     expect(node.alarms).not.toContain('found-running-kept vip');
   });
 

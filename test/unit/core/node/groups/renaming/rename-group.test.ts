@@ -99,8 +99,7 @@ describe('a node whose daemon or agent host ended in the middle of a rename', ()
   it('keeps a resource that the inventory has under the former name', () => {
     const node = bootWith(inventory).heard().peerReports().peerReports();
     expect(statesOf(node)).toEqual(['present running']);
-    // Keeping a probed resource is a start like any other, which succeeds because it already runs.
-    expect(node.changes).toEqual(['start present#0']);
+    expect(node.changes).toEqual([]);
     expect(node.ofType('rename')).toMatchObject([{ from: 'former', group: 'present' }]);
   });
 

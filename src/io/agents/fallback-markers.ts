@@ -9,8 +9,9 @@
  */
 import { existsSync, mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import type { Operation } from '../../ports/agents.ts';
-import type { ScriptResult } from './script-runner.ts';
+import type { Operation, OperationResult } from '../../ports/agents.ts';
+import { usesFallbackAgent } from './built-in/lookup.ts';
+import type { HostSettings } from './host-settings.ts';
 
 /**
  * Returns the result with which the operation is refused, or undefined if it may run. For a start, it creates the
@@ -20,7 +21,7 @@ export function checkFallbackOperation(
   directory: string,
   { action, resource }: Operation,
   wasStartedHere: boolean,
-): ScriptResult | undefined {
+): Pick<OperationResult, 'outcome' | 'reason'> | undefined {
   const marker = markerPath(directory, resource.written);
   // A resource that this node started without a marker was started by the script that is now missing.
   const mayManage = !wasStartedHere || existsSync(marker);
@@ -32,6 +33,23 @@ export function checkFallbackOperation(
   if (mayManage || (action !== 'stop' && action !== 'status')) return undefined;
   const reason = `The script that started ${resource.written} no longer exists. Restore it, or stop the service manually.`;
   return { outcome: action === 'stop' ? 'failed' : 'unknown', reason };
+}
+
+/**
+ * Creates the marker for a resource that is adopted because the fallback has reported it running, so that it can be
+ * monitored and stopped. The daemon does this, because the agent host may be of an older release. Returns the
+ * operation for the host's inventory.
+ */
+export function markAdopted(settings: HostSettings, operation: Operation): Operation {
+  if (operation.isConfirmed !== true || !usesFallbackAgent(operation.resource, settings)) return operation;
+  try {
+    checkFallbackOperation(settings.agentStateDir, operation, /* wasStartedHere */ false);
+    return operation;
+  } catch {
+    // A resource that the host lists as merely found needs no marker.
+    const { isAdopted: _, ...found } = operation;
+    return found;
+  }
 }
 
 /** Removes the marker after a successful stop. */
