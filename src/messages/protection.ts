@@ -22,6 +22,10 @@ export const protectionMessages: MessageTable = {
     what: 'With stonith-enabled=false, {node} uses no fence device and takes over after the deadtime, so a network failure can make resources run on both nodes.',
     advice: 'When the fence devices work, run "crm configure property stonith-enabled=true".',
   },
+  'protection-wrong-outlet': {
+    what: 'The fence device {device} of {node} reports {other} as off although it runs, so it could confirm a fencing that has not happened.',
+    advice: 'Correct the address or the outlet in the parameters of {device}.',
+  },
   'protection-peer-untold': {
     what: '{self} can fence {peer}, but {peer} does not report whether it can fence {self} or would take over without fencing.',
     advice:

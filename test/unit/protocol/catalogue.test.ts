@@ -55,7 +55,8 @@ const otherHyphenatedWords = new Set(
     not-found
     no-slot
     other-disks
-    msgwait-short timeout-short
+    msgwait-short
+    timeout-short
     aes-256-gcm
     agent-host
     chacha20-poly1305

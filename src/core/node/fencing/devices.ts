@@ -126,6 +126,7 @@ function forgetOthers(state: NodeState, named: ReadonlySet<string>): void {
     if (named.has(device)) continue;
     state.fencing.devices.delete(device);
     state.fencing.reportedOn?.delete(device);
+    state.fencing.wrongOutlets?.delete(device);
     endAlarm(state, 'fence-device-failing', device);
     endAlarm(state, 'fence-device-lied', device);
   }

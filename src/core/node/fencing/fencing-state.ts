@@ -24,7 +24,7 @@ export interface FenceAttempt {
   readonly startedUs: Microseconds;
   /** If no result has arrived by this time, the outcome is unknown. */
   readonly limitUs: Microseconds;
-  /** An SBD device has reported this before `msgwait` had passed. It becomes the result at `limitUs`. */
+  /** An SBD device has reported this while its target could still run. It becomes the result at `limitUs`. */
   readonly earlySuccess?: { readonly detail: string };
 }
 
@@ -154,6 +154,10 @@ export interface FencingState {
   lateQuery?: LateQuery;
   /** The devices that have reported the peer as on (late-peer.ts). A checkpoint of an earlier release lacks this. */
   readonly reportedOn?: Set<string>;
+  /** The devices that have never done so, and have reported it as off while it was up (wrong-outlet.ts). */
+  wrongOutlets?: Set<string>;
+  /** Such a device of the peer, as its last keepalive has named it. */
+  wrongOutletAtPeer?: string | undefined;
   /** Present once either node has had an SBD device. */
   sbd?: SbdState;
   /** Present once either node has had a device that may fence storage. */

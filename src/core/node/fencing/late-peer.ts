@@ -8,21 +8,22 @@
  * Only a device that has once reported the peer as on counts. One that watches an unused outlet always reports OFF, and
  * also confirms the fencing. In a partition, only the delay then keeps this node from starting what the peer still runs.
  */
+
 import { usPerSecond } from '../../base/types.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
 import { isFencingSuspended } from './maintenance.ts';
 import { askPower, knowsPower, trustedDevices } from './power.ts';
 import { delayBeforeFirstAttemptMs } from './precedence.ts';
 import type { FencePower } from './settings.ts';
+import { asksAboutLivePeer } from './wrong-outlet.ts';
 
 /** The least time between two queries, so that a bad link does not keep the devices busy. */
 const pauseUs = 2 * usPerSecond;
 
 /** While the peer is up, asks the devices that have not yet reported it as on. */
 export function askAboutLivePeer(state: NodeState): void {
-  const { delayMs = 0, fixedDelayMs = 0 } = state.options.fencing ?? {};
-  if (state.peer.presence !== 'up' || state.lease !== undefined || delayMs + fixedDelayMs === 0) return;
-  const { reportedOn } = state.fencing;
+  const { reportedOn, wrongOutlets } = state.fencing;
+  if (!asksAboutLivePeer(state) && (wrongOutlets?.size ?? 0) === 0) return;
   const devices = trustedDevices(state).filter((name) => reportedOn?.has(name) === false && knowsPower(state, name));
   askPower(state, devices);
 }

@@ -23,6 +23,7 @@ import { healthOf, needsEnforcement, type PairRule } from './fencing-state.ts';
 import { fencingPolicyOf, hasDisabledDevices, isFencingDisabled, type PolicySettings } from './policy.ts';
 import { readSbdFields, sbdFields, sbdObstacleOf } from './sbd.ts';
 import { readUnfencingField, unfencingFields } from './unfencing.ts';
+import { readWrongOutlet, wrongOutletFields } from './wrong-outlet.ts';
 
 /**
  * Describes the best device. `unasked`: not probed yet. `lied`: it confirmed a fencing that did not happen. `none`:
@@ -63,10 +64,14 @@ export function ownFencingReport(state: NodeState): FencingReport {
 export function fencingFields(state: NodeState): Field[] {
   const { survivedGeneration } = state.fencing;
   const survived = survivedGeneration === 0 ? [] : [{ name: 'pbalive', value: survivedGeneration.toString(16) }];
-  return [{ name: 'pbprot', value: ruleText(state) }, ...survived, ...diskFencingFields(state)];
+  return [{ name: 'pbprot', value: ruleText(state) }, ...survived, ...deviceFields(state)];
 }
 
-const diskFencingFields = (state: NodeState): Field[] => [...sbdFields(state), ...unfencingFields(state)];
+const deviceFields = (state: NodeState): Field[] => [
+  ...sbdFields(state),
+  ...unfencingFields(state),
+  ...wrongOutletFields(state),
+];
 
 /**
  * Returns the value of `pbprot`: `silence` if silence permits a takeover, or `proof ABILITY AGE DEVICE`, with the age
@@ -82,14 +87,15 @@ function ruleText(state: NodeState): string {
 /** Returns the report without the growing age of the device's last reply, to detect whether it has changed. */
 export function fencingReportKey(state: NodeState): string {
   const { needsProof: proof, ability, device, repliedUs } = ownFencingReport(state);
-  const onDisks = diskFencingFields(state).map(({ name, value }) => ` ${name}=${value}`);
-  return `${proof} ${ability} ${device} ${repliedUs} ${state.fencing.survivedGeneration}${onDisks.join('')}`;
+  const ofDevices = deviceFields(state).map(({ name, value }) => ` ${name}=${value}`);
+  return `${proof} ${ability} ${device} ${repliedUs} ${state.fencing.survivedGeneration}${ofDevices.join('')}`;
 }
 
 /** Reads the fencing report from a status of the peer's current incarnation. */
 export function readFencingReport(state: NodeState, status: Message): void {
   readSbdFields(state, status);
   readUnfencingField(state, status);
+  readWrongOutlet(state, status);
   readFencingRule(state, status);
 }
 

@@ -14,6 +14,7 @@ import { healthOf, isOrderedByOperator } from './fencing-state.ts';
 import { isFencingDisabled } from './policy.ts';
 import { isSbdDevice, sbdObstacleOf } from './sbd.ts';
 import type { FencePower } from './settings.ts';
+import { noteOutlet } from './wrong-outlet.ts';
 
 /** The interval between polls while this node waits for the peer. It doubles from the first value to the longest. */
 const pollFirstUs = 2 * usPerSecond;
@@ -94,6 +95,7 @@ export function powerAnswered(state: NodeState, device: string, answer: FencePow
   fencing.confirmation?.answers?.set(device, is);
   if (is === 'unknown') return;
   fencing.power = { is, device, repliedUs: state.nowUs };
+  noteOutlet(state, device, is);
   if (is === 'on') fencing.reportedOn?.add(device);
   if (fencing.reportedOn?.has(device) !== false) fencing.lateQuery?.answers.set(device, is);
 }
