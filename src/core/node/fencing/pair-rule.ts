@@ -185,7 +185,8 @@ export function keepRule(state: NodeState): void {
 export function liftRuleIfDisabled({ options, fencing }: NodeState, before?: PolicySettings): void {
   if (!isFencingDisabled(options) || (before !== undefined && isFencingDisabled(before))) return;
   // Before the first CIB, the rule comes from the disk. If no device explains it, it may be that of a removed witness.
-  if (before?.crm === undefined && !hasDisabledDevices(options)) return;
+  const wasEnabled = before?.crm?.requiresFencing === true;
+  if (!wasEnabled && !hasDisabledDevices(options)) return;
   const hadWitness = needsEnforcement(fencing) || (options.witness ?? before?.witness) !== undefined;
   fencing.pairRule = { kind: hadWitness ? 'proof' : 'silence' };
 }

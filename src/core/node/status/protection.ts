@@ -168,11 +168,11 @@ function nodeWithFencingDisabled(
   ours: FencingReport,
   theirs: PeerFencingReport,
 ): string | undefined {
-  if (options.crm === undefined || theirs.ability === 'untold') return undefined;
-  if (!isFencingDisabled(options)) return ours.ability === 'works' && !theirs.needsProof ? options.peer : undefined;
-  return !ours.needsProof && (hasDisabledDevices(options) || theirs.ability !== 'unconfigured')
-    ? options.self
-    : undefined;
+  if (theirs.ability === 'untold') return undefined;
+  if (options.crm?.requiresFencing === true)
+    return ours.ability === 'works' && !theirs.needsProof ? options.peer : undefined;
+  if (!isFencingDisabled(options) || ours.needsProof) return undefined;
+  return hasDisabledDevices(options) || theirs.ability !== 'unconfigured' ? options.self : undefined;
 }
 
 /** Returns why `node` could not fence `other` now, or `undefined` if it could. */
