@@ -28,10 +28,12 @@ export class WitnessLink implements Witness {
     if (configuration !== undefined) this.#current = { configuration, client: this.#connect(configuration) };
   }
 
-  async ask(request: WitnessRequest, timeoutMs: number): Promise<WitnessAnswer> {
+  async ask(request: WitnessRequest, timeoutMs: number, agreedId?: string): Promise<WitnessAnswer> {
     this.update();
     const client = this.#current?.client;
-    return client?.ask(request, timeoutMs) ?? { ok: false, problem: { code: 'witness-no-answer', fields: {} } };
+    return (
+      client?.ask(request, timeoutMs, agreedId) ?? { ok: false, problem: { code: 'witness-no-answer', fields: {} } }
+    );
   }
 
   close(): void {

@@ -72,7 +72,7 @@ export const witnessClientMessages: MessageTable = {
   'witness-different-clusters': {
     what: 'The addresses {address} belong to different etcd clusters.',
     meaning: 'Each of them could give its vote to another node.',
-    advice: 'Name only members of one cluster.',
+    advice: 'Name only members of one cluster. "etcdctl member list" must show the same members at each address.',
   },
   'witness-name-taken': {
     what: 'Another pair[ ({nodes})] uses the name {name} at the witness.',

@@ -15,6 +15,12 @@ export const witnessMessages: MessageTable = {
   },
   'witness-back': { what: 'The witness answers again.' },
   'witness-no-answer': { what: 'The process that talks to the witness did not answer in time.' },
+  'witness-different-servers': {
+    what: "The two nodes reach different servers at the witness's address.",
+    meaning: 'Each server could give its vote to another node, so the pair uses neither.',
+    advice:
+      'Make the address lead both nodes to one qnetd or one etcd cluster. Check DNS, /etc/hosts, and any load balancer or proxy.',
+  },
   'witness-vote-won': { what: "{peer} no longer renews this node's lease, and this node has the witness's vote." },
   'witness-vote-lost': {
     what: "{peer} has the witness's vote.",
@@ -97,6 +103,15 @@ export const witnessMessages: MessageTable = {
   'protection-alone-weakened': {
     what: "{peer} is not heard, and does not know that the watchdog of {self} is missing or slower than before. It could take over too early, so {self} does not ask for the witness's vote.",
     advice: `Restore the former watchdog and deadtime of {self}, or start {peer}, or repair the links to it. ${confirmOff}`,
+  },
+  'protection-witness-unconfirmed': {
+    what: 'The nodes have not confirmed that they reach the same witness, so {node} would not use its vote.',
+    advice:
+      'This takes a few seconds. If it lasts, run "pairbeat witness status" on both nodes, and check that neither disk is full.',
+  },
+  'protection-alone-foreign': {
+    what: '{peer} is not heard, and the witness that answers is not one that the nodes have agreed on. It may be another server, or restored from a backup. {peer} may have a vote too, so {self} waits.',
+    advice: `Start {peer}, or repair the links to it. ${confirmOff}`,
   },
   'protection-alone-asking': {
     what: "{peer} is not heard, and {self} does not have the witness's vote. After a boot, a node asks for it when initdead has passed, and asks corosync-qnetd only after it has seen its peer.",

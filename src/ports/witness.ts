@@ -5,8 +5,12 @@
 import type { WitnessAnswer, WitnessRequest } from '../core/lease/witness-request.ts';
 
 export interface Witness {
-  /** Resolves within `timeoutMs`, and never rejects. Requests take effect in the order in which they were made. */
-  ask(request: WitnessRequest, timeoutMs: number): Promise<WitnessAnswer>;
+  /**
+   * Resolves within `timeoutMs`, and never rejects. Requests take effect in the order in which they were made.
+   * `agreedId` names the source that both nodes use. A `claim` then leaves any other record as it is, and a `release` may
+   * give that source a new ID.
+   */
+  ask(request: WitnessRequest, timeoutMs: number, agreedId?: string): Promise<WitnessAnswer>;
   close(): void;
 }
 

@@ -195,6 +195,8 @@ export const witnessPoints = [
   'trial: split',
   'trial: active node isolated',
   'trial: node lost',
+  'trial: active node suspended',
+  'trial: separate servers',
   'trial: both off',
   'trial: node returned alone and served',
   'trial: node returned alone and waited',

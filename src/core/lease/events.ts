@@ -31,8 +31,14 @@ export type LeaseEffect =
   | { readonly type: 'send'; readonly message: Message }
   /** The view has changed, and the node machine must learn that before it does anything else. */
   | { readonly type: 'view'; readonly view: LeaseView | undefined }
-  /** `witnessAnswer` follows, with the same ID. */
-  | { readonly type: 'askWitness'; readonly id: number; readonly request: WitnessRequest; readonly timeoutMs: number }
+  /** `witnessAnswer` follows, with the same ID. The port `Witness` explains `agreedId`. */
+  | {
+      readonly type: 'askWitness';
+      readonly id: number;
+      readonly request: WitnessRequest;
+      readonly timeoutMs: number;
+      readonly agreedId?: string | undefined;
+    }
   | { readonly type: 'hostLease'; readonly lease: HostLease | undefined }
   /** Writes `lease.json`. `recordPersisted` follows. */
   | { readonly type: 'persistLease'; readonly content: string }

@@ -17,6 +17,7 @@ import {
   statementFields,
 } from './message.ts';
 import { hasNoWatchdog, isWatchdogWeakened } from './reliance.ts';
+import { sourceStatement } from './source.ts';
 import { extendLease, isOnDisk, type LeaseStep, timingOf, wakeAt } from './state.ts';
 import { takeoverAbility } from './takeover.ts';
 import { encodeTerms, type LeaseTerms, waitMsOf } from './terms.ts';
@@ -110,5 +111,12 @@ function ownStatement(step: LeaseStep): LeaseStatement {
   if (state.witness.problem !== undefined) flags.push('noWitness');
   const { terms } = state.exchange;
   if (terms?.enforcement.kind === 'lifetime' && hasNoWatchdog(state)) flags.push('noWatchdog');
-  return { witness: facts.witness?.id ?? '', terms, serves: facts.serves, ability: takeoverAbility(step), flags };
+  return {
+    witness: facts.witness?.id ?? '',
+    terms,
+    serves: facts.serves,
+    ability: takeoverAbility(step),
+    flags,
+    source: sourceStatement(state),
+  };
 }

@@ -5,6 +5,7 @@
  */
 import type { Microseconds } from '../base/types.ts';
 import { type Message, messageOf, textOf } from '../transport/codec/message.ts';
+import { decodeSourceStatement, encodeSourceStatement, type SourceStatement } from './source-statement.ts';
 import { decodeTerms, type LeaseTerms, termsFields } from './terms.ts';
 import { type TakeoverAbility, takeoverAbilities } from './view.ts';
 
@@ -32,6 +33,8 @@ export interface LeaseStatement {
   readonly serves: number;
   readonly ability: TakeoverAbility;
   readonly flags: readonly LeaseFlag[];
+  /** Absent from release 1.0.0. */
+  readonly source?: SourceStatement;
 }
 
 export interface LeaseMessage extends LeaseStatement {
@@ -51,6 +54,7 @@ export function statementFields(statement: LeaseStatement): Record<string, strin
     witness: statement.witness === '' ? '-' : statement.witness,
     ...termsFields(statement.terms),
     state: [statement.serves, statement.ability, ...statement.flags].join(' '),
+    ...(statement.source && { source: encodeSourceStatement(statement.source) }),
   };
 }
 
@@ -63,6 +67,7 @@ export function decodeLeaseMessage(message: Message): LeaseMessage | undefined {
   const turn = /^(\d{1,15}) (\d{1,16}) (\d{1,16}) ([0-2])$/.exec(textOf(message, 'turn') ?? '');
   const [serves = '', ability, ...given] = (textOf(message, 'state') ?? '').split(' ');
   const witness = textOf(message, 'witness');
+  const source = textOf(message, 'source');
   if (turn === null || witness === undefined || !/^\d{1,9}$/.test(serves)) return undefined;
   return {
     number: Number(turn[1]),
@@ -74,5 +79,6 @@ export function decodeLeaseMessage(message: Message): LeaseMessage | undefined {
     serves: Number(serves),
     ability: takeoverAbilities.find((known) => known === ability) ?? 'unbound',
     flags: flags.filter((flag) => given.includes(flag)),
+    ...(source === undefined ? {} : { source: decodeSourceStatement(source) }),
   };
 }

@@ -3,6 +3,7 @@
  * after it is on disk, so that a restart cannot break it.
  */
 import type { Reliance } from './host-lease.ts';
+import type { SourceChoice } from './source-statement.ts';
 import type { LeaseTerms } from './terms.ts';
 
 export const leaseFile = 'lease.json';
@@ -24,6 +25,8 @@ export interface LeaseRecord {
   readonly holdsCession: boolean;
   /** The unmanaged groups that may outlive the lease. They keep running while no daemon and no agent host does. */
   readonly exemptGroups?: readonly string[];
+  /** The source of this node's votes (source.ts). Absent if the peer's release compares none, and then any counts. */
+  readonly source?: SourceChoice;
 }
 
 export const emptyRecord: LeaseRecord = { promiseMs: 0, hasCeded: false, holdsCession: false };
@@ -32,6 +35,14 @@ export function isSameRecord(left: LeaseRecord, right: LeaseRecord): boolean {
   return left === right || recordText(left) === recordText(right);
 }
 
-export function recordText({ bound, peerTerms, promiseMs, hasCeded, holdsCession, exemptGroups }: LeaseRecord): string {
-  return JSON.stringify({ bound, peerTerms, promiseMs, hasCeded, holdsCession, exemptGroups });
+export function recordText({
+  bound,
+  peerTerms,
+  promiseMs,
+  hasCeded,
+  holdsCession,
+  exemptGroups,
+  source,
+}: LeaseRecord): string {
+  return JSON.stringify({ bound, peerTerms, promiseMs, hasCeded, holdsCession, exemptGroups, source });
 }

@@ -9,6 +9,7 @@ import type { LeaseEffect, LeaseFacts } from './events.ts';
 import type { HostEnforcement, HostLease } from './host-lease.ts';
 import type { LeaseMessage } from './message.ts';
 import { emptyRecord, type LeaseRecord } from './record.ts';
+import type { Observation } from './source-statement.ts';
 import type { LeaseTerms } from './terms.ts';
 import type { LeaseView } from './view.ts';
 import type { WitnessAnswer, WitnessRequest } from './witness-request.ts';
@@ -30,6 +31,8 @@ export interface LeaseState {
   /** While `record.hasCeded`: whether this node offers its vote or recalls it, and since when. */
   cession: { readonly isOffered: boolean; readonly sinceUs: Microseconds };
   readonly witness: WitnessState;
+  /** When `record.source` last changed. */
+  sourceSinceUs: Microseconds;
   host: HostState;
   /** What the node machine was last told. */
   view: LeaseView | undefined;
@@ -85,6 +88,9 @@ export interface WitnessState {
   /** Who had the vote according to the last answer, and how long that answer took. */
   holder: Extract<WitnessAnswer, { ok: true }>['holder'] | undefined;
   answerUs: Microseconds;
+  /** The source of the last answer, and what the peer had observed when the last request was sent. */
+  observed: Observation | undefined;
+  observedByPeer: Observation | undefined;
   /** The number of requests in a row that have failed, and why the witness counts as unreachable. */
   failures: number;
   problem: { readonly cause: Problem; readonly sinceUs: Microseconds } | undefined;
@@ -102,6 +108,8 @@ export const createWitnessState = (id: string, nextId: number): WitnessState => 
   last: undefined,
   holder: undefined,
   answerUs: 0,
+  observed: undefined,
+  observedByPeer: undefined,
   failures: 0,
   problem: undefined,
   vote: undefined,
@@ -130,6 +138,7 @@ export function createLease(): LeaseState {
     },
     cession: { isOffered: false, sinceUs: 0 },
     witness: createWitnessState('', 1),
+    sourceSinceUs: 0,
     host: { kind: 'inherited', lease: undefined },
     view: undefined,
   };

@@ -16,6 +16,7 @@ import type { LeaseEffect, LeaseEvent, LeaseFacts } from './events.ts';
 import { receiveLeaseMessage, sendLeaseMessage } from './exchange.ts';
 import type { HostLease } from './host-lease.ts';
 import { emptyRecord, type LeaseRecord } from './record.ts';
+import { settleSource, settleSourceUse } from './source.ts';
 import { isLeaseValid, type LeaseState, type LeaseStep, wakeAt } from './state.ts';
 import { extendLeaseAlone, hasLastingRight, hasVote, peerEndedBy, takeoverAbility } from './takeover.ts';
 import { waitMsOf } from './terms.ts';
@@ -31,9 +32,11 @@ export function stepLease(state: LeaseState, event: LeaseEvent, facts: LeaseFact
   // The node machine must learn of the end of a lease, even if this very event begins a new one.
   if (state.view?.isValid === true && !isLeaseValid(state)) publishView(step, { ...currentView(step), isValid: false });
   const replies = applyEvent(step, event);
+  settleSourceUse(step);
   settleBinding(step);
   settleCession(step);
   settleVote(step);
+  settleSource(step);
   askWitness(step);
   const isBound = state.record.bound !== undefined;
   if (isBound) extendLeaseAlone(step);
@@ -104,6 +107,7 @@ function boot(step: LeaseStep, record: LeaseRecord, hostLease: HostLease | undef
   state.promisedUntilUs = nowUs + Math.max(record.promiseMs, waitMs) * usPerMs;
   state.cession = { isOffered: record.hasCeded, sinceUs: nowUs };
   state.exchange.termsSinceUs = nowUs;
+  state.sourceSinceUs = nowUs;
   state.host = { kind: 'inherited', lease: hostLease };
   state.untilUs = hostLease?.untilUs ?? 0;
   state.view = viewAtBoot(record, hostLease, nowUs);

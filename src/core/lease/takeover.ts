@@ -6,6 +6,7 @@
 import { type Microseconds, usPerMs } from '../base/types.ts';
 import { clockRateError, type Enforcement, leaseTiming } from '../config/runtime/lease-timing.ts';
 import { isWatchdogWeakened } from './reliance.ts';
+import { acceptsSource, lacksSource } from './source.ts';
 import { extendLease, isLeaseValid, type LeaseStep, timingOf, wakeAt } from './state.ts';
 import { type LeaseTerms, waitMsOf } from './terms.ts';
 import type { TakeoverAbility } from './view.ts';
@@ -75,6 +76,8 @@ export function takeoverAbility(step: LeaseStep): TakeoverAbility {
   if (isBarredFromVote(step)) return 'weakened';
   if (witness.problem !== undefined) return 'unreachable';
   if (witness.holder === undefined) return 'unasked';
+  if (witness.observed !== undefined && !acceptsSource(step.state, witness.observed)) return 'unconfirmed';
   if (witness.holder === 'peer') return 'outvoted';
-  return witness.holder === 'unrecorded' ? 'unrecorded' : enforcementOfPeer(step, peerTerms);
+  if (witness.holder === 'unrecorded') return 'unrecorded';
+  return lacksSource(step.state) ? 'unconfirmed' : enforcementOfPeer(step, peerTerms);
 }

@@ -6,7 +6,7 @@ import type { Enforcement } from '../config/runtime/lease-timing.ts';
 
 export const takeoverAbilities = [
   ...['watchdog', 'lifetime', 'none'],
-  ...['unbound', 'ceded', 'unasked', 'unreachable', 'outvoted', 'unrecorded', 'weakened'],
+  ...['unbound', 'ceded', 'unasked', 'unreachable', 'outvoted', 'unrecorded', 'weakened', 'unconfirmed'],
 ] as const;
 
 /**
@@ -17,6 +17,7 @@ export const takeoverAbilities = [
  * - `outvoted`: the peer has the vote.
  * - `unrecorded`: the witness has no record of the pair.
  * - `weakened`: the node does not ask for the vote, because it lacks the watchdog on which the peer may rely.
+ * - `unconfirmed`: the server that answers is not known to be the one that the peer uses.
  */
 export type TakeoverAbility = (typeof takeoverAbilities)[number];
 

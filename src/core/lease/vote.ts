@@ -7,6 +7,16 @@ import type { Problem } from '../base/result.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../base/types.ts';
 import { isWatchdogWeakened } from './reliance.ts';
 import {
+  acceptsSource,
+  areServersSeparate,
+  imposeSource,
+  lacksSource,
+  observationOfPeer,
+  observe,
+  replaceableId,
+} from './source.ts';
+import { chosenId, encodeObservation } from './source-statement.ts';
+import {
   createWitnessState,
   hasUnknownExemption,
   isLeaseValid,
@@ -73,7 +83,9 @@ export function askWitness(step: LeaseStep): void {
   // A witness without state takes the vote back from a node that does not claim it.
   if (!asksForVote(request) && witness.vote?.isLasting === false) witness.vote = undefined;
   witness.pending = { id: witness.nextId++, request, askedUs: nowUs };
-  step.effects.push({ type: 'askWitness', id: witness.pending.id, request, timeoutMs });
+  witness.observedByPeer = isWitnessAgreed(step) ? observationOfPeer(step) : undefined;
+  const agreedId = request === 'claim' ? chosenId(state.record.source) : replaceableId(step);
+  step.effects.push({ type: 'askWitness', id: witness.pending.id, request, timeoutMs, agreedId });
   wakeAt(state, limitUs(nowUs));
 }
 
@@ -111,6 +123,8 @@ function requestWithoutRecord({ state: { witness, exchange } }: LeaseStep): Witn
  */
 function mayCompete({ state, facts }: LeaseStep): boolean {
   if (state.record.hasCeded) return false;
+  // This node could not use the vote, and would keep it from the peer.
+  if (lacksSource(state)) return false;
   // A node without a lease has nothing to keep, and cannot take over from a peer that it hears.
   if (facts.peerIs === 'up' && !isLeaseValid(state)) return false;
   if (facts.hasSeenPeer || facts.peerConfirmedOffBy !== undefined || isLeaseValid(state)) return true;
@@ -120,16 +134,37 @@ function mayCompete({ state, facts }: LeaseStep): boolean {
 function intervalUs(step: LeaseStep, request: WitnessRequest): Microseconds {
   const { state } = step;
   const { witness } = state;
-  if (!asksForVote(request)) return witness.failures > 0 && witness.problem === undefined ? urgentClaimUs : pollUs;
+  if (!asksForVote(request)) return isPollUrgent(step) ? urgentClaimUs : pollUs;
   if (witness.vote !== undefined) return timingOf(step).renewMs * usPerMs;
   return isLeaseValid(state) && !state.record.holdsCession ? urgentClaimUs : waitingClaimUs;
 }
 
-export function readAnswer(step: LeaseStep, id: number, answer: WitnessAnswer): void {
+/** A first failure is checked at once, and so is a new observation of the peer. */
+function isPollUrgent(step: LeaseStep): boolean {
+  const { failures, problem, observedByPeer } = step.state.witness;
+  if (failures > 0 && problem === undefined) return true;
+  const ofPeer = isWitnessAgreed(step) ? observationOfPeer(step) : undefined;
+  return ofPeer !== undefined && encodeObservation(ofPeer) !== encodeObservation(observedByPeer);
+}
+
+/** Notes the source of an answer, and returns what the answer means for this pair. */
+function checkSource({ state, facts }: LeaseStep, request: WitnessRequest, answer: WitnessAnswer): WitnessAnswer {
+  observe(state, answer.ok ? answer.source : undefined, state.witness.observedByPeer);
+  if (!answer.ok) return answer;
+  if (areServersSeparate(state)) return { ok: false, problem: { code: 'witness-different-servers', fields: {} } };
+  if (request === 'seize' && facts.peerConfirmedOffBy === 'operator' && answer.source !== undefined)
+    imposeSource(state, answer.source);
+  // The peer's vote counts from any source, because the peer may have seized it there.
+  if (!asksForVote(request) || answer.holder === 'peer') return answer;
+  return acceptsSource(state, answer.source) ? answer : { ok: true, holder: 'unrecorded' };
+}
+
+export function readAnswer(step: LeaseStep, id: number, given: WitnessAnswer): void {
   const { state, facts } = step;
   const { witness } = state;
   const { pending, vote, wasOutvoted } = witness;
   if (pending?.id !== id) return;
+  const answer = checkSource(step, pending.request, given);
   witness.pending = undefined;
   witness.last = { request: pending.request, askedUs: pending.askedUs };
   if (answer.ok) Object.assign(witness, { holder: answer.holder, answerUs: state.nowUs - pending.askedUs });

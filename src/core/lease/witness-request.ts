@@ -18,6 +18,19 @@ export type WitnessRequest = 'check' | 'claim' | 'release' | 'create' | 'seize';
 /** Returns whether the request asks for the vote. All others only poll the witness, or give the vote up. */
 export const asksForVote = (request: WitnessRequest): boolean => request === 'claim' || request === 'seize';
 
+export const trialVotes = ['won', 'lost', 'open'] as const;
+/** The outcome of a vote that permits nothing, and for which both nodes compete all the time. `open`: none yet. */
+export type TrialVote = (typeof trialVotes)[number];
+
+/** Identifies the record in etcd, or the qnetd server, from which an answer comes. Each source has a vote of its own. */
+export interface VoteSource {
+  readonly id: string;
+  /** The ID that the same record had before. */
+  readonly formerId?: string;
+  /** Absent if the witness has no trial vote. */
+  readonly trial?: TrialVote;
+}
+
 /**
  * `holder` is the node that has the vote after the request. `self` promises that the peer did not have the vote at some
  * moment between the request and the answer. A witness that keeps state promises more: the peer cannot claim it until
@@ -28,5 +41,10 @@ export const asksForVote = (request: WitnessRequest): boolean => request === 'cl
  * had the vote in between. After a new connection, it cannot know that.
  */
 export type WitnessAnswer =
-  | { readonly ok: true; readonly holder: 'self' | 'peer' | 'nobody' | 'unrecorded'; readonly isUnbroken?: boolean }
+  | {
+      readonly ok: true;
+      readonly holder: 'self' | 'peer' | 'nobody' | 'unrecorded';
+      readonly isUnbroken?: boolean;
+      readonly source?: VoteSource;
+    }
   | { readonly ok: false; readonly problem: Problem };

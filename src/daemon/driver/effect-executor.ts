@@ -133,9 +133,9 @@ export class EffectExecutor {
     }
   }
 
-  async #askWitness({ id, request, timeoutMs }: EffectOf<'askWitness'>): Promise<void> {
+  async #askWitness({ id, request, timeoutMs, agreedId }: EffectOf<'askWitness'>): Promise<void> {
     const { ports, feed } = this.#parts;
-    const answer = await ports.witness?.ask(request, timeoutMs);
+    const answer = await ports.witness?.ask(request, timeoutMs, agreedId);
     if (answer !== undefined)
       feed({ to: 'lease', event: { type: 'witnessAnswer', nowUs: ports.clock.nowUs(), id, answer } });
   }

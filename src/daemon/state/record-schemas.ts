@@ -187,6 +187,13 @@ export const parseLease: JsonParser<WrittenInBoot & LeaseRecord> = jsonParser({
     hasCeded: { type: 'boolean' },
     holdsCession: { type: 'boolean' },
     exemptGroups: texts,
+    source: {
+      type: 'object',
+      anyOf: [
+        { properties: { kind: { enum: ['proposed', 'agreed'] }, id: text }, required: ['kind', 'id'] },
+        { properties: { kind: { const: 'none' } }, required: ['kind'] },
+      ],
+    },
   },
   required: ['promiseMs', 'hasCeded', 'holdsCession'],
 });

@@ -73,7 +73,14 @@ function nodeReport(
   terms: LeaseTerms | 'ending' | undefined,
   reachesWitness: boolean | undefined,
 ): WitnessNodeReport {
-  const report = { name, bound: terms !== undefined, ...(reachesWitness === undefined ? {} : { reachesWitness }) };
+  // The server that answers counts as the witness only when both nodes have agreed on it.
+  const ability = name === node.options.self ? node.lease?.ability : node.lease?.peerAbility;
+  const isOpen = node.peer.presence === 'up' && (ability === 'unconfirmed' || ability === 'unrecorded');
+  const report = {
+    name,
+    bound: terms !== undefined,
+    ...(reachesWitness === undefined || isOpen ? {} : { reachesWitness }),
+  };
   if (terms === undefined || terms === 'ending') return report;
   const { keepsState = false, minimumWaitMs = 0 } = node.options.witness ?? {};
   // After a restart in place, the peer's longer lease for that restart is still waited for.

@@ -24,13 +24,16 @@ export function runWitnessClient(): void {
     const message = parsed.value;
     if (message.type === 'open') {
       witness?.close();
-      witness = openWitness(message.configuration, message.identity);
+      witness = openWitness(message.configuration, message.identity, { joinsTrial: true });
       address = message.configuration.addresses.join(', ');
       return;
     }
     if (witness === undefined) return refuse('no witness has been named');
     const leftMs = Math.floor(message.deadlineMs - monotonicMs());
-    const answer = leftMs > 0 ? await witness.ask(message.request, leftMs) : failure('witness-timeout', { address });
+    const answer =
+      leftMs > 0
+        ? await witness.ask(message.request, leftMs, message.agreedId)
+        : failure('witness-timeout', { address });
     process.stdout.write(encodeLine({ id: message.id, answer }));
   });
 }

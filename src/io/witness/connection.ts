@@ -121,7 +121,7 @@ export function connectWitness(
 
   startChild();
   return {
-    ask(request, timeoutMs) {
+    ask(request, timeoutMs, agreedId) {
       if (child !== undefined && (child.stdin?.writableLength ?? 0) > bufferBytesMax)
         replaceChild(child, 'it does not read its requests');
       const asked = child;
@@ -139,7 +139,7 @@ export function connectWitness(
         }, timeoutMs);
         pending.set(id, finish);
         const deadlineMs = monotonicMs() + timeoutMs - Math.min(timeoutMs * answerMargin.share, answerMargin.mostMs);
-        asked.stdin?.write(encodeLine({ type: 'ask', id, request, deadlineMs }));
+        asked.stdin?.write(encodeLine({ type: 'ask', id, request, deadlineMs, agreedId }));
       });
     },
     close() {

@@ -5,14 +5,20 @@
  */
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import type { WitnessConfiguration } from '../../core/config/runtime/witness.ts';
-import type { WitnessAnswer, WitnessRequest } from '../../core/lease/witness-request.ts';
+import { trialVotes, type WitnessAnswer, type WitnessRequest } from '../../core/lease/witness-request.ts';
 import type { WitnessIdentity } from '../../ports/witness.ts';
 
 export type ToClient =
   /** The first message. */
   | { readonly type: 'open'; readonly configuration: WitnessConfiguration; readonly identity: WitnessIdentity }
   /** `deadlineMs` is a time of `monotonicMs`, so that a request that waited in the pipe is not carried out late. */
-  | { readonly type: 'ask'; readonly id: number; readonly request: WitnessRequest; readonly deadlineMs: number };
+  | {
+      readonly type: 'ask';
+      readonly id: number;
+      readonly request: WitnessRequest;
+      readonly deadlineMs: number;
+      readonly agreedId?: string | undefined;
+    };
 
 export interface FromClient {
   readonly id: number;
@@ -53,6 +59,7 @@ export const parseToClient: JsonParser<ToClient> = jsonParser({
         id: { type: 'integer' },
         request: { enum: ['check', 'claim', 'release', 'create', 'seize'] },
         deadlineMs: { type: 'number' },
+        agreedId: text,
       },
       required: ['type', 'id', 'request', 'deadlineMs'],
     },
@@ -71,6 +78,11 @@ export const parseFromClient: JsonParser<FromClient> = jsonParser({
             ok: { const: true },
             holder: { enum: ['self', 'peer', 'nobody', 'unrecorded'] },
             isUnbroken: { type: 'boolean' },
+            source: {
+              type: 'object',
+              properties: { id: text, formerId: text, trial: { enum: trialVotes } },
+              required: ['id'],
+            },
           },
           required: ['ok', 'holder'],
         },

@@ -5,13 +5,17 @@
 import type { WitnessConfiguration } from '../../core/config/runtime/witness.ts';
 import type { Witness, WitnessIdentity } from '../../ports/witness.ts';
 import { openEtcd } from './etcd/etcd-witness.ts';
-import { openQnetd } from './qnetd/qnetd-witness.ts';
+import { openQnetd, type QnetdOptions } from './qnetd/qnetd-witness.ts';
 
-export function openWitness(configuration: WitnessConfiguration, identity: WitnessIdentity): Witness {
+export function openWitness(
+  configuration: WitnessConfiguration,
+  identity: WitnessIdentity,
+  options: QnetdOptions = {},
+): Witness {
   switch (configuration.kind) {
     case 'etcd':
       return openEtcd(configuration, identity);
     case 'qnetd':
-      return openQnetd(configuration, identity);
+      return openQnetd(configuration, identity, options);
   }
 }

@@ -443,9 +443,9 @@ export class Daemon {
     }
   }
 
-  #askWitness({ id, request, timeoutMs }: Extract<EngineEffect, { type: 'askWitness' }>): void {
+  #askWitness({ id, ...question }: Extract<EngineEffect, { type: 'askWitness' }>): void {
     const { machine } = this;
-    machine.world.witness?.ask(this, this.engine.node.options.witness?.id ?? '', request, timeoutMs, (answer) =>
+    machine.world.witness?.ask(this, this.engine.node.options.witness?.id ?? '', question, (answer) =>
       this.deliver('outside', () =>
         this.feed({ to: 'lease', event: { type: 'witnessAnswer', nowUs: machine.clock(), id, answer } }),
       ),

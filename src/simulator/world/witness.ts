@@ -8,9 +8,10 @@
  */
 import { usPerMs } from '../../core/base/types.ts';
 import type { WitnessSettings } from '../../core/config/runtime/witness.ts';
-import type { WitnessAnswer, WitnessRequest } from '../../core/lease/witness-request.ts';
+import type { VoteSource, WitnessAnswer, WitnessRequest } from '../../core/lease/witness-request.ts';
 import type { Daemon } from './daemon.ts';
 import { Draw } from './draw.ts';
+import { presentCore } from './versions.ts';
 import type { World } from './world.ts';
 
 export interface WitnessSetup {
@@ -41,10 +42,22 @@ interface PairRecord {
   claimedUs: number;
   /** Grows whenever the vote is given anew. */
   tenure: number;
+  /** The IDs of a record in etcd. */
+  source: VoteSource | undefined;
+  /** The daemon that has qnetd's trial vote. */
+  trialHolder?: Daemon;
+}
+
+interface Question {
+  readonly request: WitnessRequest;
+  readonly timeoutMs: number;
+  readonly agreedId?: string | undefined;
 }
 
 type Holder = Extract<WitnessAnswer, { ok: true }>['holder'];
 const noAnswer: WitnessAnswer = { ok: false, problem: { code: 'witness-no-answer', fields: {} } };
+
+const isEarlier = ({ core }: Daemon): boolean => core !== presentCore;
 
 export class SimWitness {
   /** For each node, the number of faults that drop its requests, and the number that drop the answers to it. */
@@ -55,7 +68,15 @@ export class SimWitness {
   readonly #world: World;
   readonly #setup: WitnessSetup;
   readonly #draw: Draw;
+  /** The key is the server's number and the pair's name. */
   readonly #records = new Map<string, PairRecord>();
+  /** For each node, the number of the server to which the witness's address leads it. */
+  readonly #servers: [number, number] = [0, 0];
+  /** The servers that have the key of qnetd number 0. */
+  readonly #copies = new Set<number>();
+  /** The server at which a daemon has last given the record a new ID. */
+  readonly #replacedAt = new WeakMap<Daemon, number>();
+  #ids = 0;
   /** For each node, the number of the newest request that has taken effect. */
   readonly #applied: [number, number] = [0, 0];
   /** The tenure in which a daemon's previous answer was given, if that was `self`. */
@@ -76,10 +97,13 @@ export class SimWitness {
     return !this.#isDown && this.#backlog === undefined;
   }
 
-  ask(daemon: Daemon, name: string, request: WitnessRequest, timeoutMs: number, then: (answer: WitnessAnswer) => void) {
+  ask(daemon: Daemon, pairName: string, question: Question, then: (answer: WitnessAnswer) => void) {
+    const { request, timeoutMs } = question;
     const world = this.#world;
     const { machine } = daemon;
     const { index } = machine;
+    const server = this.#servers[index]!;
+    const name = `${server} ${pairName}`;
     const number = ++this.#requests;
     let isAnswered = false;
     const answer = (given: WitnessAnswer, tenure?: number): void => {
@@ -93,10 +117,16 @@ export class SimWitness {
       if (number < this.#applied[index]!) return;
       this.#applied[index] = number;
       if (isAnswered) world.count('witness request took effect after its timeout');
+      const before = this.#records.get(name)?.holder;
       const holder =
-        this.#setup.kind === 'etcd' ? this.#etcd(daemon, name, request) : this.#qnetd(daemon, name, request);
+        this.#setup.kind === 'etcd' ? this.#etcd(daemon, name, question) : this.#qnetd(daemon, name, request);
       const tenure = holder === 'self' ? this.#records.get(name)?.tenure : undefined;
-      if (this.lostAnswers[index] === 0) world.schedule(this.#travelUs(), () => answer({ ok: true, holder }, tenure));
+      const record = this.#records.get(name);
+      // Release 1.0.0 drops the IDs when it writes.
+      if (record !== undefined && isEarlier(daemon) && record.holder !== before) record.source = undefined;
+      const source = record && this.#sourceOf(record, daemon, server, question);
+      if (this.lostAnswers[index] === 0)
+        world.schedule(this.#travelUs(), () => answer({ ok: true, holder, ...(source && { source }) }, tenure));
     };
     if (this.lostRequests[index]! > 0) return;
     world.schedule(this.#travelUs(), () => {
@@ -132,6 +162,41 @@ export class SimWitness {
     this.#records.clear();
   }
 
+  /** Makes the witness's address lead this node to another server, which is empty unless it is a copy. */
+  redirect(node: number, server: number): void {
+    this.#servers[node] = server;
+  }
+
+  /** Makes this server a copy of number 0, as from a snapshot of its disk. */
+  copyTo(server: number): void {
+    this.#copies.add(server);
+    if (this.#setup.kind === 'qnetd') return;
+    for (const [name, record] of [...this.#records])
+      if (name.startsWith('0 ')) this.#records.set(`${server}${name.slice(1)}`, { ...record });
+  }
+
+  #sourceOf(record: PairRecord, daemon: Daemon, server: number, question: Question): VoteSource | undefined {
+    if (isEarlier(daemon)) return undefined;
+    if (this.#setup.kind === 'qnetd') {
+      const rival = record.trialHolder;
+      const index = rival?.machine.index ?? 0;
+      if (rival?.ended !== false || this.#servers[index] !== server || this.lostRequests[index] !== 0)
+        record.trialHolder = daemon;
+      return {
+        id: `key${this.#copies.has(server) ? 0 : server}`,
+        trial: record.trialHolder === daemon ? 'won' : 'lost',
+      };
+    }
+    if (question.request === 'check') return record.source;
+    record.source ??= { id: `record${++this.#ids}` };
+    const isReplaceable = question.request === 'release' && question.agreedId === record.source.id;
+    if (isReplaceable && this.#replacedAt.get(daemon) !== server) {
+      this.#replacedAt.set(daemon, server);
+      record.source = { id: `record${++this.#ids}`, formerId: record.source.id };
+    }
+    return record.source;
+  }
+
   #travelUs(): number {
     const extraUs = this.extraDelayUs > 0 ? this.#draw.between(0, this.extraDelayUs) : 0;
     return this.#draw.between(...this.#setup.latencyUs) + extraUs;
@@ -145,13 +210,14 @@ export class SimWitness {
     return answer.ok && isUnbroken ? { ...answer, isUnbroken } : answer;
   }
 
-  #etcd(daemon: Daemon, name: string, request: WitnessRequest): Holder {
+  #etcd(daemon: Daemon, name: string, { request, agreedId }: Question): Holder {
     if (!this.#records.has(name) && request !== 'create' && request !== 'seize') return 'unrecorded';
     const record = this.#recordOf(name);
     const { machine } = daemon;
     if ((request === 'release' || request === 'create') && record.holder?.machine === machine)
       record.holder = undefined;
-    if (request === 'seize' || (request === 'claim' && record.holder === undefined)) record.holder = daemon;
+    const isAgreed = [undefined, record.source?.id, record.source?.formerId].includes(agreedId);
+    if (request === 'seize' || (request === 'claim' && isAgreed && record.holder === undefined)) record.holder = daemon;
     if (record.holder === undefined) return 'nobody';
     return record.holder.machine === machine ? 'self' : 'peer';
   }
@@ -179,7 +245,7 @@ export class SimWitness {
   }
 
   #recordOf(name: string): PairRecord {
-    const record = this.#records.get(name) ?? { holder: undefined, claimedUs: 0, tenure: 0 };
+    const record = this.#records.get(name) ?? { holder: undefined, claimedUs: 0, tenure: 0, source: undefined };
     this.#records.set(name, record);
     return record;
   }

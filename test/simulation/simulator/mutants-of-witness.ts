@@ -60,6 +60,13 @@ const mutants: readonly Omit<Mutant, 'needsWitness'>[] = [
     replace: 'return facts.hasWaitedForPeer;',
   },
   {
+    name: 'a vote counts from any server',
+    file: 'src/core/lease/source.ts',
+    find: "return choice.kind === 'agreed' && (choice.id === source?.id || choice.id === source?.formerId);",
+    replace: "return choice.kind === 'agreed' && source !== undefined;",
+    test: 'test/simulation/simulator/witness-source.test.ts',
+  },
+  {
     name: 'the derived wait leaves out the enforcement',
     file: 'src/core/config/runtime/lease-timing.ts',
     find: '(leaseMs + enforcementMs(enforcement, leaseMs))',

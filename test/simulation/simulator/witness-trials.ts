@@ -6,6 +6,7 @@
 import { usPerMs, usPerSecond } from '../../../src/core/base/types.ts';
 import { ownFencingReport } from '../../../src/core/node/fencing/pair-rule.ts';
 import { protectionOf } from '../../../src/core/node/status/protection.ts';
+import { leaseLeftUs } from '../../../src/simulator/checkers/definitions.ts';
 import { recoveryBoundUs } from '../../../src/simulator/checkers/l1-recovers.ts';
 import { unenforcedOn } from '../../../src/simulator/checkers/lease.ts';
 import type { CoveragePoint } from '../../../src/simulator/coverage.ts';
@@ -14,6 +15,7 @@ import { isShared } from '../../../src/simulator/world/clones.ts';
 import { Draw } from '../../../src/simulator/world/draw.ts';
 import type { Machine } from '../../../src/simulator/world/machine.ts';
 import { restartInPlace } from '../../../src/simulator/world/restart-in-place.ts';
+import { presentCore } from '../../../src/simulator/world/versions.ts';
 import { firstWitnessName } from '../../../src/simulator/world/witness.ts';
 import type { World } from '../../../src/simulator/world/world.ts';
 import { notRunning } from './last-survivor.ts';
@@ -186,6 +188,35 @@ function nodeLost(trial: Trial): void {
   trial.expectUninterrupted(lost.other);
 }
 
+/** The watchdog and the kernel stand still too, so the peer starts what the suspended machine still has. */
+function activeSuspended(trial: Trial): void {
+  const { world, active } = trial;
+  for (let device = 0; device < (world.setup.fencing?.devices ?? 0); device++)
+    world.fences.unreachable.add(`fence${device}`);
+  active.freeze();
+  active.hasPowerSupply = false;
+  trial.expectServes(active.other);
+  trial.expectUninterrupted(active.other);
+}
+
+/** The address leads each node to changing servers, and the links fail at any moment of that. At most one node serves. */
+function separateServers(trial: Trial): void {
+  const { world, draw } = trial;
+  for (let changes = draw.between(0, 12); changes > 0; changes--) {
+    world.witness!.redirect(draw.between(0, 1), draw.between(0, 2));
+    world.runUntil(world.nowUs + Math.round(draw.logUniform(0.05, 10) * usPerSecond));
+  }
+  for (const machine of world.machines) trial.expectUninterrupted(machine);
+  const first = draw.between(0, 2);
+  for (const { index } of world.machines) world.witness!.redirect(index, (first + index) % 3);
+  cutLinks(world);
+  trial.wait(3);
+  trial.expect(
+    world.machines.some((machine) => leaseLeftUs(machine) <= 0),
+    'both nodes have a lease',
+  );
+}
+
 /** Both nodes lose power, one after the other or together, and only one returns. */
 function bothOff(trial: Trial): CoveragePoint | undefined {
   const { world, draw } = trial;
@@ -235,6 +266,18 @@ const trials = {
   'both off': bothOff,
   'restart in place': restart,
 } satisfies Record<string, (trial: Trial) => unknown>;
+
+/** These apply only to some pairs, so they are drawn first. */
+const conditionalTrials = { 'active node suspended': activeSuspended, 'separate servers': separateServers };
+
+function drawConditionalTrial({ seed, machines }: World): keyof typeof conditionalTrials | undefined {
+  const draw = new Draw(seed, 'conditional trial');
+  if (draw.chance(0.12) && machines.every(isEnforced)) return 'active node suspended';
+  // Release 1.0.0 does not compare the servers.
+  return draw.chance(0.15) && machines.every(({ daemon }) => daemon?.core === presentCore)
+    ? 'separate servers'
+    : undefined;
+}
 
 /** Returns whether both nodes could fail over, and no order to a fence device is still on its way. */
 function isAtRest(world: World): boolean {
@@ -298,9 +341,9 @@ export function runWitnessTrial(world: World, converge: () => void): void {
     if (left !== undefined) world.violate('S20', `${machine.name}: reports PROTECTED, but nothing would end ${left}`);
   }
   if (world.violation !== undefined) return;
-  const name = draw.pick(Object.keys(trials) as (keyof typeof trials)[]);
+  const name = drawConditionalTrial(world) ?? draw.pick(Object.keys(trials) as (keyof typeof trials)[]);
   world.trace(undefined, 'trial', () => name);
   world.count(`trial: ${name}`);
-  const reached = trials[name](new Trial(world, name, draw));
+  const reached = { ...trials, ...conditionalTrials }[name](new Trial(world, name, draw));
   if (reached !== undefined) world.count(reached);
 }

@@ -2,7 +2,7 @@
  * `pairbeat witness add`: gives a running pair a witness, replaces it, or renews its credentials. Nothing is written
  * before the witness has been tested from both nodes, and a later failure restores the files of both.
  */
-import { randomBytes } from 'node:crypto';
+import { randomBytes, randomInt } from 'node:crypto';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { findingText } from '../../../core/config/messages/finding-texts.ts';
 import { witnessLine } from '../../../core/config/runtime/witness.ts';
@@ -20,7 +20,7 @@ import {
   surveyPeer,
   surveyThisNode,
 } from './pair-change.ts';
-import type { WitnessAccess, WitnessChoice } from './steps.ts';
+import type { Steps, WitnessAccess, WitnessChoice } from './steps.ts';
 import { credentialsIn, withCredentials, withDirective } from './witness-files.ts';
 
 export interface AddOptions extends PairOptions, CredentialOptions {
@@ -66,8 +66,10 @@ export async function addWitness(options: AddOptions): Promise<PairResult<AddedW
   });
   const isOwnName = ownNames(here.value, options.kind).includes(witness.value.name);
   const watchdog = options.watchdog === undefined ? {} : { watchdog: options.watchdog };
-  const tested = await onEach(nodes, (node) => node.steps.test({ ...accessOf(node), isOwnName, ...watchdog }));
+  const marker = String(randomInt(1, 2 ** 48));
+  const tested = await onEach(nodes, (node) => node.steps.test({ ...accessOf(node), isOwnName, marker, ...watchdog }));
   if (!tested.ok) return tested;
+  if (reachDifferentServers(tested.value)) return failure('witness-different-servers');
   for (const warning of new Set(tested.value.flatMap(({ warnings }) => warnings))) options.warn(warning);
   options.progress(`The witness answers ${nodes.map(({ name }) => name).join(' and ')}.`);
 
@@ -76,6 +78,11 @@ export async function addWitness(options: AddOptions): Promise<PairResult<AddedW
     await here.value.steps.forget(accessOf(here.value));
   if (added.ok) await finish(here.value, added.value, options);
   return added;
+}
+
+function reachDifferentServers(answers: readonly Steps['test']['answer'][]): boolean {
+  const serverIds = new Set(answers.flatMap(({ serverId }) => serverId ?? []));
+  return serverIds.size > 1 || answers.filter(({ hasMarked }) => hasMarked).length > 1;
 }
 
 function chooseWitness(here: SurveyedNode, { kind, ...options }: AddOptions): Result<WitnessChoice> {

@@ -10,7 +10,7 @@ import { basename, join } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { credentialNames, type WitnessConfiguration } from '../../../core/config/runtime/witness.ts';
 import { connectionProblem } from '../../../io/witness/connection-problem.ts';
-import { forgetEtcd, inspectEtcd } from '../../../io/witness/etcd/administration.ts';
+import { forgetEtcd, inspectEtcd, markEtcd } from '../../../io/witness/etcd/administration.ts';
 import { openWitness } from '../../../io/witness/open-witness.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { WitnessIdentity } from '../../../ports/witness.ts';
@@ -22,12 +22,12 @@ export function testWitness(
   request: Steps['test']['request'],
   identity: WitnessIdentity,
 ): Promise<Result<Steps['test']['answer']>> {
-  return withConfiguration(request, async (configuration) => {
+  return withConfiguration<Steps['test']['answer']>(request, async (configuration) => {
     if (configuration.kind === 'qnetd') {
       const witness = openWitness(configuration, identity);
       const answer = await witness.ask('check', timeoutMs);
       witness.close();
-      return answer.ok ? success({ warnings: [] }) : answer;
+      return answer.ok ? success({ warnings: [], serverId: answer.source?.id }) : answer;
     }
     const inspected = await inspectEtcd(configuration, identity, timeoutMs);
     if (!inspected.ok) return inspected;
@@ -38,7 +38,9 @@ export function testWitness(
     // A member that does not answer may be a typing error, unless the pair has been using it.
     const [failed] = failedMembers;
     if (failed !== undefined && !request.isOwnName) return { ok: false, problem: failed };
-    return success({ warnings: failedMembers.map((problem) => describe(problem).what) });
+    const clusters = request.marker === undefined ? 0 : await markEtcd(configuration, request.marker);
+    if (clusters > 1) return failure('witness-different-clusters', { address: configuration.addresses.join(', ') });
+    return success({ warnings: failedMembers.map((problem) => describe(problem).what), hasMarked: clusters === 1 });
   });
 }
 

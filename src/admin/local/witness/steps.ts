@@ -29,8 +29,19 @@ export interface Steps {
   survey: { request: object; answer: NodeSurvey };
   /** Tests the witness and the watchdog device, and changes nothing. `isOwnName`: the pair uses the name already. */
   test: {
-    request: WitnessAccess & { readonly isOwnName: boolean; readonly watchdog?: string };
-    answer: { readonly warnings: readonly string[] };
+    request: WitnessAccess & {
+      readonly isOwnName: boolean;
+      readonly watchdog?: string;
+      /** A random decimal number, the same for both nodes, that is left at each etcd cluster for a minute. */
+      readonly marker?: string;
+    };
+    answer: {
+      readonly warnings: readonly string[];
+      /** This node has reached an etcd cluster that did not have the marker yet. */
+      readonly hasMarked?: boolean;
+      /** Identifies the qnetd server that has answered. */
+      readonly serverId?: string | undefined;
+    };
   };
   /** Replaces the files if they are still as in `from`, and makes the daemon apply them. */
   install: { request: { readonly from: WitnessFiles; readonly to: WitnessFiles }; answer: object };

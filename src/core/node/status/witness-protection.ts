@@ -45,6 +45,7 @@ const lostVoteReasons: Partial<Record<TakeoverAbility, string>> = {
   outvoted: 'outvoted',
   weakened: 'weakened',
   unrecorded: 'unrecorded',
+  unconfirmed: 'foreign',
 };
 
 /** Returns whether `survivor` could keep what it runs if the other node were lost now. It can if it needs no lease. */

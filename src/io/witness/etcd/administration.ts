@@ -3,7 +3,7 @@ import { failure, type Problem, type Result, success } from '../../../core/base/
 import type { WitnessConfiguration } from '../../../core/config/runtime/witness.ts';
 import type { WitnessIdentity } from '../../../ports/witness.ts';
 import { openCluster } from './cluster.ts';
-import { type KeyState, probeKey, readKey, swapKey } from './gateway.ts';
+import { grantLease, type KeyState, probeKey, readKey, swapKey } from './gateway.ts';
 import { decodeRecord, isOurs, ownRecord, type PairRecord, recordKey } from './record.ts';
 
 export interface EtcdInspection {
@@ -41,6 +41,16 @@ export async function inspectEtcd(
   const { nodes, holder } = record.value;
   const found = { nodes, ...(holder === undefined ? {} : { holder }), isOurs: isOurs(record.value, identity) };
   return success({ key, record: found, failedMembers });
+}
+
+/**
+ * Leaves a marker at every address, and returns how many clusters did not have it yet. The marker is a random decimal
+ * number. It is stored as an etcd lease, which needs no permission for a key and no cleanup.
+ */
+export async function markEtcd(configuration: WitnessConfiguration, marker: string): Promise<number> {
+  const cluster = openCluster(configuration);
+  const results = await cluster.sendToAll(grantLease(marker)).finally(cluster.close);
+  return results.filter(({ ok }) => ok).length;
 }
 
 /** Deletes the record, unless it is another pair's. It succeeds if there is none. */

@@ -11,19 +11,24 @@ import { type Member, openMember } from './member.ts';
 export interface Cluster {
   /** Resolves by `deadlineMs`, a time of `performance.now()`, and never rejects. */
   send<Value>(call: Call<Value>, deadlineMs: number): Promise<Result<Value>>;
-  /** Sends the request to every member and ignores the answers. This keeps a connection and a token ready for each. */
-  warm(call: Call<unknown>): void;
+  /** Sends the request to every member, and returns the results in the order of the addresses. */
+  sendToAll<Value>(call: Call<Value>): Promise<Result<Value>[]>;
   close(): void;
 }
 
 const nextMemberDelayMsMax = 100;
-const warmTimeoutMs = 5000;
+const allTimeoutMs = 5000;
 /** The problems of a member that is merely down, from the least telling. Any other problem is reported before these. */
 const outageCodes = ['witness-timeout', 'witness-connection-failed', 'witness-refused'];
 
-export function openCluster({ addresses, credentialsDirectory }: WitnessConfiguration): Cluster {
+/** `onConnect` is called for each new connection that a member answers. */
+export function openCluster(
+  { addresses, credentialsDirectory }: WitnessConfiguration,
+  onConnect?: () => void,
+): Cluster {
+  const configured = addresses.map((address) => openMember(address, credentialsDirectory, onConnect));
   /** The member that answered last comes first. */
-  let members = addresses.map((address) => openMember(address, credentialsDirectory));
+  let members = configured;
 
   const send = <Value>(call: Call<Value>, deadlineMs: number): Promise<Result<Value>> =>
     new Promise((resolve) => {
@@ -66,9 +71,7 @@ export function openCluster({ addresses, credentialsDirectory }: WitnessConfigur
 
   return {
     send,
-    warm(call) {
-      for (const member of members) void member.send(call, performance.now() + warmTimeoutMs);
-    },
+    sendToAll: (call) => Promise.all(configured.map((member) => member.send(call, performance.now() + allTimeoutMs))),
     close() {
       for (const member of members) member.close();
     },

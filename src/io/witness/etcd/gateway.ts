@@ -4,11 +4,11 @@
  */
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import type { HttpResponse } from './http-post.ts';
+import type { HttpResponse, Post } from './http-post.ts';
 
 export interface Call<Value> {
   readonly path: string;
-  readonly body: object;
+  readonly body: Post['body'];
   /** Returns undefined for a response that etcd would not give. */
   readonly parse: (text: string) => Value | undefined;
 }
@@ -86,19 +86,20 @@ export function readKey(key: string): Call<KeyState> {
 /**
  * Writes `value`, or deletes the key if it is undefined, provided that the key is still `expected`. Either way the key
  * is then read. The old value is compared too, because an etcd that has lost its data uses the same revisions again.
+ * `value` is called for each transmission, so that separate servers never get the same random value.
  */
-export function swapKey(key: string, expected: Entry | undefined, value: string | undefined): Call<KeyState> {
+export function swapKey(key: string, expected: Entry | undefined, value: (() => string) | undefined): Call<KeyState> {
   const target = { key: base64(key) };
   const compare = [
     { ...target, result: 'EQUAL', target: 'MOD', mod_revision: expected?.revision ?? '0' },
     ...(expected === undefined ? [] : [{ ...target, result: 'EQUAL', target: 'VALUE', value: base64(expected.value) }]),
   ];
-  const change =
-    value === undefined ? { request_delete_range: target } : { request_put: { ...target, value: base64(value) } };
+  const change = (): object =>
+    value === undefined ? { request_delete_range: target } : { request_put: { ...target, value: base64(value()) } };
   const read = { request_range: target };
   return {
     path: '/v3/kv/txn',
-    body: { compare, success: [change, read], failure: [read] },
+    body: () => ({ compare, success: [change(), read], failure: [read] }),
     parse(response) {
       const parsed = parseTransaction(response);
       if (!parsed.ok) return undefined;
@@ -110,7 +111,16 @@ export function swapKey(key: string, expected: Entry | undefined, value: string 
 
 /** Reads the key with a write that never happens. It fails like a real write if etcd is full or denies permission. */
 export function probeKey(key: string): Call<KeyState> {
-  return swapKey(key, { revision: '-1', value: Buffer.from('none') }, 'none');
+  return swapKey(key, { revision: '-1', value: Buffer.from('none') }, () => 'none');
+}
+
+/** Creates an etcd lease without keys, which expires after a minute. It fails if the cluster has one with this ID. */
+export function grantLease(id: string): Call<true> {
+  return {
+    path: '/v3/lease/grant',
+    body: { ID: id, TTL: 60 },
+    parse: (response) => parseRange(response).ok || undefined,
+  };
 }
 
 /** Exchanges a password for a token. */

@@ -10,11 +10,14 @@ export interface Post {
   /** The member's URL as configured. */
   readonly address: string;
   readonly path: string;
-  readonly body: object;
+  /** A function is called for each transmission. */
+  readonly body: object | (() => object);
   readonly token: string | undefined;
   /** Keeps the connections. It is an `https.Agent` for an https URL. */
   readonly agent: Agent;
   readonly deadlineMs: number;
+  /** Called when the response arrives on a new connection. */
+  readonly onConnect?: (() => void) | undefined;
 }
 
 export interface HttpResponse {
@@ -54,6 +57,7 @@ export function httpPost(post: Post): Promise<Result<HttpResponse>> {
         ...(token === undefined ? {} : { Authorization: token }),
       };
       sent = request(`${address.replace(/\/+$/, '')}${path}`, { method: 'POST', agent, headers }, (response) => {
+        if (sent?.reusedSocket === false) post.onConnect?.();
         let text = '';
         response.setEncoding('utf8').on('error', onError);
         response.on('data', (chunk: string) => {
@@ -67,7 +71,7 @@ export function httpPost(post: Post): Promise<Result<HttpResponse>> {
           resolve(success({ status: response.statusCode ?? 0, text }));
         });
       });
-      sent.on('error', onError).end(JSON.stringify(body));
+      sent.on('error', onError).end(JSON.stringify(typeof body === 'function' ? body() : body));
     } catch (error) {
       onError(error as NodeJS.ErrnoException);
     }

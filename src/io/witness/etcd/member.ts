@@ -32,7 +32,7 @@ const loginTimeoutMs = 5000;
  */
 const timeoutsPerToken = 3;
 
-export function openMember(address: string, credentialsDirectory: string): Member {
+export function openMember(address: string, credentialsDirectory: string, onConnect?: () => void): Member {
   let session: Session | undefined;
   let hasFailed = false;
   let timeouts = 0;
@@ -56,7 +56,7 @@ export function openMember(address: string, credentialsDirectory: string): Membe
     deadlineMs: number,
   ): Promise<Result<Value>> => {
     if (isClosed) return failure('witness-closed');
-    const response = await httpPost({ address, path: call.path, body: call.body, token, agent, deadlineMs });
+    const response = await httpPost({ address, path: call.path, body: call.body, token, agent, deadlineMs, onConnect });
     // A request that `close` has interrupted may have been repeated on a new connection.
     if (isClosed) agent.destroy();
     const result = response.ok ? interpretResponse(call, response.value, address) : response;

@@ -1,21 +1,25 @@
 /**
  * The pair's record in etcd, and what each request does with it. It is the value of the one key `/pairbeat/NAME`:
  *
- *     {"nodes":["alpha","beta"],"holder":"alpha","writeId":"5f0c..."}
+ *     {"nodes":["alpha","beta"],"holder":"alpha","id":"9b1e...","formerId":"c47a...","writeId":"5f0c..."}
  *
  * `holder` is the node that has the vote, and is absent if nobody has it. `writeId` is random, so that no two writes
- * store the same value.
+ * store the same value. `id` is random too, and tells this record from one on another server. Release 1.0.0 ignores
+ * both IDs, and drops them when it writes.
  */
 import { randomUUID } from 'node:crypto';
 import { jsonParser } from '../../../core/base/json.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import type { WitnessAnswer, WitnessRequest } from '../../../core/lease/witness-request.ts';
+import type { VoteSource, WitnessAnswer, WitnessRequest } from '../../../core/lease/witness-request.ts';
 import type { WitnessIdentity } from '../../../ports/witness.ts';
+import { sourceId } from '../source-id.ts';
 import type { Entry } from './gateway.ts';
 
 export interface PairRecord {
   readonly nodes: readonly string[];
   readonly holder?: string;
+  readonly id?: string;
+  readonly formerId?: string;
 }
 
 /** The next step of a request: it is complete, or the record must first be written with this holder. */
@@ -23,14 +27,35 @@ export type Step = { readonly answer: WitnessAnswer } | { readonly writeHolder: 
 
 const parseValue = jsonParser({
   type: 'object',
-  properties: { nodes: { type: 'array', items: { type: 'string' } }, holder: { type: 'string' } },
+  properties: {
+    nodes: { type: 'array', items: { type: 'string' } },
+    holder: { type: 'string' },
+    id: { type: 'string' },
+    formerId: { type: 'string' },
+  },
   required: ['nodes'],
 });
 
 export const recordKey = (name: string): string => `/pairbeat/${name}`;
 
-export function encodeRecord({ self, peer }: WitnessIdentity, holder: string | undefined): string {
-  return JSON.stringify({ nodes: [self, peer].sort(), holder, writeId: randomUUID() });
+export interface RecordContent {
+  readonly holder: string | undefined;
+  /** Without one, the record gets a new ID. */
+  readonly id: string | undefined;
+  readonly formerId: string | undefined;
+}
+
+export function sourceOf({ id, formerId }: Partial<PairRecord>, clusterId: string): VoteSource | undefined {
+  if (id === undefined) return undefined;
+  const former = formerId === undefined ? {} : { formerId: sourceId(`${clusterId} ${formerId}`) };
+  return { id: sourceId(`${clusterId} ${id}`), ...former };
+}
+
+export function encodeRecord(
+  { self, peer }: WitnessIdentity,
+  { holder, id = randomUUID(), formerId }: RecordContent,
+): string {
+  return JSON.stringify({ nodes: [self, peer].sort(), holder, id, formerId, writeId: randomUUID() });
 }
 
 export function decodeRecord(entry: Entry | undefined, name: string): Result<PairRecord | undefined> {
@@ -70,7 +95,8 @@ export function nextStep(
   if (request === 'release' || request === 'create') {
     const holder = record?.holder === peer ? peer : undefined;
     const namesBoth = record?.nodes.includes(self) && record.nodes.includes(peer);
-    if (mayBeOvertaken || !namesBoth || record?.holder !== holder) return { writeHolder: holder };
+    if (mayBeOvertaken || !namesBoth || record?.id === undefined || record.holder !== holder)
+      return { writeHolder: holder };
     return answer(holder === undefined ? 'nobody' : 'peer');
   }
   if (record?.holder === self) return mayBeOvertaken ? { writeHolder: self } : answer('self');

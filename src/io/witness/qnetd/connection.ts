@@ -7,6 +7,7 @@ import { connect, isIP, type Socket } from 'node:net';
 import { connect as connectTls, type PeerCertificate } from 'node:tls';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import { connectionProblem } from '../connection-problem.ts';
+import { sourceId } from '../source-id.ts';
 import { type ClientMessage, decode, encode, messageBytesMax, type ServerMessage } from './codec.ts';
 import type { QnetdCredentials } from './credentials.ts';
 
@@ -32,6 +33,7 @@ export class Connection {
   #unread: Buffer = Buffer.alloc(0);
   #sequence = 0;
   #isQnetd = false;
+  #serverId: string | undefined;
 
   /** @param address - is `HOST:PORT`, `[IPV6]:PORT`, or a host alone. */
   constructor(address: string) {
@@ -61,6 +63,11 @@ export class Connection {
     return this.#problem === undefined;
   }
 
+  /** Identifies the server by its public key, which a renewed certificate keeps. Absent before the TLS handshake. */
+  get serverId(): string | undefined {
+    return this.#serverId;
+  }
+
   /** Sends PREINIT. Success means that the server is qnetd, answers now, and offers TLS. */
   async greet(clusterName: string): Promise<Result<void>> {
     const address = this.#address;
@@ -86,7 +93,10 @@ export class Connection {
         socket: this.#socket,
         ...credentials,
         rejectUnauthorized: true,
-        checkServerIdentity,
+        checkServerIdentity: (host, certificate) => {
+          this.#serverId = sourceId(certificate.pubkey ?? certificate.raw);
+          return checkServerIdentity(host, certificate);
+        },
       });
     } catch (error) {
       return Promise.resolve(this.end(this.#problemOf(error as Error)));

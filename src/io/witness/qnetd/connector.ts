@@ -29,6 +29,7 @@ export class Connector {
   #spare: Spare | undefined;
   /** The renewal of the spare. It outlasts a check that times out, so that it also completes on a slow link. */
   #renewal: Promise<Result<void>> | undefined;
+  #renewals = 0;
   #isClosed = false;
 
   constructor(member: Member, credentialsDirectory: string) {
@@ -36,13 +37,27 @@ export class Connector {
     this.#readCredentials = credentialsReader(credentialsDirectory, member.name);
   }
 
+  /** The number of renewals of the spare that have begun. */
+  get renewals(): number {
+    return this.#renewals;
+  }
+
+  /** Identifies the server that a claim would reach. */
+  get serverId(): string | undefined {
+    return this.#spare?.connection.serverId;
+  }
+
   /** Returns a TLS connection that has not joined: the spare, or else a new one. */
   async take(): Promise<Result<Connection>> {
     const spare = this.#spare?.connection;
     this.#spare = undefined;
-    if (spare?.isOpen) return success(spare);
+    return spare?.isOpen ? success(spare) : this.open(this.#member.name);
+  }
+
+  /** Returns a new TLS connection for the cluster with this name. */
+  async open(name: string): Promise<Result<Connection>> {
     const credentials = this.#readCredentials();
-    return credentials.ok ? this.#openTls(credentials.value) : credentials;
+    return credentials.ok ? this.#openTls(credentials.value, name) : credentials;
   }
 
   /** Finds out whether a claim would reach the server now. It reads the files again, so a renewal needs no restart. */
@@ -74,6 +89,7 @@ export class Connector {
   }
 
   #renew(credentials: QnetdCredentials): Promise<Result<void>> {
+    if (this.#renewal === undefined) this.#renewals++;
     this.#renewal ??= this.#openVerified(credentials).then((opened) => {
       this.#renewal = undefined;
       this.#spare?.connection.end();
@@ -95,15 +111,15 @@ export class Connector {
     return isAccepted ? this.#openTls(credentials) : { ok: false, problem: refusalProblem(this.#member, error) };
   }
 
-  async #openTls(credentials: QnetdCredentials): Promise<Result<Connection>> {
-    const greeted = await this.#openPlain();
+  async #openTls(credentials: QnetdCredentials, name?: string): Promise<Result<Connection>> {
+    const greeted = await this.#openPlain(name);
     if (!greeted.ok) return greeted;
     const secured = await greeted.value.startTls(credentials);
     return secured.ok ? greeted : secured;
   }
 
-  async #openPlain(): Promise<Result<Connection>> {
-    const { address, name } = this.#member;
+  async #openPlain(name: string = this.#member.name): Promise<Result<Connection>> {
+    const { address } = this.#member;
     if (this.#isClosed) return failure('witness-closed');
     let connection: Connection;
     try {

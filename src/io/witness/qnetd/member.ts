@@ -13,6 +13,7 @@ export interface Member {
   readonly name: string;
   readonly nodeId: number;
   readonly nodeIds: readonly [number, number];
+  readonly heartbeatMs: number;
 }
 
 /** The shortest interval that qnetd accepts by default. It drops a member after 1.5 intervals without a message. */
@@ -25,7 +26,13 @@ const heartbeatMs = 1000;
 export function memberOf(address: string, name: string, { self, peer }: WitnessIdentity): Member {
   const nodes = [self.toLowerCase(), peer.toLowerCase()].sort();
   const base = (createHash('sha256').update(nodes.join(' ')).digest().readUInt32BE() % 100_000_000) * 10;
-  return { address, name, nodeId: base + 1 + nodes.indexOf(self.toLowerCase()), nodeIds: [base + 1, base + 2] };
+  return {
+    address,
+    name,
+    nodeId: base + 1 + nodes.indexOf(self.toLowerCase()),
+    nodeIds: [base + 1, base + 2],
+    heartbeatMs,
+  };
 }
 
 /** A connection reports only one membership, the node alone, so its ring ID never changes. */
@@ -35,7 +42,13 @@ export function ringOf({ nodeId }: Member): RingId {
 
 /** The tie-breaker is a node ID, because qnetd 3.0.3 can crash with "lowest" or "highest" while a client joins. */
 export function initMessage(member: Member): ClientMessage {
-  return { type: 'init', nodeId: member.nodeId, tieBreakerId: member.nodeIds[0], heartbeatMs, ring: ringOf(member) };
+  return {
+    type: 'init',
+    nodeId: member.nodeId,
+    tieBreakerId: member.nodeIds[0],
+    heartbeatMs: member.heartbeatMs,
+    ring: ringOf(member),
+  };
 }
 
 export function refusalProblem({ address, name }: Member, error: number | undefined): Problem {

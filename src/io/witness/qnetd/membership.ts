@@ -12,9 +12,9 @@ import { type ClientMessage, type ServerMessage, serverErrors, votes } from './c
 import type { Connection } from './connection.ts';
 import { initMessage, type Member, refusalProblem, ringOf } from './member.ts';
 
-/** The server drops a member that is silent for 1.5 s. */
-const echoIntervalMs = 300;
-const initRetryMs = 100;
+/** The server drops a member that is silent for 1.5 heartbeat intervals. These pauses are shares of one. */
+const echoShare = 0.3;
+const initRetryShare = 0.1;
 /** The most echoes that one claim sends to hurry the server's replies (see `#receive`). */
 const extraEchoesMax = 8;
 
@@ -114,7 +114,8 @@ export class Membership {
     if (claim === undefined || this.#phase !== 'joined') return;
     if (claim.isFresh && this.#holder !== undefined) {
       this.#claim = undefined;
-      claim.resolve({ ok: true, holder: this.#holder });
+      const id = this.#connection?.serverId;
+      claim.resolve({ ok: true, holder: this.#holder, ...(id === undefined ? {} : { source: { id, trial: 'open' } }) });
     } else if (claim.extraEchoes < extraEchoesMax) {
       // The server holds back a reply until TCP has acknowledged the previous one (Nagle's algorithm). This node's
       // kernel delays that acknowledgement by 40 ms, unless it has data to send.
@@ -155,10 +156,13 @@ export class Membership {
     if (error === serverErrors.none) {
       if (this.#phase === 'duplicate') this.#connection?.send(...this.#optionAndLists());
       this.#phase = 'joined';
-      this.#timer = setInterval(() => this.#connection?.send({ type: 'echo' }), echoIntervalMs);
+      this.#timer = setInterval(() => this.#connection?.send({ type: 'echo' }), echoShare * this.#member.heartbeatMs);
     } else if (error === serverErrors.duplicateNodeId) {
       this.#phase = 'duplicate';
-      this.#timer = setTimeout(() => this.#connection?.send(initMessage(this.#member)), initRetryMs);
+      this.#timer = setTimeout(
+        () => this.#connection?.send(initMessage(this.#member)),
+        initRetryShare * this.#member.heartbeatMs,
+      );
     } else {
       this.#end(refusalProblem(this.#member, error));
     }

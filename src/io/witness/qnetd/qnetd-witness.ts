@@ -13,6 +13,7 @@ import type { Witness, WitnessIdentity } from '../../../ports/witness.ts';
 import { Connector } from './connector.ts';
 import { type Member, memberOf } from './member.ts';
 import { Membership } from './membership.ts';
+import { TrialMembership } from './trial-membership.ts';
 
 /** A node that has not claimed for this long leaves, so a hung daemon cannot keep the vote. Claims are at most 2.5 s apart. */
 const claimGapMaxMs = 5000;
@@ -22,14 +23,24 @@ const claimGapMaxMs = 5000;
  */
 const rejoinMs = { holderInterval: 100, loserDelay: 500 };
 
-export function openQnetd(configuration: WitnessConfiguration, identity: WitnessIdentity): Witness {
+export interface QnetdOptions {
+  /** Competes for the trial vote. Only one process of a node can do that. */
+  readonly joinsTrial?: boolean;
+}
+
+export function openQnetd(
+  configuration: WitnessConfiguration,
+  identity: WitnessIdentity,
+  options: QnetdOptions = {},
+): Witness {
   const member = memberOf(configuration.addresses[0] ?? '', configuration.name, identity);
-  return new QnetdWitness(member, new Connector(member, configuration.credentialsDirectory));
+  return new QnetdWitness(member, new Connector(member, configuration.credentialsDirectory), options);
 }
 
 class QnetdWitness implements Witness {
   readonly #member: Member;
   readonly #connector: Connector;
+  readonly #trial: TrialMembership | undefined;
   #membership: Membership | undefined;
   /** The last answer to a claim, while the node keeps claiming. */
   #lastHolder: string | undefined;
@@ -40,9 +51,10 @@ class QnetdWitness implements Witness {
   #previousAnswer: Promise<unknown> = Promise.resolve();
   #isClosed = false;
 
-  constructor(member: Member, connector: Connector) {
+  constructor(member: Member, connector: Connector, { joinsTrial }: QnetdOptions) {
     this.#member = member;
     this.#connector = connector;
+    this.#trial = joinsTrial === true ? new TrialMembership(member, connector) : undefined;
   }
 
   ask(request: WitnessRequest, timeoutMs: number): Promise<WitnessAnswer> {
@@ -69,6 +81,7 @@ class QnetdWitness implements Witness {
   close(): void {
     this.#isClosed = true;
     this.#leave();
+    this.#trial?.leave();
     this.#connector.close();
   }
 
@@ -81,8 +94,11 @@ class QnetdWitness implements Witness {
 
   async #check(): Promise<WitnessAnswer> {
     this.#leave();
-    const checked = await this.#connector.check();
-    return checked.ok ? { ok: true, holder: 'nobody' } : checked;
+    const check = this.#connector.check();
+    const [checked, trial] = await Promise.all([check, this.#trial?.voteDuring(check)]);
+    if (!checked.ok) return checked;
+    const id = this.#connector.serverId;
+    return { ok: true, holder: 'nobody', ...(id === undefined ? {} : { source: { id, ...(trial && { trial }) } }) };
   }
 
   /** A claim that times out leaves the membership as it is, because the server may only be slow. */

@@ -24,7 +24,8 @@ export class VirtualWitness {
       : kind === 'etcd'
         ? this.#askEtcd(node, request)
         : this.#askQnetd(node, request);
-    return new Promise((resolve) => setTimeout(resolve, answer.ok ? answerMs : timeoutMs, answer));
+    const source = answer.ok && answer.holder !== 'unrecorded' ? { source: { id: kind } } : {};
+    return new Promise((resolve) => setTimeout(resolve, answer.ok ? answerMs : timeoutMs, { ...answer, ...source }));
   }
 
   #askEtcd(node: string, request: WitnessRequest): WitnessAnswer {

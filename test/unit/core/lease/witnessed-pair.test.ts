@@ -290,6 +290,35 @@ it.each([
   expect(pair.run(deadtimeMs).holder).toBe('nobody');
 });
 
+describe('a new record in etcd', () => {
+  it('is not used until both nodes have stored that they give up the former one', () => {
+    const pair = new WitnessedPair(true).start();
+    pair.isDiskFull = (node) => node === 'node2';
+    pair.holder = 'unrecorded';
+    expect(pair.run(5000).members.node1.engine.lease.view?.ability).toBe('unconfirmed');
+    expect(pair.protection('node1')).toBe('CANNOT FAIL OVER protection-witness-unconfirmed');
+    pair.isDiskFull = () => false;
+    expect(pair.run(3000).protection('node1')).toBe('PROTECTED protection-witness');
+  });
+
+  it('is not used on a statement that the peer made before the proposal', () => {
+    const pair = new WitnessedPair(true).start();
+    pair.holder = 'unrecorded';
+    const { lease } = pair.members.node2.engine;
+    // node2 gets its first answer when node1 has proposed the record, and hears nothing after its own proposal.
+    pair.reachesWitness = (node) => node === 'node1' || lease.exchange.received?.source?.choice.kind === 'proposed';
+    pair.network = () => lease.record.source?.kind === 'agreed';
+    expect(pair.run(8000).members.node2.engine.lease.record.source?.kind).toBe('proposed');
+  });
+
+  it('stays in use after a reboot if an operator has let the node seize it', () => {
+    const pair = new WitnessedPair(true).start().powerOff('node1');
+    pair.holder = 'unrecorded';
+    pair.run(5000).command('node2', confirmOff('node1')).run(2000).powerOff('node2').powerOn('node2');
+    expect(pair.run(8000).members.node2.engine.lease.view?.hasVote).toBe(true);
+  });
+});
+
 describe('a node that boots alone', () => {
   const afterBlackout = (pair: WitnessedPair, name: 'node1' | 'node2') => {
     pair.powerOff('node1').powerOff('node2').run(5000).powerOn(name).run(20_000);

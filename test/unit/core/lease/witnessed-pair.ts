@@ -46,6 +46,7 @@ export class WitnessedPair extends TwoNodes {
   private readonly leaseRecords: Partial<Record<Name, LeaseRecord>> = {};
   private readonly previousCopies: Partial<Record<Name, LeaseRecord | undefined>> = {};
   private readonly keepsState: boolean;
+  private recordNumber = 0;
 
   constructor(keepsState: boolean, changes: Partial<NodeOptions> = {}) {
     super({ ...witnessOptions(keepsState), ...changes });
@@ -98,7 +99,7 @@ export class WitnessedPair extends TwoNodes {
           this.give(name, { to: 'lease', event: { ...event, nowUs: this.nowUs } as LeaseEvent });
       });
     if (effect.type === 'askWitness') {
-      const answer = this.answer(name, effect.request);
+      const answer = this.ask(name, effect.request);
       reply(answer.ok ? this.answerMs : effect.timeoutMs, { type: 'witnessAnswer', id: effect.id, answer });
     } else if (effect.type === 'persistLease') {
       const ok = !this.isDiskFull(name);
@@ -131,6 +132,14 @@ export class WitnessedPair extends TwoNodes {
     this.plan((lease.untilUs - this.nowUs) / 1000 + lateMs, () => {
       if (this.hostLeases[name] === lease) this.members[name].running.clear();
     });
+  }
+
+  private ask(name: Name, request: WitnessRequest): WitnessAnswer {
+    if (this.holder === 'unrecorded') this.recordNumber++;
+    const answer = this.answer(name, request);
+    return answer.ok && answer.holder !== 'unrecorded'
+      ? { ...answer, source: { id: `r${this.recordNumber}` } }
+      : answer;
   }
 
   private answer(name: Name, request: WitnessRequest): WitnessAnswer {

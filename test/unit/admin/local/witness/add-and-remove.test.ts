@@ -7,6 +7,7 @@ import { removeWitness } from '../../../../../src/admin/local/witness/remove.ts'
 import { failure, success } from '../../../../../src/core/base/result.ts';
 import { credentialNames } from '../../../../../src/core/config/runtime/witness.ts';
 import { examineCredentials, witnessSecrets } from '../../../../../src/daemon/configuration/witness-credentials.ts';
+import { markEtcd } from '../../../../../src/io/witness/etcd/administration.ts';
 import { openWitness } from '../../../../../src/io/witness/open-witness.ts';
 import { needs } from '../../../../support/needs.ts';
 import { base64, type EtcdServer, etcdPrograms, startEtcd } from '../../../io/witness/etcd/etcd-server.ts';
@@ -74,6 +75,47 @@ describe('pairbeat witness', () => {
     const before = allFiles();
     expect(await add({ given: {} }, node2)).toMatchObject({ ok: true });
     expect(allFiles()).toEqual(before);
+  });
+
+  describe('with separate etcd servers that have the same cluster ID', () => {
+    let servers: EtcdServer[];
+    let addresses: string[];
+    beforeAll(async () => {
+      servers = await Promise.all([0, 1, 2].map(() => startEtcd({ isStandalone: true })));
+      addresses = servers.map(({ members }) => members[0]!.address);
+    });
+    afterAll(() => Promise.all(servers.map((server) => server.close())));
+
+    it.each([false, true])('refuses their addresses, and changes nothing (--local: %s)', async (isLocal) => {
+      const before = allFiles();
+      expect(await add({ addresses, given: {}, isLocal })).toMatchObject({
+        problem: { code: 'witness-different-clusters' },
+      });
+      expect(allFiles()).toEqual(before);
+    });
+
+    it('refuses an address that leads the peer to another of them', async () => {
+      const before = allFiles();
+      const ssh: AddOptions['ssh'] = (target, command, input) =>
+        node1.options().ssh!(target, command, input?.replace(addresses[0]!, addresses[1]!));
+      expect(await add({ addresses: [addresses[0]!], given: {}, ssh })).toMatchObject({
+        problem: { code: 'witness-different-servers' },
+      });
+      expect(allFiles()).toEqual(before);
+    });
+  });
+
+  it('accepts the three members of one cluster', async ({ onTestFinished }) => {
+    const cluster = await startEtcd({ members: 3 });
+    onTestFinished(cluster.close);
+    expect(await add({ addresses: cluster.members.map(({ address }) => address), given: {} })).toMatchObject({
+      ok: true,
+    });
+  });
+
+  it('can leave its marker as a user who may write only the key of the pair', async () => {
+    const mark = () => markEtcd(etcd.configurationFor('any'), '4711');
+    expect([await mark(), await mark()]).toEqual([1, 0]);
   });
 
   const exitsWith = (code: number) => async () => success({ code, stdout: '', stderr: '', output: '' });

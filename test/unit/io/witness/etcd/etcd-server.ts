@@ -2,7 +2,16 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { randomInt } from 'node:crypto';
 import { once } from 'node:events';
-import { copyFileSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import {
+  copyFileSync,
+  cpSync,
+  mkdirSync,
+  mkdtempSync,
+  readdirSync,
+  readFileSync,
+  rmSync,
+  writeFileSync,
+} from 'node:fs';
 import { Agent } from 'node:http';
 import { Agent as TlsAgent } from 'node:https';
 import { type AddressInfo, createServer } from 'node:net';
@@ -29,6 +38,8 @@ export interface EtcdOptions {
   /** Gives the server the highest nice priority, so that the load of the nodes does not reach it. */
   readonly hasPriority?: boolean;
   readonly members?: number;
+  /** Advertises etcd's default peer URL, which gives every such server the same cluster ID and member ID. */
+  readonly isStandalone?: boolean;
   /** TLS with client certificates, and a user who may use only the keys below /pairbeat/. */
   readonly isSecure?: boolean;
   /** Leaves etcd's own settings. Otherwise elections, password checks and writes are made fast. */
@@ -52,6 +63,8 @@ export interface EtcdServer extends WitnessServer {
   configurationFor(name: string): WitnessConfiguration;
   /** Calls the gateway as the administrator, until it succeeds. */
   call<Response>(path: string, body: object, member?: EtcdMember): Promise<Response>;
+  /** Restarts the server with a copy of the data of another, as from a snapshot of its disk. */
+  restoreFrom(other: EtcdServer): Promise<void>;
   leader(): Promise<EtcdMember>;
 }
 
@@ -70,6 +83,7 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> 
   const client = authority.issue('/O=pairbeat');
   const tlsFlags = [`--cert-file=${own.cert}`, `--key-file=${own.key}`, `--trusted-ca-file=${authority.cert}`];
   const peerUrls = ports.slice(count).map((port) => `http://${ip}:${port}`);
+  const advertised = options.isStandalone ? ['http://localhost:2380'] : peerUrls;
   const members = peerUrls.map((peerUrl, index) => {
     const address = `${isSecure ? 'https' : 'http'}://${ip}:${ports[index]}`;
     return memberProcess(address, options.hasPriority === true, [
@@ -78,8 +92,8 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> 
       `--listen-client-urls=${address}`,
       `--advertise-client-urls=${address}`,
       `--listen-peer-urls=${peerUrl}`,
-      `--initial-advertise-peer-urls=${peerUrl}`,
-      `--initial-cluster=${peerUrls.map((url, other) => `m${other}=${url}`).join(',')}`,
+      `--initial-advertise-peer-urls=${advertised[index]}`,
+      `--initial-cluster=${advertised.map((url, other) => `m${other}=${url}`).join(',')}`,
       ...(hasDefaults ? [] : fastFlags),
       ...(isSecure ? [...tlsFlags, '--client-cert-auth'] : []),
     ]);
@@ -162,6 +176,13 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> 
       await stop();
       rmSync(join(directory, 'data'), { recursive: true });
       hasUsers = false;
+      await start();
+    },
+    async restoreFrom(other) {
+      await Promise.all([stop(), other.freeze()]);
+      rmSync(join(directory, 'data'), { recursive: true });
+      cpSync(join(other.directory, 'data'), join(directory, 'data'), { recursive: true });
+      other.thaw();
       await start();
     },
     async close() {

@@ -191,7 +191,13 @@ describe('the etcd back end', () => {
           return cluster.start();
         });
         // Each attempt is by a new client, which begins with the failed member.
-        await soon(async () => expect(await open(pair).ask('claim', 250)).toEqual({ ok: true, holder: 'self' }));
+        await soon(async () =>
+          expect(await open(pair).ask('claim', 250)).toEqual({
+            ok: true,
+            holder: 'self',
+            source: expect.objectContaining({ id: expect.any(String) }),
+          }),
+        );
         await soon(async () =>
           expect(await inspectEtcd(pair, alphaNode, 500)).toMatchObject({
             value: { failedMembers: [{ fields: { address: pair.addresses[0] } }] },

@@ -99,7 +99,11 @@ describe('etcd with TLS and authentication', () => {
     const good = etcd.configurationFor('web').credentialsDirectory;
     for (const name of ['ca.pem', 'cert.pem', 'key.pem', 'user'])
       copyFileSync(join(good, name), join(configuration.credentialsDirectory, name));
-    expect(await witness.ask('create', longMs)).toEqual({ ok: true, holder: 'nobody' });
+    expect(await witness.ask('create', longMs)).toEqual({
+      ok: true,
+      holder: 'nobody',
+      source: expect.objectContaining({ id: expect.any(String) }),
+    });
   });
 
   it('accepts a user file that was saved on Windows', async () => {
@@ -163,13 +167,25 @@ describe('etcd with TLS and authentication', () => {
     await soon(async () => expect((await witness.ask('create', longMs)).ok).toBe(true));
     // Setting a password revokes the user's tokens, even if it stays the same.
     await etcd.call('auth/user/changepw', { name: 'pair', password: 'pair secret' });
-    expect(await witness.ask('claim', longMs)).toEqual({ ok: true, holder: 'self' });
+    expect(await witness.ask('claim', longMs)).toEqual({
+      ok: true,
+      holder: 'self',
+      source: expect.objectContaining({ id: expect.any(String) }),
+    });
     await etcd.call('auth/user/changepw', { name: 'pair', password: 'new secret' });
     write('user', 'pair:new secret')(configuration.credentialsDirectory);
-    expect(await witness.ask('claim', longMs)).toEqual({ ok: true, holder: 'self' });
+    expect(await witness.ask('claim', longMs)).toEqual({
+      ok: true,
+      holder: 'self',
+      source: expect.objectContaining({ id: expect.any(String) }),
+    });
     for (const change of ['auth/disable', 'auth/enable']) {
       await etcd.call(change, {});
-      expect(await witness.ask('claim', longMs)).toEqual({ ok: true, holder: 'self' });
+      expect(await witness.ask('claim', longMs)).toEqual({
+        ok: true,
+        holder: 'self',
+        source: expect.objectContaining({ id: expect.any(String) }),
+      });
     }
   });
 });

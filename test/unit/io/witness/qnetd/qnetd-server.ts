@@ -26,6 +26,8 @@ export interface QnetdOptions {
   readonly tls?: 'req' | 'off';
   readonly commonName?: string;
   readonly isExpired?: boolean;
+  /** Runs with the certificate and the CA of that server, and accepts its clients. */
+  readonly copyOf?: QnetdServer;
 }
 
 export interface QnetdServer extends WitnessServer {
@@ -131,7 +133,7 @@ export async function startQnetd(options: QnetdOptions = {}): Promise<QnetdServe
       await once(child, 'exit');
     },
     async start() {
-      const settings = `nss_db_dir=${directory},lock_file=${join(directory, 'lock')},local_socket_file=${socket}`;
+      const settings = `nss_db_dir=${options.copyOf?.directory ?? directory},lock_file=${join(directory, 'lock')},local_socket_file=${socket}`;
       const words = ['-f', '-l', host, '-p', String(port), '-s', options.tls ?? 'req', '-S', settings];
       if (options.keepsSilentMembers) words.push('-S', 'dpd_enabled=off');
       child = spawn('corosync-qnetd', words, { stdio: ['ignore', 'ignore', 'pipe'], detached: options.hasPriority });

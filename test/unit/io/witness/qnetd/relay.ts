@@ -1,4 +1,4 @@
-/** A TCP relay on loopback between one node and qnetd, with which a test cuts or slows that node's connections. */
+/** A TCP relay on loopback between one node and the witness, with which a test cuts or slows that node's connections. */
 import { once } from 'node:events';
 import { type AddressInfo, connect, createServer, type Socket } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -11,10 +11,13 @@ export interface Relay {
   resetClients(): void;
   /** Ends the silent connections at the server, as the server does when their timeout expires. */
   dropSilent(): void;
+  /** Ends the present connections, and leads new ones to this server. */
+  redirect(to: { host: string; port: number }): void;
   close(): void;
 }
 
-export async function startRelay(target: { host: string; port: number }, delayMs = 0): Promise<Relay> {
+export async function startRelay(first: { host: string; port: number }, delayMs = 0): Promise<Relay> {
+  let target = first;
   const links: { client: Socket; server: Socket; isSilent: boolean }[] = [];
   const listener = createServer({ noDelay: true }, (client) => {
     const link = { client, server: connect({ host: target.host, port: target.port, noDelay: true }), isSilent: false };
@@ -41,6 +44,10 @@ export async function startRelay(target: { host: string; port: number }, delayMs
     },
     dropSilent() {
       for (const { server, isSilent } of links) if (isSilent) server.destroy();
+    },
+    redirect(to) {
+      target = to;
+      for (const { client, server } of links.splice(0)) for (const socket of [client, server]) socket.destroy();
     },
     close() {
       listener.close();

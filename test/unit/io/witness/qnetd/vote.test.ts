@@ -18,7 +18,7 @@ import { holdTimeouts, shortestTimeoutMs } from './held-timers.ts';
 import { type QnetdServer, qnetdPrograms, startQnetd } from './qnetd-server.ts';
 import { type Relay, startRelay } from './relay.ts';
 
-const first = { ok: true, holder: 'self' };
+const first = { ok: true, holder: 'self', source: expect.objectContaining({ id: expect.any(String) }) };
 const unbroken = { ...first, isUnbroken: true };
 let pairs = 0;
 
