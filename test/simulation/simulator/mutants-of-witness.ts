@@ -1,6 +1,6 @@
 /**
  * Hand-written mutants for the rules of a pair with a witness, at least one for each. The simulator's seeds with a
- * witness must catch them. `npm test -- mutants witness` runs just these.
+ * witness must catch those that name no test. `npm test -- mutants witness` runs just these.
  */
 import type { Mutant } from './mutant-list.ts';
 
@@ -77,6 +77,14 @@ const mutants: readonly Omit<Mutant, 'needsWitness'>[] = [
     file: 'src/core/config/runtime/lease-timing.ts',
     find: 'const watchdogCountdowns = 2;',
     replace: 'const watchdogCountdowns = 1;',
+    test: 'test/simulation/simulator/watchdog-terms.test.ts',
+  },
+  {
+    name: 'a node weakens the watchdog on which its peer relies',
+    file: 'src/core/lease/reliance.ts',
+    find: "if (enforcement.kind !== 'watchdog')",
+    replace: "if (enforcement.kind !== 'watchdog' || enforcement.timeoutMs > 0)",
+    test: 'test/simulation/simulator/watchdog-terms.test.ts',
   },
   {
     name: 'a pair without enforcement reports PROTECTED',

@@ -22,7 +22,9 @@ function servingPair(kind: 'etcd' | 'qnetd') {
   const pass = (seconds: number): string[] => {
     for (let step = 0; step < 10 * seconds; step += 1) {
       world.runUntil(world.nowUs + 100_000);
-      expect([world.violation, serving().length < 2]).toEqual([undefined, true]);
+      expect(world.violation).toBeUndefined();
+      // A simulated stop that fails may still end the service, so the takeover is compared with the reset itself.
+      expect(serving().includes('node2') && node1.powered, 'node2 serves before the reset').toBe(false);
     }
     return serving();
   };
