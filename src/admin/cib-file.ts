@@ -8,7 +8,10 @@ import { existsSync } from 'node:fs';
 import { inputBytesMax, reasonOf } from '../client/bounded-input.ts';
 import type { CibSource } from '../client/cib-source.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
+import { maskedValue } from '../core/base/secret.ts';
 import { emptyCibText } from '../core/cib/empty.ts';
+import { checkNoNewMasks } from '../core/cib/masked-secrets.ts';
+import { secretsInXmlText } from '../core/cib/secret.ts';
 import { parseCib } from '../core/cib/xml.ts';
 import { readConfigurationText } from './input-text.ts';
 import { rewriteFile, withFileLock } from './rewrite-file.ts';
@@ -41,7 +44,9 @@ export function cibFile(path: string): CibSource {
       const written = await withFileLock(path, () => {
         const now = textNow();
         if (!now.ok) return now;
-        return baseOf(now.value) === base ? rewriteFile(path, text, mode) : failure('cib-file-changed', { path });
+        if (baseOf(now.value) !== base) return failure('cib-file-changed', { path });
+        const unmasked = checkNoNewMasks(text, () => now.value);
+        return unmasked.ok || !hasRealSecret(now.value) ? rewriteFile(path, text, mode) : unmasked;
       });
       if (!written.ok) return written;
       const { admin_epoch = '0', epoch = '0', num_updates = '0' } = parsed.value.cib.attributes;
@@ -52,3 +57,6 @@ export function cibFile(path: string): CibSource {
 
 /** The `base` identifies the version that was read. For a file it is a hash of the text. */
 const baseOf = (text: string): string => createHash('sha256').update(text).digest('hex');
+
+/** A file without one may take a masked export, such as an operator's shadow CIB. The store checks it at its commit. */
+const hasRealSecret = (text: string): boolean => secretsInXmlText(text).some((secret) => !secret.includes(maskedValue));

@@ -237,6 +237,8 @@ elif read_active; then [ "$task" = update ] && [ "$found" = "$value" ] && [ -z "
 elif [ "$task" = delete ]; then exit 0; fi
 # Deleting from the CIB prints the ID of the deleted element, which only the full program knows.
 [ "$kind" = reboot ] || [ "$task" = update ] || run_full "$@"
+# The store may refuse stars as a masked secret, which only the full program reports.
+[ "$kind" = reboot ] || case $value in *'******'*) run_full "$@" ;; esac
 
 seconds=${delay%s}
 case $seconds in '') ;; *[!0-9]*) run_full "$@" ;; *) delay=${seconds}000 ;; esac

@@ -100,6 +100,11 @@ export const configurationStoreMessages: MessageTable = {
     meaning: 'The disk or the peer is slow. Nothing was changed.',
     advice: 'Try again in a moment.',
   },
+  'configuration-masked-secret': {
+    what: 'The value of {name}[ (ID {id})] has stars in the place of a secret[, like {others} more].',
+    meaning: 'Nothing was changed. Secrets are masked in reports, and in exports by users other than root.',
+    advice: 'Write the real value, or export the configuration again as root with "cibadmin --query".',
+  },
   'configuration-too-large': {
     what: 'The configuration has {bytes} bytes, and the limit is {limit}.',
     meaning: 'Nothing was changed.',

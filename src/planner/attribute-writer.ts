@@ -118,6 +118,7 @@ export class AttributeWriter {
     const { code } = committed.problem;
     // Another commit came first. The next round applies the attributes to the new version.
     if (code === 'configuration-stale') return true;
+    if (code === 'configuration-masked-secret') return this.#commitSeparately(pending, committed.problem);
     // The store refuses every commit while the peer is up and the key in authkeys is too weak to exchange a
     // configuration. Only an administrator can fix that, and until then agents would read queued values that are never
     // stored. So the first refusal is reported and retried, and the second drops the attributes.

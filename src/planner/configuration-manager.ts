@@ -232,6 +232,7 @@ export class ConfigurationManager {
     });
     if (committed.ok) return true;
     this.#hooks.problem(committed.problem);
+    if (committed.problem.code === 'configuration-masked-secret') return false;
     // If there is no other configuration, the file is used even though it could not be stored, for example on a full
     // disk.
     if (activeVersion(store.state) === undefined) this.#hooks.changed(read.value);

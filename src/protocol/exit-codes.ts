@@ -133,6 +133,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'configuration-outcome-unknown': 'indeterminate',
   'crm-option-unsafe': 'configuration',
   'crm-configuration-invalid': 'configuration',
+  'configuration-masked-secret': 'configuration',
   'crm-configuration-too-many': 'configuration',
   'crm-misuse': 'usage',
   'crm-surplus-arguments': 'usage',

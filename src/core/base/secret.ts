@@ -67,6 +67,15 @@ export function secretsInValue(name: string | undefined, value: string): readonl
   return [...(isWholeSecret(name, value) ? [value, ...secretsInUrlPath(value)] : []), ...users, ...assigned];
 }
 
+/**
+ * Returns whether the value has a mask in the place of a secret. Outputs mask with six stars or with eight. Other stars,
+ * as in a banner, are ordinary text.
+ */
+export const holdsMask = (name: string | undefined, value: string): boolean =>
+  value.includes(maskedValue) &&
+  (/^(?:\*{6}|\*{8})$|:\/\/\S*\*{6}/.test(value) ||
+    secretsInValue(name, value).some((secret) => /^\s*\*{6,}\s*$/.test(secret)));
+
 /** Returns the secrets in parameters or environment variables, for `maskText`. */
 export const secretsInSettings = (settings: Readonly<Record<string, string>>): readonly string[] =>
   Object.entries(settings).flatMap(([name, value]) => secretsInValue(name, value));

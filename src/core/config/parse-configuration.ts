@@ -16,6 +16,7 @@ import type { NodeName } from '../base/types.ts';
 import { nodeName } from '../base/types.ts';
 import { buildConfiguration } from './build-configuration.ts';
 import { checkDirectives } from './check/directives.ts';
+import { checkMaskedSecrets } from './check/masked-secrets.ts';
 import { checkRebootWatchdog } from './check/reboot-watchdog.ts';
 import { resourceManagerOf } from './check/resource-manager.ts';
 import { checkSerial } from './check/serial-speed.ts';
@@ -124,6 +125,9 @@ function parseTexts(texts: ConfigurationTexts, host: HostFacts, reporter: Report
   const haresourcesText = usesHaresources ? textOf('haresources', texts.haresources, host, reporter) : undefined;
   const groups = haresourcesText === undefined ? [] : parseHaresources(haresourcesText, nodes, host, reporter);
 
+  checkMaskedSecrets('ha.cf', haCfText, reporter);
+  checkMaskedSecrets('pairbeat.conf', tuningText, reporter);
+  checkMaskedSecrets('haresources', haresourcesText, reporter);
   checkMonitorIntervals(tuning, groups, reporter);
   const scripts = groups.flatMap((group) => group.words.filter((_word, index) => isScript(group, index)));
   // The guardian is the process that stops the resources if the daemon hangs or dies. It must finish before the peer

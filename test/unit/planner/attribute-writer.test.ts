@@ -122,3 +122,10 @@ it('commits the other attributes if one makes the configuration invalid', async 
   expect(valuesIn(document())).toEqual(['LATEST']);
   expect(problems).toHaveLength(1);
 });
+
+it('drops a masked secret, and commits the attributes that were queued with it', async () => {
+  writer.setPending([{ id: 1, name: 'token', value: '******' }, status(2, 'node1', 'LATEST')]);
+  await writer.whenIdle();
+  expect([settled, valuesIn(document())]).toEqual([[1, 2], ['LATEST']]);
+  expect(problems).toMatchObject([{ code: 'configuration-masked-secret' }]);
+});

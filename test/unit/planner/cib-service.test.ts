@@ -3,6 +3,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
+import { cibFile } from '../../../src/admin/cib-file.ts';
 import type { Result } from '../../../src/core/base/result.ts';
 import { upgradeSchema } from '../../../src/core/cib/schema-version.ts';
 import { createPlainFiles } from '../../../src/io/files/plain-files.ts';
@@ -95,6 +96,37 @@ it('returns the configuration with a status section, and does not commit the sta
   const { base } = await read();
   const again = valueIn((await commit(text, base)) as Result<CibCommit>);
   expect(again.version).toBe('0.2.0');
+});
+
+describe("an operator's export", () => {
+  async function exported(): Promise<string> {
+    await withDatabase();
+    return (await read(alice)).text;
+  }
+  const refusal = { problem: { code: 'configuration-masked-secret', fields: { name: 'passwd' } } };
+
+  it('is refused from root, however its stars are spelled', async () => {
+    const text = await exported();
+    for (const spelled of [text, text.replaceAll('*', '&#42;')])
+      expect(await commit(spelled, (await read()).base)).toMatchObject(refusal);
+  });
+
+  it('is not run as the cib.xml of a new node', async () => {
+    const [fresh, sent] = [temporaryDirectory(), [] as FromPlanner[]];
+    writeFileSync(join(fresh, 'cib.xml'), await exported());
+    await new PlannerProcess(createPlainFiles(fresh), { node: 'node1' }, (message) => void sent.push(message)).open();
+    expect(sent[0]).toMatchObject(refusal);
+    expect(sent.map(({ type }) => type)).not.toContain('configured');
+  });
+
+  it('can be saved in a CIB file, unless that has the real secret', async () => {
+    const file = cibFile(join(temporaryDirectory(), 'shadow.xml'));
+    const save = async (text: string) => file.commit(text, valueIn(await file.read()).base, 'cibadmin');
+    const masked = await exported();
+    valueIn(await save(masked));
+    valueIn(await save((await read()).text));
+    expect(await save(masked)).toMatchObject(refusal);
+  });
 });
 
 describe('an option that is unsafe to ignore', () => {

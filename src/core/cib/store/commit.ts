@@ -11,7 +11,9 @@
  * The root version is the number in the attributes of `<cib>`: admin_epoch, epoch and num_updates. The ring is the set
  * of files that hold the last 64 versions.
  */
+
 import { failure, type Problem, type Result, success } from '../../base/result.ts';
+import { checkNoNewMasks } from '../masked-secrets.ts';
 import { mergePrecedence, relationTo } from './ancestry.ts';
 import { entriesOf, isRingFile } from './file-layout.ts';
 import { lineDifference } from './line-difference.ts';
@@ -127,7 +129,8 @@ export function rejectionReason(state: StoreState, candidate: Candidate): Proble
   const bytes = encoder.encode(candidate.document).length;
   if (bytes > documentBytesMax) return { code: 'configuration-too-large', fields: { bytes, limit: documentBytesMax } };
   if (readRootVersion(candidate.document) === undefined) return { code: 'configuration-without-root', fields: {} };
-  return undefined;
+  const unmasked = checkNoNewMasks(candidate.document, () => decoder.decode(activeVersion(state)?.document));
+  return unmasked.ok ? undefined : unmasked.problem;
 }
 
 export function documentText({ document }: LoadedVersion): string {

@@ -38,6 +38,13 @@ export const valueTexts = {
     problem: ({ size, limit }) => `the file has ${size} bytes; at most ${limit} are read`,
     advice: () => 'A file of this size is probably not a configuration file. Check its contents.',
   },
+  'masked-secret': {
+    severity: 'error',
+    heartbeat: 'accepts',
+    problem: () => 'the line has stars in the place of a secret',
+    advice: () =>
+      'Write the real value. The files in a report have their secrets masked, so restore from a backup instead.',
+  },
   'line-too-long': {
     severity: 'error',
     heartbeat: 'refuses',
