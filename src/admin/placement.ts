@@ -44,6 +44,13 @@ export function moveResource(cib: Cib, request: PlacementRequest): Cib {
   });
 }
 
+/** Removes the constraint of a move without a lifetime, unless another client has replaced it. Bans stay. */
+export function withoutMove(cib: Cib, { resource, node, role }: PlacementRequest): Cib {
+  const found = cib.configuration.constraints.find(({ id }) => id === moveConstraintId(resource));
+  const isOwn = found?.kind === 'location' && found.node === node && found.role === role && found.score === 'INFINITY';
+  return isOwn ? removeById(cib, found.id) : cib;
+}
+
 /** Keeps a resource off a node. This replaces a move to that node or an earlier ban from it. Other bans stay. */
 export function banResource(cib: Cib, request: PlacementRequest): Cib {
   const { resource, node } = request;

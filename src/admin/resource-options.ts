@@ -3,11 +3,13 @@
  * and `pairbeat manage`. Each is a name-value pair in a set, and a resource may have several sets of one kind. A set
  * with a rule applies only while its rule holds.
  */
+
 import { type Result, success } from '../core/base/result.ts';
 import { findById, idsOf, replaceById } from '../core/cib/edit.ts';
 import { newId, pairId } from '../core/cib/ids.ts';
 import type { Cib, NvPair, NvSet } from '../core/cib/model.ts';
 import { namesOf, optionNamed } from '../core/cib/options.ts';
+import type { CibChange } from '../core/cib/revert/revert-changes.ts';
 import { parseBoolean } from '../core/cib/values.ts';
 import { scheduledOptionsOf } from './resource-locations.ts';
 import { descendantsOf, expandTags, findDefinition, noSuchObject, parentsOf, resourcesNamed } from './resources.ts';
@@ -182,16 +184,18 @@ export function setMetaOnResources(
   return success(changed);
 }
 
-/** Gives each of the resources and its members the meta attribute that it had in `former`, or none if it had none. */
-export function restoreMeta(cib: Cib, former: Cib, ids: readonly string[], name: string): Cib {
+/** Reverts `setMetaOnResources`. A value that another client has changed since then stays. */
+export function restoreMeta(cib: Cib, { before, after }: CibChange, ids: readonly string[], name: string): Cib {
   let restored = cib;
   for (const id of ids) {
-    const resources = resourcesNamed(cib, id);
-    // Another client may have deleted the resource in the meantime.
+    const resources = resourcesNamed(before, id);
     if (!resources.ok) continue;
     for (const { id: owner } of resources.value.flatMap((resource) => [resource, ...descendantsOf(resource)])) {
       const address = { owner, kind: 'meta', name } as const;
-      const value = findOption(former, address).find(hasNoRule)?.pair.value;
+      const [value, written, now] = [before, after, cib].map(
+        (version) => findOption(version, address).find(hasNoRule)?.pair.value,
+      );
+      if (now !== written || findDefinition(cib, owner) === undefined) continue;
       restored = value === undefined ? deleteUnconditional(restored, address) : setOption(restored, address, value);
     }
   }

@@ -34,19 +34,18 @@ export async function restartResources(
   ids: readonly string[],
 ): Promise<Result<number>> {
   if (await wasInterrupted(steps.interrupted)) return failure('commit-interrupted');
-  let original = before.cib;
+  let stop = { before: before.cib, after: before.cib };
   const stopping = await commitEdit(steps, before, (cib) => {
-    original = cib;
-    return setMetaOnResources(cib, ids, 'target-role', 'Stopped');
+    const changed = setMetaOnResources(cib, ids, 'target-role', 'Stopped');
+    if (changed.ok) stop = { before: cib, after: changed.value };
+    return changed;
   });
   if (!stopping.ok) return stopping;
   const stopCode = await steps.wait(stopping.value);
 
   const stopped = await steps.read();
   if (!stopped.ok) return stopped;
-  const starting = await commitEdit(steps, stopped.value, (cib) =>
-    success(restoreMeta(cib, original, ids, 'target-role')),
-  );
+  const starting = await commitEdit(steps, stopped.value, (cib) => success(restoreMeta(cib, stop, ids, 'target-role')));
   if (!starting.ok) return starting;
   if (stopCode !== 0) return success(stopCode);
   // The cluster also settles without a stop if the resource is unmanaged or blocked.

@@ -188,9 +188,12 @@ export class NodeComponents {
       engine: parts.engine,
       driver: this.driver,
       alarms: () =>
-        [...this.supervision.report().alarms, ...parts.history.lostCommits.alarms(), ...this.notifier.alarms].map(
-          ({ problem }) => problem,
-        ),
+        [
+          ...this.supervision.report().alarms,
+          ...parts.history.lostCommits.alarms(),
+          ...(parts.crm?.alarms ?? []),
+          ...this.notifier.alarms,
+        ].map(({ problem }) => problem),
       witness: () => parts.configuration.witness,
       watchdog: () => this.supervision.report().watchdog,
       crm: parts.crm,
@@ -318,7 +321,12 @@ export class NodeComponents {
       weightAndSiteOf: (node) => this.#hostCache.weightAndSiteOf(node),
       supervision: {
         ...supervision,
-        alarms: [...supervision.alarms, ...this.#parts.history.lostCommits.alarms(), ...this.notifier.alarms],
+        alarms: [
+          ...supervision.alarms,
+          ...this.#parts.history.lostCommits.alarms(),
+          ...(this.#parts.crm?.alarms ?? []),
+          ...this.notifier.alarms,
+        ],
       },
       troubles: this.troubleWatch.troubles,
     });

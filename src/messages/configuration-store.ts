@@ -11,8 +11,36 @@ export const configurationStoreMessages: MessageTable = {
     advice: 'Read the current configuration, repeat your change, and commit again.',
   },
   'configuration-on-trial': {
-    what: 'The change is committed, but it will be rolled back in {seconds} s together with an unconfirmed commit by {who}.',
+    what: 'The change is committed, but the peer runs an earlier release, which may roll it back in {seconds} s together with an unconfirmed commit by {who}.',
     meaning: '"crm confirm" keeps both changes.',
+  },
+  'configuration-blocks-rollback': {
+    what: 'The change is committed, but an unconfirmed commit by {who} can no longer be rolled back.',
+    meaning: 'Both changes stay. Unless "crm confirm" is run within {seconds} s, the cluster raises an alarm.',
+  },
+  'configuration-confirm-first': {
+    what: 'No further commit can wait for confirmation together with the earlier ones.',
+    meaning: 'Nothing was changed.',
+    advice: 'Run "crm confirm", or wait for the rollback. Then commit again.',
+  },
+  'configuration-revert-conflict': {
+    what: 'A change cannot be reverted, because it conflicts with a later change of {object}.',
+    meaning: 'Nothing was changed.',
+  },
+  'rollback-failed': {
+    what: 'Version {version} of the configuration was not confirmed, but could not be rolled back.',
+    meaning:
+      'Its change is still active. A later commit conflicts with the rollback, or an earlier version is unusable. "crm history events" has the reason.',
+    advice:
+      'See the change with "crm history versions {version}", and revert the parts that you do not want. Then run "crm confirm".',
+  },
+  'rollback-delayed': {
+    what: 'Version {version} of the configuration was not confirmed, but its rollback could not be stored yet.',
+    meaning: 'Its change is still active. The rollback is retried.',
+    advice: 'Check the log for the cause, for example a full disk.',
+  },
+  'rollback-resolved': {
+    what: 'The commit that could not be rolled back is now confirmed or reverted.',
   },
   'configuration-committed': {
     what: 'User {who} committed version {version} of the configuration[ (tool: {tool})].',

@@ -275,7 +275,7 @@ const switchProblems: MessageTable = {
     advice: 'Bring both nodes online, clean up failed resources, and run the command again.',
   },
   'switch-unconfirmed': {
-    what: 'A commit is not confirmed, and its rollback would also revert a change of the maintenance mode.',
+    what: 'A commit is not confirmed, and its rollback would change the configuration during the switch.',
     advice: 'Run "{crm} confirm", or wait for the rollback. Then run the command again.',
   },
   'switch-watchdog-stays': {

@@ -142,9 +142,10 @@ export const shellMessages: MessageTable = {
     meaning: 'Only changes that this user made with crm on this machine can be undone.',
   },
   'crm-changed-since': {
-    what: '{source} has been changed again since your change.',
+    what: '{source} has been changed again since your change[, at {object}].',
     meaning: 'Nothing was undone, because the later change would be lost too.',
-    advice: 'Check "crm history changes". To undo both changes, run "crm --yes undo".',
+    advice:
+      'See your change with "crm history changes", and revert the parts that you do not want with "crm configure edit".',
   },
   'crm-shadow-there': {
     what: 'The shadow CIB {name} already exists.',

@@ -20,6 +20,8 @@ import { pairEnablingAcls } from '../core/cib/access-control.ts';
 import { emptyCibText } from '../core/cib/empty.ts';
 import type { Cib, RawElement } from '../core/cib/model.ts';
 import { withSchemaNamed, withStoredSchema } from '../core/cib/schema-version.ts';
+import { documentText } from '../core/cib/store/commit.ts';
+import { failedRollbackOf, rollbackTool } from '../core/cib/store/confirmation.ts';
 import type { LoadedVersion } from '../core/cib/store/load.ts';
 import { activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
 import { versionText } from '../core/cib/store/version.ts';
@@ -36,6 +38,7 @@ import { hasFenceDevices } from './fence-devices.ts';
 import { checkOperatorChange } from './operator-change.ts';
 import { operatorView } from './operator-view.ts';
 import { peerCopyOf } from './peer-copy.ts';
+import { rollbackOf } from './rollback-document.ts';
 import { type VersionStore, versionHistory } from './version-history.ts';
 
 /** A confirmation is retried if another commit comes first. */
@@ -143,22 +146,28 @@ export class CibService {
   }
 
   #pendingConfirmation(): Pick<CibRead, 'pending'> {
-    const { version, tool, unconfirmed } = this.#active?.entry ?? {};
+    const { version, unconfirmed } = this.#active?.entry ?? {};
     if (unconfirmed === undefined) return {};
+    const entries = [this.#active, ...this.#options.store.versions()].flatMap((known) => known?.entry ?? []);
+    const tool = entries.find((entry) => versionText(entry.version) === versionText(unconfirmed.version))?.tool;
     const { beforeVersion, who } = unconfirmed;
     const versions = { version: versionText(version), before: versionText(beforeVersion) };
     return { pending: { leftMs: this.#options.confirmationLeftMs(), ...versions, who, tool: tool ?? '' } };
   }
 
-  /** Confirms an unconfirmed commit, by committing the same document again without a deadline. */
+  /** Confirms an unconfirmed commit, by committing the same document again without a deadline. This also ends the alarm of a failed rollback. */
   async #confirm({ tool }: CibQuestion & { readonly ask: 'confirm' }, user: CibUser): Promise<Result<CibCommit>> {
     for (let attempt = 1; ; attempt++) {
       const current = this.#active;
       const { unconfirmed, digest } = current?.entry ?? {};
-      if (current === undefined || unconfirmed === undefined || digest === undefined)
+      if (
+        current === undefined ||
+        (unconfirmed ?? failedRollbackOf(current.entry)) === undefined ||
+        digest === undefined
+      )
         return failure('crm-nothing-to-confirm');
       if (!user.isRoot && this.#isReadOnly()) return readOnly;
-      if (!user.isRoot && user.name !== unconfirmed.who) return rootNeeded;
+      if (!user.isRoot && user.name !== unconfirmed?.who) return rootNeeded;
       const committed = await this.#options.commit({
         document: new TextDecoder().decode(current.document),
         parent: digest,
@@ -233,11 +242,28 @@ export class CibService {
     const committed = await commit(candidate);
     if (!committed.ok) return committed;
     const done = { ...(watchdog.value === undefined ? {} : { notice: watchdog.value }), ...commitOf(committed.value) };
-    const unconfirmed = this.#active?.entry.unconfirmed;
-    if (unconfirmed === undefined || question.confirmWithinMs !== undefined) return success(done);
-    // That a rollback is still pending matters more than any other notice.
-    const fields = { who: unconfirmed.who, seconds: Math.ceil(this.#options.confirmationLeftMs() / 1000) };
-    return success({ ...done, notice: { code: 'configuration-on-trial', fields } });
+    const notice = question.confirmWithinMs === undefined ? await this.#reviewRollback() : undefined;
+    // A warning about the rollback matters more than any other notice.
+    return success(notice === undefined ? done : { ...done, notice });
+  }
+
+  /** Returns a warning if the last commit and a pending rollback interfere. Ends the wait if nothing is left to revert. */
+  async #reviewRollback(): Promise<Problem | undefined> {
+    const { store, commit, now, confirmationLeftMs } = this.#options;
+    const active = this.#active;
+    if (active?.entry.unconfirmed === undefined) return undefined;
+    const { who, changes } = active.entry.unconfirmed;
+    const fields = { who, seconds: Math.ceil(confirmationLeftMs() / 1000) };
+    // A coordinator of an earlier release has made this version.
+    if (changes === undefined) return { code: 'configuration-on-trial', fields };
+    const rollback = await rollbackOf(store, active);
+    if (!rollback.ok) return { code: 'configuration-blocks-rollback', fields };
+    if (rollback.value.changesNothing) {
+      // If this fails, the wait ends at its deadline instead.
+      const unchanged = { document: documentText(active), parent: active.entry.digest };
+      await commit({ ...unchanged, who, when: now(), tool: rollbackTool, resolvesUnconfirmed: true });
+    }
+    return undefined;
   }
 
   /**

@@ -118,11 +118,12 @@ export class ConfigurationManager {
       leads,
       now: () => new Date().toISOString(),
     });
-    this.#rollbackTimer.update();
     // `condition` is what the store found on disk: valid versions (`loaded`), nothing (`empty`), only a foreign file,
     // or only damaged files (`unreadable`).
     const { condition, current, rejected } = opened.value.state;
     if (current !== undefined) await this.#activateOrFallBack(current.document);
+    // This may report an alarm, which must follow the configuration: the daemon starts with the first message.
+    this.#rollbackTimer.update();
     // A file that the store wrote and that fails its checksum is not imported, because corruption cannot be told from a
     // manual edit. `hasEntry` recognizes such a file by the comment with version data that the store appends.
     const isForeignFile = rejected !== undefined && (condition === 'foreign' || !hasEntry(rejected));

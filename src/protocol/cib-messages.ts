@@ -44,7 +44,7 @@ export interface CibRead {
 /** An unconfirmed commit, which is rolled back in `leftMs` unless it is confirmed. */
 export interface PendingCib {
   readonly leftMs: number;
-  /** The current version, such as `0.20.0`. `before` is the version that a rollback restores. */
+  /** The current version, such as `0.20.0`. `before` is the version before the first unconfirmed commit. */
   readonly version: string;
   readonly before: string;
   readonly who: string;

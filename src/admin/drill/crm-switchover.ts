@@ -105,6 +105,12 @@ function standbyLever({ source, setStandby }: CrmAccess, node: string): Lever {
     async undo() {
       if (former === undefined) return success(undefined);
       const { value } = former;
+      const snapshot = await readSnapshot(source);
+      const now = snapshot.ok
+        ? readAttribute(snapshot.value.cib, standbyLocation(snapshot.value.cib, node), 'standby')
+        : value;
+      // A value that another client has set meanwhile stays.
+      if (![undefined, 'on', value].includes(now)) return success(undefined);
       const online = await withRetries(() => setStandby(node, value));
       return online.ok ? online : failure('drill-standby-left', { node });
     },

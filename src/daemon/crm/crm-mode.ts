@@ -13,6 +13,7 @@
  */
 
 import { isDeepStrictEqual } from 'node:util';
+import type { Problem } from '../../core/base/result.ts';
 import { groupKey, usPerMs } from '../../core/base/types.ts';
 import { protectionLoss } from '../../core/config/check/protection-loss.ts';
 import type {
@@ -40,6 +41,7 @@ import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { AgentCall, Configured, Planner } from '../../ports/planner.ts';
 import type { Activity } from '../activity.ts';
 import type { LiveConfiguration } from '../configuration/live-configuration.ts';
+import type { DaemonAlarm } from '../daemon-alarms.ts';
 import type { Driver } from '../driver/driver.ts';
 import { nodeSettings } from '../engine-factory.ts';
 import { withFencing } from './crm-fencing.ts';
@@ -58,6 +60,7 @@ const planRefreshIntervalMs = 1000;
 const plannerLogLevels: Readonly<Record<string, 'notice' | 'warning'>> = {
   'configuration-caught-up': 'notice',
   'configuration-committed': 'notice',
+  'rollback-resolved': 'notice',
   // Every new pair begins without a configuration.
   'crm-configuration-missing': 'notice',
   'configuration-commit-refused': 'warning',
@@ -96,6 +99,7 @@ export class CrmMode {
   #configured: Configured | undefined;
   #calls: Readonly<Record<string, AgentCall>> = {};
   #protectionLoss: CrmQuestion['protectionLoss'];
+  #alarms: readonly DaemonAlarm[] = [];
   #onFirstAnswer = (): void => undefined;
   #stopRefreshing = (): void => undefined;
   readonly #failoverPlans: FailoverPlanCache;
@@ -130,6 +134,17 @@ export class CrmMode {
     const { node } = this.#running!.engine;
     if (node.crm?.pendingQuestion !== undefined) return 'planning';
     return node.crm?.plan === undefined && isQuiet(node) ? 'idle' : 'acting';
+  }
+
+  /** The planner's alarm about a commit that it could not roll back, if there is one. */
+  get alarms(): readonly DaemonAlarm[] {
+    return this.#alarms;
+  }
+
+  #updateAlarms(problem: Problem): void {
+    if (!['rollback-failed', 'rollback-delayed', 'rollback-resolved'].includes(problem.code)) return;
+    this.#alarms = problem.code === 'rollback-resolved' ? [] : [{ problem, sinceUs: this.#parts.nowUs() }];
+    this.#running?.activity.noteChange();
   }
 
   /** The planner's description of the configuration, for the status. */
@@ -189,10 +204,13 @@ export class CrmMode {
         toPeer: (body) => this.#link?.toPeer(body),
         problem: (problem) => {
           log.write(plannerLogLevels[problem.code] ?? 'error', problem);
+          this.#updateAlarms(problem);
           this.#onFirstAnswer();
         },
         lost: (reason) => {
           log.write('warning', { code: 'planner-lost', fields: { reason } });
+          // The next planner reports them again.
+          this.#alarms = [];
           this.#failoverPlans.clear();
           this.#outlooks.clear();
           this.#feedNode({ type: 'plannerLost', nowUs: nowUs() });

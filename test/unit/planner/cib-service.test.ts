@@ -200,15 +200,15 @@ describe('an unconfirmed commit', () => {
     expect(await confirm()).toMatchObject({ problem: { code: 'crm-nothing-to-confirm' } });
   });
 
-  it('includes later commits in its rollback, and warns their authors', async () => {
+  it('warns the author of a commit that blocks its rollback', async () => {
     await changeFor(60_000);
     const { text, base } = await read();
     const more = valueIn((await commit(text.replace('value="other"', 'value="third"'), base)) as Result<CibCommit>);
-    expect(more.notice).toMatchObject({ code: 'configuration-on-trial', fields: { who: 'root' } });
+    expect(more.notice).toMatchObject({ code: 'configuration-blocks-rollback', fields: { who: 'root' } });
     valueIn(await confirm());
     const later = await read();
     const last = await commit(later.text.replace('value="third"', 'value="fourth"'), later.base);
-    expect((valueIn(last) as CibCommit).notice?.code).not.toBe('configuration-on-trial');
+    expect((valueIn(last) as CibCommit).notice?.code).not.toBe('configuration-blocks-rollback');
   });
 
   it('is rolled back even if it was the first version', async () => {

@@ -82,7 +82,7 @@ export async function checkInstalled(machine: Machine, manager: Manager): Promis
   return failure('switch-not-installed', { manager: manager.name, node: machine.name });
 }
 
-/** Fails while a commit awaits `crm confirm`. Its rollback would also revert every later change of the maintenance mode. */
+/** Fails while a commit awaits `crm confirm`. Its rollback would change the configuration during the switch. */
 export async function checkConfirmed(machine: Machine, manager: Manager): Promise<Result<unknown>> {
   if (manager.name !== 'Pairbeat') return success(undefined);
   const status = await command(machine, manager, ['crm', 'status']);

@@ -4,29 +4,32 @@
  */
 
 import type { Cib } from '../../../core/cib/model.ts';
-import { parseCib } from '../../../core/cib/xml.ts';
-import { comparableConfiguration } from './comparable-configuration.ts';
-import type { UndoEntry } from './undo-stack.ts';
+import { type CibChange, haveSameConfiguration, revertChanges } from '../../../core/cib/revert/revert-changes.ts';
+import { changeOf, type UndoEntry } from './undo-stack.ts';
 
-/** `entries` are oldest first. A rollback reverts the unconfirmed commit together with all later ones. */
+/** `entries` are oldest first. */
 export function rolledBackEntries(entries: readonly UndoEntry[], current: Cib): ReadonlySet<UndoEntry> {
-  const befores = entries.map(({ before }) => configurationIn(before));
   const rolledBack = new Set<UndoEntry>();
-  // Going backwards, this is the configuration that followed the entry at `index`.
-  let following: string | undefined = comparableConfiguration(current);
-  for (let index = entries.length - 1; index >= 0; index--) {
-    const isKept = following === undefined || configurationIn(entries[index]!.after) === following;
-    const first = isKept ? -1 : befores.lastIndexOf(following, index);
-    if (first >= 0) {
-      for (const entry of entries.slice(first, index + 1)) rolledBack.add(entry);
-      index = first;
-    }
-    following = befores[index];
+  if (!entries.some(({ hadDeadline }) => hadDeadline)) return rolledBack;
+  const newestFirst = entries.toReversed().flatMap((entry) => {
+    const change = changeOf(entry);
+    return change.ok ? [{ entry, ...change.value }] : [];
+  });
+  // This is the configuration without the newer entries.
+  let state = current;
+  const isReverted = (change: CibChange): boolean => {
+    const reverted = revertChanges(state, [change]);
+    return reverted.ok && haveSameConfiguration(reverted.value, state);
+  };
+  for (const [index, { entry, before, after }] of newestFirst.entries()) {
+    if (rolledBack.has(entry)) continue;
+    const reverted = revertChanges(state, [{ before, after }]);
+    // Commits that changed the same setting and were rolled back together can only be recognized together.
+    const run = newestFirst.slice(index, reverted.ok ? index + 1 : undefined);
+    const gone = run.slice(0, run.findIndex((oldest) => isReverted({ before: oldest.before, after })) + 1);
+    if (gone.length > 0 && gone.every((each) => each.entry.hadDeadline))
+      for (const each of gone) rolledBack.add(each.entry);
+    else state = reverted.ok ? reverted.value : before;
   }
   return rolledBack;
-}
-
-function configurationIn(document: string): string | undefined {
-  const parsed = parseCib(document);
-  return parsed.ok ? comparableConfiguration(parsed.value.cib) : undefined;
 }

@@ -8,6 +8,7 @@
  * detected.
  */
 
+import { existsSync, rmSync } from 'node:fs';
 import { type CibSnapshot, commitCib, commitEdit, commitTree, parseSnapshot } from '../../../admin/cib-session.ts';
 import type { CommitRetries } from '../../../admin/commit-retries.ts';
 import { shadowFile } from '../../../admin/shadows.ts';
@@ -147,8 +148,19 @@ export class ShellContext {
     if (opened.ok) {
       this.#source = opened.value;
       this.#sourceFile = file;
+      this.#reportFailedRollback(opened.value.name);
     }
     return opened;
+  }
+
+  /** The process that rolls back a CIB file has no terminal, so the next command reports its failure. */
+  #reportFailedRollback(source: string): void {
+    const marker = this.#undo.failedRollbackPath(source);
+    if (!existsSync(marker)) return;
+    rmSync(marker, { force: true });
+    this.system.terminal.error(
+      `WARNING: An unconfirmed commit to ${source} could not be rolled back. See "crm history changes".\n`,
+    );
   }
 
   async read(): Promise<Result<CibSnapshot>> {
@@ -219,7 +231,14 @@ export class ShellContext {
       : commitTree({ source: source.value, base: before.base, root }, request));
     if (!done.ok) return done;
     const { text, ...committed } = done.value;
-    const undoEntry = { before: before.text, after: text, tool, ...(token === undefined ? {} : { token }) };
+    const hadDeadline = confirmWithinMs !== undefined || before.pending !== undefined;
+    const undoEntry = {
+      before: before.text,
+      after: text,
+      tool,
+      hadDeadline,
+      ...(token === undefined ? {} : { token }),
+    };
     if (undo === undefined) this.#undo.push(source.value.name, undoEntry);
     if (undo === 'merge') this.#undo.merge(source.value.name, undoEntry);
     return success({ ...committed, difference });

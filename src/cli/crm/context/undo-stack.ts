@@ -7,9 +7,11 @@
 import { createHash } from 'node:crypto';
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
+import { isDeepStrictEqual } from 'node:util';
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
-import { parseCib } from '../../../core/cib/xml.ts';
-import { comparableConfiguration } from './comparable-configuration.ts';
+import { type Result, success } from '../../../core/base/result.ts';
+import { type CibChange, haveSameConfiguration, revertChanges } from '../../../core/cib/revert/revert-changes.ts';
+import { parseCib, printCib } from '../../../core/cib/xml.ts';
 import type { SystemAccess } from './system-access.ts';
 
 const parseEntry: JsonParser<UndoEntry> = jsonParser({
@@ -20,6 +22,7 @@ const parseEntry: JsonParser<UndoEntry> = jsonParser({
     tool: { type: 'string' },
     at: { type: 'string' },
     token: { type: 'string' },
+    hadDeadline: { type: 'boolean' },
   },
   required: ['before', 'after', 'tool', 'at'],
 });
@@ -33,13 +36,16 @@ export interface UndoEntry {
   readonly at: string;
   /** Present for a commit to a file that awaits `crm confirm`. */
   readonly token?: string;
+  /** Set if this commit or an earlier one awaited `crm confirm` in the cluster. */
+  readonly hadDeadline?: boolean;
 }
 
 const maxEntries = 20;
 
-function haveSameConfiguration(leftText: string, rightText: string): boolean {
-  const [left, right] = [parseCib(leftText), parseCib(rightText)];
-  return left.ok && right.ok && comparableConfiguration(left.value.cib) === comparableConfiguration(right.value.cib);
+export function changeOf(entry: Pick<UndoEntry, 'before' | 'after'>): Result<CibChange> {
+  const [before, after] = [parseCib(entry.before), parseCib(entry.after)];
+  if (!before.ok) return before;
+  return after.ok ? success({ before: before.value.cib, after: after.value.cib }) : after;
 }
 
 export class UndoStack {
@@ -71,31 +77,47 @@ export class UndoStack {
   }
 
   /**
-   * Combines a commit with the newest entry, and drops that entry if the two cancel each other out. If another change
-   * came between them, the commit is not recorded, because an undo of both would revert that change too.
+   * Combines a commit with the newest entry of the same command, and drops that entry if the two cancel each other out.
+   * Changes that came between them do not become part of the entry.
    */
   merge(source: string, entry: Omit<UndoEntry, 'at'>): void {
-    const newest = this.list(source).at(-1);
-    if (newest === undefined || !haveSameConfiguration(newest.after, entry.before)) return;
-    this.drop(source, 1);
-    if (!haveSameConfiguration(newest.before, entry.after)) this.push(source, { ...entry, before: newest.before });
+    const newest = this.list(source).findLast(({ tool }) => tool === entry.tool);
+    if (newest === undefined) return;
+    const [first, second] = [changeOf(newest), changeOf(entry)];
+    if (!first.ok || !second.ok) return;
+    const before = revertChanges(second.value.before, [first.value]);
+    if (!before.ok) return;
+    this.drop(source, [newest]);
+    if (!haveSameConfiguration(before.value, second.value.after))
+      this.push(source, { ...entry, before: printCib(before.value) });
   }
 
   /** Returns the entries for a CIB source, the newest last. */
   list(source: string): readonly UndoEntry[] {
-    return this.#names(source).flatMap((name) => {
-      try {
-        const entry = parseEntry(readFileSync(join(this.#folderOf(source), name), 'utf8'));
-        return entry.ok ? [entry.value] : [];
-      } catch {
-        return [];
-      }
-    });
+    return this.#names(source).flatMap((name) => this.#read(source, name) ?? []);
   }
 
-  /** Removes the newest entries, after they have been undone. */
-  drop(source: string, count: number): void {
-    for (const name of this.#names(source).slice(-count)) rmSync(join(this.#folderOf(source), name), { force: true });
+  #read(source: string, name: string): UndoEntry | undefined {
+    try {
+      const entry = parseEntry(readFileSync(join(this.#folderOf(source), name), 'utf8'));
+      return entry.ok ? entry.value : undefined;
+    } catch {
+      return undefined;
+    }
+  }
+
+  /** Removes entries after they have been undone. Another shell may have added newer ones meanwhile. */
+  drop(source: string, entries: readonly UndoEntry[]): void {
+    for (const name of this.#names(source)) {
+      const stored = this.#read(source, name);
+      if (entries.some((entry) => isDeepStrictEqual(entry, stored)))
+        rmSync(join(this.#folderOf(source), name), { force: true });
+    }
+  }
+
+  /** Returns the path of a marker file that exists from a failed rollback of a CIB file until the user has been told. */
+  failedRollbackPath(source: string): string {
+    return `${this.#folderOf(source)}-rollback-failed`;
   }
 
   /** Returns the path of a marker file that exists until a commit is confirmed or rolled back. */

@@ -13,14 +13,18 @@
 import { randomBytes } from 'node:crypto';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { commitEdit, readSnapshot } from '../../../admin/cib-session.ts';
+import type { CibSource } from '../../../client/cib-source.ts';
+import { failure, type Result } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
-import { parseCib } from '../../../core/cib/xml.ts';
+import { type CibChange, haveSameConfiguration, revertChanges } from '../../../core/cib/revert/revert-changes.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
 import type { Call } from '../context/command.ts';
-import { comparableConfiguration } from '../context/comparable-configuration.ts';
+import { printWarning } from '../context/output.ts';
 import { rolledBackEntries } from '../context/rolled-back.ts';
-import type { CibSnapshot, CommitOptions, ShellContext } from '../context/shell-context.ts';
+import type { CibSnapshot, CommitOptions, CommitOutcome, ShellContext } from '../context/shell-context.ts';
+import { changeOf, type UndoEntry } from '../context/undo-stack.ts';
 import { consequencesText } from '../preview/consequences.ts';
 import { answerAfterWaiting } from './wait.ts';
 
@@ -38,7 +42,7 @@ export function startRollbackTimer(context: ShellContext, confirmMs: number): Ro
   const path = context.undo.pendingPath(token);
   mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
   writeFileSync(path, '', { mode: 0o600 });
-  const file = context.options.file === undefined ? [] : ['-c', context.options.file];
+  const file = context.file === undefined ? [] : ['-c', context.file];
   context.system.spawnDetached([...file, 'undo', '--unconfirmed', token, String(confirmMs)]);
   return { token, cancel: () => rmSync(path, { force: true }) };
 }
@@ -75,55 +79,65 @@ export async function confirm(call: Call): Promise<number> {
 export async function rollBackUnlessConfirmed(call: Call, token: string, afterMs: number): Promise<number> {
   const { undo, system } = call.context;
   await pause(afterMs, system.terminal.interrupted);
-  if (!undo.pending().includes(token)) return exitCodes.ok;
+  const pending = undo.pending();
+  if (!pending.includes(token)) return exitCodes.ok;
   rmSync(undo.pendingPath(token), { force: true });
-  return undoCommits(call, (entry) => entry.token === token, { ignoresInterruption: true });
+  // As in the cluster, later commits are reverted with it only if they await confirmation too.
+  const select: SelectEntries = (entries) => {
+    const at = entries.findIndex((entry) => entry.token === token);
+    return at < 0 ? [] : entries.slice(at).filter((entry) => pending.includes(entry.token ?? ''));
+  };
+  const code = await undoCommits(call, select, { ignoresInterruption: true });
+  const source = await call.context.source();
+  if (code !== exitCodes.ok && source.ok)
+    writeFileSync(undo.failedRollbackPath(source.value.name), '', { mode: 0o600 });
+  return code;
 }
 
-/**
- * Restores the configuration from before the selected commit, which undoes all later commits too. Without `--force`, it
- * refuses if another client has changed the configuration since. `isSelected` receives each entry of the history with
- * its position from the end, where 1 is the newest.
- */
-export async function undoCommits(
-  call: Call,
-  isSelected: (entries: { readonly token?: string }, fromEnd: number) => boolean,
-  options: CommitOptions = {},
-): Promise<number> {
+/** Picks the commits to undo from those that are in effect. Both lists are oldest first. */
+type SelectEntries = (entries: readonly UndoEntry[]) => readonly UndoEntry[];
+
+/** Reverts the selected commits, and keeps all other changes. If they conflict, it changes nothing, even with `--force`. */
+export async function undoCommits(call: Call, select: SelectEntries, options: CommitOptions = {}): Promise<number> {
   const { context } = call;
   const snapshot = await context.read();
   if (!snapshot.ok) return call.refuse(snapshot.problem);
   const source = await context.source();
   if (!source.ok) return call.refuse(source.problem);
-  const recorded = context.undo.list(source.value.name);
+  const { name, isLive } = source.value;
+  const recorded = context.undo.list(name);
   const rolledBack = rolledBackEntries(recorded, snapshot.value.cib);
-  const entries = recorded.filter((entry) => !rolledBack.has(entry));
-  const at = entries.findIndex((entry, index) => isSelected(entry, entries.length - index));
-  const first = entries[at];
-  if (first === undefined) return call.refuse({ code: 'crm-nothing-to-undo', fields: { source: source.value.name } });
-  const [before, last] = [parseCib(first.before), parseCib(entries.at(-1)!.after)];
-  if (!before.ok) return call.refuse(before.problem);
-  const isLastCommitCurrent = last.ok && sameConfiguration(last.value.cib, snapshot.value.cib);
-  if (!isLastCommitCurrent && !context.options.force)
-    return call.refuse({ code: 'crm-changed-since', fields: { source: source.value.name } });
-  const restored = { ...snapshot.value.cib, configuration: before.value.cib.configuration };
-  const done = await context.commit(snapshot.value, restored, 'crm undo', options);
-  if (!done.ok) return call.refuse(done.problem);
-  if (!context.options.dryRun) {
-    // The undo's own commit is dropped too, so that the next undo goes further back.
-    context.undo.drop(source.value.name, recorded.length - recorded.indexOf(first) + 1);
-    for (const { token } of entries.slice(at))
-      if (token !== undefined) rmSync(context.undo.pendingPath(token), { force: true });
-    // This undo has already reverted the unconfirmed commit. Confirming ends its deadline, so that later commits are
-    // not rolled back with it. If the confirmation is lost, the cluster only repeats the rollback. `pending.before` is
-    // the version that the cluster's rollback would restore.
-    if (snapshot.value.pending?.before.startsWith(versionPrefixOf(before.value.cib)) === true)
-      await source.value.confirm?.('crm undo');
+  const selected = select(recorded.filter((entry) => !rolledBack.has(entry)));
+  if (selected.length === 0) return call.refuse({ code: 'crm-nothing-to-undo', fields: { source: name } });
+  const changes: CibChange[] = [];
+  for (const change of selected.map(changeOf)) {
+    if (!change.ok) return call.refuse(change.problem);
+    changes.push(change.value);
   }
+  let restored = snapshot.value.cib;
+  const commit = async (before: CibSnapshot, after: Cib): Promise<Result<CommitOutcome>> => {
+    restored = after;
+    const committed = await context.commit(before, after, 'crm undo', { ...options, undo: 'skip' });
+    if (committed.ok && !context.options.dryRun && endsDeadline(before, after, changes))
+      await confirmIfPending(source.value, after);
+    return committed;
+  };
+  const done = await commitEdit({ read: () => context.read(), commit }, snapshot.value, (cib) => {
+    const reverted = revertChanges(cib, changes);
+    return reverted.ok ? reverted : failure('crm-changed-since', { ...reverted.problem.fields, source: name });
+  });
+  if (!done.ok) return call.refuse(done.problem);
+  printWarning(context, done.value.notice);
+  if (!context.options.dryRun) {
+    const newer = recorded.slice(recorded.findIndex((entry) => selected.includes(entry)));
+    context.undo.drop(name, [...selected, ...newer.filter((entry) => rolledBack.has(entry))]);
+    for (const { token } of selected) if (token !== undefined) rmSync(context.undo.pendingPath(token), { force: true });
+  }
+  const lines =
+    done.value.difference.map((line) => `  ${line}\n`).join('') ||
+    '  Nothing: the change is no longer in the configuration.\n';
+  const consequences = context.options.dryRun && isLive ? consequencesText(snapshot.value.cib, restored) : '';
   // `answerAfterWaiting` prints the result and, with `crm --wait`, waits until the cluster has carried out the change.
-  const lines = done.value.difference.map((line) => `  ${line}\n`).join('');
-  const consequences =
-    context.options.dryRun && source.value.isLive ? consequencesText(snapshot.value.cib, restored) : '';
   return answerAfterWaiting(
     call,
     done.value,
@@ -132,12 +146,22 @@ export async function undoCommits(
   );
 }
 
+/** Returns whether the undo has restored the configuration from before all unconfirmed commits. */
+const endsDeadline = ({ pending }: CibSnapshot, restored: Cib, changes: readonly CibChange[]): boolean =>
+  changes.some(
+    ({ before }) => pending?.before.startsWith(versionPrefixOf(before)) && haveSameConfiguration(before, restored),
+  );
+
+/** The cluster ends the deadline by itself, unless its coordinator runs an earlier release. */
+async function confirmIfPending(source: CibSource, restored: Cib): Promise<void> {
+  const now = await readSnapshot(source);
+  if (now.ok && now.value.pending !== undefined && haveSameConfiguration(now.value.cib, restored))
+    await source.confirm?.('crm undo');
+}
+
 /**
  * Returns the prefix `admin_epoch.epoch.` of a version. `num_updates` is left out, because it counts status changes and
  * not commits.
  */
 const versionPrefixOf = ({ attributes: { admin_epoch: adminEpoch = '0', epoch = '0' } }: Cib): string =>
   `${adminEpoch}.${epoch}.`;
-
-const sameConfiguration = (left: Cib, right: Cib): boolean =>
-  comparableConfiguration(left) === comparableConfiguration(right);

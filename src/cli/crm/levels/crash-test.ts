@@ -8,7 +8,7 @@
  * `--json`, otherwise its text), and `call.refuse` prints a failure. Both return the exit code.
  */
 
-import { withAttributeChanges } from '../../../admin/attributes.ts';
+import { readAttribute, withAttributeChanges } from '../../../admin/attributes.ts';
 import { requireNode } from '../../../admin/nodes.ts';
 import { actionText, previewCluster } from '../../../admin/preview/preview.ts';
 import { locationsOf } from '../../../admin/resource-locations.ts';
@@ -19,6 +19,7 @@ import { pause } from '../../common/pause.ts';
 import { isForced } from '../context/check-call.ts';
 import type { Call, Command } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
+import { commitShellEdit } from '../context/shell-context.ts';
 import { forceOption } from '../context/syntax.ts';
 import { attributeChanges } from './node-state.ts';
 import { localNodeOf } from './pair-nodes.ts';
@@ -114,18 +115,24 @@ function busyNode(cib: Cib, localNode: string): string {
 
 /** Puts the node in standby and back. Standby is ended even if the wait fails or is interrupted. */
 async function standbyAndBack(call: Call, node: string): Promise<number> {
-  const left = await setStandby(call, node, 'on');
+  let former: string | undefined;
+  const left = await changeStandby(call, node, false, (value) => {
+    former = value;
+    return 'on';
+  });
   const emptied = left === exitCodes.ok ? await waitUntilSettled(call) : left;
-  const back = await setStandby(call, node, undefined);
+  // A value that another client has set meanwhile stays.
+  const back = await changeStandby(call, node, true, (value) => (value === 'on' ? former : value));
   const settled = back === exitCodes.ok ? await waitUntilSettled(call) : back;
   return emptied === exitCodes.ok ? settled : emptied;
 }
 
 /** Also fails if the commit is stored on this node only, because nothing would move then. */
-async function setStandby(
+async function changeStandby(
   { context, request, refuse }: Call,
   name: string,
-  value: string | undefined,
+  ignoresInterruption: boolean,
+  change: (value: string | undefined) => string | undefined,
 ): Promise<number> {
   const snapshot = await context.read();
   if (!snapshot.ok) return refuse(snapshot.problem);
@@ -133,12 +140,12 @@ async function setStandby(
   const node = requireNode(cib, name);
   if (!node.ok) return refuse(node.problem);
   // `nodes` selects the permanent node attributes, as opposed to those in the status section. `undefined` removes one.
-  const changed = withAttributeChanges(cib, attributeChanges([node.value], 'nodes', 'standby', value));
+  const edit = (current: Cib): Cib => {
+    const value = change(readAttribute(current, { scope: 'nodes', nodeId: node.value.id }, 'standby'));
+    return withAttributeChanges(current, attributeChanges([node.value], 'nodes', 'standby', value));
+  };
   // The test reverts this commit itself, so it is not recorded for `crm undo`.
-  const done = await context.commit(snapshot.value, changed, request, {
-    undo: 'skip',
-    ignoresInterruption: value === undefined,
-  });
+  const done = await commitShellEdit(context, snapshot.value, edit, request, { undo: 'skip', ignoresInterruption });
   if (!done.ok) return refuse(done.problem);
   // `notice` is the warning that the commit is stored on this node only.
   printWarning(context, done.value.notice);

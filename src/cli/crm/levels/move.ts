@@ -25,6 +25,7 @@ import {
   moveResource,
   type PlacementRequest,
   remainingConstraintWarnings,
+  withoutMove,
 } from '../../../admin/placement.ts';
 import { previewCluster } from '../../../admin/preview/preview.ts';
 import { locationsIn, movableRoleOf } from '../../../admin/resource-locations.ts';
@@ -154,7 +155,7 @@ async function moveOnce(call: Call, before: CibSnapshot, request: PlacementReque
   // `isHeldUp` means that the peer lacks the commit. Nothing moves until it has it, so there is nothing to wait for.
   const waitCode = committed.value.isHeldUp === true ? exitCodes.ok : await waitUntilSettled(call);
   return withSnapshot(call, async (current) => {
-    const withoutConstraint = (cib: Cib): Cib => clearResource(cib, { resource, node }).cib;
+    const withoutConstraint = (cib: Cib): Cib => withoutMove(cib, request);
     const hasArrived = movableRoleOf(current.cib, resource).nodes.includes(node);
     const arrival = `${resource} ${role === 'Promoted' ? 'is promoted' : 'runs'} on ${node}`;
     if (hasArrived && !wouldRunOn(withoutConstraint(current.cib), resource, node)) {

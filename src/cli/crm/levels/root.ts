@@ -79,9 +79,7 @@ export const root: Level = {
         const [first, token = '', afterMs = '0'] = call.words;
         if (first === '--unconfirmed') return rollBackUnlessConfirmed(call, token, Number(afterMs));
         const count = Number(first ?? '1');
-        // The callback selects the oldest commit to undo, and all later ones are undone with it. The latest has
-        // `fromEnd` 1.
-        return undoCommits(call, (_, fromEnd) => fromEnd === count);
+        return undoCommits(call, (entries) => (count >= 1 && count <= entries.length ? entries.slice(-count) : []));
       },
     },
     {

@@ -3,14 +3,16 @@
  *
  * A version that has arrived completely is written to disk if it is based on this node's current version. Some versions
  * need a second one to be stored with them: one that settles a divergence needs the version that lost, and a commit
- * that awaits `crm confirm` needs the version before it. If only the peer has that version, a copy is fetched first, so
+ * that awaits `crm confirm` needs those around its change. If only the peer has that version, a copy is fetched first, so
  * that either node can go back to it. A divergence means that both nodes committed during a partition, and settling it
  * keeps one side's version.
  *
  * The current version is the newest on this node's disk. The active version is the same, unless a newer one from the
  * peer is used from memory because writing it failed.
  */
+
 import { pauseAfter } from '../../base/back-off.ts';
+import { rollbackDigests } from './confirmation.ts';
 import { fileOfVersion } from './history.ts';
 import type { LoadedVersion } from './load.ts';
 import { activeVersion, currentDigest, type Incoming, type StoreStep, send } from './state.ts';
@@ -18,7 +20,7 @@ import { sendHead } from './synchronize.ts';
 import { requestBackOff } from './transfer.ts';
 import { verifiedVersion } from './verify.ts';
 import { isAbove } from './version.ts';
-import type { VersionEntry, VersionFile } from './version-file.ts';
+import type { Digest, VersionEntry, VersionFile } from './version-file.ts';
 import { beginWriteJob } from './write-job.ts';
 
 /**
@@ -45,7 +47,7 @@ export function acceptIfComplete(step: StoreStep): void {
     // The peer is mistaken about this node's version. Send it the head, and ask (`true`) for the peer's head in return.
     sendHead(step, true);
   } else {
-    const versionsToKeep = neededVersion(step, incoming, file.entry);
+    const versionsToKeep = neededVersions(step, incoming, file.entry);
     if (versionsToKeep === 'awaited') return;
     delete state.incoming.version;
     beginWriteJob(step, { kind: 'accept' }, { ...file, bytes: incoming.completeFile }, versionsToKeep);
@@ -61,29 +63,42 @@ function follows({ state }: StoreStep, { base }: Incoming, { entry }: VersionFil
 }
 
 /**
- * Returns the versions to keep before this one is written: the loser of a divergence (`settled.lost`), or the version
- * to restore if a commit is not confirmed. Returns 'awaited' while the copy is being fetched.
+ * Returns the versions to keep before this one is written: the loser of a divergence (`settled.lost`), and those that a
+ * rollback needs. Returns 'awaited' while a copy is being fetched.
  */
-function neededVersion(
+function neededVersions(
   step: StoreStep,
   incoming: Incoming,
-  { settled, unconfirmed }: VersionEntry,
+  entry: VersionEntry,
 ): readonly LoadedVersion[] | 'awaited' {
+  const { state } = step;
+  const { current, files } = state;
+  const lost = entry.settled === undefined ? [] : [entry.settled.lost];
+  incoming.copies ??= new Map();
+  const { copies } = incoming;
+  // If this node's own version lost, no copy has to be fetched.
+  if (current !== undefined && lost.includes(current.entry.digest)) copies.set(current.entry.digest, current);
+  for (const needed of [...lost, ...rollbackDigests(files, entry)]) {
+    if (copies.has(needed) || fileOfVersion(state, needed) !== undefined) continue;
+    const copy = fetchCopy(step, incoming, needed);
+    if (copy === 'awaited') return copy;
+    copies.set(needed, copy);
+    incoming.asked = 0;
+  }
+  return [...copies.values()].filter((copy) => copy !== undefined);
+}
+
+/** Returns undefined if the peer cannot supply the version. */
+function fetchCopy(step: StoreStep, incoming: Incoming, needed: Digest): LoadedVersion | 'awaited' | undefined {
   const { state, nowUs } = step;
-  const { current, options } = state;
-  const needed = settled?.lost ?? unconfirmed?.before;
-  if (needed === undefined) return [];
-  // This node's own version lost, so no copy has to be fetched.
-  if (current?.entry.digest === settled?.lost && current !== undefined) return [current];
-  // The needed version is already in a file on this node.
-  if (fileOfVersion(state, needed) !== undefined) return [];
+  const { options } = state;
   const copy = state.incoming.copy?.completeFile;
   const file = copy === undefined ? undefined : verifiedVersion(copy, options.sha256);
   if (copy !== undefined && file?.entry.digest === needed) {
     delete state.incoming.copy;
-    return [{ ...file, bytes: copy }];
+    return { ...file, bytes: copy };
   }
-  if (incoming.asked >= copyAsksMax) return [];
+  if (incoming.asked >= copyAsksMax) return undefined;
   if (nowUs >= incoming.askAtUs || state.wanted !== needed) {
     const isArriving = state.incoming.copy?.digest === needed && copy === undefined;
     // Each head that arrives is a new object, so a different one means that the peer answered the last request. `asked`

@@ -41,7 +41,7 @@ export function relationTo(state: StoreState, head: Head): Relation {
   return 'apart';
 }
 
-function hasInChain(head: Head, digest: Digest): boolean {
+export function hasInChain(head: Head, digest: Digest): boolean {
   return head.chain.some((link) => link.digest === digest);
 }
 

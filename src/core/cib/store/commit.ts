@@ -15,6 +15,7 @@
 import { failure, type Problem, type Result, success } from '../../base/result.ts';
 import { checkNoNewMasks } from '../masked-secrets.ts';
 import { mergePrecedence, relationTo } from './ancestry.ts';
+import { confirmationFields, failedRollbackOf } from './confirmation.ts';
 import { entriesOf, isRingFile } from './file-layout.ts';
 import { lineDifference } from './line-difference.ts';
 import type { LoadedVersion } from './load.ts';
@@ -38,7 +39,7 @@ import {
   send,
   waitingMax,
 } from './state.ts';
-import { nextVersion, type Version, versionText } from './version.ts';
+import { nextVersion, versionText } from './version.ts';
 import { type Digest, encodeVersionFile, type Sha256, sanitizeName, type VersionEntry } from './version-file.ts';
 import { beginWriteJob } from './write-job.ts';
 
@@ -158,6 +159,8 @@ function versionFrom(state: StoreState, candidate: Candidate, requester: Request
     : nextVersion(below, requestedVersion, numberingOf(state));
   if (version === undefined) return failure('configuration-version-exhausted');
   const document = withRootVersion(candidate.document, version);
+  const confirmation = confirmationFields(state, candidate, version, () => options.sha256(encoder.encode(document)));
+  if (!confirmation.ok) return confirmation;
   const entry: Omit<VersionEntry, 'digest'> = {
     version,
     parent: currentDigest(state),
@@ -169,26 +172,9 @@ function versionFrom(state: StoreState, candidate: Candidate, requester: Request
     ...(requester.from === 'peer' ? { request: requester.request } : {}),
     // Without the peer, record the facts (fencing, quorum, resources) that decide the winner if it commits too.
     ...(peer.isMember ? {} : { alone: mergePrecedence(state.precedenceSinceSync, state.currentPrecedence) }),
-    ...confirmationFields(candidate, version, current?.entry),
+    ...confirmation.value,
   };
   return success(buildVersionFile(document, entry, options.sha256));
-}
-
-/**
- * Returns the entry's fields about `crm confirm`. A commit with `confirmWithinMs` is `unconfirmed`: the cluster returns
- * to the version `before` unless it is confirmed in time. `resolvesUnconfirmed` marks that confirmation or rollback. A
- * commit that follows an unconfirmed one is unconfirmed too, and is reverted with it.
- */
-function confirmationFields(
-  { confirmWithinMs, resolvesUnconfirmed, who }: Candidate,
-  version: Version,
-  current: VersionEntry | undefined,
-): Pick<VersionEntry, 'unconfirmed' | 'resolvesUnconfirmed'> {
-  if (resolvesUnconfirmed === true) return { resolvesUnconfirmed };
-  if (confirmWithinMs === undefined || current === undefined)
-    return current?.unconfirmed === undefined ? {} : { unconfirmed: current.unconfirmed };
-  const { before, beforeVersion } = current.unconfirmed ?? { before: current.digest, beforeVersion: current.version };
-  return { unconfirmed: { before, beforeVersion, version, withinMs: confirmWithinMs, who: sanitizeName(who) } };
 }
 
 /**
@@ -196,7 +182,8 @@ function confirmationFields(
  * counts as a change.
  */
 function changesNothing({ document, resolvesUnconfirmed }: Candidate, current: LoadedVersion): boolean {
-  if (resolvesUnconfirmed === true && current.entry.unconfirmed !== undefined) return false;
+  if (resolvesUnconfirmed === true && (current.entry.unconfirmed ?? failedRollbackOf(current.entry)) !== undefined)
+    return false;
   if (readRootVersion(document)!.adminEpoch > current.entry.version.adminEpoch) return false;
   return withoutRootVersion(document) === withoutRootVersion(documentText(current));
 }

@@ -9,11 +9,14 @@
  * both nodes, so it can be committed again. This is part of invariant S13 (no silent merge) in
  * docs/internals/invariants.md.
  */
+
 import type { Problem } from '../../base/result.ts';
-import { decideWinner, relationTo } from './ancestry.ts';
+import { decideWinner, hasInChain, headOf, relationTo } from './ancestry.ts';
 import { buildVersionFile, documentText } from './commit.ts';
+import { inheritedConfirmation, isRollback } from './confirmation.ts';
 import { lineDifference } from './line-difference.ts';
 import type { LoadedVersion } from './load.ts';
+import type { Head } from './messages.ts';
 import { withRootVersion } from './root-element.ts';
 import { coordinates, numberingOf, report, type StoreState, type StoreStep } from './state.ts';
 import { verifiedVersion } from './verify.ts';
@@ -43,14 +46,22 @@ function settle(step: StoreStep, bytes: Uint8Array): void {
   if (file.entry.digest !== wanted || file.entry.digest !== peer.head.current.digest) return;
   const peerSide: LoadedVersion = { ...file, bytes };
   const { winner, reason } = decideWinner(state, peer.head);
-  const [won, lost] = winner === 'own' ? [current, peerSide] : [peerSide, current];
-  const next = buildSettlementVersion(state, won, lost, reason);
+  const isOwnRollback = hasOnlyRolledBack(current.entry, peer.head);
+  const isPeerRollback = hasOnlyRolledBack(file.entry, headOf(state));
+  const ownWins = isOwnRollback === isPeerRollback ? winner === 'own' : isPeerRollback;
+  const [won, lost] = ownWins ? [current, peerSide] : [peerSide, current];
+  const cause = isOwnRollback || isPeerRollback ? ({ reason, isOnlyRollback: true } as const) : { reason };
+  const next = buildSettlementVersion(state, won, lost, cause);
   if (next !== undefined) beginWriteJob(step, { kind: 'settle' }, next, [lost]);
 }
 
+/** Such a side must not displace the other side's commits. That side knows the unconfirmed commit, and resolves it too. */
+const hasOnlyRolledBack = (entry: VersionEntry, other: Head): boolean =>
+  isRollback(entry) && hasInChain(other, entry.parent);
+
 /** Reports a settlement. Each node calls this once, when it has written the settling version to disk. */
 export function reportSettlement(step: StoreStep, { settled }: VersionEntry): void {
-  if (settled !== undefined) report(step, settlementProblem(settled));
+  if (settled !== undefined && settled.isOnlyRollback !== true) report(step, settlementProblem(settled));
 }
 
 function settlementProblem({ winnerVersion, lostVersion, lost, reason }: Settlement): Problem {
@@ -64,7 +75,7 @@ function buildSettlementVersion(
   state: StoreState,
   won: LoadedVersion,
   lost: LoadedVersion,
-  reason: Settlement['reason'],
+  cause: Pick<Settlement, 'reason' | 'isOnlyRollback'>,
 ): LoadedVersion | undefined {
   // `noVersion` means that no particular number is requested. `numberingOf` selects this node's even or odd epochs. The
   // result is undefined only if the version numbers are exhausted.
@@ -76,7 +87,7 @@ function buildSettlementVersion(
     winnerVersion: won.entry.version,
     lost: lost.entry.digest,
     lostVersion: lost.entry.version,
-    reason,
+    ...cause,
   };
   return buildVersionFile(
     document,
@@ -90,7 +101,7 @@ function buildSettlementVersion(
       difference: lineDifference(documentText(lost), document),
       settled: settlement,
       // If the winner still awaits `crm confirm`, so does the settlement. Otherwise it would never be rolled back.
-      ...(won.entry.unconfirmed === undefined ? {} : { unconfirmed: won.entry.unconfirmed }),
+      ...inheritedConfirmation(state.files, won.entry),
     },
     state.options.sha256,
   );

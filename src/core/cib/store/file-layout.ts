@@ -84,7 +84,9 @@ export function surplusFile(files: StoredFiles, kept: readonly Digest[]): string
   const ring = [...files].filter(([name]) => isRingFile(name));
   const bytes = ring.reduce((sum, [, stored]) => sum + stored.bytes, 0);
   if (bytes <= ringBytesMax || ring.length <= alwaysKept) return undefined;
-  return ring
-    .filter(([, { entry }]) => !kept.includes(entry.digest))
-    .reduce((oldest, item) => (isAbove(oldest[1].entry.version, item[1].entry.version) ? item : oldest))[0];
+  const removable = ring.filter(([, { entry }]) => !kept.includes(entry.digest));
+  if (removable.length === 0) return undefined;
+  return removable.reduce((oldest, item) =>
+    isAbove(oldest[1].entry.version, item[1].entry.version) ? item : oldest,
+  )[0];
 }

@@ -193,6 +193,8 @@ export interface Incoming {
   headWhenAsked?: Head | undefined;
   /** The number of requests for the copy since the peer last answered. */
   copyRequests?: number;
+  /** The copies whose transfer has ended. One that the peer could not supply is undefined. */
+  copies?: Map<Digest, LoadedVersion | undefined>;
 }
 
 /** A commit that this node has asked the coordinator to make. */

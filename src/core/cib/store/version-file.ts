@@ -41,11 +41,24 @@ export interface Settlement {
    * coordinator (Pacemaker's DC) won.
    */
   readonly reason: 'fenced' | 'quorum' | 'held' | 'leads';
+  /** Set if the loser had only rolled back an unconfirmed commit, so that no user's commit was lost. */
+  readonly isOnlyRollback?: true;
 }
 
-/** A commit made with `--confirm`. Unless it is confirmed in time, it is reverted together with all later commits. */
+/** The versions before and after an unconfirmed commit, or several in a row. */
+export interface UnconfirmedChange {
+  readonly from: Digest;
+  readonly to: Digest;
+}
+
+/** A node that has missed these changes must have room for two versions of each in its 16 `lost-NN.xml` files. */
+export const unconfirmedChangesMax = 6;
+
+/** The commits made with `--confirm`. Unless they are confirmed in time, they are reverted. Other commits stay. */
 export interface PendingConfirmation {
-  /** The version to restore. */
+  /** The changes to revert, oldest first. Releases up to 1.0.0 do not write them, and restore `before` as a whole. */
+  readonly changes?: readonly UnconfirmedChange[];
+  /** The version before the first unconfirmed commit. */
   readonly before: Digest;
   readonly beforeVersion: Version;
   /** The version that set the deadline. Later versions keep it. */
@@ -80,6 +93,8 @@ export interface VersionEntry {
   readonly unconfirmed?: PendingConfirmation;
   /** Set if this version confirms or reverts the commit that `unconfirmed` described in its parent. */
   readonly resolvesUnconfirmed?: true;
+  /** The version that could not be rolled back. Later versions keep this until `crm confirm`. */
+  readonly failedRollback?: string;
 }
 
 export interface VersionFile {
@@ -222,6 +237,7 @@ function entryFromJson(json: string): VersionEntry | undefined {
     ...(settled === undefined ? {} : { settled }),
     ...(unconfirmed === undefined ? {} : { unconfirmed }),
     ...(raw['resolvesUnconfirmed'] === true ? { resolvesUnconfirmed: true } : {}),
+    ...(isShort(raw['failedRollback']) ? { failedRollback: raw['failedRollback'] } : {}),
   };
 }
 
@@ -239,18 +255,32 @@ function settlementFrom(value: unknown): Settlement | undefined {
   if (reason !== 'fenced' && reason !== 'quorum' && reason !== 'held' && reason !== 'leads') return undefined;
   if (winnerVersion === undefined || lostVersion === undefined) return undefined;
   if (!isDigest(raw['winner']) || !isDigest(raw['lost'])) return undefined;
-  return { winner: raw['winner'], winnerVersion, lost: raw['lost'], lostVersion, reason };
+  return {
+    winner: raw['winner'],
+    winnerVersion,
+    lost: raw['lost'],
+    lostVersion,
+    reason,
+    ...(raw['isOnlyRollback'] === true ? { isOnlyRollback: true } : {}),
+  };
 }
 
 function pendingConfirmationFrom(value: unknown): PendingConfirmation | undefined {
   if (typeof value !== 'object' || value === null) return undefined;
   const raw = value as UnknownObject;
-  const { before, withinMs, who } = raw;
+  const { before, withinMs, who, changes } = raw;
   const beforeVersion = versionIn(raw, 'beforeVersion');
   const version = versionIn(raw, 'version');
   if (beforeVersion === undefined || version === undefined || !isDigest(before) || !isShort(who)) return undefined;
   if (typeof withinMs !== 'number' || !Number.isSafeInteger(withinMs) || withinMs <= 0) return undefined;
-  return { before, beforeVersion, version, withinMs, who };
+  const pending = { before, beforeVersion, version, withinMs, who };
+  if (changes === undefined) return pending;
+  return areChanges(changes) ? { ...pending, changes } : undefined;
+}
+
+function areChanges(value: unknown): value is readonly UnconfirmedChange[] {
+  if (!Array.isArray(value) || value.length > unconfirmedChangesMax) return false;
+  return value.every((change) => isDigest(change?.from) && isDigest(change?.to));
 }
 
 function precedenceFrom(value: unknown): PrecedenceFacts | undefined {

@@ -6,7 +6,9 @@
  * If the ring file cannot be written, it is removed again, so that a refused commit does not reappear after a restart.
  * If that fails too, the result is reported as uncertain.
  */
+
 import type { Problem } from '../../base/result.ts';
+import { rollbackDigests } from './confirmation.ts';
 import {
   currentFile,
   entriesOf,
@@ -51,7 +53,7 @@ export function beginWriteJob(
   const ring = nextFile(state.files, ringFiles, protectedDigests(state, next));
   start(step, { purpose, next, versionsToKeep }, [
     ...rejectedWrite(state),
-    ...versionsToKeep.flatMap((lost) => lostWrite(state, lost)),
+    ...lostWrites(state, next, versionsToKeep),
     { name: ring, bytes: next.bytes, entry: next.entry, isRequired: true },
     { name: currentFile, bytes: next.bytes, entry: undefined, isRequired: false },
   ]);
@@ -138,8 +140,8 @@ function recordWrite({ files }: StoreState, { name, bytes, entry }: Write): void
 }
 
 /**
- * Returns the versions that must stay in the ring: the current and the new one, the one to restore if a commit is not
- * confirmed, and the peer's. Without the peer's, a peer that is only far behind would seem to have diverged, and its
+ * Returns the versions that must stay in the ring: the current and the new one, those that a rollback
+ * needs, and the peer's. Without the peer's, a peer that is only far behind would seem to have diverged, and its
  * old version could win.
  */
 function protectedDigests(state: StoreState, { entry }: LoadedVersion): readonly string[] {
@@ -153,7 +155,7 @@ function protectedDigests(state: StoreState, { entry }: LoadedVersion): readonly
     ({ parent, settled }) => settled !== undefined && ['', parent, settled.lost].includes(state.lastAtPeer),
   );
   const atPeer = [state.lastAtPeer, lastShared?.digest ?? '', settlement?.digest ?? ''];
-  return [currentDigest(state), entry.digest, entry.unconfirmed?.before ?? '', ...atPeer];
+  return [currentDigest(state), entry.digest, ...rollbackDigests(state.files, entry), ...atPeer];
 }
 
 /**
@@ -170,8 +172,14 @@ function rejectedWrite({ rejected }: StoreState): readonly Write[] {
   return rejected === undefined ? [] : [{ name: rejectedFile, bytes: rejected, entry: undefined, isRequired: true }];
 }
 
-/** Returns a write that saves a version as `lost-NN.xml`, where new commits do not displace it, unless it is there. */
-function lostWrite({ files }: StoreState, { entry, bytes }: LoadedVersion): readonly Write[] {
-  if (fileOf(files, entry.digest, isLostFile) !== undefined) return [];
-  return [{ name: nextFile(files, lostFiles, []), bytes, entry, isRequired: true }];
+/** Returns the writes that save versions as `lost-NN.xml`, where new commits do not displace them, unless they are there. */
+function lostWrites({ files }: StoreState, next: LoadedVersion, versions: readonly LoadedVersion[]): readonly Write[] {
+  const writes: Write[] = [];
+  for (const { entry, bytes } of versions) {
+    if (fileOf(files, entry.digest, isLostFile) !== undefined) continue;
+    const names = lostFiles.filter((name) => writes.every((write) => write.name !== name));
+    const kept = [next.entry.settled?.lost ?? '', ...rollbackDigests(files, next.entry)];
+    writes.push({ name: nextFile(files, names, kept), bytes, entry, isRequired: true });
+  }
+  return writes;
 }

@@ -94,7 +94,7 @@ it('puts a node to standby and back', async () => {
   expect((await crm('node show beta')).out).not.toContain('standby');
 });
 
-it('undoes changes, the newest first, and refuses after a change by another client', async () => {
+it('undoes changes, the newest first, and refuses after a conflicting change by another client', async () => {
   await crm('resource stop web');
   await crm('node standby beta');
   expect((await crm('undo')).out).toContain('standby');
@@ -102,7 +102,7 @@ it('undoes changes, the newest first, and refuses after a change by another clie
   expect((await crm('undo')).code).toBe(0);
   expect(await shown('web')).not.toContain('Stopped');
   await crm('resource stop web');
-  writeFileSync(shell.cib, readFileSync(shell.cib, 'utf8').replace('value="192.0.2.1"', 'value="192.0.2.9"'));
+  writeFileSync(shell.cib, readFileSync(shell.cib, 'utf8').replace('value="Stopped"', 'value="Started"'));
   expect(await crm('undo')).toMatchObject({
     code: 103,
     error: expect.stringContaining('changed again since your change'),

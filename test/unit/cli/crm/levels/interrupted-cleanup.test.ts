@@ -29,13 +29,10 @@ function systemWith(interrupted: AbortSignal) {
   return { ...system, terminal: { ...system.terminal, interrupted } };
 }
 
-it.each([
-  ['resource restart web', '"Stopped"'],
-  ['resource move web', 'cli-prefer-web'],
-  ['--force cluster crash_test', '"standby"'],
-])('"%s" reverts its first commit', async (line, change) => {
+/** Interrupts the command at its first commit, which `alter` edits as another client would. Returns the commits. */
+async function commitsOf(line: string, alter = (text: string) => text): Promise<string[]> {
   const interruption = new AbortController();
-  const hasChange: boolean[] = [];
+  const commits: string[] = [];
   const file = cibFile(fixture.cib);
   const cluster: typeof file = {
     ...file,
@@ -49,13 +46,30 @@ it.each([
       });
     },
     commit(text, ...rest) {
-      hasChange.push(text.includes(change));
+      commits.push(text);
       interruption.abort();
-      return file.commit(text, ...rest);
+      return file.commit(commits.length === 1 ? alter(text) : text, ...rest);
     },
   };
   await runCrm(line.split(' '), { ...systemWith(interruption.signal), openCib: async () => success(cluster) });
-  expect(hasChange).toEqual([true, false]);
+  return commits;
+}
+
+it.each([
+  ['resource restart web', '"Stopped"'],
+  ['resource move web', 'cli-prefer-web'],
+  ['--force cluster crash_test', '"standby"'],
+])('"%s" reverts its first commit', async (line, change) => {
+  expect((await commitsOf(line)).map((text) => text.includes(change))).toEqual([true, false]);
+});
+
+it.each([
+  ['resource restart web', '"Stopped"', '"Unpromoted"'],
+  ['resource move web', 'cli-prefer-web', 'cli-ban-web-on-beta'],
+  ['resource move web', '"INFINITY"', '"500"'],
+  ['--force cluster crash_test', 'value="on"', 'value="true"'],
+])('"%s" keeps it if another client has turned %s into %s', async (line, own, other) => {
+  expect((await commitsOf(line, (text) => text.replace(own, other)))[1]).toContain(other);
 });
 
 it('the timer of an unconfirmed commit rolls it back when it is terminated', async () => {

@@ -1,5 +1,7 @@
 /** Tests what the stores of both nodes record about a commit that awaits `crm confirm`. */
+
 import { expect, it } from 'vitest';
+import { unconfirmedChanges } from '../../../../../src/core/cib/store/confirmation.ts';
 import { fileOfVersion } from '../../../../../src/core/cib/store/history.ts';
 import { versionText } from '../../../../../src/core/cib/store/version.ts';
 import { cib, OneStore, Pair } from './pair.ts';
@@ -11,7 +13,7 @@ const unconfirmedOf = ({ state }: OneStore): string | undefined => {
     : `${versionText(unconfirmed.version)} back to ${versionText(unconfirmed.beforeVersion)} after ${unconfirmed.withinMs}`;
 };
 
-it('later commits are unconfirmed too, and revert to the same version', () => {
+it('later commits inherit the deadline', () => {
   const store = new OneStore('alpha', 0);
   store.commit(cib('<a/>'));
   store.commit(cib('<b/>'), { confirmWithinMs: 60_000 });
@@ -69,4 +71,41 @@ it.each([
   const { current } = pair[later].state;
   expect(current?.entry.digest).toBe(pair[first].state.current?.entry.digest);
   expect(fileOfVersion(pair[later].state, current!.entry.unconfirmed!.before)).toBeDefined();
+});
+
+/** Makes unconfirmed commits, each followed by an ordinary one. Returns the digests around each. */
+function commitInterleaved(store: OneStore, count: number): { from: string; to: string }[] {
+  store.commit(cib('<a/>'));
+  return Array.from({ length: count }, (_, number) => {
+    store.commit(cib(`<b${number}/>`), { confirmWithinMs: 60_000 });
+    const { parent: from, digest: to } = store.state.current!.entry;
+    store.commit(cib(`<c${number}/>`));
+    return { from, to };
+  });
+}
+
+it('a node that joins late gets the versions around each change, however many commits followed', () => {
+  const pair = new Pair();
+  const changes = commitInterleaved(pair.alpha, 6);
+  for (let number = 0; number < 70; number++) pair.alpha.commit(cib(`<d${number}/>`));
+  pair.meet();
+  pair.beta.restart();
+  expect(pair.beta.state.current?.entry.unconfirmed?.changes).toEqual(changes);
+  for (const digest of changes.flatMap(Object.values)) expect(fileOfVersion(pair.beta.state, digest)).toBeDefined();
+});
+
+it('refuses a seventh separate unconfirmed change', () => {
+  const store = new OneStore('alpha', 0);
+  commitInterleaved(store, 6);
+  expect(store.commit(cib('<e/>'), { confirmWithinMs: 1 })).toMatchObject({
+    problem: { code: 'configuration-confirm-first' },
+  });
+});
+
+it('finds the changes in a history of release 1.0.0, which does not list them', () => {
+  const store = new OneStore('alpha', 0);
+  const changes = commitInterleaved(store, 2);
+  const { files, current } = store.state;
+  for (const { entry } of [...files.values(), current!]) Reflect.deleteProperty(entry.unconfirmed ?? {}, 'changes');
+  expect(unconfirmedChanges(files, current!.entry)).toEqual(changes);
 });

@@ -1,0 +1,59 @@
+/** Computes the document that results from reverting the unconfirmed commits in a version. */
+import { failure, type Result, success } from '../core/base/result.ts';
+import { checkNoNewMasks } from '../core/cib/masked-secrets.ts';
+import type { Cib } from '../core/cib/model.ts';
+import { type CibChange, haveSameConfiguration, revertChanges } from '../core/cib/revert/revert-changes.ts';
+import { documentText } from '../core/cib/store/commit.ts';
+import { unconfirmedChanges } from '../core/cib/store/confirmation.ts';
+import type { LoadedVersion } from '../core/cib/store/load.ts';
+import { versionText } from '../core/cib/store/version.ts';
+import type { Digest } from '../core/cib/store/version-file.ts';
+import { parseCib } from '../core/cib/xml.ts';
+import type { ConfigurationStore } from '../io/files/configuration-store.ts';
+import { committedText, readDocument } from './configuration-file.ts';
+
+export interface Rollback {
+  readonly document: string;
+  /** Later commits have already reverted everything. */
+  readonly changesNothing: boolean;
+}
+
+export async function rollbackOf(
+  store: Pick<ConfigurationStore, 'state' | 'read'>,
+  active: LoadedVersion,
+): Promise<Result<Rollback>> {
+  const { entry } = active;
+  const cibOf = async (digest: Digest): Promise<Result<Cib>> => {
+    const file = digest === entry.digest ? success(active) : await store.read(digest);
+    const parsed = file.ok ? parseCib(new TextDecoder().decode(file.value.document)) : file;
+    return parsed.ok ? success(parsed.value.cib) : parsed;
+  };
+  const recorded = unconfirmedChanges(store.state.files, entry);
+  if (recorded === undefined)
+    return failure('configuration-version-unknown', { version: versionText(entry.unconfirmed?.version) });
+  const changes: CibChange[] = [];
+  for (const { from, to } of recorded) {
+    const [before, after] = [await cibOf(from), await cibOf(to)];
+    if (!before.ok) return before;
+    if (!after.ok) return after;
+    changes.push({ before: before.value, after: after.value });
+  }
+  const current = await cibOf(entry.digest);
+  if (!current.ok) return current;
+  const reverted = revertChanges(current.value, changes);
+  if (!reverted.ok) return reverted;
+  const document = committedText(changes.reduceRight(withFormerSchema, reverted.value));
+  const runnable = readDocument(document);
+  const checked = runnable.ok ? checkNoNewMasks(document, () => documentText(active)) : runnable;
+  return checked.ok
+    ? success({ document, changesNothing: haveSameConfiguration(reverted.value, current.value) })
+    : checked;
+}
+
+/** An option that a schema upgrade has converted has its effect only under the former schema. */
+function withFormerSchema(cib: Cib, { before, after }: CibChange): Cib {
+  const [former, written, now] = [before, after, cib].map(({ attributes }) => attributes['validate-with']);
+  return former === undefined || now !== written
+    ? cib
+    : { ...cib, attributes: { ...cib.attributes, 'validate-with': former } };
+}
