@@ -23,6 +23,8 @@ interface LostCommit {
   readonly winner: string;
   readonly digest: string;
   readonly atMs: number;
+  /** The record stays, because a store that is restored or copied from the peer may report the version again. */
+  readonly isAcknowledged?: boolean;
 }
 
 const fileName = 'lost-commits.json';
@@ -38,6 +40,7 @@ const parseLostCommits = jsonParser({
       winner: { type: 'string' },
       digest: { type: 'string' },
       atMs: { type: 'number' },
+      isAcknowledged: { type: 'boolean' },
     },
     required: ['lost', 'winner', 'digest', 'atMs'],
   },
@@ -66,17 +69,20 @@ export function createLostCommits(nowUs: () => number): LostCommits {
         if (!saved.ok) log.write('error', saved.problem);
       };
       // The planner starts first, and may have reported a version already.
-      const reported = commits;
-      commits = stored.ok ? stored.value : [];
+      const known = stored.ok ? stored.value : [];
+      const reported = commits.filter(({ digest }) => !known.some((commit) => commit.digest === digest));
+      commits = known;
       if (reported.length > 0) replace([...commits, ...reported]);
     },
     acknowledge() {
-      if (commits.length > 0) replace([]);
+      if (commits.length > 0) replace(commits.map((commit) => ({ ...commit, isAcknowledged: true })));
     },
     alarms: () =>
-      commits.map(({ lost, winner, digest, atMs }) => ({
-        problem: { code: 'commit-lost', fields: { lost, winner, digest } },
-        sinceUs: nowUs() - Math.max(0, Date.now() - atMs) * 1000,
-      })),
+      commits
+        .filter(({ isAcknowledged }) => !isAcknowledged)
+        .map(({ lost, winner, digest, atMs }) => ({
+          problem: { code: 'commit-lost', fields: { lost, winner, digest } },
+          sinceUs: nowUs() - Math.max(0, Date.now() - atMs) * 1000,
+        })),
   };
 }

@@ -50,6 +50,8 @@ export class StoreChecker {
   readonly #highest = new Map<StoreNode, Version>();
   /** The node that should win the settlement that a node has begun. */
   readonly #judged = new Map<StoreNode, StoreNode | undefined>();
+  /** The write jobs of the settlements that have been judged. After a failed one, the next is judged afresh. */
+  readonly #judgedJobs = new WeakSet<object>();
   /** The digest of each node's last current version. */
   readonly #current = new Map<StoreNode, string>();
   /** The names of the files that the disk has corrupted, and the digests of the versions in them. */
@@ -253,8 +255,12 @@ export class StoreChecker {
    * one.
    */
   settles(node: StoreNode): void {
+    const job = node.state!.job!;
+    if (this.#judgedJobs.has(job)) return;
+    this.#judgedJobs.add(job);
+    this.#judged.delete(node);
     // The facts in a corrupted file cannot be read, so there is no expectation.
-    if (this.#rotted.size > 0 || this.#judged.has(node)) return;
+    if (this.#rotted.size > 0) return;
     const peer = this.#world.peerOf(node);
     const common = highestCommon(node.versions(), peer.versions());
     const strengthOf = (side: StoreNode): readonly number[] => {

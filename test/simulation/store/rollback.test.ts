@@ -30,7 +30,7 @@ async function alarmsOf(pair: VirtualPair): Promise<string[]> {
   const codes: string[] = [];
   for (const node of nodeNames) {
     const answer = JSON.parse((await pairbeat(pair, node, 'status', '--json')).out);
-    codes.push(...answer.status.alarms.map(({ code }: { code: string }) => code));
+    codes.push(...answer.alarms.map(({ code }: { code: string }) => code));
   }
   return codes.filter((code) => /rollback|commit/.test(code));
 }

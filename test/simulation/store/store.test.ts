@@ -60,3 +60,10 @@ describe('the simulated round', () => {
     for (const { disk } of world.nodes) expect(disk.faults).toEqual({ fails: 0, slowness: 1 });
   });
 });
+
+it.each([4164, 5835])(
+  'a settlement that follows one whose write failed is judged by its own facts (round %i)',
+  (seed) => {
+    expect(runRound(seed).objections).toEqual([]);
+  },
+);

@@ -12,10 +12,11 @@
  */
 
 import { pauseAfter } from '../../base/back-off.ts';
+import { settlementSince } from './ancestry.ts';
 import { rollbackDigests } from './confirmation.ts';
 import { fileOfVersion } from './history.ts';
 import type { LoadedVersion } from './load.ts';
-import { activeVersion, currentDigest, type Incoming, type StoreStep, send } from './state.ts';
+import { activeVersion, currentDigest, type Incoming, type StoreState, type StoreStep, send } from './state.ts';
 import { sendHead } from './synchronize.ts';
 import { requestBackOff } from './transfer.ts';
 import { verifiedVersion } from './verify.ts';
@@ -25,7 +26,7 @@ import { beginWriteJob } from './write-job.ts';
 
 /**
  * The number of answered requests for a copy after which the version is accepted without it, so that a peer that has
- * lost the copy blocks nothing. The peer answers each request with its head, a summary of its version history. An
+ * lost the copy blocks nothing. Such a peer answers with its head, a summary of its version history. An
  * unanswered request does not count, nor does one made while the copy is arriving. If the link stays down, the wait
  * ends when the peer leaves the membership.
  */
@@ -73,7 +74,8 @@ function neededVersions(
 ): readonly LoadedVersion[] | 'awaited' {
   const { state } = step;
   const { current, files } = state;
-  const lost = entry.settled === undefined ? [] : [entry.settled.lost];
+  const settled = settlementSince(entry, currentDigest(state));
+  const lost = settled === undefined ? [] : [settled.lost];
   incoming.copies ??= new Map();
   const { copies } = incoming;
   // If this node's own version lost, no copy has to be fetched.
@@ -101,15 +103,26 @@ function fetchCopy(step: StoreStep, incoming: Incoming, needed: Digest): LoadedV
   if (incoming.asked >= copyAsksMax) return undefined;
   if (nowUs >= incoming.askAtUs || state.wanted !== needed) {
     const isArriving = state.incoming.copy?.digest === needed && copy === undefined;
-    // Each head that arrives is a new object, so a different one means that the peer answered the last request. `asked`
-    // counts those answers. `copyRequests` counts the requests since the last answer, for the back-off.
-    if (state.peer.head !== incoming.headWhenAsked && !isArriving) incoming.asked += 1;
-    incoming.copyRequests = state.peer.head === incoming.headWhenAsked ? (incoming.copyRequests ?? 0) + 1 : 1;
-    incoming.headWhenAsked = state.peer.head;
+    // `asked` counts the answers. `copyRequests` counts the requests since the last answer, for the back-off.
+    if (incoming.isAnswered && !isArriving) incoming.asked += 1;
+    incoming.copyRequests = incoming.isAnswered ? 1 : (incoming.copyRequests ?? 0) + 1;
+    incoming.isAnswered = false;
     incoming.askAtUs = nowUs + pauseAfter(incoming.copyRequests, requestBackOff);
     // The store receives an offered copy only if it is the `wanted` one.
     state.wanted = needed;
     send(step, { kind: 'want', digest: needed });
   }
   return 'awaited';
+}
+
+/** Records a head that answers a request. One that the peer sends by itself does not show that a request has arrived. */
+export function noteAnswer({ incoming }: StoreState): void {
+  if (incoming.version !== undefined) incoming.version.isAnswered = true;
+}
+
+/** Returns whether this node has a version that the peer needs in order to accept the current one. */
+export function hasNeededCopy(state: StoreState, digest: Digest): boolean {
+  const entry = state.current?.entry;
+  if (entry === undefined || fileOfVersion(state, digest) === undefined) return false;
+  return [(entry.settled ?? entry.settledEarlier)?.lost, ...rollbackDigests(state.files, entry)].includes(digest);
 }

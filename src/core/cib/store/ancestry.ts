@@ -102,3 +102,14 @@ export function mergePrecedence(left: PrecedenceFacts, right: PrecedenceFacts): 
     held: Math.max(left.held, right.held),
   };
 }
+
+/** Returns the settlement that a node learns of when it goes from the version `from` to this one. */
+export function settlementSince({ settled, settledEarlier }: VersionEntry, from: Digest): Settlement | undefined {
+  return settled ?? ([settledEarlier?.winner, settledEarlier?.lost].includes(from) ? settledEarlier : undefined);
+}
+
+/** The peer is sent only the newest version, so that must carry a settlement until the peer is known to be past it. */
+export function inheritedSettlement({ current, lastAtPeer }: StoreState): Pick<VersionEntry, 'settledEarlier'> {
+  const settled = current?.entry.settled ?? current?.entry.settledEarlier;
+  return settled && ['', settled.winner, settled.lost].includes(lastAtPeer) ? { settledEarlier: settled } : {};
+}

@@ -14,7 +14,7 @@
 
 import { failure, type Problem, type Result, success } from '../../base/result.ts';
 import { checkNoNewMasks } from '../masked-secrets.ts';
-import { mergePrecedence, relationTo } from './ancestry.ts';
+import { inheritedSettlement, mergePrecedence, relationTo } from './ancestry.ts';
 import { confirmationFields, failedRollbackOf } from './confirmation.ts';
 import { entriesOf, isRingFile } from './file-layout.ts';
 import { lineDifference } from './line-difference.ts';
@@ -173,6 +173,7 @@ function versionFrom(state: StoreState, candidate: Candidate, requester: Request
     // Without the peer, record the facts (fencing, quorum, resources) that decide the winner if it commits too.
     ...(peer.isMember ? {} : { alone: mergePrecedence(state.precedenceSinceSync, state.currentPrecedence) }),
     ...confirmation.value,
+    ...inheritedSettlement(state),
   };
   return success(buildVersionFile(document, entry, options.sha256));
 }

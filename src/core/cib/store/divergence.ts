@@ -11,7 +11,7 @@
  */
 
 import type { Problem } from '../../base/result.ts';
-import { decideWinner, hasInChain, headOf, relationTo } from './ancestry.ts';
+import { decideWinner, hasInChain, headOf, relationTo, settlementSince } from './ancestry.ts';
 import { buildVersionFile, documentText } from './commit.ts';
 import { inheritedConfirmation, isRollback } from './confirmation.ts';
 import { lineDifference } from './line-difference.ts';
@@ -21,7 +21,7 @@ import { withRootVersion } from './root-element.ts';
 import { coordinates, numberingOf, report, type StoreState, type StoreStep } from './state.ts';
 import { verifiedVersion } from './verify.ts';
 import { nextVersion, noVersion, versionText } from './version.ts';
-import type { Settlement, VersionEntry } from './version-file.ts';
+import type { Digest, Settlement, VersionEntry } from './version-file.ts';
 import { beginWriteJob } from './write-job.ts';
 
 /** Settles the divergence once the peer's version has arrived. The caller ensures that no write job is running. */
@@ -60,7 +60,9 @@ const hasOnlyRolledBack = (entry: VersionEntry, other: Head): boolean =>
   isRollback(entry) && hasInChain(other, entry.parent);
 
 /** Reports a settlement. Each node calls this once, when it has written the settling version to disk. */
-export function reportSettlement(step: StoreStep, { settled }: VersionEntry): void {
+export function reportSettlement(step: StoreStep, entry: VersionEntry, previous: Digest): void {
+  // A node without a version only copies the peer's store, in which the settlement may be long past.
+  const settled = previous === '' ? undefined : settlementSince(entry, previous);
   if (settled !== undefined && settled.isOnlyRollback !== true) report(step, settlementProblem(settled));
 }
 

@@ -186,11 +186,8 @@ export interface Incoming {
   askAtUs: Microseconds;
   /** The file, once all its parts have arrived. It stays here while it waits for a write job or a copy. */
   completeFile: Uint8Array | undefined;
-  /**
-   * The peer's head at the last request for a copy. Each head that arrives is a new object, so a different one means
-   * that the peer has answered.
-   */
-  headWhenAsked?: Head | undefined;
+  /** Whether the peer has answered the last request for a copy with its head. */
+  isAnswered?: boolean;
   /** The number of requests for the copy since the peer last answered. */
   copyRequests?: number;
   /** The copies whose transfer has ended. One that the peer could not supply is undefined. */

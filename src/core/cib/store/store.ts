@@ -16,7 +16,7 @@
  */
 import { failure, type Problem } from '../../base/result.ts';
 import type { Microseconds } from '../../base/types.ts';
-import { acceptIfComplete } from './accept.ts';
+import { acceptIfComplete, hasNeededCopy, noteAnswer } from './accept.ts';
 import { headOf } from './ancestry.ts';
 import { answer, beginCommit, enqueue, isForPeer, localOnlyNotice, mayCommit } from './commit.ts';
 import { reportSettlement, settleIfComplete } from './divergence.ts';
@@ -119,7 +119,8 @@ function handleEvent(step: StoreStep, event: StoreEvent): void {
       if (step.state.peer.isMember) onMessage(step, event.message);
       return;
     case 'read':
-      return onRead(step, event.digest, event.bytes);
+      if (!onRead(step, event.digest, event.bytes)) sendHead(step, false);
+      return;
     case 'tick':
       return onTick(step);
   }
@@ -133,6 +134,7 @@ function handleEvent(step: StoreStep, event: StoreEvent): void {
 function onMessage(step: StoreStep, message: StoreMessage): void {
   switch (message.kind) {
     case 'head':
+      if (!message.wantsAnswer) noteAnswer(step.state);
       return onHead(step, message.head, message.wantsAnswer);
     case 'offer':
       return considerOffer(step, message);
@@ -143,8 +145,10 @@ function onMessage(step: StoreStep, message: StoreMessage): void {
       return onAsk(step, message.file, message.from, message.to);
     case 'want':
       // Send the head too, so that the peer does not settle a divergence against a version that is no longer current.
-      // `false` means that the peer need not answer with its own head.
-      if (message.digest !== currentDigest(step.state)) sendHead(step, false);
+      // `false` means that the peer need not answer with its own head. To a peer that fetches a copy for the current
+      // version, the head means that there is none.
+      if (message.digest !== currentDigest(step.state) && !hasNeededCopy(step.state, message.digest))
+        sendHead(step, false);
       return onWant(step, message.digest);
     case 'accepted':
       return onAccepted(step, message.digest);
@@ -240,11 +244,12 @@ function onJobDone(step: StoreStep, { purpose, next }: WriteJob): void {
     report(step, { code: 'configuration-caught-up', fields });
   }
   state.unwritten = undefined;
+  const previous = currentDigest(state);
   state.current = next;
   state.condition = 'loaded';
 
   step.effects.push({ type: 'changed', version: entry.version, digest: entry.digest, document: next.document });
-  reportSettlement(step, entry);
+  reportSettlement(step, entry, previous);
   endUnacknowledged(step, entry);
   if (purpose.kind === 'accept') return onAcceptDone(step, entry);
   if (purpose.kind === 'catch-up') return onCaughtUp(step);

@@ -67,7 +67,8 @@ export function synchronize(step: StoreStep, isRetry: boolean): void {
   if (relation === 'ahead') offerCurrent(step, head!.current?.digest ?? '', isRetry);
   // `coordinates` is true on the coordinator, or on its peer while the coordinator cannot write to its disk.
   else if (relation === 'apart' && coordinates(state)) requestPeerVersion(step, head!.current!.digest, isRetry);
-  else if (isRetry) sendHead(step, true);
+  // While a copy is awaited, no head is requested, because the answer would seem to say that the peer has no copy.
+  else if (isRetry) sendHead(step, state.incoming.version?.copyRequests === undefined);
 }
 
 export function sendHead(step: StoreStep, wantsAnswer: boolean): void {

@@ -52,9 +52,11 @@ export function onWant(step: StoreStep, digest: Digest): void {
   else if (name !== undefined) effects.push({ type: 'read', name, digest });
 }
 
-export function onRead(step: StoreStep, digest: Digest, bytes: Uint8Array | undefined): void {
+/** Returns false if the file is missing or damaged. */
+export function onRead(step: StoreStep, digest: Digest, bytes: Uint8Array | undefined): boolean {
   const file = bytes === undefined ? undefined : readVersion(bytes, digest, step.state.options.sha256);
   if (bytes !== undefined && file !== undefined) offer(step, 'copy', { ...file, bytes }, '');
+  return file !== undefined;
 }
 
 /** Starts sending a version file, and returns the digest of the file. */

@@ -90,6 +90,8 @@ export interface VersionEntry {
   readonly alone?: PrecedenceFacts;
   /** Set if this version ends a divergence, in which both nodes had committed during a partition. */
   readonly settled?: Settlement;
+  /** The settlement of an ancestor that the peer may not have received. */
+  readonly settledEarlier?: Settlement;
   readonly unconfirmed?: PendingConfirmation;
   /** Set if this version confirms or reverts the commit that `unconfirmed` described in its parent. */
   readonly resolvesUnconfirmed?: true;
@@ -171,20 +173,13 @@ const entryNames = createTranslation({
  * Encodes an entry as JSON. Double hyphens are escaped, because an XML comment cannot contain them.
  */
 function entryJson(entry: VersionEntry): string {
-  const { alone, settled, unconfirmed, ...plain } = entry;
+  const { alone, settled, settledEarlier, unconfirmed, ...plain } = entry;
   const written = {
     ...plain,
     version: versionText(entry.version),
     ...(alone === undefined ? {} : { alone }),
-    ...(settled === undefined
-      ? {}
-      : {
-          settled: {
-            ...settled,
-            winnerVersion: versionText(settled.winnerVersion),
-            lostVersion: versionText(settled.lostVersion),
-          },
-        }),
+    ...(settled === undefined ? {} : { settled: writtenSettlement(settled) }),
+    ...(settledEarlier === undefined ? {} : { settledEarlier: writtenSettlement(settledEarlier) }),
     ...(unconfirmed === undefined
       ? {}
       : {
@@ -197,6 +192,14 @@ function entryJson(entry: VersionEntry): string {
   };
   // `\u002d` is JSON for a hyphen, so parsing restores the text. The first pass already leaves no pair.
   return JSON.stringify(entryNames.encode(written)).replaceAll('--', '-\\u002d').replaceAll('--', '-\\u002d');
+}
+
+function writtenSettlement(settled: Settlement): UnknownObject {
+  return {
+    ...settled,
+    winnerVersion: versionText(settled.winnerVersion),
+    lostVersion: versionText(settled.lostVersion),
+  };
 }
 
 function checksum(json: string, sha256: Sha256): string {
@@ -217,6 +220,7 @@ function entryFromJson(json: string): VersionEntry | undefined {
 
   // An optional field may be absent, but must be valid if it is present.
   const settled = settlementFrom(raw['settled']);
+  const settledEarlier = settlementFrom(raw['settledEarlier']);
   const alone = precedenceFrom(raw['alone']);
   const unconfirmed = pendingConfirmationFrom(raw['unconfirmed']);
   if (raw['settled'] !== undefined && settled === undefined) return undefined;
@@ -235,6 +239,7 @@ function entryFromJson(json: string): VersionEntry | undefined {
     ...(request === undefined ? {} : { request }),
     ...(alone === undefined ? {} : { alone }),
     ...(settled === undefined ? {} : { settled }),
+    ...(settledEarlier === undefined ? {} : { settledEarlier }),
     ...(unconfirmed === undefined ? {} : { unconfirmed }),
     ...(raw['resolvesUnconfirmed'] === true ? { resolvesUnconfirmed: true } : {}),
     ...(isShort(raw['failedRollback']) ? { failedRollback: raw['failedRollback'] } : {}),

@@ -138,12 +138,59 @@ describe('diverged histories', () => {
     expect(fileOfVersion(pair.beta.state, lost)).toBeDefined();
   });
 
-  it('are not blocked by a peer that answers but has no copy of the loser', () => {
-    const { pair, wait } = fetching();
-    expect(pair.beta.document).not.toBe(pair.alpha.document);
-    wait(4);
+  it.each(['requests', 'copies'])('keep the loser on both nodes if heads arrive while the %s are lost', (dropped) => {
+    const { pair, lost, mend: restoreLink, wait } = fetching();
+    const { deliver } = pair.beta;
+    if (dropped === 'requests') pair.beta.deliver = () => {};
+    for (let halves = 0; halves < 120; halves++) {
+      pair.alpha.passTime(500_000);
+      wait(0.5);
+    }
+    pair.beta.deliver = deliver;
+    restoreLink();
+    wait(1);
     expect(pair.beta.document).toBe(pair.alpha.document);
+    expect(fileOfVersion(pair.beta.state, lost)).toBeDefined();
   });
+
+  it('keep and report the loser on both nodes if a further commit overtakes the settlement', () => {
+    const { pair, lost, mend: restoreLink, wait } = fetching();
+    pair.alpha.commit(cib('<further/>'));
+    pair.run();
+    restoreLink();
+    wait(1);
+    pair.alpha.commit(cib('<final/>'));
+    pair.run();
+    expect(pair.beta.document).toContain('<final/>');
+    expect(fileOfVersion(pair.beta.state, lost)).toBeDefined();
+    for (const { reports } of [pair.alpha, pair.beta])
+      expect(reports).toMatchObject([{ code: 'configuration-diverged', fields: { digest: lost } }]);
+  });
+
+  it('are not reported again by a node that copies the whole store from its peer', () => {
+    const pair = diverged();
+    pair.meet();
+    pair.part();
+    pair.beta.files.clear();
+    pair.beta.restart();
+    pair.meet();
+    expect(pair.beta.document).toBe(pair.alpha.document);
+    expect(pair.beta.reports).toHaveLength(1);
+  });
+
+  it.each(['knows', 'has not noticed'])(
+    'are not blocked by a peer that %s that its copy of the loser is gone',
+    (how) => {
+      const { pair, lost, wait } = fetching();
+      pair.part();
+      for (const [name, { entry }] of pair.alpha.state.files) if (entry.digest === lost) pair.alpha.files.delete(name);
+      if (how === 'knows') pair.alpha.restart();
+      pair.meet();
+      expect(pair.beta.document).not.toBe(pair.alpha.document);
+      wait(4);
+      expect(pair.beta.document).toBe(pair.alpha.document);
+    },
+  );
 
   it('let the loser be committed again with one call', () => {
     const pair = diverged();
