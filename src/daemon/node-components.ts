@@ -321,12 +321,7 @@ export class NodeComponents {
       weightAndSiteOf: (node) => this.#hostCache.weightAndSiteOf(node),
       supervision: {
         ...supervision,
-        alarms: [
-          ...supervision.alarms,
-          ...this.#parts.history.lostCommits.alarms(),
-          ...(this.#parts.crm?.alarms ?? []),
-          ...this.notifier.alarms,
-        ],
+        alarms: [...supervision.alarms, ...this.#parts.history.lostCommits.alarms(), ...this.notifier.alarms],
       },
       troubles: this.troubleWatch.troubles,
     });

@@ -29,6 +29,7 @@ import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import type { ConfigurationReport } from '../../protocol/schemas.ts';
 import type { FailoverReport, GroupReport, NodeReport, PingNodeReport, StatusReport } from '../../protocol/status.ts';
+import type { DaemonAlarm } from '../daemon-alarms.ts';
 import { defaultWeightAndSite, type WeightAndSite } from '../state/host-cache.ts';
 import type { MachineSupervision } from '../supervision/machine-supervision.ts';
 import { checkTroubles } from './check-report.ts';
@@ -57,7 +58,13 @@ export interface StatusInputs {
   /** The state of the respawn programs and the watchdog, and the daemon's own alarms. */
   readonly supervision?: ReturnType<MachineSupervision['report']>;
   /** The planner's contributions in crm mode. */
-  readonly crm?: { readonly outline: Outline | undefined; readonly outlook: Outlook | undefined } | undefined;
+  readonly crm?:
+    | {
+        readonly outline: Outline | undefined;
+        readonly outlook: Outlook | undefined;
+        readonly alarms?: readonly DaemonAlarm[];
+      }
+    | undefined;
   /** The troubles that only one of the nodes can see. */
   readonly troubles?: Troubles;
   readonly directories?: Pick<Directories, 'runDir'>;
@@ -70,7 +77,12 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
   const nodes = nodeReports(inputs);
   const witnessTroubles = inputs.troubles?.witness;
   const checksOf = checkTroubles(node);
-  const alarms = [...node.alarms.values(), ...(inputs.supervision?.alarms ?? []), ...(witnessTroubles?.alarms ?? [])];
+  const alarms = [
+    ...node.alarms.values(),
+    ...(inputs.supervision?.alarms ?? []),
+    ...(inputs.crm?.alarms ?? []),
+    ...(witnessTroubles?.alarms ?? []),
+  ];
   const witness = witnessReport(engine, configuration.witness, nowUs, witnessTroubles);
   const groups = node.groups.map((group) => ({
     ...groupReport(node, group, nowUs),

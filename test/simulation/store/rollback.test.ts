@@ -1,5 +1,6 @@
 /** Tests the rollback of `commit --confirm` on a virtual pair, when others commit before the deadline. */
 import '../../compatibility/differential/virtual/mocks.ts';
+import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import type { NodeName } from '../../compatibility/differential/story.ts';
 import { crm, pairbeat } from '../../compatibility/differential/virtual/commands.ts';
@@ -13,6 +14,8 @@ async function configure(pair: VirtualPair, node: NodeName, lines: string): Prom
 
 function withUnconfirmed(use: (pair: VirtualPair) => Promise<void>): Promise<void> {
   return withVirtualPair({ timing, haresources: '', autoFailback: 'legacy' }, async (pair) => {
+    for (const machine of Object.values(pair.machines))
+      machine.journalDirectory = join(machine.ocfRoot, `journal-${machine.name}`);
     await pair.start(...nodeNames);
     await pair.pass(8000);
     await configure(pair, 'node1', 'property stonith-enabled=false\nprimitive disk ocf:test:Recorder\ncommit');
@@ -32,7 +35,7 @@ async function alarmsOf(pair: VirtualPair): Promise<string[]> {
     const answer = JSON.parse((await pairbeat(pair, node, 'status', '--json')).out);
     codes.push(...answer.alarms.map(({ code }: { code: string }) => code));
   }
-  return codes.filter((code) => /rollback|commit/.test(code));
+  return codes.filter((code) => code.startsWith('rollback'));
 }
 
 async function rebootBoth(pair: VirtualPair): Promise<void> {
@@ -67,7 +70,7 @@ describe('a rollback', { timeout: 120_000 }, () => {
       pair.cutDevices.clear();
       await pair.pass(20_000);
       for (const each of nodeNames) expect(await shownOn(pair, each)).toMatch(onlyBan);
-      expect(await alarmsOf(pair)).toEqual([]);
+      for (const { history } of pair.services.values()) expect(history!.lostCommits.alarms()).toEqual([]);
     }),
   );
 

@@ -152,7 +152,7 @@ describe('the way back in crm mode', () => {
     </configuration><status/></cib>`;
 
   /** `web` is sticky: it moves only away from a standby or a ban. The CIB stops it, so that the scheduler plans nothing. */
-  async function goAndReturn(others: ClusterResource[], startsAtHome = true, cib = text) {
+  async function goAndReturn(others: ClusterResource[], startsAtHome = true, cib = text, laterCib = cib) {
     const commits: string[] = [];
     const standbys: string[] = [];
     let web = resource('web', ['a']);
@@ -163,7 +163,7 @@ describe('the way back in crm mode', () => {
     const source: CibSource = {
       name: 'the cluster',
       isLive: true,
-      read: async () => success({ text: commits.at(-1) ?? cib, base: '' }),
+      read: async () => success({ text: commits.at(-1) ?? (standbys.length === 0 ? cib : laterCib), base: '' }),
       async commit(committed) {
         commits.push(committed);
         if (committed.includes('pairbeat-drill-web')) leave('b');
@@ -198,6 +198,11 @@ describe('the way back in crm mode', () => {
   ])('is not needed if somebody else, such as a second drill, has just put %s in standby', async (node, cib) => {
     const left = failure('drill-foreign-standby', { node });
     expect(await goAndReturn([], true, cib)).toMatchObject({ left, back: { ok: true }, standbys: [], commits: [] });
+  });
+
+  it('keeps the value that somebody else has given the standby meanwhile', async () => {
+    const changed = text.replace('<status/>', transient(1, 'a').replace('"on"', '"false"'));
+    expect((await goAndReturn([], true, text, changed)).standbys).toEqual(['a on', 'b on', 'b deleted']);
   });
 
   it.each([true, false])("removes its expiring ban and keeps the user's move (the start works: %s)", async (works) => {
