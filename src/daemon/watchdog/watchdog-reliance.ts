@@ -45,9 +45,12 @@ export class WatchdogReliance {
     this.update();
   }
 
-  /** The report of a lost host must not be delivered again for its successor. */
+  /** The report of a lost host must not be delivered again for its successor. Its end has fed the device, which ends a test. */
   hostLost(): void {
     this.#reported = undefined;
+    if (this.#view === undefined) return;
+    const { isTesting: _isTesting, ...view } = this.#view;
+    this.#view = view;
   }
 
   /** Delivers the enforcement if its judgement has changed. */

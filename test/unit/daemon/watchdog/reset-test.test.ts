@@ -95,6 +95,7 @@ class Machine {
       test,
       host,
       command,
+      reliance,
       report: () => reliance.report(),
       promisedMs: () => delivered.at(-1)?.watchdogMs,
     };
@@ -215,6 +216,7 @@ describe('the test of the watchdog', () => {
     ['the command ends', ({ command }) => command.abort()],
     ['the daemon stops', ({ test }) => test.close()],
     ['the agent host ends it', ({ host }) => host.endTest()],
+    ['the agent host is lost', ({ reliance }) => reliance.hostLost()],
     ['the peer is lost', (_, machine) => Object.assign(machine, { presence: 'silent' })],
     ['the peer loses the witness', (_, machine) => Object.assign(machine, { peerAbility: 'unreachable' })],
   ])('is cancelled without a reset or a result if %s', async (_, happen) => {
