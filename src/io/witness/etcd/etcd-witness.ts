@@ -62,6 +62,12 @@ export function openEtcd(configuration: WitnessConfiguration, identity: WitnessI
     return { answer: { ...step.answer, source } };
   };
 
+  /** The write fails if the peer has written first, and the new ID is then still due. */
+  const hasReplacedId = ({ id, formerId }: RecordContent, { entry }: KeyState): boolean => {
+    const record = ownRecord(entry, configuration.name, identity);
+    return id === undefined && formerId !== undefined && record.ok && record.value?.formerId === formerId;
+  };
+
   /** This also keeps a connection and a token ready for each member. */
   const compareMembers = (): Promise<void> => {
     comparison ??= areMembersSeparate(cluster, key).then((result) => {
@@ -103,7 +109,7 @@ export function openEtcd(configuration: WitnessConfiguration, identity: WitnessI
       // After an answered write the record has changed, by that write or by another. All earlier writes now fail.
       if (value !== undefined) mayBeOvertaken = !result.ok;
       if (!result.ok) return result;
-      if (content?.formerId !== undefined && content.id === undefined) schedule.replaced(performance.now());
+      if (content !== undefined && hasReplacedId(content, result.value)) schedule.replaced(performance.now());
       isComparisonDue ||= !isDeepStrictEqual(known, result.value);
       known = result.value;
       step = stepFor(request, known, agreedId);

@@ -119,6 +119,15 @@ describe('the etcd back end', () => {
     expect(await holderAfter(alpha, 'claim')).toBe('peer');
   });
 
+  it('gives the record a new ID although the peer has written since the last poll', async () => {
+    const pair = newPair();
+    const alpha = open(pair);
+    const created = await alpha.ask('create', longMs);
+    const id = created.ok ? created.source?.id : undefined;
+    await holderAfter(open(pair, 'beta', 'alpha'), 'release');
+    expect(await alpha.ask('release', longMs, id)).toMatchObject({ source: { formerId: id } });
+  });
+
   it('follows the replacement of a node, which gets no vote before it has been with the other', async () => {
     const pair = newPair();
     await holderAfter(open(pair), 'create');
