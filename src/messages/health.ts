@@ -29,6 +29,21 @@ export const healthMessages = {
     meaning: 'It may still be partly running there, so neither node starts it.',
     advice: 'Stop it by hand on {node}, then run "pairbeat cleanup {group}" there.',
   },
+  'condition-removed-stop-failed': {
+    what: '{group} is no longer configured, but its stop failed on {node}[, which keeps these resources there: {pinned}].',
+    meaning: 'It may still be partly running there.',
+    advice: 'Stop it by hand on {node}, then run "pairbeat cleanup {group}".',
+  },
+  'condition-removed-stopping': {
+    what: '{group} is no longer configured, and is being stopped on {node}.',
+    meaning: 'The resources that it depends on stay there until it has stopped.',
+    advice: 'Wait until the stop has finished.',
+  },
+  'condition-removed-running': {
+    what: '{group} is no longer configured, but still runs on {node}[, which keeps these resources there: {pinned}].',
+    meaning: 'It is unmanaged, stop-orphan-resources is false, or a resource that depends on it has not stopped yet.',
+    advice: 'Configure it again, or remove that cause so that the cluster stops it.',
+  },
   'condition-resource-dead': {
     what: '{resource} of {group} should run on {node}, but it is not running.',
     whatOfRole: '{group} should be promoted on {node}, but it is not.',

@@ -10,11 +10,11 @@ const bringBack =
 
 export const maintenanceMessages = {
   'left-running': {
-    what: 'This node leaves the cluster, and these unmanaged resources keep running on it: {groups}.',
+    what: 'This node leaves the cluster, and these unmanaged resources and their dependencies keep running on it: {groups}.',
     meaning: 'The peer does not start them until this node is back, fenced or confirmed to be off.',
   },
   'peer-left-running': {
-    what: 'The daemon of {peer} has ended, and these unmanaged resources keep running there: {groups}.',
+    what: 'The daemon of {peer} has ended, and these unmanaged resources and their dependencies keep running there: {groups}.',
     meaning: 'This node does not start them until {peer} is back, fenced or confirmed to be off.',
   },
   'may-run-on-absent-peer': {
@@ -23,7 +23,7 @@ export const maintenanceMessages = {
     advice: bringBack,
   },
   'condition-left-running': {
-    what: '{group} was unmanaged when {peer} went away and may still run there, so it is not started here.',
+    what: '{group}, or a resource that depends on it, was unmanaged when {peer} went away. It may still run there, so it is not started here.',
     advice: 'Start heartbeat on {peer}.',
   },
   'condition-found-waiting': {

@@ -13,6 +13,7 @@ import { upgradeOldOptions } from '../core/cib/old-options.ts';
 import { parseBoolean } from '../core/cib/values.ts';
 import { watchdogTimeoutMs } from '../core/cib/watchdog-options.ts';
 import type { CrmConfiguration, CrmResource } from '../core/config/crm-configuration.ts';
+import { dependencyFields } from '../core/config/resources/dependencies.ts';
 import { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import { withInheritedParameters } from '../core/scheduler/cluster-state/inherited-parameters.ts';
 import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-state.ts';
@@ -24,7 +25,7 @@ import { fencePrioritiesOf } from './fence-priorities.ts';
 import { defaultTimeoutMs } from './operations.ts';
 import { outlineOf } from './outline.ts';
 import { type PreparationEnvironment, type PreparedResources, prepareResources } from './prepare-resources.ts';
-import { localPrerequisites, stopPrerequisites } from './stop-order.ts';
+import { constraintDependencies, localPrerequisites, stopPrerequisites } from './stop-order.ts';
 
 export interface PreparedConfiguration {
   readonly configuration: CrmConfiguration;
@@ -110,11 +111,11 @@ function stopRulesOf(
   const keys = new Set(resources.map(({ id }) => id));
   const stoppedEarlier = stopPrerequisites(cluster, keys);
   const prerequisites = localPrerequisites(cluster, keys);
+  const { colocated, ordered } = constraintDependencies(cluster, keys);
   return Object.fromEntries(
     resources.map(({ id, stopTimeoutMs: timeoutMs, isUnmanaged, isShared }) => {
-      const dependsOn = prerequisites.get(id);
       const optionalFields = {
-        ...(dependsOn === undefined ? {} : { dependsOn }),
+        ...dependencyFields(prerequisites.get(id) ?? [], colocated.get(id) ?? [], ordered.get(id) ?? []),
         ...(isUnmanaged ? { isUnmanaged } : {}),
         ...(isShared ? { isShared } : {}),
       };

@@ -23,6 +23,7 @@ import {
   passiveDevicesAttribute,
   witnessAttribute,
 } from '../core/scheduler/cluster-state/nodes.ts';
+import { pinAttribute } from '../core/scheduler/cluster-state/pins.ts';
 import { StatusEditor } from '../core/scheduler/simulation/status-editor.ts';
 import { hasFenceDevices } from './fence-devices.ts';
 import { isProbeFailure, recordHistory, type StatusOptions, timestampOf } from './resource-history.ts';
@@ -69,7 +70,8 @@ export function withStatus(configured: Cib, question: CrmQuestion, options: Stat
   for (const node of question.nodes)
     for (const [key, presence] of Object.entries({ ...stoppedAll(node.awaited), ...node.resources })) {
       // The promoted role has no history of its own. It is part of that of its instance.
-      if (!isRole(key)) recordHistory(status, node, key, presence, agentIn(primitives, key), options);
+      if (!isRole(key))
+        recordHistory(status, node, key, presence, removedAgent(question, key) ?? agentIn(primitives, key), options);
     }
   return status.finish();
 }
@@ -95,6 +97,15 @@ function formerNodes({ configuration }: Cib, { nodes }: CrmQuestion): CrmNode[] 
 function fencingAttributes(configured: Cib, { witness, canFence }: CrmQuestion): Record<string, string> {
   if (witness !== undefined) return { [witnessAttribute]: 'true' };
   return canFence && !hasFenceDevices(configured) ? { [haCfDeviceAttribute]: 'true' } : {};
+}
+
+/** Returns the agent of a resource that is no longer configured, as the node that runs it names it. */
+function removedAgent({ nodes }: CrmQuestion, key: string): Pick<Primitive, 'class' | 'provider' | 'type'> | undefined {
+  const agent = nodes.map(({ removedAgents }) => removedAgents?.[key]).find((known) => typeof known === 'string');
+  if (agent === undefined) return undefined;
+  const [standard = '', ...rest] = agent.split(':');
+  const provider = standard === 'ocf' ? rest.shift() : undefined;
+  return { class: standard, ...(provider === undefined ? {} : { provider }), type: rest.join(':') };
 }
 
 function agentIn(
@@ -139,6 +150,7 @@ function stateOf(
     // Tells the scheduler which addresses have lost their network carrier on this node, and whether each is banned from
     // the node (`avoided`) or may stay (`lost`).
     ...Object.fromEntries(Object.entries(node.noCarrier ?? {}).map(([key, how]) => [noCarrierAttribute(key), how])),
+    ...Object.fromEntries(Object.entries(node.pinned ?? {}).map(([key, by]) => [pinAttribute(key), instanceOf(by)])),
   }).map(([name, value]): NvPair => ({ id: `status-${id}-${name}`, name, value }));
   return {
     id,

@@ -8,7 +8,7 @@
  * that to hold a resource back while one that it depends on is missing.
  */
 import { infinity } from '../core/cib/values.ts';
-import type { ClusterState, Group, Primitive, Resource } from '../core/scheduler/model.ts';
+import { type ClusterState, type Group, type Primitive, promoted, type Resource } from '../core/scheduler/model.ts';
 import { primitivesOf } from '../core/scheduler/resource-queries.ts';
 import { resourceKeyOf, roleKey } from './resource-keys.ts';
 
@@ -72,6 +72,31 @@ export function localPrerequisites(
   // An instance must run before it can be promoted.
   for (const primitive of primitives) add(roleKey(resourceKeyOf(primitive)), resourceKeyOf(primitive));
   return new Map([...prerequisites].map(([key, keys]) => [key, [...keys]]));
+}
+
+type KeysByKey = Map<string, string[]>;
+
+/** Returns, for each key, the keys that it needs by mandatory colocations, and those that must not stop before it. */
+export function constraintDependencies(
+  { orders, colocations }: ClusterState,
+  known: ReadonlySet<string>,
+): { readonly colocated: KeysByKey; readonly ordered: KeysByKey } {
+  const keysOf = (resources: readonly Resource[], isPromoted: boolean): string[] =>
+    [...new Set(resources.flatMap(primitivesOf).map(resourceKeyOf))]
+      .map((key) => (isPromoted && known.has(roleKey(key)) ? roleKey(key) : key))
+      .filter((key) => known.has(key));
+  const add = (to: KeysByKey, dependents: readonly string[], needed: readonly string[]): void => {
+    for (const key of dependents) to.set(key, [...(to.get(key) ?? []), ...needed.filter((other) => other !== key)]);
+  };
+  const [colocated, ordered]: [KeysByKey, KeysByKey] = [new Map(), new Map()];
+  // With another `node-attribute`, the two resources may run on different nodes.
+  for (const { dependent, dependentRole, primary, primaryRole, score, attribute } of colocations)
+    if (score >= infinity && attribute === '#uname')
+      add(colocated, keysOf([dependent], dependentRole === promoted), keysOf([primary], primaryRole === promoted));
+  for (const { first, firstAction, then, thenAction, kind } of orders)
+    if (kind === 'mandatory' && [firstAction, thenAction].every((action) => action === 'stop' || action === 'demote'))
+      add(ordered, keysOf(first, firstAction === 'demote'), keysOf([then], thenAction === 'demote'));
+  return { colocated, ordered };
 }
 
 /** Calls `add` for each pair of neighbours. "Later" and "earlier" refer to stopping, so `later` is the left one. */

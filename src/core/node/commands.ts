@@ -17,6 +17,7 @@ import { outdatePeer } from './clients/dopd.ts';
 import { checkScriptMessage } from './clients/script-messages.ts';
 import { forwardCleanup, matchesResourceName } from './crm/cleanup.ts';
 import { hasFailedHere } from './crm/failures.ts';
+import { cleanUpRemovedOnPeer } from './crm/removed-resources.ts';
 import { setFailures } from './crm/set-failures.ts';
 import { clearShutdownLocks } from './crm/shutdown-lock.ts';
 import type { NodeCommand, NodeEvent } from './events.ts';
@@ -93,8 +94,9 @@ export function cleanup(
   const groups = state.groups.filter(
     (group) => key === undefined || matchesResourceName(state, group.configuration.key, key),
   );
+  const isRemovedOnPeer = cleanUpRemovedOnPeer(state, key);
   // A node without a CIB cannot know which names exist, and may have failures from a previous daemon.
-  if (groups.length === 0 && key !== undefined && state.options.awaitsCib !== true) {
+  if (groups.length === 0 && !isRemovedOnPeer && key !== undefined && state.options.awaitsCib !== true) {
     replyToCommand(state, requestId, noSuchGroup(state, key));
     return;
   }

@@ -63,6 +63,10 @@ export interface CrmNode {
   readonly called?: Readonly<Record<string, string>>;
   /** The resources to treat as unmanaged there: under `pairbeat unmanage`, or left running by an absent node. */
   readonly unmanaged?: readonly string[];
+  /** The resources that must stay on that node, each with a resource that needs it there (groups/pins.ts). */
+  readonly pinned?: Readonly<Record<string, string>>;
+  /** The agents of resources that may run there but are no longer configured, such as `ocf:heartbeat:Dummy`. */
+  readonly removedAgents?: Readonly<Record<string, string>>;
   /** The resources that are stopped there and cannot start, because the node's unfencing has failed. */
   readonly notUnfencedFor?: readonly string[];
   /** The resources under `shutdown-lock` for that node, with the age of each lock in milliseconds. */

@@ -3,7 +3,7 @@
  * `shutdone` and exits.
  *
  * A group whose stop fails keeps the node in the cluster, because the peer would otherwise start it a second time: S9
- * (a failed stop blocks every start). Resources that the configuration leaves unmanaged keep running, and `shutdone`
+ * (a failed stop blocks every start). Unmanaged resources and their dependencies keep running, and `shutdone`
  * carries a report that lists them: S21 (unmanaged means untouched).
  *
  * A group is a line of haresources, or one resource or Promoted role in crm mode. A manager holds the rules of one
@@ -18,6 +18,7 @@ import { hasAlarm, raiseAlarm } from './alarms.ts';
 import type { GroupState } from './groups/group-state.ts';
 import { staysRunning } from './groups/maintenance.ts';
 import { mayRunHere } from './groups/migration.ts';
+import { pinsHere } from './groups/pins.ts';
 import type { Manager } from './manager.ts';
 import { membershipMachine } from './membership/membership-machine.ts';
 import { presentReport } from './publish.ts';
@@ -60,7 +61,10 @@ export function settleLeaving(state: NodeState, manager: Manager): void {
   // `mayRunHere` also covers a group in an unknown state, and one that is migrating here.
   const held = state.groups.filter((group) => mayRunHere(group) && !isLeftRunning(state, group));
   if (held.length > 0) {
-    if (held.every((group) => group.ownership === 'stopFailed')) refuseToLeave(state, held[0]?.configuration.key ?? '');
+    const failed = held.filter((group) => group.ownership === 'stopFailed');
+    const pins = pinsHere(state, failed);
+    if (held.every((group) => failed.includes(group) || pins.has(group.key)))
+      refuseToLeave(state, failed[0]?.key ?? '');
     return;
   }
   if (isCedingVote(state)) return;

@@ -24,6 +24,7 @@ import type {
 } from '../../core/config/configuration.ts';
 import { type CrmConfiguration, type CrmResource, promotedRole } from '../../core/config/crm-configuration.ts';
 import { clusterAddressType } from '../../core/config/resources/cluster-address.ts';
+import { type StopOrderTable, withUnmanagedFlag } from '../../core/config/resources/stop-order.ts';
 import { leaseTiming, takeoverWaitMs } from '../../core/config/runtime/lease-timing.ts';
 import { watchdogTimeoutSeconds } from '../../core/config/runtime/watchdog.ts';
 import type { Engine } from '../../core/engine.ts';
@@ -32,6 +33,7 @@ import type { PermanentChange } from '../../core/node/clients/script-messages.ts
 import { isQuiet, situationNow } from '../../core/node/crm/question.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
+import { keptForUnmanaged } from '../../core/node/groups/maintenance.ts';
 import type { Message } from '../../core/transport/codec/message.ts';
 import type { PendingAttributes } from '../../io/files/pending-attributes.ts';
 import { nodeHashes } from '../../io/system/hashes.ts';
@@ -100,6 +102,8 @@ export class CrmMode {
   #calls: Readonly<Record<string, AgentCall>> = {};
   #protectionLoss: CrmQuestion['protectionLoss'];
   #alarms: readonly DaemonAlarm[] = [];
+  /** The stop order that the agent host has, and the managed resources that it flags as unmanaged. */
+  #sentOrder: { readonly table: StopOrderTable | undefined; readonly kept: string } | undefined;
   #onFirstAnswer = (): void => undefined;
   #stopRefreshing = (): void => undefined;
   readonly #failoverPlans: FailoverPlanCache;
@@ -238,6 +242,8 @@ export class CrmMode {
     this.#link = new StoreLink({ planner, engine, hashes: nodeHashes, driver, nowUs });
     this.#link.reportPairState();
     this.#stopRefreshing = activity.follow({ intervalMs: planRefreshIntervalMs, run: () => this.#refreshPlans() });
+    this.#sentOrder = { table: live.configuration.crm?.stopOrder, kept: '' };
+    this.#updateGuardian();
     // The configuration arrived after the start had stopped waiting for it.
     if (this.#configured !== undefined && live.configuration.crm !== this.#configured.configuration)
       this.#activateConfiguration();
@@ -254,6 +260,23 @@ export class CrmMode {
   /** Called after each step of the core that may have changed the state of the pair. */
   afterStep(): void {
     this.#link?.reportPairState();
+    this.#updateGuardian();
+  }
+
+  /**
+   * Tells the guardian to leave the dependencies of running unmanaged resources alone. They are flagged as unmanaged,
+   * which the agent host of an older release understands too.
+   */
+  #updateGuardian(): void {
+    if (this.#running === undefined) return;
+    const { engine, host } = this.#running;
+    const table = engine.node.options.crm?.stopOrder;
+    if (table === undefined) return;
+    const keys = keptForUnmanaged(engine.node);
+    const kept = keys.join(' ');
+    if (table === this.#sentOrder?.table && kept === this.#sentOrder.kept) return;
+    this.#sentOrder = { table, kept };
+    host.reconfigure({ stopOrder: withUnmanagedFlag(table, keys, true) });
   }
 
   /** Receives a message from the peer's configuration store. */
@@ -299,6 +322,7 @@ export class CrmMode {
       fenceDevices: fencing?.devices ?? [],
       ...(crm?.stopOrder === undefined ? {} : { stopOrder: crm.stopOrder }),
     });
+    this.#sentOrder = { table: crm?.stopOrder, kept: '' };
     const settings = nodeSettings(live.configuration, devices);
     this.#feedNode({ type: 'reconfigure', nowUs: this.#parts.nowUs(), settings });
   }

@@ -21,6 +21,7 @@ import { createWaitForAllChecker } from './s7-waits-for-all.ts';
 import { createFailedStopChecker } from './s9-failed-stop.ts';
 import { createConstraintOrderChecker } from './s10-constraint-order.ts';
 import { createGroupOrderChecker } from './s10-group-order.ts';
+import { createPinChecker } from './s10-pins.ts';
 import { createRoleOrderChecker } from './s10-roles.ts';
 import { createGenerationChecker } from './s16-generations.ts';
 import { createMemoryChecker } from './s18-bounds.ts';
@@ -50,6 +51,7 @@ export function allCheckers(): readonly Checker[] {
     // CIB.
     createUnmanagedChecker(),
     createMaintenanceChecker(),
+    createPinChecker(),
     // When a split brain ends, the node that ran a group before the partition keeps it.
     createSplitBrainChecker(),
     createPingNodeChecker(),

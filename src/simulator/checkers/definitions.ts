@@ -16,12 +16,29 @@ export const isHeld = (state: OwnershipState): boolean => state !== 'stopped' &&
 export const isInTransition = (state: OwnershipState): boolean => ['starting', 'stopping', 'unknown'].includes(state);
 
 /** Returns whether the last CIB that this machine's processes were given makes the resource unmanaged. */
-export function isUnmanaged({ machine, engine }: Daemon, key: string): boolean {
+function isUnmanaged({ machine, engine }: Daemon, key: string): boolean {
   const { crm } = engine.node.options;
   if (crm === undefined) return machine.host?.stopOrder?.[key]?.isUnmanaged === true;
   const resource = crmResource(crm, key);
   // A deleted resource stays untouched while its node is in maintenance.
   return resource === undefined ? crm.maintenance?.onlyHere !== undefined : resource.isUnmanaged === true;
+}
+
+/** Returns the resources that are ordered after `key`, directly or through others. */
+export function dependentsOf({ files }: Machine, key: string): string[] {
+  const found = new Set([key]);
+  for (const each of found) for (const [first, then] of files.orders ?? []) if (first === each) found.add(then);
+  return [...found].slice(1);
+}
+
+/** Returns whether the resource is unmanaged, or an unmanaged one that may run on this node depends on it. */
+export function outlivesDaemon(daemon: Daemon, key: string): boolean {
+  const mayRun = (name: string): boolean =>
+    daemon.engine.node.groups.some((group) => group.key === name && isHeld(group.ownership));
+  return (
+    isUnmanaged(daemon, key) ||
+    dependentsOf(daemon.machine, key).some((name) => isUnmanaged(daemon, name) && mayRun(name))
+  );
 }
 
 /** Returns how long the lease that the machine's agent host enforces still lasts, or 0. */

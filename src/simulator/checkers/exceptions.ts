@@ -55,6 +55,8 @@ export const checkerExceptions = [
   'S10: the agent host cannot keep a constraint',
   'S10: the CIB makes the dependent unmanaged',
   'S10: a command has made the dependent unmanaged',
+  'S10: the guardian knows the dependent as managed',
+  'S10: the peer runs a pinned resource too',
   'S10: a reload changes the group',
   'S10: the node runs the oldest release',
   'S10: the guardian has stopped the group',

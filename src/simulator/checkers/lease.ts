@@ -17,7 +17,7 @@ import type { Machine } from '../world/machine.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 import { areBothMembers } from './contact.ts';
-import { holdsCededVote, isUnmanaged, leaseLeftUs } from './definitions.ts';
+import { holdsCededVote, leaseLeftUs, outlivesDaemon } from './definitions.ts';
 import { isExcused } from './exceptions.ts';
 
 const ofLogCode: Readonly<Record<string, CoveragePoint>> = {
@@ -111,7 +111,7 @@ function checkLeaseHasEnded(world: World, machine: Machine): void {
 function needsNoLease(daemon: Daemon, key: string): boolean {
   return isExcused(
     'lease: the resource is a clone or unmanaged',
-    isShared(daemon.machine.world, key) || isUnmanaged(daemon, key),
+    isShared(daemon.machine.world, key) || outlivesDaemon(daemon, key),
   );
 }
 

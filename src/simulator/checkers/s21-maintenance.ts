@@ -63,7 +63,7 @@ export function createMaintenanceChecker(): Checker {
  * To hold it is to run it, or possibly run it. `report` is the last list of states that the peer addressed to this run
  * of our daemon, and `latestReport` is its newest list, whichever run that was for.
  */
-function isActiveOnPeer({ world, daemon }: Machine, group: string): boolean {
+export function isActiveOnPeer({ world, daemon }: Machine, group: string): boolean {
   const peer = daemon?.engine.node.peer;
   if (peer?.presence !== 'up' || isShared(world, group)) return false;
   return [peer.report, peer.latestReport].some((report) =>

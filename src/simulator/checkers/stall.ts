@@ -6,7 +6,7 @@
 import type { Daemon } from '../world/daemon.ts';
 import type { Instance } from '../world/truth.ts';
 import type { World } from '../world/world.ts';
-import { isUnmanaged } from './definitions.ts';
+import { outlivesDaemon } from './definitions.ts';
 import { isExcused } from './exceptions.ts';
 
 /** Call this when a daemon resumes, and call the returned function after the daemon has processed its backlog. */
@@ -21,7 +21,7 @@ export function expectRelease(world: World, daemon: Daemon): () => void {
   world.count('stall detected');
   // S21 (unmanaged means untouched): an unmanaged address stays.
   const held: readonly Instance[] = [...world.truth.all(machine.index)].filter(
-    ({ isAddress, group }) => isAddress && !isExcused('F2: the address is unmanaged', isUnmanaged(daemon, group)),
+    ({ isAddress, group }) => isAddress && !isExcused('F2: the address is unmanaged', outlivesDaemon(daemon, group)),
   );
   return () => {
     // A daemon that exited or was killed meanwhile cannot release anything.

@@ -16,8 +16,9 @@ import {
 } from '../../agent-host/guardian/guardian-sender.ts';
 import { groupsLeftRunning, markLeftRunning } from '../../agent-host/guardian/left-running.ts';
 import type { GroupKey } from '../../core/base/types.ts';
-import type { StopOrderTable } from '../../core/config/resources/stop-order.ts';
+import { type StopOrderTable, withUnmanagedFlag } from '../../core/config/resources/stop-order.ts';
 import type { StartEvidence } from '../../core/node/evidence.ts';
+import { keptForUnmanaged } from '../../core/node/groups/maintenance.ts';
 import type {
   GroupRenamed,
   GuardianCredentials,
@@ -107,7 +108,10 @@ export class AgentHost {
 
   /** The stop order that a daemon last sent. The guardian knows only configurations that a daemon has read. */
   get stopOrder(): StopOrderTable | undefined {
-    return this.daemon?.engine.node.options.crm?.stopOrder ?? this.#stopOrder;
+    const node = this.daemon?.engine.node;
+    const table = node?.options.crm?.stopOrder;
+    if (node === undefined || table === undefined) return this.#stopOrder;
+    return withUnmanagedFlag(table, keptForUnmanaged(node), true);
   }
 
   /**
@@ -119,7 +123,7 @@ export class AgentHost {
     this.hasStartingDaemon = false;
     this.sender.daemonConnected(daemon.guardianCredentials);
     // `isLeftRunning` marks the unmanaged resources, which the guardian does not stop.
-    const inventory = markLeftRunning([...this.inventory.values()], this.stopOrder);
+    const inventory = markLeftRunning(markLeftRunning([...this.inventory.values()], this.#stopOrder), this.stopOrder);
     const needsOrder = !this.#machine.isConfigured || inventory.some(({ isLeftRunning }) => isLeftRunning);
     const stopOrder = needsOrder ? this.stopOrder : undefined;
     // A daemon repeats its last order in its greeting to a new host.

@@ -155,6 +155,23 @@ describe.each([true, false])('with fencing: %s', (hasFencing) => {
     expect([pair.runningOn(pair.node1), pair.runningOn(pair.node2)]).toEqual([['vip'], ['vm']]);
   });
 
+  for (const [shape, scene] of Object.entries({ 'earlier members': chain(3), 'promoted instance': replicated() }))
+    it.each(orderly)(`an unmanaged resource keeps its ${shape} through a %s`, (name) => {
+      const pair = new Pair(scene, hasFencing, 'is-managed=false for the last primitive');
+      const mend = accidents[name]!(pair.node1);
+      expect(pair.pass(4).runningOn(pair.node1)).toHaveLength(3);
+      expect(alarmsOf(pair.node2)).not.toContain('may-run-on-absent-peer');
+      mend();
+      expect(pair.pass(3).end().actions).toEqual([]);
+    });
+
+  it.each(orderly)('an unmanaged member that does not run lets the earlier members move at a %s', (name) => {
+    const pair = new Pair(chain(3), hasFencing, 'is-managed=false for the last primitive');
+    pair.move('r2', pair.node1, undefined).node1.daemon?.command({ verb: 'cleanup', group: 'r2', reprobe: true });
+    accidents[name]!(pair.pass(1).node1);
+    expect(pair.pass(4).runningOn(pair.node2)).toEqual(['r0', 'r1']);
+  });
+
   it('a partition in maintenance mode changes nothing', () => {
     const pair = new Pair(replicated(), hasFencing).cut(true).pass(5);
     expect(alarmsOf(pair.node1).includes('fencing-suspended')).toBe(hasFencing);

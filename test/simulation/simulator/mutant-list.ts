@@ -333,6 +333,14 @@ const mutantsOfRules: readonly Mutant[] = [
     situation: 'a group is unmanaged',
   },
   {
+    name: 'a leaving node stops the dependencies of an unmanaged resource',
+    file: 'src/core/node/groups/maintenance.ts',
+    find: 'return runs(key) && dependents.some(runs);',
+    replace: 'return false;',
+    by: 'S10',
+    situation: 'crm: a node with an unmanaged member shuts down',
+  },
+  {
     name: 'an unmanaged group is handed over',
     file: 'src/core/node/haresources/handover.ts',
     find: "group.ownership === 'running' && group.unmanaged === undefined &&",

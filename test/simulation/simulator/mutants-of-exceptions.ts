@@ -218,6 +218,12 @@ const entries: readonly Entry[] = [
   },
   {
     by: 'S10',
+    change: 'a leaving node stops the dependencies of an unmanaged resource',
+    situation: 'crm: a node with an unmanaged member shuts down',
+    exceptions: ['S10: the guardian knows the dependent as managed', 'S10: the peer runs a pinned resource too'],
+  },
+  {
+    by: 'S10',
     change: 'a group is stopped in start order',
     situation: 'a group is handed over',
     exceptions: ['S10: a reload changes the group', 'S10: the guardian has stopped the group'],

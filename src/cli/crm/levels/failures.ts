@@ -21,7 +21,6 @@ import { requireNode } from '../../../admin/nodes.ts';
 import { descendantsOf, isOperationName, resourcesNamed, withoutInstanceNumber } from '../../../admin/resources.ts';
 import { ask } from '../../../client/connection.ts';
 import { success } from '../../../core/base/result.ts';
-import type { ResourceDefinition } from '../../../core/cib/model.ts';
 import { printScore } from '../../../core/cib/values.ts';
 import type { Call, Command } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
@@ -67,11 +66,14 @@ function cleanUp(
   options: { readonly reprobe: boolean },
 ): Promise<number> {
   return withSnapshot(call, async ({ cib }, source) => {
-    // This only checks that the ID names a resource, or a tag of resources.
+    // This only checks that the ID names a resource, a tag of resources, or a deleted resource that may still run.
     const known = resource === undefined ? undefined : resourcesNamed(cib, resource);
-    if (known?.ok === false) return call.refuse(known.problem);
+    const hasHistory = cib.status.nodes.some(({ history }) => history.some(({ id }) => id === resource));
+    if (known?.ok === false && !hasHistory) return call.refuse(known.problem);
     const node = nodeName === undefined ? undefined : requireNode(cib, nodeName);
     if (node?.ok === false) return call.refuse(node.problem);
+    const parts = known?.ok === true ? known.value.flatMap((each) => [each, ...descendantsOf(each)]) : [];
+    const ids = resource === undefined ? undefined : [resource, ...parts.map(({ id }) => id)];
     const selection = { resource, node: node?.value };
     const subject = `the failures of ${resource ?? 'all resources'}${node === undefined ? '' : ` on ${node.value.uname}`}`;
     const isProbing = options.reprobe && source.isLive;
@@ -80,7 +82,7 @@ function cleanUp(
       return commitChange(call, (current) => success({ cib: withoutFailures(current, selection), message }));
     return requestFromDaemon(call, {
       intent: `clear ${subject}${isProbing ? ', and request a new probe' : ''}`,
-      dryRunNote: call.context.options.dryRun ? await failedStopsText(call, known?.value, node?.value.uname) : '',
+      dryRunNote: call.context.options.dryRun ? await failedStopsText(call, ids, node?.value.uname) : '',
       send: (runDir) => requestCleanup(runDir, cib, selection, options),
       message,
       data: { resource: resource ?? 'all' },
@@ -88,15 +90,14 @@ function cleanUp(
   });
 }
 
-/** Returns the warning about the failed stops that a cleanup would clear. Without `resources`, it covers all. */
+/** Returns the warning about the failed stops that a cleanup would clear. Without `ids`, it covers all. */
 async function failedStopsText(
   { context }: Call,
-  resources: readonly ResourceDefinition[] | undefined,
+  ids: readonly string[] | undefined,
   node: string | undefined,
 ): Promise<string> {
   const status = await ask(context.system.directories.runDir, 'status', {});
   if (!status.ok) return 'After a failed stop, a cleanup is your assurance that the resource has stopped.\n';
-  const ids = resources?.flatMap((resource) => [resource, ...descendantsOf(resource)]).map(({ id }) => id);
   // `roleOf` is set for the promoted role of an instance.
   const groups = status.value.groups.filter(
     ({ key, roleOf = key }) => ids?.includes(withoutInstanceNumber(roleOf)) ?? true,

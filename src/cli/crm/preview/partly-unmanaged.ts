@@ -1,6 +1,6 @@
 /**
  * Builds the warning that the crm shell prints when a command unmanages only some members of a group, or puts only some
- * into maintenance. The cluster can still stop and move the other members, which may take the service down.
+ * into maintenance. The cluster can still stop the later members, which may take the service down.
  */
 import type { Cib } from '../../../core/cib/model.ts';
 
@@ -23,7 +23,7 @@ export function partlyUnmanagedWarnings(
     if (named.length === 0 || named.length === members.length) return [];
     return [
       `This applies only to ${named.join(', ')}, not to the rest of the group ${group.id}. If heartbeat stops on its node, ` +
-        'the managed members are stopped or moved while the unmanaged ones stay, which can take the service down. ' +
+        'the members before an unmanaged one stay with it, but those after it are stopped, which can take the service down. ' +
         `To include the whole group, run "${command(group.id)}".`,
     ];
   });

@@ -4,13 +4,17 @@
  * The table is derived from the CIB's groups and mandatory orders. Resources that do not depend on each other stop in
  * parallel.
  */
-export interface StopOrderEntry {
+
+import { type Dependencies, dependenciesOfRemoved } from './dependencies.ts';
+
+export interface StopOrderEntry extends Dependencies {
   /** The resources that must stop before this one. */
   readonly after: readonly string[];
   readonly timeoutMs: number;
-  /** The resources that must run on the same node before this one starts. */
-  readonly dependsOn?: readonly string[];
-  /** The resource is in maintenance or has `is-managed=false`, so it is left running. */
+  /**
+   * The resource is in maintenance or has `is-managed=false`, so it is left running. In the guardian's copy, the
+   * dependencies of such a resource have the flag too while it runs.
+   */
   readonly isUnmanaged?: true;
   /** The resource may run on both nodes. A new daemon needs to know that before it has the CIB. */
   readonly isShared?: true;
@@ -31,7 +35,7 @@ export function withRemovedResources(
   for (const [key, before] of Object.entries(former ?? {})) {
     const { after } = before;
     const present = next[key];
-    if (removed.has(key)) table[key] = before;
+    if (removed.has(key)) table[key] = { ...before, ...dependenciesOfRemoved(key, former ?? {}, next) };
     else if (present !== undefined && after.some((earlier) => removed.has(earlier)))
       table[key] = {
         ...present,
@@ -76,4 +80,15 @@ export function inStopOrder(held: ReadonlySet<string>, table: StopOrderTable | u
   };
   for (const key of held) add(key);
   return [...order];
+}
+
+/** Returns the table with the flag `isUnmanaged` of the given entries set or cleared. */
+export function withUnmanagedFlag(table: StopOrderTable, keys: Iterable<string>, isSet: boolean): StopOrderTable {
+  const changed = [...keys].flatMap((key): [string, StopOrderEntry][] => {
+    const entry = table[key];
+    if (entry === undefined || (entry.isUnmanaged === true) === isSet) return [];
+    const { isUnmanaged: _, ...managed } = entry;
+    return [[key, isSet ? { ...managed, isUnmanaged: true } : managed]];
+  });
+  return changed.length === 0 ? table : { ...table, ...Object.fromEntries(changed) };
 }

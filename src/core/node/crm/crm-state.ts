@@ -118,6 +118,8 @@ export interface CrmState extends UnmanagedAtPeerStore {
   /** The time since which the peer has had a different configuration. */
   differsSinceUs?: Microseconds | undefined;
   failures: readonly OwnFailure[];
+  /** The removed resources that failed to stop on the absent peer, and that a cleanup has confirmed to be stopped. */
+  cleanedUpOnPeer?: readonly string[] | undefined;
   /** The names given to a cleanup before the configuration was known, which is needed to expand a group or a clone. */
   deferredCleanups?: readonly string[] | undefined;
   /** `failures` as it was last written to disk. */

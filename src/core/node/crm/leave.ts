@@ -13,12 +13,14 @@
 import { heldStoppingBefore, inStopOrder } from '../../config/resources/stop-order.ts';
 import { stopGroup } from '../groups/group-driver.ts';
 import { isUnmanaged, staysRunning } from '../groups/maintenance.ts';
+import { pinsHere } from '../groups/pins.ts';
 import { knownStopOrder } from '../known-stop-order.ts';
 import { digestDigits } from '../ownership/crm-report.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
 import { peerCrmReport } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
+import { pinsOfUnstoppedOnPeer } from './peer-pins.ts';
 import { basisOf, questionFor } from './question.ts';
 
 /**
@@ -33,8 +35,14 @@ export function stopInOrderOnLeave(state: NodeState): void {
   // A peer of an older release also orders stops of unmanaged resources, which this node refuses, and would wait for
   // them forever. This node then stops the rest itself.
   if (isPlanned && !peerReport.stops.some((key) => isUnmanaged(state, { key }))) return;
+  const pins = pinsHere(
+    state,
+    state.groups.filter((group) => !staysRunning(state, group)),
+  );
   // The list is reversed, so that resources without an order between them stop from the last configured to the first.
-  const held = state.groups.filter((group) => isYetToStop(group) && !staysRunning(state, group)).toReversed();
+  const held = state.groups
+    .filter((group) => isYetToStop(group) && !staysRunning(state, group) && !pins.has(group.key))
+    .toReversed();
   const [next] = inStopOrder(new Set(held.map(({ key }) => key)), knownStopOrder(state));
   const group = held.find(({ key }) => key === next);
   // If the next resource is still starting or stopping, a later call continues. The argument `stopped` is its state
@@ -54,8 +62,11 @@ export function stopsForLeavingPeer(state: NodeState, crm: CrmState): string[] {
   // state that it last answered for, as text.
   if (crm.settledBasis !== basisOf(questionFor(state, crm))) return [];
   const table = knownStopOrder(state);
+  const pins = pinsOfUnstoppedOnPeer(state);
   const held = new Set(
-    report.groups.filter((group) => isYetToStop(group) && group.staysRunning !== true).map(({ key }) => key),
+    report.groups
+      .filter((group) => isYetToStop(group) && group.staysRunning !== true && !pins.has(group.key))
+      .map(({ key }) => key),
   );
   // In a cycle of orders, one resource has to begin.
   const [first] = inStopOrder(held, table);

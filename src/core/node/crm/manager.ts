@@ -73,6 +73,7 @@ import {
 } from './plan-runner.ts';
 import { scoringInstances, waitsForOrderedInstances, waitsForScores } from './promotion-scores.ts';
 import { basisOf, isQuiet, questionFor, situationOf } from './question.ts';
+import { removedHere } from './removed-resources.ts';
 import { handleFailCountRequest } from './set-failures.ts';
 import { clearShutdownLocks, settleShutdownLocks } from './shutdown-lock.ts';
 import { setStandby } from './standby.ts';
@@ -162,6 +163,8 @@ function settle(state: NodeState): void {
   settleCoordinator(state, crm);
   settleLivePeerFencing(state, crm);
   settleConfigurationDifference(state, crm);
+  // A report of the peer supersedes an administrator's confirmation.
+  if (crm.cleanedUpOnPeer !== undefined && state.peer.presence === 'up') crm.cleanedUpOnPeer = undefined;
   // Our expired failures are dropped, and the peer's new ones get the time from which their age counts.
   dropExpired(state, crm);
   trackPeerFailures(state, crm, peerCrmReport(state)?.failures);
@@ -217,6 +220,7 @@ export function handlePlannerLost({ crm }: NodeState): void {
 function buildCrmReport(state: NodeState): CrmReport | undefined {
   const { crm, options } = state;
   if (crm === undefined || options.crm === undefined) return undefined;
+  const removed = removedHere(state);
   return {
     coordinator: crm.coordinator ?? options.self,
     // This is false unless the node is a member whose planner answers.
@@ -230,6 +234,7 @@ function buildCrmReport(state: NodeState): CrmReport | undefined {
     ...suspendedMonitorsAtPeer(state, crm),
     ...scoringHere(state, crm),
     ...formerNamesHere(state),
+    ...(removed.length === 0 ? {} : { removed }),
     ...(requestsOwnFencing(state, crm) ? { requestsFencing: true } : {}),
     ...ownFencePriority(state),
   };

@@ -9,6 +9,7 @@
 import { peerStatementOf } from '../ownership/facts.ts';
 import type { NodeState } from '../state.ts';
 import type { RunningPlan } from './crm-state.ts';
+import { removedOnPeer } from './removed-resources.ts';
 
 const placeOf = (resource: string, node: string): string => `${resource} ${node}`;
 /** A failed stop is tracked too. The plan may fence a node for it, which is needless if the stop succeeds after all. */
@@ -31,6 +32,8 @@ export function runningNow(state: NodeState): ReadonlySet<string> {
     // `stopFailedAtPeer` covers that case.
     if (group.stopFailedAtPeer) places.add(failedStopAt(group.key, peer));
   }
+  for (const { key, ownership } of removedOnPeer(state))
+    if (ownership === 'stopFailed') places.add(failedStopAt(key, peer));
   return places;
 }
 

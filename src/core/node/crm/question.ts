@@ -22,21 +22,26 @@
 import { compareText } from '../../base/types.ts';
 import { type CrmFailure, type CrmNode, type CrmPresence, type CrmQuestion, isDegradedResult } from '../crm-plan.ts';
 import type { GroupState } from '../groups/group-state.ts';
-import { runsUnconfirmed } from '../groups/maintenance.ts';
+import { isKeptAfterRemoval, runsUnconfirmed } from '../groups/maintenance.ts';
+import { type Pins, pinsHere } from '../groups/pins.ts';
 import { isReloading, needsRestart } from '../groups/reload-parameters.ts';
 import { formerAgentNames } from '../groups/renaming/identity.ts';
 import { competingPeerStatement } from '../groups/split-brain.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import { guardianHasStoppedAll, guardianVerdict } from '../ownership/peer-guardian.ts';
+import type { RemovedResource } from '../ownership/report-state.ts';
 import { isUnmanagedOnPeer, mayRunUnmanagedAtPeer, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { quorumOf } from '../quorum.ts';
 import { type NodeState, needsProof, stageOf } from '../state.ts';
 import { failedUnfencing, failedUnfencingAtPeer, requiresUnfencing } from '../storage-access.ts';
+import { traitsOf } from '../traits.ts';
 import { noCarrierAt } from './carrier.ts';
 import { peerCrmReport } from './coordinator.ts';
 import type { CrmState } from './crm-state.ts';
 import { ownFailures, peerFailures } from './failures.ts';
+import { pinsOnPeer } from './peer-pins.ts';
+import { removedHere, removedOnPeer } from './removed-resources.ts';
 
 /** The state that the scheduler is told for each ownership state. It is unrelated to the `presence` of the peer. */
 const presences: Readonly<Record<OwnershipState, CrmPresence>> = {
@@ -76,7 +81,11 @@ export function situationNow(state: NodeState): CrmQuestion | undefined {
   // Building a question updates `peerFailureSeenUs`, so a copy is used below: reading the status must not change the
   // state.
   const question = questionFor(state, { ...crm, peerFailureSeenUs: new Map(crm.peerFailureSeenUs) });
-  const nodes = question.nodes.map((node) => ({ ...node, underWay: underWayOn(state, node.name) }));
+  const nodes = question.nodes.map((node) => ({
+    ...node,
+    underWay: underWayOn(state, node.name),
+    ...removedAgentsField(node.name === state.options.self ? removedHere(state) : peerCrmReport(state)?.removed),
+  }));
   // No coordinator is chosen before the first CIB. Scripts wait for one before they commit, so a member is shown.
   const members = nodes.filter((node) => node.state === 'member').map(({ name }) => name);
   const coordinator = crm.coordinator ?? (state.options.awaitsCib === true ? members.sort(compareText)[0] : undefined);
@@ -88,6 +97,9 @@ export function situationNow(state: NodeState): CrmQuestion | undefined {
   };
 }
 
+const removedAgentsField = (removed: readonly RemovedResource[] = []): Pick<CrmNode, 'removedAgents'> =>
+  removed.length === 0 ? {} : { removedAgents: Object.fromEntries(removed.map(({ key, agent }) => [key, agent])) };
+
 /** The action that is shown for each state. */
 const actionsByState: Readonly<Partial<Record<OwnershipState, 'start' | 'stop' | 'probe'>>> = {
   starting: 'start',
@@ -96,19 +108,25 @@ const actionsByState: Readonly<Partial<Record<OwnershipState, 'start' | 'stop' |
 };
 
 function underWayOn(state: NodeState, name: string): NonNullable<CrmNode['underWay']> {
-  return Object.fromEntries(
-    state.groups.flatMap((group) => {
+  const stopping = name === state.options.self ? [] : removedStoppingOnPeer(state);
+  return Object.fromEntries([
+    ...stopping.map((key) => [key, 'stop']),
+    ...state.groups.flatMap((group) => {
       const ownership = name === state.options.self ? ownState(state, group) : peerOwnership(state, group);
       const action = ownership === undefined ? undefined : actionsByState[ownership];
       return action === undefined ? [] : [[group.key, action]];
     }),
-  );
+  ]);
 }
+
+const removedStoppingOnPeer = (state: NodeState): string[] =>
+  removedOnPeer(state).flatMap(({ key, ownership }) => (ownership === 'stopping' ? [key] : []));
 
 /** Returns whether no action is in progress on either node, so that an answer will still fit when it arrives. */
 export function isQuiet(state: NodeState): boolean {
   // Without the agent host, the process that runs resource agents, no plan could be carried out.
   if (!state.hostReady) return false;
+  if (removedStoppingOnPeer(state).length > 0) return false;
   const isBusy = (ownership: OwnershipState | undefined): boolean =>
     ownership !== undefined && presences[ownership] === 'changing';
   return state.groups.every(
@@ -142,13 +160,13 @@ export function basisOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string {
 }
 
 /**
- * Returns the basis without what a plan expects to change: the resource states, the shutdown locks, and whether an
+ * Returns the basis without what a plan expects to change: the resource states, pins and shutdown locks, and whether an
  * instance has been restarted since its promotion failed.
  */
 export function situationOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string {
   return JSON.stringify({
     ...rest,
-    nodes: nodes.map(({ awaited: _, ...node }) => ({
+    nodes: nodes.map(({ awaited: _, pinned: _pinned, ...node }) => ({
       ...withoutAges({ ...node, failures: node.failures.map(withoutRestartMark) }),
       resources: {},
     })),
@@ -192,10 +210,17 @@ function ownNode(state: NodeState, crm: CrmState, withResources: boolean): CrmNo
       stageOf(state),
       state.groups.filter(({ unmanaged }) => unmanaged !== undefined),
     ),
+    ...(withResources ? pinnedField(pinsHere(state), (key) => traitsOf(state).isUnmanaged(state, key)) : {}),
     ...awaitedAt(state, crm, state.options.self),
     ...noCarrierAt(crm, state.options.self),
     ...(failedUnfencing(state) === undefined ? {} : notUnfencedField(state, ({ ownership }) => ownership)),
   };
+}
+
+/** An unmanaged resource needs no pin. */
+function pinnedField(pins: Pins, isUnmanaged: (key: string) => boolean): Pick<CrmNode, 'pinned'> {
+  const managed = [...pins].filter(([key]) => !isUnmanaged(key));
+  return managed.length === 0 ? {} : { pinned: Object.fromEntries(managed) };
 }
 
 /** A resource that already runs on that node may stay. So a promoted role is not listed, as its instance would stop. */
@@ -244,6 +269,7 @@ function peerNode(state: NodeState, crm: CrmState, withResources: boolean): CrmN
     attributes: isPeerUp ? Object.fromEntries(state.attributes.peer) : {},
     ...formerNamesField(isPeerUp ? peerReport?.formerNames : undefined),
     ...unmanagedFieldOfPeer(state),
+    ...(withResources ? pinnedField(pinsOnPeer(state), (key) => isUnmanagedOnPeer(state, key)) : {}),
     ...awaitedAt(state, crm, state.options.peer),
     ...noCarrierAt(crm, state.options.peer),
     ...(failedUnfencingAtPeer(state) === undefined
@@ -271,12 +297,13 @@ function awaitedAt({ nowUs }: NodeState, { shutdownLocks = [] }: CrmState, name:
 }
 
 const resourcesAtPeer = (state: NodeState): CrmNode['resources'] =>
-  Object.fromEntries(
-    state.groups.flatMap((group) => {
+  Object.fromEntries([
+    ...removedOnPeer(state).map(({ key, ownership }) => [key, ownership === 'stopFailed' ? 'stop-failed' : 'running']),
+    ...state.groups.flatMap((group) => {
       const presence = presenceAtPeer(state, group);
       return presence === undefined ? [] : [[group.configuration.key, presence]];
     }),
-  );
+  ]);
 
 /**
  * Returns the peer's state for the scheduler: `gone` if its resources may be taken over, and `lost` if it has to be
@@ -339,5 +366,10 @@ function isLeftRunningAtPeer(state: NodeState, { key, isShared }: GroupState): b
 }
 
 function peerOwnership(state: NodeState, group: NodeState['groups'][number]): OwnershipState | undefined {
-  return state.peer.presence === 'up' ? peerStatementOf(state, group)?.ownership : undefined;
+  const statement = state.peer.presence === 'up' ? peerStatementOf(state, group) : undefined;
+  // The probe of a removed resource that is kept may never be decided, as in `ownState`.
+  const isFound = statement?.probeResult === 'service' || statement?.probeResult === 'address';
+  return isFound && statement.ownership === 'unknown' && isKeptAfterRemoval(state, group)
+    ? 'running'
+    : statement?.ownership;
 }

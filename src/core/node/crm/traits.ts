@@ -13,10 +13,11 @@
  */
 
 import { type CrmConfiguration, isUnmanagedIn } from '../../config/crm-configuration.ts';
-import { type StopOrderTable, withRemovedResources } from '../../config/resources/stop-order.ts';
+import { type StopOrderTable, withRemovedResources, withUnmanagedFlag } from '../../config/resources/stop-order.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { knownStopOrder } from '../known-stop-order.ts';
 import type { ManagerTraits } from '../manager-traits.ts';
+import { isHeld } from '../ownership/ownership-state.ts';
 import type { NodeSettings } from '../settings.ts';
 import type { NodeState } from '../state.ts';
 
@@ -114,14 +115,18 @@ function stopOrderAdopted(state: NodeState): void {
  * have to be stopped.
  */
 function withOrderOfRemoved(
-  { groups }: NodeState,
+  { groups, peer }: NodeState,
   configuration: CrmConfiguration,
   formerOrder: StopOrderTable | undefined,
 ): CrmConfiguration {
   const configured = new Set(configuration.resources.map(({ id }) => id));
-  const removed = new Set<string>(groups.flatMap(({ key }) => (configured.has(key) ? [] : [key])));
+  const heldByPeer = peer.report?.groups.filter(({ ownership }) => isHeld(ownership)) ?? [];
+  const removed = new Set<string>([...groups, ...heldByPeer].flatMap(({ key }) => (configured.has(key) ? [] : [key])));
   if (removed.size === 0 || configuration.stopOrder === undefined) return configuration;
-  return { ...configuration, stopOrder: withRemovedResources(configuration.stopOrder, formerOrder, removed) };
+  const stopOrder = withRemovedResources(configuration.stopOrder, formerOrder, removed);
+  // A removed resource has lost its own `is-managed`, so the same answer holds for all of them.
+  const areUnmanaged = [...removed].some((key) => isUnmanagedIn(configuration, key));
+  return { ...configuration, stopOrder: withUnmanagedFlag(stopOrder, removed, areUnmanaged) };
 }
 
 /** Moves the fail counts of a renamed resource to its new name. */

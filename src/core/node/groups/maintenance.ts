@@ -9,9 +9,13 @@
  * that the peer does not run the group.
  */
 
+import { derived } from '../../base/derived.ts';
+import type { CrmConfiguration } from '../../config/crm-configuration.ts';
+import { dependenciesOf } from '../../config/resources/dependencies.ts';
 import type { InventoryEntry } from '../agents.ts';
 import type { NodeState } from '../state.ts';
 import { traitsOf } from '../traits.ts';
+import { findGroup } from './find-group.ts';
 import type { GroupState } from './group-state.ts';
 
 /**
@@ -36,8 +40,49 @@ export function wasLeftRunning(state: NodeState, group: GroupState, entries: rea
  * probe is the check whether a resource already runs, so until it ends the resource may be running.
  */
 export function staysRunning(state: NodeState, group: GroupState): boolean {
-  return (group.ownership === 'running' || group.probe !== undefined) && isUnmanaged(state, group);
+  return (
+    (group.ownership === 'running' || group.probe !== undefined) &&
+    (isUnmanaged(state, group) || isKeptForUnmanaged(state, group))
+  );
 }
+
+/** Returns whether the resource runs here, or is being probed after it has run or been found here. */
+export const isKnownToRun = ({ ownership, probe }: GroupState): boolean =>
+  ownership === 'running' || (probe !== undefined && (probe.recorded || probe.running.length > 0));
+
+/** Maps each managed resource to the unmanaged ones that depend on it. */
+const unmanagedDependents = derived(({ resources, stopOrder }: CrmConfiguration): ReadonlyMap<string, string[]> => {
+  const unmanaged = new Set(resources.flatMap(({ id, isUnmanaged }) => (isUnmanaged === true ? [id] : [])));
+  const dependents = new Map<string, string[]>();
+  if (unmanaged.size === resources.length) return dependents;
+  for (const id of unmanaged)
+    for (const key of dependenciesOf([id], stopOrder, 'anyNode').keys())
+      if (!unmanaged.has(key)) dependents.set(key, [...(dependents.get(key) ?? []), id]);
+  return dependents;
+});
+
+/** Returns whether a managed resource outlives the daemon, because an unmanaged one that runs here depends on it. */
+function isKeptForUnmanaged(state: NodeState, { key }: { readonly key: string }): boolean {
+  const { crm } = state.options;
+  const dependents = crm && unmanagedDependents(crm).get(key);
+  if (dependents === undefined) return false;
+  const runs = (name: string): boolean => {
+    const group = findGroup(state, name);
+    return group !== undefined && isKnownToRun(group);
+  };
+  return runs(key) && dependents.some(runs);
+}
+
+/** Returns the managed resources that the guardian has to leave running. */
+export function keptForUnmanaged(state: NodeState): string[] {
+  const { crm } = state.options;
+  const candidates = crm && unmanagedDependents(crm).keys();
+  return [...(candidates ?? [])].filter((key) => isKeptForUnmanaged(state, { key }));
+}
+
+/** Returns whether the resource was removed from the CIB, and maintenance or `stop-orphan-resources=false` keeps it. */
+export const isKeptAfterRemoval = ({ options }: NodeState, { wanted }: GroupState): boolean =>
+  wanted === undefined && options.crm?.keepsRemoved === true;
 
 /**
  * Returns whether a probe has found an unmanaged resource running that the gate cannot accept: the peer is absent, or
@@ -47,6 +92,7 @@ export function staysRunning(state: NodeState, group: GroupState): boolean {
  */
 export function runsUnconfirmed(state: NodeState, group: GroupState): boolean {
   const { probe } = group;
-  if (probe?.isReported !== true || probe.running.length === 0 || !isUnmanaged(state, group)) return false;
+  if (probe?.isReported !== true || probe.running.length === 0) return false;
+  if (!staysRunning(state, group)) return isKeptAfterRemoval(state, group);
   return state.peer.presence !== 'up' || group.wanted === undefined;
 }

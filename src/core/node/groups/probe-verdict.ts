@@ -26,7 +26,7 @@ import { copyRanks, type GroupStatement } from '../ownership/report-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import type { GroupState, Probe } from './group-state.ts';
-import { isUnmanaged } from './maintenance.ts';
+import { isUnmanaged, staysRunning } from './maintenance.ts';
 import { copyRankOf, hasAddress, isProbedAsUnmanaged } from './probe-state.ts';
 import { isBeingRenamed, peerHoldOfSameResource } from './renaming/identity.ts';
 import { mustStopBothCopies, peerCopyOf } from './second-copy.ts';
@@ -36,7 +36,7 @@ type Verdict = 'wait' | 'keep' | 'release';
 /** Decides what becomes of a group that was found running, by the table at the top of this file. */
 export function decideVerdict(state: NodeState, group: GroupState, probe: Probe): Verdict {
   const { peer } = state;
-  if (stageOf(state) === 'leaving') return isUnmanaged(state, group) ? 'wait' : 'release';
+  if (stageOf(state) === 'leaving') return staysRunning(state, group) ? 'wait' : 'release';
   if (probe.conflict && !mayOutlastConflict(state, probe)) return 'release';
   if (mustStopBothCopies(state, group)) return 'release';
   // Keeping it would start or promote a resource that may never have run here, even against a ban or its target role.

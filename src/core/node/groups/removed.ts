@@ -19,6 +19,7 @@ import { isHeld } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import type { GroupState } from './group-state.ts';
+import { pinsHere } from './pins.ts';
 import { applyRenames, isBeingRenamed, runsUntilPeerReloads } from './renaming/identity.ts';
 import { stopRoleFirst } from './roles.ts';
 import { waitingAmong } from './stop-order.ts';
@@ -29,8 +30,9 @@ export function settleRemoved(state: NodeState): void {
   applyRenames(state);
   // Maintenance mode and the cluster option `stop-orphan-resources=false` leave removed resources running.
   if (state.options.crm?.keepsRemoved === true) return;
+  const pins = pinsHere(state);
   const removed = state.groups.filter((group) => {
-    if (group.wanted !== undefined) return false;
+    if (group.wanted !== undefined || pins.has(group.key)) return false;
     // In haresources mode, a line whose first resource has changed keeps running until the peer has reloaded too.
     group.awaitsPeerReload = runsUntilPeerReloads(state, group, state.options.groups);
     return !group.awaitsPeerReload;

@@ -25,7 +25,7 @@ import { isFoundRunning } from '../ownership/report-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import type { GroupState } from './group-state.ts';
-import { isUnmanaged } from './maintenance.ts';
+import { isKeptAfterRemoval, isUnmanaged, staysRunning } from './maintenance.ts';
 import { checkAllNow } from './monitor.ts';
 import { startProbe } from './probe.ts';
 import { isReloading } from './reload-parameters.ts';
@@ -77,7 +77,7 @@ export function reprobeFoundByPeer(state: NodeState, group: GroupState): void {
   if (group.ownership !== 'running' || group.isShared || state.peer.presence !== 'up' || !state.peer.fresh) return;
   const theirs = peerCopyOf(state, group);
   const isFound = theirs?.ownership === 'unknown' && isFoundRunning(theirs.probeResult);
-  if (isFound && state.hostReady && isUnmanaged(state, group)) reprobe(state, group);
+  if (isFound && state.hostReady && staysRunning(state, group)) reprobe(state, group);
 }
 
 /** Probes a group after a cleanup or a refresh. Where a probe could disturb a running group, its monitors run instead. */
@@ -91,6 +91,8 @@ export function probeAfterCleanup(state: NodeState, group: GroupState): void {
 /** Returns whether a running group would be adopted at once if a probe found it running. */
 function staysIfFound(state: NodeState, group: GroupState): boolean {
   if (!traitsOf(state).probesOnCleanup(state) || stageOf(state) !== 'member' || !state.hostReady) return false;
+  // A removed resource has no monitor, so only a probe can show that it was stopped by hand.
+  if (isKeptAfterRemoval(state, group) && group.unmanaged === undefined) return true;
   if (group.wanted === undefined || group.unmanaged !== undefined || isReloading(group)) return false;
   // A promotable instance and its role depend on each other's state, and their monitors tell the role too.
   const isPromotable = state.groups.some(({ configuration }) => configuration.roleOf === group.key);

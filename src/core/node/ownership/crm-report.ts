@@ -8,6 +8,7 @@
  *   pbcrq   monitors to suspend                pbcrk   former names that agents receive, as CURRENT/FORMER
  *   pbcre   a request to be fenced             pbcrw   its priority in a fencing race
  *   pbcrb   instances whose agents may be setting promotion scores
+ *   pbcrd   removed resources that may still run, as NAME/AGENT/PINNED/PINNED...
  *
  * notification-fields.ts adds the fields for clone notifications.
  *
@@ -20,7 +21,7 @@ import type { Field, Message } from '../../transport/codec/message.ts';
 import { textOf, textOfFields } from '../../transport/codec/message.ts';
 import type { CrmFailure } from '../crm-plan.ts';
 import { decodeNotifications, encodeNotifications } from './notification-fields.ts';
-import type { CrmReport } from './report-state.ts';
+import type { CrmReport, RemovedResource } from './report-state.ts';
 
 /** The most failures that a node keeps and reports. More would make keepalives long, and the oldest matter least. */
 export const failuresMax = 64;
@@ -57,6 +58,7 @@ export function encodeCrmReport(report: CrmReport): Field[] {
   // These are the receiver's instances that the plan is about to demote or stop.
   if (suspendedMonitors !== undefined) fields.push({ name: 'pbcrq', value: suspendedMonitors.join(' ') });
   if (report.scoring !== undefined) fields.push({ name: 'pbcrb', value: report.scoring.join(' ') });
+  if (report.removed !== undefined) fields.push({ name: 'pbcrd', value: report.removed.map(removedText).join(' ') });
   if (formerNames !== undefined)
     fields.push({ name: 'pbcrk', value: Object.entries(formerNames).map(pairText).join(' ') });
   // The coordinator asks the receiver to fence it if its own plan demands that, for example after a failed stop.
@@ -78,6 +80,7 @@ export function decodeCrmReport(message: Message): CrmReport | undefined {
   const suspendedMonitors = listField(message, 'pbcrq');
   const scoring = listField(message, 'pbcrb');
   const formerNames = listField(message, 'pbcrk').map((text) => text.split('/'));
+  const removed = listField(message, 'pbcrd').map(removedOf);
   const fencePriority = textOf(message, 'pbcrw') ?? '';
   if (failures.length > failuresMax || failures.includes(undefined)) return undefined;
   return {
@@ -92,12 +95,22 @@ export function decodeCrmReport(message: Message): CrmReport | undefined {
     ...(outdated === undefined ? {} : { outdated: outdated.split(' ') }),
     ...(suspendedMonitors.length === 0 ? {} : { suspendedMonitors }),
     ...(scoring.length === 0 ? {} : { scoring }),
+    ...(removed.length === 0 ? {} : { removed }),
     ...(formerNames.length === 0
       ? {}
       : { formerNames: Object.fromEntries(formerNames.map(([name, former = '']) => [name, former])) }),
     ...(textOf(message, 'pbcre') === 'fence' ? { requestsFencing: true } : {}),
     ...(/^-?\d{1,15}$/.test(fencePriority) ? { fencePriority: Number(fencePriority) } : {}),
   };
+}
+
+/** The agent is only displayed, so separators in its name are simply replaced. */
+const removedText = ({ key, agent, pins }: RemovedResource): string =>
+  [key, agent.replace(/[\s/]/g, '_'), ...pins].join('/');
+
+function removedOf(text: string): RemovedResource {
+  const [key = '', agent = '', ...pins] = text.split('/');
+  return { key, agent, pins };
 }
 
 const pairText = ([name, former]: readonly [string, string]): string => `${name}/${former}`;

@@ -116,6 +116,13 @@ export interface PingReport {
   readonly disputed?: number;
 }
 
+/** A resource that is no longer in the CIB, with the resources that it keeps on its node (groups/pins.ts). */
+export interface RemovedResource {
+  readonly key: string;
+  readonly agent: string;
+  readonly pins: readonly string[];
+}
+
 /** A clone notification that the coordinator orders. */
 export interface NotifyCall extends CrmNotify {
   /** The ID, which is unique within the coordinator's incarnation. */
@@ -156,6 +163,8 @@ export interface CrmReport {
   readonly failures: readonly Omit<CrmFailure, 'ageMs'>[];
   /** The resources that need a restart, usually because their parameters have changed. */
   readonly outdated?: readonly string[];
+  /** The removed resources that may still run on the sender. An older release does not send them. */
+  readonly removed?: readonly RemovedResource[];
   /** By resource, the former name that its agent on the sender still receives (groups/renaming/agent-names.ts). */
   readonly formerNames?: Readonly<Record<string, string>>;
   /**

@@ -16,6 +16,7 @@
 
 import { derived } from '../../base/derived.ts';
 import { isUnmanagedIn } from '../../config/crm-configuration.ts';
+import { dependenciesOf } from '../../config/resources/dependencies.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeState } from '../state.ts';
 import { traitsOf } from '../traits.ts';
@@ -90,9 +91,14 @@ export function isUnmanagedOnPeer({ options }: NodeState, key: string): boolean 
   return maintenance?.onlyHere?.includes(key) !== true && isUnmanagedIn(configuration, key);
 }
 
-/** Returns those of the peer's unmanaged resources that the cluster is to manage again. */
-export const managedAgainAtPeer = (state: NodeState): string[] =>
-  unmanagedAtPeer(state).filter((key) => !isUnmanagedOnPeer(state, key));
+/** Returns the resources that the peer left running, except those that are still unmanaged and their dependencies. */
+export function managedAgainAtPeer(state: NodeState): string[] {
+  const unmanaged = unmanagedAtPeer(state).filter((key) => isUnmanagedOnPeer(state, key));
+  const needed = dependenciesOf(unmanaged, state.options.crm?.stopOrder, 'anyNode');
+  return unmanagedAtPeer(state)
+    .filter((key) => !isUnmanagedOnPeer(state, key))
+    .filter((key) => !needed.has(key));
+}
 
 /**
  * Restores the record at boot. It also applies to a peer with another name, because a renamed machine still runs what

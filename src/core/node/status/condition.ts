@@ -22,6 +22,7 @@ import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import { mayRunUnmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { traitsOf } from '../traits.ts';
+import { removedProblems } from './removed.ts';
 
 /**
  * `down`: at least one group is not serving, as far as this node knows. `degraded`: all groups are serving, but
@@ -64,7 +65,8 @@ export function conditionProblems(state: NodeState, knowledge = ownKnowledge(sta
   const groups = wanted
     .filter(({ configuration: { roleOf = '' } }) => found.get(roleOf)?.state !== 'down')
     .map(({ key }) => found.get(key));
-  const problems = [...groups, peerProblem(state)].filter((problem) => problem !== undefined);
+  const removed = removedProblems(state).map((problem): ConditionProblem => ({ state: 'degraded', problem }));
+  const problems = [...groups, ...removed, peerProblem(state)].filter((problem) => problem !== undefined);
   return problems.sort((left, right) => Number(right.state === 'down') - Number(left.state === 'down'));
 }
 

@@ -13,6 +13,7 @@
  * blocks A if B cannot run; A `triggered-by` B makes A needed if B is needed; A `unless` B drops A if B is needed.
  */
 
+import { pinReason } from '../cluster-state/pins.ts';
 import {
   type Action,
   type Assignment,
@@ -69,8 +70,22 @@ export function addLifecycle(graph: GraphBuilder, primitive: Primitive): Lifecyc
   const lifecycle: Lifecycle = { primitive, assignment, stops, demotes, start, promote };
   graph.lifecycles.set(primitive, lifecycle);
   orderLifecycle(graph, lifecycle);
+  if (quorumEffect !== 'stop') blockPinnedStops(graph, lifecycle);
   addReload(graph, lifecycle);
   return lifecycle;
+}
+
+/** A pinned primitive is stopped or demoted only if it gets its role back on the same node. */
+function blockPinnedStops(graph: GraphBuilder, { primitive, stops, demotes, start, promote }: Lifecycle): void {
+  for (const action of [...stops, ...demotes]) {
+    const isStop = action.task === 'stop';
+    const why = action.node && pinReason(primitive, action.node, isStop ? 'instance' : 'role');
+    if (why === undefined) continue;
+    for (const undo of isStop ? [start] : [start, promote]) {
+      // A dependency on an empty list can never be satisfied.
+      addDependency(graph, action, 'blocked-with', undo !== undefined && undo.node === action.node ? [undo] : [], why);
+    }
+  }
 }
 
 /** Adds a stop or a demotion on `node`. The action is required if `why` gives a reason, and optional otherwise. */

@@ -30,6 +30,7 @@ import { type HistoryRecord, type HistorySummary, summarizeHistory } from './his
 import { HistoryRules, type PrimitiveConfiguration } from './history-rules.ts';
 import { markForFencing, type NodeDraft } from './nodes.ts';
 import { findPartialMigrations, type PartialMigrations } from './partial-migrations.ts';
+import { pinAttribute } from './pins.ts';
 
 export type PrimitiveStatus = Pick<
   Primitive,
@@ -179,7 +180,10 @@ function findPresences(
       blocked = blockedBy(unresolvedStop);
     if (role === stopped) continue;
 
-    const isManagedOnOfflineNode = !node.online && !node.pending && options.unmanaged === undefined;
+    // A node leaves the dependencies of an unmanaged resource running too.
+    const isPinned =
+      failure === undefined && [name, primitive.id].some((key) => node.attributes.has(pinAttribute(key)));
+    const isManagedOnOfflineNode = !node.online && !node.pending && options.unmanaged === undefined && !isPinned;
     // A node in maintenance may leave with its resources running, and is fenced only if one of them has failed.
     if (
       isManagedOnOfflineNode &&

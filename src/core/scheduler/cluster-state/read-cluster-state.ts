@@ -14,11 +14,12 @@ import {
   stopped,
   type TicketDependency,
 } from '../model.ts';
-import { primitivesOf } from '../resource-queries.ts';
+import { hasLeft, primitivesOf } from '../resource-queries.ts';
 import { CibReader, type Mutable } from './cib-reader.ts';
 import { readConstraints } from './constraints.ts';
 import { withInheritedParameters } from './inherited-parameters.ts';
 import { canFenceWithoutCibDevice, markForFencing, type NodeDraft, readNodes, unavailableReason } from './nodes.ts';
+import { pinReason } from './pins.ts';
 import { ResourceTreeReader } from './resources.ts';
 import { moveSurplusToEnd } from './surplus-instances.ts';
 
@@ -82,8 +83,8 @@ function applyTicketLoss(tickets: readonly TicketDependency[]): void {
 }
 
 /**
- * Makes a primitive unmanaged if it runs on a node in maintenance or the cluster lacks a fence device. Also drops its
- * shutdown lock if it is active on a node that is to be fenced.
+ * Makes a primitive unmanaged if it runs on a node in maintenance, is pinned to a node that has left, or the cluster
+ * lacks a fence device. Also drops its shutdown lock if it is active on a node that is to be fenced.
  */
 function finishPrimitive(primitive: Mutable<Primitive>, nodes: readonly Node[], lacksFenceDevice: boolean): void {
   const { active, options } = primitive;
@@ -99,6 +100,10 @@ function finishPrimitive(primitive: Mutable<Primitive>, nodes: readonly Node[], 
     };
   else if (options.unmanaged === undefined && lacksFenceDevice)
     primitive.options = { ...options, unmanaged: { rule: 'no-fence-device' } };
+  for (const { node } of active) {
+    const pin = hasLeft(node) ? pinReason(primitive, node, 'instance') : undefined;
+    if (pin !== undefined) primitive.options = { unmanaged: pin, ...primitive.options };
+  }
   // A node that is fenced has not shut down cleanly, so no resource waits for it.
   // `lockedTo` is the node for whose return the resource waits under `shutdown-lock`.
   if (active.some(({ node }) => node.fence !== undefined)) delete primitive.lockedTo;

@@ -39,6 +39,10 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
     cause: 'it is active on more than one node',
     advice: 'Stop it manually on the node where it should not run.',
   },
+  pinned: {
+    cause: '{by} depends on it and may still run on {pinnedOn}',
+    advice: 'Let the cluster manage {by} again, or stop it by hand and run "crm resource refresh {by}".',
+  },
   // States of a node.
   standby: { cause: '{by} is in standby', advice: 'Run "crm node online {by}" to use it again.' },
   offline: { cause: '{by} is offline', advice: 'Start the cluster on {by} to use it again.' },

@@ -10,6 +10,7 @@
 import { addScores, infinity } from '../../cib/values.ts';
 import { noCarrierOf } from '../cluster-state/carrier.ts';
 import { checkBanAttribute } from '../cluster-state/checks.ts';
+import { pinReason } from '../cluster-state/pins.ts';
 import { agentPromotionScore } from '../cluster-state/promotion-score.ts';
 import { append } from '../collections.ts';
 import type { ClusterState, Node, Primitive, Reason, Resource } from '../model.ts';
@@ -25,6 +26,7 @@ export function collectBaseScores(cluster: ClusterState): ScoreTable {
     addStickiness(primitive, table);
     addFailureBans(primitive, failCounts, table);
     addLockAndCarrierBans(primitive, table);
+    addPinBans(primitive, table);
   }
   for (const resource of cluster.resources) addHealthAndOptIn(resource, cluster, locatedNodes, table);
   for (const primitive of cluster.primitives) addAgentScores(primitive, table);
@@ -71,6 +73,22 @@ function addLockAndCarrierBans(primitive: Primitive, table: ScoreTable): void {
     const cause = node.attributes.get(checkBanAttribute(primitive.id));
     if (cause !== undefined && primitive.options.unmanaged === undefined)
       table.ban(primitive, nodeIndex, { rule: 'check', by: node.name, fields: { cause } });
+  }
+}
+
+/** Keeps a pinned primitive or promoted role off the other node, unless it may be on both at once. */
+function addPinBans(primitive: Primitive, table: ScoreTable): void {
+  const clone = enclosingClone(primitive);
+  for (const part of clone?.promotable === true ? (['instance', 'role'] as const) : (['instance'] as const)) {
+    if (clone !== undefined && !clone.unique && (part === 'role' ? clone.promotedMax : clone.max) > 1) continue;
+    const reasons = table.nodes.map((node) => pinReason(primitive, node, part));
+    const why = reasons.find((reason) => reason !== undefined);
+    if (why === undefined) continue;
+    for (const [nodeIndex, reason] of reasons.entries()) {
+      if (reason !== undefined) continue;
+      if (part === 'role') table.addForPromotion(clone ?? primitive, nodeIndex, -infinity, why);
+      else table.ban(primitive, nodeIndex, why);
+    }
   }
 }
 

@@ -133,5 +133,6 @@ function resolutionOf({ needed, prevented, action }: ActionState): Resolution {
  */
 function isDropped(action: Action, cause: Cause): boolean {
   if (cause === undefined || !('kind' in cause)) return false;
+  if (cause.why.rule === 'pinned') return false;
   return cause.kind === 'unless' || (cause.others.length === 0 && action.task !== 'pseudo');
 }

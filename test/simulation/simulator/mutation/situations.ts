@@ -126,6 +126,10 @@ export const situations = {
     scene: { ...replicated(), orders: [] },
     script: 'at 2s node1 stop; until 4s',
   },
+  'crm: a node with an unmanaged member shuts down': {
+    scene: chain(3),
+    script: `${bothCommit('is-managed=false for the last primitive')}; at 3s node1 stop; until 5s`,
+  },
   'crm: a stop keeps failing': {
     scene: chain(1),
     script:

@@ -154,3 +154,28 @@ it('does not retry a failed stop, because the CIB decides what follows', () => {
   const { tuning } = withResources(configuration!, configured.configuration);
   expect([configuration!.tuning.stopRetryMax, tuning.stopRetryMax]).toEqual([10, 1]);
 });
+
+it('has the guardian leave the dependency of an unmanaged resource alone, only while that resource runs', () => {
+  const stopOrder = {
+    vip: { after: ['web'], timeoutMs: 1000 },
+    web: { after: [], timeoutMs: 1000, dependsOn: ['vip'], isUnmanaged: true },
+  } as const;
+  const resources = [
+    { ...resource, id: 'vip' },
+    { ...resource, isUnmanaged: true },
+  ] as const;
+  const { configuration } = parse({ haCf: `${baseHaCf}crm on\n` });
+  const live = createLiveConfiguration(
+    withResources(configuration!, { ...configured.configuration, resources, stopOrder }),
+  );
+  const engine = engineOf(live.configuration);
+  for (const group of engine.node.groups) group.ownership = 'running';
+  const flags: unknown[] = [];
+  const reconfigure: AgentHost['reconfigure'] = (sent) => void flags.push(sent.stopOrder?.['vip']?.isUnmanaged);
+  crm.connect({ activity: new Activity(), driver: { feed() {} }, live, host: { reconfigure }, engine });
+  crm.afterStep();
+  expect(flags).toEqual([true]);
+  engine.node.groups[1]!.ownership = 'stopped';
+  crm.afterStep();
+  expect(flags).toEqual([true, undefined]);
+});

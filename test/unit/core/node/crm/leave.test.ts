@@ -50,9 +50,9 @@ it('nothing is stopped in maintenance mode', () => {
   expect(stopsAfter(inMaintenance)).toEqual([]);
 });
 
-it('an unmanaged end of a chain keeps running, and the managed rest is stopped in order', () => {
+it('an unmanaged end of a chain keeps running with the whole chain, and the rest is stopped', () => {
   const batches = stopsAfter(reload(cibOf(chain(notManaged), {}, onNode1)));
-  expect(ofChain(batches)).toEqual([['database'], ['disk']]);
+  expect(ofChain(batches)).toEqual([]);
   expect(batches.flat()).toContain('beside');
 });
 

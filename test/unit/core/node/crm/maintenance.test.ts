@@ -89,7 +89,9 @@ it('an older peer that leaves in maintenance mode is ordered to stop each chain 
 });
 
 it('a leaving node ignores an older coordinator that orders an unmanaged resource stopped, and stops the rest', () => {
-  const pair = pairWith(cibOf(chain(), {}, onNode1('all')), cibOf(chain(notManaged), {}, onNode1('all')));
+  const websiteFirst = (meta: string) =>
+    cibOf(`<group id="all">${dummy('website', meta)}${dummy('disk')}${dummy('database')}</group>`, {}, onNode1('all'));
+  const pair = pairWith(websiteFirst(''), websiteFirst(notManaged));
   const { node1, node2 } = pair.nodes;
   node1.forget().dispatch({ type: 'stopRequested' });
   const { fields } = node2.ofType('advertise').at(-1)!;

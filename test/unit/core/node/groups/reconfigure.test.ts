@@ -7,6 +7,7 @@ import type { GroupConfiguration } from '../../../../../src/core/config/configur
 import { planChange } from '../../../../../src/core/node/groups/change-plan.ts';
 import { reportedLists } from '../../../../../src/core/node/groups/reservations.ts';
 import { digestOfLists, resourceId, toReportedResources } from '../../../../../src/core/node/groups/resource-lists.ts';
+import { conditionProblems } from '../../../../../src/core/node/status/condition.ts';
 import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import { inventoryOf, LoneNode, ms, node1, nodeOptions, resourceOf, vip, web } from '../lone-node.ts';
 
@@ -290,6 +291,23 @@ it('a group starts without a resource that another group failed to stop', () => 
   reread(node, [{ ...vip, resources: nonEmpty(vip.resources.slice(0, 1)) }, web, mail]).pass(1000);
   expect(node.states.split(' ')[0]).toBe('stopFailed');
   expect(node.operations.filter((words) => words.includes('mail'))).toEqual(['start mail#0']);
+});
+
+it('a removed resource that fails to stop keeps the earlier resources of its line on the node', () => {
+  const node = LoneNode.settled();
+  node.answer = ({ action, resource }) => (action === 'stop' && resource.written === 'apache' ? 'failed' : 'done');
+  reread(node, [{ ...vip, resources: nonEmpty(vip.resources.slice(0, 1)) }, web]).pass(1000);
+  node.command({ verb: 'standby', scope: 'all' }).dispatch({ type: 'stopRequested' });
+  expect(new Set(node.pass(1000).changes)).toEqual(new Set(['stop vip#1']));
+  expect(node.alarms).toContain('leave-refused');
+});
+
+it('the status shows a removed line that the peer has failed to stop', () => {
+  const node = reread(LoneNode.settled(), [vip]);
+  node.peerReports({}, { groups: [{ key: 'web', ownership: 'stopFailed', takenUnfenced: false, owner: web.owner }] });
+  expect(conditionProblems(node.state).map(({ problem }) => problem)).toEqual([
+    { code: 'condition-removed-stop-failed', fields: { group: 'web', node: 'node2', pinned: '' } },
+  ]);
 });
 
 describe('a group whose owner changes', () => {
