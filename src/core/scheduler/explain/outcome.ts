@@ -5,6 +5,7 @@
  * scheduler for the daemon) uses it to compare decisions.
  */
 
+import { pinReason } from '../cluster-state/pins.ts';
 import {
   type Decision,
   type Dependency,
@@ -30,7 +31,7 @@ export interface PrimitiveOutcome {
   readonly promoted: boolean;
   /** Why it will not run, is not touched, or will not be promoted. */
   readonly cause?: Cause;
-  /** The cluster does not act on it, because it is unmanaged, in maintenance or blocked. */
+  /** The cluster does not act on it, because it is unmanaged, in maintenance, blocked or pinned. */
   readonly untouchable?: true;
 }
 
@@ -61,6 +62,13 @@ export function outcomeOf({ placement, actions, resolutions }: Decision, primiti
     promoted: false,
     cause,
   });
+
+  for (const node of from) {
+    const pin = pinReason(primitive, node, 'instance');
+    if (pin === undefined || resolutionOf('stop', node)?.outcome !== 'blocked') continue;
+    const staysPromoted = isPromotedNow(primitive) && resolutionOf('demote', node)?.outcome !== 'scheduled';
+    return { primitive, from, to: node, promoted: staysPromoted, cause: pin, untouchable: true };
+  }
 
   const assignment = placement.assignments.get(primitive);
   if (assignment?.node === undefined) return notRunning(assignment?.why);

@@ -206,7 +206,9 @@ describe.each<Name>(['node1', 'node2'])('while %s coordinates', (coordinator) =>
       const writer = shown.cluster.primitives.find(({ id }) => id === 'writer');
       expect(writer).toMatchObject({ removed: true, class: 'ocf', provider: 'heartbeat', type: 'Dummy' });
       expect(writer?.active.map((each) => [each.node.name, each.failure?.operation])).toEqual([['node1', failed]]);
-      expect(explain(shown, 'disk')?.sentence).toContain('writer depends on it and may still run on node1');
+      expect(explain(shown, 'disk')?.sentence).toBe(
+        'disk runs on node1, and the cluster does not act on it: writer depends on it and may still run on node1.',
+      );
     }
   });
 
