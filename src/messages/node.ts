@@ -339,6 +339,19 @@ const startRefusals: MessageTable = {
     meaning: 'The peer may run the same address or service as part of another group.',
     advice: 'Make haresources the same on both nodes and restart heartbeat.',
   },
+  'start-refused-resources-reserved': {
+    what: 'Not started: a change of the configuration is still moving or renaming its resources.',
+  },
+  'start-refused-no-instance': { what: 'Not promoted: its instance does not run on this node, or is unmanaged.' },
+  'start-refused-backing-off': { what: 'Not started: the delay after its last failed start has not passed.' },
+  'start-refused-may-run-at-peer': { what: 'Not started: its group may also run on the peer.' },
+  'start-refused-cut-off': {
+    what: 'Not started: this node has lost its network carrier, which may be why it does not hear the peer.',
+  },
+  'start-refused-exclusive-role': { what: 'Not promoted: another instance of the clone may be promoted.' },
+  'start-refused-probe-not-seen': {
+    what: 'Not kept yet: the peer does not know that it was found here, and may be starting it.',
+  },
   'start-refused-not-member': { what: 'Not started: this node is not a member of the cluster.' },
   'start-refused-not-stopped-here': { what: 'Not started: it is not in a stopped state on this node ({letter}).' },
   'start-refused-peer-not-seen': { what: 'Not started: the peer has not been seen yet, and initdead has not expired.' },

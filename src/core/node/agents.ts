@@ -30,14 +30,17 @@ export type AgentAction =
    */
   | 'reload-agent';
 
-export interface Operation {
+/** The actions after which a resource runs here. A promotion is the `start` of a Promoted role. */
+export type StartAction = 'start' | 'migrate_from';
+
+export interface Operation<Action extends AgentAction = AgentAction> {
   /** Unique within one run of the daemon. */
   readonly id: number;
   readonly group: GroupKey;
   /** The position of the resource in its group. Resources stop in the reverse order. */
   readonly index: number;
   readonly resource: ResourceConfiguration;
-  readonly action: AgentAction;
+  readonly action: Action;
   readonly timeoutMs: number;
   /**
    * Set on a `start` that is not urgent (a cold start). The built-in address agent then first checks for up to 0.1 s

@@ -19,9 +19,9 @@ import type { GroupKey, NodeName } from '../base/types.ts';
 import type { PingTarget, ResourceConfiguration } from '../config/configuration.ts';
 import type { Field, Message } from '../transport/codec/message.ts';
 import type { NodeStatus } from '../transport/events.ts';
-import type { GroupRenamed, Operation } from './agents.ts';
+import type { AgentAction, GroupRenamed, Operation, StartAction } from './agents.ts';
 import type { CrmQuestion } from './crm-plan.ts';
-import type { StartEvidence } from './evidence.ts';
+import type { Permit } from './evidence.ts';
 import type { FenceAction } from './fencing/settings.ts';
 import type { UnfenceAction } from './fencing/unfencing-state.ts';
 import type { FailoverRecord } from './milestones.ts';
@@ -41,7 +41,12 @@ export type NodeEffect =
    * Runs an agent. Only ownership/gate.ts emits a `start`, together with the reason why the peer cannot be running the
    * resource: S2 (every start has true evidence).
    */
-  | { readonly type: 'operation'; readonly operation: Operation; readonly evidence?: StartEvidence }
+  | { readonly type: 'operation'; readonly operation: Operation<StartAction>; readonly evidence: Permit }
+  | {
+      readonly type: 'operation';
+      readonly operation: Operation<Exclude<AgentAction, StartAction>>;
+      readonly evidence?: undefined;
+    }
   /**
    * Adds resources that already run to the guardian's inventory, without calling an agent. There is no result. The
    * guardian stops only what is in its inventory, so it would otherwise leave them running.

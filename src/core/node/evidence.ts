@@ -24,7 +24,7 @@ export type StartEvidence =
       /** The peer's ownership state in that report, encoded as journals store it. Read it with `decodeOwnership`. */
       readonly letter: StateLetter;
       /**
-       * The group was found running here, and this incarnation has held it since its first report. So this node need
+       * The group was found running here, and the peer has read that this node holds it. So this node need
        * not be the group's owner, which is normally the only node that may start it without the other's permission.
        */
       readonly found?: true;
@@ -84,6 +84,17 @@ export type StartEvidence =
       readonly sinceUs: Microseconds;
       readonly first: FirstEvidence;
     };
+
+declare const issuedFor: unique symbol;
+
+/**
+ * Evidence for which the gate has also checked every other condition. The mark exists only for the compiler, so a permit
+ * is stored and recorded as plain evidence. Only ownership/gate.ts may apply the mark.
+ */
+export type Permit<Purpose extends PermitPurpose = PermitPurpose> = StartEvidence & { readonly [issuedFor]: Purpose };
+
+/** To start a stopped group, keep one that was found running, receive a migration, or start part of a running group. */
+export type PermitPurpose = 'start' | 'keep' | 'arrival' | 'part';
 
 /**
  * The kind of evidence of a group's original start. `adopted` means that a previous daemon of this boot started the

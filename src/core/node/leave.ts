@@ -46,7 +46,7 @@ export function stopRequested(state: NodeState): void {
     record: { kind: 'handoverRequested', us: state.nowUs, reason: 'stop', from: self, to: peer },
   });
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'leaving', fields: {} } });
-  state.membership = advance<undefined, typeof membershipMachine>(membershipMachine, state.membership, {
+  state.membership = advance(membershipMachine, state.membership, {
     type: 'stopRequested',
   }).snapshot;
 }
@@ -68,7 +68,7 @@ export function settleLeaving(state: NodeState, manager: Manager): void {
     return;
   }
   if (isCedingVote(state)) return;
-  state.membership = advance<undefined, typeof membershipMachine>(membershipMachine, state.membership, {
+  state.membership = advance(membershipMachine, state.membership, {
     type: 'emptied',
   }).snapshot;
   const groups = state.groups.filter(mayRunHere).map(({ key }) => key);

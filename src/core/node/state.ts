@@ -75,7 +75,7 @@ export interface NodeState {
   /** The length of that wait. It is extended while the peer is heard but does not receive our packets. */
   waitMs: number;
   /** This node's stage: joining, member, paused (after a stall), leaving or left. Read it with `stageOf`. */
-  membership: StoredSnapshot<undefined>;
+  membership: StoredSnapshot<typeof membershipMachine>;
   /** Whether an agent host is connected, so that agents can run. */
   hostReady: boolean;
   /** This node has no state from an earlier run, so any running resource was started before the cluster existed. */
@@ -83,7 +83,7 @@ export interface NodeState {
   readonly peer: PeerState;
   groups: GroupState[];
   /** The phase of a planned move of groups between the nodes. `handover` says which groups move, and why. */
-  handoverPhase: StoredSnapshot<undefined>;
+  handoverPhase: StoredSnapshot<typeof handoverMachine>;
   handover: Handover | undefined;
   /** An `hb_takeover` command that waits for the peer to hand the groups over. */
   pendingTakeover: PendingTakeover | undefined;
@@ -199,7 +199,7 @@ export function createNode(options: NodeOptions, generation: number): NodeState 
   };
 }
 
-export const stageOf = (state: NodeState): ReportStage => state.membership.value as ReportStage;
+export const stageOf = (state: NodeState): ReportStage => state.membership.value;
 
 /**
  * Returns when the wait for an unheard peer ends. The timer and the rules must share this rounding, because `waitMs`

@@ -10,7 +10,7 @@
  */
 
 import { usPerMs } from '../../core/base/types.ts';
-import type { EngineEffect } from '../../core/engine.ts';
+import type { Operation } from '../../core/node/agents.ts';
 import type { StartEvidence } from '../../core/node/evidence.ts';
 import { decodeOwnership } from '../../core/node/ownership/state-letters.ts';
 import { isShared } from '../world/clones.ts';
@@ -25,7 +25,7 @@ import { isExcused } from './exceptions.ts';
 import { hasFencingDisabled, ignoresItsDevices } from './fencing-disabled.ts';
 
 type Fenced = Extract<StartEvidence, { kind: 'peerFenced' }>;
-type Start = Extract<EngineEffect, { type: 'operation' }>;
+type Start = { readonly operation: Operation; readonly evidence?: StartEvidence | undefined };
 
 export function createEvidenceChecker(): Checker {
   /** The daemon runs that have shut down cleanly, as `NODE GENERATION`. */
@@ -37,7 +37,7 @@ export function createEvidenceChecker(): Checker {
         const operation = effect.operations.find(({ isAdopted }) => isAdopted === true);
         const evidence = daemon.engine.node.groups.find(({ key }) => key === operation?.group)?.evidence;
         if (operation !== undefined && evidence !== undefined)
-          check(world, daemon, { type: 'operation', operation, evidence }, evidence, left);
+          check(world, daemon, { operation, evidence }, evidence, left);
       }
       if (effect.type !== 'operation' || effect.operation.action !== 'start') return;
       if (effect.evidence === undefined)

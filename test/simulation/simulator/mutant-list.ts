@@ -770,8 +770,8 @@ const mutantsOfRules: readonly Mutant[] = [
   },
   {
     name: 'a part of a group starts although the group may run on the peer',
-    file: 'src/core/node/groups/group-driver.ts',
-    find: "if (group.snapshot.value === 'filling' && mayRunAtPeer(state, group))",
+    file: 'src/core/node/ownership/gate.ts',
+    find: 'if (mayRunAtPeer)',
     replace: 'if (false)',
     test: 'test/unit/core/node/groups/monitor.test.ts',
   },

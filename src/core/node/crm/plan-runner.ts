@@ -22,20 +22,19 @@
  */
 
 import type { CrmTask } from '../crm-plan.ts';
+import { mayOffer } from '../groups/exclusive-roles.ts';
 import { findGroup } from '../groups/find-group.ts';
 import { sendToGroup, startGroup } from '../groups/group-driver.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { beginMigration } from '../groups/migration.ts';
-import { isReadyToStart } from '../groups/reconfigure.ts';
-import { hasItsInstance, stopRoleFirst } from '../groups/roles.ts';
-import { factsFor, peerStatementOf } from '../ownership/facts.ts';
-import { evidenceFor } from '../ownership/gate.ts';
+import { stopRoleFirst } from '../groups/roles.ts';
+import { startFactsFor } from '../groups/start-facts.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
+import { permitStart } from '../ownership/gate.ts';
 import { isHeld, isMigrating, isOffered } from '../ownership/ownership-state.ts';
 import { isStepFull } from '../pace.ts';
-import { isTooCutOffFor } from '../ping/carrier-view.ts';
 import type { NodeState } from '../state.ts';
 import type { CrmState, RunningPlan } from './crm-state.ts';
-import { isFreeOfExclusiveRoles, mayOffer } from './exclusive-roles.ts';
 import { clearCrmFailures } from './failures.ts';
 import { waitsForLostPeer } from './lost-peer.ts';
 import { beginCall, hasPendingNotifications, isCallOver } from './notifications.ts';
@@ -161,16 +160,13 @@ function startHere(state: NodeState, group: GroupState): boolean {
   return startIfPermitted(state, group);
 }
 
-/** Starts a stopped group here if the ownership gate and the other preconditions permit it. Returns whether it did. */
+/** Starts a stopped group here if the ownership gate permits it. Returns whether it did. */
 export function startIfPermitted(state: NodeState, group: GroupState): boolean {
-  // `isReadyToStart` is false while a configuration change or the delay after a failure holds the group back.
-  // `hasItsInstance` is false for a Promoted role whose instance is not running or is under `pairbeat unmanage`.
-  if (group.ownership !== 'stopped' || !isReadyToStart(state, group) || !hasItsInstance(state, group)) return false;
-  const evidence = evidenceFor(factsFor(state, group));
-  // A node that has lost its own network carrier must not conclude from the peer's silence that it may take over. A
-  // Promoted role also waits while another instance of a globally unique clone may be promoted.
-  if (!evidence.ok || isTooCutOffFor(state, evidence.value) || !isFreeOfExclusiveRoles(state, group)) return false;
-  startGroup(state, group, evidence.value);
+  // Collecting the facts announces a back-off, which concerns only a stopped group.
+  if (group.ownership !== 'stopped') return false;
+  const permit = permitStart(startFactsFor(state, group));
+  if (!permit.ok) return false;
+  startGroup(state, group, 'start', permit.value);
   return true;
 }
 

@@ -62,7 +62,7 @@ export const needsEnforcement = ({ pairRule }: FencingState): boolean =>
 
 export interface FencingState {
   /** The state of the current request (request-machine.ts). */
-  phase: StoredSnapshot<undefined>;
+  phase: StoredSnapshot<typeof fenceRequestMachine>;
   /** The number of the current request, by which a late result of an earlier one is recognized. */
   requestId: number;
   requestedUs: Microseconds;
@@ -226,7 +226,7 @@ export const noProof = '{}';
 export const isOrderedByOperator = ({ ordered, confirmation }: FencingState): boolean =>
   ordered !== undefined || confirmation?.attemptsBeforeInsisting !== undefined;
 
-export const fencePhaseOf = (fencing: FencingState): FencePhase => fencing.phase.value as FencePhase;
+export const fencePhaseOf = (fencing: FencingState): FencePhase => fencing.phase.value;
 
 /**
  * A `pairbeat confirm-off` in progress. If a device reports ON and the administrator insists by repeating it, the peer

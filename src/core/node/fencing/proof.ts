@@ -79,7 +79,7 @@ export function adoptProof(state: NodeState, proof: FenceProof | undefined, with
   // Moves the fence request to its phase `confirmed`. The event `operatorConfirmed` skips the attempts, whoever gave
   // the proof.
   for (const event of [{ type: 'operatorConfirmed' }, { type: 'recorded' }] as const)
-    fencing.phase = advance<undefined, typeof fenceRequestMachine>(fenceRequestMachine, fencing.phase, event).snapshot;
+    fencing.phase = advance(fenceRequestMachine, fencing.phase, event).snapshot;
   fencing.proof = proof;
   // A peer that is off runs nothing, so the list of unmanaged resources that it left running is emptied.
   if (proof.by !== 'witness') noteUnmanaged(state, []);

@@ -502,11 +502,7 @@ function wakeAt(state: NodeState, atUs: Microseconds): void {
 /** Moves the request to its next phase (request-machine.ts). The event must be valid in the current phase. */
 function step(state: NodeState, event: FenceRequestEvent): void {
   const { fencing } = state;
-  const { snapshot, changed } = advance<undefined, typeof fenceRequestMachine>(
-    fenceRequestMachine,
-    fencing.phase,
-    event,
-  );
+  const { snapshot, changed } = advance(fenceRequestMachine, fencing.phase, event);
   assert(changed, `fencing: the event ${event.type} is not valid in the phase ${fencing.phase.value}`);
   fencing.phase = snapshot;
 }

@@ -17,17 +17,17 @@
  */
 
 import { assert } from '../../base/assert.ts';
-import { advance } from '../../base/machine.ts';
+import { advance, type MachineAction } from '../../base/machine.ts';
 import { arm, disarm } from '../../base/timers.ts';
 import { type GroupKey, usPerMs, usPerSecond } from '../../base/types.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
 import { heldStoppingBefore } from '../../config/resources/stop-order.ts';
 import type { AgentAction, InventoryEntry, Operation, OperationResult } from '../agents.ts';
 import { endAlarm, raiseAlarm } from '../alarms.ts';
-import type { StartEvidence } from '../evidence.ts';
+import type { Permit, StartEvidence } from '../evidence.ts';
 import { knownStopOrder } from '../known-stop-order.ts';
 import { mayRunAtPeer } from '../ownership/facts.ts';
-import { authorizeStart, evidenceForPart } from '../ownership/gate.ts';
+import { authorizeStart, permitPart } from '../ownership/gate.ts';
 import { changeOwnership, unpublished } from '../ownership/ownership-record.ts';
 import { isOffered } from '../ownership/ownership-state.ts';
 import { decodeOwnership } from '../ownership/state-letters.ts';
@@ -49,16 +49,23 @@ import { chooseAgentName, resetAgentName } from './renaming/identity.ts';
 /** A group that ran here this recently is started without the check for another user of its address (`isColdStart`). */
 const recentRunUs = 10 * usPerSecond;
 
+/** The permit that each event needs. `start` also completes a group of which a probe has found a part. */
+interface PermitOfEvent {
+  readonly start: Permit<'start' | 'keep'>;
+  readonly adopt: Permit<'keep'>;
+  readonly arrive: Permit<'arrival'>;
+}
+
 /**
- * Begins to start a group, which is possible only here. The evidence is stored, and passed to the gate for each
+ * Begins to start a group, which is possible only here. The permit is stored, and passed to the gate for each
  * resource. `event` is `arrive` for the target's half of a live migration, and `adopt` for a running resource that is
  * kept without calling its agent.
  */
-export function startGroup(
+export function startGroup<Event extends keyof PermitOfEvent>(
   state: NodeState,
   group: GroupState,
-  evidence: StartEvidence,
-  event: 'start' | 'arrive' | 'adopt' = 'start',
+  event: Event,
+  evidence: PermitOfEvent[Event],
 ): void {
   // A resource that has migrated here is active, whatever this node was still waiting for.
   if (event === 'arrive') group.isPending = false;
@@ -83,7 +90,7 @@ export function startGroup(
       level: evidence.kind === 'unprotected' ? 'warning' : 'notice',
       message: { code: 'group-starting', fields },
     });
-  sendToGroup(state, group, { type: event });
+  advanceGroup(state, group, { type: event });
 }
 
 /**
@@ -119,15 +126,24 @@ export function changeGroup(
   sendToGroup(state, group, { type: 'change', size: resources.length, ...change });
 }
 
+/** Sends an event that needs no permit. `startGroup` sends the others. */
+export function sendToGroup(
+  state: NodeState,
+  group: GroupState,
+  event: Exclude<GroupEvent, { type: keyof PermitOfEvent }>,
+): void {
+  advanceGroup(state, group, event);
+}
+
 /** Advances the group's state machine, updates its ownership state, and performs the resulting actions. */
-export function sendToGroup(state: NodeState, group: GroupState, event: GroupEvent): void {
+function advanceGroup(state: NodeState, group: GroupState, event: GroupEvent): void {
   const { snapshot, actions } = advance(groupMachine, group.snapshot, event);
   const ran = group.ownership === 'running';
   group.snapshot = snapshot;
-  changeOwnership(group, ownershipOfMachineState[snapshot.value] ?? 'unknown');
+  changeOwnership(group, ownershipOfMachineState[snapshot.value]);
   if (ran && group.ownership !== 'running') group.ranUntilUs = state.nowUs;
   if (group.ownership === 'stopped' || isOffered(group.ownership)) resetAfterStop(state, group);
-  for (const action of actions) performAction(state, group, action.type, action.params);
+  for (const action of actions) performAction(state, group, action);
 }
 
 /**
@@ -188,7 +204,8 @@ export function adoptInventory(state: NodeState, group: GroupState, inventory: r
   );
   if (entries.some((entry) => entry.state === 'stop-failed')) sendToGroup(state, group, { type: 'restoreFailedStop' });
   else if (complete && entries.length === resources.length) {
-    sendToGroup(state, group, { type: 'adopt' });
+    // The previous daemon had the permit, and the agent host has held the group since.
+    advanceGroup(state, group, { type: 'adopt' });
     for (const { resource, statusSeenRunning } of entries) {
       // A watch is the monitoring state of one resource, and `written` is the resource as it is configured.
       const watch = group.monitor.watches.find(({ written }) => written === resource.written);
@@ -199,7 +216,12 @@ export function adoptInventory(state: NodeState, group: GroupState, inventory: r
 }
 
 /** Builds an operation for one resource of the group, with a new ID and the timeout for that action. */
-export function operationFor(state: NodeState, group: GroupState, index: number, action: AgentAction): Operation {
+export function operationFor<Action extends AgentAction>(
+  state: NodeState,
+  group: GroupState,
+  index: number,
+  action: Action,
+): Operation<Action> {
   const resource = group.configuration.resources[index];
   assert(resource !== undefined, `group ${group.configuration.key} has a resource ${index}`);
   const { statusTimeoutMs, crm } = state.options;
@@ -223,29 +245,21 @@ export function operationFor(state: NodeState, group: GroupState, index: number,
   };
 }
 
-function performAction(state: NodeState, group: GroupState, type: string, params: unknown): void {
+function performAction(
+  state: NodeState,
+  group: GroupState,
+  { type, params }: MachineAction<typeof groupMachine>,
+): void {
   const key = group.configuration.key;
   switch (type) {
     // The parameter `at` is the index of the resource in its group.
-    case 'runStart': {
-      // `filling`: part of a running group is being started, after a reload or a failed monitor. That is refused if the
-      // peer may run the group too, as after a split brain.
-      if (group.snapshot.value === 'filling' && mayRunAtPeer(state, group)) {
-        group.lastFailure = `the group may run on ${state.options.peer}`;
-        return sendToGroup(state, group, { type: 'failed' });
-      }
-      const { at } = params as { at: number };
-      const { evidence, careful } = startGrounds(state, group, at);
-      if (group.configuration.roleOf !== undefined) postponeChecks(state, group.configuration.roleOf);
-      const operation = { ...operationFor(state, group, at, 'start'), careful };
-      group.inFlight = operation;
-      group.inFlightSinceUs = state.nowUs;
-      state.effects.push(authorizeStart(operation, evidence));
-      return;
-    }
+    case 'runStart':
+      // `filling`: part of a running group is being started, after a reload or a failed monitor.
+      if (group.snapshot.value === 'filling') return startPart(state, group, params.at);
+      return startResource(state, group, params.at, group.evidence, isColdStart(state, group));
     case 'runStop': {
       if (group.configuration.roleOf !== undefined) postponeChecks(state, group.configuration.roleOf);
-      const operation = operationFor(state, group, (params as { at: number }).at, 'stop');
+      const operation = operationFor(state, group, params.at, 'stop');
       group.inFlight = operation;
       group.inFlightSinceUs = state.nowUs;
       state.effects.push({ type: 'operation', operation });
@@ -284,15 +298,12 @@ function performAction(state: NodeState, group: GroupState, type: string, params
       if (finishChange(state, group)) return;
       // No resource of the group runs, which is the same as a failed start: the peer may try.
       clearLeftOut(state, group);
-      performAction(state, group, 'startFailed', undefined);
+      performAction(state, group, { type: 'startFailed', params: undefined });
       return stopGroup(state, group, 'failed');
     // An added resource failed to start. The group runs on without it, and without those `behind` it in the start
     // order.
-    case 'leftOut': {
-      const { at, behind } = params as { at: number; behind: readonly number[] };
-      leaveOut(state, group, at, behind);
-      return;
-    }
+    case 'leftOut':
+      return leaveOut(state, group, params.at, params.behind);
     case 'stopFailedForGood':
       raiseAlarm(state, { code: 'group-stop-failed', fields: { group: key, reason: group.lastFailure ?? '' } }, key);
       state.effects.push({
@@ -321,8 +332,8 @@ function migrate(
   };
   group.inFlight = operation;
   group.inFlightSinceUs = state.nowUs;
-  if (action === 'migrate_from') state.effects.push(authorizeStart(operation, group.evidence));
-  else state.effects.push({ type: 'operation', operation });
+  if (action === 'migrate_from') state.effects.push(authorizeStart({ ...operation, action }, group.evidence));
+  else state.effects.push({ type: 'operation', operation: { ...operation, action } });
 }
 
 /**
@@ -337,20 +348,28 @@ export function postponeChecks({ groups, nowUs }: NodeState, instance: GroupKey)
   }
 }
 
-/**
- * Returns the evidence for starting one resource, and whether to check first that no other machine has its address
- * (`careful`). `optional` holds the indexes of the resources that a reload adds.
- */
-function startGrounds(
+/** With `careful`, the agent first checks that no other machine has the resource's address. */
+function startResource(
   state: NodeState,
   group: GroupState,
   at: number,
-): { evidence: StartEvidence | undefined; careful: boolean } {
-  if (group.snapshot.value !== 'filling') return { evidence: group.evidence, careful: isColdStart(state, group) };
-  // The group has run here since `startedUs`, so the peer cannot have started it, and the first evidence still holds.
+  permit: Permit | undefined,
+  careful: boolean,
+): void {
+  if (group.configuration.roleOf !== undefined) postponeChecks(state, group.configuration.roleOf);
+  const operation = { ...operationFor(state, group, at, 'start'), careful };
+  group.inFlight = operation;
+  group.inFlightSinceUs = state.nowUs;
+  state.effects.push(authorizeStart(operation, permit));
+}
+
+function startPart(state: NodeState, group: GroupState, at: number): void {
   const held = { sinceUs: group.startedUs, first: group.evidence };
-  // No client waits for a newly added resource, so there is time to check carefully.
-  return { evidence: evidenceForPart(group.ownership, held), careful: group.snapshot.context.optional.includes(at) };
+  const permit = permitPart(group.ownership, held, mayRunAtPeer(state, group));
+  // No client waits for a resource that a reload adds (`optional`), so there is time to check carefully.
+  if (permit.ok) return startResource(state, group, at, permit.value, group.snapshot.context.optional.includes(at));
+  group.lastFailure = `the group may run on ${state.options.peer}`;
+  sendToGroup(state, group, { type: 'failed' });
 }
 
 /**

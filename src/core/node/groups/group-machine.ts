@@ -13,7 +13,7 @@
  * - A node holds a group that runs or may run there.
  * - The actions are only names here; group-driver.ts performs them.
  */
-import { assign, setup } from 'xstate';
+import { assign, type StateValueFrom, setup } from 'xstate';
 import type { OwnershipState } from '../ownership/ownership-state.ts';
 
 /**
@@ -90,7 +90,7 @@ export type GroupEvent =
   | { readonly type: 'arrive' };
 
 /** The ownership state that is reported to the peer for each state of the machine. */
-export const ownershipOfMachineState: Readonly<Record<string, OwnershipState>> = {
+export const ownershipOfMachineState: Readonly<Record<StateValueFrom<typeof groupMachine>, OwnershipState>> = {
   stopped: 'stopped',
   offered: 'offered',
   failed: 'startFailed',
@@ -104,6 +104,7 @@ export const ownershipOfMachineState: Readonly<Record<string, OwnershipState>> =
   cancelling: 'stopping',
   stopping: 'stopping',
   retrying: 'stopping',
+  finishing: 'stopping',
   stopFailed: 'stopFailed',
   unknown: 'unknown',
   found: 'unknown',

@@ -19,7 +19,6 @@ import type { Operation } from '../agents.ts';
 import { createOwnershipRecord, type OwnershipRecord, unpublished } from '../ownership/ownership-record.ts';
 import type { ProbeResult } from '../ownership/report-state.ts';
 import type { StandbyScope, Unmanaged } from './command-types.ts';
-import type { GroupContext } from './group-machine.ts';
 import { groupMachine } from './group-machine.ts';
 import type { Monitor } from './monitor-state.ts';
 import { createMonitor } from './monitor-state.ts';
@@ -100,7 +99,7 @@ export interface GroupState extends OwnershipRecord {
   /** The resources that the current change stops and does not start again. */
   beingRemoved: readonly ResourceConfiguration[];
   /** The state of the group's state machine (group-machine.ts). */
-  snapshot: StoredSnapshot<GroupContext>;
+  snapshot: StoredSnapshot<typeof groupMachine>;
   /** The only start, stop or migration of this group whose result counts. */
   inFlight: Operation | undefined;
   /** The time at which `inFlight` was requested. */
@@ -193,7 +192,7 @@ export function createGroup(configuration: GroupConfiguration, stopRetryMax: num
   const record = createOwnershipRecord(configuration.key, configuration.owner);
   record.isShared = configuration.isShared === true;
   const size = configuration.resources.length;
-  const snapshot: StoredSnapshot<GroupContext> = begin(groupMachine, { size, stopRetryMax });
+  const snapshot = begin(groupMachine, { size, stopRetryMax });
   return Object.assign(record, {
     configuration,
     isPending: false,

@@ -26,7 +26,7 @@
  */
 import { derived } from '../../base/derived.ts';
 import { factsFor, peerStatementOf } from '../ownership/facts.ts';
-import { evidenceForArrival } from '../ownership/gate.ts';
+import { permitArrival } from '../ownership/gate.ts';
 import { isHeld, isMigrating, type OwnershipState } from '../ownership/ownership-state.ts';
 import type { Report } from '../ownership/report-state.ts';
 import type { NodeState } from '../state.ts';
@@ -97,8 +97,8 @@ function settleTarget(state: NodeState, group: GroupState, peerOwnership: Owners
   const isArriving = isMigrating(peerOwnership);
   if (group.ownership === 'stopped' && peerOwnership === 'migrated') {
     // The gate accepts the source's state `migrated` as evidence for `migrate_from`, which the event `arrive` runs.
-    const evidence = evidenceForArrival(factsFor(state, group));
-    if (evidence.ok) startGroup(state, group, evidence.value, 'arrive');
+    const permit = permitArrival(factsFor(state, group));
+    if (permit.ok) startGroup(state, group, 'arrive', permit.value);
   }
   if (wasArriving !== isArriving) group.isArriving = isArriving;
   // The effect `keep` adds the resource to the agent host's inventory without calling an agent. That is needed because

@@ -25,6 +25,7 @@ import { isHeld } from '../ownership/ownership-state.ts';
 import { copyRanks, type GroupStatement } from '../ownership/report-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { traitsOf } from '../traits.ts';
+import { yieldsToExclusiveRole } from './exclusive-roles.ts';
 import type { GroupState, Probe } from './group-state.ts';
 import { isUnmanaged, staysRunning } from './maintenance.ts';
 import { copyRankOf, hasAddress, isProbedAsUnmanaged } from './probe-state.ts';
@@ -39,6 +40,7 @@ export function decideVerdict(state: NodeState, group: GroupState, probe: Probe)
   if (stageOf(state) === 'leaving') return staysRunning(state, group) ? 'wait' : 'release';
   if (probe.conflict && !mayOutlastConflict(state, probe)) return 'release';
   if (mustStopBothCopies(state, group)) return 'release';
+  if (yieldsToExclusiveRole(state, group)) return 'release';
   // Keeping it would start or promote a resource that may never have run here, even against a ban or its target role.
   if (probe.hasTimedOut === true && !isUnmanaged(state, group)) return 'release';
   // An unmanaged role may neither be demoted nor be adopted as promoted. It stays held, and is probed until it answers.

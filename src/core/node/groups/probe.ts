@@ -33,8 +33,8 @@ import type { ResourceConfiguration } from '../../config/configuration.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
 import { type InventoryEntry, isNotRunningResult, type Operation, type OperationResult } from '../agents.ts';
 import { raiseAlarm } from '../alarms.ts';
-import { factsFor, peerStatementOf } from '../ownership/facts.ts';
-import { evidenceForFound } from '../ownership/gate.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
+import { permitKeep } from '../ownership/gate.ts';
 import type { ProbeResult } from '../ownership/report-state.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { defersProbe } from '../storage-access.ts';
@@ -44,7 +44,6 @@ import { isOutdated, sameResource } from './change.ts';
 import { findGroup } from './find-group.ts';
 import { operationFor, sendToGroup, startGroup, stopGroup } from './group-driver.ts';
 import type { GroupState, Probe } from './group-state.ts';
-import { isGivingAway } from './handover-phase.ts';
 import { isAddress } from './is-address.ts';
 import { isUnmanaged } from './maintenance.ts';
 import { hasStandardStatus } from './monitor-state.ts';
@@ -53,6 +52,7 @@ import { endProbe, hasAddress, isProbedAsUnmanaged } from './probe-state.ts';
 import { demoteFirst, stopDependentsFirst, waitsForDependent, waitsForEndOfMaintenance } from './probe-stops.ts';
 import { decideVerdict, peerWaitUs } from './probe-verdict.ts';
 import { stopRoleFirst } from './roles.ts';
+import { keepFactsFor } from './start-facts.ts';
 import { type DependencyStatus, dependencyStatus } from './stop-order.ts';
 
 const reprobeIntervalUs = 5 * usPerSecond;
@@ -236,12 +236,8 @@ function scheduleNextProbe(state: NodeState, group: GroupState, probe: Probe): v
  * keeping it, or not yet.
  */
 function tryKeep(state: NodeState, group: GroupState, probe: Probe): boolean {
-  // A Heartbeat 3 peer does not read our reports, so it may start a group that we are handing over to it.
-  const evidence = evidenceForFound(
-    factsFor(state, group, isHeartbeat3Peer(state) && isGivingAway(state, group)),
-    !isHeartbeat3Peer(state),
-  );
-  if (!evidence.ok) return false;
+  const permit = permitKeep(keepFactsFor(state, group), !isHeartbeat3Peer(state));
+  if (!permit.ok) return false;
   const key = group.configuration.key;
   const missing = findMissingDependency(probe, group.configuration.resources);
   if (missing !== undefined) {
@@ -251,7 +247,7 @@ function tryKeep(state: NodeState, group: GroupState, probe: Probe): boolean {
   const event = adoptRunning(state, group, probe);
   endProbe(state, group);
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'found-kept', fields: { group: key } } });
-  startGroup(state, group, evidence.value, event);
+  startGroup(state, group, event, permit.value);
   return true;
 }
 
@@ -338,7 +334,7 @@ function requestStatus(state: NodeState, group: GroupState, indexes: Iterable<nu
     const status = operationFor(state, group, index, 'status');
     // For an address, `careful` also checks whether another machine answers for it. With `endsHold`, the agent host
     // removes a resource that is not running from its inventory, without a stop.
-    const operation: Operation = {
+    const operation: Operation<'status'> = {
       ...status,
       ...(isAddress(status.resource) ? { careful: true } : {}),
       ...(probe.followsFailedStop === true || isProbedAsUnmanaged(state, group) ? { endsHold: true } : {}),

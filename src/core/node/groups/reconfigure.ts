@@ -44,7 +44,6 @@ import type { NodeSettings } from '../settings.ts';
 import { type NodeState, stageOf, waitsUntilUs } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { armPeriodicAnnounce } from './addresses.ts';
-import { isBackingOff } from './back-off.ts';
 import { clearLeftOut, isOutdated, setResources } from './change.ts';
 import { type ChangePlan, planChange } from './change-plan.ts';
 import { changeGroup, stopGroup } from './group-driver.ts';
@@ -75,7 +74,6 @@ import {
   isStillInOtherGroup,
   type ListContext,
   otherGroupAtPeer,
-  reservationsOf,
 } from './reservations.ts';
 import { recordIdenticalResources, resourceId } from './resource-lists.ts';
 
@@ -160,16 +158,6 @@ function isContextStillValid(
   if (activeResources(group) === before && group.ownership === ownershipBefore) return true;
   if (isHeld(ownershipBefore) || !isListSettled(group)) return false;
   return before.every((resource) => findActive(group, resource) !== undefined);
-}
-
-/**
- * Returns whether the group may start: it is configured, waits for no reserved resource, no renamed resource still runs
- * under its name, and no earlier failure delays the start.
- */
-export function isReadyToStart(state: NodeState, group: GroupState): boolean {
-  if (group.wanted === undefined || group.isPending || isAgentNameInUse(state, group)) return false;
-  if (!isListSettled(group) && reservationsOf(createListContext(state), group).length > 0) return false;
-  return !isBackingOff(state, group, 'start');
 }
 
 function applyGroups(state: NodeState, configured: readonly GroupConfiguration[]): void {

@@ -93,7 +93,7 @@ export function settleDisputes(state: NodeState): void {
 
 /**
  * Returns the peer's statement that competes with this group: about the group itself, about a role that excludes it
- * (crm/exclusive-roles.ts), or about the same resource under another name.
+ * (exclusive-roles.ts), or about the same resource under another name.
  */
 export function competingPeerStatement(state: NodeState, group: GroupState): GroupStatement | undefined {
   const own = peerStatementOf(state, group);

@@ -427,9 +427,5 @@ function sendAskResources(state: NodeState, info: 'me' | 'other' | 'no' | 'done'
 
 /** Moves the handshake to its next phase. */
 function step(state: NodeState, event: HandoverEvent): void {
-  state.handoverPhase = advance<undefined, typeof handoverMachine>(
-    handoverMachine,
-    state.handoverPhase,
-    event,
-  ).snapshot;
+  state.handoverPhase = advance(handoverMachine, state.handoverPhase, event).snapshot;
 }

@@ -13,15 +13,14 @@
 
 import { sendToGroup, startGroup, stopGroup } from '../groups/group-driver.ts';
 import { type GroupState, isListSettled } from '../groups/group-state.ts';
-import { isGivingAway, isHandingOver } from '../groups/handover-phase.ts';
+import { isHandingOver } from '../groups/handover-phase.ts';
 import { probeIfNew } from '../groups/probe.ts';
-import { isReadyToStart } from '../groups/reconfigure.ts';
+import { isPromised, startFactsFor } from '../groups/start-facts.ts';
 import type { Manager } from '../manager.ts';
 import { factsFor, peerStatementOf } from '../ownership/facts.ts';
-import { evidenceFor } from '../ownership/gate.ts';
+import { evidenceFor, permitStart } from '../ownership/gate.ts';
 import { isOffered } from '../ownership/ownership-state.ts';
 import { isStepFull } from '../pace.ts';
-import { isTooCutOffFor } from '../ping/carrier-view.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { settleCarrier } from './carrier.ts';
 import { settleChecks } from './checks.ts';
@@ -56,13 +55,11 @@ export const haresources: Manager = {
   settleGroup(state, group) {
     if (group.ownership === 'offered') settleOffer(state, group);
     if (group.isNew === true && isReadyToProbe(state, group)) probeIfNew(state, group);
-    // A group is not ready while a reload is still moving its resources, or the delay after a failed start lasts.
-    if (group.ownership !== 'stopped' || !isReadyToStart(state, group)) return;
-    const evidence = evidenceFor(factsFor(state, group, isPromised(state, group)));
-    // A node whose own devices have all lost their link signal concludes nothing from the peer's silence.
-    if (!evidence.ok || isTooCutOffFor(state, evidence.value)) return;
+    if (group.ownership !== 'stopped') return;
+    const permit = permitStart(startFactsFor(state, group));
+    if (!permit.ok) return;
     // A step, the handling of one event, does a bounded amount of work. Further starts follow in the next.
-    if (mustStartNow(state, group) || !isStepFull(state)) startGroup(state, group, evidence.value);
+    if (mustStartNow(state, group) || !isStepFull(state)) startGroup(state, group, 'start', permit.value);
   },
   decisionSummary: (state) => String(isHandingOver(state)),
   operationFinished: () => {},
@@ -111,12 +108,6 @@ function mustStartNow(state: NodeState, group: GroupState): boolean {
   if (isHeartbeat3Peer(state) || group.confirmedStoppedBy !== undefined) return true;
   return state.peer.presence === 'up' && isOffered(peerStatementOf(state, group)?.ownership ?? 'stopped');
 }
-
-/**
- * A group that is being handed to a Heartbeat 3 peer must not restart here, because our `done` permits its start there.
- */
-const isPromised = (state: NodeState, group: GroupState): boolean =>
-  isHeartbeat3Peer(state) && isGivingAway(state, group);
 
 /**
  * Withdraws an offer once the peer has acknowledged it. By then the peer has either started the group or declined it.

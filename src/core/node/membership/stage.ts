@@ -17,7 +17,7 @@ import { membershipMachine } from './membership-machine.ts';
  */
 export function sendToMembership(state: NodeState, event: MembershipEvent): void {
   // `advance` computes the transition without side effects, and `snapshot` is the resulting state.
-  state.membership = advance<undefined, typeof membershipMachine>(membershipMachine, state.membership, event).snapshot;
+  state.membership = advance(membershipMachine, state.membership, event).snapshot;
 }
 
 /** Starts the wait for the peer. Until it ends, the peer's silence permits no start. */

@@ -1,7 +1,8 @@
 /**
- * The ownership gate, which keeps a resource from running on both nodes. Every start passes `authorizeStart`, which
- * demands evidence that the peer does not run the resource (S2, evidence). The evidence is derived here from current
- * facts (facts.ts), whatever the scheduler or a handover wants. docs/internals/safety.md has the full argument.
+ * The ownership gate, which keeps a resource from running on both nodes. Every start and promotion needs a `Permit`,
+ * which only the `permit...` functions of this file issue. They demand evidence that the peer does not run the resource
+ * (S2, evidence), and derive it from current facts (facts.ts, groups/start-facts.ts), whatever the scheduler or a
+ * handover wants. docs/internals/safety.md has the full argument.
  *
  * While the peer is in contact, the evidence depends on three rules:
  * 1. The owner of a group may start it if the peer's report does not hold it. The other node may start it only if the
@@ -12,26 +13,14 @@
  *
  * A group that may run on both nodes, such as a clone instance, needs none of this while both nodes have the same
  * configuration. If a new configuration ends the sharing, rule 3 covers that like a withdrawn offer.
- *
- * Terms:
- * - A group is a line of haresources, or one resource or Promoted role in crm mode.
- * - A report holds the group states that a node sends in every keepalive.
- * - An offer is a reported state that lets the peer start the group.
- * - A node holds a group that runs or may run there.
- * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
- * - An incarnation is one run of a daemon, and its generation is the increasing number of that run.
- * - A stall means that the daemon did not run for longer than the deadtime.
- * - The owner is the node that haresources names for the group, or in crm mode the node that runs the scheduler's plan.
- * - The evidence `unprotected` is the peer's silence alone, which suffices only without fencing. A `letter` is the
- *   one-letter code of an ownership state.
  */
 
 import { assert } from '../../base/assert.ts';
 import { failure, type Result, success } from '../../base/result.ts';
 import type { Microseconds, NodeName } from '../../base/types.ts';
-import type { Operation } from '../agents.ts';
+import type { Operation, StartAction } from '../agents.ts';
 import type { NodeEffect } from '../effects.ts';
-import type { FenceProof, FirstEvidence, StartEvidence } from '../evidence.ts';
+import type { FenceProof, FirstEvidence, Permit, PermitPurpose, StartEvidence } from '../evidence.ts';
 import type { GuardianVerdict } from '../peer-state.ts';
 import { isHeld, isOffered, type OwnershipState } from './ownership-state.ts';
 import { encodeOwnership } from './state-letters.ts';
@@ -98,8 +87,82 @@ export interface PeerFacts {
   readonly proof: FenceProof | undefined;
 }
 
+/** The facts from which the gate decides whether a group that was found running may stay. */
+export interface KeepFacts {
+  readonly group: OwnershipFacts;
+  /** The version of our report since which the group has been held. */
+  readonly heldAtVersion: number;
+  /** Whether all of this node's devices have lost their carrier, or regained it less than initdead ago. */
+  readonly isCutOff: boolean;
+  /** For a Promoted role of a globally unique clone, the roles of the other instances, which exclude it. */
+  readonly exclusiveRoles: readonly OwnershipFacts[];
+}
+
+/** The facts from which the gate decides whether a stopped group may start. */
+export interface StartFacts extends KeepFacts {
+  /** Whether a resource of the group may still run under another name or in another group, on either node. */
+  readonly awaitsResources: boolean;
+  /** Whether the group is a Promoted role whose instance does not run here under the cluster's control. */
+  readonly lacksInstance: boolean;
+  readonly isBackingOff: boolean;
+}
+
+/** Permits the start of a stopped group. For a Promoted role, that is the promotion. */
+export function permitStart(facts: StartFacts): Result<Permit<'start'>> {
+  if (facts.awaitsResources) return failure('start-refused-resources-reserved');
+  if (facts.lacksInstance) return failure('start-refused-no-instance');
+  if (facts.isBackingOff) return failure('start-refused-backing-off');
+  return issue(withSharedConditions(evidenceFor(facts.group), facts));
+}
+
+/**
+ * Permits keeping a group that a probe found running. Reservations do not apply, because a probe covers only the
+ * resources that already belong to the group.
+ */
+export function permitKeep(facts: KeepFacts, readsReports: boolean): Result<Permit<'keep'>> {
+  const evidence = evidenceForFound(facts.group, readsReports);
+  const restsOnReport = readsReports && evidence.ok && evidence.value.kind === 'peerConfirmedStopped';
+  // Before the probe, our reports may have shown the group as stopped, so its owner may be starting it.
+  if (restsOnReport && facts.group.peer.ack < facts.heldAtVersion) return failure('start-refused-probe-not-seen');
+  return issue(withSharedConditions(evidence, facts));
+}
+
+/** Permits `migrate_from`. No other condition applies: the resource is already here, the peer is up, and roles never migrate. */
+export function permitArrival(facts: OwnershipFacts): Result<Permit<'arrival'>> {
+  return issue(evidenceForArrival(facts));
+}
+
+/** Permits the start of part of a running group, unless the peer may run the group too, as after a split brain. */
+export function permitPart(ownState: OwnershipState, held: HeldSince, mayRunAtPeer: boolean): Result<Permit<'part'>> {
+  if (mayRunAtPeer) return failure('start-refused-may-run-at-peer');
+  return issue(success(evidenceForPart(ownState, held)));
+}
+
+const issue = <Purpose extends PermitPurpose>(evidence: Result<StartEvidence>): Result<Permit<Purpose>> =>
+  evidence as Result<Permit<Purpose>>;
+
+/** Applies the conditions that starting and keeping have in common. */
+function withSharedConditions(evidence: Result<StartEvidence>, facts: KeepFacts): Result<StartEvidence> {
+  if (!evidence.ok) return evidence;
+  // Without a carrier, the cause of the peer's silence is probably on this node.
+  if (facts.isCutOff && restsOnSilence(evidence.value)) return failure('start-refused-cut-off');
+  // Evidence for another role shows that neither node holds it, and that the peer cannot act on an earlier offer of it.
+  const areOthersStopped = facts.exclusiveRoles.every((role) => evidenceFor(asOwner(role)).ok);
+  return areOthersStopped ? evidence : failure('start-refused-exclusive-role');
+}
+
+const restsOnSilence = ({ kind }: StartEvidence): boolean =>
+  kind === 'unprotected' || kind === 'peerFenced' || kind === 'leaseEnded';
+
+/** Returns the facts as they would be if both nodes named this node as the group's owner. */
+function asOwner(facts: OwnershipFacts): OwnershipFacts {
+  const { self, peer } = facts;
+  if (peer.statement === undefined) return facts;
+  return { ...facts, ownerByUs: self, peer: { ...peer, statement: { ...peer.statement, owner: self } } };
+}
+
 /** Returns the effect for a start. No other function creates one. */
-export function authorizeStart(operation: Operation, evidence: StartEvidence | undefined): NodeEffect {
+export function authorizeStart(operation: Operation<StartAction>, evidence: Permit | undefined): NodeEffect {
   assert(evidence !== undefined, `S2 (evidence): start of ${operation.group} without evidence`);
   const permitted = evidence.kind === 'migration' ? 'migrate_from' : 'start';
   assert(operation.action === permitted, 'the ownership gate authorizes only starts and arrivals by migration');
@@ -141,21 +204,13 @@ const isSharedByBoth = ({ sharedBy, peer }: OwnershipFacts): boolean =>
   sharedBy !== undefined && peer.fresh && peer.configuration === sharedBy;
 
 /**
- * Returns the evidence for keeping a group that a probe found running here. Every report of this incarnation has held
- * the group, so none of them permitted the peer to start it. A fresh report of the peer that does not hold the group is
- * therefore enough, whoever owns it. `readsReports` is false for a Heartbeat 3 peer, which goes by ownership alone.
+ * Returns the evidence for keeping a group that a probe found running here. Our reports hold the group during the probe,
+ * so the peer cannot start it once it has read one. A fresh report of the peer that does not hold the group is
+ * then enough, whoever owns it. `readsReports` is false for a Heartbeat 3 peer, which goes by ownership alone.
  */
 export function evidenceForFound(facts: OwnershipFacts, readsReports: boolean): Result<StartEvidence> {
   assert(facts.ownState === 'unknown', 'a probed group stays unknown until its fate is decided');
-  const { self, peer } = facts;
-  const { statement } = peer;
-  // The ordinary rules are applied as if the group were stopped here and both nodes named this node as its owner.
-  const countsAsOwner = readsReports && statement !== undefined;
-  const evidence = evidenceFor({
-    ...facts,
-    ownState: 'stopped',
-    ...(countsAsOwner ? { ownerByUs: self, peer: { ...peer, statement: { ...statement, owner: self } } } : {}),
-  });
+  const evidence = evidenceFor({ ...(readsReports ? asOwner(facts) : facts), ownState: 'stopped' });
   if (!evidence.ok || evidence.value.kind !== 'peerConfirmedStopped') return evidence;
   // `found` records why this start was permitted to a node that may not be the owner.
   return success({ ...evidence.value, found: true });
@@ -233,15 +288,17 @@ function withoutProof(facts: OwnershipFacts, peerSeen: boolean): Result<StartEvi
   return blockedByFailedStop(facts) ?? success(unprotected(peer, peerSeen));
 }
 
+interface HeldSince {
+  readonly sinceUs: Microseconds;
+  readonly first: StartEvidence | undefined;
+}
+
 /**
  * Returns the evidence for starting part of a group that this node has held without a gap. Every report since the first
  * start has held the group, so the peer cannot have started it, and the first evidence still applies. The end of an
  * incarnation (a stall, or the guardian acting) makes the group `unknown`, so that case never gets here.
  */
-export function evidenceForPart(
-  ownState: OwnershipState,
-  held: { readonly sinceUs: Microseconds; readonly first: StartEvidence | undefined },
-): StartEvidence {
+export function evidenceForPart(ownState: OwnershipState, held: HeldSince): StartEvidence {
   assert(ownState === 'starting', 'a group that is changed in place is held throughout');
   return { kind: 'heldHere', sinceUs: held.sinceUs, first: firstKind(held.first) };
 }

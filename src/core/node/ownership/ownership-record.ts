@@ -14,7 +14,7 @@
  * - A node's guardian is a separate process that stops its resources if its daemon dies or hangs.
  */
 import type { Microseconds, NodeName } from '../../base/types.ts';
-import type { StartEvidence } from '../evidence.ts';
+import type { Permit } from '../evidence.ts';
 import { isMigrating, isOffered, type OwnershipState } from './ownership-state.ts';
 
 export interface OwnershipRecord {
@@ -28,7 +28,7 @@ export interface OwnershipRecord {
   /** The state that this node reports in every keepalive. Change it only with `changeOwnership`. */
   ownership: OwnershipState;
   /** The evidence on which the current start was permitted. */
-  evidence: StartEvidence | undefined;
+  evidence: Permit | undefined;
   /**
    * Whether the group was taken over without fencing, and the peer has not yet acknowledged that start or reported the
    * group as stopped. Such a holder yields after a split brain.
@@ -93,6 +93,8 @@ export function createOwnershipRecord(key: string, owner: NodeName): OwnershipRe
 export function changeOwnership(record: OwnershipRecord, ownership: OwnershipState): void {
   const before = record.ownership;
   record.ownership = ownership;
+  // What a probe finds is kept only after the peer has acknowledged that it may run here.
+  if (ownership === 'unknown' && before === 'stopped') record.heldAtVersion = unpublished;
   if (isOffered(ownership) && !isOffered(before)) record.offeredAtVersion = unpublished;
   if (isOffered(before) && !isOffered(ownership)) record.withdrawnAtVersion = unpublished;
   // A migration begins only after the peer has acknowledged it, and the group starts here again only after the peer has

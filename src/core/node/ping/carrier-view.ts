@@ -9,7 +9,6 @@
 import { byKey, derived } from '../../base/derived.ts';
 import { usPerMs } from '../../base/types.ts';
 import type { GroupReachability, NetworkReachability } from '../../network/reachability.ts';
-import type { StartEvidence } from '../evidence.ts';
 import type { OwnershipRecord } from '../ownership/ownership-record.ts';
 import type { NodeState } from '../state.ts';
 
@@ -46,15 +45,9 @@ export function reachabilityFor({ carrier: { reachability } }: NodeState, key: s
 /** Indexes a list by `key`. `derived` caches the index, so it is built once for each `network` event. */
 const reachabilityByKey = derived(byKey<GroupReachability>);
 
-/**
- * Returns whether a start must wait because this node is, or just was, cut off. That applies if its evidence rests on
- * the peer's silence, without fencing (`unprotected`) or with it (`peerFenced`, `leaseEnded`): the fault is probably here. After the
- * carrier returns, the peer gets `initdead` to be heard, as after a boot. The evidence is the reason why the peer
- * cannot be running the group.
- */
-export function isTooCutOffFor(state: NodeState, { kind }: StartEvidence): boolean {
+/** Returns whether this node is, or just was, cut off. After the carrier returns, the peer gets `initdead` to be heard. */
+export function wasRecentlyCutOff(state: NodeState): boolean {
   const { cutOffUs } = state.carrier;
-  if (cutOffUs === undefined || (kind !== 'unprotected' && kind !== 'peerFenced' && kind !== 'leaseEnded'))
-    return false;
+  if (cutOffUs === undefined) return false;
   return isCutOff(state) || state.nowUs < cutOffUs + state.options.initdeadMs * usPerMs;
 }

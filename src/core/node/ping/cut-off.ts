@@ -1,6 +1,6 @@
 /**
  * Maintains the `no-carrier` alarm of a node whose devices have all lost their carrier. Such a node takes nothing over
- * (`isTooCutOffFor` in carrier-view.ts) until `initdead` after the carrier returns, so this rule also arms a timer for
+ * (ownership/gate.ts) until `initdead` after the carrier returns, so this rule also arms a timer for
  * that moment. It is called after each event, in haresources and in crm mode.
  *
  * The carrier is the link signal of a network device.

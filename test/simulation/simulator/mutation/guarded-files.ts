@@ -1,6 +1,6 @@
 /**
- * Lists the safety-critical files whose conditions are mutated one by one: ownership, fencing, membership and the start
- * gate.
+ * Lists the safety-critical files whose conditions are mutated one by one: ownership, fencing, membership, the start
+ * gate, promotion, probes and the lease.
  */
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -14,6 +14,13 @@ const files = [
   'src/core/node/host-events.ts',
   'src/core/node/ownership/facts.ts',
   'src/core/node/groups/split-brain.ts',
+  'src/core/node/groups/start-facts.ts',
+  'src/core/node/groups/exclusive-roles.ts',
+  'src/core/node/groups/roles.ts',
+  'src/core/node/groups/probe-verdict.ts',
+  'src/core/lease/takeover.ts',
+  'src/core/lease/vote.ts',
+  'src/core/lease/cession.ts',
 ];
 const folders = ['src/core/node/fencing'];
 

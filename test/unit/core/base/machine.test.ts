@@ -32,11 +32,11 @@ const gate = setup({
   },
 });
 
-const push = (stored: StoredSnapshot<Turns>) => advance<Turns, typeof gate>(gate, stored, { type: 'push' });
+const push = (stored: StoredSnapshot<typeof gate>) => advance(gate, stored, { type: 'push' });
 
 describe('a life cycle as plain functions', () => {
   it('starts with the given input', () => {
-    expect(begin<Turns, typeof gate>(gate, { turns: 5 })).toEqual({ value: 'shut', context: { turns: 5 } });
+    expect(begin(gate, { turns: 5 })).toEqual({ value: 'shut', context: { turns: 5 } });
   });
 
   it('makes a transition, and returns actions whose parameters see the new context', () => {
@@ -52,8 +52,8 @@ describe('a life cycle as plain functions', () => {
   });
 
   it('distinguishes an action without a transition from no change', () => {
-    const shut = begin<Turns, typeof gate>(gate, { turns: 0 });
-    const noted = advance<Turns, typeof gate>(gate, shut, { type: 'noted' });
+    const shut = begin(gate, { turns: 0 });
+    const noted = advance(gate, shut, { type: 'noted' });
     expect(noted.snapshot).toEqual(shut);
     expect(noted.changed).toBe(true);
   });
@@ -68,7 +68,7 @@ describe('a life cycle as plain functions', () => {
   });
 
   it('resumes from a serialized snapshot without changing it', () => {
-    const stored = JSON.parse(JSON.stringify(begin(gate, { turns: 0 }))) as StoredSnapshot<Turns>;
+    const stored = JSON.parse(JSON.stringify(begin(gate, { turns: 0 }))) as StoredSnapshot<typeof gate>;
     expect(push(stored).snapshot.context.turns).toBe(1);
     expect(stored).toEqual({ value: 'shut', context: { turns: 0 } });
   });

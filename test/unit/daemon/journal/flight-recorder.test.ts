@@ -9,6 +9,7 @@ import { stepNode } from '../../../../src/core/node/step.ts';
 import { createFlightRecorder } from '../../../../src/daemon/journal/flight-recorder.ts';
 import { decodeLine, encodeLine } from '../../../../src/io/journal/line.ts';
 import type { Operation } from '../../../../src/ports/agents.ts';
+import { operationEffect } from '../../../support/operation-effect.ts';
 import {
   bootPair,
   configurationOf,
@@ -56,17 +57,17 @@ const transmit = (link = eth0, length = 50): EngineEffect => ({
 
 function operation(id: number, action: Operation['action'], index = 0): EngineEffect {
   const resource = { written: 'web', kind: 'script', type: 'web', args: [] } as const;
-  const evidence =
-    action === 'start'
-      ? ({
-          evidence: { kind: 'unprotected', peerSeen: true, silentSinceUs: 0, deadtimeMs: 300, linkViewVersion: 1 },
-        } as const)
-      : {};
-  return {
-    type: 'operation',
-    operation: { id, group: groupKey('web'), index, resource, action, timeoutMs: 1000 },
-    ...evidence,
-  };
+  const evidence = {
+    kind: 'unprotected',
+    peerSeen: true,
+    silentSinceUs: 0,
+    deadtimeMs: 300,
+    linkViewVersion: 1,
+  } as const;
+  return operationEffect(
+    { id, group: groupKey('web'), index, resource, action, timeoutMs: 1000 },
+    action === 'start' ? evidence : undefined,
+  );
 }
 
 const result = (id: number, nowUs: number): NodeEvent => ({

@@ -1,4 +1,5 @@
 /** Constructs the two journals of one split brain, with unrelated clocks and with messages in both directions. */
+
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { groupKey, nodeName } from '../../../../../src/core/base/types.ts';
@@ -6,6 +7,7 @@ import type { JournalRecord } from '../../../../../src/core/journal/records.ts';
 import type { NodeEffect } from '../../../../../src/core/node/effects.ts';
 import type { NodeEvent } from '../../../../../src/core/node/events.ts';
 import { encodeLine } from '../../../../../src/io/journal/line.ts';
+import { operationEffect } from '../../../../support/operation-effect.ts';
 
 const address = { written: 'IPaddr::10.0.0.100', kind: 'script', type: 'IPaddr', args: ['10.0.0.100'] } as const;
 const group = groupKey(address.written);
@@ -49,7 +51,11 @@ export function writeSplit(directory: string): { readonly node1: string; readonl
   ];
   const theirs: TimedEvent[] = [
     [0, boot(second, false)],
-    [1301, { type: 'peerSilent', node: node1 }, [silent(node1, 1301, second), start(1, evidence)]],
+    [
+      1301,
+      { type: 'peerSilent', node: node1 },
+      [silent(node1, 1301, second), operationEffect(operation(1, 'start'), evidence)],
+    ],
     [1304, result(second, 1, 1301.5, 1303.5, 1303)],
     [3501, { type: 'peerHeard', node: node1, generation: 11, returning: true }],
     [3510, { type: 'timer' }, [{ type: 'releaseAddresses', operations: [operation(2, 'stop')] }]],
@@ -127,12 +133,8 @@ function boot({ generation }: Side, holds: boolean): object {
   return { type: 'boot', generation, hello, stickyStopFailures: [] };
 }
 
-function operation(id: number, action: 'start' | 'stop') {
+function operation<Action extends 'start' | 'stop'>(id: number, action: Action) {
   return { id, group, index: 0, resource: address, action, timeoutMs: 1000 };
-}
-
-function start(id: number, evidence: Extract<NodeEffect, { type: 'operation' }>['evidence']): NodeEffect {
-  return { type: 'operation', operation: operation(id, 'start'), ...(evidence === undefined ? {} : { evidence }) };
 }
 
 function result(side: Side, id: number, fromMs: number, toMs: number, announcedMs?: number): object {

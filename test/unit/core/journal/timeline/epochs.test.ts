@@ -4,6 +4,7 @@ import type { JournalRecord } from '../../../../../src/core/journal/records.ts';
 import { createEpochReader, type Epoch } from '../../../../../src/core/journal/timeline/epochs.ts';
 import { mergeEpochs } from '../../../../../src/core/journal/timeline/merged.ts';
 import type { NodeEffect } from '../../../../../src/core/node/effects.ts';
+import { operationEffect } from '../../../../support/operation-effect.ts';
 
 const second = 1_000_000;
 const web = { written: 'web', kind: 'script', type: 'web', args: [] } as const;
@@ -37,10 +38,8 @@ const boot = (running: boolean, at = 0, guardianActed = false) => ({
   },
 });
 
-const operation = (id: number, action: 'start' | 'stop'): NodeEffect => ({
-  type: 'operation',
-  operation: { id, group: groupKey('web'), index: 0, resource: web, action, timeoutMs: 1000 },
-});
+const operation = (id: number, action: 'start' | 'stop'): NodeEffect =>
+  operationEffect({ id, group: groupKey('web'), index: 0, resource: web, action, timeoutMs: 1000 });
 
 const done = (id: number, at: number, outcome = 'done') => ({
   at,

@@ -9,11 +9,10 @@ import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { type Name, other, Pair } from './pair.ts';
 
 const pairs = Object.entries({ promotable: 'true', 'globally-unique': 'true', 'clone-max': '2' });
-const cib = cibOf(
-  `<clone id="all"><meta_attributes id="m">${pairs
-    .map(([name, value]) => `<nvpair id="m-${name}" name="${name}" value="${value}"/>`)
-    .join('')}</meta_attributes>${dummy('db')}</clone>`,
-);
+const clone = `<clone id="all"><meta_attributes id="m">${pairs
+  .map(([name, value]) => `<nvpair id="m-${name}" name="${name}" value="${value}"/>`)
+  .join('')}</meta_attributes>${dummy('db')}</clone>`;
+const cib = cibOf(clone);
 
 const promotedIn = ({ held }: Pair): string[] =>
   [...held.node1, ...held.node2].filter((key) => key.endsWith('#promoted'));
@@ -134,4 +133,26 @@ it('yields its role over a one-way link to a restarted peer that has promoted th
   const { fields } = messageOf('status', { st: 'active', dt: '12c', pbver: '1', pbsees: 'init' });
   for (let count = 0; count < 10; count += 1) node.pass(100).message({ fields: [...fields, ...report] });
   expect(promotedIn(pair)).toEqual([]);
+});
+
+it.each(['node1', 'node2'] as const)('never keeps a second primary that a probe finds beside that on %s', (at) => {
+  const pair = promotedOn(at);
+  const [chosen] = promotedIn(pair);
+  const second = `${pair.held[other(at)][0]}#promoted`;
+  const maintenance = cibOf(clone, { 'maintenance-mode': 'true' });
+  const calls: string[] = [];
+  const active = { node1: new Set(pair.held.node1), node2: new Set(pair.held.node2) };
+  for (const name of ['node1', 'node2'] as const)
+    pair.nodes[name].answer = ({ action, group }) => {
+      if (action === 'status') return active[name].has(group) ? 'running' : 'not-running';
+      if (action === 'stop') active[name].delete(group);
+      if (action === 'start') active[name].add(group);
+      calls.push(`${name} ${action} ${group}`);
+      return 'done';
+    };
+  pair.reload('node1', maintenance).reload('node2', maintenance).rounds(5);
+  active[other(at)].add(second);
+  pair.reload(at, cib).rounds(5).reload(other(at), cib);
+  for (let round = 0; round < 30; round += 1) expect(promotedIn(pair.rounds(1))).toEqual([chosen]);
+  expect(calls).toEqual([`${other(at)} stop ${second}`]);
 });

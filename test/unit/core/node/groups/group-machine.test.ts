@@ -7,7 +7,6 @@ import { describe, expect, it } from 'vitest';
 import { advance, begin, type StoredSnapshot } from '../../../../../src/core/base/machine.ts';
 import {
   type AfterStop,
-  type GroupContext,
   type GroupEvent,
   groupMachine,
   ownershipOfMachineState,
@@ -22,7 +21,7 @@ interface Flight {
 }
 
 class ModelGroup {
-  snapshot: StoredSnapshot<GroupContext>;
+  snapshot: StoredSnapshot<typeof groupMachine>;
   readonly size: number;
   /** A resource may run from the moment its start is ordered until its stop is confirmed. */
   readonly mayRun = new Set<number>();
@@ -40,7 +39,7 @@ class ModelGroup {
     this.snapshot = begin(groupMachine, { size, stopRetryMax });
   }
 
-  get state(): string {
+  get state() {
     return this.snapshot.value;
   }
 
@@ -63,7 +62,7 @@ class ModelGroup {
     // A stop of the whole group resets the count of attempts.
     if (event.type === 'stop' && /^(trim|drop|fill)/.test(before)) this.failedStops = 0;
     if (isAnswer && before === 'cancelling') this.failedStops = 0;
-    const { snapshot, actions } = advance<GroupContext, typeof groupMachine>(groupMachine, this.snapshot, event);
+    const { snapshot, actions } = advance(groupMachine, this.snapshot, event);
     this.snapshot = snapshot;
     // A stop of the whole group resets the count of attempts.
     const isReset = event.type !== 'failed' && event.type !== 'retry' && snapshot.context.attempts === 0;

@@ -3,7 +3,7 @@ import { describe, expect, it } from 'vitest';
 import { BrokenInvariant } from '../../../../../src/core/base/assert.ts';
 import { groupKey, nodeName } from '../../../../../src/core/base/types.ts';
 import type { Operation } from '../../../../../src/core/node/agents.ts';
-import type { FenceProof } from '../../../../../src/core/node/evidence.ts';
+import type { FenceProof, Permit } from '../../../../../src/core/node/evidence.ts';
 import {
   authorizeStart,
   effectiveOwner,
@@ -19,6 +19,7 @@ import {
   ownershipStates,
 } from '../../../../../src/core/node/ownership/ownership-state.ts';
 import { encodeOwnership } from '../../../../../src/core/node/ownership/state-letters.ts';
+import { facts } from './gate-facts.ts';
 import { type Exploration, explore, type Limits, type Rules } from './ownership-model.ts';
 
 const node1 = nodeName('node1');
@@ -136,7 +137,7 @@ describe('the gate', () => {
   });
 
   it('authorizes only starts that have evidence', () => {
-    const operation: Operation = {
+    const operation: Operation<'start'> = {
       id: 1,
       group: groupKey('vip'),
       index: 0,
@@ -144,11 +145,13 @@ describe('the gate', () => {
       action: 'start',
       timeoutMs: 1000,
     };
-    const evidence = { kind: 'peerShutDown', peerGeneration: 3 } as const;
+    const evidence = { kind: 'peerShutDown', peerGeneration: 3 } as Permit;
     expect(authorizeStart(operation, evidence)).toEqual({ type: 'operation', operation, evidence });
     expect(() => authorizeStart(operation, undefined)).toThrow('S2 (evidence): start of vip without evidence');
-    for (const action of ['stop', 'status', 'announce'] as const)
+    for (const action of ['stop', 'status', 'announce'] as const) {
+      // @ts-expect-error The compiler refuses these actions too.
       expect(() => authorizeStart({ ...operation, action }, evidence)).toThrow(BrokenInvariant);
+    }
   });
 });
 
@@ -380,36 +383,6 @@ describe('every order of reading, starting, offering, withdrawing and restarting
 
 function expectDouble(explored: Exploration): void {
   expect(explored.doubleStart?.filter((step) => step.endsWith('starts'))).toHaveLength(2);
-}
-
-function facts(changes: Partial<Omit<OwnershipFacts, 'peer'>> = {}, peer: Partial<PeerFacts> = {}): OwnershipFacts {
-  return {
-    mayAct: true,
-    ownState: 'stopped',
-    withdrawnAtVersion: 0,
-    ownerByUs: node1,
-    self: node1,
-    confirmedStoppedBy: undefined,
-    ...changes,
-    peer: {
-      presence: 'up',
-      generation: 5,
-      fresh: true,
-      reportVersion: 9,
-      ack: 4,
-      statement: { ownership: 'stopped', owner: node1 },
-      failedStop: false,
-      guardian: 'unknown',
-      guardianIncarnation: '',
-      silentSinceUs: 1000,
-      deadtimeMs: 300,
-      linkViewVersion: 2,
-      initdeadPassed: false,
-      fencingRequired: false,
-      proof: undefined,
-      ...peer,
-    },
-  };
 }
 
 function answer(changes: Partial<Omit<OwnershipFacts, 'peer'>>, peer: Partial<PeerFacts>): string {
