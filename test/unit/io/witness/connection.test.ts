@@ -71,7 +71,8 @@ describe('the witness client', () => {
     await signalClient('SIGSTOP');
     expect(await witness.ask('release', 50)).toMatchObject({ problem: { code: 'witness-timeout' } });
     await signalClient('SIGCONT');
-    expect(await witness.ask('check', longMs)).toEqual({ ok: true, holder: 'self' });
+    const source = { id: expect.any(String) };
+    expect(await witness.ask('check', longMs)).toEqual({ ok: true, holder: 'self', source });
   });
 
   it('exits at the end of its input, as when the daemon is killed', async () => {
