@@ -60,7 +60,8 @@ function without(list: readonly string[], others: readonly string[]): string[] {
 function placementDifferences(running: readonly string[], { revised }: SimulationReport): string[] {
   const wanted = Object.entries(revised.resources).flatMap(([id, places]) =>
     Object.entries(places).flatMap(([node, role]) => {
-      if (role === 'Stopped') return [];
+      // A resource that has died keeps its role in the report while its stop is blocked.
+      if (role === 'Stopped' || revised.flags[id]?.includes('failed')) return [];
       const instance = `${node} ${plainName(id)}`;
       return role === 'Promoted' || role === 'Master' ? [instance, `${instance}#promoted`] : [instance];
     }),
