@@ -200,6 +200,8 @@ describe('alerts', () => {
     const log = () => readFileSync(join(directory, 'ha-log'), 'utf8');
     await until(() => log().includes('could not be sent to alert_mail ops@example.com'));
     expect(log()).toContain('ECONNREFUSED');
+    // A daemon that stops does not wait long for a slow disk.
+    await until(() => existsSync(join(directory, 'state', 'outbox')));
     child.kill('SIGTERM');
     expect((await ended).code).toBe(0);
     const received: string[] = [];

@@ -250,7 +250,8 @@ describe('two nodes in contact', () => {
   });
 });
 
-describe('every order of reading, starting, offering, withdrawing and restarting', () => {
+// A timeout cannot interrupt a synchronous search. It would only fail a finished one on a busy machine.
+describe('every order of reading, starting, offering, withdrawing and restarting', { timeout: 0 }, () => {
   const real: Rules = { facts: (each) => each, acceptsEveryReport: false };
   const oneIncarnation: Limits = { versions: [4, 3], generations: [1, 1] };
   const ownerReturns: Limits = { versions: [2, 2], generations: [2, 1] };

@@ -16,7 +16,8 @@ const models = {
   'changing terms, and a witness without state': { ...quick, keepsState: false, changesTerms: 'once' },
 } as const;
 
-describe('every order of renewals, votes, delays and ticks', { timeout: 300_000 }, () => {
+// A timeout cannot interrupt a synchronous search. It would only fail a finished one on a busy machine.
+describe('every order of renewals, votes, delays and ticks', { timeout: 0 }, () => {
   it.each(Object.entries(models))('never runs the resource twice with %s', (_name, model) => {
     const { counterexample, takeovers } = exploreLeases({ ...model, rules: allRules });
     expect(counterexample).toBeUndefined();

@@ -79,7 +79,8 @@ expectTypeOf<{ type: 'start' }>().not.toExtend<Parameters<typeof sendToGroup>[2]
 expectTypeOf<'filling'>().toExtend<GroupState['snapshot']['value']>();
 expectTypeOf<'filing'>().not.toExtend<GroupState['snapshot']['value']>();
 
-describe('every order of events', () => {
+// A timeout cannot interrupt a synchronous search. It would only fail a finished one on a busy machine.
+describe('every order of events', { timeout: 0 }, () => {
   const offers: PromotionSearch = { roles: 2, changes: 5, initial: 'stopped', events: ['offers'] };
   const elections: PromotionSearch = { roles: 2, changes: 4, initial: 'stopped', events: ['offers', 'elections'] };
   const boot: PromotionSearch = { roles: 2, changes: 5, initial: 'unknown', events: [] };
