@@ -42,6 +42,12 @@ export const agentMessages: MessageTable = {
     advice:
       'Find the machine with that hardware address and remove the address from it. Then run "pairbeat cleanup {group}", which ends this alarm.',
   },
+  'address-stray': {
+    what: 'Another program has added an address of {group} ({resource}) on {node}, where the group is stopped.',
+    meaning: 'Clients may reach {node} instead of the node that runs the service.',
+    advice:
+      'On {node}, stop the program that added it, such as keepalived or a network manager, and remove the address with "ip address del". That ends this alarm.',
+  },
   'address-in-use': {
     what: 'An address is already in use[: {ip}][: {resource}][; {hardware} answers for it][ on {nic}][; {hardwareAddress} answers for it].',
     meaning: 'The address was not added to this node.',

@@ -47,6 +47,7 @@ import { reprobeManagedAgain } from './groups/reprobe.ts';
 import { announceAfterReconnect, handlePeerGone, settleGroups } from './groups/settle.ts';
 import { republishHolds, settleDisputes } from './groups/split-brain.ts';
 import { settleStoppedMonitors } from './groups/stopped-monitor.ts';
+import { noteStrayAddresses } from './groups/stray-addresses.ts';
 import { recordUnmanaged, settleUnmanaged } from './groups/unmanage.ts';
 import { noteReturn } from './haresources/failback-due.ts';
 import { handoverTimer, settleHeartbeat3Peer, settleHeartbeat3Split } from './heartbeat-protocol.ts';
@@ -238,6 +239,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
     case 'plannerLost':
       return manager.plannerEvent(state, event);
     case 'network':
+      noteStrayAddresses(state, event.reachability);
       networkChanged(state, event.reachability);
       return recheckMissingAddresses(state, event.reachability);
     case 'recordPersisted':

@@ -45,6 +45,7 @@ import {
 import type { GroupState } from './group-state.ts';
 import { syncWatches } from './monitor-state.ts';
 import { chooseAgentName, resetAgentName } from './renaming/identity.ts';
+import { endStrayAddressAlarms } from './stray-addresses.ts';
 
 /** A group that ran here this recently is started without the check for another user of its address (`isColdStart`). */
 const recentRunUs = 10 * usPerSecond;
@@ -72,6 +73,7 @@ export function startGroup<Event extends keyof PermitOfEvent>(
   // In crm mode the agent receives one resource name from start to stop, even if the resource is renamed meanwhile. It
   // is chosen here, and reset in `resetAfterStop`.
   if (group.ownership === 'stopped') chooseAgentName(state, group);
+  endStrayAddressAlarms(state, group);
   group.evidence = evidence;
   group.decidedUs = state.nowUs;
   group.takenUnfenced = evidence.kind === 'unprotected' || isBasedOnManualConfirmation(state, evidence);
