@@ -145,6 +145,8 @@ export interface ProveQuestion {
   /** If this is set, only this seed is run, and the result is a `ProveStory`. */
   readonly story?: number;
   readonly peer?: PeerConfiguration;
+  /** Set if the files are this node's own. Both simulated nodes then have this machine's watchdog. */
+  readonly stateDir?: string;
   readonly signal: AbortSignal;
   readonly onProgress: (done: number, all: number) => void;
 }

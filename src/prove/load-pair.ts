@@ -9,6 +9,7 @@ import { type ConfiguredProtection, configuredProtection } from '../core/config/
 import type { Configuration } from '../core/config/configuration.ts';
 import { renderFinding } from '../core/config/messages/render-finding.ts';
 import { type LoadedConfiguration, loadConfiguration } from '../daemon/configuration/load-configuration.ts';
+import { withInstalledWatchdog } from '../daemon/watchdog/installed-watchdog.ts';
 import { type UserPair, userPair } from './user-pair.ts';
 
 export interface LoadedFiles {
@@ -27,7 +28,7 @@ export type LoadedPair =
   | { readonly ok: false; readonly problem: Problem; readonly findings: readonly string[] };
 
 /** Problem codes: prove-no-directory, prove-configuration-invalid, prove-no-pair, prove-no-groups. */
-export async function loadPair(directory: string): Promise<LoadedPair> {
+export async function loadPair(directory: string, stateDir?: string): Promise<LoadedPair> {
   if (!existsSync(directory)) return loadFailure('prove-no-directory', { directory });
   const loaded = await loadAsAnyNode(directory);
   if (loaded.configuration === undefined) {
@@ -42,7 +43,11 @@ export async function loadPair(directory: string): Promise<LoadedPair> {
   if (nodes.length !== 2) return loadFailure('prove-no-pair', { directory, nodes: nodes.length });
   if (groups.length === 0 && resourceManager !== 'crm') return loadFailure('prove-no-groups', { directory });
   const views = await Promise.all([...nodes].sort().map((node) => loadAsNode(directory, node)));
-  const [first, second] = views.map(({ configuration }) => configuration) as [Configuration, Configuration];
+  const files = views.map(({ configuration }) => configuration) as [Configuration, Configuration];
+  const [first, second] =
+    stateDir === undefined
+      ? files
+      : await Promise.all([withInstalledWatchdog(files[0], stateDir), withInstalledWatchdog(files[1], stateDir)]);
   const protections = [first, second].map((configuration) => configuredProtection(configuration));
   const protection = protections.find(({ state }) => state === 'CANNOT FAIL OVER') ?? protections[0]!;
   return success({

@@ -18,7 +18,7 @@ import { prove, traceSeed } from './prove.ts';
 const defaultSeeds = { haresources: 1000, crm: 300 };
 
 export async function proveDirectory(directory: string, question: ProveQuestion): Promise<ProveAnswer> {
-  const loaded = await loadPair(directory);
+  const loaded = await loadPair(directory, question.stateDir);
   if (!loaded.ok) return loaded;
   // `story` is the single seed to replay, if any.
   const { peer, story, cib, signal, onProgress } = question;

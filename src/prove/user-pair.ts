@@ -73,7 +73,7 @@ export function userPair(views: readonly [Configuration, Configuration]): UserPa
       ipfail: first.builtInPrograms.some(({ kind }) => kind === 'ipfail'),
       messageFormat: first.messageFormat,
       fencing: fencingOf(views),
-      ...(first.witness && { witness: typicalWitness(first.witness.kind, first.watchdog !== undefined) }),
+      ...(first.witness && { witness: witnessOf(first.witness.kind, first) }),
       ...typicalMachines,
     },
   };
@@ -96,6 +96,13 @@ export const typicalWitness = (kind: WitnessSetup['kind'], hasWatchdog: boolean)
   latencyUs: [500, 10_000],
   bootUs: typicalFenceDevice.bootUs,
 });
+
+/** A watchdog on which the peer must not rely counts as missing. */
+function witnessOf(kind: WitnessSetup['kind'], { watchdog, installedWatchdog }: Configuration): WitnessSetup {
+  if (installedWatchdog === undefined) return typicalWitness(kind, watchdog !== undefined);
+  if (installedWatchdog.doubt !== undefined) return typicalWitness(kind, false);
+  return { ...typicalWitness(kind, true), watchdogDriver: installedWatchdog.driver };
+}
 
 /** The time that a typical BMC takes to act, and a server to boot. */
 export const typicalFenceDevice = { latencyUs: [1_000_000, 3_000_000], bootUs: [40_000_000, 90_000_000] } as const;

@@ -14,8 +14,9 @@ const applies = ({ setup }: UserPair): boolean => setup.witness !== undefined;
 /** The time after which both nodes have noticed that the witness is lost. */
 const noticedMs = 30_000;
 
-/** Outlasts the lease, the watchdog and the start of the resources on the other node. */
-const takeoverMs = ({ pair }: FailureContext): number => 6 * pair.setup.deadtimeMs + 30_000;
+/** Outlasts the lease, the watchdog and the start of the resources on the other node. A real driver may have two stages. */
+const takeoverMs = ({ pair }: FailureContext): number =>
+  (pair.setup.witness?.watchdogDriver === undefined ? 6 : 9) * pair.setup.deadtimeMs + 30_000;
 
 const witnessLost: FailureKind = {
   name: 'witness-lost',

@@ -6,7 +6,7 @@
 
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { usPerSecond } from '../../core/base/types.ts';
-import { softdog } from '../../core/config/runtime/watchdog-driver.ts';
+import { resetSeconds, softdog, type WatchdogDriver } from '../../core/config/runtime/watchdog-driver.ts';
 import type { WatchdogDevice } from '../../io/system/watchdog-device.ts';
 import { Draw } from './draw.ts';
 import type { Machine } from './machine.ts';
@@ -65,7 +65,7 @@ export class Kernel {
     this.#isWatchdogOpen = true;
     feed();
     return success({
-      driver: softdog,
+      driver: this.#driver,
       noWayOut: false,
       feed,
       timeoutSeconds: () => this.#watchdogSeconds,
@@ -92,8 +92,12 @@ export class Kernel {
     return this.#countdowns.get(watchdogKey)?.dueUs;
   }
 
+  get #driver(): WatchdogDriver {
+    return this.#machine.world.setup.witness?.watchdogDriver ?? softdog;
+  }
+
   #feedWatchdog(): void {
-    const timeoutUs = this.#watchdogSeconds * usPerSecond;
+    const timeoutUs = resetSeconds(this.#driver, this.#watchdogSeconds) * usPerSecond;
     this.#set(watchdogKey, timeoutUs, timeoutUs / 10 + 500_000, () => this.#reset());
   }
 

@@ -6,7 +6,9 @@
  * A request travels to the server, takes effect there, and its answer travels back. It can be lost or delayed at each
  * point, so it may take effect after its timeout, but never after a later request of the same node.
  */
+
 import { usPerMs } from '../../core/base/types.ts';
+import type { WatchdogDriver } from '../../core/config/runtime/watchdog-driver.ts';
 import type { WitnessSettings } from '../../core/config/runtime/witness.ts';
 import type { VoteSource, WitnessAnswer, WitnessRequest } from '../../core/lease/witness-request.ts';
 import type { Daemon } from './daemon.ts';
@@ -18,6 +20,8 @@ export interface WitnessSetup {
   readonly kind: 'etcd' | 'qnetd';
   /** Whether ha.cf names a watchdog device. */
   readonly hasWatchdog: boolean;
+  /** The default is softdog. */
+  readonly watchdogDriver?: WatchdogDriver;
   /** The range of the time that a request or an answer normally travels. */
   readonly latencyUs: readonly [number, number];
   /** The range of the time from a reset by the watchdog to the start of the daemon. */

@@ -54,6 +54,7 @@ export function addProve(program: Command, session: Session): void {
       directory,
       {
         ...(peer === undefined ? {} : { peer }),
+        ...(argument === undefined ? { stateDir: directoriesOf(session, options).stateDir } : {}),
         ...(options.seeds === undefined ? {} : { seeds: options.seeds }),
         ...(options.seed === undefined ? {} : { story: options.seed }),
         signal: terminal.interrupted,
