@@ -96,6 +96,11 @@ export const witnessMessages: MessageTable = {
     what: 'The witness has no record of this pair, so it would give its vote to neither node.',
     advice: 'The nodes create the record within seconds. If this lasts, run "pairbeat witness status" on both.',
   },
+  'lease-only-addresses': {
+    what: '{self} starts only addresses with a lifetime, because {peer} has not stored that {self} now has other resources.',
+    meaning: 'If {self} hung, {peer} could take over while those still run.',
+    advice: `Start {peer}, repair its links or its disk, or undo the change of the resources. ${confirmOff}`,
+  },
   'protection-witness-weakened': {
     what: 'The watchdog of {node} is missing or slower than before, and {other} has not stored that yet. Until then, {node} gets no lease.',
     advice: 'Look again in a few seconds. If this lasts, check the disk of {other} and the watchdog of {node}.',

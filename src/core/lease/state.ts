@@ -168,8 +168,16 @@ export function isOnDisk({ disk }: LeaseState, condition: (record: LeaseRecord) 
   return condition(disk.stored) && (disk.unconfirmed === undefined || condition(disk.unconfirmed));
 }
 
-/** Returns whether a resource outlives this node's lease, and the peer may not know that yet. */
+/** Returns whether the peer may assume that this node runs only addresses. Release 1.0.0 did not record that. */
+export function mayPeerRelyOnLifetimes({ record: { bound, peerTerms }, host }: LeaseState): boolean {
+  if (bound === undefined) return false;
+  if (bound.reliedOn !== undefined) return bound.reliedOn.limitsAddresses;
+  return host.lease?.limitsAddresses === true || peerTerms?.enforcement.kind === 'lifetime';
+}
+
+/** Returns whether a service or an unmanaged resource may outlive this node's lease without the peer's knowledge. */
 export function hasUnknownExemption({ state, facts }: LeaseStep): boolean {
+  if (facts.resources?.areAllAddresses === false && mayPeerRelyOnLifetimes(state)) return true;
   return (state.host.lease?.exemptGroups.length ?? 0) > 0 && facts.resources?.isKnownToPeer !== true;
 }
 

@@ -16,9 +16,17 @@ import type { LeaseEffect, LeaseEvent, LeaseFacts } from './events.ts';
 import { receiveLeaseMessage, sendLeaseMessage } from './exchange.ts';
 import type { HostLease } from './host-lease.ts';
 import { emptyRecord, type LeaseRecord } from './record.ts';
+import { withInheritedReliance } from './reliance.ts';
 import { settleSource, settleSourceUse } from './source.ts';
 import { isLeaseValid, type LeaseState, type LeaseStep, wakeAt } from './state.ts';
-import { extendLeaseAlone, hasLastingRight, hasVote, peerEndedBy, takeoverAbility } from './takeover.ts';
+import {
+  addressRestriction,
+  extendLeaseAlone,
+  hasLastingRight,
+  hasVote,
+  peerEndedBy,
+  takeoverAbility,
+} from './takeover.ts';
 import { waitMsOf } from './terms.ts';
 import type { LeaseView } from './view.ts';
 import { askWitness, readAnswer, settleVote } from './vote.ts';
@@ -62,7 +70,9 @@ export function viewAtBoot(
 ): LeaseView | undefined {
   if (record?.bound === undefined) return undefined;
   const isValid = nowUs < (hostLease?.untilUs ?? 0);
-  return { isValid, hasVote: false, canCede: false, ability: 'unasked', peerAbility: 'unbound' };
+  const view: LeaseView = { isValid, hasVote: false, canCede: false, ability: 'unasked', peerAbility: 'unbound' };
+  const { bound } = withInheritedReliance(record, hostLease?.reliedOn);
+  return bound?.reliedOn?.limitsAddresses === true ? { ...view, onlyAddresses: 'promised' } : view;
 }
 
 /** Returns how many replies the event asks for. */
@@ -101,6 +111,7 @@ function boot(step: LeaseStep, record: LeaseRecord, hostLease: HostLease | undef
   const { nowUs } = state;
   // After a break in this node's service, an operator may have told the peer that it is off.
   state.record = { ...record, holdsCession: record.holdsCession && nowUs < (hostLease?.untilUs ?? 0) };
+  state.record = withInheritedReliance(state.record, hostLease?.reliedOn);
   state.disk.stored = record;
   // The previous daemon may have renewed the peer's lease until a moment ago. Release 1.0.0 stored a shorter wait.
   const waitMs = record.peerTerms === undefined ? 0 : waitMsOf(record.peerTerms);
@@ -144,6 +155,7 @@ function orderHost({ state, effects }: LeaseStep, lease: HostLease | undefined):
 function currentView(step: LeaseStep): LeaseView {
   const { state } = step;
   const endedBy = peerEndedBy(step);
+  const onlyAddresses = addressRestriction(step);
   return {
     isValid: isLeaseValid(state),
     hasVote: hasVote(step),
@@ -151,6 +163,7 @@ function currentView(step: LeaseStep): LeaseView {
     canCede: canCede(step),
     ability: takeoverAbility(step),
     peerAbility: state.exchange.received?.ability ?? 'unbound',
+    ...(onlyAddresses && { onlyAddresses }),
   };
 }
 

@@ -7,9 +7,9 @@ import { type Microseconds, usPerMs } from '../base/types.ts';
 import { clockRateError, type Enforcement, leaseTiming } from '../config/runtime/lease-timing.ts';
 import { isWatchdogWeakened } from './reliance.ts';
 import { acceptsSource, lacksSource } from './source.ts';
-import { extendLease, isLeaseValid, type LeaseStep, timingOf, wakeAt } from './state.ts';
+import { extendLease, isLeaseValid, type LeaseStep, mayPeerRelyOnLifetimes, timingOf, wakeAt } from './state.ts';
 import { type LeaseTerms, waitMsOf } from './terms.ts';
-import type { TakeoverAbility } from './view.ts';
+import type { LeaseView, TakeoverAbility } from './view.ts';
 import { isBarredFromVote, isWitnessAgreed } from './vote.ts';
 
 /** Returns whether this node has a vote that the peer cannot have. */
@@ -20,6 +20,16 @@ export function hasVote({ state: { record, witness } }: LeaseStep): boolean {
 /** Returns whether this node may go on alone for any length of time, without asking the witness again. */
 export function hasLastingRight({ state: { record, witness }, facts }: LeaseStep): boolean {
   return facts.peerConfirmedOffBy === 'operator' || record.holdsCession || witness.vote?.isLasting === true;
+}
+
+/** Any service could be one of the peer's addresses under another agent, and no lifetime would end it. */
+export function addressRestriction(step: LeaseStep): LeaseView['onlyAddresses'] {
+  const { state, facts } = step;
+  if (!mayPeerRelyOnLifetimes(state) || hasLastingRight(step)) return undefined;
+  if (facts.resources?.areAllAddresses !== false || !isLeaseValid(state)) return 'promised';
+  const dueUs = state.exchange.termsSinceUs + timingOf(step).leaseMs * usPerMs;
+  wakeAt(state, dueUs);
+  return state.nowUs < dueUs ? 'promised' : 'overdue';
 }
 
 /** Returns the enforcement that has ended the peer's resources, or `undefined` if they may still run. */

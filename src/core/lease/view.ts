@@ -31,6 +31,11 @@ export interface LeaseView {
   readonly peerEndedBy?: Enforcement['kind'];
   /** If this node left now, the peer would depend on the witness. A leaving node waits a moment while this is set. */
   readonly canCede: boolean;
+  /**
+   * Set while the peer could take over as soon as the address lifetimes have ended, so that no service may start here.
+   * It is `overdue` if a configured service has waited for longer than a lease.
+   */
+  readonly onlyAddresses?: 'promised' | 'overdue';
   readonly ability: TakeoverAbility;
   readonly peerAbility: TakeoverAbility;
 }

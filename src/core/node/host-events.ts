@@ -36,6 +36,7 @@ import { armPeriodicAnnounce, releaseAddresses } from './groups/addresses.ts';
 import { endBackOff, skipDelay } from './groups/back-off.ts';
 import { adoptInventory, handleGroupResult, sendToGroup } from './groups/group-driver.ts';
 import { type GroupState, isListSettled } from './groups/group-state.ts';
+import { updateLeaseTermsAlarm } from './groups/lease-terms.ts';
 import { addLeftoverResources } from './groups/leftovers.ts';
 import { isUnmanaged, staysRunning, wasLeftRunning } from './groups/maintenance.ts';
 import { handleCheckResult } from './groups/monitor.ts';
@@ -339,6 +340,7 @@ export function declaredDead(state: NodeState): void {
 export function leaseChanged(state: NodeState, { view }: EventOf<'lease'>): void {
   const hasEnded = view?.isValid === false && state.lease?.isValid !== false;
   state.lease = view;
+  updateLeaseTermsAlarm(state);
   if (hasEnded && stageOf(state) !== 'left') leaseEnded(state);
 }
 

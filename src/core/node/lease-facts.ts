@@ -51,9 +51,11 @@ function hasLostClients(state: NodeState, served: readonly GroupState[]): boolea
 
 function resourceFacts(state: NodeState): NonNullable<LeaseFacts['resources']> {
   const { peer, groups } = state;
-  const exclusive = groups.filter(({ isShared }) => !isShared).map(({ configuration }) => configuration);
+  const exclusive = groups.filter(({ isShared }) => !isShared);
+  // A service counts before it is active, because it starts only when the peer has stored terms that allow for it.
+  const lists = exclusive.flatMap(({ configuration, wanted }) => [configuration, wanted ?? configuration]);
   return {
-    areAllAddresses: firstService(exclusive) === undefined,
+    areAllAddresses: firstService(lists) === undefined,
     unmanaged: groups.filter((group) => staysRunning(state, group)).map(({ key }) => key),
     isKnownToPeer: peer.presence === 'up' && peer.report?.ack === state.reportVersion,
   };

@@ -28,7 +28,7 @@ import { type StopOrderTable, withUnmanagedFlag } from '../../core/config/resour
 import { leaseTiming, takeoverWaitMs } from '../../core/config/runtime/lease-timing.ts';
 import { watchdogTimeoutSeconds } from '../../core/config/runtime/watchdog.ts';
 import type { Engine } from '../../core/engine.ts';
-import { pairLacksWatchdog } from '../../core/lease/reliance.ts';
+import { pairLacksWatchdog, promisedResetMs } from '../../core/lease/reliance.ts';
 import type { PermanentChange } from '../../core/node/clients/script-messages.ts';
 import { isQuiet, situationNow } from '../../core/node/crm/question.ts';
 import type { CrmQuestion } from '../../core/node/crm-plan.ts';
@@ -295,7 +295,8 @@ export class CrmMode {
     const configuration = this.#running?.live.configuration;
     if (situation === undefined || configuration?.witness === undefined) return situation;
     const { deadtimeMs } = configuration.timing;
-    const watchdog = { kind: 'watchdog', timeoutMs: 1000 * watchdogTimeoutSeconds(deadtimeMs) } as const;
+    const promisedMs = this.#running && promisedResetMs(this.#running.engine.lease);
+    const watchdog = { kind: 'watchdog', timeoutMs: promisedMs ?? 1000 * watchdogTimeoutSeconds(deadtimeMs) } as const;
     const waitMs = takeoverWaitMs(watchdog, leaseTiming(deadtimeMs).leaseMs);
     return { ...situation, witness: { hasWatchdog: configuration.watchdog !== undefined, waitMs } };
   }

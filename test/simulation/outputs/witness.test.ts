@@ -8,7 +8,7 @@ import type { NodeName } from '../../compatibility/differential/story.ts';
 import { crm, pacemakerCommand, pairbeat } from '../../compatibility/differential/virtual/commands.ts';
 import { nodeNames, type VirtualPair } from '../../compatibility/differential/virtual/pair.ts';
 import { get } from './columns.ts';
-import { modes, type Site, withSite } from './site.ts';
+import { modes, primitive, type Site, withSite } from './site.ts';
 import { inTurn, loseWitness, promotable, split } from './situations.ts';
 
 const etcd = { witness: 'etcd', hasFencing: false } as const;
@@ -193,6 +193,34 @@ describe('in crm mode, with a witness', () => {
       expect(await pair.within(60_000, runsTwice, 100)).toBe(false);
       expect([site.nodesRunning('web'), [...pair.reset]], pair.log).toEqual([['node2'], ['node1']]);
     }));
+
+  it('a first service that is committed during a split waits for the peer, and a clone does not', () =>
+    withSite('crm', qnetd, async (site) => {
+      const commit =
+        (...lines: string[]) =>
+        () =>
+          site.crm('-F configure', `${lines.join('\n')}\ncommit\n`);
+      await inTurn(
+        commit('delete home service data web'),
+        split,
+        commit(primitive('late'), primitive('each'), 'clone all each'),
+      )(site);
+      expect([site.nodesRunning('late'), site.nodesRunning('each')], site.pair.log).toEqual([[], ['node1']]);
+      expect(await output(site, 'node1', 'status')).toContain('ALARM: node1 starts only addresses');
+      await inTurn(({ pair }) => pair.cutDevices.clear())(site);
+      expect(site.nodesRunning('late'), site.pair.log).toHaveLength(1);
+      await site.pairbeat('check-health');
+    }));
+
+  it('stonith-watchdog-timeout is compared with the reset time of the driver', () => {
+    const prepare = ({ machines }: VirtualPair): void => {
+      for (const node of nodeNames) machines[node].watchdog.driver = { identity: 'unknown', hasMagicClose: true };
+    };
+    return withSite('crm', { ...etcd, prepare }, async ({ pair }) => {
+      const { out, error } = await crm(pair, 'node1', ['configure', 'property', 'stonith-watchdog-timeout=15']);
+      expect(out + error).toMatch(/has no effect:[\s\S]*17\.4/);
+    });
+  });
 
   it('maintenance mode keeps the resources of a node without a lease, and the other starts none', () =>
     withSite('crm', etcd, async (site) => {

@@ -43,6 +43,7 @@ import {
   ownershipOfMachineState,
 } from './group-machine.ts';
 import type { GroupState } from './group-state.ts';
+import { breaksLeaseTerms } from './lease-terms.ts';
 import { syncWatches } from './monitor-state.ts';
 import { chooseAgentName, resetAgentName } from './renaming/identity.ts';
 import { endStrayAddressAlarms } from './stray-addresses.ts';
@@ -367,10 +368,14 @@ function startResource(
 
 function startPart(state: NodeState, group: GroupState, at: number): void {
   const held = { sinceUs: group.startedUs, first: group.evidence };
-  const permit = permitPart(group.ownership, held, mayRunAtPeer(state, group));
+  const isAdded = group.snapshot.context.optional.includes(at);
+  const breaksTerms = isAdded && breaksLeaseTerms(state, group, group.configuration.resources.slice(at, at + 1));
+  const permit = permitPart(group.ownership, held, mayRunAtPeer(state, group), breaksTerms);
   // No client waits for a resource that a reload adds (`optional`), so there is time to check carefully.
-  if (permit.ok) return startResource(state, group, at, permit.value, group.snapshot.context.optional.includes(at));
-  group.lastFailure = `the group may run on ${state.options.peer}`;
+  if (permit.ok) return startResource(state, group, at, permit.value, isAdded);
+  group.lastFailure = breaksTerms
+    ? `${state.options.peer} expects only addresses here`
+    : `the group may run on ${state.options.peer}`;
   sendToGroup(state, group, { type: 'failed' });
 }
 

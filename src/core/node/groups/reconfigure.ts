@@ -57,6 +57,7 @@ import {
 } from './group-state.ts';
 import { isHandingOver, isInHandover } from './handover-phase.ts';
 import { isAddress } from './is-address.ts';
+import { breaksLeaseTerms } from './lease-terms.ts';
 import { settleLeftOut } from './left-out.ts';
 import { isUnmanaged } from './maintenance.ts';
 import { mayRunHere } from './migration.ts';
@@ -274,6 +275,8 @@ function changeRunningGroup(
   if (plan.starts.length > 0 && (stageOf(state) !== 'member' || mayRunAtPeer(state, group))) return;
   if (isHandingOver(state) && isInHandover(state, group.key)) return;
   if (!state.hostReady) return;
+  // The gate would refuse the start, so nothing is stopped for it either.
+  if (plan.starts.length > 0 && breaksLeaseTerms(state, group, resources)) return;
   const { merged, ...change } = plan;
   // A start waits until new status checks have shown that the resources to its left run.
   if (change.starts.length > 0 && !confirmRunning(state, group, runningBeforeFirstStart(group, plan))) return;

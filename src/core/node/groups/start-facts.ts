@@ -8,6 +8,7 @@ import { isBackingOff } from './back-off.ts';
 import { exclusiveRolesOf } from './exclusive-roles.ts';
 import { type GroupState, isListSettled } from './group-state.ts';
 import { isGivingAway } from './handover-phase.ts';
+import { breaksLeaseTerms } from './lease-terms.ts';
 import { isAgentNameInUse } from './renaming/identity.ts';
 import { createListContext, reservationsOf } from './reservations.ts';
 import { hasItsInstance } from './roles.ts';
@@ -17,6 +18,7 @@ export function keepFactsFor(state: NodeState, group: GroupState): KeepFacts {
     group: factsFor(state, group, isPromised(state, group)),
     heldAtVersion: group.heldAtVersion,
     isCutOff: wasRecentlyCutOff(state),
+    breaksLeaseTerms: breaksLeaseTerms(state, group),
     exclusiveRoles: exclusiveRolesOf(state, group).map((role) => factsFor(state, role)),
   };
 }

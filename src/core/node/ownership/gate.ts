@@ -94,6 +94,8 @@ export interface KeepFacts {
   readonly heldAtVersion: number;
   /** Whether all of this node's devices have lost their carrier, or regained it less than initdead ago. */
   readonly isCutOff: boolean;
+  /** Whether the group has a service, although the peer may rely on the lifetimes of addresses alone. */
+  readonly breaksLeaseTerms: boolean;
   /** For a Promoted role of a globally unique clone, the roles of the other instances, which exclude it. */
   readonly exclusiveRoles: readonly OwnershipFacts[];
 }
@@ -133,8 +135,14 @@ export function permitArrival(facts: OwnershipFacts): Result<Permit<'arrival'>> 
 }
 
 /** Permits the start of part of a running group, unless the peer may run the group too, as after a split brain. */
-export function permitPart(ownState: OwnershipState, held: HeldSince, mayRunAtPeer: boolean): Result<Permit<'part'>> {
+export function permitPart(
+  ownState: OwnershipState,
+  held: HeldSince,
+  mayRunAtPeer: boolean,
+  breaksLeaseTerms: boolean,
+): Result<Permit<'part'>> {
   if (mayRunAtPeer) return failure('start-refused-may-run-at-peer');
+  if (breaksLeaseTerms) return failure('start-refused-lease-terms');
   return issue(success(evidenceForPart(ownState, held)));
 }
 
@@ -144,6 +152,7 @@ const issue = <Purpose extends PermitPurpose>(evidence: Result<StartEvidence>): 
 /** Applies the conditions that starting and keeping have in common. */
 function withSharedConditions(evidence: Result<StartEvidence>, facts: KeepFacts): Result<StartEvidence> {
   if (!evidence.ok) return evidence;
+  if (facts.breaksLeaseTerms) return failure('start-refused-lease-terms');
   // Without a carrier, the cause of the peer's silence is probably on this node.
   if (facts.isCutOff && restsOnSilence(evidence.value)) return failure('start-refused-cut-off');
   // Evidence for another role shows that neither node holds it, and that the peer cannot act on an earlier offer of it.

@@ -2,11 +2,12 @@
 
 import type { WatchdogSystem } from '../../../../src/agent-host/guardian/watchdog.ts';
 import { failure, success } from '../../../../src/core/base/result.ts';
-import { softdog } from '../../../../src/core/config/runtime/watchdog-driver.ts';
+import { softdog, type WatchdogDriver } from '../../../../src/core/config/runtime/watchdog-driver.ts';
 
 export class VirtualWatchdog {
   /** Without its driver, the device cannot be opened. */
   hasDriver = true;
+  driver: WatchdogDriver = softdog;
   readonly #reset: () => void;
   #seconds = 60;
   #isOpen = false;
@@ -22,7 +23,7 @@ export class VirtualWatchdog {
     this.#isOpen = true;
     this.#feed();
     return success({
-      driver: softdog,
+      driver: this.driver,
       noWayOut: false,
       timeoutSeconds: () => this.#seconds,
       setTimeoutSeconds: (seconds) => {

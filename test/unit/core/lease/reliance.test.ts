@@ -51,3 +51,11 @@ it('makes a peer of release 1.0.0 wait for both countdowns, and reads its terms'
   expect(oldWaitMs).toBeGreaterThanOrEqual(enforcementMs(terms.enforcement, 0));
   expect([decodeTerms(fields['terms']!, fields['watchdog']!), decodeTerms('5000 6000 w', '')]).toEqual([terms, terms]);
 });
+
+it('remembers across a restart of the daemon what it has promised while its disk was full', () => {
+  const pair = pairWithWatchdogs(false);
+  pair.isDiskFull = (node) => node === 'node1';
+  pair.watchdogMs = 1000;
+  pair.run(2000).network = () => false;
+  expect(pair.restartDaemon('node1').run(100).hostLeases.node1?.reliedOn?.watchdogMs).toBe(1000);
+});

@@ -39,5 +39,5 @@ export function facts(
 
 export function startFacts(changes: Partial<StartFacts>): StartFacts {
   const conditions = { awaitsResources: false, lacksInstance: false, isBackingOff: false, isCutOff: false };
-  return { group: facts(), heldAtVersion: 0, exclusiveRoles: [], ...conditions, ...changes };
+  return { group: facts(), heldAtVersion: 0, exclusiveRoles: [], breaksLeaseTerms: false, ...conditions, ...changes };
 }

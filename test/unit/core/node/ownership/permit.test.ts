@@ -58,8 +58,14 @@ describe('a permit', () => {
 
   it('for part of a group is refused while the peer may run the group', () => {
     const held = { sinceUs: 0, first: undefined };
-    expect(answerOf(permitPart('starting', held, false))).toBe('heldHere');
-    expect(answerOf(permitPart('starting', held, true))).toBe('start-refused-may-run-at-peer');
+    expect(answerOf(permitPart('starting', held, false, false))).toBe('heldHere');
+    expect(answerOf(permitPart('starting', held, true, false))).toBe('start-refused-may-run-at-peer');
+  });
+
+  it('is refused for a service that the terms of the lease do not cover', () => {
+    const part = answerOf(permitPart('starting', { sinceUs: 0, first: undefined }, false, true));
+    const answers = [start({ breaksLeaseTerms: true }), keep({ breaksLeaseTerms: true }), part];
+    expect(answers).toEqual(Array(3).fill('start-refused-lease-terms'));
   });
 
   it('is made by no other file than the gate', () => {
