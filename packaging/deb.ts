@@ -49,8 +49,8 @@ try {
   addDebianFolder(versionOf(manifest));
   const [main, crm] = build();
   console.log(`\nnpm run deb: ${main}\nnpm run deb: ${crm}`);
-  console.log(`To install both, as root: apt install ./${main} ./${crm}`);
-  console.log('On a node that still runs Pacemaker, install only the first: the second removes Pacemaker.');
+  console.log(`To install Pairbeat, as root: apt install ./${main}`);
+  console.log('pairbeat-crm is optional, and removes Pacemaker and Corosync. Read docs/start/install.md first.');
 } finally {
   rmSync(work, { recursive: true, force: true });
 }

@@ -28,11 +28,16 @@ check 'pairbeat installs beside Pacemaker and crmsh' \
 	"apt-get update -qq; $install --no-remove /srv/main.deb; dpkg -S /usr/sbin/crm | grep ^crmsh:"
 check "advice then names Pairbeat's crm by its path" \
 	'pairbeat explain share-of-clone | grep /usr/lib/pairbeat/bin/crm'
+check 'pairbeat-crm is refused while a package needs Corosync, and nothing is removed' \
+	"$install corosync-notifyd; if $install /srv/crm.deb 2>/srv/error; then exit 1; fi; grep 'refused.*corosync-notifyd' /srv/error; ls /usr/sbin/corosync /usr/sbin/pacemakerd; dpkg --purge corosync-notifyd"
 check "pairbeat-crm replaces them, and keeps Corosync's file" \
 	"cp $conf /srv/real.conf; $install /srv/crm.deb; test ! -e /usr/sbin/corosync; crm_mon --version | grep Pairbeat; cmp $conf /srv/real.conf"
 check 'advice then names crm' 'pairbeat explain share-of-clone | grep "\"crm "'
 check 'pcs would install without Pacemaker and Corosync' \
 	'apt-get install -s pcs >/srv/plan; grep "^Inst pcs " /srv/plan; ! grep -E "^(Remv|Inst (pacemaker|corosync))" /srv/plan'
+check 'a package that needs Corosync is then refused' \
+	"if $install corosync-notifyd 2>/srv/error; then exit 1; fi; grep 'refused.*corosync-notifyd' /srv/error"
+check 'PAF installs without Pacemaker and Corosync' "$install --no-remove resource-agents-paf; dpkg --purge resource-agents-paf"
 check 'without that file, one is generated from ha.cf' \
 	"dpkg --purge crmsh pacemaker pacemaker-cli-utils corosync; dpkg -i /srv/crm.deb; grep 'name: beta' $conf"
 check 'Pacemaker can come back, and finds nothing generated' \
