@@ -4,7 +4,6 @@ import { createWatchdog } from '../../../../src/agent-host/guardian/watchdog.ts'
 import { type Inheritance, LeaseEnforcer } from '../../../../src/agent-host/lease/lease-enforcer.ts';
 import { success } from '../../../../src/core/base/result.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
-import { softdog } from '../../../../src/core/config/runtime/watchdog-driver.ts';
 import { type HostEnforcement, type HostLease, leaseEndedReason } from '../../../../src/core/lease/host-lease.ts';
 import type { AgentAction } from '../../../../src/ports/agents.ts';
 
@@ -29,7 +28,7 @@ function createNode(
     open() {
       Object.assign(device, { isArmed: true, fedUs: nowUs });
       return success({
-        driver: softdog,
+        driver: { identity: 'Software Watchdog', hasMagicClose: true },
         noWayOut: false,
         timeoutSeconds: () => undefined,
         setTimeoutSeconds(seconds) {

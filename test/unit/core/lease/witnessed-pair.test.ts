@@ -37,6 +37,15 @@ describe.each([
     expect(pair.protection('node1')).toBe('PROTECTED protection-witness');
   });
 
+  it('waits for a second countdown of the watchdog, which the death of the agent host can begin', () => {
+    const pair = new WitnessedPair(keepsState, { groups: [{ ...web, owner: address.owner }] });
+    pair.watchdogMs = 5000;
+    expect(pair.start().protection('node2')).toBe('PROTECTED protection-witness');
+    const leaseLeftMs = (pair.hostLeases.node1!.untilUs - pair.nowUs) / 1000;
+    pair.members.node1.alive = false;
+    expect(takeoverMs(pair)).toBeGreaterThan(leaseLeftMs + 2 * pair.watchdogMs);
+  });
+
   it('starts nothing before the enforcement has ended the resources of a frozen node', () => {
     const pair = started();
     pair.members.node1.alive = false;
