@@ -74,6 +74,8 @@ export interface Configuration {
   readonly alerting: AlertingConfiguration;
   /** Absent if pairbeat.conf has no `check`, `priority` or `notify` line. */
   readonly tracking?: Tracking;
+  /** How often the files have stars in the place of a secret. Absent if they have none. */
+  readonly maskedSecrets?: number;
   /** The variables of `env NAME=value` lines. Agents receive them with the prefix `HA_`. */
   readonly environment: Readonly<Record<string, string>>;
   /**

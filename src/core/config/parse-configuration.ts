@@ -125,9 +125,10 @@ function parseTexts(texts: ConfigurationTexts, host: HostFacts, reporter: Report
   const haresourcesText = usesHaresources ? textOf('haresources', texts.haresources, host, reporter) : undefined;
   const groups = haresourcesText === undefined ? [] : parseHaresources(haresourcesText, nodes, host, reporter);
 
-  checkMaskedSecrets('ha.cf', haCfText, reporter);
-  checkMaskedSecrets('pairbeat.conf', tuningText, reporter);
-  checkMaskedSecrets('haresources', haresourcesText, reporter);
+  const maskedSecrets =
+    checkMaskedSecrets('ha.cf', haCfText, reporter) +
+    checkMaskedSecrets('pairbeat.conf', tuningText, reporter) +
+    checkMaskedSecrets('haresources', haresourcesText, reporter);
   checkMonitorIntervals(tuning, groups, reporter);
   const scripts = groups.flatMap((group) => group.words.filter((_word, index) => isScript(group, index)));
   // The guardian is the process that stops the resources if the daemon hangs or dies. It must finish before the peer
@@ -149,7 +150,10 @@ function parseTexts(texts: ConfigurationTexts, host: HostFacts, reporter: Report
 
   const findings = sortFindings(reporter.findings);
   if (hasErrors(findings) || authentication === undefined) return { findings };
-  const built = buildConfiguration(haCf, tuning, groupConfigurations, authentication, host);
+  const built = {
+    ...buildConfiguration(haCf, tuning, groupConfigurations, authentication, host),
+    ...(maskedSecrets === 0 ? {} : { maskedSecrets }),
+  };
   return { findings, configuration: tracking === undefined ? built : { ...built, tracking } };
 }
 

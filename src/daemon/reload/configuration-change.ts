@@ -10,6 +10,7 @@
 
 import { rmSync } from 'node:fs';
 import { failure, type Result, success } from '../../core/base/result.ts';
+import { refuseAddedMasks } from '../../core/config/check/masked-secrets.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import { hasErrors } from '../../core/config/findings.ts';
 import type { Journal } from '../../io/journal/journal.ts';
@@ -83,8 +84,9 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
     // A device that is already configured may be missing for the moment, without making the files invalid.
     const awaitedDevices = parts.live.configuration.links.map(({ device }) => device);
     const loaded = await loadConfiguration(directories, { awaitedDevices });
-    if (parts.crm === undefined || loaded.configuration === undefined) return loaded;
-    return { ...loaded, configuration: parts.crm.apply(loaded.configuration) };
+    if (loaded.configuration === undefined) return loaded;
+    const findings = refuseAddedMasks(parts.live.configuration, loaded.configuration, loaded.findings);
+    return { ...loaded, findings, configuration: parts.crm?.apply(loaded.configuration) ?? loaded.configuration };
   }
 
   async function reloadNow(options: ReloadOptions): Promise<Result<ReloadReport>> {

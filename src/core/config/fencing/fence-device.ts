@@ -147,6 +147,9 @@ export const outletsIn = (text: string | undefined): string[] =>
 
 /** Returns the name of a parameter that holds Pacemaker's reference to a secret file, or a mask, instead of its value. */
 export function missingSecretOf({ parameters }: FenceDevice): string | undefined {
-  const entries = parameters.form === 'named' ? Object.entries(parameters.values) : [];
-  return entries.find(([, value]) => value === 'lrm://' || value === '******')?.[0];
+  const entries =
+    parameters.form === 'named'
+      ? Object.entries(parameters.values)
+      : parameters.text.split(/\s+/).map((word, index) => [`number ${index + 1}`, word] as const);
+  return entries.find(([, value]) => ['lrm://', '******', '********'].includes(value))?.[0];
 }

@@ -39,11 +39,11 @@ export const valueTexts = {
     advice: () => 'A file of this size is probably not a configuration file. Check its contents.',
   },
   'masked-secret': {
-    severity: 'error',
+    severity: 'warning',
     heartbeat: 'accepts',
     problem: () => 'the line has stars in the place of a secret',
     advice: () =>
-      'Write the real value. The files in a report have their secrets masked, so restore from a backup instead.',
+      'Write the real value: a fence device with stars is not used, and a reload that adds stars is refused. The files in a report have their secrets masked, so restore from a backup instead.',
   },
   'line-too-long': {
     severity: 'error',
