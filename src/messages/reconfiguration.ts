@@ -21,6 +21,11 @@ export const reconfigurationMessages = {
     meaning: 'The peer would receive no keepalives from this node until it was reloaded too, and would take over.',
     advice: 'Keep one link unchanged and reload both nodes. Then change that link and reload both nodes again.',
   },
+  'reload-masked-secret': {
+    what: 'The reload requested by {who} was refused: the files have new stars in the place of a secret.',
+    meaning: 'Nothing was changed. The next start of the daemon would use the stars.',
+    advice: 'Write the real values into the lines that "pairbeat check" names.',
+  },
   'reload-empties': {
     what: 'The reload requested by {who} was refused: haresources is now empty, and it had {groups} groups before.',
     meaning: 'Nothing was changed. The reload would stop all groups, and the peer would start none of them.',

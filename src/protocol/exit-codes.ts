@@ -215,6 +215,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'address-group-needed': 'usage',
   'address-names-group': 'unsafe',
   'reload-cuts-links': 'unsafe',
+  'reload-masked-secret': 'unsafe',
   'reload-empties': 'unsafe',
   'reload-drops-witness': 'unsafe',
   'witness-not-configured': 'not-configured',

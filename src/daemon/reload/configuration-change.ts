@@ -10,7 +10,7 @@
 
 import { rmSync } from 'node:fs';
 import { failure, type Result, success } from '../../core/base/result.ts';
-import { refuseAddedMasks } from '../../core/config/check/masked-secrets.ts';
+import { addsMasks } from '../../core/config/check/masked-secrets.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import { hasErrors } from '../../core/config/findings.ts';
 import type { Journal } from '../../io/journal/journal.ts';
@@ -84,9 +84,8 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
     // A device that is already configured may be missing for the moment, without making the files invalid.
     const awaitedDevices = parts.live.configuration.links.map(({ device }) => device);
     const loaded = await loadConfiguration(directories, { awaitedDevices });
-    if (loaded.configuration === undefined) return loaded;
-    const findings = refuseAddedMasks(parts.live.configuration, loaded.configuration, loaded.findings);
-    return { ...loaded, findings, configuration: parts.crm?.apply(loaded.configuration) ?? loaded.configuration };
+    if (parts.crm === undefined || loaded.configuration === undefined) return loaded;
+    return { ...loaded, configuration: parts.crm.apply(loaded.configuration) };
   }
 
   async function reloadNow(options: ReloadOptions): Promise<Result<ReloadReport>> {
@@ -113,6 +112,7 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
     const errors = loaded.findings.filter(({ severity }) => severity === 'error').length;
     if (loaded.configuration === undefined || hasErrors(loaded.findings))
       return failure('reload-refused', { who, errors });
+    if (addsMasks(configuration, loaded.configuration)) return failure('reload-masked-secret', { who });
     if (dropsWitnessTooEarly(parts.engine.node, parts.engine.lease.record, configuration, loaded.configuration))
       return failure('reload-drops-witness', { who, peer: parts.engine.node.options.peer });
     // An obstacle is a resource that cannot start here, such as an address on a missing device.

@@ -10,6 +10,7 @@
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';
+import { addsMasks } from '../../core/config/check/masked-secrets.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import { configurationChanges, keepsALink, reloadableConfiguration } from '../../core/config/configuration-changes.ts';
 import { hasErrors } from '../../core/config/findings.ts';
@@ -54,7 +55,7 @@ export interface ReloadOptions {
   readonly dryRun?: boolean;
 }
 
-/** Problem codes: reload-refused, reload-cuts-links, reload-empties, reload-drops-witness, reload-cannot-start, and those of `changeKeys`. */
+/** Problem codes: reload-refused, reload-cuts-links, reload-empties, reload-masked-secret, reload-drops-witness, reload-cannot-start, and those of `changeKeys`. */
 export async function reload(parts: ReloadParts, options: ReloadOptions): Promise<Result<ReloadReport>> {
   const { live, log } = parts;
   const loaded = await parts.load();
@@ -72,6 +73,7 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
   // This is probably a truncated file, and would stop all resources without the peer taking them over.
   if (before.groups.length > 0 && after.groups.length === 0)
     return refuse(parts, options, failure('reload-empties', { who: options.who, groups: before.groups.length }));
+  if (addsMasks(before, after)) return refuse(parts, options, failure('reload-masked-secret', { who: options.who }));
   if (dropsWitnessTooEarly(parts.engine.node, parts.engine.lease.record, before, after))
     return refuse(
       parts,

@@ -234,7 +234,9 @@ function refuseRequest(services: HeartbeatServices, problem: Problem): number {
   for (const text of [`heartbeat: ${what}`, `  ${meaning}`, `  -> ${advice}`])
     if (!/^\s*(-> )?$/.test(text)) services.error(`${text}\n`);
   if (problem.code === 'root-rights-needed') return lsb.insufficientPrivilege;
-  return ['reload-refused', 'reload-cannot-start'].includes(problem.code) ? lsb.notConfigured : lsb.error;
+  return ['reload-refused', 'reload-cannot-start', 'reload-masked-secret'].includes(problem.code)
+    ? lsb.notConfigured
+    : lsb.error;
 }
 
 async function printEffectiveValues({ directories }: HeartbeatOptions, services: HeartbeatServices): Promise<number> {

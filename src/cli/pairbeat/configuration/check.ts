@@ -65,13 +65,14 @@ export function addCheck(program: Command, session: Session): void {
 
 /**
  * Returns the problem if the daemon that runs with this directory would refuse a reload because a resource cannot
- * start, or because the witness must stay. Only root may ask that.
+ * start, the witness must stay, or a secret is masked. Only root may ask that.
  */
 async function refusedReload(haDir: string, runDir: string): Promise<Problem | undefined> {
   const status = await ask(runDir, 'status', {}, { timeoutMs: answerTimeoutMs });
   if (!status.ok || resolve(status.value.configuration.directory) !== resolve(haDir)) return undefined;
   const answer = await ask(runDir, 'reload', { dryRun: true }, { timeoutMs: answerTimeoutMs });
-  return !answer.ok && ['reload-cannot-start', 'reload-drops-witness'].includes(answer.problem.code)
+  return !answer.ok &&
+    ['reload-cannot-start', 'reload-drops-witness', 'reload-masked-secret'].includes(answer.problem.code)
     ? answer.problem
     : undefined;
 }

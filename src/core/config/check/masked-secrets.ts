@@ -3,7 +3,7 @@
  * with them, as it did in earlier releases, but a running daemon does not give up a real secret for them.
  */
 import type { Configuration } from '../configuration.ts';
-import type { ConfigurationFile, Finding, Reporter } from '../findings.ts';
+import type { ConfigurationFile, Reporter } from '../findings.ts';
 import { splitLines, withoutComment } from '../syntax/lexer.ts';
 
 /** Six or eight stars as a whole argument, value or part of a URL, or after an option such as `-p`. */
@@ -23,12 +23,5 @@ export function checkMaskedSecrets(file: ConfigurationFile, text: string | undef
   return count;
 }
 
-/** Turns the warnings about masks into errors if the loaded files have more masks than the active configuration. */
-export function refuseAddedMasks(
-  active: Configuration,
-  loaded: Configuration,
-  findings: readonly Finding[],
-): readonly Finding[] {
-  if ((loaded.maskedSecrets ?? 0) <= (active.maskedSecrets ?? 0)) return findings;
-  return findings.map((finding) => (finding.code === 'masked-secret' ? { ...finding, severity: 'error' } : finding));
-}
+export const addsMasks = (active: Configuration, loaded: Configuration): boolean =>
+  (loaded.maskedSecrets ?? 0) > (active.maskedSecrets ?? 0);

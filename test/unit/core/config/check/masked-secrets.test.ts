@@ -1,13 +1,12 @@
 /** Tests that the files of a support report get a warning at a start, and are refused by a running daemon. */
 import { expect, it } from 'vitest';
 import { maskLikelySecrets } from '../../../../../src/admin/local/report-secrets.ts';
-import { refuseAddedMasks } from '../../../../../src/core/config/check/masked-secrets.ts';
+import { addsMasks } from '../../../../../src/core/config/check/masked-secrets.ts';
 import {
   type FenceDevice,
   missingSecretOf,
   readParameters,
 } from '../../../../../src/core/config/fencing/fence-device.ts';
-import { hasErrors } from '../../../../../src/core/config/findings.ts';
 import { parse } from '../parsing.ts';
 
 const masksIn = (file: string, text: string) =>
@@ -41,8 +40,7 @@ it.each([
   ['******::one', '******::two', false],
   ['******', 'real', false],
 ])('a reload from %s to %s is refused: %s', (before, after, isRefused) => {
-  const { configuration, findings } = withArguments(after);
-  expect(hasErrors(refuseAddedMasks(withArguments(before).configuration!, configuration!, findings))).toBe(isRefused);
+  expect(addsMasks(withArguments(before).configuration!, withArguments(after).configuration!)).toBe(isRefused);
 });
 
 it.each([
