@@ -5,9 +5,11 @@
  */
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
+import { copyRanks } from '../ownership/report-state.ts';
 import type { NodeState } from '../state.ts';
 import type { GroupState } from './group-state.ts';
 import { isUnmanaged } from './maintenance.ts';
+import { copyRankOf } from './probe-state.ts';
 
 export const exclusiveRolesOf = (
   { groups }: NodeState,
@@ -30,7 +32,8 @@ export function mayOffer(state: NodeState, group: GroupState): boolean {
 
 /**
  * Returns whether a role that a probe has found must be demoted in favour of another one. The role that the cluster
- * chose stays. Of two that were found, the one with the lower key stays, so both nodes reach the same answer.
+ * chose stays. One that the peer has found is left to the tie-break in probe-verdict.ts, because a second rule could
+ * make both nodes yield.
  */
 export function yieldsToExclusiveRole(state: NodeState, found: GroupState): boolean {
   // The state of an unmanaged role may be outdated. The probes at the end of the maintenance decide.
@@ -39,10 +42,14 @@ export function yieldsToExclusiveRole(state: NodeState, found: GroupState): bool
     const atPeer = state.peer.presence === 'up' ? peerStatementOf(state, other) : undefined;
     const isChosenHere = other.ownership === 'offered' || isPromoted(other.ownership);
     const isChosenAtPeer = isPromoted(atPeer?.ownership) && atPeer?.staysRunning !== true;
-    const isFoundAtPeer = atPeer?.ownership === 'unknown' && atPeer.probeResult === 'service';
-    const isFound = isFoundAtPeer || (other.probe?.running.length ?? 0) > 0;
-    return isChosenHere || isChosenAtPeer || (isFound && other.key < found.key);
+    const isFoundHere = (other.probe?.running.length ?? 0) > 0;
+    return isChosenHere || isChosenAtPeer || (isFoundHere && outranks(other, found));
   });
+}
+
+function outranks(role: GroupState, other: GroupState): boolean {
+  const lead = copyRanks.indexOf(copyRankOf(role.probe)) - copyRanks.indexOf(copyRankOf(other.probe));
+  return lead > 0 || (lead === 0 && role.key < other.key);
 }
 
 const isPromoted = (ownership: OwnershipState | undefined): boolean =>

@@ -135,7 +135,12 @@ it('yields its role over a one-way link to a restarted peer that has promoted th
   expect(promotedIn(pair)).toEqual([]);
 });
 
-it.each(['node1', 'node2'] as const)('never keeps a second primary that a probe finds beside that on %s', (at) => {
+it.each([
+  ['node1', 'in turn'],
+  ['node2', 'in turn'],
+  ['node1', 'at once'],
+  ['node2', 'at once'],
+] as const)('keeps only the primary on %s if the nodes probe %s and find a second one', (at, order) => {
   const pair = promotedOn(at);
   const [chosen] = promotedIn(pair);
   const second = `${pair.held[other(at)][0]}#promoted`;
@@ -152,7 +157,12 @@ it.each(['node1', 'node2'] as const)('never keeps a second primary that a probe 
     };
   pair.reload('node1', maintenance).reload('node2', maintenance).rounds(5);
   active[other(at)].add(second);
+  // Without reports, neither probe ends before the other has begun.
+  if (order === 'at once') pair.off.add('neither' as Name);
   pair.reload(at, cib).rounds(5).reload(other(at), cib);
+  pair.off.clear();
+  if (order === 'at once')
+    for (let round = 0; round < 5; round += 1) expect(promotedIn(pair.rounds(1))).not.toContain(second);
   for (let round = 0; round < 30; round += 1) expect(promotedIn(pair.rounds(1))).toEqual([chosen]);
   expect(calls).toEqual([`${other(at)} stop ${second}`]);
 });
