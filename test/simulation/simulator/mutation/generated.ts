@@ -5,6 +5,7 @@
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { projectRoot as root } from '../../../support/project-root.ts';
+import { witnessSeedsFrom } from '../draw-witness.ts';
 import { bundleWorker } from './bundle.ts';
 import { guardedFiles, mutantsOf } from './guarded-files.ts';
 import type { GuardMutant } from './guards.ts';
@@ -41,7 +42,7 @@ export interface GeneratedVerdict {
   readonly by?: 'scenario' | 'unit test' | 'seed';
   /** The scenario, test or checker that caught the mutant. */
   readonly objector?: string;
-  /** The first seed that caught it, which is also the number of seeds tried. */
+  /** The number of seeds tried. The one that caught it is this number plus `seedBaseOf` the mutant. */
   readonly seeds?: number;
   /** False if no scenario, seed or unit test reaches the mutated code. */
   readonly reached: boolean;
@@ -152,22 +153,29 @@ async function tryOneByOne(bench: Bench, suspects: ReadonlyMap<number, string>, 
 }
 
 async function trySeeds(bench: Bench): Promise<void> {
-  const { workers, options, reached, alive } = bench;
+  const { options, alive } = bench;
   options.onProgress(`${alive.size} alive, ${options.seedsMax} seeds`);
-  for (let seed = 1; seed <= options.seedsMax && alive.size > 0 && !isLate(bench); seed++) {
-    const result = await workers[0]!.run({ awake: 0, seed });
-    if (result.objection !== undefined)
-      options.onProgress(`${cannotJudge}: seed ${seed}: ${result.objection} ${result.text}`);
-    if (result.objection !== undefined) continue;
-    const sites = new Set(result.reached);
-    for (const site of sites) reached.add(site);
-    const reachable = [...alive.values()].filter(({ site }) => sites.has(site));
-    await inParallel(reachable, width, async (mutant, lane) => {
-      if (isLate(bench)) return;
-      const { objection } = await workers[lane]!.run({ awake: mutant.id, seed });
-      if (objection !== undefined) kill(bench, mutant, { by: 'seed', objector: objection, seeds: seed });
-    });
-  }
+  for (let count = 1; count <= options.seedsMax && alive.size > 0 && !isLate(bench); count++)
+    for (const base of new Set([...alive.values()].map(seedBaseOf))) await trySeed(bench, base, count);
+}
+
+/** Only a pair with a witness uses the lease. */
+const seedBaseOf = ({ file }: GuardMutant): number => (file.startsWith('src/core/lease/') ? witnessSeedsFrom : 0);
+
+async function trySeed(bench: Bench, base: number, count: number): Promise<void> {
+  const { workers, options, reached, alive } = bench;
+  const seed = base + count;
+  const result = await workers[0]!.run({ awake: 0, seed });
+  if (result.objection !== undefined)
+    return options.onProgress(`${cannotJudge}: seed ${seed}: ${result.objection} ${result.text}`);
+  const sites = new Set(result.reached);
+  for (const site of sites) reached.add(site);
+  const reachable = [...alive.values()].filter((mutant) => seedBaseOf(mutant) === base && sites.has(mutant.site));
+  await inParallel(reachable, width, async (mutant, lane) => {
+    if (isLate(bench)) return;
+    const { objection } = await workers[lane]!.run({ awake: mutant.id, seed });
+    if (objection !== undefined) kill(bench, mutant, { by: 'seed', objector: objection, seeds: count });
+  });
 }
 
 /** Returns the unit tests of the core, except those of the configuration parsers. */

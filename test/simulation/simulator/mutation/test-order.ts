@@ -9,7 +9,7 @@ export class TestOrder extends BaseSequencer {
 
   constructor(context: ConstructorParameters<typeof BaseSequencer>[0], changed: readonly string[]) {
     super(context);
-    const mirrors = changed.map((file) => file.replace(/^src\//, 'test/').replace(/\.ts$/, '.test.ts'));
+    const mirrors = changed.map((file) => file.replace(/^src\//, 'test/unit/').replace(/\.ts$/, '.test.ts'));
     this.#mirrors = new Set(mirrors);
     this.#folders = new Set(mirrors.map((file) => dirname(file)));
   }
