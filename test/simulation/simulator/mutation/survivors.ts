@@ -206,8 +206,45 @@ export const survivors: readonly Judgement[] = [
   },
   {
     mutant:
-      "src/core/node/ownership/facts.ts factsFor: stageOf(state) === 'member' && state.hostReady && !isPromised => stageOf(state) === 'member' && state.hostReady",
-    judgement: 'open',
-    why: 'It matters only with a Heartbeat 3 peer. No unit test catches it, and the scenarios of test/compatibility/peers have not been tried.',
+      'src/core/node/groups/start-facts.ts awaitsResources: !isListSettled(group) && reservationsOf(createListContext(state), group).length > 0 => reservationsOf(createListContext(state), group).length > 0',
+    judgement: 'equivalent',
+    why: 'A settled list has no reservations. The first operand only saves building the context.',
+  },
+  {
+    mutant: 'src/core/node/groups/exclusive-roles.ts outranks: role.key < other.key => role.key <= other.key',
+    judgement: 'equivalent',
+    why: 'Two roles never have the same key.',
+  },
+  {
+    mutant:
+      'src/core/node/groups/roles.ts checkRoleFromExitCode: configuration.roleOf !== undefined || ![...runningCodes, ...promotedCodes].includes(exitCode) => ![...runningCodes, ...promotedCodes].includes(exitCode)',
+    judgement: 'equivalent',
+    why: 'A role has no role of its own, so the search that follows finds none.',
+  },
+  {
+    mutant: 'src/core/node/groups/probe-verdict.ts winsTieBreak: lead > 0 => lead >= 0',
+    judgement: 'equivalent',
+    why: 'The lead is not 0 here.',
+  },
+  {
+    mutant: 'src/core/lease/takeover.ts peerEndedBy: endUs === undefined => false',
+    judgement: 'equivalent',
+    why: 'Both comparisons with `undefined` that follow are false, so no timer is set and the result is the same.',
+  },
+  {
+    mutant:
+      'src/core/lease/takeover.ts endByWitnessUs: vote === undefined || peerTerms.witness !== id => peerTerms.witness !== id',
+    judgement: 'equivalent',
+    why: 'The caller has a vote and holds no cession, so the vote is that of the witness.',
+  },
+  {
+    mutant: "src/core/lease/vote.ts readAnswer: answer.ok && answer.holder === 'peer' => answer.holder === 'peer'",
+    judgement: 'equivalent',
+    why: 'A failed answer has no holder.',
+  },
+  {
+    mutant: 'src/core/lease/cession.ts settleCession: isOffered => true',
+    judgement: 'equivalent',
+    why: 'A recall gets this far only while `hasCeded` is set.',
   },
 ];

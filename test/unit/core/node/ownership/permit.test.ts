@@ -10,6 +10,7 @@ import type { sendToGroup, startGroup } from '../../../../../src/core/node/group
 import type { GroupState } from '../../../../../src/core/node/groups/group-state.ts';
 import {
   type PeerFacts,
+  permitArrival,
   permitKeep,
   permitPart,
   permitStart,
@@ -54,6 +55,48 @@ describe('a permit', () => {
     expect(keep({ heldAtVersion: 5 }, { ack: 5 })).toBe('peerConfirmedStopped');
     expect(keep({ heldAtVersion: 5 }, { ack: 4 }, false)).toBe('peerConfirmedStopped');
     expect(keep({ heldAtVersion: 5 }, { ack: 4, presence: 'left' })).toBe('peerShutDown');
+  });
+
+  const fenced = { ...proof, by: 'device', action: 'reset' } as const;
+  const leaseEnded = { ...proof, by: 'witness', action: 'watchdog' } as const;
+  it.each<[string, Partial<PeerFacts>]>([
+    ['start-refused-unknown-to-peer', { presence: 'up', statement: undefined }],
+    ['start-refused-peer-refused', { isStalePeerAlive: true }],
+    ['peerConfirmedStopped', { presence: 'up', isStalePeerAlive: true }],
+    ['start-refused-unmanaged-at-peer', { mayRunUnmanaged: true, proof: leaseEnded }],
+    ['peerFenced', { mayRunUnmanaged: true, proof: fenced }],
+    ['peerFenced', { presence: 'never', generation: 0, proof: fenced }],
+    ['start-refused-peer-not-fenced', { generation: 6, proof: fenced }],
+    ['unprotected', { proof: { ...leaseEnded, action: 'none' } }],
+    ['start-refused-peer-still-stopping', { guardian: 'stopping' }],
+    ['guardianStopped', { guardian: 'stopped' }],
+  ])('to start or keep in a pair with fencing gets the answer %s for %j', (expected, peer) => {
+    for (const ask of [start, keep])
+      expect(ask({}, { presence: 'silent', fencingRequired: true, ...peer })).toBe(expected);
+  });
+
+  it('is refused for the lack of evidence before the lack of a carrier', () => {
+    expect(start({ group: facts({ mayAct: false }), isCutOff: true })).toBe('start-refused-not-member');
+  });
+
+  it('to keep a group needs no offer from an owner that reads reports, and records that', () => {
+    const ofPeer = { statement: { ownership: 'stopped', owner: 'node0' } } as const;
+    const kept = (peer: Partial<PeerFacts>) =>
+      permitKeep(startFacts({ group: facts({ ownState: 'unknown' }, peer) }), true);
+    expect(kept(ofPeer)).toHaveProperty('value.found', true);
+    expect(kept({ presence: 'left' })).toEqual({ ok: true, value: { kind: 'peerShutDown', peerGeneration: 5 } });
+    expect(keep({}, ofPeer, false)).toBe('start-refused-not-offered');
+  });
+
+  it('for an arrival needs a stopped group and a fresh report that it has migrated', () => {
+    const arrive = (...[own, peer]: Parameters<typeof facts>) =>
+      answerOf(permitArrival(facts(own, { statement: { ownership: 'migrated', owner: 'node1' }, ...peer })));
+    expect(arrive()).toBe('migration');
+    expect(arrive({ mayAct: false })).toBe('start-refused-not-member');
+    expect(arrive({ ownState: 'running' })).toBe('start-refused-not-stopped-here');
+    expect(arrive({}, { presence: 'silent' })).toBe('start-refused-no-fresh-report');
+    expect(arrive({}, { fresh: false })).toBe('start-refused-no-fresh-report');
+    expect(arrive({}, { statement: undefined })).toBe('start-refused-not-offered');
   });
 
   it('for part of a group is refused while the peer may run the group', () => {
