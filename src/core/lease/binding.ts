@@ -6,7 +6,7 @@
 import type { Enforcement } from '../config/runtime/lease-timing.ts';
 import { emptyRecord, type LeaseRecord } from './record.ts';
 import { alsoRelyingOn, noReliance } from './reliance.ts';
-import { extendLease, isOnDisk, type LeaseStep } from './state.ts';
+import { extendLease, type LeaseStep } from './state.ts';
 import { encodeTerms, type LeaseTerms } from './terms.ts';
 
 export function settleBinding(step: LeaseStep): void {
@@ -26,20 +26,43 @@ export function settleBinding(step: LeaseStep): void {
   // An absent peer relies on no lease if it has ceded its vote, or is off.
   const isPeerHarmless = state.record.holdsCession || facts.peerConfirmedOffBy === 'operator';
   if (witness === undefined && facts.peerIs !== 'up' && isPeerHarmless) state.record = withoutBinding(state.record);
-  const isBound = state.record.bound !== undefined && isOnDisk(state, ({ bound }) => bound !== undefined);
-  const { deadtimeMs } = facts;
-  announce(
-    step,
-    witness !== undefined && isBound ? { witness, deadtimeMs, enforcement: enforcementOf(step) } : undefined,
-  );
-  if (facts.peerIs === 'up') noteSentTerms(step);
+  if (witness === undefined) return announce(step, undefined);
+  const wanted = { witness, deadtimeMs: facts.deadtimeMs, enforcement: enforcementOf(step) };
+  const terms = termsOnDisk(step, wanted);
+  announce(step, terms);
+  if (facts.peerIs === 'up') for (const each of [wanted, terms ?? wanted]) keepTo(step, each);
 }
 
-function noteSentTerms({ state }: LeaseStep): void {
+/** Records that the peer may come to rely on these terms. */
+function keepTo({ state }: LeaseStep, { deadtimeMs, enforcement }: LeaseTerms): void {
   const { bound } = state.record;
-  const { terms } = state.exchange;
-  if (bound?.reliedOn === undefined || terms === undefined) return;
-  state.record = { ...state.record, bound: { ...bound, reliedOn: alsoRelyingOn(bound.reliedOn, terms.enforcement) } };
+  if (bound === undefined) return;
+  state.record = {
+    ...state.record,
+    bound: {
+      ...bound,
+      deadtimeMs: Math.min(bound.deadtimeMs, deadtimeMs),
+      ...(bound.reliedOn && { reliedOn: alsoRelyingOn(bound.reliedOn, enforcement) }),
+    },
+  };
+}
+
+/** Weakens the terms to those that this node would still keep to after a power cut. */
+function termsOnDisk({ state: { record, disk, host } }: LeaseStep, wanted: LeaseTerms): LeaseTerms | undefined {
+  if (record.bound === undefined) return undefined;
+  let { deadtimeMs, enforcement } = wanted;
+  const armedMs = host.kind === 'reported' ? host.enforcement.watchdogMs : undefined;
+  let watchdogMs = armedMs ?? Number.POSITIVE_INFINITY;
+  for (const { bound } of [disk.stored, disk.unconfirmed ?? disk.stored]) {
+    if (bound === undefined) return undefined;
+    deadtimeMs = Math.max(deadtimeMs, bound.deadtimeMs);
+    // Release 1.0.0 recorded no enforcement, and its pair stays protected during the upgrade.
+    if (bound.reliedOn === undefined) continue;
+    watchdogMs = Math.max(watchdogMs, bound.reliedOn.watchdogMs ?? Number.POSITIVE_INFINITY);
+    if (enforcement.kind === 'lifetime' && bound.reliedOn.limitsAddresses) continue;
+    enforcement = Number.isFinite(watchdogMs) ? { kind: 'watchdog', timeoutMs: watchdogMs } : { kind: 'none' };
+  }
+  return { ...wanted, deadtimeMs, enforcement };
 }
 
 /** Returns the ID of the witness if both nodes have it. Until the peer is heard, the stored agreement counts. */
@@ -76,13 +99,16 @@ export function termsAgreed(step: LeaseStep): void {
   const { state } = step;
   const { terms } = state.exchange;
   const unbound = withoutBinding(state.record);
+  // A daemon that has just started promises less for a moment. With a full disk, it could not record the rest again.
+  const isProvisional = state.host.kind !== 'reported' || step.facts.resources === undefined;
+  const kept = (isProvisional ? state.record.bound?.reliedOn : undefined) ?? noReliance;
   if (terms !== undefined)
     state.record = {
       ...unbound,
       bound: {
         witness: terms.witness,
         deadtimeMs: terms.deadtimeMs,
-        reliedOn: alsoRelyingOn(noReliance, terms.enforcement),
+        reliedOn: alsoRelyingOn(kept, terms.enforcement),
       },
     };
   // There are also no terms while the binding is being written to disk, and that must not end it.

@@ -59,3 +59,23 @@ it('remembers across a restart of the daemon what it has promised while its disk
   pair.run(2000).network = () => false;
   expect(pair.restartDaemon('node1').run(100).hostLeases.node1?.reliedOn?.watchdogMs).toBe(1000);
 });
+
+it('promises no stricter watchdog until its own disk has the promise, which a boot would otherwise lose', () => {
+  const pair = pairWithWatchdogs(false);
+  const promisedToPeer = () => pair.members.node2.engine.lease.record.peerTerms?.enforcement;
+  pair.isDiskFull = (node) => node === 'node1';
+  pair.watchdogMs = 1000;
+  pair.run(2000);
+  expect(promisedToPeer()).toEqual({ kind: 'watchdog', timeoutMs: 2000 });
+  pair.isDiskFull = () => false;
+  pair.run(5000);
+  expect(promisedToPeer()).toEqual({ kind: 'watchdog', timeoutMs: 1000 });
+});
+
+it('promises its watchdog again on a full disk, if a new daemon hears the peer before its agent host', () => {
+  const pair = pairWithWatchdogs(false);
+  pair.isDiskFull = (node) => node === 'node1';
+  pair.hostReplyMs = 500;
+  pair.restartDaemon('node1').run(5000);
+  expect(pair.members.node2.engine.lease.record.peerTerms?.enforcement).toEqual({ kind: 'watchdog', timeoutMs: 2000 });
+});

@@ -41,6 +41,7 @@ export class WitnessedPair extends TwoNodes {
   reachesWitness: (node: Name) => boolean = () => true;
   answerMs = 2;
   watchdogMs: number | undefined;
+  hostReplyMs = 1;
   isDiskFull: (node: Name) => boolean = () => false;
   readonly hostLeases: Partial<Record<Name, HostLease | undefined>> = {};
   private readonly leaseRecords: Partial<Record<Name, LeaseRecord>> = {};
@@ -109,7 +110,7 @@ export class WitnessedPair extends TwoNodes {
       this.enforce(name, effect.lease);
       const watchdog = this.watchdogMs === undefined ? {} : { watchdogMs: this.watchdogMs };
       const enforcement = { ...watchdog, limitsAddresses: effect.lease?.limitsAddresses === true };
-      reply(1, { type: 'hostEnforcement', enforcement });
+      reply(this.hostReplyMs, { type: 'hostEnforcement', enforcement });
     } else super.carryOut(name, effect);
   }
 
