@@ -32,6 +32,7 @@ import { inheritPeer } from './fencing/predecessor.ts';
 import { adoptProof } from './fencing/proof.ts';
 import { noteFencedFromStorage, ownDevicesChanged, staysFenced } from './fencing/unfencing.ts';
 import { resetFencing } from './fencing/workflow.ts';
+import { handleAddedServiceResult } from './groups/added-services.ts';
 import { armPeriodicAnnounce, releaseAddresses } from './groups/addresses.ts';
 import { endBackOff, skipDelay } from './groups/back-off.ts';
 import { adoptInventory, handleGroupResult, sendToGroup } from './groups/group-driver.ts';
@@ -237,6 +238,7 @@ export function operationResult(state: NodeState, result: OperationResult, manag
     handleProbeResult(state, result) ||
     handleCheckResult(state, result, manager) ||
     handleStoppedMonitorResult(state, result, manager) ||
+    handleAddedServiceResult(state, result) ||
     handleNotifyResult(state, result)
   )
     return;

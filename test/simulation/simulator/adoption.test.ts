@@ -123,6 +123,34 @@ describe.each(nodes)('a running service that is added to haresources, first on m
   });
 });
 
+describe.each([
+  ['the active node first', [[0], [1]]],
+  ['the standby node first', [[1], [0]]],
+  ['both nodes at once', [[0, 1]]],
+] as const)('services that are added to a running line, on %s,', (_, steps) => {
+  const longer = makeGroup('site', nodeNames[0], ['address', 'service', 'service', 'service'], 0);
+  const reload = (trial: Trial): string[] =>
+    steps.flatMap((indexes) => {
+      for (const machine of indexes.map((index) => trial.world.machines[index]))
+        machine.write({ ...machine.files, groups: [longer] });
+      return trial.pass();
+    });
+  const starts = ['node1 start site#2', 'node1 start site#3'];
+
+  it('cause nothing but their starts', () => {
+    expect(reload(new Trial({}))).toEqual(starts);
+  });
+
+  it.each([2, 3])('run only on the active node, although the standby node ran number %i', (index) => {
+    const trial = withManualStarts();
+    const { truth } = trial.world;
+    const service = [...truth.all(0)].find(({ isAddress }) => !isAddress)!;
+    truth.start(1, { ...service, index, written: longer.resources[index]!.written });
+    expect(reload(trial).filter((call) => call.startsWith('node1'))).toEqual(starts);
+    expect(nodes.map((node) => trial.running(node))).toEqual([4, 0]);
+  });
+});
+
 describe('with auto_failback, a group that is not on its preferred node', () => {
   const moved = (setup: Partial<Setup> = {}): Trial => new Trial({ autoFailback: true, ...setup }).standby(0);
 

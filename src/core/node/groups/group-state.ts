@@ -117,6 +117,11 @@ export interface GroupState extends OwnershipRecord {
   isNew?: boolean | undefined;
   /** Whether the peer is migrating the group here, so that it may run here without having been started here. */
   isArriving?: boolean | undefined;
+  /** In haresources mode, the IDs of added services that may run here unnoticed. The phase is that of the first. */
+  addedServices?:
+    | { readonly phase: 'due' | 'found'; readonly ids: readonly string[] }
+    | { readonly phase: 'asked'; readonly ids: readonly string[]; readonly operation: number }
+    | undefined;
   /** In crm mode, the next check that the resource is still stopped. `operation` is set until the agent answers. */
   stoppedCheck?: { readonly dueUs: Microseconds; readonly operation?: number } | undefined;
   /** The notification variables that describe the other instances of its clone to the agent. */
@@ -214,6 +219,7 @@ export function createGroup(configuration: GroupConfiguration, stopRetryMax: num
     ranUntilUs: undefined,
     isNew: undefined,
     isArriving: undefined,
+    addedServices: undefined,
     stoppedCheck: undefined,
     notifyVariables: undefined,
     newParameters: undefined,

@@ -43,6 +43,7 @@ import { changePingNodes } from '../ping/reach.ts';
 import type { NodeSettings } from '../settings.ts';
 import { type NodeState, stageOf, waitsUntilUs } from '../state.ts';
 import { traitsOf } from '../traits.ts';
+import { noteAddedServices } from './added-services.ts';
 import { armPeriodicAnnounce } from './addresses.ts';
 import { clearLeftOut, isOutdated, setResources } from './change.ts';
 import { type ChangePlan, planChange } from './change-plan.ts';
@@ -88,6 +89,7 @@ export function reconfigure(state: NodeState, settings: NodeSettings): void {
   recordIdenticalResources(state, settings.groups);
   // This records which groups were renamed, and applies what the peer reported under their former names.
   resolveConfiguration(state, before.groups, () => applyGroups(state, settings.groups));
+  if (traitsOf(state).regroupsResources) noteAddedServices(state, before.groups);
   for (const group of state.groups) {
     // `snapshot` is the group's state machine, which has its own copy of the limit for stop retries.
     const { value, context } = group.snapshot;

@@ -11,6 +11,7 @@
  *   crm mode.
  */
 
+import { settleAddedServices } from '../groups/added-services.ts';
 import { sendToGroup, startGroup, stopGroup } from '../groups/group-driver.ts';
 import { type GroupState, isListSettled } from '../groups/group-state.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
@@ -55,6 +56,7 @@ export const haresources: Manager = {
   settleGroup(state, group) {
     if (group.ownership === 'offered') settleOffer(state, group);
     if (group.isNew === true && isReadyToProbe(state, group)) probeIfNew(state, group);
+    settleAddedServices(state, group);
     if (group.ownership !== 'stopped') return;
     const permit = permitStart(startFactsFor(state, group));
     if (!permit.ok) return;
