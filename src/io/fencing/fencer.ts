@@ -83,6 +83,11 @@ interface DeviceQueue {
   free: Promise<void>;
   /** The running and waiting work that an attempt cancels. */
   readonly preemptible: Set<FenceRun>;
+  /**
+   * Joins the last probe of each kind if it has not begun, and gives it the timeout of the newer run. Otherwise a few
+   * quick commits would fill the queue of a slow device, which would then count as failing.
+   */
+  readonly waiting: Map<string, (newer: FenceRun) => Promise<FenceProbeResult | undefined> | undefined>;
 }
 
 export function createFencer(system: FencerSystem): Fencer {
@@ -98,7 +103,7 @@ export function createFencer(system: FencerSystem): Fencer {
   const byAttempt = new Map<number, FenceRun>();
 
   const queueOf = (device: string): DeviceQueue => {
-    const queue = queues.get(device) ?? { free: Promise.resolve(), preemptible: new Set() };
+    const queue = queues.get(device) ?? { free: Promise.resolve(), preemptible: new Set(), waiting: new Map() };
     queues.set(device, queue);
     return queue;
   };
@@ -284,24 +289,27 @@ export function createFencer(system: FencerSystem): Fencer {
     // With `power`, the probe queries the target's power state. With `switchOn`, it powers the target on.
     async probe({ device, target, timeoutMs, power, switchOn }) {
       const queue = queueOf(device);
-      const run = createFenceRun(fenceEnvironment(), timeoutMs);
-      let wasPreempted = false;
-      const end = run.end;
+      let run = createFenceRun(fenceEnvironment(), timeoutMs);
+      const question = `${target} ${power === true}`;
+      const shared = switchOn === true ? undefined : queue.waiting.get(question)?.(run);
+      if (shared !== undefined) return shared;
+      let hasBegun = false;
       const preemptible: FenceRun = {
-        ...run,
-        end() {
-          wasPreempted = true;
-          end();
-        },
+        remainingMs: () => run.remainingMs(),
+        isEnded: () => run.isEnded(),
+        call: (program) => run.call(program),
+        end: () => run.end(),
       };
+      const isQueued = probes.running < runsMax;
       if (power !== true && switchOn !== true) deviceTests.add(preemptible);
-      const report = await withinLimit<ProbeReport>(
+      const result = withinLimit<ProbeReport>(
         probes,
         preemptible,
         { ok: false, detail: 'too many device probes are in progress' },
         (detail) => ({ ok: false, detail }),
         () =>
           enqueue(queue, preemptible, true, async () => {
+            hasBegun = true;
             const found = adapterOf(device, nodeName(target));
             if (typeof found === 'string') return { ok: false, detail: found };
             if (switchOn === true) return found.adapter.switchOn(preemptible, target);
@@ -309,9 +317,18 @@ export function createFencer(system: FencerSystem): Fencer {
               ? powerOf(found.adapter, preemptible, target)
               : found.adapter.probe(preemptible, target);
           }),
+      ).then((report): FenceProbeResult | undefined =>
+        run.isEnded()
+          ? undefined
+          : { device, ...report, ...(power === true ? { power: report.power ?? 'unknown' } : {}) },
       );
-      if (wasPreempted) return undefined;
-      return { device, ...report, ...(power === true ? { power: report.power ?? 'unknown' } : {}) };
+      if (isQueued && switchOn !== true)
+        queue.waiting.set(question, (newer) => {
+          if (hasBegun || run.isEnded()) return undefined;
+          run = newer;
+          return result;
+        });
+      return result;
     },
 
     endAll() {

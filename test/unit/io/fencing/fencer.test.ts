@@ -48,6 +48,17 @@ describe('the fencer', () => {
     expect(await probe).toMatchObject({ ok: true });
   });
 
+  test('answers all probes that arrive while a slow device is busy with one more call, under the last timeout', async () => {
+    const wait = 'until [ -e $D/go ]; do sleep 0.02; done';
+    bench.device('fence_a', 'ip=x', `${agentHead(all)}case $action in monitor) ${wait} ;; esac`);
+    const first = bench.probe();
+    await soon(() => expect(bench.lines('actions')).toEqual(['monitor']));
+    const later = [bench.probe(0), ...Array.from({ length: 20 }, () => bench.probe())];
+    writeFileSync(join(bench.directory, 'go'), '');
+    for (const result of await Promise.all([first, ...later])) expect(result).toMatchObject({ ok: true });
+    expect(bench.lines('actions').filter((action) => action === 'monitor')).toHaveLength(2);
+  });
+
   test('cancels an attempt when the daemon stalls', async () => {
     bench.device('fence_a', 'ip=x', `${agentHead(all)}case $action in off) exec sleep 1000 ;; esac`);
     const attempt = bench.fence('off', 1_000_000);
