@@ -42,7 +42,7 @@ export const healthMessages = {
   'condition-removed-running': {
     what: '{group} is no longer configured, but still runs on {node}[, which keeps these resources there: {pinned}].',
     meaning: 'It is unmanaged, stop-orphan-resources is false, or a resource that depends on it has not stopped yet.',
-    advice: 'Configure it again, or remove that cause so that the cluster stops it.',
+    advice: 'To stop it, end any maintenance and set stop-orphan-resources=true. To keep it, configure it again.',
   },
   'condition-resource-dead': {
     what: '{resource} of {group} should run on {node}, but it is not running.',

@@ -23,6 +23,7 @@ import { type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
 import type { Call, Command } from '../context/command.ts';
+import { standbyObstacleText } from '../preview/standby-obstacles.ts';
 import { commitChange, refuseWithoutCluster, requestFromDaemon, withSnapshot } from './commit-change.ts';
 
 export const nodeStateCommands: readonly Command[] = [
@@ -120,10 +121,12 @@ function standby(call: Call): number | Promise<number> {
       (name) => `${name} goes to standby: it runs nothing ${until} "crm node online ${name}".`,
     );
     const reason = reasonForNoOnlineNode(cib, data.nodes);
-    const message = reason === undefined ? lines : `${lines}Nothing runs anywhere now: ${reason}.\n`;
-    const dryRunNote = reason === undefined ? '' : `Nothing would run anywhere: ${reason}.\n`;
+    const changes = attributeChanges(nodes, 'nodes', 'standby', 'on');
+    const obstacles = standbyObstacleText(withAttributeChanges(cib, changes), data.nodes);
+    const stopsAll = reason !== undefined && obstacles === '';
+    const message = lines + (stopsAll ? `Nothing runs anywhere now: ${reason}.\n` : obstacles);
+    const dryRunNote = stopsAll ? `Nothing would run anywhere: ${reason}.\n` : obstacles;
     if (!isTransient) {
-      const changes = attributeChanges(nodes, 'nodes', 'standby', 'on');
       return commitChange(call, (current) =>
         success({ cib: withAttributeChanges(current, changes), message, dryRunNote, data }),
       );

@@ -102,7 +102,7 @@ function finishPrimitive(primitive: Mutable<Primitive>, nodes: readonly Node[], 
     primitive.options = { ...options, unmanaged: { rule: 'no-fence-device' } };
   for (const { node } of active) {
     const pin = hasLeft(node) ? pinReason(primitive, node, 'instance') : undefined;
-    if (pin !== undefined) primitive.options = { unmanaged: pin, ...primitive.options };
+    if (pin !== undefined) primitive.options = { ...primitive.options, unmanaged: pin };
   }
   // A node that is fenced has not shut down cleanly, so no resource waits for it.
   // `lockedTo` is the node for whose return the resource waits under `shutdown-lock`.

@@ -225,9 +225,11 @@ export class CauseTracer {
       // In a group, the first member that does not run stops all later ones.
       const candidates = primary.parent?.kind === 'group' ? primary.parent.members : members;
       const first = candidates.find((member) => this.#runsNowhere(member));
+      // A pinned resource keeps running although it is assigned to no node.
+      const staysOn = first && this.#index.outcomeOf(first).to;
       return continued(
         primary.kind === 'clone' ? primary : (first ?? primary),
-        'does not run',
+        staysOn === undefined ? 'does not run' : `cannot leave ${staysOn.name}`,
         first && this.whyLimited(first),
       );
     }

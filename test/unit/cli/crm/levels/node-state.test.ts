@@ -36,6 +36,18 @@ it('warns when the last online node goes to standby', async () => {
   );
 });
 
+it.each(['node standby alpha', 'node standby alpha reboot', '-n node standby alpha', 'node standby --all'])(
+  '"crm %s" names the resources that stay on the node, and those that go down',
+  async (line) => {
+    await cluster.start();
+    expect((await cluster.run('crm -n node standby alpha')).out).not.toContain('stay on');
+    const { out, code } = await cluster.run(`crm resource unmanage vip; crm ${line}`);
+    expect(out).toContain('stay on alpha: vip.\nThese stop, and start on no other node: web.\n');
+    expect(out).not.toContain('Nothing runs');
+    expect(code).toBe(0);
+  },
+);
+
 it('shows standby in the configuration as crmsh does', async () => {
   expect((await cluster.run('crm node standby beta; crm configure show type:node')).out).toMatch(
     /beta \\\n\tattributes standby=on\n/,

@@ -224,6 +224,24 @@ describe.each<Name>(['node1', 'node2'])('while %s coordinates', (coordinator) =>
   );
 });
 
+describe('the explanation of a pinned resource', () => {
+  it('does not call it stopped while a later member waits for it', () => {
+    const shape: Shape = { resources: (writer) => base(writer + dummy('web')), constraints: '' };
+    const site = standby(causes['is deleted and kept']!(shape, 'node2'));
+    site.pair.rounds(25);
+    expect(explain(site.shownOn(site.node2), 'web')?.sentence).toContain('vip (base), which cannot leave node1');
+  });
+
+  it('names the pin after its node has left', () => {
+    const site = causes['is unmanaged']!(member, 'node2');
+    site.node1.dispatch({ type: 'stopRequested' });
+    site.pair.rounds(25).off.add('node1');
+    for (const { message } of site.node1.ofType('send')) site.node2.message(message);
+    expect(site.node2.state.peer.presence).toBe('left');
+    expect(explain(site.shownOn(site.node2), 'disk')?.sentence).toContain('writer depends on it');
+  });
+});
+
 it('a coordinator that never knew the deleted resource learns its dependencies from the peer', () => {
   const site = new Site(member, 'node2').answers('failed').commit('');
   const { options } = site.node2.state;
