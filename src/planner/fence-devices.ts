@@ -106,6 +106,10 @@ export function unusedDevices(cib: Cib): ReadonlyMap<string, string> {
   );
 }
 
+/** Returns whether the CIB has a device of a type that can confirm a fencing, even if no node may use it now. */
+export const hasProvingDevice = (cib: Cib): boolean =>
+  fencePrimitives(cib).some((primitive) => unusableReason(cib, primitive) === undefined);
+
 function unusableReason(cib: Cib, primitive: Primitive): 'fence-no-proof' | 'fence-type' | undefined {
   const { type } = agentOf(primitive, templateOf(cib, primitive));
   // The kind says how the device is run: as a fence agent, an `external/` script or a plugin. A malformed name has

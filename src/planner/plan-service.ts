@@ -17,7 +17,7 @@ import { StatusEditor } from '../core/scheduler/simulation/status-editor.ts';
 import { withHarmlessBans } from './carrier.ts';
 import { withCheckBans } from './checks.ts';
 import { withNodes } from './cib-nodes.ts';
-import { unusedDevices } from './fence-devices.ts';
+import { hasProvingDevice, unusedDevices } from './fence-devices.ts';
 import { notificationsOf } from './notifications.ts';
 import { isFenceDevice, tasksOf } from './plan-tasks.ts';
 import { primitiveFor } from './resource-keys.ts';
@@ -28,6 +28,8 @@ import { primitiveIdOfKey, withoutUnmanagedOrphans, withUnmanaged } from './unma
 export class PlanService {
   readonly #cib: Cib;
   readonly #environment: Environment;
+  /** A device that is stopped or banned prevents a takeover, which the gate enforces, but no other action. */
+  readonly #hasDevice: boolean;
   /** The configuration without any status, which provides the parameter digests. */
   readonly #withoutStatus: ClusterState;
 
@@ -35,6 +37,7 @@ export class PlanService {
   constructor(cib: Cib, environment: Environment, nodes: readonly string[] = []) {
     this.#cib = withNodes(withoutFenceDevices(cib), nodes);
     this.#environment = environment;
+    this.#hasDevice = hasProvingDevice(cib);
     this.#withoutStatus = readClusterState({ ...this.#cib, status: { nodes: [], tickets: [] } }, environment);
   }
 
@@ -73,7 +76,7 @@ export class PlanService {
   #schedulerInput(question: CrmQuestion): { readonly cib: Cib; readonly visible: CrmQuestion } {
     // `unmanaged` lists what the daemon treats as unmanaged although the CIB does not say so, as after `pairbeat
     // unmanage`.
-    const configured = question.canFence ? withFenceDevice(this.#cib) : this.#cib;
+    const configured = question.canFence || this.#hasDevice ? withFenceDevice(this.#cib) : this.#cib;
     const unmanagedIds = new Set(question.nodes.flatMap(({ unmanaged = [] }) => unmanaged.map(primitiveIdOfKey)));
     // The scheduler would stop an unmanaged resource that is no longer configured as an orphan, so `visible` hides it.
     const visible = withoutUnmanagedOrphans(question, configured, unmanagedIds);
