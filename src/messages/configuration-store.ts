@@ -129,7 +129,7 @@ export const configurationStoreMessages: MessageTable = {
     advice: 'Try again in a moment.',
   },
   'configuration-masked-secret': {
-    what: 'The value of {name}[ (ID {id})] has stars in the place of a secret.[ Other values with stars: {others}.]',
+    what: 'The value of {name}[ (ID {id})] has stars in the place of a secret[ (other values with stars: {others})].',
     meaning: 'Nothing was changed. Secrets are masked in reports, and in exports by users other than root.',
     advice: 'Write the real value, or export the configuration again as root with "cibadmin --query".',
   },
