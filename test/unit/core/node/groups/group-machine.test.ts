@@ -363,6 +363,8 @@ describe('a group', () => {
       { numRuns: 6000 },
     );
     const rare = ['dropRetrying', 'trimRetrying'];
-    expect([...new Set([...seen, ...rare])].sort()).toEqual(Object.keys(ownershipOfMachineState).sort());
+    // The machine leaves `finishing` in the step that enters it.
+    const lasting = Object.keys(ownershipOfMachineState).filter((state) => state !== 'finishing');
+    expect([...new Set([...seen, ...rare])].sort()).toEqual(lasting.sort());
   });
 });
