@@ -149,6 +149,23 @@ describe.each([
     expect(reload(trial).filter((call) => call.startsWith('node1'))).toEqual(starts);
     expect(nodes.map((node) => trial.running(node))).toEqual([4, 0]);
   });
+
+  it("run only on the active node, although the standby node's agent host dies during the status check", () => {
+    const trial = withManualStarts();
+    const { world } = trial;
+    const service = [...world.truth.all(0)].find(({ isAddress }) => !isAddress)!;
+    world.truth.start(1, { ...service, index: 2, written: longer.resources[2]!.written });
+    let hasKilled = false;
+    world.addChecker({
+      effect: (_, { machine }, effect) => {
+        if (hasKilled || machine.index !== 1 || effect.type !== 'operation') return;
+        hasKilled = true;
+        world.schedule(1, () => machine.killHost(20_000));
+      },
+    });
+    expect(reload(trial).filter((call) => call.startsWith('node1'))).toEqual(starts);
+    expect([hasKilled, ...nodes.map((node) => trial.running(node))]).toEqual([true, 4, 0]);
+  });
 });
 
 describe('with auto_failback, a group that is not on its preferred node', () => {

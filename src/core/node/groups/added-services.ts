@@ -3,7 +3,7 @@
  * Installing a package often starts its service on both nodes.
  *
  * A probe makes the group count as held, which would fail a start that the peer is making. So each service is first
- * asked for its status, and only one that runs causes a probe (probe.ts), which then stops it.
+ * asked for its status, and only one that may run causes a probe (probe.ts), which then stops it.
  */
 
 import type { GroupConfiguration } from '../../config/configuration.ts';
@@ -65,7 +65,9 @@ export function handleAddedServiceResult(state: NodeState, { id, outcome }: Oper
     const added = group.addedServices;
     if (added?.phase !== 'asked' || added.operation !== id) continue;
     const { ids } = added;
-    group.addedServices = outcome === 'running' ? { phase: 'found', ids } : { phase: 'due', ids: ids.slice(1) };
+    // The result is lost if the agent host dies. The probe then asks the next one.
+    const mayRun = outcome === 'running' || outcome === 'unknown';
+    group.addedServices = mayRun ? { phase: 'found', ids } : { phase: 'due', ids: ids.slice(1) };
     return true;
   }
   return false;
