@@ -400,3 +400,13 @@ describe('a reader that closes the pipe early', () => {
     expect(await endUnread('stderr', command, argv)).toMatchObject({ code: expected });
   });
 });
+
+it.each(['-r', '-R'])('heartbeat %s refuses files that have new stars in the place of a secret', async (option) => {
+  const { child, ended } = await running();
+  writeFileSync(join(directory, 'ha.d/haresources'), 'node1 marker marker::password=******\n');
+  const refused = await heartbeat(option).ended;
+  expect(refused.error).toContain('the files have new stars');
+  expect(refused.code).toBe(6);
+  child.kill('SIGTERM');
+  expect((await ended).code).toBe(0);
+});
