@@ -66,7 +66,9 @@ export class Agents {
     const tookUs = this.#duration(operation);
     // Any other action succeeds quickly here. `statusOf` gives the real answer of a status check.
     if (action !== 'start' && action !== 'stop') return { tookUs: 200, outcome: 'done', runsAfterwards: true };
-    const { truth } = this.#world;
+    const { truth, network } = this.#world;
+    if (action === 'start' && operation.resource.type === 'IPaddr' && network.lacksDevice[this.#node])
+      return { tookUs, outcome: 'failed', runsAfterwards: false, isRefused: true };
     // Like stock agents, these refuse to stop a promoted instance and to promote a stopped one. `truth` is what really
     // runs.
     if (isRefused(truth, this.#node, operation))

@@ -66,7 +66,7 @@ function predecessorOf({ machine, engine: { node }, restart }: Daemon): Predeces
 
 /**
  * Builds the event that reports the carrier of the device that has the service addresses. `isOut` means that its cable
- * is unplugged. `missing` has only the addresses that have ended with a lease, and `cutOff` is always empty.
+ * is unplugged. `missing` has only the addresses that have ended with a lease or with their device.
  */
 export function cableEvent(machine: Machine, isOut: boolean): NodeEvent {
   const crm = machine.files.daemonSettings?.[machine.index]?.crm;
@@ -79,7 +79,9 @@ export function cableEvent(machine: Machine, isOut: boolean): NodeEvent {
     cable: isOut ? ('lost' as const) : ('connected' as const),
     missing: resources.flatMap(({ written }, index) => (machine.kernel.missing.has(written) ? [index] : [])),
   }));
-  return { type: 'network', nowUs: machine.clock(), reachability: { groups, cutOff: [] } };
+  const { hasOneCable, lacksDevice } = machine.world.network;
+  const cutOff = isOut && hasOneCable && !lacksDevice[machine.index] ? ['eth9'] : [];
+  return { type: 'network', nowUs: machine.clock(), reachability: { groups, cutOff } };
 }
 
 export function describeBoot(generation: number, { inventory }: HostHello): string {

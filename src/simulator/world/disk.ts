@@ -33,8 +33,15 @@ const directory = '/var/lib/heartbeat';
 /** The fraction of a write's duration that is spent on the content. The rest is the directory's fsync. */
 const shareOfContent = 0.6;
 
+const refillUs = 2_000_000;
+
 export class SimDisk {
   readonly faults: DiskFaults = { slowness: 1, fails: 0 };
+  /** Whether every write fails for lack of space. */
+  isFull = false;
+  /** The reserve file of `daemon/startup/full-disk.ts`. Its space lasts for a moment, and then the disk fills again. */
+  #hasReserve = true;
+  #hasSpaceUntilUs = 0;
   /** The highest generation that a daemon on this machine has had. */
   generation = 0;
   /** A pending power loss, which happens after the given number of steps. */
@@ -70,7 +77,8 @@ export class SimDisk {
     this.#writes = this.#newWrites();
     this.#busy = false;
     const fails = this.faults.fails > 0 && this.#draw.chance(this.faults.fails);
-    const generation = this.#runNow(this.#nextGeneration(), fails ? this.#draw.pick(writeFailures) : undefined);
+    this.#useReserve();
+    const generation = this.#runNow(this.#nextGeneration(), fails ? this.#draw.pick(writeFailures) : this.#lackOfSpace);
     if (generation === undefined) return undefined;
     if (!generation.ok) return this.#cannotStart(generation.problem.code);
     const written = this.#readRecords();
@@ -179,6 +187,15 @@ export class SimDisk {
     return forgot;
   }
 
+  #useReserve(): void {
+    if (this.isFull && this.#hasReserve) this.#hasSpaceUntilUs = this.#machine.world.nowUs + refillUs;
+    this.#hasReserve = !this.isFull;
+  }
+
+  get #lackOfSpace(): WriteFailure | undefined {
+    return this.isFull && this.#machine.world.nowUs >= this.#hasSpaceUntilUs ? 'ENOSPC' : undefined;
+  }
+
   get #bootId(): string {
     return `boot ${this.#machine.boots}`;
   }
@@ -212,7 +229,7 @@ export class SimDisk {
     world.trace(this.#machine, 'disk', () => `the daemon cannot start: ${code}`);
     world.count('daemon refused to start on its disk');
     // A refusal to start on a disk without write faults is a violation.
-    if (this.faults.fails === 0) this.#checker.refused(code);
+    if (this.faults.fails === 0 && !this.isFull) this.#checker.refused(code);
     return undefined;
   }
 
@@ -245,7 +262,7 @@ export class SimDisk {
     const draw = machine.streams.disk;
     const [low, high] = setup.diskUs;
     const tookUs = Math.round(draw.between(low, high) * this.faults.slowness);
-    const failing = draw.chance(this.faults.fails) ? this.#draw.pick(writeFailures) : undefined;
+    const failing = draw.chance(this.faults.fails) ? this.#draw.pick(writeFailures) : this.#lackOfSpace;
     if (failing !== undefined) machine.world.coverage.count('disk write failed');
     const contentUs = Math.round((tookUs * shareOfContent) / syncs.contents);
     const directoryUs = Math.round((tookUs * (1 - shareOfContent)) / syncs.directories);

@@ -7,6 +7,7 @@
 import type { LinkId } from '../../core/base/types.ts';
 import { detourLink } from '../../core/transport/detour-state.ts';
 import { Draw } from './draw.ts';
+import type { Machine } from './machine.ts';
 import { nodeNames } from './setup.ts';
 import type { World } from './world.ts';
 
@@ -45,6 +46,10 @@ export class SimNetwork {
    * first touches a cable.
    */
   readonly unplugged: [boolean | undefined, boolean | undefined] = [undefined, undefined];
+  /** Whether the heartbeat links use the client cable too, so that an unplugged machine has no carrier at all. */
+  hasOneCable = false;
+  /** Whether the device of each machine's service addresses has been deleted. */
+  readonly lacksDevice: [boolean, boolean] = [false, false];
 
   constructor(world: World) {
     this.#world = world;
@@ -123,6 +128,14 @@ export class SimNetwork {
       this.unplugged[index] = nodes.includes(name) ? isOut : (this.unplugged[index] ?? false);
     // Each daemon is told the state of its own cable. A suspended one learns it when it resumes.
     for (const { daemon } of machines) daemon?.deliver('control', () => daemon.reportCarrier());
+  }
+
+  /** Deletes the device of the service addresses, as a network manager does, or creates it again without them. */
+  setDevice({ index, name, kernel }: Machine, exists: boolean): void {
+    this.lacksDevice[index] = !exists;
+    for (const { written, isAddress } of exists ? [] : [...this.#world.truth.all(index)])
+      if (isAddress) kernel.removeAddress(written);
+    this.plug([name], !exists);
   }
 
   /** Ends all network faults. */

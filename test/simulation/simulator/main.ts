@@ -5,6 +5,7 @@
  *     npm test -- sim --seeds N | --minutes M | --hours H   [--first S] [--jobs J] [--stop] [--json] [--save FILE [--resume]]
  *     npm test -- sim --seed S   [--trace | --trace-all] [--hashes] [--faults FILE|JSON] [--shrink]
  *     npm test -- sim --merge FILE FILE ...            add up the results that --save wrote
+ *     npm test -- sim --matrix [WORD ...] [--every N] [--variants N] [--trace]   the recovery matrix
  *
  * `--crm` selects crm mode, and `--witness` pairs with a witness.
  * Each seed is one deterministic run. The exit code is 1 after a violation, or if a batch of
@@ -19,6 +20,7 @@ import { type Extent, type ManyOptions, mergeFiles, runMany } from './batch.ts';
 import { witnessSeedsFrom } from './draw-witness.ts';
 import { lives, runsWithUpgrades } from './modes.ts';
 import { reportSkippedUpgrades } from './previous/skip.ts';
+import { runMatrix } from './recovery/matrix.ts';
 import { jsonReport, textReport } from './report.ts';
 import { runOne } from './single-seed.ts';
 import type { Totals } from './totals.ts';
@@ -39,6 +41,9 @@ const { values, positionals } = parseArguments({
     save: { type: 'string' },
     resume: { type: 'boolean', default: false },
     merge: { type: 'boolean', default: false },
+    matrix: { type: 'boolean', default: false },
+    every: { type: 'string', default: '1' },
+    variants: { type: 'string', default: '1' },
     seed: { type: 'string' },
     trace: { type: 'boolean', default: false },
     'trace-all': { type: 'boolean', default: false },
@@ -57,6 +62,13 @@ const seedOf = (given: number): number =>
 
 async function main(): Promise<number> {
   reportSkippedUpgrades();
+  if (values.matrix)
+    return runMatrix({
+      words: positionals,
+      every: Number(values.every),
+      variants: Number(values.variants),
+      trace: values.trace,
+    });
   if (values.seed !== undefined) return runOne(seedOf(Number(values.seed)), runsWithUpgrades(manager), oneOptions());
   const totals = values.merge ? mergeFiles(positionals) : await runMany(manyOptions());
   return report(totals);
