@@ -51,6 +51,8 @@ export interface NodeFacts {
   readonly hasCededVote: boolean;
   /** Since their last contact, the peer has continued without this node, for example after this node's clean stop. */
   readonly wasOutlived: boolean;
+  /** Crm mode: it ran unmanaged resources at the last contact, and has not been confirmed off. They outlive its lease. */
+  readonly ranUnmanaged?: boolean;
 }
 
 export interface WorldFacts extends Pick<RecoveryCase, 'mode' | 'protection'> {
@@ -89,6 +91,7 @@ function exceptionOf(world: WorldFacts, node: NodeFacts, peer: NodeFacts): Recov
   const isAlone = !world.linksWork || !isAvailable(peer);
   const canFence = world.protection.startsWith('device') && node.reachesFenceDevice;
   if (node.hasFailedStop || (peer.hasFailedStop && !(canFence && world.mode === 'crm'))) return 'failed-stop';
+  if (isAlone && peer.ranUnmanaged === true && (!canFence || node.knowsPeerIsOff)) return 'peer-may-run';
   const alone = isAlone ? exceptionAlone(world, node, peer) : undefined;
   if (alone !== undefined) return alone;
   if (node.isInStandby) return 'standby';

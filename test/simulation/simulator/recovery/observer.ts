@@ -19,6 +19,7 @@ class NodeHistory {
   knowsPeerIsOff = false;
   hasCededVote = false;
   wasOutlived = false;
+  ranUnmanaged = false;
 }
 
 /** The nodes need this long to exchange their reports and leases. */
@@ -69,6 +70,7 @@ export class Observer {
       if (machine.daemon !== undefined && machine.daemon !== own.daemon) this.#daemonStarted(machine);
       if (!machine.powered) own.isUnmanaged = false;
       if (nowUs - this.#apartUs >= meetingUs) {
+        own.ranUnmanaged = own.edits.isInMaintenance === true && this.#serves(machine);
         const hasCededVote = this.#serves(machine) && !machines.some((each) => this.#reachesWitness(each));
         Object.assign(own, { startedAlone: false, knowsPeerIsOff: false, wasOutlived: false, hasCededVote });
       } else if (!this.areInContact && machine.daemon !== undefined && this.#serves(machine)) {
@@ -117,7 +119,7 @@ export class Observer {
   }
 
   #factsOf(machine: Machine): NodeFacts {
-    const { startedAlone, knowsPeerIsOff, hasCededVote, wasOutlived, edits } = this.of(machine);
+    const { startedAlone, knowsPeerIsOff, hasCededVote, wasOutlived, ranUnmanaged, edits } = this.of(machine);
     const { powered, frozen, isServiceDisabled, daemon, disk, name } = machine;
     return {
       hasPower: powered,
@@ -132,6 +134,7 @@ export class Observer {
       knowsPeerIsOff,
       hasCededVote,
       wasOutlived,
+      ranUnmanaged,
     };
   }
 

@@ -100,7 +100,7 @@ function buildSetup(kind: PairKind, edits: CibEdits, digest: string): Setup {
   if (kind.mode === 'haresources') return userPair(views).setup;
   const parsed = parseCib(cibText(kind, edits));
   if (!parsed.ok) throw new Error(JSON.stringify(parsed.problem));
-  const { setup, crm } = buildPair(views, parsed.value.cib, 0).pair;
+  const { setup, crm } = buildPair(views, parsed.value.cib, 1_700_000_000).pair;
   planners.set(digest, plannerFor(crm, nodeNames));
   const daemonSettings = (setup.daemonSettings ?? []).map((each) => ({
     ...each,

@@ -67,6 +67,7 @@ class Run {
       this.#judge('after the return of the peer');
     }
     const { violation } = world;
+    if (violation) world.trace(undefined, 'world', () => `\n${describeWorld(world).join('\n')}`);
     return {
       failure: violation ? `${violation.checker}: ${violation.text}` : this.#statusFailure,
       exceptions: this.#exceptions,
@@ -167,7 +168,6 @@ class Run {
 
   #fail(text: string): void {
     const { world } = this.#site;
-    world.trace(undefined, 'world', () => `\n${describeWorld(world).join('\n')}`);
     world.violate('recovery', text);
   }
 }
