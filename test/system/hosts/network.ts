@@ -23,6 +23,16 @@ function ip(lines: readonly string[], ...options: string[]): Promise<string> {
   return must(['ip', ...options, '-batch', '-'], { input: `${lines.join('\n')}\n` });
 }
 
+const portsOf = ({ number }: Numbered): string => `{ ${links.map((link) => portOf(number, link)).join(', ')} }`;
+
+/** Replaces a table of the switches with one that drops the matching packets at each hook. */
+async function filter(table: string, matches: Readonly<Record<string, string>>): Promise<void> {
+  const chains = Object.entries(matches).map(
+    ([hook, match]) => `table bridge ${table} { chain ${hook} { type filter hook ${hook} priority 0; ${match} drop; }; }\n`,
+  );
+  await must(['nft', '-f', '-'], { input: `table bridge ${table}\ndelete table bridge ${table}\n${chains.join('')}` });
+}
+
 export class Network {
   readonly #attached = new Set<number>();
   readonly #pulled = new Set<string>();
@@ -60,10 +70,19 @@ export class Network {
   }
 
   /** Makes the switches drop IPv4 fragments, or pass them again. */
-  async dropFragments(isDropping: boolean): Promise<void> {
-    const rule = 'chain forward { type filter hook forward priority 0; ip frag-off & 0x3fff != 0 drop; }';
-    const table = isDropping ? `table bridge fragments { ${rule}; }\n` : '';
-    await must(['nft', '-f', '-'], { input: `table bridge fragments\ndelete table bridge fragments\n${table}` });
+  dropFragments(isDropping: boolean): Promise<void> {
+    return filter('fragments', isDropping ? { forward: 'ip frag-off & 0x3fff != 0' } : {});
+  }
+
+  /** Drops the packets that the host's peer sends to it, on both links. Without a host, they pass again. */
+  dropTowards(host: Numbered | undefined): Promise<void> {
+    return filter('one_way', host === undefined ? {} : { forward: `oifname ${portsOf(host)} ether type != arp` });
+  }
+
+  /** Drops all packets to and from the host, which keeps the carrier. Without a host, they pass again. */
+  isolate(host: Numbered | undefined): Promise<void> {
+    const ports = host && portsOf(host);
+    return filter('isolation', ports ? { prerouting: `iifname ${ports}`, postrouting: `oifname ${ports}` } : {});
   }
 
   /** Gives a booting host a new network namespace with both cables, and returns the path of the namespace. */

@@ -3,6 +3,7 @@ import * as fs from 'node:fs';
 import { connect } from 'node:net';
 import { join } from 'node:path';
 import { type Host, type HostProcess, textOf } from '../hosts/host.ts';
+import { addressOf, links } from '../hosts/network.ts';
 import type { StripOrder } from '../hosts/power-strip.ts';
 import type { Site } from '../hosts/site.ts';
 import { serviceAddress } from './configuration.ts';
@@ -56,13 +57,16 @@ interface Watched {
 
 export class Observer {
   readonly #site: Site;
+  readonly #addresses: readonly string[];
   readonly #judge = new Judge();
   readonly #ledger: () => string[];
   readonly #watched: readonly Watched[];
   #violations: Violation[] = [];
   #lastEntryAtMs = 0;
 
-  constructor(site: Site) {
+  /** A node counts as having the address while it has any of `addresses`. */
+  constructor(site: Site, addresses: readonly string[] = [serviceAddress]) {
+    this.#addresses = addresses;
     this.#site = site;
     this.#ledger = follow(() => join(site.shared, 'ledger'));
     this.#watched = site.hosts.map((host) => ({
@@ -187,8 +191,9 @@ export class Observer {
     const read = (): (boolean | undefined)[] =>
       this.#watched.map(({ host }) => {
         const table = host.procNet('fib_trie');
-        // A host without its own address is losing its power.
-        return table.includes(`-- ${host.address}\n`) ? table.includes(`-- ${serviceAddress}\n`) : undefined;
+        const has = (address: string): boolean => table.includes(`-- ${address}\n`);
+        // A host without its own addresses is losing its power.
+        return links.some((link) => has(addressOf(host.number, link))) ? this.#addresses.some(has) : undefined;
       });
     const first = read();
     const changed = this.#watched.filter(({ hasAddress }, index) => first[index] === !hasAddress);

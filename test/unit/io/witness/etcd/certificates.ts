@@ -11,7 +11,7 @@ export interface CertificateFiles {
 export interface Authority {
   readonly cert: string;
   /** A negative `days` gives a certificate that has expired. Each is good for a server and for a client. */
-  issue(subject: string, options?: { readonly ip?: string; readonly days?: number }): CertificateFiles;
+  issue(subject: string, options?: { readonly ip?: string; readonly name?: string | undefined; readonly days?: number }): CertificateFiles;
 }
 
 const newKey = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'];
@@ -23,9 +23,9 @@ export function createAuthority(parent: string): Authority {
   const signer = ['-CA', join(home, 'cert.pem'), '-CAkey', join(home, 'key.pem'), '-CAcreateserial'];
   return {
     cert: join(home, 'cert.pem'),
-    issue(subject, { ip, days = 30 } = {}) {
+    issue(subject, { ip, name, days = 30 } = {}) {
       const folder = mkdtempSync(join(home, 'issued-'));
-      const names = ip === undefined ? '' : `subjectAltName=IP:${ip}\n`;
+      const names = ip === undefined ? '' : `subjectAltName=IP:${ip}${name === undefined ? '' : `,DNS:${name}`}\n`;
       writeFileSync(join(folder, 'extensions'), `extendedKeyUsage=serverAuth,clientAuth\n${names}`);
       openssl(folder, 'req', ...newKey, '-keyout', 'key.pem', '-out', 'request', '-subj', subject);
       const terms = ['-days', String(days), '-extfile', 'extensions'];

@@ -35,6 +35,8 @@ export const etcdPrograms: readonly Ability[] = [
 export interface EtcdOptions {
   /** The local address on which it listens, instead of a loopback address. */
   readonly host?: string;
+  /** A host name for which its certificate is valid too. */
+  readonly certifiedName?: string | undefined;
   /** Gives the server the highest nice priority, so that the load of the nodes does not reach it. */
   readonly hasPriority?: boolean;
   readonly members?: number;
@@ -79,7 +81,7 @@ export async function startEtcd(options: EtcdOptions = {}): Promise<EtcdServer> 
   const ip = options.host ?? `127.${randomInt(1, 255)}.${randomInt(256)}.${randomInt(1, 255)}`;
   const ports = await freePorts(ip, 2 * count);
   const authority = createAuthority(directory);
-  const own = authority.issue('/O=etcd', { ip });
+  const own = authority.issue('/O=etcd', { ip, name: options.certifiedName });
   const client = authority.issue('/O=pairbeat');
   const tlsFlags = [`--cert-file=${own.cert}`, `--key-file=${own.key}`, `--trusted-ca-file=${authority.cert}`];
   const peerUrls = ports.slice(count).map((port) => `http://${ip}:${port}`);
