@@ -325,6 +325,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'week-matrix',
+    purpose: 'The installed package recovers from accidents in unusual states',
+    tier: 'release',
+    program: resumable('system/week/matrix/main.ts'),
+    needs: ['hosts', 'history', 'witnesses'],
+    load: 'waits',
+  },
+  {
     name: 'witness',
     purpose: 'Real etcd and qnetd, through power cuts, splits and hangs',
     tier: 'release',

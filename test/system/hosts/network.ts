@@ -28,7 +28,8 @@ const portsOf = ({ number }: Numbered): string => `{ ${links.map((link) => portO
 /** Replaces a table of the switches with one that drops the matching packets at each hook. */
 async function filter(table: string, matches: Readonly<Record<string, string>>): Promise<void> {
   const chains = Object.entries(matches).map(
-    ([hook, match]) => `table bridge ${table} { chain ${hook} { type filter hook ${hook} priority 0; ${match} drop; }; }\n`,
+    ([hook, match]) =>
+      `table bridge ${table} { chain ${hook} { type filter hook ${hook} priority 0; ${match} drop; }; }\n`,
   );
   await must(['nft', '-f', '-'], { input: `table bridge ${table}\ndelete table bridge ${table}\n${chains.join('')}` });
 }

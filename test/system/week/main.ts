@@ -1,7 +1,7 @@
 /** `npm test -- week`: draws operator actions and accidents from a seed, and applies them to the installed package. */
 import { mkdtempSync } from 'node:fs';
 import { resolve } from 'node:path';
-import { Command, InvalidArgumentError, Option } from 'commander';
+import { Command, Option } from 'commander';
 import { exitCode } from '../../support/results.ts';
 import { enterHosts } from '../hosts/enter.ts';
 import type { Site } from '../hosts/site.ts';
@@ -9,7 +9,7 @@ import { type WitnessKind, witnessKinds } from '../lab/witness/server.ts';
 import { drawEvents, roundLength, shortWeek, witnessRoundLength } from './draw.ts';
 import { describeEvent, type WeekEvent } from './events.ts';
 import { Pair } from './pair.ts';
-import { judgeStage, keepEvidence, lastIdleWindowMs, reportTo, reportVerdict, wholeNumber } from './run.ts';
+import { judgeStage, keepEvidence, lastIdleWindowMs, pattern, reportTo, reportVerdict, wholeNumber } from './run.ts';
 import { recoveryBound, timing } from './timing.ts';
 import { runEvent, type Verdict } from './week.ts';
 import { startWeekWitness } from './witness.ts';
@@ -51,14 +51,6 @@ const options = new Command('npm test -- week')
   .exitOverride((error) => process.exit(error.exitCode === 0 ? 0 : 2))
   .parse()
   .opts<Options>();
-
-function pattern(text: string): RegExp {
-  try {
-    return new RegExp(text);
-  } catch (error) {
-    throw new InvalidArgumentError((error as Error).message);
-  }
-}
 
 function chooseEvents(): Map<number, WeekEvent> {
   const chosen = new Map<number, WeekEvent>();

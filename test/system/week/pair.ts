@@ -74,12 +74,8 @@ export class Pair {
     await site.install();
     site.configure([...haCfLines, 'debugfile /var/log/observed/log']);
     await site.both(async (host) => {
-      mkdirSync(join(site.shared, host.name));
-      symlinkSync(`/mnt/shared/${host.name}`, host.path('/var/log/observed'));
-      const agent = readFileSync(join(projectRoot, 'test/system/week/Tracked'), 'utf8');
-      host.write('/usr/lib/ocf/resource.d/week/Tracked', agent, 0o755);
+      prepareObservation(site, host);
       host.write('/etc/ha.d/pairbeat.conf', pairbeatConf);
-      host.write('/etc/systemd/system/heartbeat.service.d/observer.conf', unitAdditions);
       await host.must(['systemctl', 'daemon-reload']);
       await host.must(['systemctl', 'start', 'heartbeat']);
     });
@@ -209,6 +205,15 @@ export class Pair {
       else if (now - (this.#poweredAtMs.get(host) ?? now) > darkMs) await host.powerOn();
     }
   }
+}
+
+/** Installs the tracked agent, and lets the observer see the logs and the exits of the daemon. */
+export function prepareObservation(site: Site, host: Host): void {
+  mkdirSync(join(site.shared, host.name));
+  symlinkSync(`/mnt/shared/${host.name}`, host.path('/var/log/observed'));
+  const agent = readFileSync(join(projectRoot, 'test/system/week/Tracked'), 'utf8');
+  host.write('/usr/lib/ocf/resource.d/week/Tracked', agent, 0o755);
+  host.write('/etc/systemd/system/heartbeat.service.d/observer.conf', unitAdditions);
 }
 
 export function load(statements: string): Command {

@@ -17,6 +17,14 @@ export function wholeNumber(text: string): number {
   throw new InvalidArgumentError('It must be a whole number from 1 to 999999999.');
 }
 
+export function pattern(text: string): RegExp {
+  try {
+    return new RegExp(text);
+  } catch (error) {
+    throw new InvalidArgumentError((error as Error).message);
+  }
+}
+
 /** Records a result. The caller chooses where it is printed, because standard output may be reserved for JSON. */
 export function reportTo(print: Print, result: Result): void {
   record([result]);

@@ -11,7 +11,10 @@ export interface CertificateFiles {
 export interface Authority {
   readonly cert: string;
   /** A negative `days` gives a certificate that has expired. Each is good for a server and for a client. */
-  issue(subject: string, options?: { readonly ip?: string; readonly name?: string | undefined; readonly days?: number }): CertificateFiles;
+  issue(
+    subject: string,
+    options?: { readonly ip?: string; readonly name?: string | undefined; readonly days?: number },
+  ): CertificateFiles;
 }
 
 const newKey = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'];
