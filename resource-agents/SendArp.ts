@@ -4,8 +4,10 @@
  * recorded in `machine.note`, a text that is stored for each resource until the next reboot.
  */
 
-import { defineAgent, done, failed, notRunning } from './define-agent.ts';
+import type { AgentContext, AgentResult } from './context.ts';
+import { defineAgent, done, failed, notRunning, type ParameterValues } from './define-agent.ts';
 import { bytesOfAddress, textOfAddress } from './ipaddr/address-text.ts';
+import { announceOnce } from './ipaddr/announce.ts';
 
 export const SendArp = defineAgent({
   name: 'SendArp',
@@ -26,30 +28,37 @@ export const SendArp = defineAgent({
     const [ip = '', nic = ''] = args.join('/').split(/\/+/);
     return { ip, nic };
   },
-  async start({ ip, nic }, { machine, net, background }) {
-    const [links, addresses] = [await net.links(), await net.addresses()];
-    if (!links.ok || !addresses.ok) return failed('The addresses of this node cannot be read.');
-    const wanted = bytesOfAddress(ip);
-    const here = addresses.value.find(
-      ({ address, index }) =>
-        wanted !== undefined &&
-        textOfAddress(address) === textOfAddress(wanted) &&
-        (nic === '' || links.value.some((link) => link.index === index && link.name === nic)),
-    );
-    const link = links.value.find(({ index }) => index === here?.index);
-    if (here === undefined || link === undefined)
-      return failed(
-        `${ip} is not configured${nic === '' ? '' : ` on ${nic}`}. Put the resource that adds it before SendArp in the group.`,
-      );
-    const announce = async (): Promise<void> => void (await net.announce(link, here.family, here.address));
-    await announce();
-    for (const delayMs of [200, 1000]) background(delayMs, announce);
-    machine.note.write('announced');
-    return done;
+  async start(values, context) {
+    const result = await announce(values, context);
+    if (result.exitCode !== done.exitCode) return result;
+    for (const delayMs of [200, 1000]) context.background(delayMs, async () => void (await announce(values, context)));
+    context.machine.note.write('announced');
+    return result;
   },
+  announce,
   async stop(_values, { machine }) {
     machine.note.erase();
     return done;
   },
   monitor: async (_values, { machine }) => (machine.note.read() === undefined ? notRunning : done),
 });
+
+async function announce({ ip, nic }: ParameterValues<'ip' | 'nic'>, context: AgentContext): Promise<AgentResult> {
+  const { net } = context;
+  const [links, addresses] = [await net.links(), await net.addresses()];
+  if (!links.ok || !addresses.ok) return failed('The addresses of this node cannot be read.');
+  const wanted = bytesOfAddress(ip);
+  const here = addresses.value.find(
+    ({ address, index }) =>
+      wanted !== undefined &&
+      textOfAddress(address) === textOfAddress(wanted) &&
+      (nic === '' || links.value.some((link) => link.index === index && link.name === nic)),
+  );
+  const link = links.value.find(({ index }) => index === here?.index);
+  if (here === undefined || link === undefined)
+    return failed(
+      `${ip} is not configured${nic === '' ? '' : ` on ${nic}`}. Put the resource that adds it before SendArp in the group.`,
+    );
+  const { announceError } = await announceOnce(context, { link, address: here });
+  return announceError === undefined ? done : { ...done, announceError };
+}

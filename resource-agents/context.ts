@@ -256,6 +256,8 @@ export interface AgentResult {
   readonly reason?: string;
   /** When the address was announced, for the failover timeline. */
   readonly announcedUs?: number;
+  /** Why the announcement could not be sent. */
+  readonly announceError?: string;
   /** The hardware address of another machine that answers for the address. */
   readonly conflictWith?: string;
 }

@@ -54,6 +54,7 @@ export interface AgentDefinition<Name extends string> {
   readonly start: Action<Name>;
   readonly stop: Action<Name>;
   readonly monitor: Action<Name>;
+  readonly announce?: Action<Name>;
   /** Further actions by name, such as promote and demote. */
   readonly extraActions?: Readonly<Record<string, Action<Name>>>;
 }
@@ -113,8 +114,8 @@ export function defineAgent<Name extends string>(definition: AgentDefinition<Nam
     start: checked('start', definition.start),
     stop: checked('stop', definition.stop),
     monitor: checked('monitor', definition.monitor),
-    // `announce` tells the network again where an address is. These agents have no address, so it just succeeds.
-    announce: async () => done,
+    // `announce` tells the network again where an address is. Without an address, it just succeeds.
+    announce: definition.announce === undefined ? async () => done : checked('announce', definition.announce),
     extraActions: Object.fromEntries(
       Object.entries(definition.extraActions ?? {}).map(([name, action]) => [name, checked(name, action)]),
     ),

@@ -13,7 +13,7 @@ import { failure, type Result, success } from '../../src/core/base/result.ts';
 import type { ClusterAddressPart } from '../../src/core/config/resources/cluster-address.ts';
 import type { AgentContext, NetworkAddress, NetworkLink } from '../context.ts';
 import { isInSubnet, textOfAddress } from '../ipaddr/address-text.ts';
-import { announceOnce } from '../ipaddr/announce.ts';
+import { type Announced, announceOnce } from '../ipaddr/announce.ts';
 import { deleteKeepingOthers, sameAddress } from '../ipaddr/delete-address.ts';
 import { place } from '../ipaddr/placement.ts';
 import { type PartRequest, partFromParameters, partsOf } from './parameters.ts';
@@ -91,7 +91,7 @@ export async function applyParts(
   request: PartRequest,
   memory: ClusterMemory,
   parts: readonly ClusterAddressPart[],
-): Promise<Result<{ readonly announcedUs?: number }>> {
+): Promise<Result<Announced>> {
   const wasHeld = partsHeld(context, request).length > 0;
   const found = await findClusterPlacement(context, request);
   if (!found.ok) return found;

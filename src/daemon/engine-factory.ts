@@ -31,6 +31,7 @@ import { partsCapability } from '../core/transport/reliability/parts.ts';
 import type { PersistedPeer } from '../core/transport/settings.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
 import { nodeZlib } from '../io/system/zlib.ts';
+import { notifiedTargets } from './checks/targets.ts';
 
 export interface EngineInputs {
   readonly uuid: string;
@@ -131,6 +132,7 @@ export function nodeSettings(configuration: Configuration, before?: readonly Fen
     // `tuning` has the settings of pairbeat.conf, and `tuningFor` selects those that one part of the daemon uses.
     ...tuningFor('node', tuning),
     monitoring: tuning.monitoring,
+    afterSplit: { notified: notifiedTargets(configuration).flatMap(({ target }) => target.keys) },
     // The ping nodes, and the rules that compare the connectivity of the two nodes.
     reach: reachOptions(configuration),
     fencing: fencingSettings(configuration, before),

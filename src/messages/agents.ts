@@ -135,6 +135,12 @@ export const agentMessages: MessageTable = {
     what: 'The address could not be announced on {nic}: {reason}.',
     meaning: 'The address is configured here, but neighbours may send to the previous node until their caches expire.',
   },
+  'address-unannounced': {
+    what: '{node} could not announce the address {resource}: {reason}.',
+    meaning: 'Clients may send to the previous node until their caches expire. The announcement is tried again.',
+    advice:
+      'Check that the device is up. If Pairbeat lacks the capability CAP_NET_RAW, grant it in the unit or container, then stop and start Pairbeat on {node}.',
+  },
   'netlink-refused': { what: 'The kernel refused to {what}: {reason}.' },
   'netlink-unavailable': {
     what: 'A netlink socket cannot be opened: {reason}.',

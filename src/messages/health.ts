@@ -78,7 +78,7 @@ export const healthMessages = {
     advice: 'Check the resource before it fails.',
   },
   'condition-unreachable': {
-    what: 'Clients cannot reach {group}: it runs on {node}, whose network device has no carrier.',
+    what: 'Clients cannot reach {group}: it runs on {node}, whose network device has no carrier or no working network.',
   },
   'condition-incomplete': {
     what: '{group} runs on {node} without {missing}.',

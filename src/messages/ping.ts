@@ -32,13 +32,25 @@ export const pingMessages: MessageTable = {
     what: '{device} has had no carrier for two seconds, so this node hands {groups} over to {peer}, where clients can reach it.',
     advice: 'Check the cable of {device} and the switch port at its other end.',
   },
+  'service-network-lost': {
+    what: '{node} has lost the network on {device}: it gets no reply from {targets}, which answered {peer}.',
+    meaning:
+      'Clients probably cannot reach {node} there. The addresses of that network run on {peer} if it can take them.',
+    advice:
+      'Check the switch port, the VLAN and the firewall of {node}. If only its pings are blocked, allow them, or set "network_check off" in pairbeat.conf.',
+  },
+  'service-network-back': { what: 'The network on {device} no longer counts as lost.' },
+  'service-network-gives': {
+    what: 'Only {peer} reaches the network of {device}, so this node hands {groups} over to it.',
+    advice: 'Check the switch port and the VLAN of {device}.',
+  },
   'carrier-lost': {
-    what: '{node} has no carrier[ on {devices}] for the address {groups}.',
+    what: '{node} has no carrier or no working network[ on {devices}] for the address {groups}.',
     meaning: 'Clients cannot reach it on {node}. It runs on the other node if that node can take it.',
     advice: 'Check the cable of {node} and the switch port at its other end.',
   },
   'address-unreachable': {
-    what: 'Clients cannot reach {group}: it runs here, {device} has no carrier, and {peer} cannot run it now.',
+    what: 'Clients cannot reach {group}: it runs here, {device} has no carrier or no working network, and {peer} cannot run it now.',
     meaning: 'It stays here, and moves as soon as {peer} reports that clients can reach it there.',
     advice: 'Check the cable of {device} and the switch port at its other end, on both nodes.',
   },

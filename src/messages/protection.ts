@@ -157,7 +157,7 @@ export const protectionMessages: MessageTable = {
   'survival-no-script': { what: '{node} cannot start {group}: the script {script} is missing or cannot be run there.' },
   'survival-node-trouble': { what: '{text}.', advice: 'See "pairbeat status" and the log on {node}.' },
   'survival-no-carrier': {
-    what: 'If {lost} fails, clients cannot reach {resources} on {survivor}: its network device there has no carrier.',
+    what: 'If {lost} fails, clients cannot reach {resources} on {survivor}: its network device there has no carrier or no working network.',
     advice: 'Check the cable of {survivor} and the switch port at its other end.',
   },
   'survival-no-ping-node': {

@@ -10,7 +10,14 @@ import type { GroupConfiguration, LinkConfiguration, ResourceConfiguration } fro
 import { type CrmConfiguration, crmResource } from '../config/crm-configuration.ts';
 import { type Cable, cableOf } from './cable.ts';
 import { isInSubnet } from './subnet.ts';
-import { addressIn, isAddressResource, type NetworkDevice, type NetworkView } from './view.ts';
+import {
+  addressIn,
+  addressResourceOf,
+  isAddressResource,
+  type NetworkDevice,
+  type NetworkView,
+  type ServiceNetwork,
+} from './view.ts';
 
 export interface GroupReachability {
   readonly key: string;
@@ -32,6 +39,8 @@ export interface NetworkReachability {
   readonly groups: readonly GroupReachability[];
   /** The devices of the heartbeat links and the addresses, if all have lost their carrier. Otherwise it is empty. */
   readonly cutOff: readonly string[];
+  /** Absent in the journals of releases up to 1.0.0. */
+  readonly networks?: readonly ServiceNetwork[];
 }
 
 export interface ReachabilityConfiguration {
@@ -73,7 +82,7 @@ function watchedAddressReachability(
 ): GroupReachability | undefined {
   const address = crmResource(crm, key)?.watchedAddress;
   if (address === undefined) return undefined;
-  const { device, cable } = placeOf(view, { written: address, kind: 'script', type: 'IPaddr2', args: [address] });
+  const { device, cable } = placeOf(view, addressResourceOf(address));
   return { key, device, cable, missing: [] };
 }
 
@@ -86,7 +95,7 @@ interface AddressPlace {
 /**
  * Finds the device of an address: the configured one, else the one that has it, else the one that the routes select.
  */
-function placeOf(view: NetworkView, resource: ResourceConfiguration): AddressPlace {
+export function placeOf(view: NetworkView, resource: ResourceConfiguration): AddressPlace {
   const address = addressIn(resource);
   const written = deviceIn(resource);
   const holders = view.addresses.filter((one) => one.address === address).map(({ index }) => deviceAt(view, index));

@@ -3,7 +3,9 @@
  * netlink, and reachability.ts derives from it whether the service addresses are reachable. The two functions at the
  * end recognize an address resource and extract its address.
  */
-import type { ResourceConfiguration } from '../config/configuration.ts';
+
+import type { LinkId } from '../base/types.ts';
+import type { PingTarget, ResourceConfiguration } from '../config/configuration.ts';
 import { addressTypes } from '../config/resources/address-types.ts';
 import { printIPv6, readIPv6 } from '../config/syntax/ipv6.ts';
 
@@ -34,6 +36,8 @@ export interface DeviceRoute {
   readonly destination: string;
   readonly prefixLength: number;
   readonly viaGateway: boolean;
+  /** The next hop, if it has the route's address family. */
+  readonly gateway?: string;
   readonly metric: number;
 }
 
@@ -43,6 +47,27 @@ export interface NetworkView {
   /** The unicast routes of the main table. The list is empty if there are too many, as on a router. */
   readonly routes: readonly DeviceRoute[];
 }
+
+/** The network behind a device that has service addresses (service-networks.ts). */
+export interface ServiceNetwork {
+  /** The first of those addresses, by which both nodes know the network. */
+  readonly name: string;
+  readonly device: string;
+  readonly groups: readonly string[];
+  /** The heartbeat links on the device. */
+  readonly links: readonly LinkId[];
+  /** The ping nodes behind the device, or else its gateways. The list is empty if the network cannot be checked. */
+  readonly targets: readonly PingTarget[];
+  readonly hasPingNodes: boolean;
+}
+
+/** Returns the resource of the built-in agent for `ADDRESS[/PREFIX[/DEVICE]]`. */
+export const addressResourceOf = (address: string): ResourceConfiguration => ({
+  written: address,
+  kind: 'script',
+  type: 'IPaddr2',
+  args: [address],
+});
 
 export const emptyView: NetworkView = { devices: [], addresses: [], routes: [] };
 

@@ -111,6 +111,8 @@ export interface OperationResult {
   readonly startedUs: Microseconds;
   readonly finishedUs: Microseconds;
   readonly announcedUs?: Microseconds;
+  /** Set if the announcement could not be sent. It names the address, because the node tracks no announcements. */
+  readonly unannounced?: Pick<Operation, 'group' | 'index' | 'resource'> & { readonly reason: string };
   /** The hardware address of the host on which `IPaddr start` found the address in use. */
   readonly conflictWith?: string;
 }

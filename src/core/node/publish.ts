@@ -30,12 +30,14 @@ import type { Manager } from './manager.ts';
 import { digestDigits } from './membership/configuration-difference.ts';
 import { addressesToAdvertise } from './own-addresses.ts';
 import { isSameCrmReport } from './ownership/crm-report.ts';
+import { encodeNetworks } from './ownership/network-report.ts';
 import { unpublished } from './ownership/ownership-record.ts';
 import { isInTransition } from './ownership/ownership-state.ts';
 import { encodeReport, reportContent } from './ownership/report.ts';
 import { type CrmReport, type GroupStatement, isFoundRunning, type Report } from './ownership/report-state.ts';
 import { servedHere } from './ping/carrier-view.ts';
 import { reachReport } from './ping/reach.ts';
+import { networkReport } from './ping/service-network.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from './state.ts';
 import { traitsOf } from './traits.ts';
 
@@ -107,6 +109,7 @@ function isReportCurrent(state: NodeState, crmReport: CrmReport | undefined): bo
   )
     return false;
   if (published.groups.length !== groups.length || !isSameReach(published.pings, reachReport(state))) return false;
+  if (encodeNetworks(published.networks) !== encodeNetworks(networkReport(state))) return false;
   if ((published.fenced ?? 0) !== fencedGeneration(state)) return false;
   // `lists` names the resources of each group. It is absent if their digest is enough for the peer.
   const { digest, lists } = reportedLists(state);
@@ -216,10 +219,12 @@ export function resourceClass(state: NodeState): 'local' | 'foreign' | 'all' | '
  */
 function buildReport(state: NodeState, crmReport: CrmReport | undefined): Report {
   const pings = reachReport(state);
+  const networks = networkReport(state);
   const { digest, lists } = reportedLists(state);
   const fenced = fencedGeneration(state);
   return {
     ...(pings === undefined ? {} : { pings }),
+    ...(networks.length === 0 ? {} : { networks }),
     ...(fenced === 0 ? {} : { fenced }),
     version: 0,
     ack: 0,

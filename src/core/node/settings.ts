@@ -49,6 +49,11 @@ export interface NodeSettings extends Partial<TuningFor<'node'>> {
   readonly stopRetryMax: number;
   /** How often running addresses are announced to the network again, or 0 for never. */
   readonly announceIntervalMs: number;
+  /**
+   * `notified` lists the groups with notify scripts. The setting is absent in the journals of releases up to 1.0.0, which
+   * replay without groups/reclaim.ts.
+   */
+  readonly afterSplit?: { readonly notified: readonly string[] };
   readonly monitoring: MonitoringOptions;
   /** The ping nodes, ipfail and pingd. */
   readonly reach: ReachOptions;

@@ -128,6 +128,8 @@ export interface NodeState {
    */
   deferredFailedStops?: readonly string[];
   split: SplitRecord | undefined;
+  /** The announcements that have failed, by the resource as it is written (groups/unannounced.ts). */
+  unannounced?: Map<string, AnnouncementRetry>;
   /** The ping nodes, and how many of them each node reaches. */
   readonly reach: ReachState;
   /** The link signal of the network devices. */
@@ -214,6 +216,14 @@ export const waitsUntilUs = ({ waitingSinceUs, waitMs }: NodeState): Microsecond
  */
 export function isOwnerOf(state: NodeState, holding: Pick<OwnershipRecord, 'owner'>): boolean {
   return holding.owner === state.options.self;
+}
+
+interface AnnouncementRetry {
+  readonly resource: ResourceConfiguration;
+  readonly delayUs: Microseconds;
+  readonly dueUs: Microseconds;
+  /** The ID of the last attempt. */
+  readonly operation?: number;
 }
 
 export interface Alarm {

@@ -41,6 +41,7 @@ import { sendToGroup } from './groups/group-driver.ts';
 import { checkResourceNow, settleMonitoring } from './groups/monitor.ts';
 import { cancelRemovedMonitors } from './groups/monitor-schedule.ts';
 import { persistGroupFlags, writeRecordsAgain } from './groups/persisted-flags.ts';
+import { settleReclaims } from './groups/reclaim.ts';
 import { reconfigure, settleResources } from './groups/reconfigure.ts';
 import { resolveFailedStops, resolveGuardianHolds } from './groups/renaming/identity.ts';
 import { reprobeManagedAgain } from './groups/reprobe.ts';
@@ -48,6 +49,7 @@ import { announceAfterReconnect, handlePeerGone, settleGroups } from './groups/s
 import { republishHolds, settleDisputes } from './groups/split-brain.ts';
 import { settleStoppedMonitors } from './groups/stopped-monitor.ts';
 import { noteStrayAddresses } from './groups/stray-addresses.ts';
+import { noteAnnouncement, settleUnannounced } from './groups/unannounced.ts';
 import { recordUnmanaged, settleUnmanaged } from './groups/unmanage.ts';
 import { noteReturn } from './haresources/failback-due.ts';
 import { handoverTimer, settleHeartbeat3Peer, settleHeartbeat3Split } from './heartbeat-protocol.ts';
@@ -81,6 +83,7 @@ import { publishIpfailCount } from './ping/ipfail-messages.ts';
 import { pingDeadline } from './ping/ping-nodes.ts';
 import { settlePingd } from './ping/pingd.ts';
 import { askPingNodes, beginReach, pingNodeAnswered } from './ping/reach.ts';
+import { noteLinkState, settleServiceNetworks } from './ping/service-network.ts';
 import { publish } from './publish.ts';
 import { type NodeState, stageOf } from './state.ts';
 
@@ -111,7 +114,10 @@ export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   cancelNextStep(state);
   applyEvent(state, event, manager);
   askPingNodes(state);
+  settleServiceNetworks(state);
   if (stageOf(state) !== 'left') settle(state, manager);
+  settleReclaims(state);
+  settleUnannounced(state);
   // These end unanswered requests to outdate the peer's DRBD data, turn ping results into node attributes, and apply
   // attribute changes whose delay has passed.
   settleDopd(state);
@@ -195,6 +201,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
     case 'lateHeartbeat':
       return;
     case 'linkState':
+      noteLinkState(state, event.link, event.up);
       return linkState(state, event);
     case 'detour':
       // All heartbeat links are down but the peer is heard at its other addresses, or that has ended.
@@ -209,6 +216,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
     case 'ownAddresses':
       return noteOwnAddresses(state, event);
     case 'operationResult':
+      noteAnnouncement(state, event.result);
       return operationResult(state, event.result, manager);
     case 'hostLost':
       // The agent host is gone, so the commands that it was running to outdate DRBD data count as failed.

@@ -14,7 +14,7 @@ import type { Log } from '../../ports/log.ts';
 import type { DaemonAlarm } from '../daemon-alarms.ts';
 import { hookTimeoutMs } from '../hooks/hooks.ts';
 import { callOf, refusalOf } from './program-call.ts';
-import { type Target, type TargetSource, targetsOf, unknownNames } from './targets.ts';
+import { type NotifiedTarget, notifiedTargets, type Target, type TargetSource, unknownNames } from './targets.ts';
 
 export interface NotifierParts {
   /** The live configuration, which a reload updates in place. */
@@ -24,16 +24,11 @@ export interface NotifierParts {
   readonly log: Log;
 }
 
-interface Watched {
-  readonly target: Target;
-  readonly lines: readonly NotifyConfiguration[];
-}
-
 export class Notifier {
   readonly #parts: NotifierParts;
-  /** The last state of each target, by its name. */
-  readonly #states = new Map<string, NotifyState>();
-  #watched: readonly Watched[] = [];
+  /** The last state of each target, by its name, and when its scripts were last due. */
+  readonly #states = new Map<string, { readonly state: NotifyState; readonly atUs: number }>();
+  #watched: readonly NotifiedTarget[] = [];
   /** The configuration from which `#watched` was derived. */
   #source: readonly unknown[] = [];
   #alarms: readonly DaemonAlarm[] = [];
@@ -74,11 +69,7 @@ export class Notifier {
     const { tracking, groups, crm } = configuration;
     if (this.#source[0] === tracking && this.#source[1] === groups && this.#source[2] === crm) return;
     this.#source = [tracking, groups, crm];
-    const applies = ({ groups: named }: NotifyConfiguration, { names, isDefault }: Target): boolean =>
-      named?.some((name) => names.includes(name)) ?? isDefault;
-    this.#watched = (tracking === undefined ? [] : targetsOf(configuration))
-      .map((target) => ({ target, lines: tracking!.notifications.filter((line) => applies(line, target)) }))
-      .filter(({ lines }) => lines.length > 0);
+    this.#watched = notifiedTargets(configuration);
     const names = new Set(this.#watched.map(({ target }) => target.name));
     for (const name of this.#states.keys()) if (!names.has(name)) this.#states.delete(name);
     this.#alarms = unknownNames(configuration).map((name) => {
@@ -90,19 +81,31 @@ export class Notifier {
   }
 
   #announce(judge: (target: Target, standing: Standing) => NotifyState | undefined): void {
-    const report = readCheckReport(this.#parts.node().attributes.own);
+    const node = this.#parts.node();
+    const report = readCheckReport(node.attributes.own);
     for (const { target, lines } of this.#watched) {
       // The state follows the checks as soon as they have risen, without `hold`.
       const standing = standingOf(report, target, true);
       const state = judge(target, standing);
-      if (state === undefined || state === this.#states.get(target.name)) continue;
+      const last = this.#states.get(target.name);
+      if (state === 'master' && last?.state === state && isReclaimedSince(node, target, last.atUs))
+        this.#repeat({ target, lines }, standing.priority);
+      if (state === undefined || state === last?.state) continue;
       // The first results may yet turn this into `fault`.
-      if (state === 'backup' && !standing.isKnown && this.#states.get(target.name) !== 'master') continue;
-      this.#states.set(target.name, state);
+      if (state === 'backup' && !standing.isKnown && last?.state !== 'master') continue;
+      this.#states.set(target.name, { state, atUs: node.nowUs });
       const wasAdopted = target.keys.filter((key) => this.#adopted?.delete(key)).length === target.keys.length;
       if (state === 'master' && wasAdopted) continue;
       for (const line of lines) if (line.states.includes(state)) this.#run(line, target, state, standing.priority);
     }
+  }
+
+  /** Runs the scripts for `master` and `split` after a split. A call that is configured for both runs once. */
+  #repeat({ target, lines }: NotifiedTarget, priority: number): void {
+    this.#states.set(target.name, { state: 'master', atUs: this.#parts.node().nowUs });
+    const due = lines.filter(({ states }) => states.includes('master') || states.includes('split'));
+    const calls = new Map(due.map((line) => [JSON.stringify({ ...line, states: [] }), line]));
+    for (const line of calls.values()) this.#run(line, target, 'master', priority);
   }
 
   #run(line: NotifyConfiguration, target: Target, state: NotifyState, priority: number): void {
@@ -113,6 +116,13 @@ export class Notifier {
     const args = [...program.args, ...(hasArguments ? [type, name, state.toUpperCase(), String(priority)] : [])];
     this.#parts.host.runHook(callOf({ ...program, args }, `notify ${target.name}`, hookTimeoutMs));
   }
+}
+
+/** In crm mode the peer gives up the members of a group one by one, and the scripts wait for the last. */
+function isReclaimedSince(node: NodeState, { keys }: Target, sinceUs: number): boolean {
+  const groups = keys.flatMap((key) => findGroup(node, key) ?? []);
+  if (node.peer.presence === 'up' && groups.some(({ rivalry }) => rivalry !== undefined)) return false;
+  return groups.some(({ reclaimedUs = 0 }) => reclaimedUs > sinceUs);
 }
 
 /** Returns undefined while the state is changing, and during a shutdown, which ends in `stop`. */

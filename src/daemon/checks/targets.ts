@@ -5,6 +5,7 @@
 import type { CheckedGroup } from '../../core/checks/standing.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import type { CrmResource } from '../../core/config/crm-configuration.ts';
+import type { NotifyConfiguration } from '../../core/config/runtime/checks.ts';
 
 /** A line of haresources. In crm mode, a primitive or a group of the CIB. */
 export interface Target extends CheckedGroup {
@@ -38,4 +39,20 @@ export function unknownNames(configuration: TargetSource): string[] {
   const known = new Set(targetsOf(configuration).flatMap(({ names }) => names));
   const named = [...tracking.checks, ...tracking.notifications].flatMap(({ groups = [] }) => groups);
   return [...new Set([...named, ...tracking.priorities.map(({ group }) => group)])].filter((name) => !known.has(name));
+}
+
+export interface NotifiedTarget {
+  readonly target: Target;
+  readonly lines: readonly NotifyConfiguration[];
+}
+
+/** Returns the targets that have `notify` lines. */
+export function notifiedTargets(configuration: TargetSource): NotifiedTarget[] {
+  const { tracking } = configuration;
+  if (tracking === undefined) return [];
+  const applies = ({ groups: named }: NotifyConfiguration, { names, isDefault }: Target): boolean =>
+    named?.some((name) => names.includes(name)) ?? isDefault;
+  return targetsOf(configuration)
+    .map((target) => ({ target, lines: tracking.notifications.filter((line) => applies(line, target)) }))
+    .filter(({ lines }) => lines.length > 0);
 }

@@ -8,6 +8,7 @@
 import type { Configuration } from '../../core/config/configuration.ts';
 import { ownAddresses } from '../../core/network/own-addresses.ts';
 import { type NetworkReachability, reachabilityOf } from '../../core/network/reachability.ts';
+import { serviceNetworksOf } from '../../core/network/service-networks.ts';
 import { emptyView, type NetworkView } from '../../core/network/view.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Log } from '../../ports/log.ts';
@@ -17,7 +18,7 @@ import type { Driver } from './driver.ts';
 export interface NetworkEventsParts {
   readonly watch: NetworkWatch;
   /** The live configuration, which a reload updates in place. */
-  readonly configuration: Pick<Configuration, 'groups' | 'crm' | 'links' | 'tuning' | 'udpport'>;
+  readonly configuration: Pick<Configuration, 'groups' | 'crm' | 'links' | 'pingNodes' | 'tuning' | 'udpport'>;
   readonly driver: Pick<Driver, 'feed'>;
   readonly clock: Clock;
   readonly log: Log;
@@ -56,13 +57,18 @@ export function createNetworkEvents({ watch, configuration, driver, clock, log }
     driver.feed({ to: 'node', event: { type: 'ownAddresses', nowUs: clock.nowUs(), port, addresses } });
   }
 
+  function evaluate(): NetworkReachability {
+    const networks = configuration.tuning.networkCheck ? serviceNetworksOf(view, configuration) : [];
+    return { ...reachabilityOf(view, configuration), networks };
+  }
+
   function changed(now: NetworkView): void {
     view = now;
     // No event is sent before `open` has succeeded or after `close`.
     if (!isOpen) return;
     reportAddresses();
     // The reachability says which of the devices that the links and resources need are usable.
-    const reachability = reachabilityOf(view, configuration);
+    const reachability = evaluate();
     const text = JSON.stringify(reachability);
     if (text === lastReachability) return;
     lastReachability = text;
@@ -79,7 +85,7 @@ export function createNetworkEvents({ watch, configuration, driver, clock, log }
       isOpen = true;
       view = opened.value;
       reportAddresses();
-      const reachability = reachabilityOf(view, configuration);
+      const reachability = evaluate();
       lastReachability = JSON.stringify(reachability);
       return reachability;
     },

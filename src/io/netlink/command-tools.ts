@@ -21,6 +21,7 @@ import { jsonParser } from '../../core/base/json.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { intBytes, linux, littleEndian } from '../system/libc.ts';
 import { type AddressLifetimes, type ListedAddress, retainedFlags } from './address-lifetimes.ts';
+import { createArping } from './arping.ts';
 import { isSourceRoute, isSpared, markedRoute, sourceRouteMark } from './messages.ts';
 
 const environment = { PATH: '/usr/sbin:/usr/bin:/sbin:/bin', LANG: 'C' };
@@ -107,13 +108,7 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools &
       const answer = await run('ip', ['link', 'set', 'dev', link.name, 'up']);
       return answer.ok ? success(undefined) : answer;
     },
-    announce(link, family, address) {
-      // arping covers only IPv4 on devices that use ARP. An IPv6 address is not announced by this fallback.
-      if ((!link.ethernet && link.infiniband !== true) || family !== 'ipv4') return success(undefined);
-      // arping exits only a second after it has sent the frame, so it is not awaited.
-      void run('arping', ['-U', '-c', '1', '-I', link.name, textOfAddress(address)]);
-      return success(undefined);
-    },
+    announce: createArping(run),
     // A probe would ask whether another machine uses an address. Undefined means that this is not supported.
     probe: () => undefined,
   };

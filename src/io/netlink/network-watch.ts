@@ -182,11 +182,12 @@ class NetworkReader {
     if (this.isRouter) return [];
     return tables
       .flatMap((table) => (table.ok ? table.value : []))
-      .map(({ index, destination, prefixLength, viaGateway, metric }) => ({
+      .map(({ index, destination, prefixLength, viaGateway, gateway, metric }) => ({
         index,
         destination: textOfAddress(destination),
         prefixLength,
         viaGateway,
+        ...(gateway === undefined ? {} : { gateway: textOfAddress(gateway) }),
         metric,
       }));
   }

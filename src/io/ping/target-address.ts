@@ -17,8 +17,9 @@ export interface TargetAddress {
 
 /** Returns undefined if the text is not an IP address, for example an unresolved host name. */
 export function targetAddress(text: string): TargetAddress | undefined {
-  if (!ipaddr.isValid(text)) return undefined;
   const [address = '', device] = text.split('%');
+  // The library rejects a zone such as `eth0.5`.
+  if (!ipaddr.isValid(address)) return undefined;
   const parsed = ipaddr.parse(address);
   const scope = device === undefined ? undefined : deviceIndex(device);
   const family = parsed.kind() === 'ipv6' ? 6 : 4;

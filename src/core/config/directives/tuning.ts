@@ -141,6 +141,16 @@ export const tuningDirectives = [
   },
   {
     ...common,
+    name: 'network_check',
+    setting: 'networkCheck',
+    shape: { kind: 'boolean' },
+    usage: 'on|off',
+    default: 'on',
+    summary:
+      'Whether the nodes ping the gateway of a service network on which they receive no heartbeats, and move its addresses to the node that gets replies. docs/configure/connectivity.md.',
+  },
+  {
+    ...common,
     name: 'conflict_check',
     setting: 'conflictCheck',
     passedTo: ['agentHost'],

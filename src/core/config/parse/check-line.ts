@@ -84,9 +84,11 @@ function parseCheck(context: ParserContext, parts: Parts): void {
 function parseNotify(context: ParserContext, parts: Parts): void {
   const { reporter, result } = context;
   const written = parts.first.text.toLowerCase().split(',');
-  const isState = (text: string): text is NotifyState => notifyStates.some((state) => state === text);
+  const isState = (text: string): text is NotifyState =>
+    text === 'split' || notifyStates.some((state) => state === text);
   if (!written.every((text) => text === 'all' || isState(text))) return reporter.report('notify-states', parts.first);
-  const states = notifyStates.filter((state) => written.includes('all') || written.includes(state));
+  const states: NotifyState[] = notifyStates.filter((state) => written.includes('all') || written.includes(state));
+  if (written.includes('split')) states.push('split');
   const options = new LineOptions(reporter, parts.options, notifyOptions);
   const scope = scopeOf(parts.first, options);
   const name = options.text('name', /^.{1,128}$/, 'a name of at most 128 characters');

@@ -39,7 +39,8 @@ export interface PriorityConfiguration {
 }
 
 export const notifyStates = ['master', 'backup', 'fault', 'stop'] as const;
-export type NotifyState = (typeof notifyStates)[number];
+/** `split` is the end of a split for the node that stays `master`. It is not part of `all`. */
+export type NotifyState = (typeof notifyStates)[number] | 'split';
 
 export interface NotifyConfiguration {
   readonly states: readonly NotifyState[];

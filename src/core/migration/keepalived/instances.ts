@@ -51,7 +51,7 @@ interface Tracking {
 function readTracking(tracking: Tracking, statement: Statement, owner: Statement, context: TrackerContext): void {
   const { keyword } = statement;
   if (/^track_(script|process|interface)$/.test(keyword)) tracking.checks.push(...checksOf(statement, context));
-  else if (/^notify(_(master|backup|fault|stop))?$/.test(keyword))
+  else if (/^notify(_(master|master_rx_lower_pri|backup|fault|stop))?$/.test(keyword))
     tracking.notifications.push(notificationOf(statement, owner, context));
   else if (keyword === 'smtp_alert') tracking.sendsMail = isOn(statement);
   else context.untranslated.push(statement);

@@ -147,6 +147,6 @@ export function notificationOf(statement: Statement, owner: Statement, context: 
   const command = commandOf(isUser ? text : statement.values.join(' '), statement, context, isGeneric);
   const type = owner.keyword === 'vrrp_sync_group' ? ['type=GROUP'] : [];
   const options = isGeneric ? [`name=${owner.values[0]}`, ...type] : ['arguments=no'];
-  const states = isGeneric ? 'all' : statement.keyword.slice('notify_'.length);
+  const states = isGeneric ? 'all' : statement.keyword.slice('notify_'.length).replace('master_rx_lower_pri', 'split');
   return { states, options: [...options, ...userOption(isUser ? rest.join(':') : context.scriptUser)], command };
 }

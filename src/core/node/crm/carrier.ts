@@ -17,8 +17,9 @@ import { findGroup } from '../groups/find-group.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { lostForUs } from '../ping/carrier-state.ts';
-import { reachabilityFor, servedHere } from '../ping/carrier-view.ts';
+import { faultyDeviceOf, servedHere } from '../ping/carrier-view.ts';
 import { carrierStableUs } from '../ping/delays.ts';
+import { lacksReply } from '../ping/service-network.ts';
 import type { NodeState } from '../state.ts';
 import type { AddressCarrier, Carrier, CrmState } from './crm-state.ts';
 
@@ -81,10 +82,12 @@ function updateAddressCarrier(
   const { self, peer } = state.options;
   // `statement` is what the peer reports about the address. `served` means that its device has a carrier there.
   const statement = state.peer.presence === 'up' ? peerStatementOf(state, group) : undefined;
-  const servedAtSelf = servedHere(state, group);
-  if (before === undefined && servedAtSelf !== false && statement?.served !== false) return undefined;
+  const servedAtSelf =
+    servedHere(state, group) && !(statement?.ownership === 'running' && lacksReply(state, group.key, 'self'));
+  const servedAtPeer = statement?.served && !(group.ownership === 'running' && lacksReply(state, group.key, 'peer'));
+  if (before === undefined && servedAtSelf !== false && servedAtPeer !== false) return undefined;
   const here = updateCarrier(before?.here, servedAtSelf, state.nowUs);
-  const there = updateCarrier(before?.there, statement?.served, state.nowUs);
+  const there = updateCarrier(before?.there, servedAtPeer, state.nowUs);
   const own: Side = { node: self, carrier: here, runs: group.ownership === 'running' };
   const other: Side = { node: peer, carrier: there, runs: statement?.ownership === 'running' };
   // `carrierStableUs` is the time that a restored carrier must last before the address may return.
@@ -134,7 +137,7 @@ function settleUnreachable(
   // stopping here, because a move begins with the stops of the dependents.
   if (!hasLasted(here, 2 * lostForUs) || hasAlarm(state, code, key)) return;
   if (carrier?.avoids === state.options.self && state.groups.some(({ ownership }) => ownership === 'stopping')) return;
-  const fields = { group: key, device: reachabilityFor(state, key)?.device ?? '', peer: state.options.peer };
+  const fields = { group: key, device: faultyDeviceOf(state, key), peer: state.options.peer };
   raiseAlarm(state, { code, fields }, key);
   state.effects.push({ type: 'log', level: 'critical', message: { code, fields } });
 }
@@ -150,7 +153,7 @@ function settleLost(state: NodeState, carriers: Readonly<Record<string, AddressC
   const groups = keys.join(' ');
   // The alarm is raised and logged again only if the list of addresses has changed.
   if (state.alarms.get(`${code} ${node}`)?.problem.fields['groups'] === groups) return;
-  const devices = [...new Set(keys.map((key) => reachabilityFor(state, key)?.device))].join(' ');
+  const devices = [...new Set(keys.map((key) => faultyDeviceOf(state, key)))].join(' ');
   // The device names are those of this machine, so they are left out of an alarm about the peer.
   const fields = { node, groups, ...(node === state.options.self ? { devices } : {}) };
   raiseAlarm(state, { code, fields }, node);

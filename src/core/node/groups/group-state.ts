@@ -109,6 +109,13 @@ export interface GroupState extends OwnershipRecord {
   startedUs: Microseconds;
   /** The last failed operation as text, for the status and the log. */
   lastFailure: string | undefined;
+  /** Set from when the peer runs or may run the group too, until it has given it up (reclaim.ts). */
+  rivalry?:
+    | { readonly kind: 'seen' | 'possible' }
+    | { readonly kind: 'takenFrom'; readonly generation: number }
+    | undefined;
+  /** When this node last drew the clients back after that. */
+  reclaimedUs?: Microseconds;
   /** The delays of retries (back-off.ts). */
   backOff?: { readonly [Action in RetriedAction]?: FailedAttempts | undefined } | undefined;
   /** The time at which the group last left the state `running` on this node. */

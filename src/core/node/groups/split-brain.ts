@@ -187,7 +187,8 @@ function beginDispute(state: NodeState, group: GroupState): void {
   // This node will probably keep the group, so it draws the clients back at once with gratuitous ARP.
   if (!group.takenUnfenced) announceAddresses(state, [group]);
   // Duplicate addresses corrupt no data, so only other groups are recorded for the administrator to acknowledge.
-  if (group.configuration.resources.every(isAddress)) return;
+  // A notify script may have started or promoted a service.
+  if (group.configuration.resources.every(isAddress) && !state.options.afterSplit?.notified.includes(key)) return;
   // `state.split` is that record. It keeps the start of the first split brain that has not been acknowledged.
   const before = state.split;
   const groups = before === undefined ? [key] : [...new Set([...before.groups, key])];

@@ -18,10 +18,11 @@ import type { GroupState } from '../groups/group-state.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { lostForUs } from '../ping/carrier-state.ts';
-import { reachabilityFor, servedHere } from '../ping/carrier-view.ts';
+import { deadPortOf, faultyDeviceOf, servedHere } from '../ping/carrier-view.ts';
 import { settleCutOff } from '../ping/cut-off.ts';
 import { livePingNodes } from '../ping/ping-nodes.ts';
 import { peerReach } from '../ping/reach.ts';
+import { lacksReply } from '../ping/service-network.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { askStandby } from './handover.ts';
 
@@ -59,7 +60,7 @@ function noteTimes(state: NodeState): void {
     trackSince(
       servedThereSinceUs,
       keyOf(group),
-      isHeard && peerStatementOf(state, group)?.served === true,
+      isHeard && peerStatementOf(state, group)?.served === true && !lacksReply(state, group.key, 'peer'),
       state.nowUs,
     );
   }
@@ -123,9 +124,11 @@ function give(state: NodeState, groups: readonly GroupState[]): void {
   askStandby(state, 'all', 'carrier', undefined, keys);
   if (!isHandingOver(state)) return;
   state.carrier.askAgainUs = state.nowUs + askAgainUs;
-  const { device } = reachabilityFor(state, keys[0]!)!;
+  const [first = ''] = keys;
+  const device = faultyDeviceOf(state, first);
+  const code = deadPortOf(state, first) === undefined ? 'carrier-gives' : 'service-network-gives';
   const fields = { groups: keys.join(' '), device, peer: state.options.peer };
-  state.effects.push({ type: 'log', level: 'warning', message: { code: 'carrier-gives', fields } });
+  state.effects.push({ type: 'log', level: 'warning', message: { code, fields } });
 }
 
 /** Maintains the alarm for a group that runs here, is unreachable, and cannot move. */
@@ -141,7 +144,7 @@ function updateUnreachableAlarm(state: NodeState, group: GroupState, isLost: boo
   const dueUs = dueUsOf(state, group);
   if (state.nowUs < dueUs && dueUs <= state.nowUs + lostForUs) return;
   if (hasAlarm(state, 'address-unreachable', key)) return;
-  const { device } = reachabilityFor(state, key)!;
+  const device = faultyDeviceOf(state, key);
   const problem = { code: 'address-unreachable', fields: { group: key, device, peer: state.options.peer } };
   raiseAlarm(state, problem, key);
   state.effects.push({ type: 'log', level: 'critical', message: problem });

@@ -8,6 +8,7 @@ import { usPerSecond } from '../../base/types.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
+import { lacksReply } from '../ping/service-network.ts';
 import { isOwnerOf, type NodeState } from '../state.ts';
 import { isPeerAwaitingUnfencing } from '../storage-access.ts';
 import { isReady, mayStayThere } from './carrier.ts';
@@ -55,7 +56,7 @@ export function settleChecks(state: NodeState): void {
 function canMove(state: NodeState, group: GroupState): boolean {
   if (!isReady(state) || group.unmanaged !== undefined || group.disputedSinceUs !== undefined) return false;
   const there = peerStatementOf(state, group);
-  if (there?.ownership !== 'stopped' || there.served === false) return false;
+  if (there?.ownership !== 'stopped' || there.served === false || lacksReply(state, group.key, 'peer')) return false;
   if (!mayStayThere(state) || isPeerAwaitingUnfencing(state)) return false;
   const dueUs = checkMovesOf(state).askAgainUs.get(group.key) ?? 0;
   // The timer only makes the rules run again.

@@ -13,6 +13,7 @@ import { peerStatementOf } from '../ownership/facts.ts';
 import { carrierStableUs, failbackDelayUs } from '../ping/delays.ts';
 import { livePingNodes } from '../ping/ping-nodes.ts';
 import { peerReach } from '../ping/reach.ts';
+import { lacksReply } from '../ping/service-network.ts';
 import { isHeartbeat3Peer, isOwnerOf, type NodeState } from '../state.ts';
 import { isPeerAwaitingUnfencing } from '../storage-access.ts';
 
@@ -57,6 +58,7 @@ function carrierAllowsFailback(state: NodeState): boolean {
   // The groups that would go back: those that run here, although haresources assigns them to the peer.
   const theirs = state.groups.filter((group) => group.ownership === 'running' && !isOwnerOf(state, group));
   if (theirs.some((group) => peerStatementOf(state, group)?.served === false)) return false;
+  if (theirs.some(({ key }) => lacksReply(state, key, 'peer'))) return false;
   if (!carrier.fetched) return true;
   const reachable = theirs.filter((group) => peerStatementOf(state, group)?.served === true);
   const since = reachable.map((group) => carrier.servedThereSinceUs.get(group.configuration.key) ?? state.nowUs);

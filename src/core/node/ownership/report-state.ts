@@ -12,6 +12,7 @@
  */
 import type { NodeName } from '../../base/types.ts';
 import type { CrmFailure, CrmNotification, CrmNotify } from '../crm-plan.ts';
+import type { NetworkStatement } from './network-report.ts';
 import type { OwnershipState } from './ownership-state.ts';
 
 /**
@@ -88,6 +89,8 @@ export interface Report {
   readonly groups: readonly GroupStatement[];
   /** Present only if the sender has ping nodes: outside addresses, such as routers, that test its connectivity. */
   readonly pings?: PingReport;
+  /** The service networks that the sender is checking. Releases up to 1.0.0 do not send them. */
+  readonly networks?: readonly NetworkStatement[];
   /**
    * The generation of the peer that the sender has fenced. A node that reads its own generation here knows that the
    * fencing failed.

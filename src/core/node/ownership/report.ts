@@ -27,6 +27,7 @@ import type { Unfinished } from '../../base/types.ts';
 import type { Field, Message } from '../../transport/codec/message.ts';
 import { textOf, textOfFields } from '../../transport/codec/message.ts';
 import { decodeCrmReport, encodeCrmReport } from './crm-report.ts';
+import { decodeNetworks, encodeNetworks } from './network-report.ts';
 import type { OwnershipState } from './ownership-state.ts';
 import {
   copyRanks,
@@ -70,6 +71,7 @@ function encodeBody(report: Report): Field[] {
     { name: 'pbgrp', value: groups.join(' ') },
     ...(report.pings === undefined ? [] : [{ name: 'pbping', value: pingText(report.pings) }]),
   ];
+  if (report.networks !== undefined) fields.push({ name: 'pbnet', value: encodeNetworks(report.networks) });
   // `decodeReport` does not read `pbfen`. fencing/proof.ts takes it directly from the message.
   if (report.fenced !== undefined) fields.push({ name: 'pbfen', value: report.fenced.toString(16) });
   if (report.groups.some(({ probeResult }) => probeResult !== undefined))
@@ -123,6 +125,7 @@ export function decodeReport(message: Message): Report | undefined {
     ...(lists === undefined ? {} : { lists }),
     ...(crmReport === undefined ? {} : { crm: crmReport }),
     ...decodePings(message),
+    ...decodeNetworks(textOf(message, 'pbnet')),
   };
 }
 

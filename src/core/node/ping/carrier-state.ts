@@ -3,8 +3,9 @@
  * updates it from `network` events. The resource managers use it to move a group whose address has become unreachable.
  */
 
-import { type Microseconds, usPerSecond } from '../../base/types.ts';
+import { type LinkId, type Microseconds, usPerSecond } from '../../base/types.ts';
 import type { NetworkReachability } from '../../network/reachability.ts';
+import type { ServiceNetwork } from '../../network/view.ts';
 
 /**
  * A carrier must be lost for this long before a group moves, so that replugging a cable or resetting a switch port
@@ -12,7 +13,19 @@ import type { NetworkReachability } from '../../network/reachability.ts';
  */
 export const lostForUs = 2 * usPerSecond;
 
+/** A service network that is being pinged (service-network.ts). */
+export interface NetworkCheck {
+  readonly network: ServiceNetwork;
+  /** `behind`: only the peer gets replies, which becomes `lost` if it lasts. `ending`: the link works again. */
+  readonly phase:
+    | { readonly kind: 'comparing' | 'lost' }
+    | { readonly kind: 'behind'; readonly untilUs: Microseconds }
+    | { readonly kind: 'ending'; readonly untilUs: Microseconds };
+}
+
 export interface CarrierState {
+  /** Present once a `network` event has listed the service networks. */
+  networks?: { readonly linksUp: Set<LinkId>; checks: readonly NetworkCheck[] };
   /** Each group's device and whether it has a carrier. It is undefined until the first `network` event. */
   reachability: NetworkReachability | undefined;
   /** For each group, since when its device on this node has had no carrier. */

@@ -16,6 +16,7 @@ import type { NodeState } from '../state.ts';
 export function networkChanged(state: NodeState, reachability: NetworkReachability): void {
   const wasCutOff = isCutOff(state);
   state.carrier.reachability = reachability;
+  if (reachability.networks !== undefined) state.carrier.networks ??= { linksUp: new Set(), checks: [] };
   if (wasCutOff || isCutOff(state)) state.carrier.cutOffUs = state.nowUs;
 }
 
@@ -24,11 +25,22 @@ export function networkChanged(state: NodeState, reachability: NetworkReachabili
  * or that is unknown.
  */
 export function servedHere(state: NodeState, { key }: Pick<OwnershipRecord, 'key'>): boolean | undefined {
+  if (deadPortOf(state, key) !== undefined) return false;
   // `cable` is the state of the carrier on the device of the group's address. A device without a cable (`none`) cannot
   // lose it, so it counts as reachable.
   const cable = reachabilityFor(state, key)?.cable;
   return cable === undefined || cable === 'unknown' ? undefined : cable !== 'lost';
 }
+
+/** Returns the device of the group on which this node has lost a network that the peer reaches. */
+export function deadPortOf({ carrier }: NodeState, key: string): string | undefined {
+  return carrier.networks?.checks.find(({ network, phase }) => phase.kind === 'lost' && network.groups.includes(key))
+    ?.network.device;
+}
+
+/** Returns the device to name in a message about an unreachable group. */
+export const faultyDeviceOf = (state: NodeState, key: string): string =>
+  deadPortOf(state, key) ?? reachabilityFor(state, key)?.device ?? '';
 
 /** Returns whether all devices of the heartbeat links and service addresses have lost their carrier. */
 export const isCutOff = ({ carrier }: NodeState): boolean => (carrier.reachability?.cutOff.length ?? 0) > 0;

@@ -14,6 +14,8 @@ import { livePingNodes, type PingChange } from './ping-nodes.ts';
  * which it counts as dead.
  */
 export function reportPingChange(state: NodeState, { node, former }: PingChange): void {
+  // Many gateways ignore pings, so only a difference between the nodes is reported.
+  if (node.options.device !== undefined) return;
   const { name, listed, deadUs } = node.options;
   const up = node.status === 'ping';
   const listedCount = state.reach.nodes.filter((node) => node.options.listed).length;

@@ -23,6 +23,8 @@ export interface PingNodeOptions {
    * turns the number of replying hosts into a node attribute for constraints.
    */
   readonly listed: boolean;
+  /** Set if this is not configured, but checks the service network on that device (service-network.ts). */
+  readonly device?: string;
 }
 
 export interface PingNode {

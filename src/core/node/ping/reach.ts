@@ -41,7 +41,7 @@ export function changePingNodes(state: NodeState, { pingNodes }: ReachOptions): 
       wanted.filter((node) => !nodes.includes(node)),
       state.nowUs,
     );
-  nodes.splice(0, nodes.length, ...wanted);
+  nodes.splice(0, nodes.length, ...wanted, ...nodes.filter(({ options }) => options.device !== undefined));
 }
 
 /** Sends the pings that are due and detects dead ping nodes. Called in every step. */

@@ -19,7 +19,7 @@ export function carrierSentences(cluster: ClusterState, resource: Resource): rea
     cluster.nodes.flatMap((node) => {
       const state = noCarrierOf(address, node);
       if (state === undefined) return [];
-      const cause = `its network device on ${node.name} has lost its carrier`;
+      const cause = `its network device on ${node.name} has lost its carrier or its network`;
       // `avoided` bans the address from that node. Otherwise it stays, because no other node can take it.
       if (state === 'avoided') return [`${address.name} is kept off ${node.name}: ${cause}.`];
       return [

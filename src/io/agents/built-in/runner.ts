@@ -58,7 +58,7 @@ export interface BuiltInRunnerSystem {
 
 export type BuiltInResult = Pick<
   OperationResult,
-  'outcome' | 'reason' | 'exitCode' | 'announcedUs' | 'conflictWith'
+  'outcome' | 'reason' | 'exitCode' | 'announcedUs' | 'unannounced' | 'conflictWith'
 > & {
   /**
    * The start failed and left nothing running, or the agent could not be called at all. The agent host then need not
@@ -269,12 +269,14 @@ async function leftNothing(agent: BuiltInAgent, context: AgentContext): Promise<
 function resultOf(operation: Operation, answer: AgentResult): Omit<BuiltInResult, 'gone'> {
   // `announcedUs` is when the address was announced, for the failover timeline. `conflictWith` is the hardware address
   // of another machine that answers for it.
-  const { exitCode, reason, announcedUs, conflictWith } = answer;
+  const { exitCode, reason, announcedUs, announceError, conflictWith } = answer;
+  const { group, index, resource } = operation;
   return {
     outcome: outcomeOf(operation, exitCode),
     exitCode,
     ...(reason === undefined ? {} : { reason }),
     ...(announcedUs === undefined ? {} : { announcedUs }),
+    ...(announceError === undefined ? {} : { unannounced: { group, index, resource, reason: announceError } }),
     ...(conflictWith === undefined ? {} : { conflictWith }),
   };
 }

@@ -89,6 +89,7 @@ describe('the configuration from ha.cf', () => {
       waitForAll: true,
       fenceProbeIntervalMs: 3_600_000,
       conflictCheck: false,
+      networkCheck: true,
       detour: true,
       monitoring: { intervalMs: 10_000, intervalsMs: {}, failuresMax: 3, failureWindowMs: 600_000 },
     });

@@ -133,6 +133,12 @@ describe('addresses and priorities', () => {
     expect(haCf.map((text) => lines(text)[1])).toEqual(['bcast eth0', 'bcast ens3']);
   });
 
+  it('runs notify_master_rx_lower_pri after a split', () => {
+    expect(imported(instance('notify_master_rx_lower_pri /opt/claim')).pairbeatConf).toMatch(
+      /^notify split .*\/opt\/claim$/m,
+    );
+  });
+
   it('gives an instance without an address a resource', () => {
     expect(imported(instance('notify_master /opt/claim', '')).groups[0]!.resources).toEqual(['Dummy::WEB']);
   });

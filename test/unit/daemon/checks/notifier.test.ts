@@ -7,7 +7,7 @@ import { published } from '../../core/checks/attributes.ts';
 import { TwoNodes } from '../../core/node/two-nodes.ts';
 
 function watching(more: Partial<NotifyConfiguration> = {}, adopted: readonly string[] = []) {
-  const pair = TwoNodes.settled({ autoFailback: true });
+  const pair = TwoNodes.settled({ autoFailback: true, afterSplit: { notified: ['vip'] } });
   const { node } = pair.members.node1.engine;
   const program = { file: '/bin/sh', args: ['own'] };
   const line: NotifyConfiguration = {
@@ -35,7 +35,7 @@ function watching(more: Partial<NotifyConfiguration> = {}, adopted: readonly str
     }
   };
   for (const [name, value] of Object.entries(published())) pair.command('node2', { verb: 'attribute', name, value });
-  return { notifier, calls, check };
+  return { pair, notifier, calls, check };
 }
 
 it("announces each state once, with keepalived's arguments after the script's own", () => {
@@ -62,4 +62,21 @@ it('says nothing about a group that keeps running while the daemon restarts', ()
   check('passing');
   notifier.stop();
   expect(calls).toEqual([]);
+});
+
+it.each([
+  [notifyStates, 1],
+  [['split'], 1],
+  [['backup'], 0],
+] as const)('runs a script for %j %i times when it keeps the group after a split', (states, times) => {
+  const { pair, calls, check } = watching({ states });
+  check('passing');
+  calls.length = 0;
+  pair.network = () => false;
+  check('passing');
+  expect(calls).toEqual([]);
+  pair.network = () => true;
+  check('passing');
+  check('passing');
+  expect(calls).toEqual(Array(times).fill('own INSTANCE vip MASTER 100'));
 });

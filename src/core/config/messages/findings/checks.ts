@@ -82,7 +82,8 @@ export const checkTexts = {
   },
   'notify-states': {
     ...error,
-    problem: () => 'notify needs its states first: all, or some of master, backup, fault and stop, separated by commas',
+    problem: () =>
+      'notify needs its states first: all, or some of master, backup, fault, stop and split, separated by commas',
     advice: () => 'For example: `notify all /usr/local/bin/on-change`.',
   },
 } as const satisfies Record<string, FindingText>;
