@@ -27,6 +27,7 @@ import { createAttributeFiles, forgetPermanentFiles } from '../../io/files/attri
 import { createDurableFiles } from '../../io/files/durable-file.ts';
 import { nextGeneration, readIdentity } from '../../io/files/node-identity.ts';
 import { PendingAttributes } from '../../io/files/pending-attributes.ts';
+import { createSpares, withSpares } from '../../io/files/spare-files.ts';
 import { createJournal } from '../../io/journal/journal.ts';
 import { createLogger, type Logger } from '../../io/log/logger.ts';
 import { maskMessage } from '../../io/log/masked-message.ts';
@@ -55,7 +56,7 @@ import { RunningNode } from '../running-node.ts';
 import { openRecords, readBootId } from '../state/records.ts';
 import { createRunRecord } from '../state/run-record.ts';
 import { productVersion } from '../version.ts';
-import { keepReserve, retryWhileDiskFull } from './full-disk.ts';
+import { essentialFiles, keepReserve, retryWhileDiskFull } from './full-disk.ts';
 
 export interface DaemonOptions {
   readonly directories: Directories;
@@ -107,8 +108,9 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     secrets.learnConfiguration(next),
   );
   const { configuration } = live;
+  const files = withSpares();
   // With `hbgenmethod time` (`fromClock`), the generation is raised to the wall clock if that is higher.
-  const numbering = { wallSeconds: () => clock.wallSeconds(), fromClock: configuration.generationFromClock };
+  const numbering = { wallSeconds: () => clock.wallSeconds(), fromClock: configuration.generationFromClock, files };
   const firstStart = !(await readIdentity(directories.stateDir)).ok;
   const identity = await retryWhileDiskFull(directories.stateDir, log, () =>
     nextGeneration(directories.stateDir, {
@@ -117,7 +119,9 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     }),
   );
   if (!identity.ok) return refuse(log, identity.problem);
+  await createSpares(directories.stateDir, essentialFiles);
   const disk = createDurableFiles(directories.stateDir, {
+    files,
     onDamage: (problem) => log.child('disk').write('error', problem),
   });
   await history.lostCommits.open(disk, log);

@@ -43,6 +43,7 @@ export interface IdentityOptions {
 }
 
 const sideCopyName = 'pairbeat-identity';
+export const identityFiles: readonly string[] = [sideCopyName, 'hb_uuid', 'hb_generation'];
 const generationDigits = 15;
 const generationMaximum = 10 ** generationDigits - 1;
 const uuidBytes = 16;
