@@ -15,6 +15,7 @@ import type { LeaseState } from './lease/state.ts';
 import { isInUse, stepLease } from './lease/step.ts';
 import type { NodeEffect } from './node/effects.ts';
 import type { NodeEvent } from './node/events.ts';
+import { restartOfUs } from './node/fencing/predecessor.ts';
 import { leaseFacts } from './node/lease-facts.ts';
 import { isOfPeer } from './node/membership/membership.ts';
 import { pingDeadline } from './node/ping/ping-nodes.ts';
@@ -175,7 +176,13 @@ function informLease({ node, lease }: Engine, event: NodeEvent, queue: EngineEve
   if (event.type === 'boot')
     queue.push({
       to: 'lease',
-      event: { type: 'boot', nowUs, record: event.leaseRecord, hostLease: event.hello.lease },
+      event: {
+        type: 'boot',
+        nowUs,
+        record: event.leaseRecord,
+        hostLease: event.hello.lease,
+        restartOfUs: restartOfUs(node, event),
+      },
     });
   else if (node.idle === undefined && isInUse(lease, node.options.witness !== undefined))
     queue.push({ to: 'lease', event: { type: 'timer', nowUs } });

@@ -6,6 +6,15 @@ import type { MessageTable } from './template.ts';
 
 const checkWitness = 'Repair the witness, or the network path from {node} to it. The log of {node} has the cause.';
 const confirmOff = 'If {peer} is off and will stay off, run "pairbeat confirm-off {peer} --yes".';
+const obstacle = {
+  membership: 'it is leaving or rejoining the cluster',
+  configuration: 'it has no CIB',
+  carrier: 'its network devices have no carrier',
+  enforcement: 'nothing would show that the resources of its peer have ended',
+  maintenance: 'the resources are in maintenance or unmanaged',
+  placement: 'standby, constraints or failures keep every resource off it',
+  failures: 'every group has failed on it',
+};
 
 export const witnessMessages: MessageTable = {
   'witness-lost': {
@@ -31,6 +40,17 @@ export const witnessMessages: MessageTable = {
     what: 'This node has ceded its vote to {peer}, which now continues without the witness if this node is lost.',
   },
   'witness-vote-recalled': { what: 'This node takes back the vote that it had ceded to {peer}.' },
+  'witness-vote-returned': {
+    what: "This node gives the witness's vote back, because {obstacle}.",
+    meaning: '{peer} can have the vote when the lease of this node has ended. This node asks again when it can serve.',
+    values: { obstacle },
+  },
+  'peer-unresponsive': {
+    what: 'Packets of {peer} still arrive, but the nodes can no longer exchange reports, and the lease of {peer} has ended.',
+    meaning: "This node has the witness's vote, and continues as if {peer} were lost.",
+    advice:
+      'Check for a firewall or a one-way fault on the links to {peer}, and that both nodes can write to their disks.',
+  },
   'lease-ended': {
     what: "This node's lease has ended, because neither {peer} nor the witness renewed it.",
     meaning: '{peer} may take over now, so this node releases its addresses and stops its resources.',
@@ -122,6 +142,11 @@ export const witnessMessages: MessageTable = {
     what: "{peer} is not heard, and {self} does not have the witness's vote. After a boot, a node asks for it when initdead has passed, and asks corosync-qnetd only after it has seen its peer.",
     advice: `Start {peer}, or repair the links to it. ${confirmOff}`,
   },
+  'protection-alone-abstains': {
+    what: "{peer} is not heard. {self} leaves the witness's vote to {peer}, because {obstacle}.",
+    advice: 'Start {peer}, or repair the links to it. {self} asks for the vote as soon as it can serve.',
+    values: { obstacle },
+  },
   'protection-alone-ceded': {
     what: '{peer} is not heard, and {self} had ceded its vote to it. {peer} may be serving, or have newer data, so {self} waits.',
     advice: `Start {peer}, or repair the links to it. ${confirmOff}`,
@@ -143,7 +168,7 @@ export const witnessMessages: MessageTable = {
     advice: 'Wait. "pairbeat witness status" shows how long that takes.',
   },
   'protection-alone-unenforced': {
-    what: "{peer} is not heard. {self} has the witness's vote, but nothing shows that the resources of {peer} have ended.",
+    what: "{peer} is not heard. The witness's vote is of no use to {self}, because nothing shows that the resources of {peer} have ended.",
     advice: `Start {peer}, or repair the links to it. ${confirmOff}`,
   },
   'protection-alone-confirmed': {

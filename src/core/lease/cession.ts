@@ -18,7 +18,8 @@ export function isOffering(state: LeaseState): boolean {
 
 /** Returns whether this daemon, or the next one, may use the peer's vote. */
 export function mayHoldCession(state: LeaseState): boolean {
-  return state.record.holdsCession || !isOnDisk(state, ({ holdsCession }) => !holdsCession);
+  const { record } = state;
+  return record.holdsCession || record.isSeizing === true || !isOnDisk(state, ({ holdsCession }) => !holdsCession);
 }
 
 /** Offers or recalls the vote. While the nodes are apart, nothing changes: the peer may depend on the vote just then. */
@@ -39,7 +40,10 @@ function shouldCede(step: LeaseStep): boolean {
   const { state, facts } = step;
   if (state.exchange.terms === undefined || facts.isPeerLeaving) return false;
   if (facts.isLeaving) return facts.serves === 0;
-  const isWitnessLost = state.witness.problem !== undefined && state.exchange.received?.flags.includes('noWitness');
+  const flags = state.exchange.received?.flags ?? [];
+  // The witness is also of no use to the peer while it names this node, which cannot reach it to release the vote.
+  const isBlocked = flags.includes('outvoted') && !hasUnknownExemption(step);
+  const isWitnessLost = state.witness.problem !== undefined && (flags.includes('noWitness') || isBlocked);
   return isWitnessLost === true && !isActiveNode(step);
 }
 
@@ -49,7 +53,8 @@ export function readCession(step: LeaseStep, { flags, echoUs }: LeaseMessage): v
   const { cession, record } = state;
   const isReturned = !cession.isOffered && echoUs > cession.sinceUs && !flags.includes('holdsCession');
   const isPeerUninformed = hasUnknownExemption(step) || isWatchdogWeakened(state);
-  const holdsCession = flags.includes('cedes') || (record.holdsCession && isPeerUninformed);
+  const holdsCession =
+    flags.includes('cedes') || (record.holdsCession && (isPeerUninformed || record.isSeizing === true));
   state.record = { ...record, holdsCession, hasCeded: record.hasCeded && !isReturned };
 }
 

@@ -9,13 +9,19 @@ import type { WitnessSettings } from '../config/runtime/witness.ts';
 import type { Message } from '../transport/codec/message.ts';
 import type { HostEnforcement, HostLease } from './host-lease.ts';
 import type { LeaseRecord } from './record.ts';
-import type { LeaseView } from './view.ts';
+import type { LeaseView, ObstacleReason } from './view.ts';
 import type { WitnessAnswer, WitnessRequest } from './witness-request.ts';
 
 export type LeaseEvent = {
   readonly nowUs: Microseconds;
 } /** The first event. `hostLease` is the previous daemon's last order to the agent host. */ & (
-  | { readonly type: 'boot'; readonly record: LeaseRecord | undefined; readonly hostLease: HostLease | undefined }
+  | {
+      readonly type: 'boot';
+      readonly record: LeaseRecord | undefined;
+      readonly hostLease: HostLease | undefined;
+      /** When the previous daemon began, if this one follows it so closely that both are one restart. */
+      readonly restartOfUs?: Microseconds | undefined;
+    }
   /** The deadline of the machine has passed, or the facts may have changed. */
   | { readonly type: 'timer' }
   /** A lease message from the peer's current incarnation. */
@@ -44,6 +50,25 @@ export type LeaseEffect =
   | { readonly type: 'persistLease'; readonly content: string }
   | LogEffect;
 
+export interface Obstacle {
+  readonly reason: ObstacleReason;
+  /** When time alone may end it. */
+  readonly untilUs?: Microseconds | undefined;
+}
+
+export interface ServiceFacts {
+  /** No resource is known to run here, and none is being started or stopped. */
+  readonly isIdle: boolean;
+  /** A resource other than an address may be running here. */
+  readonly mayWriteData: boolean;
+  /** The digest of the CIB, or the empty text. */
+  readonly configuration: string;
+  /** Why an idle node would start nothing even with the vote. */
+  readonly obstacle: Obstacle | undefined;
+  /** Changes whenever the scheduler may answer a lone, idle node differently. */
+  readonly placementInput: string;
+}
+
 /** What the node machine knows. A group is a line of haresources, or one resource in crm mode. */
 export interface LeaseFacts {
   readonly self: string;
@@ -59,6 +84,8 @@ export interface LeaseFacts {
   /** The number of the peer's current run of its daemon. */
   readonly peerGeneration: number;
   readonly isPeerLeaving: boolean;
+  /** The peer is `up`, but the end of its lease would permit a takeover, as behind a one-way link. */
+  readonly isPeerUnresponsive: boolean;
   /** Who has confirmed that the peer is off. */
   readonly peerConfirmedOffBy: 'device' | 'operator' | undefined;
   /** A daemon of this boot has heard the peer. */
@@ -70,6 +97,9 @@ export interface LeaseFacts {
   readonly isLeaving: boolean;
   /** The number of managed groups that run here and may run on only one node. */
   readonly serves: number;
+  /** An unmanaged group of that kind runs here. */
+  readonly servesUnmanaged: boolean;
+  readonly service: ServiceFacts;
   /** This node has lost its carrier or its ping nodes, so the peer would serve the clients better. */
   readonly isCutOff: boolean;
   /** Absent while the configuration is unknown. */

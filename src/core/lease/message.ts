@@ -13,7 +13,17 @@ import { type TakeoverAbility, takeoverAbilities } from './view.ts';
 export const leaseCapability = 'lease';
 const messageType = 'pblease';
 
-const flags = ['stored', 'votes', 'claims', 'cedes', 'holdsCession', 'noWitness', 'noWatchdog'] as const;
+const flags = [
+  'stored',
+  'votes',
+  'claims',
+  'cedes',
+  'holdsCession',
+  'noWitness',
+  'noWatchdog',
+  'unmanaged',
+  'outvoted',
+] as const;
 /**
  * - `stored`: the terms of the echoed message are on the sender's disk.
  * - `votes`: the sender uses the witness's vote.
@@ -22,6 +32,8 @@ const flags = ['stored', 'votes', 'claims', 'cedes', 'holdsCession', 'noWitness'
  * - `holdsCession`: the sender may still be using the receiver's vote.
  * - `noWitness`: the sender cannot reach the witness.
  * - `noWatchdog`: the sender's terms name address lifetimes, and it has no watchdog that could take their place.
+ * - `unmanaged`: the sender runs an unmanaged resource that may run on only one node.
+ * - `outvoted`: the witness has last told the sender that the receiver has the vote.
  */
 export type LeaseFlag = (typeof flags)[number];
 

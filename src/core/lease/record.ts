@@ -2,6 +2,7 @@
  * The part of the lease machine's state that survives the daemon, in `lease.json`. A node announces a promise only
  * after it is on disk, so that a restart cannot break it.
  */
+import type { Microseconds } from '../base/types.ts';
 import type { Reliance } from './host-lease.ts';
 import type { SourceChoice } from './source-statement.ts';
 import type { LeaseTerms } from './terms.ts';
@@ -21,8 +22,12 @@ export interface LeaseRecord {
   readonly promiseMs: number;
   /** This node has ceded its vote. It neither asks the witness nor takes over until the peer has returned the vote. */
   readonly hasCeded: boolean;
-  /** The peer has ceded its vote to this node. A new daemon uses it only if it inherits a valid lease. */
+  /** The peer has ceded its vote to this node. A new daemon uses it only after a quick restart. */
   readonly holdsCession: boolean;
+  /** Since when the daemon that wrote this has been the survivor (survivor.ts). It applies to one boot only. */
+  readonly survivorSinceUs?: Microseconds;
+  /** A request that takes the witness's vote from the peer may be on its way, so a ceded vote must not be returned. */
+  readonly isSeizing?: boolean;
   /** The unmanaged groups that may outlive the lease. They keep running while no daemon and no agent host does. */
   readonly exemptGroups?: readonly string[];
   /** The source of this node's votes (source.ts). Absent if the peer's release compares none, and then any counts. */
@@ -43,6 +48,18 @@ export function recordText({
   holdsCession,
   exemptGroups,
   source,
+  survivorSinceUs,
+  isSeizing,
 }: LeaseRecord): string {
-  return JSON.stringify({ bound, peerTerms, promiseMs, hasCeded, holdsCession, exemptGroups, source });
+  return JSON.stringify({
+    bound,
+    peerTerms,
+    promiseMs,
+    hasCeded,
+    holdsCession,
+    exemptGroups,
+    source,
+    survivorSinceUs,
+    isSeizing,
+  });
 }

@@ -5,7 +5,7 @@
 import type { Problem } from '../base/result.ts';
 import { type Microseconds, usPerMs } from '../base/types.ts';
 import { type LeaseTiming, leaseTiming } from '../config/runtime/lease-timing.ts';
-import type { LeaseEffect, LeaseFacts } from './events.ts';
+import type { LeaseEffect, LeaseFacts, Obstacle } from './events.ts';
 import type { HostEnforcement, HostLease } from './host-lease.ts';
 import type { LeaseMessage } from './message.ts';
 import { emptyRecord, type LeaseRecord } from './record.ts';
@@ -99,6 +99,11 @@ export interface WitnessState {
   droppedUs: Microseconds;
   /** The peer has had the vote since the nodes were last together. */
   wasOutvoted: boolean;
+  /** Whether this node has data or a configuration that the peer lacks, because it has served alone. */
+  changes: { readonly kind: 'unknown' | 'possible' } | { readonly kind: 'none'; readonly configuration: string };
+  /** Since when this node has had a reason to abstain, and that reason once it does (abstention.ts). */
+  unableSinceUs: Microseconds | undefined;
+  abstention: (Obstacle & { readonly placementInput: string }) | undefined;
 }
 
 export const createWitnessState = (id: string, nextId: number): WitnessState => ({
@@ -115,6 +120,9 @@ export const createWitnessState = (id: string, nextId: number): WitnessState => 
   vote: undefined,
   droppedUs: 0,
   wasOutvoted: false,
+  changes: { kind: 'unknown' },
+  unableSinceUs: undefined,
+  abstention: undefined,
 });
 
 export function createLease(): LeaseState {

@@ -19,6 +19,7 @@ import { emptyRecord, type LeaseRecord } from './record.ts';
 import { withInheritedReliance } from './reliance.ts';
 import { settleSource, settleSourceUse } from './source.ts';
 import { isLeaseValid, type LeaseState, type LeaseStep, wakeAt } from './state.ts';
+import { settleSurvivor, withoutSurvivor } from './survivor.ts';
 import {
   addressRestriction,
   extendLeaseAlone,
@@ -45,6 +46,7 @@ export function stepLease(state: LeaseState, event: LeaseEvent, facts: LeaseFact
   settleCession(step);
   settleVote(step);
   settleSource(step);
+  settleSurvivor(step);
   askWitness(step);
   const isBound = state.record.bound !== undefined;
   if (isBound) extendLeaseAlone(step);
@@ -82,7 +84,7 @@ function applyEvent(step: LeaseStep, event: LeaseEvent): number {
     case 'message':
       return receiveLeaseMessage(step, event.message);
     case 'boot':
-      boot(step, event.record ?? emptyRecord, event.hostLease);
+      boot(step, event);
       break;
     case 'witnessAnswer':
       readAnswer(step, event.id, event.answer);
@@ -106,11 +108,14 @@ function applyEvent(step: LeaseStep, event: LeaseEvent): number {
   return 0;
 }
 
-function boot(step: LeaseStep, record: LeaseRecord, hostLease: HostLease | undefined): void {
+function boot(step: LeaseStep, event: Extract<LeaseEvent, { type: 'boot' }>): void {
+  const { record = emptyRecord, hostLease, restartOfUs = Number.POSITIVE_INFINITY } = event;
   const { state } = step;
   const { nowUs } = state;
   // After a break in this node's service, an operator may have told the peer that it is off.
-  state.record = { ...record, holdsCession: record.holdsCession && nowUs < (hostLease?.untilUs ?? 0) };
+  const isSurvivor = record.survivorSinceUs !== undefined && record.survivorSinceUs >= restartOfUs;
+  const holdsCession = record.holdsCession && (isSurvivor || nowUs < (hostLease?.untilUs ?? 0));
+  state.record = { ...withoutSurvivor(record), holdsCession, ...(isSurvivor && { survivorSinceUs: nowUs }) };
   state.record = withInheritedReliance(state.record, hostLease?.reliedOn);
   state.disk.stored = record;
   // The previous daemon may have renewed the peer's lease until a moment ago. Release 1.0.0 stored a shorter wait.
@@ -164,6 +169,7 @@ function currentView(step: LeaseStep): LeaseView {
     ability: takeoverAbility(step),
     peerAbility: state.exchange.received?.ability ?? 'unbound',
     ...(onlyAddresses && { onlyAddresses }),
+    ...(state.witness.abstention && { abstains: state.witness.abstention.reason }),
   };
 }
 

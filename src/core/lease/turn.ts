@@ -8,10 +8,15 @@ import { type LeaseStep, timingOf } from './state.ts';
 /** The link works in only one direction if the peer's messages still arrive this many intervals after its last grant. */
 const oneWayIntervals = 1.25;
 
-/** Returns whether this node serves more than its peer. Between equals, the lower name counts as the active node. */
+/**
+ * Returns whether this node serves more than its peer. Unmanaged resources outlive a lease, so they only decide between
+ * equals. After them, the lower name does.
+ */
 export function isActiveNode({ state, facts }: LeaseStep): boolean {
   const peerServes = state.exchange.received?.serves ?? 0;
-  return facts.serves === peerServes ? compareText(facts.self, facts.peer) < 0 : facts.serves > peerServes;
+  if (facts.serves !== peerServes) return facts.serves > peerServes;
+  const hasPeerUnmanaged = state.exchange.received?.flags.includes('unmanaged') === true;
+  return facts.servesUnmanaged === hasPeerUnmanaged ? compareText(facts.self, facts.peer) < 0 : facts.servesUnmanaged;
 }
 
 /** Returns when this node asks the witness, unless the peer renews its lease before. */
@@ -20,7 +25,7 @@ export function claimTimeUs(step: LeaseStep): Microseconds {
   const { claimAfterMs, renewMs } = timingOf(step);
   const { first, second, last } = claimAfterMs;
   const { received, grantedUs } = state.exchange;
-  // A node cannot take over from a peer that it still hears. So it lets the peer win, which can take over from it.
+  // A node does not fence a peer that it still hears. So it lets the peer win, which can always take over from it.
   const blocksPeer =
     received !== undefined && received.serves > 0 && received.atUs > grantedUs + oneWayIntervals * renewMs * usPerMs;
   const lastUs = grantedUs + last * usPerMs;

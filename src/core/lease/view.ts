@@ -21,6 +21,16 @@ export const takeoverAbilities = [
  */
 export type TakeoverAbility = (typeof takeoverAbilities)[number];
 
+/** Why a node would start nothing even with the vote. src/messages/witness.ts explains each reason. */
+export type ObstacleReason =
+  | 'membership'
+  | 'configuration'
+  | 'carrier'
+  | 'enforcement'
+  | 'maintenance'
+  | 'placement'
+  | 'failures';
+
 /** The node machine has no view while the node is not bound to a lease. */
 export interface LeaseView {
   /** Without a valid lease, the node starts nothing. When the lease ends, it releases everything. */
@@ -36,6 +46,8 @@ export interface LeaseView {
    * It is `overdue` if a configured service has waited for longer than a lease.
    */
   readonly onlyAddresses?: 'promised' | 'overdue';
+  /** Set while this node leaves the vote to its peer (abstention.ts). */
+  readonly abstains?: ObstacleReason;
   readonly ability: TakeoverAbility;
   readonly peerAbility: TakeoverAbility;
 }

@@ -5,6 +5,7 @@
  */
 import type { Problem } from '../base/result.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../base/types.ts';
+import { mayReleaseAlone, settleAbstention } from './abstention.ts';
 import { isWatchdogWeakened } from './reliance.ts';
 import {
   acceptsSource,
@@ -25,6 +26,7 @@ import {
   type Vote,
   wakeAt,
 } from './state.ts';
+import { readSeizure, seizesCededVote } from './survivor.ts';
 import { claimTimeUs, isTogether } from './turn.ts';
 import { asksForVote, type WitnessAnswer, type WitnessRequest } from './witness-request.ts';
 
@@ -58,7 +60,9 @@ export function settleVote(step: LeaseStep): void {
   const { witness } = state;
   const together = isTogether(step);
   if (together) witness.wasOutvoted = false;
-  if (witness.vote === undefined || (!together && !state.record.hasCeded && isWitnessAgreed(step))) return;
+  settleAbstention(step);
+  const isGivenUp = state.record.hasCeded || witness.abstention !== undefined;
+  if (witness.vote === undefined || (!together && !isGivenUp && isWitnessAgreed(step))) return;
   witness.vote = undefined;
   witness.droppedUs = state.nowUs;
 }
@@ -103,6 +107,8 @@ function nextRequest(step: LeaseStep): WitnessRequest | undefined {
       : 'release';
   }
   if (facts.peerConfirmedOffBy === 'operator') return state.witness.vote === undefined ? 'seize' : 'claim';
+  if (seizesCededVote(step)) return 'seize';
+  if (mayReleaseAlone(step)) return 'release';
   return mayCompete(step) && !isBarredFromVote(step) ? 'claim' : 'check';
 }
 
@@ -122,12 +128,15 @@ function requestWithoutRecord({ state: { witness, exchange } }: LeaseStep): Witn
  * peer has served alone in the meantime, and has newer data.
  */
 function mayCompete({ state, facts }: LeaseStep): boolean {
-  if (state.record.hasCeded) return false;
+  if (state.record.hasCeded || state.witness.abstention !== undefined) return false;
   // This node could not use the vote, and would keep it from the peer.
   if (lacksSource(state)) return false;
-  // A node without a lease has nothing to keep, and cannot take over from a peer that it hears.
-  if (facts.peerIs === 'up' && !isLeaseValid(state)) return false;
-  if (facts.hasSeenPeer || facts.peerConfirmedOffBy !== undefined || isLeaseValid(state)) return true;
+  if (isLeaseValid(state)) return true;
+  // A node without a lease has nothing to keep, and a peer that answers will grant it one.
+  if (facts.peerIs === 'up' && !facts.isPeerUnresponsive) return false;
+  // Hearing the peer over a one-way link has not brought this node's data up to date.
+  const hasMetPeer = facts.peerIs === 'up' ? state.exchange.grantedUs > 0 : facts.hasSeenPeer;
+  if (hasMetPeer || facts.peerConfirmedOffBy !== undefined || state.record.survivorSinceUs !== undefined) return true;
   return facts.hasWaitedForPeer && (facts.witness?.keepsState === true || !facts.waitsForAll);
 }
 
@@ -169,9 +178,10 @@ export function readAnswer(step: LeaseStep, id: number, given: WitnessAnswer): v
   witness.last = { request: pending.request, askedUs: pending.askedUs };
   if (answer.ok) Object.assign(witness, { holder: answer.holder, answerUs: state.nowUs - pending.askedUs });
   noteReachability(step, answer.ok ? undefined : answer.problem);
-  if (!asksForVote(pending.request)) return;
+  readSeizure(state, pending.request, answer);
+  if (!asksForVote(pending.request) || witness.abstention !== undefined) return;
   witness.vote = voteAfter(step, answer, pending.askedUs);
-  if (answer.ok && answer.holder === 'peer') witness.wasOutvoted = true;
+  if (answer.ok && answer.holder === 'peer' && !state.record.holdsCession) witness.wasOutvoted = true;
   const fields = { peer: facts.peer };
   if (vote === undefined && witness.vote !== undefined) log(step, 'notice', { code: 'witness-vote-won', fields });
   if (witness.wasOutvoted && !wasOutvoted) log(step, 'warning', { code: 'witness-vote-lost', fields });

@@ -7,11 +7,12 @@ import type { Problem } from '../base/result.ts';
 /**
  * - `check` finds out whether the witness works, and takes no vote. It is sent by a node that must not compete.
  * - `claim` takes the vote unless the peer has it. A node that has the vote repeats this request to confirm it.
- * - `release` gives up this node's vote, and never the peer's. It is sent while the nodes are together.
+ * - `release` gives up this node's vote, and never the peer's. It is sent while the nodes are together, and by a node
+ *   that abstains.
  * - `create` does the same, and first creates the pair's record if the witness keeps state and has none. It is sent only
  *   when the peer is known not to use a vote of the lost record.
  * - `seize` takes the vote even from the peer, where the witness allows that. An operator has confirmed that the peer
- *   is off.
+ *   is off, or the peer has ceded its vote.
  */
 export type WitnessRequest = 'check' | 'claim' | 'release' | 'create' | 'seize';
 

@@ -4,11 +4,13 @@
  */
 import { firstService } from '../config/resources/services.ts';
 import type { LeaseFacts } from '../lease/events.ts';
+import { isPeerUnresponsive } from './fencing/unresponsive-peer.ts';
 import type { GroupState } from './groups/group-state.ts';
-import { staysRunning } from './groups/maintenance.ts';
+import { isKnownToRun, staysRunning } from './groups/maintenance.ts';
 import { isHeld } from './ownership/ownership-state.ts';
 import { isCutOff, servedHere } from './ping/carrier-view.ts';
 import { reachReport } from './ping/reach.ts';
+import { serviceFacts } from './service-facts.ts';
 import { type NodeState, stageOf, waitsUntilUs } from './state.ts';
 
 /** `hasPeerLeases` says whether the peer's release answers lease messages. */
@@ -26,12 +28,15 @@ export function leaseFacts(state: NodeState, hasPeerLeases: boolean): LeaseFacts
     peerIs: peerPresence(state, hasPeerLeases),
     peerGeneration: peer.generation,
     isPeerLeaving: peer.report?.stage === 'leaving' || peer.report?.stage === 'left',
+    isPeerUnresponsive: isPeerUnresponsive(state),
     peerConfirmedOffBy: proof === 'witness' ? undefined : proof,
     hasSeenPeer: fencing.peerSeen || fencing.inherited !== undefined,
     hasWaitedForPeer: state.nowUs >= waitsUntilUs(state),
     waitsForAll: options.fencing?.waitForAll !== false,
     isLeaving: stageOf(state) === 'leaving' || stageOf(state) === 'left',
     serves: served.length,
+    servesUnmanaged: state.groups.some((group) => !group.isShared && isKnownToRun(group) && staysRunning(state, group)),
+    service: serviceFacts(state),
     isCutOff: hasLostClients(state, served),
     ...(options.awaitsCib === true ? {} : { resources: resourceFacts(state) }),
   };

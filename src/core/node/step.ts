@@ -34,6 +34,7 @@ import { recordContact } from './fencing/predecessor.ts';
 import { heardFencedPeer, isOfFencedIncarnation, recordProof } from './fencing/proof.ts';
 import { noteSbdObservation, settleSbd } from './fencing/sbd.ts';
 import { ownDevicesChanged, settleUnfencing, silenceOfCutOffPeer, unfenceResult } from './fencing/unfencing.ts';
+import { lossOfUnresponsivePeer } from './fencing/unresponsive-peer.ts';
 import { fenceRecordWritten, fenceResult, settleFencing } from './fencing/workflow.ts';
 import { announceAddresses, armPeriodicAnnounce } from './groups/addresses.ts';
 import { findGroup } from './groups/find-group.ts';
@@ -288,6 +289,7 @@ function settle(state: NodeState, manager: Manager): void {
     // groups, start and stop groups, and run the monitors that are due.
     settleHeartbeat3Peer(state);
     settleRefusal(state);
+    settleUnresponsivePeer(state);
     settleMembership(state);
     settleGuardian(state);
     settleFencing(state);
@@ -307,6 +309,11 @@ function settle(state: NodeState, manager: Manager): void {
     settleUnmanaged(state);
     if (outlineOf(state, manager) === before) return;
   }
+}
+
+function settleUnresponsivePeer(state: NodeState): void {
+  const loss = lossOfUnresponsivePeer(state);
+  if (loss !== undefined && peerSilent(state, loss, 'peer-unresponsive')) handlePeerGone(state);
 }
 
 /** Applies the rules of SBD and of storage fencing, both of which can leave a fenced node running. */

@@ -186,6 +186,8 @@ export const parseLease: JsonParser<WrittenInBoot & LeaseRecord> = jsonParser({
     promiseMs: safeInteger,
     hasCeded: { type: 'boolean' },
     holdsCession: { type: 'boolean' },
+    survivorSinceUs: safeInteger,
+    isSeizing: { type: 'boolean' },
     exemptGroups: texts,
     source: {
       type: 'object',

@@ -17,6 +17,7 @@ import type { JsonParser } from '../../core/base/json.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { type NodeName, nodeName } from '../../core/base/types.ts';
 import { type LeaseRecord, leaseFile } from '../../core/lease/record.ts';
+import { withoutSurvivor } from '../../core/lease/survivor.ts';
 import type { AttributeChange } from '../../core/node/attributes/attributes-state.ts';
 import type { OwnFailure } from '../../core/node/crm/crm-state.ts';
 import type { FenceProof } from '../../core/node/evidence.ts';
@@ -191,7 +192,7 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
       liars: rule.value.liars,
       ...(rule.value.needsEnforcement && { needsEnforcement: true }),
     },
-    ...(lease.value && { leaseRecord: lease.value }),
+    ...(lease.value && { leaseRecord: lease.value.bootId === bootId ? lease.value : withoutSurvivor(lease.value) }),
     // This tells a restarted daemon how long the peer has been silent, so that it need not wait the whole `initdead`.
     peerContact: peerContactIn(yield peerContactFile, bootId, persistedPeers),
   });

@@ -128,3 +128,14 @@ const isLeaving = ({ peer }: NodeState): boolean => peer.report?.stage === 'leav
 
 const recordOf = (contact: PeerContact | undefined): string =>
   contact === undefined ? noContact : JSON.stringify({ contact });
+
+/** Returns when the previous daemon began, if its end and this daemon's start are one restart. */
+export function restartOfUs(
+  { options }: NodeState,
+  { predecessor, hello }: Extract<NodeEvent, { type: 'boot' }>,
+): Microseconds | undefined {
+  if (predecessor === undefined) return undefined;
+  const { beganUs, end, followedUs } = predecessor;
+  const endUs = end.kind === 'crash' ? Math.max(hello.lastBeatUs, beganUs) : end.atUs;
+  return followedUs - endUs <= Math.max(options.deadtimeMs * usPerMs, restartWithinUs) ? beganUs : undefined;
+}

@@ -73,7 +73,7 @@ export function peerHeard(state: NodeState, event: EventOf<'peerHeard'>): void {
 }
 
 /** Handles the expiry of the peer's deadtime. Returns true if the peer has thereby become silent. */
-export function peerSilent(state: NodeState, event: EventOf<'peerSilent'>): boolean {
+export function peerSilent(state: NodeState, event: EventOf<'peerSilent'>, cause = 'peer-silent'): boolean {
   const { peer } = state;
   if (event.linkViewVersion < peer.linkViewVersion) return false;
   peer.linkViewVersion = event.linkViewVersion;
@@ -91,7 +91,7 @@ export function peerSilent(state: NodeState, event: EventOf<'peerSilent'>): bool
   const silentMs = (event.nowUs - event.lastHeardUs) / usPerMs;
   const fields = { peer: event.node, silentMs, deadtimeMs: event.deadtimeMs };
   // `certain`: the peer's guardian has reported the end of its daemon, and that report cannot be a replay.
-  const code = peer.guardian?.certain === true ? 'peer-daemon-gone' : 'peer-silent';
+  const code = peer.guardian?.certain === true ? 'peer-daemon-gone' : cause;
   state.effects.push({ type: 'log', level: 'warning', message: { code, fields } });
   peer.notReceivingSinceUs = undefined;
   return true;
@@ -105,6 +105,8 @@ export function peerDoesNotHearUs(state: NodeState): void {
   if (state.peer.presence !== 'never') return;
   // If the peer rejects our generation, that is the cause, and it has its own alarm.
   if (!isRefusedHere(state)) raiseAlarm(state, { code: 'peer-does-not-hear-us', fields: { node: state.options.peer } });
+  // With a witness, the vote and the end of the peer's lease permit a start, whether or not the peer is alive.
+  if (state.lease !== undefined) return;
   const untilUs = state.nowUs + 2 * state.options.deadtimeMs * usPerMs;
   if (untilUs <= waitsUntilUs(state)) return;
   state.waitMs = (untilUs - state.waitingSinceUs) / usPerMs;

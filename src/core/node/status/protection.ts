@@ -201,7 +201,7 @@ function protectionWithoutPeer(state: NodeState, cannot: Cannot): ProtectionView
   const { lease } = state;
   const isSettled = proof !== undefined && lease?.isValid === true;
   const waiting = lease === undefined || isSettled ? undefined : waitForWitness(state, lease);
-  if (waiting !== undefined) return cannot(waiting);
+  if (waiting !== undefined) return cannot(waiting, lease?.abstains && { obstacle: lease.abstains });
   if (proof?.by === 'operator' && lease?.hasVote === false && options.witness?.keepsState === true)
     return cannot('protection-alone-confirmed');
   if (proof?.by === 'witness') return tookOver(state) ?? cannot('protection-alone-survivor');

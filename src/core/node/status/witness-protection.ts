@@ -32,6 +32,8 @@ export function witnessVerdict(state: NodeState, survivor: string): WitnessVerdi
 
 /** Returns the code of the reason why a node whose peer is lost has not taken over, if the witness is that reason. */
 export function waitForWitness(state: NodeState, lease: LeaseView): string | undefined {
+  if (lease.abstains !== undefined && lostVoteReasons[lease.ability] === undefined)
+    return lease.abstains === 'enforcement' ? 'protection-alone-unenforced' : 'protection-alone-abstains';
   if (!lease.hasVote) return `protection-alone-${lostVoteReasons[lease.ability] ?? 'asking'}`;
   // With a device, the fencing rules explain what is happening.
   if (hasEnabledDevices(state.options)) return undefined;

@@ -4,10 +4,12 @@ import type { LeaseEvent, LeaseFacts } from '../../../../src/core/lease/events.t
 import { emptyRecord } from '../../../../src/core/lease/record.ts';
 import { createLease } from '../../../../src/core/lease/state.ts';
 import { stepLease } from '../../../../src/core/lease/step.ts';
+import { situation } from './situation.ts';
 
 /** Returns the exempt groups of a node that is alone, has won the vote, and has since put `vip` into maintenance. */
 function exemptWhileAlone(keepsState: boolean) {
   const facts: LeaseFacts = {
+    ...situation().facts,
     ...{ self: 'node1', peer: 'node2', witness: { id: 'w', keepsState }, deadtimeMs: 1000, peerIs: 'absent' },
     ...{ peerGeneration: 1, isPeerLeaving: false, peerConfirmedOffBy: undefined, hasSeenPeer: true, serves: 0 },
     ...{ hasWaitedForPeer: true, waitsForAll: true, isLeaving: false, isCutOff: false },

@@ -53,6 +53,9 @@ export function situation(...changes: readonly Change[]): LeaseStep {
     hasWaitedForPeer: true,
     waitsForAll: true,
     isLeaving: false,
+    isPeerUnresponsive: false,
+    servesUnmanaged: false,
+    service: { isIdle: true, mayWriteData: false, configuration: '', obstacle: undefined, placementInput: '' },
     serves: 0,
     isCutOff: false,
   };

@@ -14,6 +14,8 @@ const models = {
     killsHost: true,
   },
   'changing terms, and a witness without state': { ...quick, keepsState: false, changesTerms: 'once' },
+  'nodes that abstain': { ...quick, keepsState: true, hasAbstentions: true },
+  'a survivor with a ceded vote': { ...quick, keepsState: true, hasCessions: true, hasSurvivors: true },
 } as const;
 
 // A timeout cannot interrupt a synchronous search. It would only fail a finished one on a busy machine.
@@ -39,6 +41,11 @@ describe('every order of renewals, votes, delays and ticks', { timeout: 0 }, () 
     ['keepsSentTerms', 'changing terms, and an agent host that dies'],
     ['weakenedTakesNoGrant', 'changing terms, and an agent host that dies'],
     ['weakenedTakesNoVote', 'changing terms, and a witness without state'],
+    ['abstainsAfterLease', 'nodes that abstain'],
+    ['abstainsOnlyIdle', 'nodes that abstain'],
+    ['seizesOnlyCededVote', 'a survivor with a ceded vote'],
+    ['keepsCessionWhileSeizing', 'a survivor with a ceded vote'],
+    ['storesReturn', 'a survivor with a ceded vote'],
   ])('runs it twice without the rule %s', (rule, model) => {
     const { counterexample } = exploreLeases({ ...models[model], rules: { ...allRules, [rule]: false } });
     expect(counterexample?.at(-1)).toMatch(/takes over$/);

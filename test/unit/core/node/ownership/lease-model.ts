@@ -38,6 +38,16 @@ export const allRules = {
   weakenedTakesNoGrant: true,
   /** Nor does it take one from a witness without state. */
   weakenedTakesNoVote: true,
+  /** A node that abstains releases its vote only when its lease has ended. */
+  abstainsAfterLease: true,
+  /** And only if it runs nothing. */
+  abstainsOnlyIdle: true,
+  /** The witness's vote is taken only from a peer that has ceded it. */
+  seizesOnlyCededVote: true,
+  /** A ceded vote is not returned while such a request may be on its way. */
+  keepsCessionWhileSeizing: true,
+  /** A daemon keeps a ceded vote through a restart, so it returns the vote only when that is on its disk. */
+  storesReturn: true,
 };
 export type LeaseRules = typeof allRules;
 
@@ -58,6 +68,10 @@ interface Node {
   mayRelease: boolean;
   cession: 'none' | 'offered' | 'recalled';
   holdsCession: boolean;
+  /** Only a model that corrects the witness's record has this. */
+  survivor?: { readonly isSeizing: boolean; readonly isCessionStored: boolean } | undefined;
+  /** The node has noted the end of the peer's lease, which outlasts the vote. Only a model with abstentions has this. */
+  hasProof?: boolean | undefined;
   /** The peer's grant on its way here. `isCurrent`: it answers a request that followed the last drop or recall. */
   grant: { age: number; isCurrent: boolean } | null;
   /** The vote of a witness without state on its way here. `isLate`: asked after the peer's lease had ended. */
@@ -83,6 +97,8 @@ export interface LeaseModel {
   readonly delaysGrants: boolean;
   readonly leaseTicks: number;
   readonly killsHost?: boolean;
+  readonly hasAbstentions?: boolean;
+  readonly hasSurvivors?: boolean;
   /** It needs grants that are not delayed. */
   readonly changesTerms?: 'once' | 'freely';
   readonly rules: LeaseRules;
@@ -98,13 +114,18 @@ export function exploreLeases(model: LeaseModel): LeaseExploration {
     holdsCession: false,
     grant: null,
     answer: null,
+    hasProof: model.hasAbstentions ? false : undefined,
   } as const;
   const together = { ...idle, lease: model.leaseTicks, promise: waitTicks(model, {}) };
   const terms = model.changesTerms ? { configured: 1, armed: 1, reliedOn: 1, heard: 1, stored: 1 } : undefined;
   const first: World = {
     nodes: [
       { ...together, resource: 'running', terms },
-      { ...together, resource: 'stopped' },
+      {
+        ...together,
+        resource: 'stopped',
+        ...(model.hasSurvivors && { survivor: { isSeizing: false, isCessionStored: false } }),
+      },
     ],
     holder: null,
   };
@@ -155,6 +176,7 @@ function deliver(model: LeaseModel, sender: Node, receiver: Node): void {
       reliedOn: Math.min(terms.reliedOn, model.rules.keepsSentTerms ? heard : Infinity),
     };
   }
+  receiver.hasProof &&= false;
   receiver.promise = Math.max(receiver.promise, waitTicks(model, sender));
 }
 
@@ -177,6 +199,8 @@ function* successors(model: LeaseModel, world: World): Generator<readonly [strin
       ...(model.keepsState ? lastingVoteMoves(model, world, self) : renewedVoteMoves(model, world, self)),
       ...(model.hasCessions ? cessionMoves(model, world.nodes[self]) : []),
       ...(model.killsHost && self === 0 ? hostMoves(model, world.nodes[self]) : []),
+      ...(model.hasAbstentions ? abstentionMoves(model, world, self) : []),
+      ...survivorMoves(model, world, self),
       ...termsMoves(model, world.nodes[self]),
     ];
     for (const [name, isEnabled, apply] of moves) {
@@ -192,6 +216,7 @@ function tick(node: Node): void {
   if (node.countdown !== undefined) node.countdown = { ...node.countdown, ticks: node.countdown.ticks - 1 };
   if (node.countdown?.ticks === 0) [node.resource, node.countdown] = ['stopped', undefined];
   node.lease = Math.max(0, node.lease - 1);
+  node.hasProof &&= node.lease > 0;
   if (node.lease === 0 && node.resource === 'running')
     [node.resource, node.countdown] = ['ending', { ticks: node.terms?.armed ?? 1, isRepeated: false }];
   node.promise = Math.max(0, node.promise - 1);
@@ -227,7 +252,7 @@ function readGrant(model: LeaseModel, node: Node, peer: Node): void {
     node.terms = { ...terms, reliedOn: terms.heard };
   if (isWeakened(node) && model.rules.weakenedTakesNoGrant) return;
   extend(model, node, age);
-  if (isCurrent && node.cession === 'recalled') node.cession = 'none';
+  if (isCurrent && node.cession === 'recalled' && !withholdsReturn(model, peer)) node.cession = 'none';
   if (isCurrent && model.keepsState) node.mayRelease = node.vote === null;
 }
 
@@ -252,7 +277,8 @@ function leaseMoves(model: LeaseModel, current: Node): Move[] {
     ],
     [
       'takes over',
-      current.resource === 'stopped' && isStartPermitted(current.lease > 0, hasPeerEnded(model, current)),
+      current.resource === 'stopped' &&
+        isStartPermitted(current.lease > 0, current.hasProof === true || hasPeerEnded(model, current)),
       (node) => {
         node.resource = 'running';
       },
@@ -332,6 +358,66 @@ function cessionMoves({ rules }: LeaseModel, current: Node): Move[] {
       (node) => {
         node.cession = rules.awaitsReturn ? 'recalled' : 'none';
         if (node.grant !== null) node.grant.isCurrent = false;
+      },
+    ],
+  ];
+}
+
+function abstentionMoves(model: LeaseModel, { nodes, holder }: World, self: 0 | 1): Move[] {
+  const { lease, resource, vote } = nodes[self];
+  const { abstainsAfterLease, abstainsOnlyIdle } = model.rules;
+  const isHarmless = (lease === 0 || !abstainsAfterLease) && (resource === 'stopped' || !abstainsOnlyIdle);
+  return [
+    [
+      "notes the end of the peer's lease",
+      lease > 0 && hasPeerEnded(model, nodes[self]),
+      (node) => Object.assign(node, { hasProof: true }),
+    ],
+    [
+      'releases the vote alone',
+      holder === self && vote === null && isHarmless,
+      (_node, _peer, world) => Object.assign(world, { holder: null }),
+    ],
+  ];
+}
+
+function withholdsReturn({ rules }: LeaseModel, { survivor }: Node): boolean {
+  if (survivor === undefined) return false;
+  return (survivor.isSeizing && rules.keepsCessionWhileSeizing) || (survivor.isCessionStored && rules.storesReturn);
+}
+
+function survivorMoves(model: LeaseModel, { nodes, holder }: World, self: 0 | 1): Move[] {
+  const { survivor, holdsCession, cession } = nodes[self];
+  if (survivor === undefined) return [];
+  const set = (node: Node, changes: Partial<typeof survivor>): void => {
+    node.survivor = { ...survivor, ...changes };
+  };
+  return [
+    [
+      'sends a request that seizes the vote',
+      holder === 1 - self && cession === 'none' && (holdsCession || !model.rules.seizesOnlyCededVote),
+      (node) => set(node, { isSeizing: true }),
+    ],
+    [
+      'has that request take effect',
+      survivor.isSeizing,
+      (node, _peer, world) => {
+        world.holder = self;
+        set(node, { isSeizing: false });
+      },
+    ],
+    [
+      'writes its record',
+      survivor.isCessionStored !== holdsCession,
+      (node) => set(node, { isCessionStored: holdsCession }),
+    ],
+    [
+      'restarts its service',
+      survivor.isCessionStored,
+      (node, peer) => {
+        dropVote(node);
+        Object.assign(node, { lease: 0, resource: 'stopped', countdown: undefined, mayRelease: false });
+        Object.assign(node, { holdsCession: true, promise: waitTicks(model, peer) });
       },
     ],
   ];

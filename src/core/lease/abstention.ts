@@ -1,0 +1,70 @@
+/**
+ * Keeps a node that cannot serve from blocking its peer. Such a node abstains: it does not claim the vote, and gives
+ * back one that it has won. A node that may have newer data than its peer never abstains, because its vote is what
+ * keeps the peer from serving with the older data.
+ */
+import { usPerMs } from '../base/types.ts';
+import type { Obstacle } from './events.ts';
+import { isLeaseValid, type LeaseStep, timingOf, wakeAt } from './state.ts';
+import { isTogether } from './turn.ts';
+
+export function settleAbstention(step: LeaseStep): void {
+  const { state, facts } = step;
+  const { witness, nowUs } = state;
+  noteChanges(step);
+  const obstacle = mayAbstain(step) ? (rememberedObstacle(step) ?? facts.service.obstacle) : undefined;
+  if (obstacle === undefined) {
+    witness.abstention = undefined;
+    witness.unableSinceUs = undefined;
+    return;
+  }
+  witness.unableSinceUs ??= nowUs;
+  // Winning a vote again takes a whole wait, so a short obstacle must not cost it.
+  const dueUs = witness.unableSinceUs + timingOf(step).leaseMs * usPerMs;
+  if (witness.abstention === undefined && witness.vote !== undefined) {
+    if (nowUs < dueUs) return wakeAt(state, dueUs);
+    const message = { code: 'witness-vote-returned', fields: { peer: facts.peer, obstacle: obstacle.reason } };
+    step.effects.push({ type: 'log', level: 'warning', message });
+  }
+  witness.abstention = { ...obstacle, placementInput: facts.service.placementInput };
+}
+
+/** The peer does not wait for a lease that it has not granted, so the vote is released only when that has ended. */
+export const mayReleaseAlone = ({ state }: LeaseStep): boolean =>
+  state.witness.abstention !== undefined && state.witness.holder === 'self' && !isLeaseValid(state);
+
+function mayAbstain(step: LeaseStep): boolean {
+  const { state, facts } = step;
+  if (isTogether(step) || !facts.service.isIdle || hasOtherRight(step)) return false;
+  return state.witness.changes.kind !== 'possible';
+}
+
+const hasOtherRight = ({ state, facts }: LeaseStep): boolean =>
+  state.record.holdsCession || facts.peerConfirmedOffBy === 'operator';
+
+/** Without a lease the scheduler places nothing, so its last answer counts until its input changes. */
+function rememberedObstacle({ state, facts }: LeaseStep): Obstacle | undefined {
+  const { abstention } = state.witness;
+  if (abstention?.reason !== 'placement' || abstention.placementInput !== facts.service.placementInput)
+    return undefined;
+  const { untilUs = Number.POSITIVE_INFINITY } = abstention;
+  wakeAt(state, untilUs);
+  return state.nowUs < untilUs ? abstention : undefined;
+}
+
+/** Tracks whether this node has run a service, or changed the configuration, as the only node that was allowed to. */
+function noteChanges(step: LeaseStep): void {
+  const { witness } = step.state;
+  const { configuration, mayWriteData } = step.facts.service;
+  const { changes, holder } = witness;
+  const isEntitled = witness.vote !== undefined || hasOtherRight(step);
+  if (isTogether(step)) witness.changes = { kind: 'none', configuration };
+  else if (changes.kind === 'unknown') {
+    // An earlier daemon may have used the vote.
+    if (isEntitled || holder === 'self') witness.changes = { kind: 'possible' };
+    else if (holder !== undefined) witness.changes = { kind: 'none', configuration };
+  } else if (changes.kind === 'none') {
+    const hasChanged = isEntitled && (mayWriteData || configuration !== changes.configuration);
+    witness.changes = hasChanged ? { kind: 'possible' } : { kind: 'none', configuration };
+  }
+}

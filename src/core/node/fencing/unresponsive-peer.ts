@@ -1,0 +1,43 @@
+/**
+ * Lets the node with the witness's vote take over from a peer whose packets still arrive, but with which it cannot
+ * agree on anything. The end of a lease does not depend on silence, so such a peer then counts as lost. No device fences
+ * it, because it would return behind the same fault.
+ */
+import { usPerMs } from '../../base/types.ts';
+import type { NodeEvent } from '../events.ts';
+import { isLinkOneWay } from '../membership/one-way-link.ts';
+import { isStalePeerAlive } from '../ownership/facts.ts';
+import { isHeld } from '../ownership/ownership-state.ts';
+import { unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
+import { type NodeState, stageOf } from '../state.ts';
+import { fencePhaseOf } from './fencing-state.ts';
+import { isFencingSuspended } from './maintenance.ts';
+import { acceptsUnenforced } from './witness.ts';
+
+/** Returns whether the peer does not receive our packets, or has a new generation that this node cannot store. */
+export function isPeerUnresponsive(state: NodeState): boolean {
+  const { peer, options, nowUs } = state;
+  if (peer.presence !== 'up') return false;
+  if (nowUs - peer.lastHeardUs > Math.max(peer.deadtimeMs, options.deadtimeMs) * usPerMs) return true;
+  return isLinkOneWay(state) && !reportsUnexpectedGroup(state);
+}
+
+function reportsUnexpectedGroup(state: NodeState): boolean {
+  const expected = new Set(unmanagedAtPeer(state));
+  return state.peer.latestReport?.groups.some(({ key, ownership }) => isHeld(ownership) && !expected.has(key)) === true;
+}
+
+/**
+ * Returns the event that declares such a peer lost. The proof must follow at once, because only its publication makes
+ * the peer return as a new incarnation.
+ */
+export function lossOfUnresponsivePeer(state: NodeState): Extract<NodeEvent, { type: 'peerSilent' }> | undefined {
+  const { lease, peer, fencing, options, nowUs } = state;
+  if (lease?.isValid !== true || lease.peerEndedBy === undefined || !isPeerUnresponsive(state)) return undefined;
+  if (lease.peerEndedBy === 'none' && !acceptsUnenforced(state)) return undefined;
+  if (stageOf(state) !== 'member' && stageOf(state) !== 'joining') return undefined;
+  if (fencePhaseOf(fencing) !== 'idle' || fencing.ordered !== undefined) return undefined;
+  if (isFencingSuspended(state) || isStalePeerAlive(state)) return undefined;
+  const { lastHeardUs, deadtimeMs, linkViewVersion } = peer;
+  return { type: 'peerSilent', nowUs, node: options.peer, lastHeardUs, deadtimeMs, linkViewVersion };
+}

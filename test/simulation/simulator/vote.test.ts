@@ -1,0 +1,202 @@
+/** Tests in the simulator that the vote ends up with a node that can serve, while the fault is still there. */
+import { describe, expect, it } from 'vitest';
+import { protectionOf } from '../../../src/core/node/status/protection.ts';
+import { allCheckers } from '../../../src/simulator/checkers/all.ts';
+import type { Machine } from '../../../src/simulator/world/machine.ts';
+import { makeGroup, nodeNames, plainSetup } from '../../../src/simulator/world/setup.ts';
+import { World } from '../../../src/simulator/world/world.ts';
+import { type CrmScene, chain, filesOf } from './crm-configurations.ts';
+import { filesWith, type MaintenanceKind, plannerFor } from './crm-maintenance.ts';
+
+type Mode = 'haresources' | 'crm';
+const modes: readonly Mode[] = ['haresources', 'crm'];
+
+/** The active node is node2, which would lose a tie. */
+class Pair {
+  readonly world: World;
+  readonly idle: Machine;
+  readonly active: Machine;
+  readonly #scene: CrmScene;
+
+  constructor(kind: 'etcd' | 'qnetd', mode: Mode, isIdleBanned = false) {
+    const location = isIdleBanned ? 'node="node1" score="-INFINITY"' : 'node="node2" score="100"';
+    const constraints = `<rsc_location id="l" rsc="all" ${location}/>`;
+    this.#scene = { ...chain(2), constraints };
+    const groups = [makeGroup('vip', nodeNames[1], ['address', 'service'], 0)];
+    this.world = new World({
+      seed: 1,
+      setup: {
+        ...plainSetup,
+        ...{ keepaliveMs: 1000, warntimeMs: 2000, deadtimeMs: 4000, initdeadMs: 10_000, guardianMarginMs: 500 },
+        ...(mode === 'crm' ? { ...filesOf(this.#scene), crm: true } : { groups }),
+        witness: { kind, hasWatchdog: true, latencyUs: [200, 2000], bootUs: [5_000_000, 5_000_000] },
+      },
+      checkers: allCheckers(),
+      planner: plannerFor(this.#scene, true),
+      isPlannerReliable: true,
+    });
+    [this.idle, this.active] = this.world.machines;
+    for (const machine of this.world.machines) machine.powerOn();
+    expect(this.pass(10).servers).toEqual(['node2']);
+  }
+
+  get servers(): string[] {
+    const { machines, truth } = this.world;
+    return machines.filter(({ index }) => [...truth.all(index)].length > 0).map(({ name }) => name);
+  }
+
+  pass(seconds: number): this {
+    this.world.runUntil(this.world.nowUs + seconds * 1_000_000);
+    expect(this.world.violation).toBeUndefined();
+    return this;
+  }
+
+  /** Lets only the packets of these nodes arrive. */
+  heard(...senders: Machine[]): this {
+    for (const machine of this.world.machines)
+      for (const path of this.world.network.paths[machine.index]!) path.cut = !senders.includes(machine);
+    return this;
+  }
+
+  /** Lets only these nodes reach the witness. */
+  witnessed(...nodes: Machine[]): this {
+    for (const machine of this.world.machines)
+      this.world.witness!.lostRequests[machine.index] = nodes.includes(machine) ? 0 : 1;
+    return this;
+  }
+
+  /** The links stay cut. Both leases end, and this node is the first to reach the witness again. */
+  splitFavouring(first: Machine): this {
+    return this.heard().witnessed().pass(20).witnessed(first).pass(5).witnessed(first, first.other);
+  }
+
+  commit(kind: MaintenanceKind, ...nodes: Machine[]): this {
+    for (const machine of nodes) machine.write({ ...machine.files, ...filesWith(kind, this.#scene) });
+    return this.pass(2);
+  }
+
+  standby({ daemon }: Machine, isOn: boolean): this {
+    daemon!.command({ verb: isOn ? 'standby' : 'takeover', scope: 'all' });
+    return this.pass(2);
+  }
+
+  stop(machine: Machine): this {
+    machine.daemon!.requestStop();
+    this.pass(2);
+    expect(machine.daemon).toBeUndefined();
+    return this;
+  }
+
+  start(machine: Machine): this {
+    machine.startDaemon();
+    return this;
+  }
+
+  restart(machine: Machine): this {
+    return this.stop(machine).start(machine);
+  }
+
+  reboot(machine: Machine): this {
+    machine.crash();
+    machine.powerOn();
+    return this;
+  }
+
+  expectReunion(): void {
+    const { machines } = this.world;
+    expect(
+      this.heard(...machines)
+        .witnessed(...machines)
+        .pass(20).servers,
+    ).toHaveLength(1);
+    expect(machines.map(protection)).toEqual(['protection-witness', 'protection-witness']);
+  }
+}
+
+const protection = ({ daemon }: Machine): string => protectionOf(daemon!.engine.node).code;
+
+describe.each(['etcd', 'qnetd'] as const)('with %s', (kind) => {
+  it.each(['reachable', 'late', 'away'])('the active node survives maintenance in a split (witness %s)', (witness) => {
+    const pair = new Pair(kind, 'crm');
+    pair.commit('maintenance-mode', pair.idle, pair.active);
+    if (witness === 'away') pair.witnessed().pass(15);
+    if (witness === 'late') pair.splitFavouring(pair.idle);
+    expect(pair.heard().pass(25).commit('none', pair.active).pass(20).servers).toEqual(['node2']);
+  });
+
+  it.each(['standby', 'a ban', 'node maintenance'])('a node leaves the vote to its peer because of %s', (cause) => {
+    const pair = new Pair(kind, 'crm', cause === 'a ban');
+    if (cause === 'standby') pair.standby(pair.idle, true);
+    if (cause === 'node maintenance') pair.commit('maintenance of node1', pair.idle, pair.active);
+    expect(pair.splitFavouring(pair.idle).pass(60).servers).toEqual(['node2']);
+    pair.expectReunion();
+  });
+
+  it('a lone node in standby gives the vote back once, and serves when the standby ends', () => {
+    const pair = new Pair(kind, 'crm');
+    pair.standby(pair.idle, true).active.crash();
+    const { generation } = pair.pass(45).idle.daemon!.engine.node;
+    expect(pair.pass(45).idle.daemon!.engine.node.generation).toBe(generation);
+    expect(protection(pair.idle)).toBe('protection-alone-abstains');
+    expect(pair.standby(pair.idle, false).pass(25).servers).toEqual(['node1']);
+  });
+
+  it('a node that has served alone keeps the vote in standby, because its data is newer', () => {
+    const pair = new Pair(kind, 'crm');
+    expect(pair.heard().pass(25).standby(pair.active, true).pass(60).servers).toEqual([]);
+  });
+
+  describe.each(modes)('in %s mode', (mode) => {
+    it('the active node is restarted behind a one-way link', () => {
+      const pair = new Pair(kind, mode);
+      expect(pair.heard(pair.idle).pass(12).restart(pair.active).pass(35).servers).toHaveLength(1);
+      pair.expectReunion();
+    });
+
+    it.each(['idle', 'active'] as const)('the %s node has the vote, and hears a peer that hears nothing', (role) => {
+      const pair = new Pair(kind, mode);
+      const holder = pair[role];
+      pair.splitFavouring(holder).reboot(holder.other).heard(holder.other);
+      expect(pair.pass(35).servers).toEqual([holder.name]);
+      pair.expectReunion();
+    });
+
+    it('only the node that still hears its peer reaches the witness', () => {
+      const pair = new Pair(kind, mode);
+      expect(pair.heard(pair.active).witnessed(pair.idle).pass(45).servers).toEqual(['node1']);
+      pair.expectReunion();
+    });
+
+    it.each(['has shut down', 'has lost power'])('the survivor serves after each restart if its peer %s', (how) => {
+      const pair = new Pair(kind, mode);
+      if (how === 'has shut down') pair.stop(pair.idle).witnessed();
+      else pair.idle.crash();
+      pair.pass(25);
+      for (const _ of [1, 2]) expect(pair.restart(pair.active).pass(25).servers).toEqual(['node2']);
+    });
+  });
+});
+
+it('does not rely on qnetd or a ceded vote after a long stop, in which the peer may have served', () => {
+  const pair = new Pair('qnetd', 'haresources');
+  pair.stop(pair.idle).stop(pair.active).pass(60).start(pair.active);
+  expect(pair.pass(35).servers).toEqual([]);
+  expect(pair.restart(pair.active).pass(35).servers).toEqual([]);
+});
+
+describe.each(modes)('etcd still names a former survivor in %s mode', (mode) => {
+  it('and is corrected by the node to which it has ceded its vote', () => {
+    const pair = new Pair('etcd', mode);
+    pair.stop(pair.idle).pass(3).witnessed().start(pair.idle).pass(15).stop(pair.active);
+    pair.witnessed(pair.idle).pass(8).reboot(pair.idle);
+    expect(pair.pass(35).servers).toEqual(['node1']);
+    pair.start(pair.active).expectReunion();
+  });
+
+  it('that cannot reach it, and whose failure the active node survives', () => {
+    const pair = new Pair('etcd', mode);
+    pair.stop(pair.active).pass(3).witnessed(pair.active).start(pair.active).pass(10).standby(pair.idle, true);
+    pair.pass(10).idle.crash();
+    expect(pair.pass(30).servers).toEqual(['node2']);
+  });
+});
