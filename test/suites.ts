@@ -110,6 +110,15 @@ export const suites: readonly Suite[] = [
     load: 'computes',
   },
   {
+    name: 'sim-matrix',
+    purpose: 'A simulated pair serves again after each accident in each state',
+    tier: 'ci',
+    program: resumable('simulation/simulator/main.ts', '--matrix'),
+    args: { ci: ['--every', '20'] },
+    someNeed: ['history'],
+    load: 'computes',
+  },
+  {
     name: 'mutants',
     purpose: 'The checks catch each listed fault of the product',
     tier: 'ci',
