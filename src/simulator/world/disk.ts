@@ -10,6 +10,7 @@
 
 import { type Result, success } from '../../core/base/result.ts';
 import type { PersistedPeer } from '../../core/transport/settings.ts';
+import { essentialFiles } from '../../daemon/startup/full-disk.ts';
 import { CoalescingWriter } from '../../daemon/state/coalescing-writer.ts';
 import { peersContent, peersFile, recordContent, type StoredRecords, withPeer } from '../../daemon/state/records.ts';
 import { readDurableFile, writeDurableFile } from '../../io/files/durable-file.ts';
@@ -33,15 +34,10 @@ const directory = '/var/lib/heartbeat';
 /** The fraction of a write's duration that is spent on the content. The rest is the directory's fsync. */
 const shareOfContent = 0.6;
 
-const refillUs = 2_000_000;
-
 export class SimDisk {
   readonly faults: DiskFaults = { slowness: 1, fails: 0 };
-  /** Whether every write fails for lack of space. */
+  /** Whether only the files that have spares (`io/files/spare-files.ts`) can be written. */
   isFull = false;
-  /** The reserve file of `daemon/startup/full-disk.ts`. Its space lasts for a moment, and then the disk fills again. */
-  #hasReserve = true;
-  #hasSpaceUntilUs = 0;
   /** The highest generation that a daemon on this machine has had. */
   generation = 0;
   /** A pending power loss, which happens after the given number of steps. */
@@ -77,8 +73,7 @@ export class SimDisk {
     this.#writes = this.#newWrites();
     this.#busy = false;
     const fails = this.faults.fails > 0 && this.#draw.chance(this.faults.fails);
-    this.#useReserve();
-    const generation = this.#runNow(this.#nextGeneration(), fails ? this.#draw.pick(writeFailures) : this.#lackOfSpace);
+    const generation = this.#runNow(this.#nextGeneration(), fails ? this.#draw.pick(writeFailures) : undefined);
     if (generation === undefined) return undefined;
     if (!generation.ok) return this.#cannotStart(generation.problem.code);
     const written = this.#readRecords();
@@ -187,15 +182,6 @@ export class SimDisk {
     return forgot;
   }
 
-  #useReserve(): void {
-    if (this.isFull && this.#hasReserve) this.#hasSpaceUntilUs = this.#machine.world.nowUs + refillUs;
-    this.#hasReserve = !this.isFull;
-  }
-
-  get #lackOfSpace(): WriteFailure | undefined {
-    return this.isFull && this.#machine.world.nowUs >= this.#hasSpaceUntilUs ? 'ENOSPC' : undefined;
-  }
-
   get #bootId(): string {
     return `boot ${this.#machine.boots}`;
   }
@@ -229,7 +215,7 @@ export class SimDisk {
     world.trace(this.#machine, 'disk', () => `the daemon cannot start: ${code}`);
     world.count('daemon refused to start on its disk');
     // A refusal to start on a disk without write faults is a violation.
-    if (this.faults.fails === 0 && !this.isFull) this.#checker.refused(code);
+    if (this.faults.fails === 0) this.#checker.refused(code);
     return undefined;
   }
 
@@ -241,7 +227,8 @@ export class SimDisk {
   #newWrites(): CoalescingWriter {
     return new CoalescingWriter((name, bytes, done) => {
       this.#checker.writing(name, bytes);
-      this.#runQueued(writeDurableFile(directory, name, bytes), { contents: 1, directories: 1 }, (result) => {
+      const lacksSpace = this.isFull && !essentialFiles.includes(name);
+      this.#runQueued(writeDurableFile(directory, name, bytes), { contents: 1, directories: 1, lacksSpace }, (result) => {
         if (result.ok) this.#checker.written(name, bytes);
         done(result);
       });
@@ -254,7 +241,7 @@ export class SimDisk {
    */
   #runQueued<Value>(
     procedure: FileProcedure<Result<Value>>,
-    syncs: { readonly contents: number; readonly directories: number },
+    syncs: { readonly contents: number; readonly directories: number; readonly lacksSpace?: boolean },
     then: (result: Result<Value>) => void,
   ): void {
     const machine = this.#machine;
@@ -262,7 +249,8 @@ export class SimDisk {
     const draw = machine.streams.disk;
     const [low, high] = setup.diskUs;
     const tookUs = Math.round(draw.between(low, high) * this.faults.slowness);
-    const failing = draw.chance(this.faults.fails) ? this.#draw.pick(writeFailures) : this.#lackOfSpace;
+    const drawn = draw.chance(this.faults.fails) ? this.#draw.pick(writeFailures) : undefined;
+    const failing = syncs.lacksSpace === true ? 'ENOSPC' : drawn;
     if (failing !== undefined) machine.world.coverage.count('disk write failed');
     const contentUs = Math.round((tookUs * shareOfContent) / syncs.contents);
     const directoryUs = Math.round((tookUs * (1 - shareOfContent)) / syncs.directories);

@@ -120,11 +120,11 @@ export class Observer {
 
   #factsOf(machine: Machine): NodeFacts {
     const { startedAlone, knowsPeerIsOff, hasCededVote, wasOutlived, ranUnmanaged, edits } = this.of(machine);
-    const { powered, frozen, isServiceDisabled, daemon, disk, name } = machine;
+    const { powered, frozen, isServiceDisabled, name } = machine;
     return {
       hasPower: powered,
       isRunning: powered && !frozen && !isServiceDisabled,
-      startedOnFullDisk: disk.isFull && daemon === undefined,
+      startedOnFullDisk: false,
       isInStandby: edits.standby === name,
       hasFailedStop: hasFailedStop(machine),
       hasFailedStart: false,
