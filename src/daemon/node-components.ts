@@ -43,6 +43,7 @@ import { TroubleWatch } from './status/trouble-watch.ts';
 import { createMachineSupervision, type MachineSupervision } from './supervision/machine-supervision.ts';
 import { productVersion } from './version.ts';
 import { createNodeWatchdog, type NodeWatchdog } from './watchdog/node-watchdog.ts';
+import { witnessContext } from './witness-context.ts';
 import { WitnessLink } from './witness-link.ts';
 
 /** What the components need of `running-node.ts`. */
@@ -146,7 +147,16 @@ export class NodeComponents {
     const alerts = new AlertWatcher(parts.engine, deferredAlerts(this.alerts.send, parts.log));
     this.witness = new WitnessLink(
       () => parts.configuration.witness,
-      (witness) => connectWitness(witness, { self, peer }, { onExit: (problem) => parts.log.write('error', problem) }),
+      (witness) =>
+        connectWitness(
+          witness,
+          { self, peer },
+          {
+            onExit: (problem) => parts.log.write('error', problem),
+            stateDirectory: parts.directories.stateDir,
+            context: witnessContext(parts),
+          },
+        ),
     );
     this.driver = createDriver(parts.engine, {
       ...parts,

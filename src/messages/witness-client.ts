@@ -11,7 +11,8 @@ export const witnessClientMessages: MessageTable = {
   },
   'witness-unknown-host': {
     what: 'The host name of the witness at {address} cannot be resolved.',
-    advice: 'Check its spelling. An IP address or an entry in /etc/hosts also works while DNS is down.',
+    advice:
+      'Check its spelling, and the name servers in /etc/resolv.conf. An IP address or an entry in /etc/hosts also works while DNS is down.',
   },
   'witness-connection-failed': {
     what: 'The connection to the witness at {address} failed ({reason}).',

@@ -6,25 +6,42 @@
 import { createInterface } from 'node:readline';
 import { failure } from '../../core/base/result.ts';
 import type { Witness } from '../../ports/witness.ts';
-import { encodeLine, monotonicMs, parseToClient } from './messages.ts';
+import { createDurableFiles } from '../files/durable-file.ts';
+import { NameCache } from './dial/name-cache.ts';
+import { encodeLine, monotonicMs, parseToClient, type WitnessContext } from './messages.ts';
 import { openWitness } from './open-witness.ts';
 
 export function runWitnessClient(): void {
   let witness: Witness | undefined;
   let address = '';
+  let names: NameCache | undefined;
+  let context: WitnessContext = { deadtimeMs: 0, serviceAddresses: [] };
+  const exit = (): void => {
+    // An orderly exit waits for a running lookup, and the open connections would keep qnetd's vote meanwhile.
+    if (names?.isLookingUp === true) process.kill(process.pid, 'SIGKILL');
+    process.exit(0);
+  };
   // A signal to the daemon's process group must not end the client, because the daemon needs its lease while it stops
   // the resources.
   for (const signal of ['SIGTERM', 'SIGINT', 'SIGHUP']) process.on(signal, () => undefined);
-  process.stdout.on('error', () => process.exit(0));
+  process.stdout.on('error', exit);
   const input = createInterface({ input: process.stdin });
-  input.on('close', () => process.exit(0));
+  input.on('close', exit);
   input.on('line', async (line) => {
     const parsed = parseToClient(line);
     if (!parsed.ok) return refuse(parsed.problem.reason);
     const message = parsed.value;
+    context = message.context ?? context;
     if (message.type === 'open') {
       witness?.close();
-      witness = openWitness(message.configuration, message.identity, { joinsTrial: true });
+      const { stateDirectory } = message;
+      names = new NameCache(stateDirectory === undefined ? undefined : createDurableFiles(stateDirectory));
+      witness = openWitness(message.configuration, message.identity, {
+        joinsTrial: true,
+        names,
+        deadtimeMs: () => context.deadtimeMs,
+        serviceAddresses: () => context.serviceAddresses,
+      });
       address = message.configuration.addresses.join(', ');
       return;
     }

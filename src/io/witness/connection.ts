@@ -16,11 +16,15 @@ import { createBackoff } from '../system/backoff.ts';
 import { type HangWatch, hangLimits, samplerOf, watchForHang } from '../system/hang-watch.ts';
 import { childEnvironment } from '../system/process-environment.ts';
 import { productFile } from '../system/product-files.ts';
-import { encodeLine, monotonicMs, parseFromClient } from './messages.ts';
+import { encodeLine, monotonicMs, parseFromClient, type WitnessContext } from './messages.ts';
 
 export interface WitnessConnectionOptions {
   /** Called when the client has ended and will be started again. */
   readonly onExit?: (problem: Problem) => void;
+  /** Where the client keeps the addresses of the witness's host names. */
+  readonly stateDirectory?: string;
+  /** Must return the same object while nothing has changed. */
+  readonly context?: () => WitnessContext;
   /** The path of the client's program. */
   readonly entry?: string;
   /** How long after the end of a request a silent client counts as hung. */
@@ -38,7 +42,13 @@ const nodeFlags = ['--single-threaded', '--no-opt', '--max-semi-space-size=1', '
 export function connectWitness(
   configuration: WitnessConfiguration,
   identity: WitnessIdentity,
-  { onExit, entry = productFile('dist/bin/witness-client.js'), hangMs = defaultHangMs }: WitnessConnectionOptions = {},
+  {
+    onExit,
+    stateDirectory,
+    context,
+    entry = productFile('dist/bin/witness-client.js'),
+    hangMs = defaultHangMs,
+  }: WitnessConnectionOptions = {},
 ): Witness {
   /** The first restart is immediate. Further ones wait from 250 ms up to 8 s. */
   const backoff = createBackoff({ none: 0, first: 250, most: 8000, free: 1, quietMs: 30_000 });
@@ -46,6 +56,7 @@ export function connectWitness(
   const pending = new Map<number, (answer: WitnessAnswer) => void>();
   let lastId = 0;
   let child: ChildProcess | undefined;
+  let sentContext: WitnessContext | undefined;
   /** The answer to every request while no client runs. */
   let absence = failure('witness-closed');
   let restartTimer: NodeJS.Timeout | undefined;
@@ -105,9 +116,12 @@ export function connectWitness(
       return;
     }
     child = started;
+    sentContext = context?.();
     started.on('error', (error) => replaceChild(started, error.message));
     started.once('exit', (code, signal) => replaceChild(started, signal ?? `exit code ${code}`));
-    started.stdin?.on('error', () => undefined).write(encodeLine({ type: 'open', configuration, identity }));
+    started.stdin
+      ?.on('error', () => undefined)
+      .write(encodeLine({ type: 'open', configuration, identity, stateDirectory, context: sentContext }));
     readAnswers(started);
   };
 
@@ -139,7 +153,10 @@ export function connectWitness(
         }, timeoutMs);
         pending.set(id, finish);
         const deadlineMs = monotonicMs() + timeoutMs - Math.min(timeoutMs * answerMargin.share, answerMargin.mostMs);
-        asked.stdin?.write(encodeLine({ type: 'ask', id, request, deadlineMs, agreedId }));
+        const current = context?.();
+        const changed = current === sentContext ? undefined : current;
+        sentContext = current;
+        asked.stdin?.write(encodeLine({ type: 'ask', id, request, deadlineMs, agreedId, context: changed }));
       });
     },
     close() {

@@ -8,9 +8,21 @@ import type { WitnessConfiguration } from '../../core/config/runtime/witness.ts'
 import { trialVotes, type WitnessAnswer, type WitnessRequest } from '../../core/lease/witness-request.ts';
 import type { WitnessIdentity } from '../../ports/witness.ts';
 
+/** The settings that can change without a new client. */
+export interface WitnessContext {
+  readonly deadtimeMs: number;
+  readonly serviceAddresses: readonly string[];
+}
+
 export type ToClient =
   /** The first message. */
-  | { readonly type: 'open'; readonly configuration: WitnessConfiguration; readonly identity: WitnessIdentity }
+  | {
+      readonly type: 'open';
+      readonly configuration: WitnessConfiguration;
+      readonly identity: WitnessIdentity;
+      readonly stateDirectory?: string | undefined;
+      readonly context?: WitnessContext | undefined;
+    }
   /** `deadlineMs` is a time of `monotonicMs`, so that a request that waited in the pipe is not carried out late. */
   | {
       readonly type: 'ask';
@@ -18,6 +30,8 @@ export type ToClient =
       readonly request: WitnessRequest;
       readonly deadlineMs: number;
       readonly agreedId?: string | undefined;
+      /** Present only if it has changed. */
+      readonly context?: WitnessContext | undefined;
     };
 
 export interface FromClient {
@@ -31,6 +45,11 @@ export const monotonicMs = (): number => Number(process.hrtime.bigint() / 1000n)
 export const encodeLine = (message: ToClient | FromClient): string => `${JSON.stringify(message)}\n`;
 
 const text = { type: 'string' } as const;
+const context = {
+  type: 'object',
+  properties: { deadtimeMs: { type: 'number' }, serviceAddresses: { type: 'array', items: text } },
+  required: ['deadtimeMs', 'serviceAddresses'],
+} as const;
 
 export const parseToClient: JsonParser<ToClient> = jsonParser({
   anyOf: [
@@ -49,6 +68,8 @@ export const parseToClient: JsonParser<ToClient> = jsonParser({
           required: ['kind', 'addresses', 'name', 'credentialsDirectory'],
         },
         identity: { type: 'object', properties: { self: text, peer: text }, required: ['self', 'peer'] },
+        stateDirectory: text,
+        context,
       },
       required: ['type', 'configuration', 'identity'],
     },
@@ -60,6 +81,7 @@ export const parseToClient: JsonParser<ToClient> = jsonParser({
         request: { enum: ['check', 'claim', 'release', 'create', 'seize'] },
         deadlineMs: { type: 'number' },
         agreedId: text,
+        context,
       },
       required: ['type', 'id', 'request', 'deadlineMs'],
     },

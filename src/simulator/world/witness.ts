@@ -8,6 +8,7 @@
  */
 
 import { usPerMs } from '../../core/base/types.ts';
+import { qnetdTiming } from '../../core/config/runtime/qnetd-timing.ts';
 import type { WatchdogDriver } from '../../core/config/runtime/watchdog-driver.ts';
 import type { WitnessSettings } from '../../core/config/runtime/witness.ts';
 import type { VoteSource, WitnessAnswer, WitnessRequest } from '../../core/lease/witness-request.ts';
@@ -35,10 +36,6 @@ export const settingsOfWitness = ({ kind }: WitnessSetup, name: string): Witness
   id: `${kind} ${name}`,
   keepsState: kind === 'etcd',
 });
-
-/** qnetd drops a member that it does not hear. A client leaves by itself when its daemon stops claiming. */
-const silentMemberUs = 1_500_000;
-const idleMemberUs = 5_000_000;
 
 /** What the server knows about one name. The holder is the daemon that last claimed the vote. */
 interface PairRecord {
@@ -245,7 +242,9 @@ export class SimWitness {
     const { powered, frozen, index } = holder.machine;
     const isHeard = powered && !frozen && this.lostRequests[index] === 0;
     if (isHeard && holder.ended) return true;
-    return this.#world.nowUs - claimedUs > (isHeard ? idleMemberUs : silentMemberUs);
+    // qnetd drops a member that it does not hear. A client leaves by itself when its daemon stops claiming.
+    const { claimGapMs, dropMs } = qnetdTiming(isEarlier(holder) ? 0 : holder.engine.node.options.deadtimeMs);
+    return this.#world.nowUs - claimedUs > (isHeard ? claimGapMs : dropMs) * usPerMs;
   }
 
   #recordOf(name: string): PairRecord {

@@ -5,6 +5,7 @@
  */
 import { failure, type Problem, type Result } from '../../../core/base/result.ts';
 import type { WitnessConfiguration } from '../../../core/config/runtime/witness.ts';
+import { Dialer, type DialOptions } from '../dial/dialer.ts';
 import type { Call } from './gateway.ts';
 import { type Member, openMember } from './member.ts';
 
@@ -25,8 +26,10 @@ const outageCodes = ['witness-timeout', 'witness-connection-failed', 'witness-re
 export function openCluster(
   { addresses, credentialsDirectory }: WitnessConfiguration,
   onConnect?: () => void,
+  options?: DialOptions,
 ): Cluster {
-  const configured = addresses.map((address) => openMember(address, credentialsDirectory, onConnect));
+  const dialer = new Dialer(options);
+  const configured = addresses.map((address) => openMember(address, credentialsDirectory, dialer, onConnect));
   /** The member that answered last comes first. */
   let members = configured;
 
@@ -73,6 +76,7 @@ export function openCluster(
     send,
     sendToAll: (call) => Promise.all(configured.map((member) => member.send(call, performance.now() + allTimeoutMs))),
     close() {
+      dialer.close();
       for (const member of members) member.close();
     },
   };

@@ -10,6 +10,7 @@ import { failure } from '../../../core/base/result.ts';
 import type { WitnessConfiguration } from '../../../core/config/runtime/witness.ts';
 import { asksForVote, type WitnessAnswer, type WitnessRequest } from '../../../core/lease/witness-request.ts';
 import type { Witness, WitnessIdentity } from '../../../ports/witness.ts';
+import type { DialOptions } from '../dial/dialer.ts';
 import { within } from '../within.ts';
 import { openCluster } from './cluster.ts';
 import { type KeyState, probeKey, readKey, swapKey } from './gateway.ts';
@@ -29,10 +30,14 @@ type Action = { readonly answer: WitnessAnswer } | { readonly write: RecordConte
 
 const isPoll = (request: WitnessRequest): boolean => !asksForVote(request);
 
-export function openEtcd(configuration: WitnessConfiguration, identity: WitnessIdentity): Witness {
+export function openEtcd(
+  configuration: WitnessConfiguration,
+  identity: WitnessIdentity,
+  options?: DialOptions,
+): Witness {
   const key = recordKey(configuration.name);
   const schedule = new IdSchedule();
-  const cluster = openCluster(configuration, () => schedule.request());
+  const cluster = openCluster(configuration, () => schedule.request(), options);
   const address = configuration.addresses.join(', ');
   const timedOut = failure('witness-timeout', { address });
   /** The last version that was seen. It lets a claim write without reading first. */

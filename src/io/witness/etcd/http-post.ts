@@ -27,6 +27,8 @@ export interface HttpResponse {
 
 /** A response with the pair's record has less than 1 kB. */
 const responseBytesMax = 64 << 10;
+/** A connection that is established after its request has ended serves a later one, and is still new then. */
+const answeredSockets = new WeakSet<object>();
 
 /** Never rejects. A request may reach etcd twice, so it must be safe to repeat. */
 export function httpPost(post: Post): Promise<Result<HttpResponse>> {
@@ -57,7 +59,8 @@ export function httpPost(post: Post): Promise<Result<HttpResponse>> {
         ...(token === undefined ? {} : { Authorization: token }),
       };
       sent = request(`${address.replace(/\/+$/, '')}${path}`, { method: 'POST', agent, headers }, (response) => {
-        if (sent?.reusedSocket === false) post.onConnect?.();
+        if (!answeredSockets.has(response.socket)) post.onConnect?.();
+        answeredSockets.add(response.socket);
         let text = '';
         response.setEncoding('utf8').on('error', onError);
         response.on('data', (chunk: string) => {

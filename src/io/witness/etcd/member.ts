@@ -2,11 +2,12 @@
  * The connection to one etcd member. It keeps its sockets open, logs in if there is a user, and renews the token when
  * etcd no longer accepts it. After a failure it reads the credentials again, so new files need no restart.
  */
-import { Agent } from 'node:http';
-import { Agent as TlsAgent } from 'node:https';
+import type { Agent } from 'node:http';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { Dialer } from '../dial/dialer.ts';
 import { type Credentials, readCredentials } from './credentials.ts';
 import { authenticate, type Call, interpretResponse } from './gateway.ts';
+import { createAgent } from './http-agent.ts';
 import { httpPost } from './http-post.ts';
 
 export interface Member {
@@ -32,7 +33,12 @@ const loginTimeoutMs = 5000;
  */
 const timeoutsPerToken = 3;
 
-export function openMember(address: string, credentialsDirectory: string, onConnect?: () => void): Member {
+export function openMember(
+  address: string,
+  credentialsDirectory: string,
+  dialer: Dialer,
+  onConnect?: () => void,
+): Member {
   let session: Session | undefined;
   let hasFailed = false;
   let timeouts = 0;
@@ -44,7 +50,11 @@ export function openMember(address: string, credentialsDirectory: string, onConn
     if (!credentials.ok) return credentials;
     if (credentials.value !== session?.credentials) {
       session?.agent.destroy();
-      session = { credentials: credentials.value, agent: createAgent(address, credentials.value), login: undefined };
+      session = {
+        credentials: credentials.value,
+        agent: createAgent(address, credentials.value.secureContext, dialer),
+        login: undefined,
+      };
     }
     return success(session);
   };
@@ -113,9 +123,4 @@ export function openMember(address: string, credentialsDirectory: string, onConn
       session?.agent.destroy();
     },
   };
-}
-
-function createAgent(address: string, { secureContext }: Credentials): Agent {
-  const options = { keepAlive: true, keepAliveMsecs: 30_000, maxFreeSockets: 2 };
-  return /^https:/i.test(address) ? new TlsAgent({ ...options, secureContext }) : new Agent(options);
 }

@@ -43,6 +43,7 @@ export const votes = { ack: 1, nack: 2 } as const;
 export const serverErrors = {
   none: 0,
   initRequired: 11,
+  invalidHeartbeat: 13,
   tieBreakerDiffers: 15,
   algorithmDiffers: 16,
   duplicateNodeId: 17,

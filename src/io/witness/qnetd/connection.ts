@@ -3,7 +3,7 @@
  * Until the client sends INIT, the connection belongs to no cluster and has no effect on any vote. Every way in which
  * a connection can end becomes a `Problem`.
  */
-import { connect, isIP, type Socket } from 'node:net';
+import type { Socket } from 'node:net';
 import { connect as connectTls, type PeerCertificate } from 'node:tls';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import { connectionProblem } from '../connection-problem.ts';
@@ -11,11 +11,9 @@ import { sourceId } from '../source-id.ts';
 import { type ClientMessage, decode, encode, messageBytesMax, type ServerMessage } from './codec.ts';
 import type { QnetdCredentials } from './credentials.ts';
 
-const defaultPort = 5403;
 /** The common name that corosync-qnetd-certutil gives to the server. The same CA signs every client's certificate. */
 const serverCommonName = 'Qnetd Server';
-const lookupTimeoutMs = 10_000;
-/** The longest wait for a reply. By then the server has dropped a member that it does not hear (see membership.ts). */
+/** The longest wait for a reply while the connection has no vote to lose. A new one then does better. */
 const replyTimeoutMs = 2000;
 const tcpKeepaliveMs = 1000;
 
@@ -30,33 +28,21 @@ export class Connection {
   #problem: Problem | undefined;
   #resolveEnded: (problem: Problem) => void = () => {};
   #replyTimer: NodeJS.Timeout | undefined;
+  #replyTimeoutMs = replyTimeoutMs;
   #unread: Buffer = Buffer.alloc(0);
   #sequence = 0;
   #isQnetd = false;
   #serverId: string | undefined;
 
-  /** @param address - is `HOST:PORT`, `[IPV6]:PORT`, or a host alone. */
-  constructor(address: string) {
+  /** @param address - is the configured address, to which `socket` is connected. */
+  constructor(address: string, socket: Socket) {
     this.#address = address;
     this.ended = new Promise((resolve) => {
       this.#resolveEnded = resolve;
     });
-    const [, host = address, port = defaultPort] =
-      /^\[(.+)\](?::(\d+))?$/.exec(address) ?? /^([^:]+):(\d+)$/.exec(address) ?? [];
     // TCP keepalives reveal that the server's machine has restarted while the connection was idle.
-    this.#socket = connect({
-      host,
-      port: Number(port),
-      noDelay: true,
-      keepAlive: true,
-      keepAliveInitialDelay: tcpKeepaliveMs,
-    });
+    this.#socket = socket.setKeepAlive(true, tcpKeepaliveMs);
     this.#listen(this.#socket);
-    if (isIP(host) === 0) this.#expectReply(lookupTimeoutMs);
-    this.#socket.once('lookup', () => {
-      this.#stopReplyTimer();
-      this.#expectReply();
-    });
   }
 
   get isOpen(): boolean {
@@ -131,6 +117,11 @@ export class Connection {
     return this.#sequence;
   }
 
+  /** Sets the time for which later requests wait for a reply. */
+  setReplyTimeout(timeoutMs: number): void {
+    this.#replyTimeoutMs = timeoutMs;
+  }
+
   /** Confirms the receipt of a vote. The server does not reply to this. */
   acknowledgeVote(sequence: number): void {
     this.#write(encode({ type: 'voteInfoReply' }, sequence));
@@ -141,8 +132,7 @@ export class Connection {
     if (this.#problem === undefined) {
       this.#problem = problem ?? this.#lost('closed by this node');
       // Replies may still be on their way. A closed socket would answer them with a reset, which the server logs.
-      const isOrderly = problem === undefined && !this.#socket.connecting;
-      if (isOrderly) {
+      if (problem === undefined) {
         this.#socket.end().unref();
         setTimeout(() => this.#socket.destroy(), replyTimeoutMs).unref();
       } else {
@@ -182,11 +172,11 @@ export class Connection {
     this.onMessages(decoded.messages);
   }
 
-  #expectReply(timeoutMs: number = replyTimeoutMs): void {
+  #expectReply(): void {
     if (!this.isOpen) return;
     this.#replyTimer ??= setTimeout(
       () => this.end(failure('witness-timeout', { address: this.#address }).problem),
-      timeoutMs,
+      this.#replyTimeoutMs,
     );
   }
 

@@ -8,11 +8,15 @@
  * server accepts the certificate, and whether another cluster uses the pair's name.
  */
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { connectionProblem } from '../connection-problem.ts';
+import type { Dialer } from '../dial/dialer.ts';
+import { endpointOf } from '../dial/endpoint.ts';
 import { serverErrors } from './codec.ts';
 import { Connection } from './connection.ts';
 import { credentialsReader, type QnetdCredentials } from './credentials.ts';
 import { initMessage, type Member, refusalProblem } from './member.ts';
 
+const defaultPort = 5403;
 /** The server closes a connection that has not joined after 180 s. */
 const spareRenewalMs = 120_000;
 
@@ -24,6 +28,7 @@ interface Spare {
 
 export class Connector {
   readonly #member: Member;
+  readonly #dialer: Dialer;
   readonly #readCredentials: () => Result<QnetdCredentials>;
   readonly #connections = new Set<Connection>();
   #spare: Spare | undefined;
@@ -32,7 +37,8 @@ export class Connector {
   #renewals = 0;
   #isClosed = false;
 
-  constructor(member: Member, credentialsDirectory: string) {
+  constructor(member: Member, credentialsDirectory: string, dialer: Dialer) {
+    this.#dialer = dialer;
     this.#member = member;
     this.#readCredentials = credentialsReader(credentialsDirectory, member.name);
   }
@@ -78,6 +84,7 @@ export class Connector {
 
   close(): void {
     this.#isClosed = true;
+    this.#dialer.close();
     for (const connection of this.#connections) connection.end();
   }
 
@@ -121,12 +128,14 @@ export class Connector {
   async #openPlain(name: string = this.#member.name): Promise<Result<Connection>> {
     const { address } = this.#member;
     if (this.#isClosed) return failure('witness-closed');
+    const { host, port = defaultPort } = endpointOf(address);
     let connection: Connection;
     try {
-      connection = new Connection(address);
+      connection = new Connection(address, await this.#dialer.dial(host, port));
     } catch (error) {
-      return failure('witness-connection-failed', { address, reason: (error as Error).message });
+      return { ok: false, problem: connectionProblem(error as Error, address) };
     }
+    if (this.#isClosed) return connection.end(failure('witness-closed').problem);
     this.#connections.add(connection);
     void connection.ended.then(() => this.#connections.delete(connection));
     const greeted = await connection.greet(name);

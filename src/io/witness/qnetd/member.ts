@@ -4,6 +4,7 @@
  */
 import { createHash } from 'node:crypto';
 import { failure, type Problem } from '../../../core/base/result.ts';
+import { qnetdTiming } from '../../../core/config/runtime/qnetd-timing.ts';
 import type { WitnessIdentity } from '../../../ports/witness.ts';
 import { type ClientMessage, type RingId, serverErrors } from './codec.ts';
 
@@ -14,10 +15,19 @@ export interface Member {
   readonly nodeId: number;
   readonly nodeIds: readonly [number, number];
   readonly heartbeatMs: number;
+  /** The interval between echoes. The server counts a silence from the last one that it has received. */
+  readonly echoMs: number;
+  readonly replyTimeoutMs: number;
 }
 
-/** The shortest interval that qnetd accepts by default. It drops a member after 1.5 intervals without a message. */
-const heartbeatMs = 1000;
+const echoMs = 300;
+/** A member gives up its connection only this long after the server would have dropped it. */
+const replyMarginMs = 500;
+
+export function memberTimes(deadtimeMs: number): Pick<Member, 'heartbeatMs' | 'echoMs' | 'replyTimeoutMs'> {
+  const { heartbeatMs, dropMs } = qnetdTiming(deadtimeMs);
+  return { heartbeatMs, echoMs, replyTimeoutMs: dropMs + replyMarginMs };
+}
 
 /**
  * The node IDs are derived from both node names, and the first is the tie-breaker. The server refuses a client whose
@@ -31,7 +41,7 @@ export function memberOf(address: string, name: string, { self, peer }: WitnessI
     name,
     nodeId: base + 1 + nodes.indexOf(self.toLowerCase()),
     nodeIds: [base + 1, base + 2],
-    heartbeatMs,
+    ...memberTimes(0),
   };
 }
 

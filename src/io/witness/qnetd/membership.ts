@@ -12,9 +12,8 @@ import { type ClientMessage, type ServerMessage, serverErrors, votes } from './c
 import type { Connection } from './connection.ts';
 import { initMessage, type Member, refusalProblem, ringOf } from './member.ts';
 
-/** The server drops a member that is silent for 1.5 heartbeat intervals. These pauses are shares of one. */
-const echoShare = 0.3;
-const initRetryShare = 0.1;
+/** The pause before a refused INIT is repeated, as a share of the interval between echoes. */
+const initRetryShare = 1 / 3;
 /** The most echoes that one claim sends to hurry the server's replies (see `#receive`). */
 const extraEchoesMax = 8;
 
@@ -154,14 +153,15 @@ export class Membership {
   #handleInitReply(error: number | undefined): void {
     clearTimeout(this.#timer);
     if (error === serverErrors.none) {
+      this.#connection?.setReplyTimeout(this.#member.replyTimeoutMs);
       if (this.#phase === 'duplicate') this.#connection?.send(...this.#optionAndLists());
       this.#phase = 'joined';
-      this.#timer = setInterval(() => this.#connection?.send({ type: 'echo' }), echoShare * this.#member.heartbeatMs);
+      this.#timer = setInterval(() => this.#connection?.send({ type: 'echo' }), this.#member.echoMs);
     } else if (error === serverErrors.duplicateNodeId) {
       this.#phase = 'duplicate';
       this.#timer = setTimeout(
         () => this.#connection?.send(initMessage(this.#member)),
-        initRetryShare * this.#member.heartbeatMs,
+        initRetryShare * this.#member.echoMs,
       );
     } else {
       this.#end(refusalProblem(this.#member, error));

@@ -7,23 +7,26 @@
  * connected peer, so `seize` is the same as `claim`.
  */
 import { failure, type Problem } from '../../../core/base/result.ts';
+import { qnetdTiming } from '../../../core/config/runtime/qnetd-timing.ts';
 import type { WitnessConfiguration } from '../../../core/config/runtime/witness.ts';
 import { asksForVote, type WitnessAnswer, type WitnessRequest } from '../../../core/lease/witness-request.ts';
 import type { Witness, WitnessIdentity } from '../../../ports/witness.ts';
+import { Dialer, type DialOptions } from '../dial/dialer.ts';
+import { serverErrors } from './codec.ts';
 import { Connector } from './connector.ts';
-import { type Member, memberOf } from './member.ts';
+import { type Member, memberOf, memberTimes } from './member.ts';
 import { Membership } from './membership.ts';
 import { TrialMembership } from './trial-membership.ts';
 
-/** A node that has not claimed for this long leaves, so a hung daemon cannot keep the vote. Claims are at most 2.5 s apart. */
-const claimGapMaxMs = 5000;
 /**
  * A restarted server gives the vote to the first node that returns. The holder retries quickly and the loser joins late,
  * so that the resources stay where they are. Safety does not depend on this.
  */
 const rejoinMs = { holderInterval: 100, loserDelay: 500 };
 
-export interface QnetdOptions {
+export interface QnetdOptions extends DialOptions {
+  /** Each new membership takes its times from this. Without it, they are the shortest. */
+  readonly deadtimeMs?: () => number;
   /** Competes for the trial vote. Only one process of a node can do that. */
   readonly joinsTrial?: boolean;
 }
@@ -34,13 +37,20 @@ export function openQnetd(
   options: QnetdOptions = {},
 ): Witness {
   const member = memberOf(configuration.addresses[0] ?? '', configuration.name, identity);
-  return new QnetdWitness(member, new Connector(member, configuration.credentialsDirectory), options);
+  return new QnetdWitness(
+    member,
+    new Connector(member, configuration.credentialsDirectory, new Dialer(options)),
+    options,
+  );
 }
 
 class QnetdWitness implements Witness {
   readonly #member: Member;
   readonly #connector: Connector;
   readonly #trial: TrialMembership | undefined;
+  readonly #deadtimeMs: () => number;
+  /** The server's `heartbeat_interval_max` is below the interval that the deadtime calls for. */
+  #isHeartbeatLimited = false;
   #membership: Membership | undefined;
   /** The last answer to a claim, while the node keeps claiming. */
   #lastHolder: string | undefined;
@@ -51,7 +61,8 @@ class QnetdWitness implements Witness {
   #previousAnswer: Promise<unknown> = Promise.resolve();
   #isClosed = false;
 
-  constructor(member: Member, connector: Connector, { joinsTrial }: QnetdOptions) {
+  constructor(member: Member, connector: Connector, { joinsTrial, deadtimeMs = () => 0 }: QnetdOptions) {
+    this.#deadtimeMs = deadtimeMs;
     this.#member = member;
     this.#connector = connector;
     this.#trial = joinsTrial === true ? new TrialMembership(member, connector) : undefined;
@@ -71,7 +82,9 @@ class QnetdWitness implements Witness {
     const finished = this.#previousAnswer.then(async () => {
       const answer = await Promise.race([isClaim ? this.#claim(() => hasTimedOut) : this.#check(), timeout]);
       clearTimeout(timer);
-      if (isClaim && !this.#isClosed) this.#leaveTimer = setTimeout(() => this.#leave(), claimGapMaxMs);
+      // A hung daemon must not keep the vote.
+      const { claimGapMs } = qnetdTiming(this.#deadtimeMs());
+      if (isClaim && !this.#isClosed) this.#leaveTimer = setTimeout(() => this.#leave(), claimGapMs);
       return this.#withContinuity(answer);
     });
     this.#previousAnswer = finished;
@@ -107,7 +120,9 @@ class QnetdWitness implements Witness {
     let answer = await this.#join().claim();
     // An idle connection may have been dead for some time. That says nothing about a new one.
     const isLost = !answer.ok && answer.problem.code === 'qnetd-connection-lost';
-    if (isLost && !hasTimedOut() && !this.#isClosed) answer = await this.#join().claim();
+    const isLimited = !answer.ok && answer.problem.fields['error'] === serverErrors.invalidHeartbeat;
+    this.#isHeartbeatLimited ||= isLimited;
+    if ((isLost || isLimited) && !hasTimedOut() && !this.#isClosed) answer = await this.#join().claim();
     if (answer.ok) this.#lastHolder = answer.holder;
     return answer;
   }
@@ -117,7 +132,8 @@ class QnetdWitness implements Witness {
     if (this.#membership?.hasEnded === false) return this.#membership;
     clearTimeout(this.#rejoinTimer);
     const delayMs = this.#lastHolder === 'peer' ? rejoinMs.loserDelay : 0;
-    this.#membership = new Membership(this.#member, this.#connector.take(), delayMs, () => {
+    const member = this.#isHeartbeatLimited ? this.#member : { ...this.#member, ...memberTimes(this.#deadtimeMs()) };
+    this.#membership = new Membership(member, this.#connector.take(), delayMs, () => {
       if (this.#lastHolder === 'self') this.#rejoinTimer = setTimeout(() => this.#join(), rejoinMs.holderInterval);
     });
     return this.#membership;

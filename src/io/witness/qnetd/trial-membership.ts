@@ -13,7 +13,7 @@ import type { Member } from './member.ts';
 import { Membership } from './membership.ts';
 
 /** Nothing waits for the server to drop this member, so it can send few messages. */
-const heartbeatMs = 8000;
+const times = { heartbeatMs: 8000, echoMs: 2400 };
 /** How much longer than the check the trial may take. A claim would have to wait for it. */
 const graceMs = 50;
 /** A server that passes this many checks in a row, and ends the trial each time, does not permit one. */
@@ -29,7 +29,7 @@ export class TrialMembership {
     const name = member.name.replace(/[a-z](?=[^a-z]*$)/i, (letter) =>
       letter === letter.toLowerCase() ? letter.toUpperCase() : letter.toLowerCase(),
     );
-    this.#member = name === member.name ? undefined : { ...member, name, heartbeatMs };
+    this.#member = name === member.name ? undefined : { ...member, name, ...times };
     this.#connector = connector;
   }
 

@@ -48,7 +48,13 @@ describe('a service address', () => {
   const at = (index: number, address: string) => ({ index, address, prefixLength: 24 });
   const view = {
     devices: [device(2, 'eth0'), device(3, 'eth1')],
-    addresses: [at(2, '192.0.2.6'), at(2, '192.0.2.100'), at(2, 'fd00::6'), at(3, '198.51.100.100')],
+    addresses: [
+      at(2, '192.0.2.6'),
+      at(2, '192.0.2.100'),
+      at(2, 'fd00::100'),
+      at(2, 'fd00::6'),
+      at(3, '198.51.100.100'),
+    ],
     routes: [{ index: 2, destination: '0.0.0.0', prefixLength: 0, viaGateway: true, metric: 0 }],
   };
   const machineAddresses = () => permanentAddresses(view);
@@ -61,8 +67,11 @@ describe('a service address', () => {
     },
   );
 
-  it.each(['192.0.2.100/24/eth0', '198.51.100.100/24/eth1'])('%s may be configured while its group runs', (word) => {
-    const found = spots(parse({ haresources: `node1 ${word}\n` }, { machineAddresses }));
-    expect(found.join(' ')).not.toContain('machines-own');
-  });
+  it.each(['192.0.2.100/24/eth0', '198.51.100.100/24/eth1', 'IPv6addr::fd00::100/64'])(
+    '%s may be configured while its group runs',
+    (word) => {
+      const found = spots(parse({ haresources: `node1 ${word}\n` }, { machineAddresses }));
+      expect(found.join(' ')).not.toContain('machines-own');
+    },
+  );
 });

@@ -22,6 +22,7 @@ async function joined() {
     ended: new Promise(() => undefined),
     onMessages: (_messages: readonly ServerMessage[]): void => undefined,
     send: () => ++sequence,
+    setReplyTimeout: () => undefined,
     acknowledgeVote: () => undefined,
     end: () => undefined,
   };

@@ -23,6 +23,7 @@ export interface QnetdOptions {
   readonly hasPriority?: boolean;
   /** By default the server drops a member after 1.5 s of silence, which a stalled machine can cause. */
   readonly keepsSilentMembers?: boolean;
+  readonly heartbeatMaxMs?: number;
   readonly tls?: 'req' | 'off';
   readonly commonName?: string;
   readonly isExpired?: boolean;
@@ -135,6 +136,7 @@ export async function startQnetd(options: QnetdOptions = {}): Promise<QnetdServe
     async start() {
       const settings = `nss_db_dir=${options.copyOf?.directory ?? directory},lock_file=${join(directory, 'lock')},local_socket_file=${socket}`;
       const words = ['-f', '-l', host, '-p', String(port), '-s', options.tls ?? 'req', '-S', settings];
+      if (options.heartbeatMaxMs) words.push('-S', `heartbeat_interval_max=${options.heartbeatMaxMs}`);
       if (options.keepsSilentMembers) words.push('-S', 'dpd_enabled=off');
       child = spawn('corosync-qnetd', words, { stdio: ['ignore', 'ignore', 'pipe'], detached: options.hasPriority });
       if (options.hasPriority && child.pid !== undefined) raiseStartPriority(child.pid);

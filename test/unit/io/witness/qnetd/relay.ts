@@ -7,6 +7,8 @@ export interface Relay {
   readonly address: string;
   /** The present connections pass nothing more, not even their end. To the server, the node is frozen or has no power. */
   silence(): void;
+  /** Holds back all data for this time, as TCP does while packets are lost. */
+  interrupt(durationMs: number): Promise<void>;
   /** Like `silence`, but the node learns that its connections have ended. */
   resetClients(): void;
   /** Ends the silent connections at the server, as the server does when their timeout expires. */
@@ -18,11 +20,15 @@ export interface Relay {
 
 export async function startRelay(first: { host: string; port: number }, delayMs = 0): Promise<Relay> {
   let target = first;
+  let interruption = Promise.resolve();
   const links: { client: Socket; server: Socket; isSilent: boolean }[] = [];
   const listener = createServer({ noDelay: true }, (client) => {
     const link = { client, server: connect({ host: target.host, port: target.port, noDelay: true }), isSilent: false };
     links.push(link);
-    const pass = (action: () => void): void => void sleep(delayMs).then(() => link.isSilent || action());
+    const pass = (action: () => void): void =>
+      void sleep(delayMs)
+        .then(() => interruption)
+        .then(() => link.isSilent || action());
     const forward = (from: Socket, to: Socket): void => {
       from.on('data', (bytes) => pass(() => to.write(bytes)));
       from.on('close', () => pass(() => to.end()));
@@ -38,6 +44,10 @@ export async function startRelay(first: { host: string; port: number }, delayMs 
   return {
     address: `127.0.0.1:${(listener.address() as AddressInfo).port}`,
     silence,
+    interrupt(durationMs) {
+      interruption = sleep(durationMs);
+      return interruption;
+    },
     resetClients() {
       silence();
       for (const { client } of links) client.destroy();

@@ -27,10 +27,15 @@ async function openPair(
   server: QnetdServer,
   context: TestContext,
   delayMs = 0,
+  deadtimeMs = 1000,
 ): Promise<{ name: string; alpha: Witness; beta: Witness; relay: Relay }> {
   const configuration = server.configurationFor(`pair${++pairs}`);
   const relay = await startRelay(server, delayMs);
-  const alpha = openQnetd({ ...configuration, addresses: [relay.address] }, { self: 'alpha', peer: 'beta' });
+  const alpha = openQnetd(
+    { ...configuration, addresses: [relay.address] },
+    { self: 'alpha', peer: 'beta' },
+    { deadtimeMs: () => deadtimeMs },
+  );
   const beta = openQnetd(configuration, { self: 'beta', peer: 'alpha' });
   context.onTestFinished(() => {
     for (const part of [alpha, beta, relay]) part.close();
@@ -156,6 +161,20 @@ describe("qnetd's vote", () => {
     relay.silence();
     alpha.close();
     await wins(beta);
+  });
+
+  it.concurrent('survives a loss of packets and a pause of the claims that are short for the deadtime', async (context) => {
+    const { alpha, beta, relay } = await openPair(stockServer, context, 0, 600_000);
+    await wins(alpha);
+    expect(await holderAfter(beta, 'claim')).toBe('peer');
+    await relay.interrupt(5500);
+    expect(await alpha.ask('claim', 60_000)).toEqual(unbroken);
+  });
+
+  it.concurrent('is given by a server that refuses the heartbeat interval of a long deadtime', async (context) => {
+    const limited = await startQnetd({ heartbeatMaxMs: 2000 });
+    context.onTestFinished(() => limited.close());
+    await wins((await openPair(limited, context, 0, 30_000)).alpha);
   });
 
   it.concurrent('is reached over a link on which a handshake takes longer than a request may', async (context) => {
