@@ -65,11 +65,14 @@ async function startWitness(kind: WitnessKind, lab: Lab, host: string): Promise<
   await execOrThrow('ip', ['-batch', '-'], `${setUp.join('\n')}\n`);
   const server = await startServer(kind, host);
   const configuration = await server.configurationFor('lab');
-  const folder = configuration.credentialsDirectory;
+  installCredentials(lab, configuration);
+  return { server, line: `${witnessLine(configuration)}\n` };
+}
+
+export function installCredentials(lab: Lab, { credentialsDirectory: folder }: WitnessConfiguration): void {
   for (const node of lab.hosts)
     for (const name of readdirSync(folder).filter((one) => one === 'user' || one.endsWith('.pem')))
       node.writeFile(`witness/${name}`, readFileSync(join(folder, name), 'utf8'), 0o600);
-  return { server, line: `${witnessLine(configuration)}\n` };
 }
 
 type Facts = Partial<Pick<StatusReport, 'protection' | 'witness'>>;

@@ -7,6 +7,7 @@ import { sleep } from '../../../../src/demo/lab/machine.ts';
 import { seedAddress } from '../../../../src/demo/lab/seed.ts';
 import { keepJournals } from '../keep-journals.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
+import { connectionsTest } from './connections.ts';
 import * as failures from './failures.ts';
 import { missingServer, planWitnessNetwork, witnessKinds } from './server.ts';
 import { Trial, type TrialOptions } from './trial.ts';
@@ -46,7 +47,7 @@ export function witnessTests(deadtimeMs: number): LabTest[] {
     names
       .filter((name) => mode === 'crm' || name !== maintenance)
       .flatMap((name) => witnessKinds.map((kind) => caseTest(name, { kind, mode, deadtimeMs })));
-  return [observerTest(deadtimeMs), ...inMode('haresources'), ...inMode('crm')];
+  return [observerTest(deadtimeMs), connectionsTest, ...inMode('haresources'), ...inMode('crm')];
 }
 
 /** With this deadtime, the node that serves has three seconds in which to get the vote. */
