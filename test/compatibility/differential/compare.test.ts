@@ -45,10 +45,22 @@ describe('the comparison', () => {
     expect(kinds(seen(calls), seen(calls.toReversed()))).toEqual([]);
   });
 
-  it('finds another timeout and another environment, but accepts other node IDs and instance numbers', () => {
+  it('finds another timeout and another environment, but accepts other node IDs', () => {
     const start = (meta: string): Observation => seen([call('node1 ip start', meta)]);
     expect(kinds(start('timeout=1|name=start|'), start('timeout=2|'))).toEqual(['timeout', 'environment']);
-    expect(kinds(start('on_node_uuid=1|list=a:0 b:1 |'), start('list=b:0 a:1|on_node_uuid=x|'))).toEqual([]);
+    expect(kinds(start('on_node_uuid=1|'), start('on_node_uuid=x|'))).toEqual([]);
+    for (const other of ['list=|', 'list=  |', ''])
+      expect(kinds(start('list= |'), start(other))).toEqual(['environment']);
+  });
+
+  it('accepts exchanged instance numbers only in an anonymous clone, and only in all lists at once', () => {
+    const stop = (isUnique: boolean, nodes: string, stopping: string): Observation => {
+      const lists = `notify_active_resource=a:0 a:1|notify_active_uname=${nodes}|notify_stop_resource=${stopping}|`;
+      return seen([call('node1 a stop', `globally_unique=${isUnique}|${lists}`)]);
+    };
+    expect(kinds(stop(false, 'x y', 'a:0'), stop(false, 'y x', 'a:1'))).toEqual([]);
+    expect(kinds(stop(false, 'x y', 'a:0'), stop(false, 'y x', 'a:0'))).toEqual(['environment']);
+    expect(kinds(stop(true, 'x y', 'a:0'), stop(true, 'y x', 'a:1'))).toEqual(['environment', 'environment']);
   });
 
   it('overlooks a healthy monitor between two changes, but not the last one or a failed one', () => {

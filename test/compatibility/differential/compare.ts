@@ -1,4 +1,5 @@
 /** Compares what a story made Pacemaker and Pairbeat do. All of it is pure. */
+import { differingVariables, parseEnvironment } from './environment.ts';
 import type { Observation, StepObservation } from './observation.ts';
 import { orderedPairs, type Story } from './story.ts';
 
@@ -24,8 +25,6 @@ interface Call {
 const upward = ['start', 'promote'];
 const downward = ['stop', 'demote'];
 const changes = [...upward, ...downward, 'migrate_to', 'migrate_from'];
-/** Each cluster chooses these for itself, so only their presence counts. */
-const arbitrary = ['on_node_uuid', 'clone'];
 
 export function compare(story: Story, pacemaker: Observation, pairbeat: Observation): Difference[] {
   const pairs = orderedPairs(story);
@@ -75,12 +74,10 @@ function onlyInOne(pacemaker: readonly string[], pairbeat: readonly string[]): s
 
 function compareMeta(their: Call, our: Call): Finding[] {
   const shown = (value: string | undefined): string => (value === undefined ? 'unset' : `"${value}"`);
-  return [...new Set([...their.meta.keys(), ...our.meta.keys()])]
-    .filter((name) => their.meta.get(name) !== our.meta.get(name))
-    .map((name) => [
-      name === 'timeout' ? 'timeout' : 'environment',
-      `${name} is ${shown(our.meta.get(name))}, in Pacemaker ${shown(their.meta.get(name))}: ${our.label}`,
-    ]);
+  return differingVariables(their.meta, our.meta).map((name) => [
+    name === 'timeout' ? 'timeout' : 'environment',
+    `${name} is ${shown(our.meta.get(name))}, in Pacemaker ${shown(their.meta.get(name))}: ${our.label}`,
+  ]);
 }
 
 /** Whether the sequence of two calls is a promise. Otherwise it is an accident of one run. */
@@ -120,7 +117,7 @@ function callsOf(log: readonly string[]): Call[] {
   const calls = log.flatMap((line, begin): Call[] => {
     const [edge, node = '', resource = '', action = '', ...rest] = line.split(' ');
     if (edge !== 'begin') return [];
-    const meta = metaOf(rest.join(' '));
+    const meta = parseEnvironment(rest.join(' '));
     const next = log.findIndex((other, at) => at > begin && other.includes(` ${node} ${resource} ${action} `));
     const hasEnded = log[next]?.startsWith('end ') === true;
     const code = hasEnded ? log[next]!.split(' ')[4]! : 'killed';
@@ -142,19 +139,4 @@ function callsOf(log: readonly string[]): Call[] {
       counts.set(call.label, count);
       return count === 1 ? call : { ...call, label: `${call.label} (${count})` };
     });
-}
-
-/** Lists are sorted and lose their instance numbers. An empty variable counts as unset. */
-function metaOf(text: string): Map<string, string> {
-  const meta = new Map<string, string>();
-  for (const entry of text.split('|')) {
-    const [, name, value = ''] = /^(\w+)=(.*)$/.exec(entry) ?? [];
-    const words = value
-      .replace(/:\d+\b/g, '')
-      .split(' ')
-      .filter(Boolean)
-      .sort();
-    if (name !== undefined && words.length > 0) meta.set(name, arbitrary.includes(name) ? 'set' : words.join(' '));
-  }
-  return meta;
 }

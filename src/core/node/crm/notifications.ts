@@ -168,6 +168,9 @@ const oldNames: Partial<Record<(typeof notificationKinds)[number], string>> = {
   unpromoted: 'slave',
 };
 
+/** In Pacemaker an empty list is one space, and the stock pgsql agent compares with exactly that. */
+const listOf = (words: readonly string[]): string => words.join(' ') || ' ';
+
 /**
  * Returns the variables as agents read them: for each kind, a list of instances and a parallel list of nodes. The roles
  * also appear under their old names, master and slave.
@@ -180,8 +183,9 @@ function variablesOf(state: NodeState, group: GroupState, notification: CrmNotif
     // knows.
     const entries = (notification[kind] ?? []).map((entry) => entry.split('@'));
     for (const name of [kind, oldNames[kind] ?? kind]) {
-      variables[`notify_${name}_resource`] = entries.map(([instance]) => nameOf(instance)).join(' ');
-      variables[`notify_${name}_uname`] = entries.map(([, node]) => node).join(' ');
+      if (kind !== 'available')
+        variables[`notify_${name}_resource`] = listOf(entries.map(([instance]) => nameOf(instance)));
+      if (kind !== 'inactive') variables[`notify_${name}_uname`] = listOf(entries.map(([, node = '']) => node));
     }
   }
   return variables;

@@ -67,8 +67,8 @@ async function record(
   const meta = (name: string): string => environment[metaPrefix + name] ?? '';
   const action = args[0] === 'monitor' && Number(meta('interval')) === 0 ? 'probe' : args[0]!;
   const call = `${node} ${resource} ${action} ${++shared.lastPid}`;
-  const variables = Object.entries(environment).filter(([name]) => name.startsWith(metaPrefix));
-  shared.log += `begin ${call} ${variables.map(([name, value]) => `${name.slice(metaPrefix.length)}=${value}|`).join('')}\n`;
+  const variables = Object.entries(environment).filter(([name]) => /^(OCF_|HA_|PCMK_|LANG$|LC_|PATH$)/.test(name));
+  shared.log += `begin ${call} ${variables.map(([name, value]) => `${name.replace(metaPrefix, '')}=${value}|`).join('')}\n`;
   const key = `${node}.${resource}.${action}`;
   const fault = shared.faults.get(key);
   if (fault?.repeat === 'once') shared.faults.delete(key);

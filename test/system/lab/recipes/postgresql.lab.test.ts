@@ -89,7 +89,20 @@ async function killAllProcesses(context: LabTestContext): Promise<void> {
   }
 }
 
+/** The stock agent refuses to start a former primary, unless it was told at its demotion that no replica was left. */
+async function stopAndStartPair(context: LabTestContext): Promise<void> {
+  for (const needed of postgresql.needs) if (!existsSync(needed)) context.skip(`${needed} is not installed`);
+  const scene = await openDatabase(context, postgresql, undefined, { deadtimeMs: 60_000 });
+  const [primary, replica] = await inSync(scene, postgresql);
+  await query(primary, 'insert into ledger values (1)');
+  for (const host of [replica, primary]) await scene.pair.stop(host);
+  await scene.pair.startBoth();
+  const [next] = await inSync(scene, postgresql);
+  expectEqual(await query(next, 'select number from ledger'), '1', 'the data after the start');
+}
+
 export const postgresqlTests: readonly LabTest[] = [
+  labTest('recipe: postgresql starts again after a clean stop of both nodes', stopAndStartPair, 1_800_000),
   labTest('recipe: postgresql keeps running when all processes of Pairbeat are killed', killAllProcesses, 1_800_000),
   databaseTest(postgresql),
   databaseTest({

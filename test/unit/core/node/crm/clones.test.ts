@@ -412,7 +412,7 @@ describe('a clone with notify=true', () => {
       notify_promote_resource: expect.stringMatching(/^db:[01]$/),
       notify_slave_uname: expect.stringMatching(/node1 node2|node2 node1/),
       notify_unpromoted_uname: expect.stringMatching(/node1 node2|node2 node1/),
-      notify_master_uname: '',
+      notify_master_uname: ' ',
       notify_available_uname: 'node1 node2',
       notify_all_uname: 'node1 node2',
     });
@@ -436,8 +436,8 @@ describe('a clone with notify=true', () => {
     const metaAttributes = pair.rounds(60).nodes.node1.ofType('operation').at(-1)?.operation.metaAttributes;
     expect(metaAttributes).toMatchObject({
       notify_stop_uname: 'node1',
-      notify_slave_uname: '',
-      notify_unpromoted_uname: '',
+      notify_slave_uname: ' ',
+      notify_unpromoted_uname: ' ',
     });
   });
 });
