@@ -326,6 +326,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'network-managers',
+    purpose: 'Recovery beside keepalived when network managers restart',
+    tier: 'release',
+    program: program('compatibility/network-managers/run.ts'),
+    needs: ['hosts', 'witnesses'],
+    load: 'waits',
+  },
+  {
     name: 'story',
     purpose: 'A web site on PostgreSQL, through failures and upgrades',
     tier: 'release',

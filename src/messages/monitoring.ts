@@ -43,17 +43,31 @@ export const monitoringMessages = {
     what: '{group} has failed {failures} times within {windowMs} ms on this node; last failure: {reason}.',
     meaning: 'It is stopped on this node, and {peer} may run it.',
     advice:
-      'Find the cause of the failures, then run "pairbeat cleanup {group}" here. Until then it cannot run on this node.',
+      'Find the cause of the failures, then run "pairbeat cleanup {group}" here. Until then it runs here only if {peer} cannot run it.',
   },
   'monitor-nobody-else': {
     what: '{group} has failed {failures} times within {windowMs} ms on this node, and {peer} cannot run it; last failure: {reason}.',
-    meaning: 'This node keeps restarting it, at most at that rate, until {peer} can take it over.',
+    meaning: 'This node keeps restarting it, with pauses of up to 30 s, until {peer} can take it over.',
     advice: 'Find the cause of the failures, and bring {peer} back.',
   },
   'group-runs-nowhere': {
     what: '{group} is not running on any node: it has failed here[ ({reason})] and on {peer}.',
-    meaning: 'While both nodes are online, neither retries it automatically.',
-    advice: 'Fix the cause, then run "pairbeat cleanup {group}" on the node that should run it.',
+    meaning: 'In haresources mode, both nodes retry it, with pauses of up to 30 s.',
+    advice: 'Fix the cause. To retry it at once, run "pairbeat cleanup {group}" on the node that should run it.',
+  },
+  'group-retried': { what: '{group} is not running on any node, so this node tries it again.' },
+  'network-resource-lost': {
+    what: '{resources} of {group} has vanished from the network configuration of this node.',
+    meaning: 'It is restored as soon as its device is usable. This does not count as a failure.',
+  },
+  'network-resource-restored': { what: '{resource} of {group} has been restored.' },
+  'network-resource-waits': {
+    what: '{resources} of {group} cannot be restored: its device is missing or down, or lacks the necessary network.',
+    meaning: 'It is restored as soon as that is possible.',
+    advice: 'Check the device with "ip address show", and the log of the network manager.',
+  },
+  'device-returned': {
+    what: 'The device of {group} is usable again, so its failed start on this node no longer counts.',
   },
   'group-unmanaged': {
     what: '{who} has made {group} unmanaged. The cluster does not monitor or move it until "pairbeat manage {group}".',

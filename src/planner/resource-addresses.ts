@@ -17,14 +17,18 @@ type Parameters = Readonly<Record<string, string>>;
  * `address` is run by the built-in agent. `clusterAddress` is one instance's share of an address that both nodes answer
  * (CLUSTERIP). `watchedAddress` is run by a script, and only watched.
  */
-type AddressFields = Pick<CrmResource, 'address' | 'clusterAddress' | 'watchedAddress'>;
+type AddressFields = Pick<CrmResource, 'address' | 'clusterAddress' | 'watchedAddress' | 'watchedRoute'>;
 
-/** Returns the fields that describe the resource's address to the daemon. They are empty for any other resource. */
+/** Returns the fields that describe the resource's address or route to the daemon. They are empty for any other resource. */
 export function addressFieldsOf(
   agent: AgentName,
   parameters: Parameters,
   instance: CloneInstance | undefined,
 ): AddressFields {
+  if (agent.class === 'ocf' && agent.type === 'Route') {
+    const { destination = '', device = '', gateway = '' } = parameters;
+    return { watchedRoute: { destination, device, gateway } };
+  }
   // `clonedAddress` recognizes an instance of a globally unique clone, and gives it either an address of its own or a
   // share. If it gives no `address`, the resource is tried as a plain address, so a share may have both fields.
   const { address = builtInAddress(agent, parameters), clusterAddress } =

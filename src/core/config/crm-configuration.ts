@@ -41,6 +41,8 @@ export interface CrmResource {
    * device.
    */
   readonly watchedAddress?: string;
+  /** The route of a `Route` resource, which the daemon watches in the kernel. */
+  readonly watchedRoute?: WatchedRoute;
   /** One part of an address that both nodes serve, in the syntax of `CLUSTERIP` in haresources. */
   readonly clusterAddress?: string;
   /** Maintenance, or `is-managed=false`: the resource keeps running when the daemon stops, crashes or hangs. */
@@ -63,6 +65,13 @@ export interface CrmResource {
   readonly skipsUnfencing?: true;
   /** The age at which a failure expires. If absent, a failure counts until a cleanup. */
   readonly failureTimeoutMs?: number;
+}
+
+/** The device or the gateway may be empty. */
+export interface WatchedRoute {
+  readonly destination: string;
+  readonly device: string;
+  readonly gateway: string;
 }
 
 export interface CrmMonitor {

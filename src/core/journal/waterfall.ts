@@ -60,7 +60,7 @@ export interface Episode {
   readonly starts: Map<string, Start>;
   readonly unprotected: boolean;
   readonly lastUs: Microseconds;
-  /** The node started with nothing to run. Starts that a later configuration causes do not belong to this episode. */
+  /** The node started with nothing to run, or has given a group up. Later starts do not belong to this episode. */
   readonly isOver?: true;
   /**
    * The name of the recording node, once a `boot` record has been read. It shows whether this node is the giver in a
@@ -125,6 +125,15 @@ function openedBy(record: FailoverRecord, current: Episode | undefined): Episode
         { ...opened, kind: 'failure', from: record.peer ?? current?.from ?? '', zeroUs: record.us },
         record,
       );
+    case 'givenUp':
+      return {
+        ...opened,
+        kind: 'failure',
+        from: record.from,
+        zeroUs: record.failedUs,
+        firstStartUs: record.us,
+        isOver: true,
+      };
     case 'peerSilent':
       return { ...opened, kind: 'crash', from: record.node, zeroUs: record.lastHeardUs, silentUs: record.us };
     case 'handoverRequested': {
@@ -146,7 +155,7 @@ function isAfterFailure({ evidence }: Extract<FailoverRecord, { kind: 'start' }>
 
 /** Returns whether the start continues a takeover after a failure, with the next resource or another group. */
 function continues(current: Episode | undefined, record: Extract<FailoverRecord, { kind: 'start' }>): boolean {
-  return current?.kind === 'failure' && record.us - current.lastUs < pauseUs;
+  return current?.kind === 'failure' && current.isOver !== true && record.us - current.lastUs < pauseUs;
 }
 
 /** A start does not belong to the episode if this node was the giver, or if all its starts finished long ago. */

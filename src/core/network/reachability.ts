@@ -34,7 +34,24 @@ export interface GroupReachability {
   readonly missing: readonly number[];
 }
 
+/**
+ * Whether an address or route could be added now. `doubtful` is for an IPv6 address on a device without a link-local
+ * address, where a network manager may have turned IPv6 off.
+ */
+export type DeviceReadiness = 'ready' | 'doubtful' | 'unusable';
+
+export interface ResourceCondition {
+  readonly key: string;
+  /** The resource as it is written. */
+  readonly resource: string;
+  readonly readiness: DeviceReadiness;
+  /** It is always false for the addresses that `GroupReachability.missing` covers. */
+  readonly isAbsent: boolean;
+}
+
 export interface NetworkReachability {
+  /** The addresses and routes that are absent or not ready (conditions.ts). Older journals lack the list. */
+  readonly resources?: readonly ResourceCondition[];
   /** The groups that have an address. */
   readonly groups: readonly GroupReachability[];
   /** The devices of the heartbeat links and the addresses, if all have lost their carrier. Otherwise it is empty. */
@@ -120,7 +137,7 @@ const deviceAt = (view: NetworkView, at: number | undefined): NetworkDevice | un
  * Returns the device in `ip/prefix/device[:label][/broadcast]`. A third part that starts with a digit is a broadcast
  * address.
  */
-function deviceIn({ args }: ResourceConfiguration): string | undefined {
+export function deviceIn({ args }: ResourceConfiguration): string | undefined {
   // The arguments were split at `::`, which also cuts an IPv6 address apart, so they are joined again.
   const third = args.join('::').split('/')[2] ?? '';
   return third === '' || /^\d/.test(third) ? undefined : third.split(':')[0];
@@ -130,7 +147,7 @@ function deviceIn({ args }: ResourceConfiguration): string | undefined {
  * Returns the index of the device with the most specific route. Without a prefix in the resource, only a directly
  * attached subnet counts.
  */
-function routeTo(view: NetworkView, { args }: ResourceConfiguration, address: string): number | undefined {
+export function routeTo(view: NetworkView, { args }: ResourceConfiguration, address: string): number | undefined {
   const hasPrefix = (args.join('::').split('/')[1] ?? '') !== '';
   return view.routes
     .filter(({ viaGateway, prefixLength }) => hasPrefix || (!viaGateway && prefixLength > 0))

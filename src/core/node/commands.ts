@@ -104,6 +104,7 @@ export function cleanup(
   for (const group of groups) {
     const ownership = group.ownership;
     clearMonitorFailures(state, group);
+    group.retry = undefined;
     // Repeated failures delay the next start or stop. After a cleanup, both may be tried at once.
     for (const action of ['start', 'stop'] as const) endBackOff(state, group, action);
     // The event `cleanup` forgets a failed start, and repeats a failed stop.

@@ -68,6 +68,8 @@ export type FailoverRecord =
     }
   /** The giving node has stopped all groups of the handover. */
   | { readonly kind: 'handoverReleased'; readonly us: Microseconds; readonly from: NodeName }
+  /** The peer now runs a group that this node had stopped at `failedUs` because of a failure. */
+  | { readonly kind: 'givenUp'; readonly us: Microseconds; readonly from: NodeName; readonly failedUs: Microseconds }
   /** A start was permitted. `evidence` is the reason why the peer cannot be running the resource. */
   | {
       readonly kind: 'start';

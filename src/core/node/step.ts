@@ -41,11 +41,13 @@ import { findGroup } from './groups/find-group.ts';
 import { sendToGroup } from './groups/group-driver.ts';
 import { checkResourceNow, settleMonitoring } from './groups/monitor.ts';
 import { cancelRemovedMonitors } from './groups/monitor-schedule.ts';
+import { noteNetworkChange } from './groups/network-loss.ts';
 import { persistGroupFlags, writeRecordsAgain } from './groups/persisted-flags.ts';
 import { settleReclaims } from './groups/reclaim.ts';
 import { reconfigure, settleResources } from './groups/reconfigure.ts';
 import { resolveFailedStops, resolveGuardianHolds } from './groups/renaming/identity.ts';
 import { reprobeManagedAgain } from './groups/reprobe.ts';
+import { settleRestores } from './groups/restore.ts';
 import { announceAfterReconnect, handlePeerGone, settleGroups } from './groups/settle.ts';
 import { republishHolds, settleDisputes } from './groups/split-brain.ts';
 import { settleStoppedMonitors } from './groups/stopped-monitor.ts';
@@ -249,7 +251,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       return manager.plannerEvent(state, event);
     case 'network':
       noteStrayAddresses(state, event.reachability);
-      networkChanged(state, event.reachability);
+      noteNetworkChange(state, () => networkChanged(state, event.reachability));
       return recheckMissingAddresses(state, event.reachability);
     case 'recordPersisted':
       // A successful fencing takes effect only after the attempt to write it to disk has ended.
@@ -297,6 +299,7 @@ function settle(state: NodeState, manager: Manager): void {
     settleResources(state);
     settleGroups(state, manager);
     settleMonitoring(state);
+    settleRestores(state);
     settleStoppedMonitors(state);
     // A dispute is a group that both nodes hold after a split brain. With Heartbeat 3, the whole node may have to yield
     // instead.

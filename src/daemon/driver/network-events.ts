@@ -6,6 +6,7 @@
  * The node machine is the daemon's pure state machine for membership, fencing and resources.
  */
 import type { Configuration } from '../../core/config/configuration.ts';
+import { type UsualDevices, withConditions } from '../../core/network/conditions.ts';
 import { ownAddresses } from '../../core/network/own-addresses.ts';
 import { type NetworkReachability, reachabilityOf } from '../../core/network/reachability.ts';
 import { serviceNetworksOf } from '../../core/network/service-networks.ts';
@@ -43,6 +44,9 @@ export function createNetworkEvents({ watch, configuration, driver, clock, log }
   let lastReachability = '';
   let lastAddresses = '';
   let isOpen = false;
+  const usualDevices: UsualDevices = new Map();
+  const evaluate = (): NetworkReachability =>
+    withConditions(reachabilityOf(view, configuration), view, configuration, usualDevices);
 
   /**
    * Reports this node's own addresses. The peer tries them when all heartbeat links have failed (the `detour`

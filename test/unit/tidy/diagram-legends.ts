@@ -20,6 +20,7 @@ export const legends: Readonly<Record<string, Readonly<Record<string, string>>>>
     arriving: '`migrate_from` is running',
     trimming: 'A reload or restart is stopping part of the group',
     trimRetrying: 'Such a stop has failed, and will be retried',
+    restoring: 'Addresses or routes that have vanished are being added again',
     filling: 'A reload or restart is starting part of the group',
     dropping: 'Such a start has failed, and the resource is being stopped',
     dropRetrying: 'That stop has failed, and will be retried',

@@ -202,7 +202,7 @@ function failoverLine(terminal: Terminal, { lastFailover }: StatusReport): strin
     crash: `${what} taken over from ${from}`,
     standby: what === '' ? gave : `${what} handed over by ${from}`,
     stop: what === '' ? gave : `${what} taken over at the stop of ${from}`,
-    failure: `${what} taken over because it failed on ${from}`,
+    failure: `${what || 'a group'} taken over because it failed on ${from}`,
   };
   // The first start after boot is not a takeover.
   const text =

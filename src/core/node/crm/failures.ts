@@ -16,8 +16,10 @@ import { usPerMs } from '../../base/types.ts';
 import { crmResource, instanceOf } from '../../config/crm-configuration.ts';
 import { notInstalled, type Operation, type OperationResult } from '../agents.ts';
 import type { CrmFailure } from '../crm-plan.ts';
+import { skipDelay } from '../groups/back-off.ts';
 import { findGroup } from '../groups/find-group.ts';
 import type { GroupState } from '../groups/group-state.ts';
+import { hasDeviceReturned } from '../groups/network-loss.ts';
 import { isSameList } from '../groups/resource-lists.ts';
 import { failuresMax, failureText } from '../ownership/crm-report.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
@@ -195,6 +197,18 @@ export function dropExpired({ options, nowUs, timers, groups }: NodeState, crm: 
   const nextUs = Math.min(...expiries.filter((atUs) => atUs > nowUs));
   if (Number.isFinite(nextUs)) arm(timers, expiryTimer, nextUs);
   else disarm(timers, expiryTimer);
+}
+
+/** Drops the failed start of an address or route once the device that it lacked has returned. */
+export function dropFailuresOfNetwork(state: NodeState, crm: CrmState): void {
+  for (const failure of crm.failures) {
+    const group = failure.task === 'start' ? findGroup(state, failure.resource) : undefined;
+    if (group === undefined || isHeld(group.ownership) || !hasDeviceReturned(state, group, 0)) continue;
+    crm.failures = crm.failures.filter((other) => other !== failure);
+    skipDelay(state, group, 'start');
+    const fields = { group: group.key };
+    state.effects.push({ type: 'log', level: 'notice', message: { code: 'device-returned', fields } });
+  }
 }
 
 /** Clears the failures of one resource with all its members and roles, or of all resources. */

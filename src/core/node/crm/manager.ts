@@ -49,6 +49,7 @@ import {
   countFailure,
   degradedResults,
   dropExpired,
+  dropFailuresOfNetwork,
   finishCleanups,
   markFormerFailures,
   markRecovered,
@@ -167,6 +168,7 @@ function settle(state: NodeState): void {
   if (crm.cleanedUpOnPeer !== undefined && state.peer.presence === 'up') crm.cleanedUpOnPeer = undefined;
   // Our expired failures are dropped, and the peer's new ones get the time from which their age counts.
   dropExpired(state, crm);
+  dropFailuresOfNetwork(state, crm);
   trackPeerFailures(state, crm, peerCrmReport(state)?.failures);
   // With `shutdown-lock`, this locks the resources of a leaving node to it, and drops the locks that have ended.
   settleShutdownLocks(state, crm);

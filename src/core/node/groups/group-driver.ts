@@ -45,6 +45,7 @@ import {
 import type { GroupState } from './group-state.ts';
 import { breaksLeaseTerms } from './lease-terms.ts';
 import { syncWatches } from './monitor-state.ts';
+import { verifyAfterStart } from './network-loss.ts';
 import { chooseAgentName, resetAgentName } from './renaming/identity.ts';
 import { endStrayAddressAlarms } from './stray-addresses.ts';
 
@@ -77,6 +78,7 @@ export function startGroup<Event extends keyof PermitOfEvent>(
   endStrayAddressAlarms(state, group);
   group.evidence = evidence;
   group.decidedUs = state.nowUs;
+  group.failedResource = undefined;
   group.takenUnfenced = evidence.kind === 'unprotected' || isBasedOnManualConfirmation(state, evidence);
   // The next keepalive publishes the start. The peer's acknowledgement of that version shows that it knows.
   group.heldAtVersion = unpublished;
@@ -159,6 +161,8 @@ export function handleGroupResult(state: NodeState, result: OperationResult): Op
   const operation = group.inFlight;
   group.inFlight = undefined;
   if (result.outcome !== 'done') reportFailure(state, group, operation, result);
+  if (group.snapshot.value === 'restoring') return handleRestoreResult(state, group, operation, result);
+  if (result.outcome !== 'done' && operation.action === 'start') group.failedResource = operation.resource.written;
   // `conflictWith` is the hardware address of another machine that answers for the resource's IP address.
   if (result.conflictWith !== undefined) {
     const fields = {
@@ -179,6 +183,30 @@ export function handleGroupResult(state: NodeState, result: OperationResult): Op
   // The configured retries of a stop have their own delay, and count as one attempt. `countAttempt` counts a failure,
   // and delays the next start or stop of the group if failures repeat.
   if (!state.timers.armed.has(`retry ${group.key}`)) countAttempt(state, group, operation, result.outcome);
+  return operation;
+}
+
+/** Returns the operation only if it has succeeded, so that the manager counts no failure. */
+function handleRestoreResult(
+  state: NodeState,
+  group: GroupState,
+  operation: Operation,
+  { outcome }: OperationResult,
+): Operation | undefined {
+  const { restores, watches } = group.monitor;
+  const watch = watches[operation.index];
+  if (restores !== undefined) restores.endedUs = state.nowUs;
+  if (outcome !== 'done' || watch === undefined) {
+    sendToGroup(state, group, { type: outcome === 'unknown' ? 'lost' : 'failed' });
+    return undefined;
+  }
+  watch.loss = undefined;
+  watch.lastResult = 'running';
+  if (group.leftOut.length === 0) group.lastFailure = undefined;
+  const fields = { group: group.key, resource: watch.written };
+  state.effects.push({ type: 'log', level: 'notice', message: { code: 'network-resource-restored', fields } });
+  verifyAfterStart(state, group);
+  sendToGroup(state, group, { type: 'done' });
   return operation;
 }
 
@@ -258,7 +286,8 @@ function performAction(
     // The parameter `at` is the index of the resource in its group.
     case 'runStart':
       // `filling`: part of a running group is being started, after a reload or a failed monitor.
-      if (group.snapshot.value === 'filling') return startPart(state, group, params.at);
+      if (group.snapshot.value === 'filling' || group.snapshot.value === 'restoring')
+        return startPart(state, group, params.at);
       return startResource(state, group, params.at, group.evidence, isColdStart(state, group));
     case 'runStop': {
       if (group.configuration.roleOf !== undefined) postponeChecks(state, group.configuration.roleOf);

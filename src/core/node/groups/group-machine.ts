@@ -59,6 +59,8 @@ export type GroupEvent =
   | { readonly type: 'stop'; readonly after: AfterStop }
   /** Stops and starts part of a running group. The change must not be empty. */
   | ({ readonly type: 'change' } & GroupChange)
+  /** Starts lost addresses or routes of a running group again. */
+  | { readonly type: 'restore'; readonly starts: readonly number[] }
   /** The outcome of the operation in flight. `lost` means that the outcome is unknown. */
   | { readonly type: 'done' | 'failed' | 'lost' }
   /** The pause after a failed stop is over, so the stop is tried again. */
@@ -99,6 +101,7 @@ export const ownershipOfMachineState: Readonly<Record<StateValueFrom<typeof grou
   trimming: 'starting',
   trimRetrying: 'starting',
   filling: 'starting',
+  restoring: 'starting',
   dropping: 'starting',
   dropRetrying: 'starting',
   cancelling: 'stopping',
@@ -204,6 +207,9 @@ const beginStops = assign<GroupContext, GroupEvent, undefined, GroupEvent, never
 const beginStarts = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>(({ event, context }) =>
   event.type === 'change' ? { ...partsOf(event), at: event.starts[0] ?? context.at } : {},
 );
+const beginRestore = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>(({ event, context }) =>
+  event.type === 'restore' ? { starts: event.starts, optional: [], at: event.starts[0] ?? context.at } : {},
+);
 const nextStop = assign<GroupContext, GroupEvent, undefined, GroupEvent, never>(({ context }) => ({
   stops: context.stops.slice(1),
   at: context.stops[1] ?? context.at,
@@ -289,6 +295,17 @@ export const groupMachine = machineSetup.createMachine({
         suspect: 'unknown',
         probe: 'found',
         migrate: 'migrating',
+        restore: { target: 'restoring', actions: [beginRestore, runStart] },
+      },
+    },
+    /** Lost addresses or routes are being added. One that fails stays lost, and the rest of the group keeps running. */
+    restoring: {
+      on: {
+        done: [{ guard: 'moreStarts', target: 'restoring', actions: [nextStart, runStart] }, { target: 'running' }],
+        failed: [{ guard: 'moreStarts', target: 'restoring', actions: [nextStart, runStart] }, { target: 'running' }],
+        lost: 'unknown',
+        stop: { target: 'cancelling', actions: [rememberAfter, fromEnd] },
+        suspect: 'unknown',
       },
     },
     /** The migration is announced to the peer, but has not begun. */

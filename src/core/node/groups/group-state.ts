@@ -70,6 +70,13 @@ export interface FailedAttempts {
   readonly untilUs: Microseconds;
 }
 
+/** How often the group has lately ended in `startFailed`, and when it last did. With `over` it has left that state. */
+export interface GroupRetry {
+  phase: 'failed' | 'takenOver' | 'over';
+  readonly failures: number;
+  readonly failedUs: Microseconds;
+}
+
 export interface GroupState extends OwnershipRecord {
   /**
    * The active configuration, whose resources are started and stopped as this group. During a change it includes those
@@ -116,6 +123,10 @@ export interface GroupState extends OwnershipRecord {
     | undefined;
   /** When this node last drew the clients back after that. */
   reclaimedUs?: Microseconds;
+  /** The resource, as written, whose start has failed since the group's last start began. */
+  failedResource?: string | undefined;
+  /** In haresources mode, the back-off of a group that runs nowhere (haresources/retry-failed.ts). */
+  retry?: GroupRetry | undefined;
   /** The delays of retries (back-off.ts). */
   backOff?: { readonly [Action in RetriedAction]?: FailedAttempts | undefined } | undefined;
   /** The time at which the group last left the state `running` on this node. */
@@ -217,6 +228,8 @@ export function createGroup(configuration: GroupConfiguration, stopRetryMax: num
     startedUs: 0,
     lastFailure: undefined,
     backOff: undefined,
+    failedResource: undefined,
+    retry: undefined,
     monitor: createMonitor(configuration),
     probe: undefined,
     unmanaged: undefined,

@@ -45,6 +45,7 @@ export function isRepeatedSuccess(state: NodeState, result: OperationResult): bo
   if (result.outcome !== 'running' || isDegraded(result)) return false;
   const group = state.groups.find(({ monitor }) => monitor.watches.some(({ check }) => check?.id === result.id));
   if (group === undefined || group.monitor.recheck !== undefined) return false;
+  if (group.monitor.watches.some(({ verifyUs }) => verifyUs !== undefined)) return false;
   const { lastResult, proven, unreliable, degraded } = group.monitor.watches.find(
     ({ check }) => check?.id === result.id,
   )!;
@@ -76,6 +77,7 @@ function startChecks(state: NodeState): void {
   const due: { readonly group: GroupState; readonly watch: Watch; readonly index: number; readonly dueUs: number }[] =
     [];
   for (const group of state.groups) {
+    if (group.snapshot.value === 'restoring') continue;
     const { watches } = group.monitor;
     for (let index = 0; index < watches.length; index++) {
       const watch = watches[index]!;

@@ -47,6 +47,18 @@ export interface Watch {
     | undefined;
   /** For a resource with several monitors, the time at which each last ran, by its interval. */
   lastRunUs?: Readonly<Record<number, Microseconds>> | undefined;
+  /** Set from the moment when the address or route is found gone until it is started again (network-loss.ts). */
+  loss?: Loss | undefined;
+  /** The time of an additional check, if the resource may then still be lost. */
+  verifyUs?: Microseconds | undefined;
+  /** When the device of the address or route last became usable. */
+  deviceReturnedUs?: Microseconds | undefined;
+}
+
+export interface Loss {
+  readonly sinceUs: Microseconds;
+  /** It could not be restored, so its checks count as failures again. */
+  isFailure: boolean;
 }
 
 export interface Monitor {
@@ -68,6 +80,10 @@ export interface Monitor {
   waitUntilUs: Microseconds | undefined;
   /** Set while a start within the group waits for fresh checks of the resources to its left. */
   recheck?: Recheck | undefined;
+  /** How often `waitUntilUs` has been set since the failure limit was reached. */
+  waits?: number | undefined;
+  /** The number of attempts in a row to restore lost resources, and the end of the last one (restore.ts). */
+  restores?: { readonly count: number; endedUs: Microseconds } | undefined;
 }
 
 export interface Recheck {
@@ -106,6 +122,8 @@ export function createMonitor(configuration: GroupConfiguration): Monitor {
     restarts: 0,
     waitUntilUs: undefined,
     recheck: undefined,
+    waits: undefined,
+    restores: undefined,
   };
 }
 
@@ -129,6 +147,9 @@ export function createWatch(resource: ResourceConfiguration): Watch {
     unreliable: false,
     degraded: undefined,
     lastRunUs: undefined,
+    loss: undefined,
+    verifyUs: undefined,
+    deviceReturnedUs: undefined,
   };
 }
 

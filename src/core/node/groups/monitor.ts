@@ -9,7 +9,7 @@
  *   timeout.
  * - A "stopped" or failed first result after a start is only rechecked, as a service may need time. A script whose
  *   status has never reported "running" is unreliable: that is shown and logged once, and its "stopped" is ignored.
- * - An address that was removed from its device is restored, and nothing else is touched.
+ * - An address or route that has vanished is not a failure (network-loss.ts).
  * - Before a restart, the resources to the left are checked again, and the restart begins with the leftmost one that is
  *   down. The same check precedes a start that a reload adds.
  * - A restart in place keeps the group held, so the peer cannot start it (`evidenceForPart` in ownership/gate.ts).
@@ -31,6 +31,7 @@
  *   silence.
  */
 
+import { pauseAfter } from '../../base/back-off.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
 import { isDegraded, type OperationOutcome, type OperationResult } from '../agents.ts';
@@ -45,10 +46,14 @@ import type { GroupState } from './group-state.ts';
 import { isGivingAway } from './handover-phase.ts';
 import { postPromoteDelayUs, runDueChecks } from './monitor-schedule.ts';
 import { intervalOf, type Recheck, syncWatches, type Watch, type WatchState } from './monitor-state.ts';
+import { isExplainedByNetwork, verifyAfterStart } from './network-loss.ts';
+import { failedGroupDelays } from './retry-delay.ts';
 import { checkRoleFromExitCode, isMonitoredAsPromoted } from './roles.ts';
 
 /** The longest delay before a "stopped" that came right after a start is checked again. */
 const recheckDelayUs = usPerSecond;
+/** After this many delayed restarts, a peer on which the group has failed earlier gets another try. */
+const delayedRestartsMax = 2;
 
 /**
  * Starts or ends the monitoring of each group as its state requires, and issues the checks that are due. This runs in
@@ -148,6 +153,8 @@ function startRecheck(state: NodeState, { monitor }: GroupState, recheck: Rechec
 }
 
 function updateMonitoring(state: NodeState, group: GroupState): void {
+  // The services keep running meanwhile, so their schedules stay as they are.
+  if (group.snapshot.value === 'restoring') return;
   const { monitor } = group;
   const ownership = group.ownership;
   // After a demotion, the monitors of the instance begin again as they do after a start.
@@ -190,6 +197,7 @@ function beginWatching(state: NodeState, group: GroupState): void {
     log(state, 'notice', 'group-restarted', { group: group.configuration.key, tookMs });
   }
   monitor.watching = true;
+  verifyAfterStart(state, group);
   monitor.restartedFrom = undefined;
   for (const [index, watch] of monitor.watches.entries()) {
     const started = index >= from && !adopted;
@@ -264,6 +272,7 @@ function applyCheckResult(
     noteDegraded(state, watch, check?.intervalMs ?? 0, result, fields);
     return noteRunning(state, watch, previousResult, fields);
   }
+  if (isExplainedByNetwork(state, group, index, watch)) return;
   // `isMissing` means that the kernel reports the address as gone, which confirms a "stopped" even from an unproven
   // script. `handleMonitorFailure` returns true in crm mode, where the manager takes the failure over.
   if (lastResult === 'unknown') {
@@ -330,14 +339,17 @@ function handleFailure(state: NodeState, group: GroupState, index: number, field
   monitor.lastFailed = `${fields['resource']}: ${fields['said']}${fields['reason'] === '' ? '' : ` (${fields['reason']})`}`;
   const count = { failures: monitor.failures.length, failuresMax };
   log(state, 'error', 'resource-failed', { ...fields, ...count });
+  if (restarted.length === 0) monitor.waits = 0;
   if (monitor.failures.length < failuresMax) return restart(state, group, index);
-  if (peerCanTake(state, group)) return giveUp(state, group);
-  monitor.waitUntilUs = Math.max(monitor.failures[0]! + windowUs, state.nowUs + recheckDelayUs);
+  monitor.waits = (monitor.waits ?? 0) + 1;
+  const isPeersTurn = monitor.waits > delayedRestartsMax && hasFailedAtPeer(state, group);
+  if (peerCanTake(state, group) || isPeersTurn) return giveUp(state, group);
+  monitor.waitUntilUs = state.nowUs + pauseAfter(monitor.waits, failedGroupDelays);
   monitor.watches[index]!.dueUs = monitor.waitUntilUs;
   raiseMonitorAlarm(state, group, 'monitor-nobody-else', 'error');
 }
 
-/** Restarts a group that the peer cannot take, but no more often than the failure window allows. */
+/** Restarts a group that the peer cannot take, once its pause is over. */
 function waitOrRestart(state: NodeState, group: GroupState, index: number, untilUs: Microseconds): void {
   if (state.nowUs < untilUs) group.monitor.watches[index]!.dueUs = untilUs;
   else restart(state, group, index);
@@ -396,12 +408,14 @@ export function peerCanTake(state: NodeState, group: GroupState): boolean {
   return peer.report?.stage === 'member' && (ownership === 'stopped' || ownership === 'offered');
 }
 
-/** Raises an alarm while the group has failed on both nodes, because nothing starts it again without a cleanup. */
+const hasFailedAtPeer = (state: NodeState, group: GroupState): boolean =>
+  state.peer.presence === 'up' && state.peer.fresh && peerStatementOf(state, group)?.ownership === 'startFailed';
+
+/** Raises an alarm when the group has failed on both nodes. It lasts through the retries, so that it is sent once. */
 function updateRunsNowhereAlarm(state: NodeState, group: GroupState): void {
-  const { peer } = state;
-  const isPeerCurrent = peer.presence === 'up' && peer.fresh;
-  const nowhere =
-    group.ownership === 'startFailed' && isPeerCurrent && peerStatementOf(state, group)?.ownership === 'startFailed';
+  const nowhere = group.ownership === 'startFailed' && hasFailedAtPeer(state, group);
+  const isRetried = group.retry !== undefined && group.wanted !== undefined && group.ownership !== 'running';
+  if (!nowhere && isRetried && peerStatementOf(state, group)?.ownership !== 'running') return;
   const key = group.configuration.key;
   if (!nowhere) endAlarm(state, 'group-runs-nowhere', key);
   else if (!hasAlarm(state, 'group-runs-nowhere', key))

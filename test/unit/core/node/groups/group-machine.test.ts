@@ -122,7 +122,10 @@ class ModelGroup {
       if (before === 'stopped') this.absent.clear();
       this.absent.delete(at);
     }
-    if (changing) {
+    if (this.state === 'restoring') {
+      expect(type, 'a restore stops nothing').toBe('runStart');
+      this.mayRun.add(at);
+    } else if (changing) {
       expect(this.mayRun.has(at), 'starts what does not run, stops what may').toBe(type === 'runStop');
       this.mayRun.add(at);
     } else if (type === 'runStart') {
@@ -149,7 +152,7 @@ class ModelGroup {
       expect(this.flight).toBeUndefined();
     }
     if (this.state === 'running') expect(this.mayRun.size).toBe(this.size - this.absent.size);
-    if (['starting', 'cancelling', 'stopping', 'trimming', 'filling', 'dropping'].includes(this.state))
+    if (['starting', 'cancelling', 'stopping', 'trimming', 'filling', 'restoring', 'dropping'].includes(this.state))
       expect(this.flight).toBeDefined();
     if (['running', 'retrying', 'trimRetrying', 'dropRetrying', 'stopFailed'].includes(this.state))
       expect(this.flight).toBeUndefined();
@@ -157,7 +160,7 @@ class ModelGroup {
   }
 }
 
-const plain = (...types: Exclude<GroupEvent['type'], 'stop' | 'change' | 'adoptPart'>[]): GroupEvent[] =>
+const plain = (...types: Exclude<GroupEvent['type'], 'stop' | 'change' | 'adoptPart' | 'restore'>[]): GroupEvent[] =>
   types.map((type) => ({ type }));
 const change = (size: number, stops: number[], starts: number[], optional: number[] = []): GroupEvent => ({
   type: 'change',
@@ -334,7 +337,7 @@ describe('a group', () => {
       },
       {
         weight: 3,
-        arbitrary: fc.constantFrom<GroupEvent>(...plain('migrate', 'leave', 'stay', 'moved', 'arrive')),
+        arbitrary: fc.constantFrom<GroupEvent>(...plain('migrate', 'leave', 'stay', 'moved', 'arrive'), { type: 'restore', starts: [0] }),
       },
     );
     /** Restarts the right part of a group, as after a failed monitor. The last resource may be optional. */

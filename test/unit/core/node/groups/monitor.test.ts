@@ -158,7 +158,7 @@ describe('a failed resource', () => {
   it('that neither node can run is reported as running nowhere until a cleanup', () => {
     const node = watched().pass(2000);
     node.outcomes['vip#1'] = 'not-running';
-    node.pass(20_000);
+    node.pass(6000);
     receiveReports(node, { vip: 'startFailed' });
     expect(node.alarms).toContain('group-runs-nowhere vip');
     delete node.outcomes['vip#1'];
@@ -172,14 +172,14 @@ describe('a failed resource', () => {
     const node = watched().pass(2000);
     node.silent().forget();
     node.outcomes['vip#1'] = 'not-running';
-    node.pass(20_000);
+    node.pass(6000);
     const starts = () => node.operations.filter((words) => words === 'start vip#1').length;
     expect(starts()).toBe(2);
     expect(node.alarms).toContain('monitor-nobody-else vip');
     expect(node.states.split(' ')[0]).toBe('running');
-    node.pass(120_000);
-    expect(starts()).toBeGreaterThan(2);
-    expect(starts()).toBeLessThanOrEqual(2 + 3 * 2);
+    node.pass(50_000);
+    // The pauses are 5, 10 and 20 s.
+    expect(starts()).toBe(2 + 3);
     node.heard(true);
     receiveReports(node, { vip: 'stopped', web: 'stopped' });
     node.pass(60_000);

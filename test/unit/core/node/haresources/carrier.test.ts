@@ -105,11 +105,11 @@ describe('a node without any carrier', () => {
 describe('an address that somebody removed', () => {
   const gone = { type: 'network', reachability: reachability('connected', [0]) } as const;
 
-  it('is restarted in place, and the later resources of its group keep running', () => {
+  it('is restored, and the later resources of its group keep running', () => {
     const pair = settled();
     pair.members.node1.running.delete('vip#0');
     pair.sendEvent('node1', gone).run(500);
-    expect(pair.operations).toEqual(['node1 stop vip#0', 'node1 start vip#0']);
+    expect(pair.operations).toEqual(['node1 start vip#0']);
     expect(pair.states).toBe('running stopped | stopped running');
   });
 

@@ -1,0 +1,60 @@
+/**
+ * Ends the state `startFailed` without a command: after a pause if the group runs nowhere, and at once if a missing
+ * device was the cause and has returned. That only withdraws an offer, so the gate still decides on the start.
+ */
+import { pauseAfter } from '../../base/back-off.ts';
+import { arm } from '../../base/timers.ts';
+import { usPerMs } from '../../base/types.ts';
+import { skipDelay } from '../groups/back-off.ts';
+import { sendToGroup } from '../groups/group-driver.ts';
+import type { GroupRetry, GroupState } from '../groups/group-state.ts';
+import { clearMonitorFailures } from '../groups/monitor.ts';
+import { hasDeviceReturned } from '../groups/network-loss.ts';
+import { failedGroupDelays } from '../groups/retry-delay.ts';
+import { peerStatementOf } from '../ownership/facts.ts';
+import { type NodeState, stageOf } from '../state.ts';
+
+export function settleFailedGroup(state: NodeState, group: GroupState): void {
+  if (group.ownership !== 'startFailed') {
+    if (group.retry !== undefined) group.retry.phase = 'over';
+    return;
+  }
+  const retry = currentRetry(state, group);
+  if (stageOf(state) !== 'member') return;
+  const { peer } = state;
+  const atPeer = peer.presence === 'up' && peer.fresh ? peerStatementOf(state, group)?.ownership : undefined;
+  if (atPeer === 'running') recordTakeover(state, retry);
+  const failedAt = group.configuration.resources.findIndex(({ written }) => written === group.failedResource);
+  if (hasDeviceReturned(state, group, failedAt)) return forgetFailure(state, group, retry, 'device-returned');
+  if (peer.presence === 'up' && atPeer !== 'startFailed') return;
+  const dueUs = retry.failedUs + pauseAfter(retry.failures, failedGroupDelays);
+  if (state.nowUs >= dueUs) forgetFailure(state, group, retry, 'group-retried');
+  else arm(state.timers, `failed group ${group.key}`, dueUs);
+}
+
+function currentRetry({ nowUs, options }: NodeState, group: GroupState): GroupRetry {
+  const { retry } = group;
+  if (retry !== undefined && retry.phase !== 'over') return retry;
+  const windowUs = options.monitoring.failureWindowMs * usPerMs + failedGroupDelays.longestUs;
+  const earlier = retry !== undefined && nowUs - retry.failedUs < windowUs ? retry.failures : 0;
+  group.retry = { phase: 'failed', failures: earlier + 1, failedUs: nowUs };
+  return group.retry;
+}
+
+/** Lets the status of this node show the failover too. */
+function recordTakeover({ effects, nowUs, options }: NodeState, retry: GroupRetry): void {
+  if (retry.phase !== 'failed') return;
+  retry.phase = 'takenOver';
+  effects.push({
+    type: 'record',
+    record: { kind: 'givenUp', us: nowUs, from: options.self, failedUs: retry.failedUs },
+  });
+}
+
+function forgetFailure(state: NodeState, group: GroupState, retry: GroupRetry, code: string): void {
+  state.effects.push({ type: 'log', level: 'notice', message: { code, fields: { group: group.key } } });
+  retry.phase = 'over';
+  clearMonitorFailures(state, group);
+  skipDelay(state, group, 'start');
+  sendToGroup(state, group, { type: 'cleanup' });
+}
