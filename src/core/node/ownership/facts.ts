@@ -22,7 +22,7 @@ import { createHeartbeat3Peer } from '../heartbeat3-state.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { awaitsEndOfLease, awaitsUnfencing } from '../storage-access.ts';
 import { digestDigits } from './crm-report.ts';
-import type { OwnershipFacts } from './gate.ts';
+import { evidenceFor, type OwnershipFacts } from './gate.ts';
 import type { OwnershipRecord } from './ownership-record.ts';
 import { isHeld } from './ownership-state.ts';
 import { forgetGuardian, guardianVerdict } from './peer-guardian.ts';
@@ -96,7 +96,9 @@ export function factsFor(state: NodeState, record: OwnershipRecord, isPromised =
  */
 export function mayRunAtPeer(state: NodeState, record: OwnershipRecord): boolean {
   if (record.isShared) return false;
-  return record.stopFailedAtPeer || isHeld(peerStatementOf(state, record)?.ownership ?? 'stopped');
+  if (!record.stopFailedAtPeer && !isHeld(peerStatementOf(state, record)?.ownership ?? 'stopped')) return false;
+  // The last report of a lost peer is outdated once there is evidence for a start of the whole group.
+  return state.peer.presence === 'up' || !evidenceFor({ ...factsFor(state, record), ownState: 'stopped' }).ok;
 }
 
 /** Returns what the peer's current incarnation last reported about the group. */

@@ -337,7 +337,10 @@ describe('a group', () => {
       },
       {
         weight: 3,
-        arbitrary: fc.constantFrom<GroupEvent>(...plain('migrate', 'leave', 'stay', 'moved', 'arrive'), { type: 'restore', starts: [0] }),
+        arbitrary: fc.constantFrom<GroupEvent>(...plain('migrate', 'leave', 'stay', 'moved', 'arrive'), {
+          type: 'restore',
+          starts: [0],
+        }),
       },
     );
     /** Restarts the right part of a group, as after a failed monitor. The last resource may be optional. */

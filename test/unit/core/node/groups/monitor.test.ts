@@ -139,6 +139,17 @@ describe('a failed resource', () => {
     },
   );
 
+  it('is not restarted while a silent peer, whose stop has failed, is not known to be off', () => {
+    const node = watched().pass(2000).forget();
+    node.outcomes['vip#1'] = 'not-running';
+    node.outcomes['stop vip#1'] = 'hold';
+    node.pass(1500);
+    receiveReports(node, { vip: 'stopFailed' });
+    node.silent().outcomes['stop vip#1'] = 'done';
+    node.result(node.held[0]!, 'done');
+    expect(restartsOf(node.pass(20_000)).filter((words) => words.startsWith('start'))).toEqual([]);
+  });
+
   it('is given up at the failure limit within the window, and the peer may take it', () => {
     const node = watched().pass(2000).forget();
     node.outcomes['vip#1'] = 'not-running';

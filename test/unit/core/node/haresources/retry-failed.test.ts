@@ -43,6 +43,12 @@ it('a group that keeps dying on the second node returns to the first', () => {
   expect(pair.run(30_000).states).toBe('running | startFailed');
 });
 
+it('a survivor restarts a service of the group that its dead peer last reported as running', () => {
+  const pair = pairWith(new Set()).crash('node1').run(3000);
+  pair.members.node2.running.delete('vip#1');
+  expect(startsOn(pair.run(2000), 'node2')).toHaveLength(2);
+});
+
 it('a failure stays while the peer runs the group', () => {
   expect(pairWith(new Set(['node1 start vip#1'])).run(40_000).states).toBe('startFailed | running');
 });
