@@ -12,7 +12,7 @@ import {
   routeTo,
 } from './reachability.ts';
 import { isInSubnet } from './subnet.ts';
-import { addressIn, isAddressResource, type NetworkDevice, type NetworkView } from './view.ts';
+import { addressIn, addressResourceOf, isAddressResource, type NetworkDevice, type NetworkView } from './view.ts';
 
 /**
  * For each address that names no device, the device that last had its network. While that device is away, the default
@@ -78,7 +78,7 @@ function devicesAttachedTo(view: NetworkView, target: string): NetworkDevice[] {
 }
 
 function placeOf(view: NetworkView, text: string, usual: UsualDevices): Place {
-  const resource: ResourceConfiguration = { written: text, kind: 'script', type: 'IPaddr2', args: [text] };
+  const resource = addressResourceOf(text);
   const address = addressIn(resource);
   const [, prefix = ''] = text.split('/');
   const prefixLength = /^\d+$/.test(prefix) ? Number(prefix) : undefined;

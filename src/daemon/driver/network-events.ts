@@ -45,8 +45,6 @@ export function createNetworkEvents({ watch, configuration, driver, clock, log }
   let lastAddresses = '';
   let isOpen = false;
   const usualDevices: UsualDevices = new Map();
-  const evaluate = (): NetworkReachability =>
-    withConditions(reachabilityOf(view, configuration), view, configuration, usualDevices);
 
   /**
    * Reports this node's own addresses. The peer tries them when all heartbeat links have failed (the `detour`
@@ -63,7 +61,7 @@ export function createNetworkEvents({ watch, configuration, driver, clock, log }
 
   function evaluate(): NetworkReachability {
     const networks = configuration.tuning.networkCheck ? serviceNetworksOf(view, configuration) : [];
-    return { ...reachabilityOf(view, configuration), networks };
+    return { ...withConditions(reachabilityOf(view, configuration), view, configuration, usualDevices), networks };
   }
 
   function changed(now: NetworkView): void {

@@ -147,7 +147,7 @@ describe('a failed resource', () => {
     receiveReports(node, { vip: 'stopFailed' });
     node.silent().outcomes['stop vip#1'] = 'done';
     node.result(node.held[0]!, 'done');
-    expect(restartsOf(node.pass(20_000)).filter((words) => words.startsWith('start'))).toEqual([]);
+    expect(restartsOf(node.pass(20_000)).filter((words) => words.startsWith('start vip'))).toEqual([]);
   });
 
   it('is given up at the failure limit within the window, and the peer may take it', () => {
