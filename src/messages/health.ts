@@ -8,9 +8,9 @@ import type { MessageTable } from './template.ts';
 export const healthMessages = {
   'condition-nowhere': {
     what: '{group} is not running on any node, as far as this node knows[: {reason}].',
-    // The caller sets the fields of exactly one of these three alternatives.
+    // The caller sets the fields of exactly one alternative. The scheduler's `advice` goes with `toExplain`.
     advice:
-      '["crm explain {toExplain}" shows the reason][The log of {node} or {other} has the reason][Fix the cause, then run "pairbeat cleanup {toCleanUp}"].',
+      '[{remedy}][{advice} ]["crm explain {toExplain}" shows the reason][The log of {node} or {other} has the reason][Fix the cause, then run "pairbeat cleanup {toCleanUp}"].',
   },
   'condition-other-name': {
     what: '{group} is running under the name {former}, because the first resource of its haresources line differs between the nodes.',

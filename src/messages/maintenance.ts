@@ -24,11 +24,11 @@ export const maintenanceMessages = {
   },
   'condition-left-running': {
     what: '{group}, or a resource that depends on it, was unmanaged when {peer} went away. It may still run there, so it is not started here.',
-    advice: 'Start heartbeat on {peer}.',
+    advice: 'Start heartbeat on {peer}. If you are sure that it is off, run "pairbeat confirm-off {peer} --yes".',
   },
   'condition-found-waiting': {
     what: '{group} still runs on {node} after maintenance, but it is not managed until {peer} is back, fenced or confirmed to be off.',
-    advice: 'Start heartbeat on {peer}.',
+    advice: 'Start heartbeat on {peer}. If you are sure that it is off, run "pairbeat confirm-off {peer} --yes".',
   },
   'crm-waits-for-absent-peer': {
     what: 'The change is committed, but the cluster does not fence {peer} or take over its resources, because {peer} was stopped cleanly and left them running.',

@@ -6,7 +6,7 @@
  */
 import type { CrmNode, CrmQuestion } from '../core/node/crm-plan.ts';
 import { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
-import { explain, whyNotOn } from '../core/scheduler/explain/explain.ts';
+import { explain, whyNotServedBy } from '../core/scheduler/explain/explain.ts';
 import { outcomeOf } from '../core/scheduler/explain/outcome.ts';
 import type { Decision, Primitive } from '../core/scheduler/model.ts';
 import type { Obstacle, Outline, Outlook } from '../ports/outlook.ts';
@@ -36,7 +36,7 @@ export function* outlookSteps({ question, isTwoNode, outline, decide }: OutlookI
     lostWith[lost.name] = obstaclesIn(
       after,
       outline,
-      (primitive) => whyNotOn(after, resourceKeyOf(primitive), survivor.name) ?? sentenceOf(after, primitive.id),
+      (primitive) => whyNotServedBy(after, resourceKeyOf(primitive), survivor.name) ?? sentenceOf(after, primitive.id),
     );
   }
   const { cib, environment, recheckAtS } = now.cluster;

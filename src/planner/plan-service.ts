@@ -6,7 +6,7 @@
  */
 
 import type { Cib, Primitive } from '../core/cib/model.ts';
-import type { CrmLimits, CrmPlan, CrmQuestion } from '../core/node/crm-plan.ts';
+import type { CrmLimits, CrmPlan, CrmQuestion, IdleResource } from '../core/node/crm-plan.ts';
 import { fenceActionOf } from '../core/scheduler/actions/fencing.ts';
 import { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
 import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-state.ts';
@@ -212,14 +212,15 @@ function stoppedResourcesOf(decision: Decision): CrmPlan['idle'] {
     .filter((primitive) => !isFenceDevice(primitive))
     .filter((primitive) => primitive.active.length === 0 || placement.assignments.get(primitive)?.node === undefined)
     .filter(({ id }) => !isStarted(id))
-    .map(({ id }) => ({ resource: id, why: reasonOf(decision, id) }));
+    .map(({ id }) => ({ resource: id, ...reasonOf(decision, id) }));
 }
 
 /** The reason is only for display, so a bug in it must not cost the plan. Each new planner would meet it again. */
-function reasonOf(decision: Decision, id: string): string {
+function reasonOf(decision: Decision, id: string): Omit<IdleResource, 'resource'> {
   try {
-    return explain(decision, id)?.sentence ?? '';
+    const { sentence = '', advice } = explain(decision, id) ?? {};
+    return { why: sentence, ...(advice === undefined ? {} : { advice }) };
   } catch (error) {
-    return `The reason is unknown because of a bug in Pairbeat (${String(error)}).`;
+    return { why: `The reason is unknown because of a bug in Pairbeat (${String(error)}).` };
   }
 }

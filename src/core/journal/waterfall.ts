@@ -62,6 +62,8 @@ export interface Episode {
   readonly lastUs: Microseconds;
   /** The node started with nothing to run, or has given a group up. Later starts do not belong to this episode. */
   readonly isOver?: true;
+  /** The configuration changed after the peer had gone, and nothing had been started until then. */
+  readonly isReconfigured?: boolean;
   /**
    * The name of the recording node, once a `boot` record has been read. It shows whether this node is the giver in a
    * handover.
@@ -167,6 +169,9 @@ function isPartOf(episode: Episode, { us, evidence }: Extract<FailoverRecord, { 
   // slowly.
   const isOffered =
     isHandover && evidence.kind === 'peerConfirmedStopped' && decodeOwnership(evidence.letter) === 'offered';
+  // The commit has caused this start, unless it had been waiting for the peer's stop or for an operator.
+  if (episode.isReconfigured === true && !isOffered && evidence.kind !== 'operator' && episode.starts.size === 0)
+    return false;
   if (isOffered || us - episode.lastUs < pauseUs || episode.starts.size === 0) return true;
   return [...episode.starts.values()].some(({ finishedUs, failed }) => finishedUs === undefined && failed !== true);
 }
@@ -178,12 +183,14 @@ function continuedBy(episode: Episode, record: FailoverRecord): Episode {
   switch (record.kind) {
     case 'peerFenced': {
       const { startedUs, finishedUs, confirmed } = record;
-      return confirmed ? { ...touched, fence: { startedUs, finishedUs } } : touched;
+      return confirmed ? { ...touched, fence: { startedUs, finishedUs }, isReconfigured: false } : touched;
     }
     case 'peerLeaseEnded':
-      return happened(episode) ? episode : { ...touched, leaseEndedUs: record.us };
+      return happened(episode) ? episode : { ...touched, leaseEndedUs: record.us, isReconfigured: false };
     // This record marks a new configuration. If nothing was started since the boot, the boot's episode is over.
     case 'configured':
+      if ((episode.kind === 'crash' || episode.kind === 'stop') && record.us - episode.lastUs >= pauseUs)
+        return { ...episode, isReconfigured: true };
       return episode.kind === 'start' && episode.firstStartUs === undefined ? { ...episode, isOver: true } : episode;
     case 'handoverReleased':
       return record.from === episode.from && episode.releasedUs === undefined

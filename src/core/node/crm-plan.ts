@@ -158,7 +158,7 @@ export interface CrmPlan {
   /** The notification lists of clones with `notify=true`, by instance. */
   readonly notifications?: Readonly<Record<string, CrmNotification>>;
   /** The resources that should run but do not, with the scheduler's reason. */
-  readonly idle: readonly { readonly resource: string; readonly why: string }[];
+  readonly idle: readonly IdleResource[];
   /** The time after which the answer may change although nothing else has. */
   readonly recheckInMs?: number;
   /** Absent if the configuration sets no limit. */
@@ -173,4 +173,10 @@ export interface CrmLimits {
   readonly perNode?: number;
   /** `migration-limit`: live migrations. In a pair, each involves both nodes. */
   readonly migrations?: number;
+}
+
+export interface IdleResource {
+  readonly resource: string;
+  readonly why: string;
+  readonly advice?: string;
 }

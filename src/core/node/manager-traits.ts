@@ -13,7 +13,9 @@
  * - An offer is a reported state that lets the peer start the group.
  * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
  */
+
 import type { InventoryEntry } from './agents.ts';
+import type { IdleResource } from './crm-plan.ts';
 import type { GroupState } from './groups/group-state.ts';
 import type { UnmanagedAtPeerStore } from './ownership/report-state.ts';
 import type { NodeSettings } from './settings.ts';
@@ -88,7 +90,7 @@ export interface ManagerTraits {
   /** Returns whether a monitor of the group has failed, and the manager has not recovered it yet. */
   readonly awaitsRecovery: (state: NodeState, group: GroupState) => boolean;
   /** Returns the manager's explanation of why the group runs nowhere, if it has one. */
-  readonly idleReason: (state: NodeState, key: string) => string | undefined;
+  readonly idleReason: (state: NodeState, key: string) => IdleResource | undefined;
   /**
    * Returns the settings that are to replace `state.options`, completed with what must survive from the present ones.
    * In crm mode, that is the stop order of removed resources.

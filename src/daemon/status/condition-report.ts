@@ -15,6 +15,7 @@ import {
   type ConditionProblem,
   conditionProblems,
   type GroupKnowledge,
+  idleAdvice,
   whyIdle,
 } from '../../core/node/status/condition.ts';
 import { obstaclesSince } from '../../core/transport/view.ts';
@@ -68,6 +69,7 @@ function knowledgeOf({ engine: { node }, resources, outline, outlook }: TroubleI
       return resource?.clone !== undefined && alternatives(resource).some(({ servingOn }) => servingOn.length > 0);
     },
     whyIdle: (key) => outlook?.idle[instanceOf(key)]?.text ?? whyIdle(node, key),
+    adviceFor: (key) => outlook?.idle[instanceOf(key)]?.advice ?? idleAdvice(node, key),
   };
 }
 

@@ -14,6 +14,7 @@
 
 import { type CrmConfiguration, isUnmanagedIn } from '../../config/crm-configuration.ts';
 import { type StopOrderTable, withRemovedResources, withUnmanagedFlag } from '../../config/resources/stop-order.ts';
+import type { IdleResource } from '../crm-plan.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { knownStopOrder } from '../known-stop-order.ts';
 import type { ManagerTraits } from '../manager-traits.ts';
@@ -89,11 +90,11 @@ function awaitsRecovery({ crm }: NodeState, { key }: GroupState): boolean {
  * Returns why the last plan leaves the resource stopped. Only the coordinator knows that. A plan names a clone by its
  * instances, such as `db:0`.
  */
-function idleReason({ crm, options }: NodeState, key: string): string | undefined {
+function idleReason({ crm, options }: NodeState, key: string): IdleResource | undefined {
   // A former coordinator still has the reasons of its last plan, which may be long outdated.
   if (crm?.coordinator === options.peer) return undefined;
   const isThisGroup = (resource: string): boolean => resource === key || resource.replace(/:\d+$/, '') === key;
-  return crm?.idle.find(({ resource, why }) => why !== '' && isThisGroup(resource))?.why;
+  return crm?.idle.find(({ resource, why }) => why !== '' && isThisGroup(resource));
 }
 
 /** Returns the new settings, with the stop order of removed resources carried over from the current ones. */

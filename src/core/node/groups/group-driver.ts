@@ -172,6 +172,7 @@ export function handleGroupResult(state: NodeState, result: OperationResult): Op
     };
     state.effects.push({ type: 'log', level: 'critical', message: { code: 'address-in-use', fields } });
     raiseAlarm(state, { code: 'address-in-use', fields }, group.configuration.key);
+    group.wasRefusedAlone = state.peer.presence !== 'up';
   }
   if (result.outcome === 'done') sendToGroup(state, group, { type: 'done' });
   else if (result.outcome === 'unknown') sendToGroup(state, group, { type: 'lost' });

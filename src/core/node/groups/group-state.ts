@@ -78,6 +78,8 @@ export interface GroupRetry {
 }
 
 export interface GroupState extends OwnershipRecord {
+  /** Another machine answered for its address while the peer was not heard. */
+  wasRefusedAlone?: boolean;
   /**
    * The active configuration, whose resources are started and stopped as this group. During a change it includes those
    * being removed.

@@ -31,6 +31,7 @@ import { settleFailedClass } from './heartbeat3/failure.ts';
 import { settleLegacyFailback } from './heartbeat3/legacy-failback.ts';
 import { settleOrphanedClass } from './heartbeat3/orphaned-class.ts';
 import { settleIpfail } from './ipfail.ts';
+import { settleRefusedAddress } from './refused-address.ts';
 import { settleFailedGroup } from './retry-failed.ts';
 import { askTakeover, settleTakeoverRequest } from './takeover.ts';
 import { haresourcesTraits } from './traits.ts';
@@ -59,6 +60,7 @@ export const haresources: Manager = {
     if (group.ownership === 'offered') settleOffer(state, group);
     if (group.isNew === true && isReadyToProbe(state, group)) probeIfNew(state, group);
     settleAddedServices(state, group);
+    settleRefusedAddress(state, group);
     if (group.ownership !== 'stopped') return;
     const permit = permitStart(startFactsFor(state, group));
     if (!permit.ok) return;

@@ -23,6 +23,7 @@ import { mayRunUnmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { removedProblems } from './removed.ts';
+import { waitOf } from './waits.ts';
 
 /**
  * `down`: at least one group is not serving, as far as this node knows. `degraded`: all groups are serving, but
@@ -42,6 +43,8 @@ export interface GroupKnowledge {
   /** Another instance of its clone serves the clients. */
   isCovered(key: string): boolean;
   whyIdle(key: string): string | undefined;
+  /** What ends the reason that `whyIdle` returns. */
+  adviceFor(key: string): string | undefined;
 }
 
 /** Without the planner, only a resource's own `target-role` and the coordinator's last plan are known. */
@@ -49,6 +52,7 @@ const ownKnowledge = (state: NodeState): GroupKnowledge => ({
   isUnwanted: (key) => crmResource(state.options.crm, key)?.isDisabled === true,
   isCovered: () => false,
   whyIdle: (key) => whyIdle(state, key),
+  adviceFor: (key) => idleAdvice(state, key),
 });
 
 /** Returns the problems, worst first. The daemon adds its own alarms. */
@@ -133,13 +137,17 @@ function groupProblem(state: NodeState, group: GroupState, knowledge: GroupKnowl
   // After a reload, the group's resources may still run in a group with another name.
   const former = runningUnderName(state, group);
   if (former !== undefined) return problemOf('degraded', 'condition-other-name', { former });
+  const wait = waitOf(state, group);
+  if (wait !== undefined) return problemOf('down', 'condition-nowhere', { ...wait });
   // `traitsOf` returns the properties of the current mode. `explainsIdleResources` is set in crm mode, where the
   // scheduler can say why a resource is stopped. In haresources mode, only a failed start gives a reason.
   const why =
     knowledge.whyIdle(key) ?? (ownership === 'startFailed' || traitsOf(state).explainsIdleResources ? reason : '');
   // These fields select the advice in the message: `crm explain`, a cleanup, or a look at both nodes.
   const nextStep = why === '' ? { node: self, other: peer } : { toCleanUp: key };
-  const next = traitsOf(state).explainsIdleResources ? { toExplain: instanceOf(key) } : nextStep;
+  const next = traitsOf(state).explainsIdleResources
+    ? { advice: knowledge.adviceFor(key) ?? '', toExplain: instanceOf(key) }
+    : nextStep;
   return problemOf('down', 'condition-nowhere', { reason: why.replace(/\.$/, ''), ...next });
 }
 
@@ -157,8 +165,11 @@ export function localProblems(state: NodeState): ConditionProblem[] {
 
 /** Returns the scheduler's reason why the resource is not running. Only the coordinator has it. */
 export function whyIdle(state: NodeState, key: string): string | undefined {
-  return traitsOf(state).idleReason(state, key);
+  return traitsOf(state).idleReason(state, key)?.why;
 }
+
+export const idleAdvice = (state: NodeState, key: string): string | undefined =>
+  traitsOf(state).idleReason(state, key)?.advice;
 
 type ProblemFactory = (
   severity: ConditionProblem['state'],

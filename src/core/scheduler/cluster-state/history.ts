@@ -291,7 +291,7 @@ function noteCompletion(summary: HistorySummary, completed: CompletedOperation, 
 /** Records an error that a retry cannot fix, which bans the resource from this node or from all nodes. */
 function noteHardError(
   summary: HistorySummary,
-  { operation, code, meaning, isProbe }: CompletedOperation,
+  { operation, code, meaning, isProbe, attributes }: CompletedOperation,
   onFail: OnFail,
   { node, history }: HistoryRecord,
 ): void {
@@ -301,10 +301,11 @@ function noteHardError(
   // Such a probe shows that the agent cannot work on this node, which counts even with `on-fail=ignore`.
   const isAbsent = isProbe && (code === ocfExit.invalidParameter || code === ocfExit.notInstalled);
   const isHandledOtherwise = onFail === 'ignore' || (!isProbe && onFail === 'restart-container');
+  const exitReason = attributes['exit-reason']?.replace(/\.$/, '');
   if (isAbsent || !isHandledOtherwise)
     summary.refused = {
       where: meaning.hardError,
-      why: reason('refused', history.id, { node: node.name, operation, code }),
+      why: reason('refused', history.id, { node: node.name, operation, code, ...(exitReason ? { exitReason } : {}) }),
     };
 }
 

@@ -40,11 +40,14 @@ const questionsMax = 200;
 export class CauseTracer {
   readonly #index: DecisionIndex;
   readonly #decision: Decision;
+  readonly #onlyNode: Node | undefined;
   /** The questions that are being answered. Constraints can form a cycle, which would repeat one. */
   readonly #open = new Set<string>();
   #questionCount = 0;
 
-  constructor(decision: Decision) {
+  /** `onlyNode` leaves out the reasons why a resource cannot run on the other node. */
+  constructor(decision: Decision, onlyNode?: Node) {
+    this.#onlyNode = onlyNode;
     this.#decision = decision;
     this.#index = indexOf(decision);
   }
@@ -112,7 +115,9 @@ export class CauseTracer {
   }
 
   #onEachNode(nodes: readonly Node[], answer: (node: Node) => Account | undefined): Account | undefined {
-    const accounts = nodes.map((node) => [node.name, answer(node)] as const);
+    const accounts = nodes
+      .filter((node) => node === (this.#onlyNode ?? node))
+      .map((node) => [node.name, answer(node)] as const);
     return acrossNodes(new Map(accounts.filter((pair): pair is [string, Account] => pair[1] !== undefined)));
   }
 

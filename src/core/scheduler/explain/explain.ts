@@ -84,6 +84,16 @@ export function whyNotOn(
   return { text: accountText(account), ...(account.advice === undefined ? {} : { advice: account.advice }) };
 }
 
+/** Like `whyNotOn`, for a decision in which the loss of the other node is only imagined. It also explains a missing promotion. */
+export function whyNotServedBy(decision: Decision, name: string, survivor: string): ReturnType<typeof whyNotOn> {
+  const node = decision.cluster.nodes.find((candidate) => candidate.name === survivor);
+  if (node === undefined) return undefined;
+  const [tracer, primitives] = [new CauseTracer(decision, node), primitivesNamed(decision, name)];
+  const placed = primitives.find((primitive) => indexOf(decision).outcomeOf(primitive).to === node);
+  const account = tracer.whyAbsent(primitives, node) ?? (placed && tracer.whyLimited(placed));
+  return account && { text: accountText(account), ...(account.advice === undefined ? {} : { advice: account.advice }) };
+}
+
 /** The name of a cloned primitive or group has no entry of its own, and stands for all its instances. */
 function primitivesNamed({ cluster }: Decision, name: string): readonly Primitive[] {
   const exactMatch = cluster.resourceById.get(name);

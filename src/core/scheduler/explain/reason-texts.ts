@@ -26,12 +26,12 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
   // Reasons why the cluster does not act on a resource.
   'is-managed': {
     cause: 'it is not managed (is-managed=false)',
-    advice: 'Set is-managed=true when the cluster may act again.',
+    advice: 'Run "crm resource manage {by}" when the cluster may act again.',
   },
   maintenance: { cause: 'it is in maintenance', advice: 'Set maintenance=false for it when you are done.' },
   'maintenance-mode': {
     cause: 'nothing is managed while the cluster is in maintenance (maintenance-mode=true)',
-    advice: 'Set maintenance-mode=false when you are done.',
+    advice: 'Run "crm maintenance off" when you are done.',
   },
   'node-maintenance': { cause: '{by} is in maintenance', advice: 'Run "crm node ready {by}" when you are done.' },
   failure: { cause: 'its {operation} failed[ on {node}][ with exit code {code}]', advice: cleanupAdvice },
@@ -86,7 +86,7 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
     advice: cleanupAdvice,
   },
   refused: {
-    cause: 'its agent reports that it cannot run on {node}[ (exit code {code}, {codeText})]',
+    cause: 'its agent reports that it cannot run on {node}[ (exit code {code}, {codeText})][: {exitReason}]',
     advice: '{remedy}, then run "crm resource cleanup {by}".',
   },
   'no-carrier': {
@@ -136,7 +136,7 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
 const remedies: Readonly<Record<number, string>> = {
   2: 'Correct its parameters, or provide what they name on that node',
   4: 'Give the agent the permissions that it needs',
-  5: 'Install the agent and the programs that it needs',
+  5: 'Check the paths in its parameters, and that the agent and its programs are installed',
   6: 'Correct its parameters',
 };
 

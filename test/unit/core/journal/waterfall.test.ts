@@ -341,3 +341,25 @@ it.each([4, 90])('shows a wait of %d s for the lease of the peer as a phase of i
     { name: 'lease', startMs: 1000, endMs: endedUs / 1000 },
   ]);
 });
+
+describe('a start after a commit', () => {
+  const silent: JournalRecord = { kind: 'peerSilent', us: 300_000, node: node1, lastHeardUs: 0 };
+  const configured: JournalRecord = { kind: 'configured', us: 30_000_000 };
+
+  it('is no takeover from the peer that was lost before', () => {
+    expect(failovers([silent, configured, start(30_100_000, 'web')], 40_000_000)).toEqual([]);
+  });
+
+  it('is a takeover if it had been waiting for the fencing', () => {
+    const us = 31_000_000;
+    const fenced: JournalRecord = {
+      kind: 'peerFenced',
+      us,
+      node: node1,
+      startedUs: us,
+      finishedUs: us,
+      confirmed: true,
+    };
+    expect(failovers([silent, configured, fenced, start(us, 'web')], us)).toMatchObject([{ kind: 'crash' }]);
+  });
+});

@@ -94,6 +94,29 @@ describe('crm mode', { timeout }, () => {
     }),
   );
 
+  it('does not call the node offline whose loss it only imagines', () =>
+    withCib([device, ...database, primitive('ip'), 'colocation with inf: ip dbs:Promoted'], async (pair) => {
+      await shell(pair, 'node status-attr node2 delete master-db');
+      await pair.pass(2000);
+      const { verdict } = await expectVerdict(pair, 'degraded', false, /does not serve ip: .*promotion score/);
+      expect(JSON.stringify(verdict)).not.toMatch(/offline|Start the cluster/);
+    }));
+
+  it.each([
+    ['crm node online node2', ['node standby node1', 'node standby node2']],
+    ['crm resource cleanup web', nodeNames.map((node) => `resource failcount web set ${node} 1000000`)],
+    ['crm maintenance off', ['node standby node1', 'node standby node2', 'maintenance on']],
+  ])('names "%s" in its first reason if nothing runs', (command, lines) =>
+    withCib([device, primitive('web')], async (pair) => {
+      for (const line of lines) {
+        await shell(pair, line);
+        await pair.pass(2000);
+      }
+      for (const node of nodeNames)
+        expect((await statusOn(pair, node)).cluster?.verdict.reasons[0]?.advice).toContain(command);
+    }),
+  );
+
   it('names the failed start that keeps a resource from the other node, until a cleanup', () =>
     withCib(
       [device, ...web],

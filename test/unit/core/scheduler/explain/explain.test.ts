@@ -1,9 +1,12 @@
 /** Explains every resource of random CIBs. The planner explains resources in every plan, so this must never throw. */
+
 import { expect, it } from 'vitest';
 import { previewCluster } from '../../../../../src/admin/preview/preview.ts';
 import { parseCib } from '../../../../../src/core/cib/xml.ts';
 import { explain, whyNotOn } from '../../../../../src/core/scheduler/explain/explain.ts';
+import { PlanService } from '../../../../../src/planner/plan-service.ts';
 import { generate } from '../../../../compatibility/scheduler/random-cib/generate.ts';
+import { ask, cibOf, dummy, environment, node, nowS } from '../../../planner/cluster.ts';
 
 function textsFor(seed: number): string[] {
   const parsed = parseCib(generate(seed).xml);
@@ -24,4 +27,14 @@ it('gives complete texts, whose advice removes no protection', () => {
   const texts = Array.from({ length: 200 }, (_, index) => textsFor(index + 1)).flat();
   expect(texts.length).toBeGreaterThan(1000);
   expect(texts.filter((text) => /undefined|\?|\{|-> .*(delete|remove|stonith-enabled=false)/i.test(text))).toEqual([]);
+});
+
+it('quotes the reason of an agent that answers "not installed"', () => {
+  const probe = { resource: 'db', task: 'monitor', intervalMs: 0, exitCode: 5, count: 0, ageMs: 0 } as const;
+  const failures = [{ ...probe, reason: 'no command /opt/pg_ctl' }];
+  const names = ['node1', 'node2'];
+  const question = ask(...names.map((name) => node(name, { db: 'stopped' }, { failures })));
+  const answer = explain(new PlanService(cibOf(dummy('db')), environment, names).decide(question, nowS), 'db');
+  expect(answer?.sentence).toContain('/opt/pg_ctl');
+  expect(answer?.advice).toMatch(/^Check the paths in its parameters/);
 });

@@ -1,0 +1,81 @@
+/**
+ * Explains why a group that runs nowhere is not started, and names the command that ends the wait. These reasons come
+ * before the scheduler's, which knows neither the witness nor the state of the fencing. docs/operate/recovery.md lists the
+ * waits that only a person can end.
+ */
+import { instanceOf } from '../../config/crm-configuration.ts';
+import type { LeaseView, TakeoverAbility } from '../../lease/view.ts';
+import { fencePhaseOf } from '../fencing/fencing-state.ts';
+import { canAttempt } from '../fencing/power.ts';
+import { fencesUnheardPeer } from '../fencing/unheard-peer.ts';
+import type { GroupState } from '../groups/group-state.ts';
+import { isStalePeerAlive } from '../ownership/facts.ts';
+import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
+import { type NodeState, needsProof } from '../state.ts';
+import { waitForWitness } from './witness-protection.ts';
+
+/** Both are clauses for the message `condition-nowhere`. */
+export interface Wait {
+  readonly reason: string;
+  readonly remedy: string;
+}
+
+export function waitOf(state: NodeState, group: GroupState): Wait | undefined {
+  const { peer, crm } = state.options;
+  if (crm?.maintenance?.isClusterWide === true && crm.maintenance.nodes.length > 1)
+    return { reason: 'nothing is started in maintenance mode', remedy: 'When you are done, run "crm maintenance off"' };
+  const forPeer = waitForPeer(state);
+  if (forPeer !== undefined || !group.stopFailedAtPeer || state.peer.presence === 'up') return forPeer;
+  return {
+    reason: `its stop failed on ${peer}, where it may still run`,
+    remedy: `Make sure that it has stopped there, then run "pairbeat cleanup ${instanceOf(group.key)}" on this node`,
+  };
+}
+
+function waitForPeer(state: NodeState): Wait | undefined {
+  const { lease, fencing, options, peer } = state;
+  if (peer.presence === 'up' || isStalePeerAlive(state)) return undefined;
+  const isPeerExcluded = fencing.proof !== undefined || peer.presence === 'left' || isGuardianStoppingAll(state);
+  if (lease?.isValid !== false && (isPeerExcluded || !needsProof(state))) return undefined;
+  const byWitness = lease && waitForVote(state, lease);
+  if (byWitness !== undefined || isPeerExcluded) return byWitness;
+  if (fencePhaseOf(fencing) === 'idle' && peer.presence === 'never' && !fencesUnheardPeer(state))
+    return untilConfirmed(state, `this node has started alone, and ${options.peer} may be serving or have newer data`);
+  if (!canAttempt(state) || fencing.lastFailure !== undefined)
+    return untilConfirmed(state, `${options.peer} is lost and could not be fenced, so it may still be serving`);
+  return untilConfirmed(state, `${options.peer} is lost, and has not been fenced yet`, 'Wait for the fencing');
+}
+
+const missingVoteReasons: Partial<Record<TakeoverAbility, string>> = {
+  ceded: 'this node had ceded its vote to it, so it may be serving or have newer data',
+  unreachable: 'the witness does not answer either',
+  outvoted: 'the witness names it as the survivor, so it may be serving or have newer data',
+  unrecorded: 'the witness has lost its record of this pair',
+  unconfirmed: 'the witness that answers is not the one that the nodes have agreed on',
+};
+
+function waitForVote(state: NodeState, lease: LeaseView): Wait | undefined {
+  const { peer } = state.options;
+  switch (waitForWitness(state, lease)) {
+    case undefined:
+    // The node leaves the vote alone because it could not serve, so the reason for that is the useful one.
+    case 'protection-alone-abstains':
+      return undefined;
+    case 'protection-alone-waiting':
+      return { reason: `the lease of ${peer} has not ended yet`, remedy: 'Wait. This node then takes over by itself' };
+    case 'protection-alone-unenforced':
+      return untilConfirmed(state, `${peer} is not heard, and nothing shows that its resources have ended`);
+    default: {
+      const cause = missingVoteReasons[lease.ability] ?? "this node does not have the witness's vote";
+      return untilConfirmed(state, `${peer} is not heard, and ${cause}`);
+    }
+  }
+}
+
+function untilConfirmed(
+  { options: { peer } }: NodeState,
+  reason: string,
+  first = `Start ${peer}, or repair the links to it`,
+): Wait {
+  return { reason, remedy: `${first}. If you are sure that ${peer} is off, run "pairbeat confirm-off ${peer} --yes"` };
+}

@@ -1,0 +1,15 @@
+/** A node that started alone, and found its address in use. */
+import { expect, it } from 'vitest';
+import { answering, LoneNode } from '../lone-node.ts';
+
+it.each([
+  ['forgets the failure if its peer has the address', 'running', 'stopped'],
+  ['keeps the failure if a third machine has it', 'stopped', 'startFailed'],
+] as const)('%s', (_, atPeer, expected) => {
+  const node = new LoneNode();
+  node.answer = answering({ 'start vip#0': 'hold' });
+  node.boot().pass(node.state.options.initdeadMs);
+  node.result(node.held[0]!, 'failed', { conflictWith: '02:00:00:00:00:09', reason: 'in use', exitCode: 1 });
+  node.heard().peerReports({ vip: atPeer });
+  expect(node.state.groups[0]?.ownership).toBe(expected);
+});
