@@ -85,7 +85,7 @@ export async function readTree(source: CibSource): Promise<Result<OpenTree>> {
 /** Commits an XML tree under the next version number. A running cluster replaces that number with its own. */
 export async function commitTree(
   { root, base, source }: { readonly root: RawElement; readonly base: string; readonly source: CibSource },
-  { tool, kind = 'configuration', confirmWithinMs }: CommitRequest,
+  { tool, kind = 'configuration', ...requested }: CommitRequest,
 ): Promise<Result<CommittedDocument>> {
   // Characters that XML cannot hold are refused, because the document could not be read again.
   const characters = checkCharacters(root);
@@ -93,7 +93,7 @@ export async function commitTree(
   const next = (counter: string): string => String((Number.parseInt(root.attributes[counter] ?? '0', 10) || 0) + 1);
   const version = kind === 'status' ? { num_updates: next('num_updates') } : { epoch: next('epoch'), num_updates: '0' };
   const text = writeXml({ ...root, attributes: { ...root.attributes, ...version } });
-  const options = confirmWithinMs === undefined ? undefined : { confirmWithinMs };
+  const options = Object.keys(requested).length === 0 ? undefined : requested;
   const committed = await source.commit(text, base, tool, options);
   return committed.ok ? success({ ...committed.value, text }) : committed;
 }
@@ -149,10 +149,11 @@ export async function changeCib(
   source: CibSource,
   tool: string,
   edit: (cib: Cib) => Result<Cib>,
+  options?: CommitRequestOptions,
 ): Promise<Result<CibCommitted | undefined>> {
   const read = (): Promise<Result<CibSnapshot>> => readSnapshot(source);
   const commit = async (before: CibSnapshot, after: Cib): Promise<Result<CibCommitted | undefined>> =>
-    isUnchanged(before.cib, after) ? success(undefined) : commitCib(source, before, after, { tool });
+    isUnchanged(before.cib, after) ? success(undefined) : commitCib(source, before, after, { tool, ...options });
   const first = await read();
   return first.ok ? commitEdit({ read, commit }, first.value, edit) : first;
 }

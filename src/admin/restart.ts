@@ -1,9 +1,11 @@
 /**
  * Restarts resources, for `crm resource restart` and `crm_resource --restart`. It sets `target-role=Stopped`, waits for
  * the cluster, restores the former target roles, and waits again. The roles are restored even if the first wait fails
- * or is interrupted, so that a failed restart does not leave a resource disabled.
+ * or is interrupted, so that a failed restart does not leave a resource disabled. If the command dies, the cluster
+ * restores them.
  */
-import type { CibCommitted } from '../client/cib-source.ts';
+
+import type { CibCommitted, CibSource, CommitRequestOptions } from '../client/cib-source.ts';
 import { wasInterrupted } from '../client/interruption.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { Cib } from '../core/cib/model.ts';
@@ -11,10 +13,13 @@ import { type CibSnapshot, type CommitSteps, commitEdit } from './cib-session.ts
 import { activeNodesOf } from './resource-locations.ts';
 import { restoreMeta, setMetaOnResources } from './resource-options.ts';
 import { expandTags } from './resources.ts';
+import { type TemporaryCommits, temporaryChange } from './temporary-change.ts';
 
 /** How a front end reads, commits and waits. */
 export interface RestartSteps extends CommitSteps<CibCommitted> {
+  readonly source: Pick<CibSource, 'renew'>;
   readonly interrupted: AbortSignal;
+  commit(before: CibSnapshot, after: Cib, options?: CommitRequestOptions): Promise<Result<CibCommitted>>;
   /** Waits until the cluster has acted on the commit. Returns 0, or an exit code after it has reported a failure. */
   wait(committed: CibCommitted): Promise<number>;
 }
@@ -34,8 +39,22 @@ export async function restartResources(
   ids: readonly string[],
 ): Promise<Result<number>> {
   if (await wasInterrupted(steps.interrupted)) return failure('commit-interrupted');
+  const change = temporaryChange(steps.source);
+  return stopAndStart(steps, before, ids, change).finally(change.stopRenewing);
+}
+
+async function stopAndStart(
+  steps: RestartSteps,
+  before: CibSnapshot,
+  ids: readonly string[],
+  { begin, end }: TemporaryCommits,
+): Promise<Result<number>> {
+  const stepsWith = (options: CommitRequestOptions): CommitSteps<CibCommitted> => ({
+    read: steps.read,
+    commit: (snapshot, after) => steps.commit(snapshot, after, options),
+  });
   let stop = { before: before.cib, after: before.cib };
-  const stopping = await commitEdit(steps, before, (cib) => {
+  const stopping = await commitEdit(stepsWith(begin), before, (cib) => {
     const changed = setMetaOnResources(cib, ids, 'target-role', 'Stopped');
     if (changed.ok) stop = { before: cib, after: changed.value };
     return changed;
@@ -45,7 +64,9 @@ export async function restartResources(
 
   const stopped = await steps.read();
   if (!stopped.ok) return stopped;
-  const starting = await commitEdit(steps, stopped.value, (cib) => success(restoreMeta(cib, stop, ids, 'target-role')));
+  const starting = await commitEdit(stepsWith(end), stopped.value, (cib) =>
+    success(restoreMeta(cib, stop, ids, 'target-role')),
+  );
   if (!starting.ok) return starting;
   if (stopCode !== 0) return success(stopCode);
   // The cluster also settles without a stop if the resource is unmanaged or blocked.

@@ -106,7 +106,7 @@ export function plannerCibSource(
   return {
     name,
     isLive,
-    ...(isLive ? { peerCopy } : {}),
+    ...(isLive ? { peerCopy, renew: (id: string) => send({ ask: 'renew', id }) } : {}),
     async read() {
       const answer = (await send({ ask: 'read' })) as Result<CibRead>;
       return answer satisfies Result<CibReading>;

@@ -5,8 +5,10 @@
  *
  * The CIB is the cluster's configuration in Pacemaker's XML format. In crm mode it takes the place of haresources.
  */
+
 import type { Result } from '../core/base/result.ts';
 import type { RawElement } from '../core/cib/model.ts';
+import type { TemporaryStep } from '../core/cib/store/version-file.ts';
 import type { CibVersions, PeerCopy, PendingCib } from '../protocol/cib-messages.ts';
 
 export interface CibReading {
@@ -51,6 +53,8 @@ export interface CibSource {
   versions?(version?: string): Promise<Result<CibVersions>>;
   /** Returns whether the peer has the current version. Only the running cluster has this method. */
   peerCopy?(): Promise<Result<PeerCopy>>;
+  /** Keeps the cluster from reverting a temporary change. Only the running cluster has this method. */
+  renew?(id: string): Promise<unknown>;
 }
 
 export interface CommitRequestOptions {
@@ -59,4 +63,5 @@ export interface CommitRequestOptions {
    * this.
    */
   readonly confirmWithinMs?: number;
+  readonly temporaryStep?: TemporaryStep;
 }

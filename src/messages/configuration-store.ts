@@ -27,6 +27,16 @@ export const configurationStoreMessages: MessageTable = {
     what: 'A change cannot be reverted, because it conflicts with a later change of {object}.',
     meaning: 'Nothing was changed.',
   },
+  'temporary-change-reverted': {
+    what: 'A restart, move or drill on {node} did not finish, so the cluster has reverted its temporary change.',
+    meaning: 'The command was killed, or its node has left the cluster. All other changes of the configuration stay.',
+    advice: 'Check with "crm status" where the resources run.',
+  },
+  'temporary-change-kept': {
+    what: 'A restart, move or drill on {node} did not finish, and the cluster could not revert its temporary change.',
+    meaning: 'A later commit has changed the same setting, or an earlier version is unusable.',
+    advice: 'Run "crm resource start" for a resource that is still stopped, or "crm resource clear" after a move.',
+  },
   'rollback-failed': {
     what: 'Version {version} of the configuration was not confirmed, but could not be rolled back.',
     meaning:

@@ -56,6 +56,8 @@ export interface CibServiceOptions {
   readonly commit: (candidate: Candidate) => Promise<Result<Committed>>;
   /** Returns the time until an unconfirmed commit is rolled back. */
   readonly confirmationLeftMs: () => number;
+  /** Notes that the command which made a temporary change is still running. */
+  readonly renew?: (id: string) => void;
   /** Returns the daemon's current view of both nodes, or undefined if no daemon runs. */
   readonly situation: () => Promise<CrmQuestion | undefined>;
   /** Returns `cib` with the status section for that view. */
@@ -85,6 +87,10 @@ export class CibService {
   async answer(question: CibQuestion, user: CibUser): Promise<Result<CibAnswerValue>> {
     if (question.ask === 'read') return this.read(user);
     if (question.ask === 'versions') return versionHistory(this.#options.store, question.version);
+    if (question.ask === 'renew') {
+      this.#options.renew?.(question.id);
+      return success({});
+    }
     if (question.ask === 'peer') {
       const situation = await this.#options.situation();
       return success({ peer: peerCopyOf(this.#options.store.state, situation) });
@@ -238,6 +244,7 @@ export class CibService {
       tool: question.tool,
       adopts: store.state.condition === 'foreign',
       ...(question.confirmWithinMs === undefined ? {} : { confirmWithinMs: question.confirmWithinMs }),
+      ...(question.temporaryStep && { temporaryStep: question.temporaryStep }),
     };
     const committed = await commit(candidate);
     if (!committed.ok) return committed;

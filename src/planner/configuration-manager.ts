@@ -9,17 +9,25 @@
  * on the disks of both nodes. A foreign file is a `cib.xml` that the store did not write; the store hands its contents
  * over as `rejected`. The key is weak if authkeys is too insecure for accepting a configuration from the peer.
  */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { currentFile, rejectedFile } from '../core/cib/store/file-layout.ts';
 import { fileBytesMax } from '../core/cib/store/parts.ts';
-import { activeDigest, activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
+import {
+  activeDigest,
+  activeVersion,
+  type Candidate,
+  type Committed,
+  type StoreState,
+} from '../core/cib/store/state.ts';
 import { versionText } from '../core/cib/store/version.ts';
 import { decodeVersionFile, hasEntry } from '../core/cib/store/version-file.ts';
 import { type ConfigurationStore, nodeSha256, openConfigurationStore } from '../io/files/configuration-store.ts';
 import type { PlainFiles } from '../ports/plain-files.ts';
 import type { PairState } from '../ports/planner.ts';
+import { AbandonedChanges } from './abandoned-changes.ts';
 import { committedText, readDocument } from './configuration-file.ts';
 import { PeerStore } from './peer-store.ts';
 import { RollbackTimer } from './rollback-timer.ts';
@@ -30,6 +38,8 @@ export interface ConfigurationHooks {
   readonly problem: (problem: Problem) => void;
   /** Is called with the log line for each commit that was requested on this node and has succeeded. */
   readonly committed?: (line: Problem) => void;
+  /** Returns whether the peer has left or has been fenced. Without this hook, no temporary change is reverted. */
+  readonly isPeerGone?: (store: StoreState) => Promise<boolean>;
   /** Sends a message to the peer's store. */
   readonly send: (body: Uint8Array) => void;
 }
@@ -65,6 +75,7 @@ export class ConfigurationManager {
   #store: ConfigurationStore | undefined;
   #peer: PeerStore | undefined;
   #rollbackTimer: RollbackTimer | undefined;
+  #abandonedChanges: AbandonedChanges | undefined;
   /** Sends the store a `tick` at the time for which it has asked, because the store has no timers of its own. */
   #timer: NodeJS.Timeout | undefined;
   #names: NodeNames | undefined;
@@ -102,6 +113,7 @@ export class ConfigurationManager {
         onChanged: ({ document }) => {
           this.#activate(document);
           this.#rollbackTimer?.update();
+          this.#abandonedChanges?.update();
         },
         onProblem: (problem) =>
           isOpening ? void found.push(problem) : this.#hooks.problem(this.#withNodeNames(problem)),
@@ -124,6 +136,7 @@ export class ConfigurationManager {
     if (current !== undefined) await this.#activateOrFallBack(current.document);
     // This may report an alarm, which must follow the configuration: the daemon starts with the first message.
     this.#rollbackTimer.update();
+    this.#watchTemporaryChanges(opened.value);
     // A file that the store wrote and that fails its checksum is not imported, because corruption cannot be told from a
     // manual edit. `hasEntry` recognizes such a file by the comment with version data that the store appends.
     const isForeignFile = rejected !== undefined && (condition === 'foreign' || !hasEntry(rejected));
@@ -131,6 +144,22 @@ export class ConfigurationManager {
     isOpening = false;
     for (const problem of found) if (!isImported || !foreignFileCodes.has(problem.code)) this.#hooks.problem(problem);
     if (condition === 'empty') this.#hooks.problem({ code: 'crm-configuration-missing', fields: {} });
+  }
+
+  #watchTemporaryChanges(store: ConfigurationStore): void {
+    const { isPeerGone, problem } = this.#hooks;
+    if (isPeerGone === undefined) return;
+    this.#abandonedChanges = new AbandonedChanges({
+      store,
+      commit: (candidate) => this.commit(candidate),
+      isPeerGone: () => isPeerGone(store.state),
+      problem,
+    });
+    this.#abandonedChanges.update();
+  }
+
+  renewTemporaryChange(id: string): void {
+    this.#abandonedChanges?.renew(id);
   }
 
   /** Saves the names if the peer's is known. Otherwise it returns the saved ones, if there are any. */
@@ -211,6 +240,7 @@ export class ConfigurationManager {
     while (this.#store?.state.job !== undefined) await delay(pollMs);
     clearTimeout(this.#timer);
     this.#rollbackTimer?.close();
+    this.#abandonedChanges?.close();
   }
 
   async #importFile(bytes: Uint8Array): Promise<boolean> {

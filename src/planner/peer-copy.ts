@@ -14,3 +14,10 @@ export function peerCopyOf(store: StoreState, situation: CrmQuestion | undefined
   if (state === 'gone' || state === 'never') return 'absent';
   return state === 'lost' ? 'unfenced' : 'lacking';
 }
+
+/** Unlike `absent`, this excludes a peer for which a daemon that has just started is still waiting. */
+export function isPeerGone({ options }: StoreState, situation: CrmQuestion | undefined): boolean {
+  const own = situation?.nodes.find(({ name }) => name === options.node);
+  const peer = situation?.nodes.find(({ name }) => name !== options.node);
+  return peer?.state === 'gone' || (peer?.state === 'never' && own?.state === 'member' && situation?.quorum === true);
+}

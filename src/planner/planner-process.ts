@@ -41,6 +41,7 @@ import { CibService } from './cib-service.ts';
 import { ConfigurationManager, type NodeNames } from './configuration-manager.ts';
 import { ExitReasonExchange } from './exit-reasons.ts';
 import { outlookSteps } from './outlook.ts';
+import { isPeerGone } from './peer-copy.ts';
 import { writePermanentFiles } from './permanent-files.ts';
 import { PlanService } from './plan-service.ts';
 import { type PreparedConfiguration, prepareConfiguration } from './prepare-configuration.ts';
@@ -86,6 +87,7 @@ export class PlannerProcess {
       changed: (cib) => this.#configure(cib),
       problem: (problem) => send({ type: 'problem', problem }),
       committed: (problem) => send({ type: 'problem', problem }),
+      isPeerGone: async (store) => isPeerGone(store, await this.#requestSituation()),
       send: sendToPeer,
     });
     this.#attributeWriter = new AttributeWriter({
@@ -266,6 +268,7 @@ export class PlannerProcess {
     const service = new CibService({
       store,
       commit: (candidate) => this.#configuration.commit(candidate),
+      renew: (id) => this.#configuration.renewTemporaryChange(id),
       confirmationLeftMs: () => this.#configuration.confirmationLeftMs,
       situation: async () => {
         const situation = await this.#requestSituation();

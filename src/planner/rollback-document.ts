@@ -1,4 +1,4 @@
-/** Computes the document that results from reverting the unconfirmed commits in a version. */
+/** Computes the document that results from reverting the unconfirmed commits or temporary changes in a version. */
 import { failure, type Result, success } from '../core/base/result.ts';
 import { checkNoNewMasks } from '../core/cib/masked-secrets.ts';
 import type { Cib } from '../core/cib/model.ts';
@@ -7,7 +7,7 @@ import { documentText } from '../core/cib/store/commit.ts';
 import { unconfirmedChanges } from '../core/cib/store/confirmation.ts';
 import type { LoadedVersion } from '../core/cib/store/load.ts';
 import { versionText } from '../core/cib/store/version.ts';
-import type { Digest } from '../core/cib/store/version-file.ts';
+import type { Digest, UnconfirmedChange } from '../core/cib/store/version-file.ts';
 import { parseCib } from '../core/cib/xml.ts';
 import type { ConfigurationStore } from '../io/files/configuration-store.ts';
 import { committedText, readDocument } from './configuration-file.ts';
@@ -22,15 +22,24 @@ export async function rollbackOf(
   store: Pick<ConfigurationStore, 'state' | 'read'>,
   active: LoadedVersion,
 ): Promise<Result<Rollback>> {
+  const recorded = unconfirmedChanges(store.state.files, active.entry);
+  if (recorded === undefined)
+    return failure('configuration-version-unknown', { version: versionText(active.entry.unconfirmed?.version) });
+  return withoutChanges(store, active, recorded);
+}
+
+/** Reverts the recorded changes, which are oldest first, and keeps all others. */
+export async function withoutChanges(
+  store: Pick<ConfigurationStore, 'read'>,
+  active: LoadedVersion,
+  recorded: readonly UnconfirmedChange[],
+): Promise<Result<Rollback>> {
   const { entry } = active;
   const cibOf = async (digest: Digest): Promise<Result<Cib>> => {
     const file = digest === entry.digest ? success(active) : await store.read(digest);
     const parsed = file.ok ? parseCib(new TextDecoder().decode(file.value.document)) : file;
     return parsed.ok ? success(parsed.value.cib) : parsed;
   };
-  const recorded = unconfirmedChanges(store.state.files, entry);
-  if (recorded === undefined)
-    return failure('configuration-version-unknown', { version: versionText(entry.unconfirmed?.version) });
   const changes: CibChange[] = [];
   for (const { from, to } of recorded) {
     const [before, after] = [await cibOf(from), await cibOf(to)];

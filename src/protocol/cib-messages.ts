@@ -3,8 +3,10 @@
  * `cib.sock` of the planner, the process that stores the CIB. A connection carries one request and one answer, each a
  * line of JSON. All other requests go to the daemon's control sockets (`verbs.ts`).
  */
+
 import { jsonParser } from '../core/base/json.ts';
 import type { Problem } from '../core/base/result.ts';
+import { type TemporaryStep, temporaryStepFrom } from '../core/cib/store/version-file.ts';
 
 const parseJsonObject = jsonParser({ type: 'object' });
 
@@ -12,6 +14,9 @@ export const cibSocket = { name: 'cib.sock', mode: 0o660, group: 'haclient' } as
 
 /** The size limit of a line. It fits a CIB of 16 MiB even if every character has to be escaped. */
 export const cibFrameBytesMax = 40 << 20;
+
+/** The cluster reverts a temporary change that its command has not renewed for this long. */
+export const temporaryLifetimeMs = 15_000;
 
 /**
  * A request, whose type is `ask`. `confirm` makes a commit permanent that was made with `confirmWithinMs`. `client` is
@@ -23,6 +28,8 @@ export type CibQuestion =
   | { readonly ask: 'versions'; readonly client?: string; readonly version?: string }
   /** Asks whether the peer has the current version. */
   | { readonly ask: 'peer'; readonly client?: string }
+  /** Says that the command which made this temporary change is still running. */
+  | { readonly ask: 'renew'; readonly client?: string; readonly id: string }
   | {
       readonly ask: 'commit';
       readonly client?: string;
@@ -32,6 +39,7 @@ export type CibQuestion =
       readonly tool: string;
       /** If this is set, the commit is rolled back unless it is confirmed within this time. */
       readonly confirmWithinMs?: number;
+      readonly temporaryStep?: TemporaryStep;
     }
   | { readonly ask: 'confirm'; readonly client?: string; readonly tool: string };
 
@@ -90,10 +98,10 @@ export interface ListedVersion {
 /** Returns whether a request changes nothing. */
 export const isCibQuery = (
   question: CibQuestion,
-): question is CibQuestion & { readonly ask: 'read' | 'versions' | 'peer' } =>
-  question.ask === 'read' || question.ask === 'versions' || question.ask === 'peer';
+): question is CibQuestion & { readonly ask: 'read' | 'versions' | 'peer' | 'renew' } =>
+  question.ask === 'read' || question.ask === 'versions' || question.ask === 'peer' || question.ask === 'renew';
 
-export type CibAnswerValue = CibRead | CibCommit | CibVersions | CibPeer;
+export type CibAnswerValue = CibRead | CibCommit | CibVersions | CibPeer | Record<string, never>;
 
 export type CibAnswer =
   | { readonly ok: true; readonly value: CibAnswerValue }
@@ -102,16 +110,21 @@ export type CibAnswer =
 /** Parses a request. Returns `undefined` if it is malformed or unknown to this release. */
 export function readCibQuestion(line: string): CibQuestion | undefined {
   const question = objectIn(line);
-  const { ask, client, text, base, tool, confirmWithinMs, version } = question ?? {};
+  const { ask, client, text, base, tool, confirmWithinMs, version, id, temporaryStep: step } = question ?? {};
   if (client !== undefined && typeof client !== 'string') return undefined;
   const who = client === undefined ? {} : { client };
   if (ask === 'read' || ask === 'peer') return { ask, ...who };
   if (ask === 'versions' && version === undefined) return { ask, ...who };
   if (ask === 'versions')
     return typeof version === 'string' && version.length <= 300 ? { ask, ...who, version } : undefined;
+  if (ask === 'renew') return typeof id === 'string' ? { ask, ...who, id } : undefined;
   if (typeof tool !== 'string') return undefined;
   if (ask === 'confirm') return { ask, ...who, tool };
   if (ask !== 'commit' || typeof text !== 'string' || typeof base !== 'string') return undefined;
+  if (step !== undefined) {
+    const temporaryStep = confirmWithinMs === undefined ? temporaryStepFrom(step) : undefined;
+    return temporaryStep && { ask, ...who, text, base, tool, temporaryStep };
+  }
   if (confirmWithinMs === undefined) return { ask, ...who, text, base, tool };
   return isDelay(confirmWithinMs) ? { ask, ...who, text, base, tool, confirmWithinMs } : undefined;
 }

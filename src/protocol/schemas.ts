@@ -145,6 +145,8 @@ export const argumentSchemas = {
       delayMs: { type: 'integer', minimum: 0, maximum: 86_400_000 },
       // Makes `delayMs`, the dampening, the attribute's default delay.
       keepsDelay: { type: 'boolean' },
+      // The former value returns after this time, unless the request is repeated.
+      lifetimeMs: { type: 'integer', minimum: 1, maximum: 86_400_000 },
       // Makes the attribute private: it is returned only when queried by name.
       isHidden: { type: 'boolean' },
     },

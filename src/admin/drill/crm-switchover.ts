@@ -3,20 +3,24 @@
  * When the standby ends, stickiness may keep resources on the peer. If the peer runs nothing else, it then goes into
  * standby in turn. Otherwise only those resources are banned from it until they are back.
  *
- * The bans have IDs of their own, so the user's moves and bans stay, and they expire if the drill is killed.
+ * The bans have IDs of their own, so the user's moves and bans stay. The drill keeps renewing the standby and the
+ * bans, so the cluster ends them if the drill is killed.
  */
+
 import { setTimeout as delay } from 'node:timers/promises';
 import type { CibSource } from '../../client/cib-source.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { removeById } from '../../core/cib/edit.ts';
 import type { Cib } from '../../core/cib/model.ts';
 import { parseBoolean } from '../../core/cib/values.ts';
+import { temporaryLifetimeMs } from '../../protocol/cib-messages.ts';
 import type { ClusterModel, ClusterResource } from '../../protocol/cluster-model.ts';
 import { readAttribute, withAttributeChanges } from '../attributes.ts';
 import { changeCib, readSnapshot } from '../cib-session.ts';
 import { findNode } from '../nodes.ts';
 import { withBan } from '../placement.ts';
 import { actionText, pendingWorkOf, previewCluster } from '../preview/preview.ts';
+import { keepRenewing, type Renewal, temporaryChange } from '../temporary-change.ts';
 import { type ClusterWatch, when } from './cluster-watch.ts';
 import { isChanging, isUniqueInstance, missingOn, newFailureOn, notReady, type Round } from './plan.ts';
 import type { RoundContext, Switchover } from './switchover.ts';
@@ -24,7 +28,7 @@ import type { RoundContext, Switchover } from './switchover.ts';
 export interface CrmAccess {
   readonly source: CibSource;
   /** Sets the transient attribute `standby`, or deletes it. */
-  setStandby(node: string, value: string | undefined): Promise<Result<unknown>>;
+  setStandby(node: string, value: string | undefined, lifetimeMs?: number): Promise<Result<unknown>>;
   readonly banLifetimeMs: number;
 }
 
@@ -53,7 +57,7 @@ export async function previewRound(source: CibSource, cluster: ClusterModel, rou
 
 export function crmSwitchover(access: CrmAccess, context: RoundContext): Switchover {
   const { round, before, watch } = context;
-  const standby = standbyLever(access, round.from);
+  const standby = standbyLever(access, round.from, watch);
   const settle = (): Promise<Result<ClusterModel>> => waitUntilSettled(access.source, watch);
   let isRefused = false;
   return {
@@ -68,7 +72,7 @@ export function crmSwitchover(access: CrmAccess, context: RoundContext): Switcho
       const settled = online.ok ? await settle() : online;
       if (!settled.ok || missingOn(settled.value, round, round.from).length === 0) return settled;
       const returned = await forceBack(context, (away) =>
-        needsBans(before, round) ? banLever(access, away, round.to) : standbyLever(access, round.to),
+        needsBans(before, round) ? banLever(access, away, round.to) : standbyLever(access, round.to, watch),
       );
       // After a failure too, the resources must have found their places before the drill reports.
       const final = await settle();
@@ -88,9 +92,16 @@ interface Lever {
   undo(): Promise<Result<unknown>>;
 }
 
-function standbyLever({ source, setStandby }: CrmAccess, node: string): Lever {
+function standbyLever({ source, setStandby }: CrmAccess, node: string, watch: ClusterWatch): Lever {
   /** Set once the standby has been requested. The attribute may have existed before, with a value such as `off`. */
   let former: { readonly value: string | undefined } | undefined;
+  let renewal: Renewal | undefined;
+  const renew = async (): Promise<void> => {
+    const cluster = await watch.next();
+    // A standby that another client has ended must not begin again.
+    if (cluster.ok && cluster.value.nodes.some(({ name, standby }) => name === node && standby))
+      await setStandby(node, 'on', temporaryLifetimeMs);
+  };
   return {
     async apply() {
       const snapshot = await readSnapshot(source);
@@ -100,10 +111,12 @@ function standbyLever({ source, setStandby }: CrmAccess, node: string): Lever {
       const foreign = cib.configuration.nodes.find(({ id }) => isInStandby(cib, id));
       if (foreign !== undefined) return failure('drill-foreign-standby', { node: foreign.uname });
       former = { value: readAttribute(cib, standbyLocation(cib, node), 'standby') };
-      return setStandby(node, 'on');
+      renewal = keepRenewing(renew);
+      return setStandby(node, 'on', temporaryLifetimeMs);
     },
     async undo() {
       if (former === undefined) return success(undefined);
+      await renewal?.stopRenewing();
       const { value } = former;
       const snapshot = await readSnapshot(source);
       const now = snapshot.ok
@@ -119,10 +132,12 @@ function standbyLever({ source, setStandby }: CrmAccess, node: string): Lever {
 
 function banLever({ source, banLifetimeMs }: CrmAccess, resources: readonly ClusterResource[], node: string): Lever {
   const expiresAt = new Date(Date.now() + banLifetimeMs);
+  const { begin, end, stopRenewing } = temporaryChange(source);
   return {
-    apply: () => changeCib(source, tool, (cib) => success(withBans(cib, resources, node, expiresAt))),
+    apply: () => changeCib(source, tool, (cib) => success(withBans(cib, resources, node, expiresAt)), begin),
     async undo() {
-      const lifted = await withRetries(() => changeCib(source, tool, (cib) => success(withoutBans(cib))));
+      const lifted = await withRetries(() => changeCib(source, tool, (cib) => success(withoutBans(cib)), end));
+      await stopRenewing();
       return lifted.ok ? lifted : failure('drill-bans-left', { prefix: banPrefix });
     },
   };

@@ -52,7 +52,7 @@ export async function openDrill(
   }
   const access: CrmAccess = {
     source: source.value,
-    setStandby: (name, value) => setTransientAttribute(runDir, name, 'standby', value),
+    setStandby: (name, value, lifetimeMs) => setStandby(runDir, name, value, lifetimeMs),
     banLifetimeMs: timeoutMs + 60_000,
   };
   return success({
@@ -60,6 +60,20 @@ export async function openDrill(
     readCluster,
     switchoverOf: (context) => crmSwitchover(access, context),
   });
+}
+
+async function setStandby(
+  runDir: string,
+  node: string,
+  value: string | undefined,
+  lifetimeMs?: number,
+): Promise<Result<unknown>> {
+  if (value !== undefined && lifetimeMs !== undefined) {
+    const set = await ask(runDir, 'attribute', { node, name: 'standby', value, lifetimeMs });
+    // A daemon of release 1.0.0 knows no lifetime.
+    if (set.ok || set.problem.code !== 'invalid-arguments') return set;
+  }
+  return setTransientAttribute(runDir, node, 'standby', value);
 }
 
 /** With these methods, the configuration store refuses every commit while the peer is online. */

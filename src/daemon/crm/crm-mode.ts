@@ -62,6 +62,7 @@ const planRefreshIntervalMs = 1000;
 const plannerLogLevels: Readonly<Record<string, 'notice' | 'warning'>> = {
   'configuration-caught-up': 'notice',
   'configuration-committed': 'notice',
+  'temporary-change-reverted': 'warning',
   'rollback-resolved': 'notice',
   // Every new pair begins without a configuration.
   'crm-configuration-missing': 'notice',

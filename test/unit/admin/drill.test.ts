@@ -170,7 +170,8 @@ describe('the way back in crm mode', () => {
         return success({ version: '' });
       },
     };
-    const setStandby = async (node: string, value: string | undefined) => {
+    const setStandby = async (node: string, value: string | undefined, lifetimeMs?: number) => {
+      expect(lifetimeMs !== undefined).toBe(value === 'on');
       standbys.push(`${node} ${value ?? 'deleted'}`);
       return success(value === 'on' && leave(node));
     };

@@ -8,18 +8,19 @@ import { cibOf, dummy } from '../planner/cluster.ts';
 
 it.each([
   ['before the stop commits nothing', true, []],
-  ['during the stop starts the resource again', false, ['stop', 'start']],
+  ['during the stop starts the resource again', false, ['stop begins', 'start ends']],
 ])('an interruption %s', async (_, isEarly, expected) => {
   const interruption = new AbortController();
   if (isEarly) interruption.abort();
   let text = printCib(cibOf(dummy('web')));
   const commits: string[] = [];
   const steps: RestartSteps = {
+    source: {},
     interrupted: interruption.signal,
     read: async () => parseSnapshot({ text, base: '' }),
-    async commit(_before, after) {
+    async commit(_before, after, options) {
       text = printCib(after);
-      commits.push(text.includes('"Stopped"') ? 'stop' : 'start');
+      commits.push(`${text.includes('"Stopped"') ? 'stop' : 'start'} ${Object.keys(options?.temporaryStep ?? {})}`);
       return success({ version: '1' });
     },
     async wait() {

@@ -17,6 +17,7 @@ import { wasInterrupted } from '../../../client/interruption.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
+import type { TemporaryStep } from '../../../core/cib/store/version-file.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
 import { pause } from '../../common/pause.ts';
 import type { Remark } from '../configure/cursor.ts';
@@ -43,6 +44,7 @@ export interface CommitOptions {
   readonly token?: string | undefined;
   /** The cluster rolls the commit back after this time unless it is confirmed. */
   readonly confirmWithinMs?: number | undefined;
+  readonly temporaryStep?: TemporaryStep;
   /**
    * How the commit is recorded for `crm undo`. By default it gets an entry of its own. Use `skip` if the command
    * reverts the commit itself, and `merge` if the commit completes the command's previous one.
@@ -210,7 +212,7 @@ export class ShellContext {
     before: CibSnapshot,
     after: Cib,
     tool: string,
-    { token, root, undo, confirmWithinMs, ignoresInterruption }: CommitOptions = {},
+    { token, root, undo, confirmWithinMs, temporaryStep, ignoresInterruption }: CommitOptions = {},
   ): Promise<Result<CommitOutcome>> {
     const source = await this.source();
     if (!source.ok) return source;
@@ -225,6 +227,7 @@ export class ShellContext {
     const request = {
       tool: webUser ? `${tool} for web user ${webUser}` : tool,
       ...(confirmWithinMs === undefined ? {} : { confirmWithinMs }),
+      ...(temporaryStep && { temporaryStep }),
     };
     const done = await (root === undefined
       ? commitCib(source.value, before, after, request)

@@ -12,6 +12,8 @@ import { readAttribute, withAttributeChanges } from '../../../admin/attributes.t
 import { requireNode } from '../../../admin/nodes.ts';
 import { actionText, previewCluster } from '../../../admin/preview/preview.ts';
 import { locationsOf } from '../../../admin/resource-locations.ts';
+import { temporaryChange } from '../../../admin/temporary-change.ts';
+import type { CibSource } from '../../../client/cib-source.ts';
 import { ask } from '../../../client/connection.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -19,7 +21,7 @@ import { pause } from '../../common/pause.ts';
 import { isForced } from '../context/check-call.ts';
 import type { Call, Command } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
-import { commitShellEdit } from '../context/shell-context.ts';
+import { type CommitOptions, commitShellEdit } from '../context/shell-context.ts';
 import { forceOption } from '../context/syntax.ts';
 import { attributeChanges } from './node-state.ts';
 import { localNodeOf } from './pair-nodes.ts';
@@ -68,7 +70,7 @@ async function runCrashTest(call: Call): Promise<number> {
       return exitCodes.error;
   }
   const startedMs = Date.now();
-  const code = kind === 'kill' ? await killAndWait(call) : await standbyAndBack(call, standbyNode);
+  const code = kind === 'kill' ? await killAndWait(call) : await standbyAndBack(call, source.value, standbyNode);
   const tookMs = Date.now() - startedMs;
   const after = await context.read();
   if (!after.ok) return call.refuse(after.problem);
@@ -114,15 +116,19 @@ function busyNode(cib: Cib, localNode: string): string {
 }
 
 /** Puts the node in standby and back. Standby is ended even if the wait fails or is interrupted. */
-async function standbyAndBack(call: Call, node: string): Promise<number> {
+async function standbyAndBack(call: Call, source: CibSource, node: string): Promise<number> {
+  const { begin, end, stopRenewing } = temporaryChange(source);
   let former: string | undefined;
-  const left = await changeStandby(call, node, false, (value) => {
+  const left = await changeStandby(call, node, begin, (value) => {
     former = value;
     return 'on';
   });
   const emptied = left === exitCodes.ok ? await waitUntilSettled(call) : left;
   // A value that another client has set meanwhile stays.
-  const back = await changeStandby(call, node, true, (value) => (value === 'on' ? former : value));
+  const back = await changeStandby(call, node, { ...end, ignoresInterruption: true }, (value) =>
+    value === 'on' ? former : value,
+  );
+  await stopRenewing();
   const settled = back === exitCodes.ok ? await waitUntilSettled(call) : back;
   return emptied === exitCodes.ok ? settled : emptied;
 }
@@ -131,7 +137,7 @@ async function standbyAndBack(call: Call, node: string): Promise<number> {
 async function changeStandby(
   { context, request, refuse }: Call,
   name: string,
-  ignoresInterruption: boolean,
+  options: CommitOptions,
   change: (value: string | undefined) => string | undefined,
 ): Promise<number> {
   const snapshot = await context.read();
@@ -145,7 +151,7 @@ async function changeStandby(
     return withAttributeChanges(current, attributeChanges([node.value], 'nodes', 'standby', value));
   };
   // The test reverts this commit itself, so it is not recorded for `crm undo`.
-  const done = await commitShellEdit(context, snapshot.value, edit, request, { undo: 'skip', ignoresInterruption });
+  const done = await commitShellEdit(context, snapshot.value, edit, request, { ...options, undo: 'skip' });
   if (!done.ok) return refuse(done.problem);
   // `notice` is the warning that the commit is stored on this node only.
   printWarning(context, done.value.notice);

@@ -30,12 +30,13 @@ import {
 import { previewCluster } from '../../../admin/preview/preview.ts';
 import { locationsIn, movableRoleOf } from '../../../admin/resource-locations.ts';
 import { noSuchObject, resourcesNamed } from '../../../admin/resources.ts';
+import { type TemporaryCommits, temporaryChange } from '../../../admin/temporary-change.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call, Command } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
-import { commitShellEdit } from '../context/shell-context.ts';
+import { type CommitOutcome, commitShellEdit } from '../context/shell-context.ts';
 import { forceOption, type OptionSyntax } from '../context/syntax.ts';
 import { commitChange, withSnapshot } from './commit-change.ts';
 import { waitUntilSettled } from './wait.ts';
@@ -120,7 +121,10 @@ function move(call: Call): Promise<number> {
         '"force" has no effect. To keep the resource off its current node, use "crm resource ban".',
       );
     const keepsConstraint = expiresAt !== undefined || options.has('--sticky');
-    if (source.isLive && !keepsConstraint && !context.options.dryRun) return moveOnce(call, snapshot, request.value);
+    if (source.isLive && !keepsConstraint && !context.options.dryRun) {
+      const change = temporaryChange(source);
+      return moveOnce(call, snapshot, request.value, change).finally(change.stopRenewing);
+    }
     const message = `${resource} is kept on ${node} ${given.value.durationText} (constraint ${moveConstraintId(resource)}).\n`;
     const dryRunNote = source.isLive && !keepsConstraint ? temporaryConstraintNote : '';
     return commitChange(call, (cib) =>
@@ -145,10 +149,31 @@ function moveRequestOf(
   return success({ resource, node, role, expiresAt });
 }
 
-async function moveOnce(call: Call, before: CibSnapshot, request: PlacementRequest): Promise<number> {
+/** A ban from the target is lifted for good. If the cluster restored it, the resource could not run on a lone survivor. */
+async function beginMove(
+  { context, request: tool }: Call,
+  before: CibSnapshot,
+  request: PlacementRequest,
+  { begin }: TemporaryCommits,
+): Promise<Result<CommitOutcome>> {
+  const moved = (cib: Cib): Cib => moveResource(cib, request);
+  if (clearResource(before.cib, request).removed.length === 0)
+    return commitShellEdit(context, before, moved, tool, begin);
+  const lifted = await commitShellEdit(context, before, (cib) => clearResource(cib, request).cib, tool);
+  const current = lifted.ok ? await context.read() : lifted;
+  if (!current.ok) return current;
+  return commitShellEdit(context, current.value, moved, tool, { ...begin, undo: 'merge', ignoresInterruption: true });
+}
+
+async function moveOnce(
+  call: Call,
+  before: CibSnapshot,
+  request: PlacementRequest,
+  change: TemporaryCommits,
+): Promise<number> {
   const { context } = call;
   const { resource, node, role } = request;
-  const committed = await commitShellEdit(context, before, (cib) => moveResource(cib, request), call.request);
+  const committed = await beginMove(call, before, request, change);
   if (!committed.ok) return call.refuse(committed.problem);
   printWarning(context, committed.value.notice);
   // The constraint is also removed if the wait fails or is interrupted.
@@ -156,16 +181,19 @@ async function moveOnce(call: Call, before: CibSnapshot, request: PlacementReque
   const waitCode = committed.value.isHeldUp === true ? exitCodes.ok : await waitUntilSettled(call);
   return withSnapshot(call, async (current) => {
     const withoutConstraint = (cib: Cib): Cib => withoutMove(cib, request);
+    const ending = { ...change.end, ignoresInterruption: true };
     const hasArrived = movableRoleOf(current.cib, resource).nodes.includes(node);
     const arrival = `${resource} ${role === 'Promoted' ? 'is promoted' : 'runs'} on ${node}`;
     if (hasArrived && !wouldRunOn(withoutConstraint(current.cib), resource, node)) {
+      const kept = await commitShellEdit(context, current, (cib) => cib, call.request, { ...ending, undo: 'skip' });
+      if (!kept.ok) return call.refuse(kept.problem);
       const constraint = moveConstraintId(resource);
       const text = `${arrival}, but would move back at once. So the constraint ${constraint} stays until "crm resource clear ${resource}".\n`;
       return call.answer({ resource, node, constraint }, text);
     }
     const cleared = await commitShellEdit(context, current, withoutConstraint, call.request, {
+      ...ending,
       undo: 'merge',
-      ignoresInterruption: true,
     });
     if (!cleared.ok) return call.refuse(cleared.problem);
     if (hasArrived) return call.answer({ resource, node }, `${arrival} now. No constraint was left behind.\n`);

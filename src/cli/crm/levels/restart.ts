@@ -11,11 +11,12 @@ import { waitAfterCommit } from './wait.ts';
 
 export function restart(call: Call): Promise<number> {
   const { context, words, request } = call;
-  const steps: RestartSteps = {
+  const steps: Omit<RestartSteps, 'source'> = {
     interrupted: context.system.terminal.interrupted,
     read: () => context.read(),
     // The start reverts the stop, so neither commit is recorded for `crm undo`.
-    commit: (before, after) => context.commit(before, after, request, { undo: 'skip', ignoresInterruption: true }),
+    commit: (before, after, options) =>
+      context.commit(before, after, request, { ...options, undo: 'skip', ignoresInterruption: true }),
     wait(committed) {
       // `notice` is a warning that the commit is stored on this node only.
       printWarning(context, committed.notice);
@@ -30,7 +31,7 @@ export function restart(call: Call): Promise<number> {
     const data = { resource: ids.value[0], resources: ids.value };
     const names = ids.value.join(', ');
     if (context.options.dryRun) return call.answer(data, `Would restart: ${names}.\n`);
-    const restarted = await restartResources(steps, snapshot, ids.value);
+    const restarted = await restartResources({ ...steps, source }, snapshot, ids.value);
     if (!restarted.ok) return call.refuse(restarted.problem);
     // The value is the exit code of the waits, which fail for example after a timeout.
     return restarted.value === exitCodes.ok ? call.answer(data, `Restarted: ${names}.\n`) : restarted.value;

@@ -63,9 +63,10 @@ export async function runRestart(call: Call, cluster: ClusterView, id: string): 
   const termination = new AbortController();
   const interrupted = AbortSignal.any([call.terminal.interrupted, termination.signal]);
   const steps: RestartSteps = {
+    source,
     interrupted,
     read: () => readSnapshot(source),
-    commit: (before, after) => commitCib(source, before, after, { tool: call.name }),
+    commit: (before, after, options) => commitCib(source, before, after, { tool: call.name, ...options }),
     // `notice` warns that the commit is on this node only. With `isHeldUp`, nothing happens until the peer has it.
     async wait({ notice, isHeldUp }) {
       if (notice !== undefined) call.terminal.error(`${call.name}: ${notice}\n`);

@@ -39,6 +39,7 @@ import {
   send,
   waitingMax,
 } from './state.ts';
+import { isEndedBy, temporaryFields } from './temporary.ts';
 import { nextVersion, versionText } from './version.ts';
 import { type Digest, encodeVersionFile, type Sha256, sanitizeName, type VersionEntry } from './version-file.ts';
 import { beginWriteJob } from './write-job.ts';
@@ -159,30 +160,36 @@ function versionFrom(state: StoreState, candidate: Candidate, requester: Request
     : nextVersion(below, requestedVersion, numberingOf(state));
   if (version === undefined) return failure('configuration-version-exhausted');
   const document = withRootVersion(candidate.document, version);
-  const confirmation = confirmationFields(state, candidate, version, () => options.sha256(encoder.encode(document)));
+  const digestOf = (): string => options.sha256(encoder.encode(document));
+  const confirmation = confirmationFields(state, candidate, version, digestOf);
   if (!confirmation.ok) return confirmation;
+  const node = sanitizeName(requester.from === 'here' ? options.node : requester.node);
+  const temporary = temporaryFields(current?.entry, candidate.temporaryStep, node, digestOf);
+  if (!temporary.ok) return temporary;
   const entry: Omit<VersionEntry, 'digest'> = {
     version,
     parent: currentDigest(state),
     who: sanitizeName(candidate.who),
     when: sanitizeName(candidate.when),
     tool: sanitizeName(candidate.tool),
-    node: sanitizeName(requester.from === 'here' ? options.node : requester.node),
+    node,
     difference: current === undefined ? [] : lineDifference(documentText(current), document),
     ...(requester.from === 'peer' ? { request: requester.request } : {}),
     // Without the peer, record the facts (fencing, quorum, resources) that decide the winner if it commits too.
     ...(peer.isMember ? {} : { alone: mergePrecedence(state.precedenceSinceSync, state.currentPrecedence) }),
     ...confirmation.value,
+    ...temporary.value,
     ...inheritedSettlement(state),
   };
   return success(buildVersionFile(document, entry, options.sha256));
 }
 
 /**
- * Returns whether the candidate equals the current version. Raising admin_epoch, or ending a pending confirmation,
- * counts as a change.
+ * Returns whether the candidate equals the current version. Raising admin_epoch, or ending a pending confirmation
+ * or a temporary change, counts as a change.
  */
-function changesNothing({ document, resolvesUnconfirmed }: Candidate, current: LoadedVersion): boolean {
+function changesNothing({ document, resolvesUnconfirmed, temporaryStep }: Candidate, current: LoadedVersion): boolean {
+  if (current.entry.temporary?.some((change) => isEndedBy(temporaryStep, change))) return false;
   if (resolvesUnconfirmed === true && (current.entry.unconfirmed ?? failedRollbackOf(current.entry)) !== undefined)
     return false;
   if (readRootVersion(document)!.adminEpoch > current.entry.version.adminEpoch) return false;

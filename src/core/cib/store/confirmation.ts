@@ -2,9 +2,11 @@
  * The part of the configuration store that records which changes await `crm confirm`. Every later version inherits the
  * record, so either node can revert exactly those changes, also after a restart.
  */
+
 import { failure, type Result, success } from '../../base/result.ts';
-import { entriesOf, type StoredFiles } from './file-layout.ts';
+import { entriesOf, lostFiles, type StoredFiles } from './file-layout.ts';
 import type { Candidate, StoreState } from './state.ts';
+import { temporaryDigests } from './temporary.ts';
 import { compareVersions, type Version, versionText } from './version.ts';
 import {
   type Digest,
@@ -93,7 +95,9 @@ export function unconfirmedChanges(files: StoredFiles, entry: VersionEntry): Cha
 
 /** Returns the other versions that a node must keep in order to roll this one back. */
 export function rollbackDigests(files: StoredFiles, entry: VersionEntry): Digest[] {
-  if (entry.unconfirmed === undefined) return [];
+  const before = entry.unconfirmed === undefined ? [] : [entry.unconfirmed.before];
   const ends = (unconfirmedChanges(files, entry) ?? []).flatMap(({ from, to }) => [from, to]);
-  return [...new Set([entry.unconfirmed.before, ...ends])].filter((digest) => digest !== entry.digest);
+  const needed = [...new Set([...before, ...ends, ...temporaryDigests(entry)])];
+  // Copies go into the `lost` files, which also need room for the loser of a divergence, and one file to replace.
+  return needed.filter((digest) => digest !== entry.digest).slice(0, lostFiles.length - 2);
 }

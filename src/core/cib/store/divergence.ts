@@ -19,6 +19,7 @@ import type { LoadedVersion } from './load.ts';
 import type { Head } from './messages.ts';
 import { withRootVersion } from './root-element.ts';
 import { coordinates, numberingOf, report, type StoreState, type StoreStep } from './state.ts';
+import { abandonedChangeTool } from './temporary.ts';
 import { verifiedVersion } from './verify.ts';
 import { nextVersion, noVersion, versionText } from './version.ts';
 import type { Digest, Settlement, VersionEntry } from './version-file.ts';
@@ -57,7 +58,7 @@ function settle(step: StoreStep, bytes: Uint8Array): void {
 
 /** Such a side must not displace the other side's commits. That side knows the unconfirmed commit, and resolves it too. */
 const hasOnlyRolledBack = (entry: VersionEntry, other: Head): boolean =>
-  isRollback(entry) && hasInChain(other, entry.parent);
+  (isRollback(entry) || entry.tool === abandonedChangeTool) && hasInChain(other, entry.parent);
 
 /** Reports a settlement. Each node calls this once, when it has written the settling version to disk. */
 export function reportSettlement(step: StoreStep, entry: VersionEntry, previous: Digest): void {
@@ -104,6 +105,7 @@ function buildSettlementVersion(
       settled: settlement,
       // If the winner still awaits `crm confirm`, so does the settlement. Otherwise it would never be rolled back.
       ...inheritedConfirmation(state.files, won.entry),
+      ...(won.entry.temporary && { temporary: won.entry.temporary }),
     },
     state.options.sha256,
   );

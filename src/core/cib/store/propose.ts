@@ -50,6 +50,7 @@ export function propose(step: StoreStep, { candidate, requester, answerByUs }: Q
     // request's digest unique, even if the same document is committed twice.
     difference: [`${requester.id} ${nowUs}`],
     ...requestedConfirmation(state, candidate),
+    ...(candidate.temporaryStep && { temporaryStep: candidate.temporaryStep }),
   };
   const file = buildVersionFile(candidate.document, entry, sha256);
   // `offer` starts sending the file and returns its digest, which identifies the request from now on.
@@ -86,10 +87,11 @@ function onProposal(step: StoreStep, request: Digest, bytes: Uint8Array): void {
   const document = file === undefined ? undefined : decodeDocument(file.document);
   // An invalid proposal gets no answer, and the requester gives up at its deadline.
   if (file === undefined || document === undefined) return;
-  const { parent, who, when, tool, node, unconfirmed, resolvesUnconfirmed } = file.entry;
+  const { parent, who, when, tool, node, unconfirmed, resolvesUnconfirmed, temporaryStep } = file.entry;
   const confirmation = {
     ...(unconfirmed === undefined ? {} : { confirmWithinMs: unconfirmed.withinMs }),
     ...(resolvesUnconfirmed === undefined ? {} : { resolvesUnconfirmed }),
+    ...(temporaryStep && { temporaryStep }),
   };
   enqueue(step, { document, parent, who, when, tool, ...confirmation }, { from: 'peer', request, node });
 }

@@ -11,6 +11,7 @@
  * one side's version wins (divergence.ts). While the coordinator cannot write to its disk, its peer creates the
  * versions (unwritten.ts).
  */
+
 import type { Problem, Result } from '../../base/result.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import type { StoredFiles } from './file-layout.ts';
@@ -18,6 +19,7 @@ import type { Condition, Loaded, LoadedVersion } from './load.ts';
 import type { Head, Outcome, Purpose, StoreMessage } from './messages.ts';
 import type { Reassembly } from './parts.ts';
 import type { Numbering, Version } from './version.ts';
+import type { TemporaryStep } from './version-file.ts';
 import { type Digest, noPrecedence, type PrecedenceFacts, type Sha256, type VersionEntry } from './version-file.ts';
 
 /** A document that a user or tool wants to commit. */
@@ -44,6 +46,7 @@ export interface Candidate {
   readonly confirmWithinMs?: number;
   /** Set if this commit confirms or reverts a commit that awaits confirmation. */
   readonly resolvesUnconfirmed?: true;
+  readonly temporaryStep?: TemporaryStep;
 }
 
 export interface Committed {

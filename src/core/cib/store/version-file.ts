@@ -71,6 +71,20 @@ export interface PendingConfirmation {
   readonly who: string;
 }
 
+/** A change that a running command intends to revert, such as the `target-role=Stopped` of a restart. */
+export interface TemporaryChange extends UnconfirmedChange {
+  /** The command chooses it at random. */
+  readonly id: string;
+  /** The node on which the command runs. */
+  readonly node: string;
+}
+
+/** The ring of 64 files must have room for two versions of each, besides those of the unconfirmed changes. */
+export const temporaryChangesMax = 16;
+
+/** Whether a commit begins a temporary change or ends some. */
+export type TemporaryStep = { readonly begins: string } | { readonly ends: readonly string[] };
+
 export interface VersionEntry {
   readonly version: Version;
   readonly digest: Digest;
@@ -97,6 +111,10 @@ export interface VersionEntry {
   readonly resolvesUnconfirmed?: true;
   /** The version that could not be rolled back. Later versions keep this until `crm confirm`. */
   readonly failedRollback?: string;
+  /** The temporary changes that have not ended, oldest first. A coordinator of release 1.0.0 or older drops them. */
+  readonly temporary?: readonly TemporaryChange[];
+  /** Only a proposal has this. The coordinator derives `temporary` from it. */
+  readonly temporaryStep?: TemporaryStep;
 }
 
 export interface VersionFile {
@@ -223,6 +241,7 @@ function entryFromJson(json: string): VersionEntry | undefined {
   const settledEarlier = settlementFrom(raw['settledEarlier']);
   const alone = precedenceFrom(raw['alone']);
   const unconfirmed = pendingConfirmationFrom(raw['unconfirmed']);
+  const temporaryStep = temporaryStepFrom(raw['temporaryStep']);
   if (raw['settled'] !== undefined && settled === undefined) return undefined;
   if (raw['alone'] !== undefined && alone === undefined) return undefined;
   if (raw['unconfirmed'] !== undefined && unconfirmed === undefined) return undefined;
@@ -243,8 +262,25 @@ function entryFromJson(json: string): VersionEntry | undefined {
     ...(unconfirmed === undefined ? {} : { unconfirmed }),
     ...(raw['resolvesUnconfirmed'] === true ? { resolvesUnconfirmed: true } : {}),
     ...(isShort(raw['failedRollback']) ? { failedRollback: raw['failedRollback'] } : {}),
+    ...(areTemporaryChanges(raw['temporary']) ? { temporary: raw['temporary'] } : {}),
+    ...(temporaryStep && { temporaryStep }),
   };
 }
+
+function areTemporaryChanges(value: unknown): value is readonly TemporaryChange[] {
+  if (!Array.isArray(value) || value.length > temporaryChangesMax) return false;
+  return value.every(
+    (change) => isDigest(change?.from) && isDigest(change.to) && isId(change.id) && isShort(change.node),
+  );
+}
+
+export function temporaryStepFrom(value: unknown): TemporaryStep | undefined {
+  const { begins, ends } = (value ?? {}) as UnknownObject;
+  if (isId(begins)) return { begins };
+  return Array.isArray(ends) && ends.length <= temporaryChangesMax && ends.every(isId) ? { ends } : undefined;
+}
+
+const isId = (value: unknown): value is string => isShort(value) && /^[\w-]+$/.test(value);
 
 function parseObject(json: string): UnknownObject | undefined {
   const parsed = parseJsonObject(json);

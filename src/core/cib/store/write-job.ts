@@ -31,6 +31,7 @@ import {
   type Write,
   type WriteJob,
 } from './state.ts';
+import { temporaryDigests } from './temporary.ts';
 
 /** The result of a job. `isUncertain` means that it failed, but the version may still be on disk after a restart. */
 export type JobResult =
@@ -155,7 +156,13 @@ function protectedDigests(state: StoreState, { entry }: LoadedVersion): readonly
     ({ parent, settled }) => settled !== undefined && ['', parent, settled.lost].includes(state.lastAtPeer),
   );
   const atPeer = [state.lastAtPeer, lastShared?.digest ?? '', settlement?.digest ?? ''];
-  return [currentDigest(state), entry.digest, ...rollbackDigests(state.files, entry), ...atPeer];
+  return [
+    currentDigest(state),
+    entry.digest,
+    ...rollbackDigests(state.files, entry),
+    ...temporaryDigests(entry),
+    ...atPeer,
+  ];
 }
 
 /**

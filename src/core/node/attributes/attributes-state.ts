@@ -44,6 +44,8 @@ export interface AttributeChange {
   readonly delayMs?: number;
   /** Makes `delayMs` the attribute's default delay. */
   readonly keepsDelay?: boolean;
+  /** The former value returns after this time, unless the change is repeated. A change without a lifetime stays. */
+  readonly lifetimeMs?: number;
   /** Makes the attribute private: it is returned only when queried by name. */
   readonly isHidden?: boolean;
 }

@@ -44,6 +44,7 @@ export function changeAttribute(state: NodeState, change: AttributeChange): Resu
   const dampenUs = givenUs ?? delaysUs.get(name) ?? 0;
   // An attribute stays private or public for as long as it has a value, whatever a later change asks for.
   if (hidden.has(name) || (change.isHidden === true && !own.has(name))) applyHidden(state, name, value);
+  else if (change.lifetimeMs !== undefined) applyTemporarily(state, name, value, change.lifetimeMs);
   else if (own.get(name) === value) cancelPending(state, name);
   else if (dampenUs === 0) applyValue(state, name, value);
   else {
@@ -59,6 +60,17 @@ export function changeAttribute(state: NodeState, change: AttributeChange): Resu
     noteChange(state, name);
   }
   return success(undefined);
+}
+
+/** Applies the value at once, and makes the return to the former value a pending change. */
+function applyTemporarily(state: NodeState, name: string, value: string | undefined, lifetimeMs: number): void {
+  const former = latestOwn(state, name);
+  applyValue(state, name, value);
+  if (former === value) return;
+  const dueUs = state.nowUs + lifetimeMs * usPerMs;
+  state.attributes.pending.set(name, { value: former, dueUs });
+  arm(state.timers, timerOf(name), dueUs);
+  noteChange(state, name);
 }
 
 /**

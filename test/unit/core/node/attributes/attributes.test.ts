@@ -175,3 +175,19 @@ describe('attributes', () => {
     expect(told(pair)).toEqual({});
   });
 });
+
+describe('an attribute with a lifetime', () => {
+  const lasting = { verb: 'attribute', name: 'standby', value: 'on' } as const;
+  const temporary = { ...lasting, lifetimeMs: 100 };
+  const standbyOf = (node: LoneNode) => node.state.attributes.own.get('standby');
+
+  it('gets its former value back once it is no longer renewed', () => {
+    const node = LoneNode.settled().command({ ...lasting, value: 'off' });
+    for (let count = 0; count < 3; count++) expect(standbyOf(node.command(temporary).pass(99))).toBe('on');
+    expect(standbyOf(node.pass(1))).toBe('off');
+  });
+
+  it('stays if another client has set the same value for good', () => {
+    expect(standbyOf(LoneNode.settled().command(temporary).command(lasting).command(temporary).pass(200))).toBe('on');
+  });
+});
