@@ -121,6 +121,8 @@ function boot(step: LeaseStep, event: Extract<LeaseEvent, { type: 'boot' }>): vo
   // The previous daemon may have renewed the peer's lease until a moment ago. Release 1.0.0 stored a shorter wait.
   const waitMs = record.peerTerms === undefined ? 0 : waitMsOf(record.peerTerms);
   state.promisedUntilUs = nowUs + Math.max(record.promiseMs, waitMs) * usPerMs;
+  // A peer that has shut down and ceded its vote runs nothing under that lease.
+  if (step.facts.peerIs === 'ended' && holdsCession) state.promisedUntilUs = nowUs;
   state.cession = { isOffered: record.hasCeded, sinceUs: nowUs };
   state.exchange.termsSinceUs = nowUs;
   state.sourceSinceUs = nowUs;

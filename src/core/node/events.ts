@@ -24,7 +24,7 @@ import type { OwnFailure } from './crm/crm-state.ts';
 import type { CrmPlan } from './crm-plan.ts';
 import type { FenceProof } from './evidence.ts';
 import type { FencingRule } from './fencing/fencing-report.ts';
-import type { PeerContact, Predecessor } from './fencing/predecessor-state.ts';
+import type { Departure, PeerContact, Predecessor } from './fencing/predecessor-state.ts';
 import type { SbdObservation } from './fencing/sbd-state.ts';
 import type { FenceAction, FenceOutcome, FencePower } from './fencing/settings.ts';
 import type { UnfenceOutcome } from './fencing/unfencing-state.ts';
@@ -62,6 +62,8 @@ export type NodeEvent =
       readonly firstStart?: boolean;
       /** No daemon on this node has ever heard the peer. */
       readonly peerNeverHeard?: boolean;
+      /** The last generation of the peer that any daemon on this node has accepted. */
+      readonly storedPeerGeneration?: number;
       /**
        * A previous daemon's confirmation, from this boot, that the peer is off. No newer incarnation has been heard
        * since.
@@ -73,6 +75,7 @@ export type NodeEvent =
       readonly leaseRecord?: LeaseRecord;
       /** The peer as the previous daemon of this boot knew it, and how that daemon ended. */
       readonly peerContact?: PeerContact;
+      readonly departure?: Departure;
       readonly predecessor?: Predecessor;
       /** This node's attributes under a previous daemon of this boot. */
       readonly attributes?: readonly AttributeChange[];

@@ -26,9 +26,10 @@ import { fencingAttribute } from './attributes/attributes-state.ts';
 import { adoptFailures, clearCrmFailures } from './crm/failures.ts';
 import { handleNotifyResult } from './crm/notifications.ts';
 import type { NodeEvent } from './events.ts';
+import { adoptDeparture } from './fencing/departure.ts';
 import { probeFenceDevices } from './fencing/devices.ts';
 import { adoptRule } from './fencing/pair-rule.ts';
-import { inheritPeer } from './fencing/predecessor.ts';
+import { inheritPeer, isPromptRestart } from './fencing/predecessor.ts';
 import { adoptProof } from './fencing/proof.ts';
 import { noteFencedFromStorage, ownDevicesChanged, staysFenced } from './fencing/unfencing.ts';
 import { resetFencing } from './fencing/workflow.ts';
@@ -118,9 +119,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   adoptFailures(state, event.crmFailures ?? [], isContinued);
   adoptStopFailedAtPeer(state, event.stopFailedAtPeer ?? []);
   adoptUnmanaged(state, event.unmanaged ?? [], currentName);
-  // These restore the confirmation that the peer is off, unless the gap was unguarded, and whether the pair requires
-  // fencing.
-  adoptProof(state, event.fencedPeer, wasGuarded(state, event.hello));
+  adoptEvidence(state, event);
   adoptRule(state, event.fencingRule);
   // A daemon that closely follows one which knew the peer waits only a deadtime, not initdead, before it may fence.
   const listenMs = inheritPeer(state, event);
@@ -134,6 +133,17 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
     state.groups.filter((group) => group.ownership === 'unknown' && group.probe === undefined),
   );
   armPeriodicAnnounce(state);
+}
+
+/** Restores the previous daemon's evidence that the peer is off or has shut down, if this daemon follows it closely. */
+function adoptEvidence(state: NodeState, event: EventOf<'boot'>): void {
+  const { fencedPeer, storedPeerGeneration, departure, predecessor } = event;
+  if (storedPeerGeneration !== undefined) state.fencing.storedPeerGeneration = storedPeerGeneration;
+  const [isGuarded, isPrompt] = [wasGuarded(state, event.hello), isPromptRestart(state, event)];
+  // Once this node's lease has ended, the peer may win the vote. Only an operator's confirmation rules that out.
+  const needsNoVote = state.lease === undefined || fencedPeer?.by === 'operator';
+  adoptProof(state, fencedPeer, isGuarded || (isPrompt && needsNoVote));
+  if (isGuarded || isPrompt) adoptDeparture(state, departure, predecessor);
 }
 
 /**

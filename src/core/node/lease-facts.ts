@@ -30,7 +30,7 @@ export function leaseFacts(state: NodeState, hasPeerLeases: boolean): LeaseFacts
     isPeerLeaving: peer.report?.stage === 'leaving' || peer.report?.stage === 'left',
     isPeerUnresponsive: isPeerUnresponsive(state),
     peerConfirmedOffBy: proof === 'witness' ? undefined : proof,
-    hasSeenPeer: fencing.peerSeen || fencing.inherited !== undefined,
+    hasSeenPeer: fencing.peerSeen || fencing.inherited !== undefined || peer.presence === 'left',
     hasWaitedForPeer: state.nowUs >= waitsUntilUs(state),
     waitsForAll: options.fencing?.waitForAll !== false,
     isLeaving: stageOf(state) === 'leaving' || stageOf(state) === 'left',

@@ -45,6 +45,8 @@ export interface PeerState {
   /** When the peer returned after a silence. The resolution of a split brain uses it. */
   returnedUs: Microseconds | undefined;
   silentSinceUs: Microseconds;
+  /** When the peer last shut down, unless this node was shutting down too. */
+  departedUs?: Microseconds | undefined;
   /** The deadtime that the peer advertises, or 0 while it is unknown. */
   deadtimeMs: number;
   /** The peer's status as Heartbeat names it, such as `up` or `active`. */

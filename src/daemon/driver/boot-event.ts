@@ -14,7 +14,7 @@ import type { OwnFailure } from '../../core/node/crm/crm-state.ts';
 import type { NodeEvent } from '../../core/node/events.ts';
 import type { FenceProof } from '../../core/node/evidence.ts';
 import type { FencingRule } from '../../core/node/fencing/fencing-report.ts';
-import type { PeerContact, Predecessor } from '../../core/node/fencing/predecessor-state.ts';
+import type { Departure, PeerContact, Predecessor } from '../../core/node/fencing/predecessor-state.ts';
 import type { UnmanagedGroup } from '../../core/node/groups/command-types.ts';
 import type { UnmanagedAtPeer } from '../../core/node/ownership/report-state.ts';
 import type { HostHello } from '../../ports/agents.ts';
@@ -23,8 +23,8 @@ import type { HostHello } from '../../ports/agents.ts';
 export interface PersistedState {
   /** True if no daemon has run with this state directory before. */
   readonly firstStart?: boolean;
-  /** The peers whose packets have ever been accepted. Here it matters only whether there is any. */
-  readonly persistedPeers?: readonly unknown[];
+  /** The peers whose packets have ever been accepted, the current one last. */
+  readonly persistedPeers?: readonly { readonly generation: number }[];
   /** The groups whose stop has failed on this node since the machine booted. */
   readonly stickyStopFailures: readonly string[];
   /** The groups that this node took over from a silent peer without fencing it, since the machine booted. */
@@ -49,6 +49,7 @@ export interface PersistedState {
   readonly fencingRule: FencingRule | undefined;
   /** Whether the previous daemon knew the peer's state, or had lost the peer and had not fenced it yet. */
   readonly peerContact?: PeerContact | undefined;
+  readonly departure?: Departure | undefined;
   /** What the nodes of a pair with a witness have promised each other. */
   readonly leaseRecord?: LeaseRecord | undefined;
   /** How the previous daemon ended: by a crash, a stop or a restart. */
@@ -75,6 +76,7 @@ export function bootEvent({ nowUs, generation, hello, persisted, network }: Boot
     hello,
     firstStart: persisted.firstStart === true,
     peerNeverHeard: persisted.persistedPeers?.length === 0,
+    storedPeerGeneration: persisted.persistedPeers?.at(-1)?.generation ?? 0,
     stickyStopFailures,
     takenUnfenced,
     splitGroups,
@@ -86,6 +88,7 @@ export function bootEvent({ nowUs, generation, hello, persisted, network }: Boot
     ...(fencedPeer === undefined ? {} : { fencedPeer }),
     ...(persisted.fencingRule === undefined ? {} : { fencingRule: persisted.fencingRule }),
     ...(persisted.peerContact === undefined ? {} : { peerContact: persisted.peerContact }),
+    ...(persisted.departure && { departure: persisted.departure }),
     ...(persisted.leaseRecord === undefined ? {} : { leaseRecord: persisted.leaseRecord }),
     ...(persisted.predecessor === undefined ? {} : { predecessor: persisted.predecessor }),
     ...(persisted.attributes === undefined || persisted.attributes.length === 0

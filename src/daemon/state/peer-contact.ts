@@ -13,7 +13,7 @@
 
 import { jsonParser } from '../../core/base/json.ts';
 import type { Result } from '../../core/base/result.ts';
-import type { PeerContact } from '../../core/node/fencing/predecessor-state.ts';
+import type { Departure, PeerContact } from '../../core/node/fencing/predecessor-state.ts';
 import type { PersistedPeer } from '../../core/transport/settings.ts';
 import { nonNegativeInteger } from './record-schemas.ts';
 
@@ -55,4 +55,30 @@ export function peerContactIn(
   const incarnation = { writerUs, generation, deadtimeMs, ...(sbd === undefined ? {} : { sbd }) };
   if (kind === 'known') return { kind, ...incarnation };
   return atUs === undefined ? undefined : { kind, ...incarnation, atUs };
+}
+
+const parseDeparture = jsonParser({
+  type: 'object',
+  properties: {
+    bootId: { type: 'string' },
+    departure: {
+      type: 'object',
+      properties: { writerUs: nonNegativeInteger, generation: nonNegativeInteger, atUs: nonNegativeInteger },
+      required: ['writerUs', 'generation', 'atUs'],
+    },
+  },
+  required: ['bootId', 'departure'],
+});
+
+/** Returns the peer's clean shutdown, if the same file records one from this boot and the peer has not returned since. */
+export function departureIn(
+  read: Result<Uint8Array | undefined>,
+  thisBoot: string,
+  peers: readonly PersistedPeer[],
+): Departure | undefined {
+  if (!read.ok || read.value === undefined) return undefined;
+  const record = parseDeparture(new TextDecoder().decode(read.value));
+  if (!record.ok || record.value.bootId !== thisBoot) return undefined;
+  const { writerUs, generation, atUs } = record.value.departure;
+  return generation === peers.at(-1)?.generation ? { writerUs, generation, atUs } : undefined;
 }

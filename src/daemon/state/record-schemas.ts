@@ -115,9 +115,10 @@ export const parseCrmFailures: JsonParser<WrittenInBoot & { readonly failures: r
  * the power as off when it was queried afterwards. `peerGeneration` is the fenced incarnation; the confirmation ends
  * when a newer one is heard.
  */
-export const parseFencedPeer: JsonParser<WrittenInBoot & { readonly fenced?: FenceProof }> = jsonParser({
+export const parseFencedPeer: JsonParser<WrittenInBoot & FencedPeerRecord> = jsonParser({
   type: 'object',
   properties: {
+    unheardGeneration: safeInteger,
     fenced: {
       type: 'object',
       properties: {
@@ -140,6 +141,12 @@ export const parseFencedPeer: JsonParser<WrittenInBoot & { readonly fenced?: Fen
     },
   },
 });
+
+export interface FencedPeerRecord {
+  readonly fenced?: FenceProof;
+  /** If the daemon had not heard the peer: the peer's generation in peers.json at that time. */
+  readonly unheardGeneration?: number;
+}
 
 /**
  * Parses whether takeovers require fencing (`needsProof`). `liars` lists the fence devices that reported a running peer

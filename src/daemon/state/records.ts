@@ -22,7 +22,7 @@ import type { AttributeChange } from '../../core/node/attributes/attributes-stat
 import type { OwnFailure } from '../../core/node/crm/crm-state.ts';
 import type { FenceProof } from '../../core/node/evidence.ts';
 import type { FencingRule } from '../../core/node/fencing/fencing-report.ts';
-import { type PeerContact, peerContactFile } from '../../core/node/fencing/predecessor-state.ts';
+import { type Departure, type PeerContact, peerContactFile } from '../../core/node/fencing/predecessor-state.ts';
 import type { UnmanagedGroup } from '../../core/node/groups/command-types.ts';
 import { failbackFile } from '../../core/node/haresources/failback-due.ts';
 import type { UnmanagedAtPeer } from '../../core/node/ownership/report-state.ts';
@@ -31,8 +31,9 @@ import type { PersistedPeer } from '../../core/transport/settings.ts';
 import type { Disk } from '../../ports/disk.ts';
 import type { DurableRecords } from '../driver/driver-ports.ts';
 import { CoalescingWriter } from './coalescing-writer.ts';
-import { peerContactIn } from './peer-contact.ts';
+import { departureIn, peerContactIn } from './peer-contact.ts';
 import {
+  type FencedPeerRecord,
   type GroupsRecord,
   parseCrmFailures,
   parseFencedPeer,
@@ -70,6 +71,7 @@ const peersMax = 32;
  *  - `fencedPeer`: the confirmation, from this boot, that the peer is off.
  *  - `fencingRule`: whether a takeover requires fencing.
  *  - `peerContact`: the last contact with the peer in this boot.
+ *  - `departure`: the peer's clean shutdown in this boot.
  *  - `leaseRecord`: what the nodes of a pair with a witness have promised each other.
  */
 export interface StoredRecords {
@@ -85,6 +87,7 @@ export interface StoredRecords {
   readonly fencedPeer: FenceProof | undefined;
   readonly fencingRule: FencingRule | undefined;
   readonly peerContact: PeerContact | undefined;
+  readonly departure?: Departure;
   readonly leaseRecord?: LeaseRecord;
 }
 
@@ -171,6 +174,9 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
       ...(typeof incarnationId === 'string' ? { incarnationId } : {}),
     }),
   );
+  const contactRead = yield peerContactFile;
+  const peerContact = peerContactIn(contactRead, bootId, persistedPeers);
+  const departure = departureIn(contactRead, bootId, persistedPeers);
   return success({
     persistedPeers,
     // A failed stop is sticky: the resource may still run, so a restart of the daemon must not forget the failure.
@@ -185,7 +191,7 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
       ? {}
       : { unmanagedAtPeer: { node: atPeer.value.node, groups: atPeer.value.groups, others: atPeer.value.others } }),
     crmFailures: failures.value?.bootId === bootId ? failures.value.failures : [],
-    fencedPeer: fenced.value?.bootId === bootId ? stillOff(fenced.value.fenced, persistedPeers) : undefined,
+    fencedPeer: fenced.value?.bootId === bootId ? stillOff(fenced.value, persistedPeers, peerContact) : undefined,
     // `needsProof` survives a reboot, so that removing the devices while the peer is silent permits no takeover.
     fencingRule: rule.value && {
       needsProof: rule.value.needsProof,
@@ -194,7 +200,8 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
     },
     ...(lease.value && { leaseRecord: lease.value.bootId === bootId ? lease.value : withoutSurvivor(lease.value) }),
     // This tells a restarted daemon how long the peer has been silent, so that it need not wait the whole `initdead`.
-    peerContact: peerContactIn(yield peerContactFile, bootId, persistedPeers),
+    peerContact,
+    ...(departure && { departure }),
   });
 }
 
@@ -202,9 +209,17 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
  * Drops the fencing confirmation if a newer generation of the peer is on disk, which means that the peer has come back
  * since. A generation is always stored before it is accepted.
  */
-function stillOff(proof: FenceProof | undefined, peers: readonly PersistedPeer[]): FenceProof | undefined {
+function stillOff(
+  { fenced: proof, unheardGeneration }: FencedPeerRecord,
+  peers: readonly PersistedPeer[],
+  contact: PeerContact | undefined,
+): FenceProof | undefined {
   const latestGeneration = peers.at(-1)?.generation ?? 0;
-  return proof !== undefined && latestGeneration <= proof.peerGeneration ? proof : undefined;
+  if (proof === undefined) return undefined;
+  if (unheardGeneration !== undefined) return latestGeneration === unheardGeneration ? proof : undefined;
+  // Release 1.0.0 stored no generation for an unheard peer. It did record the contact when the peer came back.
+  if (proof.peerGeneration === 0 && contact === undefined) return proof;
+  return latestGeneration <= proof.peerGeneration ? proof : undefined;
 }
 
 /**

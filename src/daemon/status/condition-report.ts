@@ -57,6 +57,7 @@ const degraded = (code: string, fields: Problem['fields']): ConditionProblem => 
 });
 
 function knowledgeOf({ engine: { node }, resources, outline, outlook }: TroubleInputs): GroupKnowledge {
+  const idle = node.lease?.abstains === 'placement' ? undefined : outlook?.idle;
   const byKey = new Map(resources.map((resource) => [resource.key, resource]));
   const alternatives = alternativesOf(node, resources);
   return {
@@ -68,8 +69,8 @@ function knowledgeOf({ engine: { node }, resources, outline, outlook }: TroubleI
       const resource = byKey.get(instanceOf(key));
       return resource?.clone !== undefined && alternatives(resource).some(({ servingOn }) => servingOn.length > 0);
     },
-    whyIdle: (key) => outlook?.idle[instanceOf(key)]?.text ?? whyIdle(node, key),
-    adviceFor: (key) => outlook?.idle[instanceOf(key)]?.advice ?? idleAdvice(node, key),
+    whyIdle: (key) => idle?.[instanceOf(key)]?.text ?? whyIdle(node, key),
+    adviceFor: (key) => idle?.[instanceOf(key)]?.advice ?? idleAdvice(node, key),
   };
 }
 

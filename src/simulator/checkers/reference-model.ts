@@ -127,6 +127,7 @@ export class ReferenceModel {
     if (what.type === 'boot' && what.fencedPeer !== undefined) this.#proven = this.#highestKnown();
     if (what.type === 'command' && (what.command.verb === 'cleanup' || what.command.verb === 'confirmOff'))
       this.#hasOperatorConfirmed = true;
+    if (what.type === 'boot' && what.departure !== undefined) this.#shutDown.add(what.departure.generation);
     if (what.type === 'boot' && what.fencedPeer?.by === 'operator') this.#hasOperatorConfirmed = true;
     if (what.type === 'boot' && what.fencingRule?.needsProof === true) this.#pairIsFenced = true;
     if (what.type === 'fenceDeviceProbed' && what.power === 'off') this.#proven = this.#highestKnown();

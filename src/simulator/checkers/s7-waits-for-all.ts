@@ -4,7 +4,8 @@
  * counts as "released".
  *
  * A restarted daemon inherits the release of its predecessor in two cases: it starts within the peer's deadtime, or the
- * predecessor had lost the peer at most five minutes ago.
+ * predecessor had lost the peer at most five minutes ago. After a clean stop, the first case needs a peer that was off or
+ * had left.
  *
  * `peer.presence` is a node's view of its peer: `never` heard, `up`, `silent` for its deadtime, or `left` cleanly.
  */
@@ -46,7 +47,10 @@ export function createWaitForAllChecker(): Checker {
     const wasPending = nowUs - (lostUs.get(before) ?? Number.NEGATIVE_INFINITY) <= pendingForUs;
     const { node } = before.engine;
     // The stage `left` means that the predecessor stopped cleanly, and `node.nowUs` is then the time of its last step.
-    if (stageOf(node) === 'left') return wasPending && nowUs - node.nowUs <= Math.max(deadtimeUs, restartWithinUs);
+    const knewPeerIsOff =
+      node.peer.presence === 'left' || (node.fencing.proof ?? node.fencing.unrecorded) !== undefined;
+    if (stageOf(node) === 'left' || (knewPeerIsOff && before.restart === 'done'))
+      return (wasPending || knewPeerIsOff) && nowUs - node.nowUs <= Math.max(deadtimeUs, restartWithinUs);
     return wasPending || (lastBeatUs > 0 && nowUs - lastBeatUs <= deadtimeUs);
   };
   return {

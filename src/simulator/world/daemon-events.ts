@@ -31,6 +31,7 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
     hello,
     firstStart: generation === 1,
     peerNeverHeard: machine.disk.peers.length === 0,
+    storedPeerGeneration: written.persistedPeers.at(-1)?.generation ?? 0,
     // Groups whose stop failed here, that were taken over without fencing, whose stop failed on the peer, and that were
     // in a split brain which no administrator has acknowledged.
     stickyStopFailures: written.stickyStopFailures,
@@ -46,6 +47,7 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
     ...(written.fencedPeer === undefined ? {} : { fencedPeer: written.fencedPeer }),
     ...(written.fencingRule === undefined ? {} : { fencingRule: written.fencingRule }),
     ...(written.peerContact === undefined ? {} : { peerContact: written.peerContact }),
+    ...(written.departure && { departure: written.departure }),
     ...(written.leaseRecord === undefined ? {} : { leaseRecord: written.leaseRecord }),
     // `lastBooted` is the previous daemon since the machine was powered on, if there was one.
     ...(machine.lastBooted === undefined ? {} : { predecessor: predecessorOf(machine.lastBooted) }),

@@ -194,7 +194,8 @@ export function handlePlan(state: NodeState, plan: CrmPlan): void {
   // This plan has the notifications that an aborted one still withheld for a lost peer.
   crm.abortedPlan = undefined;
   // `idle` lists the resources that cannot run, with the reasons, and `fence` the nodes to be fenced.
-  crm.idle = plan.idle;
+  // A node that has given its vote back keeps the reasons for that, since the scheduler now sees only a lack of quorum.
+  if (state.lease?.abstains !== 'placement') crm.idle = plan.idle;
   crm.fence = plan.fence ?? [];
   if (plan.recheckInMs === undefined) disarm(state.timers, recheckTimer);
   else {

@@ -105,6 +105,8 @@ export interface FencingState {
   peerSeen: boolean;
   /** The peer as the previous daemon knew it, until this daemon hears it (predecessor.ts). */
   inherited: PeerContact | undefined;
+  /** The peer's generation on disk when this daemon began. A confirmation covers it, even if the peer was not heard. */
+  storedPeerGeneration?: number;
   /** The last content written to peer-contact.json. */
   contactRecorded: string;
   readonly devices: Map<string, DeviceHealth>;

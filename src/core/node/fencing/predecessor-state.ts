@@ -22,6 +22,11 @@ export type PeerContact =
   /** The peer is silent and not fenced yet. `atUs` is the time of the daemon's last fencing activity. */
   | ({ readonly kind: 'lost'; readonly atUs: Microseconds } & PeerIncarnation);
 
+/** A peer that shut down cleanly at `atUs`, and left nothing running. The file holds this instead of a contact. */
+export interface Departure extends Pick<PeerIncarnation, 'writerUs' | 'generation'> {
+  readonly atUs: Microseconds;
+}
+
 /**
  * How the previous daemon ended. `restart` is `heartbeat -R`; `stop` is a graceful stop, also as part of `systemctl
  * restart`.

@@ -4,7 +4,7 @@
  *
  * Normally S7 (a booting node waits for its peer) applies, because the peer may have become the rightful owner in the
  * meantime: after this node's shutdown, its guardian's report, or a manual confirmation. So the right to fence passes
- * to the next daemon only if that starts soon enough. The record never permits a start. If it is missing or unreadable,
+ * to the next daemon only if that starts soon enough. A contact never permits a start. If it is missing or unreadable,
  * the daemon waits as after a boot.
  *
  * A node's guardian is a separate process that stops its resources if its daemon dies or hangs. An incarnation is one
@@ -18,6 +18,7 @@ import type { NodeEvent } from '../events.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { type NodeState, needsProof, waitsUntilUs } from '../state.ts';
+import { departureOf } from './departure.ts';
 import { noContact, type PeerContact, type Predecessor, peerContactFile } from './predecessor-state.ts';
 import { lastSbdAnnouncement } from './sbd.ts';
 
@@ -39,7 +40,9 @@ export function inheritPeer(state: NodeState, event: Extract<NodeEvent, { type: 
   // The previous daemon could not replace this record, so nothing is known about what it saw. (`writerUs` is the start
   // time of the daemon that wrote the record, and `beganUs` that of the previous daemon.)
   if (contact.writerUs < predecessor.beganUs) return undefined;
-  if (!followsClosely(state, contact, predecessor, hello)) return undefined;
+  // A peer that was fenced has not received the previous daemon's shutdown message.
+  const wasFenced = event.fencedPeer !== undefined && isPromptRestart(state, event);
+  if (!wasFenced && !followsClosely(state, contact, predecessor, hello)) return undefined;
   state.fencing.inherited = contact;
   // The nodes may have different deadtimes, and the peer counts as silent only after the longer one.
   const waitMs = Math.max(contact.deadtimeMs, state.options.deadtimeMs);
@@ -78,13 +81,21 @@ function followsClosely(
   }
 }
 
+/** Returns whether the previous daemon ended in order and this one followed at once, as in `systemctl restart`. */
+export function isPromptRestart(state: NodeState, event: Extract<NodeEvent, { type: 'boot' }>): boolean {
+  return (
+    event.predecessor?.end.kind !== 'crash' && !event.hello.guardianActed && restartOfUs(state, event) !== undefined
+  );
+}
+
 /** The last incarnation of the peer that any daemon of this boot is known to have heard; 0 if there is none. */
 export const lastPeerGeneration = ({ peer, fencing }: NodeState): number =>
   fencing.inherited?.generation ?? peer.generation;
 
 /** Writes the record if it has changed. Called at the end of a step; nothing waits for the write. */
 export function recordContact(state: NodeState): void {
-  const content = recordOf(contactOf(state));
+  const departure = departureOf(state);
+  const content = departure === undefined ? recordOf(contactOf(state)) : JSON.stringify({ departure });
   if (content === state.fencing.contactRecorded) return;
   state.fencing.contactRecorded = content;
   state.effects.push({ type: 'persist', recordId: state.nextRecordId++, name: peerContactFile, content });

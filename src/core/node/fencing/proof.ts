@@ -72,7 +72,7 @@ export function adoptProof(state: NodeState, proof: FenceProof | undefined, with
   const { fencing } = state;
   if (proof === undefined) return;
   // This is set even if the proof is rejected, so that `recordProof` sees a difference and clears the file.
-  fencing.recorded = recordOf(proof);
+  fencing.recorded = recordOf(state, proof);
   if (!withoutGap) return;
   // The peer counts as heard in this boot, so this daemon does not have to wait for it before it may fence.
   fencing.peerSeen = true;
@@ -132,7 +132,7 @@ export function namesUsAsFenced(state: NodeState, message: Message): boolean {
 /** Writes the proof to disk if it has changed, for a restarted daemon of this boot. Called at the end of a step. */
 export function recordProof(state: NodeState): void {
   const { fencing } = state;
-  const content = recordOf(fencing.proof ?? fencing.unrecorded);
+  const content = recordOf(state, fencing.proof ?? fencing.unrecorded);
   if (content === fencing.recorded) return;
   fencing.recorded = content;
   // The fence request waits for the write with this ID, for a limited time, before it uses a new proof.
@@ -140,5 +140,8 @@ export function recordProof(state: NodeState): void {
   state.effects.push({ type: 'persist', recordId: fencing.recordId, name: 'fenced-peer.json', content });
 }
 
-const recordOf = (proof: FenceProof | undefined): string =>
-  proof === undefined ? noProof : JSON.stringify({ fenced: proof });
+function recordOf({ fencing }: NodeState, proof: FenceProof | undefined): string {
+  if (proof === undefined) return noProof;
+  const unheardGeneration = proof.peerGeneration === 0 ? fencing.storedPeerGeneration : undefined;
+  return JSON.stringify({ fenced: proof, unheardGeneration });
+}

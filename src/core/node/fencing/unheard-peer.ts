@@ -26,12 +26,18 @@ export function fencesUnheardPeer({ fencing, options }: NodeState): boolean {
  * keepalives.
  */
 export function offWhileJoining(state: NodeState): SeenPower | undefined {
-  const { fencing, options, nowUs } = state;
+  const { power } = state.fencing;
+  return power?.is === 'off' && hasListenedInVain(state) ? power : undefined;
+}
+
+/** Returns whether a running peer would have been heard by now. */
+export function hasListenedInVain(state: NodeState): boolean {
+  const { options, nowUs } = state;
   // This alarm means that keepalives of the peer arrive although it does not receive ours, so it cannot be off.
-  if (fencing.power?.is !== 'off' || hasAlarm(state, 'peer-does-not-hear-us')) return undefined;
+  if (hasAlarm(state, 'peer-does-not-hear-us')) return false;
   const listensUntilUs = state.waitingSinceUs + Math.min(3 * options.keepaliveMs, options.deadtimeMs) * usPerMs;
-  if (nowUs >= listensUntilUs) return fencing.power;
+  if (nowUs >= listensUntilUs) return true;
   // The timer only wakes the daemon, so that this check is repeated when the listening time is over.
   arm(state.timers, 'fencing listen', listensUntilUs);
-  return undefined;
+  return false;
 }

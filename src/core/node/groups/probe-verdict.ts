@@ -62,6 +62,9 @@ export function decideVerdict(state: NodeState, group: GroupState, probe: Probe)
     case 'never':
       // The gate makes the final decision: not before initdead, and not without fencing where that is required.
       if (isFirstStartWithAddress || mayKeepAddedGroup(state, group)) return 'keep';
+      // No report will come from a peer that is confirmed to be off.
+      if (state.fencing.proof !== undefined && stageOf(state) === 'member' && state.options.awaitsCib !== true)
+        return 'release';
       return mayStillWait ? 'wait' : 'release';
     default:
       return mayKeepAddedGroup(state, group) ? 'keep' : 'release';

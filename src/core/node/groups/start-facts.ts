@@ -2,7 +2,7 @@
 
 import { factsFor } from '../ownership/facts.ts';
 import type { KeepFacts, StartFacts } from '../ownership/gate.ts';
-import { wasRecentlyCutOff } from '../ping/carrier-view.ts';
+import { isCutOff, wasRecentlyCutOff } from '../ping/carrier-view.ts';
 import { isHeartbeat3Peer, type NodeState } from '../state.ts';
 import { isBackingOff } from './back-off.ts';
 import { exclusiveRolesOf } from './exclusive-roles.ts';
@@ -17,11 +17,14 @@ export function keepFactsFor(state: NodeState, group: GroupState): KeepFacts {
   return {
     group: factsFor(state, group, isPromised(state, group)),
     heldAtVersion: group.heldAtVersion,
-    isCutOff: wasRecentlyCutOff(state),
+    isCutOff: isPeerProvenOff(state) ? isCutOff(state) : wasRecentlyCutOff(state),
     breaksLeaseTerms: breaksLeaseTerms(state, group),
     exclusiveRoles: exclusiveRolesOf(state, group).map((role) => factsFor(state, role)),
   };
 }
+
+/** The wait after the carrier's return only gives a live peer the time to be heard, so a proof ends it. */
+const isPeerProvenOff = ({ fencing: { proof } }: NodeState): boolean => proof !== undefined && proof.action !== 'none';
 
 export function startFactsFor(state: NodeState, group: GroupState): StartFacts {
   return {

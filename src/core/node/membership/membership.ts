@@ -20,9 +20,11 @@ import { type Message, textOf } from '../../transport/codec/message.ts';
 import { isShortStatus } from '../../transport/codec/short-status.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
+import { isDepartureInherited, noteDeparture } from '../fencing/departure.ts';
 import { endOrderOnPeerReturn } from '../fencing/order.ts';
 import { readFencingRule } from '../fencing/pair-rule.ts';
 import { forgetSbdAnnouncement } from '../fencing/sbd.ts';
+import { hasListenedInVain } from '../fencing/unheard-peer.ts';
 import { resetFencing } from '../fencing/workflow.ts';
 import { forgetPeerReports, peerStatementOf } from '../ownership/facts.ts';
 import { decodeReport } from '../ownership/report.ts';
@@ -102,6 +104,7 @@ export function peerSilent(state: NodeState, event: EventOf<'peerSilent'>, cause
  * would knowingly cause a split brain.
  */
 export function peerDoesNotHearUs(state: NodeState): void {
+  if (isDepartureInherited(state)) state.peer.presence = 'never';
   if (state.peer.presence !== 'never') return;
   // If the peer rejects our generation, that is the cause, and it has its own alarm.
   if (!isRefusedHere(state)) raiseAlarm(state, { code: 'peer-does-not-hear-us', fields: { node: state.options.peer } });
@@ -166,6 +169,7 @@ export function peerLeft(state: NodeState, shutdone: Message): boolean {
   // Remembers the unmanaged resources that keep running on the peer, so that they are not started here.
   noteUnmanagedIn(state, decodeReport(shutdone));
   state.peer.presence = 'left';
+  noteDeparture(state);
   state.peer.silentSinceUs = state.nowUs;
   const [{ peer }, groups] = [state.options, unmanagedAtPeer(state).join(' ')];
   const message =
@@ -186,6 +190,11 @@ export function settleMembership(state: NodeState): void {
   // A confirmation that the peer is off, by an administrator or a device, ends the wait.
   const { proof } = state.fencing;
   if (proof !== undefined && proof.confirmedUs >= state.waitingSinceUs) return join(state);
+  // So does the previous daemon's evidence, unless the peer has returned during the restart.
+  if (proof !== undefined || isDepartureInherited(state)) {
+    if (waited || hasListenedInVain(state)) join(state);
+    return;
+  }
   // With a witness, a peer that is up also grants the first lease.
   const isReady = peer.fresh && peer.report !== undefined && state.lease?.isValid !== false;
   const known = peer.presence === 'up' ? isReady : peer.presence !== 'never' || waited;
@@ -196,7 +205,7 @@ function join(state: NodeState): void {
   const alone = state.peer.presence !== 'up';
   sendToMembership(state, { type: 'joined' });
   // With fencing, joining alone starts nothing, and the fencing rules log what the node waits for.
-  if (alone && needsProof(state)) return;
+  if (alone && (needsProof(state) || isDepartureInherited(state))) return;
   state.effects.push({
     type: 'log',
     level: alone ? 'warning' : 'notice',

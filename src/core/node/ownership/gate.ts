@@ -92,7 +92,7 @@ export interface KeepFacts {
   readonly group: OwnershipFacts;
   /** The version of our report since which the group has been held. */
   readonly heldAtVersion: number;
-  /** Whether all of this node's devices have lost their carrier, or regained it less than initdead ago. */
+  /** Whether all of this node's devices have lost their carrier, or the peer may yet be heard after its return. */
   readonly isCutOff: boolean;
   /** Whether the group has a service, although the peer may rely on the lifetimes of addresses alone. */
   readonly breaksLeaseTerms: boolean;

@@ -27,6 +27,8 @@ export function settleCutOff(state: NodeState): void {
   // that this rule runs again and a waiting takeover begins.
   if (carrier.cutOffUs === undefined) return;
   const overUs = carrier.cutOffUs + options.initdeadMs * usPerMs;
-  if (state.nowUs < overUs) arm(state.timers, 'carrier back', overUs);
+  // A packet that has arrived since shows that the network works, so a later silence is the peer's own.
+  const isPeerHeard = state.peer.presence === 'up' && state.peer.lastHeardUs > carrier.cutOffUs;
+  if (state.nowUs < overUs && !isPeerHeard) arm(state.timers, 'carrier back', overUs);
   else carrier.cutOffUs = undefined;
 }

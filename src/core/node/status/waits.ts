@@ -37,6 +37,13 @@ function waitForPeer(state: NodeState): Wait | undefined {
   if (peer.presence === 'up' || isStalePeerAlive(state)) return undefined;
   const isPeerExcluded = fencing.proof !== undefined || peer.presence === 'left' || isGuardianStoppingAll(state);
   if (lease?.isValid !== false && (isPeerExcluded || !needsProof(state))) return undefined;
+  if (lease?.abstains === 'carrier')
+    return {
+      reason: 'this node has no carrier, so it reaches neither its peer nor the witness',
+      remedy: 'Check its cables and the switch',
+    };
+  // The node leaves the vote alone because it could not serve, so the reason for that is the useful one.
+  if (lease?.abstains === 'placement' || lease?.abstains === 'failures') return undefined;
   const byWitness = lease && waitForVote(state, lease);
   if (byWitness !== undefined || isPeerExcluded) return byWitness;
   if (fencePhaseOf(fencing) === 'idle' && peer.presence === 'never' && !fencesUnheardPeer(state))
@@ -58,8 +65,6 @@ function waitForVote(state: NodeState, lease: LeaseView): Wait | undefined {
   const { peer } = state.options;
   switch (waitForWitness(state, lease)) {
     case undefined:
-    // The node leaves the vote alone because it could not serve, so the reason for that is the useful one.
-    case 'protection-alone-abstains':
       return undefined;
     case 'protection-alone-waiting':
       return { reason: `the lease of ${peer} has not ended yet`, remedy: 'Wait. This node then takes over by itself' };

@@ -75,6 +75,34 @@ describe('records', () => {
     expect(await openRecords(disk, nextGeneration)).toMatchObject({ problem: { code: 'record-unreadable' } });
   });
 
+  it.each([
+    ['this release', { unheardGeneration: 7 }],
+    ['release 1.0.0', {}],
+  ])('of %s confirm an unheard peer as off until it returns', async (_, more) => {
+    const times = { requestedUs: 1, confirmedUs: 2 };
+    const fenced = { by: 'operator', name: 'root', action: 'word', verified: false, peerGeneration: 0, ...times };
+    const disk = createFakeDisk().disk(directory);
+    const records = await opened(disk);
+    await records.savePeerGeneration('node2', uuid(2), 7);
+    await records.save('fenced-peer.json', JSON.stringify({ fenced, ...more }));
+    expect((await opened(disk)).fencedPeer).toEqual(fenced);
+    await records.savePeerGeneration('node2', uuid(2), 8);
+    const contact = { kind: 'known', writerUs: 1, generation: 8, deadtimeMs: 1000 };
+    if (!('unheardGeneration' in more)) await records.save('peer-contact.json', JSON.stringify({ contact }));
+    expect((await opened(disk)).fencedPeer).toBeUndefined();
+  });
+
+  it("of the peer's shutdown last until it returns", async () => {
+    const departure = { writerUs: 1, generation: 7, atUs: 2 };
+    const disk = createFakeDisk().disk(directory);
+    const records = await opened(disk);
+    await records.savePeerGeneration('node2', uuid(2), 7);
+    await records.save('peer-contact.json', JSON.stringify({ departure }));
+    expect((await opened(disk)).departure).toEqual(departure);
+    await records.savePeerGeneration('node2', uuid(2), 8);
+    expect((await opened(disk)).departure).toBeUndefined();
+  });
+
   it('of a fenced peer last for one boot, and until a newer incarnation of the peer is accepted', async () => {
     const fenced = {
       by: 'device',

@@ -64,7 +64,7 @@ describe('the condition', () => {
     }));
     const crm = { digest: '0123456789abcdef', resources, requiresFencing: false, isStartFailureFatal: true };
     const node = new LoneNode({ crm, groups: [instance, role] }).boot().heard().peerReports();
-    const asking = { code: 'condition-nowhere', fields: { group: 'db', reason: '', toExplain: 'db' } };
+    const asking = { code: 'condition-nowhere', fields: { group: 'db', reason: '', advice: '', toExplain: 'db' } };
     expect(conditionProblems(node.state).map(({ problem }) => problem)).toEqual([asking]);
     expect(describeProblem(asking).advice).toContain('"crm explain db"');
     node.state.crm!.idle = [{ resource: 'db:0', why: 'db cannot run: its start failed on both nodes.' }];
