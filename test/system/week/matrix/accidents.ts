@@ -49,12 +49,26 @@ export async function strike(world: World): Promise<void> {
       for (const host of [target, other]) await restartNetwork(host);
       return;
     case 'silent-name-server':
-      installation.firstNameServer.isSilent = true;
-      world.repairLater(() => Object.assign(installation.firstNameServer, { isSilent: false }));
-      await sleep(outageMs);
-      // The silence matters most to a failover.
-      if (world.historyOf(other).isRunning) await target.powerOff();
+      return silenceNameServer(world);
   }
+}
+
+/** The silence has an effect only on a new connection and in a failover, so this causes both where it can. */
+async function silenceNameServer(world: World): Promise<void> {
+  const { installation, plan, target, other } = world;
+  installation.firstNameServer.isSilent = true;
+  world.repairLater(() => Object.assign(installation.firstNameServer, { isSilent: false }));
+  const server = installation.serverOf(plan);
+  if (server !== undefined && world.isWitnessUp && world.isInContact) {
+    await server.stop().then(server.start);
+    await sleep(outageMs);
+    await world.untilStatus(
+      other,
+      'it reaches the witness',
+      ({ witness }) => witness?.reachable === true && witness.cededBy === undefined,
+    );
+  }
+  if (world.historyOf(other).isRunning) await target.powerOff();
 }
 
 /** systemd starts the daemon again. */
