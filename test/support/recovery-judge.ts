@@ -119,7 +119,7 @@ export interface RecoveryTimes {
   readonly initdead: number;
   /** Twice `fence_delay`, and the time that the device takes. */
   readonly fencing: number;
-  /** The failover time that `pairbeat witness status` prints. */
+  /** The failover time that `pairbeat witness status` prints, and the rest of the 40 s after a restart in place. */
   readonly lease: number;
   /** The time that the agents really take to probe, stop and start the resources once. */
   readonly agents: number;

@@ -24,6 +24,8 @@ class NodeHistory {
 
 /** The nodes need this long to exchange their reports and leases. */
 const meetingUs = usPerSecond;
+/** A restart in place is covered by a lease that is this much longer. */
+const longLeaseUs = 40 * usPerSecond;
 const agentsMs = 1500;
 
 export class Observer {
@@ -33,6 +35,7 @@ export class Observer {
   readonly #kind: SimulatedCase;
   readonly #histories = [new NodeHistory(), new NodeHistory()] as const;
   #apartUs = 0;
+  #longLeaseUntilUs = 0;
 
   constructor(world: World, kind: SimulatedCase) {
     this.#world = world;
@@ -98,11 +101,12 @@ export class Observer {
     const watchdog = { kind: 'watchdog', timeoutMs: 1000 * watchdogTimeoutSeconds(deadtimeMs) } as const;
     const enforcement = witness?.hasWatchdog ? watchdog : ({ kind: 'lifetime' } as const);
     const isExcluding = !this.areInContact || nodes.some(({ hasFailedStop }) => hasFailedStop);
+    const restartMs = Math.max(0, this.#longLeaseUntilUs - this.changedUs) / usPerMs;
     const times = {
       deadtime: deadtimeMs,
       initdead: nodes.some(({ isRunning, startedAlone }) => isRunning && startedAlone) ? initdeadMs : 0,
       fencing: fencing && isExcluding ? 2 * fencing.delayMs + fencing.latencyUs[1] / usPerMs : 0,
-      lease: witness && isExcluding ? worstFailoverMs(deadtimeMs, enforcement, witness.kind === 'etcd') : 0,
+      lease: witness && isExcluding ? worstFailoverMs(deadtimeMs, enforcement, witness.kind === 'etcd') + restartMs : 0,
       agents: agentsMs,
     };
     return recoveryBound(times) * usPerMs;
@@ -112,6 +116,7 @@ export class Observer {
     const own = this.of(machine);
     if (own.daemon?.restart !== 'done')
       Object.assign(own, { startedAlone: true, knowsPeerIsOff: false, hasCededVote: false });
+    else this.#longLeaseUntilUs = this.#world.nowUs + longLeaseUs;
     own.daemon = machine.daemon;
     this.of(machine.other).knowsPeerIsOff = false;
     this.changedUs = this.#world.nowUs;
