@@ -44,6 +44,8 @@ export const attributeTests: readonly LabTest[] = [
     });
     const { pair, node1, node2 } = scene;
     for (const host of [node1, node2]) writeCib(host, cib().replace('<constraints/>', leavesWithoutGateway));
+    // Only the rule may move the resource.
+    for (const host of [node1, node2]) host.writeFile('pairbeat.conf', 'network_check off\n');
     await pair.startBoth();
     const { home, other } = await homeOf(scene);
     await home.cut({ device: 'eth0' });

@@ -68,6 +68,17 @@ export const pingTests: readonly LabTest[] = [
     },
   ),
 
+  labTest('a dead port that only receives: the address moves to the node that reaches the gateway', async (context) => {
+    const options: SceneOptions = { links: ['bcast eth0', 'bcast eth1'], keepaliveMs };
+    const { node1, node2, probe, doubleOwnerMs } = await openScene(context, options);
+    for (const host of [node1, node2]) await host.exec(['ip', 'route', 'replace', 'default', 'via', gateway]);
+    await node1.cut({ device: 'eth0', direction: 'out' });
+    await probe.steady({ owner: 'node2' });
+    await node1.heal({ device: 'eth0' });
+    await probe.steady({ owner: 'node1' });
+    expectEqual(await doubleOwnerMs(), 0, 'two owners');
+  }),
+
   labTest('an unplugged service cable: the address moves without any ping node, and fails back', async (context) => {
     const options: SceneOptions = { links: ['bcast eth0', 'bcast eth1'], keepaliveMs };
     const { pair, node1, node2, probe, doubleOwnerMs } = await openScene(context, options);
