@@ -153,6 +153,7 @@ function byOperation(
 function metaOf({ name, operation, values, timeoutMs }: ReadOperation): Record<string, string> {
   const startDelayMs = parseDurationMs(values.get('start-delay'));
   return {
+    ...(operation.description === undefined ? {} : { description: operation.description }),
     ...metaForAgent(values),
     // As in Pacemaker, only an action that has an `<op>` is told its name.
     ...(implicitOperations.includes(operation) ? {} : { name }),

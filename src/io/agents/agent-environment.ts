@@ -58,8 +58,10 @@ export function ocfEnvironment(
   // A resource of crm mode (the kind `call`) keeps the name that it was started with (`written`) even if it is renamed,
   // because its state files have that name. `instanceOf` maps a Promoted role to its clone instance.
   const instance = kind === 'call' ? instanceOf(written) : (call?.resource ?? args[0] ?? type);
+  const common = agentEnvironment(settings, token);
   return {
-    ...agentEnvironment(settings, token),
+    ...(kind === 'call' ? pacemakerVariables(common) : {}),
+    ...common,
     OCF_RA_VERSION_MAJOR: '1',
     OCF_RA_VERSION_MINOR: '1',
     OCF_ROOT: settings.ocfRoot,
@@ -85,6 +87,22 @@ export function ocfEnvironment(
     }),
     ...withPrefix('OCF_RESKEY_', { ...parameters, ...operationParameters }),
   };
+}
+
+/** The further names under which Pacemaker passes its log settings. */
+const logAliases = {
+  HA_debug: ['PCMK_debug'],
+  HA_LOGFACILITY: ['HA_logfacility', 'PCMK_LOGFACILITY', 'PCMK_logfacility'],
+  HA_LOGFILE: ['HA_logfile', 'PCMK_LOGFILE', 'PCMK_logfile'],
+};
+
+function pacemakerVariables(common: Readonly<Record<string, string>>): Record<string, string> {
+  const variables: Record<string, string> = { LC_ALL: 'C' };
+  for (const [name, aliases] of Object.entries(logAliases)) {
+    const value = common[name];
+    if (value !== undefined) for (const alias of aliases) variables[alias] = value;
+  }
+  return variables;
 }
 
 /** Pairbeat uses Heartbeat's name `status` for `monitor`, and starts and stops a Promoted role like a resource. */

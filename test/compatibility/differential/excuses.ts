@@ -62,7 +62,18 @@ export const excuses: readonly Excuse[] = [
   },
   {
     row: 'Variables that Pacemaker leaves out',
-    pattern: /, environment: (name|interval|promotable|ordered|interleave) is "[^"]*", in Pacemaker unset: /,
+    pattern:
+      /, environment: (name|interval|promotable|ordered|interleave|own_option|HA_(DIR|FUNCS|RCDIR|SBIN_DIR|RSCTMP|VARRUN)) is "[^"]*", in Pacemaker unset: /,
+  },
+  {
+    row: 'Variables that describe the installation',
+    pattern:
+      /, environment: ((PATH|LANG|OCF_ROOT|OCF_RESKEY_crm_feature_set|(HA|PCMK)_(LOGFACILITY|logfacility)) is "|((HA|PCMK)_(LOGFILE|logfile|cluster_type)|PCMK_service) is )/,
+  },
+  {
+    row: 'A running resource is deleted',
+    pattern:
+      /^options-of-every-operation, step 4 .*, \w+: (OCF_RESKEY_level is "2"|on_fail is "block"|timeout is "50000"), in Pacemaker \S+ stop /,
   },
 ];
 

@@ -183,5 +183,34 @@ export const stories: readonly Story[] = [
   ),
   story('ban-and-refresh', web(), onResource('web', '--ban', '-N', 'node1'), onResource('web', '--refresh')),
   story('on-fail-standby', web({}, { ...monitor, 'on-fail': 'standby' }), crash('web'), cleanup('web')),
+  story(
+    'options-of-every-operation',
+    web(
+      { 'allow-migrate': true, 'own-option': 'two words', priority: 5, 'failure-timeout': '10min' },
+      { ...monitor, timeout: '1min', description: 'A check', enabled: true, 'on-fail': 'restart' },
+      { name: 'monitor', timeout: '25s' },
+      { name: 'start', timeout: 40, 'start-delay': '200ms', 'record-pending': false },
+      { name: 'stop', timeout: '50s', 'on-fail': 'block' },
+    ),
+    setParameter('web', 'level', '2'),
+    move('web', 'node2'),
+    commit({ resources: [] }),
+  ),
+  story(
+    'stop-the-replica-and-the-primary',
+    { resources: [database({ notify: true, 'own-option': 'yes' })] },
+    standby('node2'),
+    standby('node1'),
+  ),
+  story(
+    'notifications-in-a-cloned-group',
+    { resources: [clone('stacks', group('stack', [primitive('lock'), primitive('disk')]), { notify: true })] },
+    standby('node2'),
+  ),
+  story(
+    'notifications-in-a-unique-clone',
+    { resources: [clone('workers', primitive('worker'), { notify: true, 'globally-unique': true, ordered: true })] },
+    standby('node2'),
+  ),
   story('power-cut-of-the-primary', databaseAndIp, { kind: 'power-cut', node: 'node1' }),
 ];

@@ -18,11 +18,11 @@
  */
 
 import { compareText } from '../../base/types.ts';
+import { crmResource } from '../../config/crm-configuration.ts';
 import type { OperationResult } from '../agents.ts';
 import { type CrmNotification, type CrmTask, notificationKinds } from '../crm-plan.ts';
 import { findGroup } from '../groups/find-group.ts';
 import { operationFor, postponeChecks } from '../groups/group-driver.ts';
-import type { GroupState } from '../groups/group-state.ts';
 import { instanceNameForAgent } from '../groups/renaming/identity.ts';
 import type { CrmReport, NotifyCall } from '../ownership/report-state.ts';
 import type { NodeState } from '../state.ts';
@@ -152,12 +152,22 @@ export function setNotifyVariables(state: NodeState, notifications: Readonly<Rec
   const { self, peer } = state.options;
   const allNodes = [self, peer].sort(compareText).join(' ');
   for (const group of state.groups) {
-    const notification = notifications[group.configuration.roleOf ?? group.key];
+    const key = group.configuration.roleOf ?? group.key;
     group.notifyVariables =
-      notification === undefined
+      notifications[key] === undefined
         ? undefined
-        : { ...variablesOf(state, group, notification), notify_all_uname: allNodes };
+        : { ...variablesOf(state, key, notifications), notify_all_uname: allNodes };
   }
+}
+
+/**
+ * Returns the keys whose data make up the lists of this one: all members of a cloned group. Their data are merged only
+ * here, which keeps the reports small. The data of a unique instance (`db:0`) cover its whole clone already.
+ */
+function keysListedFor({ options: { crm } }: NodeState, key: string, keys: readonly string[]): readonly string[] {
+  const [group, clone] = crmResource(crm, key)?.within ?? [];
+  if (clone === undefined || key.includes(':')) return [key];
+  return keys.filter((other) => crmResource(crm, other)?.within?.[0] === group);
 }
 
 /** The value of `notify_key_operation` in a notification after each action. */
@@ -175,17 +185,27 @@ const listOf = (words: readonly string[]): string => words.join(' ') || ' ';
  * Returns the variables as agents read them: for each kind, a list of instances and a parallel list of nodes. The roles
  * also appear under their old names, master and slave.
  */
-function variablesOf(state: NodeState, group: GroupState, notification: CrmNotification): Record<string, string> {
-  const nameOf = (instance = ''): string => instanceNameForAgent(state, group, instance);
+function variablesOf(
+  state: NodeState,
+  key: string,
+  notifications: Readonly<Record<string, CrmNotification>>,
+): Record<string, string> {
+  const members = keysListedFor(state, key, Object.keys(notifications)).flatMap((one) => findGroup(state, one) ?? []);
   const variables: Record<string, string> = {};
   for (const kind of notificationKinds) {
     // Each entry is `INSTANCE@NODE`. An instance that was renamed while running appears under the name that its agent
     // knows.
-    const entries = (notification[kind] ?? []).map((entry) => entry.split('@'));
+    const entries = (kind === 'available' ? members.slice(0, 1) : members)
+      .flatMap((member) =>
+        (notifications[member.key]?.[kind] ?? []).map((entry) => {
+          const [instance = '', node = ''] = entry.split('@');
+          return { instance: instanceNameForAgent(state, member, instance), node };
+        }),
+      )
+      .sort((one, other) => compareText(one.instance, other.instance));
     for (const name of [kind, oldNames[kind] ?? kind]) {
-      if (kind !== 'available')
-        variables[`notify_${name}_resource`] = listOf(entries.map(([instance]) => nameOf(instance)));
-      if (kind !== 'inactive') variables[`notify_${name}_uname`] = listOf(entries.map(([, node = '']) => node));
+      if (kind !== 'available') variables[`notify_${name}_resource`] = listOf(entries.map(({ instance }) => instance));
+      if (kind !== 'inactive') variables[`notify_${name}_uname`] = listOf(entries.map(({ node }) => node));
     }
   }
   return variables;
@@ -200,7 +220,7 @@ export function notificationsForPeer(
     node === state.options.peer && plan!.begun.has(at) && !plan!.done.has(at);
   const concerned = plan?.tasks.filter(isFor).map(({ resource }) => resource) ?? [];
   const keys = concerned.map((resource) => findGroup(state, resource)?.configuration.roleOf ?? resource);
-  return Object.fromEntries(
-    Object.entries(plan?.notifications ?? {}).filter(([key]) => keys.some((concernedKey) => concernedKey === key)),
-  );
+  const all = plan?.notifications ?? {};
+  const listed = new Set(keys.flatMap((key) => keysListedFor(state, key, Object.keys(all))));
+  return Object.fromEntries(Object.entries(all).filter(([key]) => listed.has(key)));
 }

@@ -62,8 +62,7 @@ async function record(
   work: () => Promise<void>,
 ): Promise<Fault['result']> {
   const { name: node, shared, running } = machine;
-  const instance = environment['OCF_RESOURCE_INSTANCE']!;
-  const resource = instance.replace(/:[^:]*$/, '');
+  const resource = environment['OCF_RESOURCE_INSTANCE']!;
   const meta = (name: string): string => environment[metaPrefix + name] ?? '';
   const action = args[0] === 'monitor' && Number(meta('interval')) === 0 ? 'probe' : args[0]!;
   const call = `${node} ${resource} ${action} ${++shared.lastPid}`;
@@ -79,7 +78,7 @@ async function record(
   const code = fault?.result ?? perform(action, resource, running);
   const isPromotable = meta('promoted_max') + meta('master_max') !== '';
   if (fault === undefined && isPromotable && ['start', 'migrate_from'].includes(action)) {
-    await machine.setAttribute(`master-${instance}`, node === 'node1' ? 100 : 50);
+    await machine.setAttribute(`master-${resource}`, node === 'node1' ? 100 : 50);
     await work();
   }
   shared.log += `end ${call} ${code}\n`;

@@ -182,7 +182,7 @@ export class Service {
       ...tuningFor('agentHost', configuration.tuning),
       ocfRoot,
       ...(configuration.watchdog === undefined ? {} : { watchdog }),
-      environment: { PAIRBEAT_RUN_DIR: runDir },
+      environment: { PAIRBEAT_RUN_DIR: runDir, HA_LOGFACILITY: 'daemon' },
       ...(crm === undefined ? {} : { calls: crm.calls }),
     };
     const host = virtualAgentHost(settings, clock, machine, after);
