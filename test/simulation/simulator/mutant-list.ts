@@ -644,7 +644,7 @@ const mutantsOfRules: readonly Mutant[] = [
   {
     name: 'a daemon fences the peer of its predecessor however late it follows',
     file: 'src/core/node/fencing/predecessor.ts',
-    find: 'if (!followsClosely(state, contact, predecessor, hello)) return undefined;',
+    find: 'if (!wasFenced && !followsClosely(state, contact, predecessor, hello)) return undefined;',
     replace: '',
     test: 'test/unit/core/node/fencing/predecessor.test.ts',
   },
@@ -745,6 +745,13 @@ const mutantsOfRules: readonly Mutant[] = [
     find: "if (off?.is === 'off') return foundOff(state, off);",
     replace: '',
     test: 'test/unit/core/node/fencing/manual-confirmation.test.ts',
+  },
+  {
+    name: "a daemon relies on the peer's shutdown however late it follows",
+    file: 'src/core/node/host-events.ts',
+    find: 'if (isGuarded || isPrompt) adoptDeparture(',
+    replace: 'adoptDeparture(',
+    test: 'test/simulation/simulator/needless-waits.test.ts',
   },
   {
     name: "an earlier daemon's confirmation lets a node that starts alone fence",
