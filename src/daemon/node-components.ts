@@ -232,6 +232,14 @@ export class NodeComponents {
     });
   }
 
+  /** A commit may add an address, of which the kernel tells nothing on the node that does not start it. */
+  readonly crmDriver = {
+    feed: (event: EngineEvent): void => {
+      this.driver.feed(event);
+      if (event.event.type === 'reconfigure') setImmediate(() => this.networkEvents.reevaluate());
+    },
+  };
+
   /**
    * Feeds an event from a reload, and then evaluates the network again, because the new configuration may use other
    * devices.

@@ -94,7 +94,7 @@ export class RunningNode {
     components.notifier.afterStep();
     // The agent host's reports were queued until the boot, and are delivered now.
     components.hostEvents.begin();
-    this.#parts.crm?.connect({ ...this.#parts, driver: components.driver, activity: components.activity });
+    this.#parts.crm?.connect({ ...this.#parts, driver: components.crmDriver, activity: components.activity });
     components.troubleWatch.begin();
     components.diskFencing.open();
     void components.watchdog.test.resume();
