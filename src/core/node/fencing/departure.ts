@@ -15,10 +15,11 @@ export function noteDeparture(state: NodeState): void {
 
 /** Returns the record for the next daemon. There is none if the peer's shutdown has not freed every resource. */
 export function departureOf(state: NodeState): Departure | undefined {
-  const { peer, crm, bootUs } = state;
+  const { peer, options, bootUs } = state;
   if (peer.presence !== 'left' || peer.departedUs === undefined) return undefined;
   if (isHeartbeat3Peer(state) || unmanagedAtPeer(state).length > 0) return undefined;
-  if (crm?.shutdownLocks?.some(({ node }) => node === state.options.peer)) return undefined;
+  // The next daemon would not know which resources are locked to the peer.
+  if (options.crm?.locksOnShutdown === true) return undefined;
   return { writerUs: bootUs, generation: peer.generation, atUs: peer.departedUs };
 }
 
