@@ -31,7 +31,7 @@ describe('a group', () => {
     expect(node.pass(10_000).peerReports({ vip: 'running' }).states).toBe('startFailed stopped');
   });
 
-  it('that failed to start is retried exactly once when the peer is gone', () => {
+  it('that failed to start is retried at once when the peer is gone, and then after a pause', () => {
     const node = new LoneNode();
     node.answer = answering({ 'start vip#0': 'failed' });
     node.boot().heard().peerReports().peerReports({ vip: 'startFailed' });
@@ -42,8 +42,10 @@ describe('a group', () => {
     expect(starts()).toBe(1);
     node.silent();
     expect(starts()).toBe(2);
-    node.pass(10_000);
+    node.pass(4000);
     expect(starts()).toBe(2);
+    node.pass(6000);
+    expect(starts()).toBe(3);
     expect(node.states.split(' ')[0]).toBe('startFailed');
   });
 
