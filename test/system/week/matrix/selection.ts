@@ -28,6 +28,8 @@ export function planOf(one: RecoveryCase): Plan {
   const hasOnlyWitness = protection === 'etcd' || protection === 'qnetd';
   const hasDevice = protection.startsWith('device');
   const besideDevice = variant % 2 === 0 ? 'etcd' : 'qnetd';
+  // Release 1.0.0 cannot reach its witness past a silent name server, so it must not be the survivor of that accident.
+  const mixedIn = accident === 'silent-name-server' ? target : 'passive';
   return {
     ...one,
     activeIndex: (modes.indexOf(one.mode) + protections.indexOf(protection)) % 2 === 0 ? 0 : 1,
@@ -36,7 +38,7 @@ export function planOf(one: RecoveryCase): Plan {
     fencesOff: hasDevice && (state === 'peer-fenced' || accident === 'power-cut' || accident === 'silent-name-server'),
     hasService: !hasOnlyWitness || accident === 'failed-stop',
     earlier: targets.filter(
-      (role) => (state === 'mixed-releases' && role === 'passive') || (accident === 'upgrade' && role === target),
+      (role) => (state === 'mixed-releases' && role === mixedIn) || (accident === 'upgrade' && role === target),
     ),
   };
 }
