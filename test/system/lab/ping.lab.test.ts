@@ -8,6 +8,7 @@ import { eventually, expectEqual, expectTrue } from '../../../src/demo/lab/expec
 import type { Host } from '../../../src/demo/lab/host.ts';
 import { sleep } from '../../../src/demo/lab/machine.ts';
 import { Pair } from '../../../src/demo/lab/pair.ts';
+import { cib, homeOf, writeCib } from './crm.lab.test.ts';
 import { drbdCalls, installDrbd } from './drbd.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, quickTimers, type SceneOptions } from './scene.ts';
@@ -77,6 +78,25 @@ export const pingTests: readonly LabTest[] = [
     await node1.heal({ device: 'eth0' });
     await probe.steady({ owner: 'node1' });
     expectEqual(await doubleOwnerMs(), 0, 'two owners');
+  }),
+
+  labTest('a dead port in crm mode: an address that a commit has just added moves too', async (context) => {
+    const links = ['bcast eth0', 'bcast eth1'];
+    const scene = await openScene(context, { start: false, links, extra: ['crm respawn'] });
+    const { pair, node1, node2, probe } = scene;
+    const [group = ''] = /<group[\s\S]*<\/group>/.exec(cib()) ?? [];
+    for (const host of [node1, node2]) {
+      await host.exec(['ip', 'route', 'replace', 'default', 'via', gateway]);
+      writeCib(host, cib().replace(group, ''));
+    }
+    await pair.startBoth();
+    await pair.settled();
+    const { stderr } = await pair.run(node1, 'cibadmin', '--create', '--scope', 'resources', '--xml-text', group);
+    context.note(stderr || 'committed');
+    const { home, other } = await homeOf(scene);
+    await home.cut({ device: 'eth0' });
+    await probe.steady({ owner: other.name });
+    expectEqual(await scene.doubleOwnerMs(), 0, 'two owners');
   }),
 
   labTest('an unplugged service cable: the address moves without any ping node, and fails back', async (context) => {
