@@ -43,7 +43,10 @@ export const SendArp = defineAgent({
   monitor: async (_values, { machine }) => (machine.note.read() === undefined ? notRunning : done),
 });
 
-async function announce({ ip, nic }: ParameterValues<'ip' | 'nic'>, context: AgentContext): Promise<AgentResult> {
+async function announce(
+  { ip, nic }: ParameterValues<'ip' | 'nic' | 'background'>,
+  context: AgentContext,
+): Promise<AgentResult> {
   const { net } = context;
   const [links, addresses] = [await net.links(), await net.addresses()];
   if (!links.ok || !addresses.ok) return failed('The addresses of this node cannot be read.');

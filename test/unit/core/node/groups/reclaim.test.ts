@@ -50,7 +50,7 @@ it('repeats nothing after an ordinary failover, or a restart of the peer in plac
 
 it.each([[['vip']], [[]]])('records the split of a lone address only if it has notify scripts: %j', (notified) => {
   const [vip] = settled().members.node1.engine.node.options.groups;
-  const groups = [{ ...vip!, resources: vip!.resources.slice(0, 1) }];
+  const groups = [{ ...vip!, resources: [vip!.resources[0]] as const }];
   const pair = connect(connect(TwoNodes.settled({ groups, afterSplit: { notified } }), []), ['node1', 'node2']);
   expect(pair.members.node1.engine.node.split?.groups ?? []).toEqual(notified);
 });
