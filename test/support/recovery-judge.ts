@@ -87,11 +87,13 @@ export function expectationOf(world: WorldFacts): Expectation {
 }
 
 function exceptionOf(world: WorldFacts, node: NodeFacts, peer: NodeFacts): RecoveryException | undefined {
-  if (world.isInMaintenance) return 'maintenance';
   const isAlone = !world.linksWork || !isAvailable(peer);
   const canFence = world.protection.startsWith('device') && node.reachesFenceDevice;
+  // No node is fenced in maintenance, or after its clean stop.
+  const fences = canFence && !world.isInMaintenance && !node.knowsPeerIsOff;
+  if (isAlone && peer.ranUnmanaged === true && !fences) return 'peer-may-run';
+  if (world.isInMaintenance) return 'maintenance';
   if (node.hasFailedStop || (peer.hasFailedStop && !(canFence && world.mode === 'crm'))) return 'failed-stop';
-  if (isAlone && peer.ranUnmanaged === true && (!canFence || node.knowsPeerIsOff)) return 'peer-may-run';
   const alone = isAlone ? exceptionAlone(world, node, peer) : undefined;
   if (alone !== undefined) return alone;
   if (node.isInStandby) return 'standby';

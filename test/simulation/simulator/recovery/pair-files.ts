@@ -117,6 +117,8 @@ export function setupOf(kind: PairKind, edits: CibEdits): Setup {
   setups.set(digest, setup);
   return {
     ...setup,
+    // A stop must have failed for good by the time that the status is judged.
+    stopRetryMax: Math.min(setup.stopRetryMax, 2),
     serviceActionUs: [200_000, 300_000],
     fencing: setup.fencing && { ...setup.fencing, latencyUs: [300_000, 500_000], bootUs },
     ...(setup.witness && { witness: { ...setup.witness, bootUs } }),
