@@ -4,6 +4,8 @@
  */
 import { arm, disarm } from '../../base/timers.ts';
 import { type Microseconds, usPerSecond } from '../../base/types.ts';
+import { heldStoppingBefore } from '../../config/resources/stop-order.ts';
+import { knownStopOrder } from '../known-stop-order.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import { mayRunAtPeer, peerStatementOf } from '../ownership/facts.ts';
 import { reachabilityFor } from '../ping/carrier-view.ts';
@@ -96,11 +98,24 @@ function restore(state: NodeState, group: GroupState, isDue: IsDue): void {
   }
   updateAlarm(state, group, overdue);
   if (starts.length === 0 || monitor.recheck?.failed !== undefined || !isDue(endedUs + pauseUs)) return;
+  if (awaitsEarlierRestore(state, group)) return;
   monitor.restores = { count: inRow + 1, endedUs: state.nowUs };
   // The checks in flight may still see the loss, so they are repeated afterwards.
   for (const watch of monitor.watches)
     if (watch.check !== undefined) Object.assign(watch, { check: undefined, dueUs: state.nowUs });
   sendToGroup(state, group, { type: 'restore', starts });
+}
+
+/** In crm mode each address is a group of its own, and their orders apply. One that lacks its device holds up no other. */
+function awaitsEarlierRestore(state: NodeState, { key }: GroupState): boolean {
+  const dependent = new Set<string>([key]);
+  const isReturning = (other: GroupState): boolean =>
+    other.snapshot.value === 'restoring' ||
+    (other.monitor.watches[0]?.loss?.isFailure === false && readinessOf(state, other, 0) !== 'unusable');
+  return state.groups.some(
+    (other) =>
+      other.key !== key && isReturning(other) && heldStoppingBefore(other.key, dependent, knownStopOrder(state)).length > 0,
+  );
 }
 
 /** The rules for a lost carrier move an address without a failure, unless the peer does not report its carrier. */
