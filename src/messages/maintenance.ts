@@ -26,6 +26,10 @@ export const maintenanceMessages = {
     what: '{group}, or a resource that depends on it, was unmanaged when {peer} went away. It may still run there, so it is not started here.',
     advice: 'Start heartbeat on {peer}. If you are sure that it is off, run "pairbeat confirm-off {peer} --yes".',
   },
+  'condition-unmanaged-lost': {
+    what: 'An address or route of {group} has vanished from {node}. It is unmanaged, so it is not restored.',
+    advice: 'When you are done, run "{command}" on {node}.',
+  },
   'condition-found-waiting': {
     what: '{group} still runs on {node} after maintenance, but it is not managed until {peer} is back, fenced or confirmed to be off.',
     advice: 'Start heartbeat on {peer}. If you are sure that it is off, run "pairbeat confirm-off {peer} --yes".',

@@ -5,8 +5,8 @@
 import { arm, disarm } from '../../base/timers.ts';
 import { type Microseconds, usPerSecond } from '../../base/types.ts';
 import { heldStoppingBefore } from '../../config/resources/stop-order.ts';
-import { knownStopOrder } from '../known-stop-order.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
+import { knownStopOrder } from '../known-stop-order.ts';
 import { mayRunAtPeer, peerStatementOf } from '../ownership/facts.ts';
 import { reachabilityFor } from '../ping/carrier-view.ts';
 import { type NodeState, stageOf } from '../state.ts';
@@ -114,7 +114,9 @@ function awaitsEarlierRestore(state: NodeState, { key }: GroupState): boolean {
     (other.monitor.watches[0]?.loss?.isFailure === false && readinessOf(state, other, 0) !== 'unusable');
   return state.groups.some(
     (other) =>
-      other.key !== key && isReturning(other) && heldStoppingBefore(other.key, dependent, knownStopOrder(state)).length > 0,
+      other.key !== key &&
+      isReturning(other) &&
+      heldStoppingBefore(other.key, dependent, knownStopOrder(state)).length > 0,
   );
 }
 

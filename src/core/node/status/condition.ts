@@ -16,6 +16,7 @@ import type { Problem } from '../../base/result.ts';
 import { crmResource, instanceOf } from '../../config/crm-configuration.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { runsUnconfirmed } from '../groups/maintenance.ts';
+import { isAbsent } from '../groups/network-loss.ts';
 import { runningUnderName } from '../groups/renaming/identity.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
@@ -23,7 +24,7 @@ import { mayRunUnmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { removedProblems } from './removed.ts';
-import { waitOf } from './waits.ts';
+import { commandToManage, waitOf } from './waits.ts';
 
 /**
  * `down`: at least one group is not serving, as far as this node knows. `degraded`: all groups are serving, but
@@ -192,6 +193,10 @@ function localGroupProblem(
     ({ lastResult, proven, unreliable }) =>
       proven && !unreliable && (lastResult === 'stopped' || lastResult === 'failed'),
   );
+  const command = commandToManage(state, group);
+  // Without a failed monitor it is no certain outage, because the administrator may have moved the address by hand.
+  if (command !== undefined && group.configuration.resources.some((_, index) => isAbsent(state, group, index)))
+    return problemOf(dead === undefined ? 'degraded' : 'down', 'condition-unmanaged-lost', { node, command });
   // Under `pairbeat unmanage`, the administrator may stop a resource on purpose. `written` is its configured text.
   if (dead !== undefined && group.unmanaged === undefined)
     return !traitsOf(state).explainsIdleResources

@@ -9,6 +9,7 @@ import { fencePhaseOf } from '../fencing/fencing-state.ts';
 import { canAttempt } from '../fencing/power.ts';
 import { fencesUnheardPeer } from '../fencing/unheard-peer.ts';
 import type { GroupState } from '../groups/group-state.ts';
+import { isUnmanaged } from '../groups/maintenance.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { type NodeState, needsProof } from '../state.ts';
@@ -30,6 +31,16 @@ export function waitOf(state: NodeState, group: GroupState): Wait | undefined {
     reason: `its stop failed on ${peer}, where it may still run`,
     remedy: `Make sure that it has stopped there, then run "pairbeat cleanup ${instanceOf(group.key)}" on this node`,
   };
+}
+
+/** Returns the command that makes the group managed on this node, or `undefined` if it is managed. */
+export function commandToManage(state: NodeState, group: GroupState): string | undefined {
+  const { self, crm } = state.options;
+  if (group.unmanaged !== undefined) return `pairbeat manage ${group.key}`;
+  if (!isUnmanaged(state, group)) return undefined;
+  if (crm?.maintenance?.nodes.includes(self) !== true) return `crm resource manage ${instanceOf(group.key)}`;
+  const isModeOn = crm.maintenance.isClusterWide === true && crm.maintenance.nodes.length > 1;
+  return isModeOn ? 'crm maintenance off' : `crm node ready ${self}`;
 }
 
 function waitForPeer(state: NodeState): Wait | undefined {

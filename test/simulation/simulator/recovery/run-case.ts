@@ -138,13 +138,9 @@ class Run {
   #attend(exception: RecoveryException, machine: Machine): void {
     const site = this.#site;
     const { world } = site;
-    const { daemon } = machine;
-    if (daemon?.core === presentCore) {
-      const status = conditionProblems(daemon.engine.node).map(({ problem }) => describeWithAdvice(problem));
-      if (!status.some((line) => recoveryExceptions[exception].command.test(line)))
-        this.#statusFailure ??= `status: ${machine.name} does not name the command for ${exception}: ${status[0]}`;
-    }
     const running = world.machines.filter((each) => each.daemon?.runs);
+    // Nothing monitors an unmanaged resource, so only its own node notices its loss.
+    this.#checkStatus(exception, exception === 'maintenance' ? running : [machine]);
     if (exception === 'standby') site.commit(machine, { standby: undefined });
     else if (exception === 'maintenance') for (const each of running) site.endMaintenance(each);
     else if (exception === 'failed-stop' || exception === 'failed-start')
@@ -154,6 +150,16 @@ class Run {
       site.wait(3);
       site.confirmOff(machine);
     }
+  }
+
+  #checkStatus(exception: RecoveryException, machines: readonly Machine[]): void {
+    const daemons = machines.flatMap(({ daemon }) => daemon ?? []);
+    if (daemons.some(({ core }) => core !== presentCore)) return;
+    const status = daemons
+      .flatMap(({ engine }) => conditionProblems(engine.node))
+      .map(({ problem }) => describeWithAdvice(problem));
+    if (!status.some((line) => recoveryExceptions[exception].command.test(line)))
+      this.#statusFailure ??= `status: no line names the command for ${exception}: ${status.join(' ')}`;
   }
 
   #failAsLate(stage: string): void {
