@@ -4,9 +4,9 @@
  */
 import { firstService } from '../config/resources/services.ts';
 import type { LeaseFacts } from '../lease/events.ts';
-import { isPeerUnresponsive } from './fencing/unresponsive-peer.ts';
 import type { GroupState } from './groups/group-state.ts';
 import { isKnownToRun, staysRunning } from './groups/maintenance.ts';
+import { isPeerUnresponsive } from './membership/unresponsive-peer.ts';
 import { isHeld } from './ownership/ownership-state.ts';
 import { isCutOff, servedHere } from './ping/carrier-view.ts';
 import { reachReport } from './ping/reach.ts';

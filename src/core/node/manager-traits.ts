@@ -14,6 +14,7 @@
  * - The agent host is the separate process that runs resource agents; its inventory lists what it has started.
  */
 
+import type { Obstacle } from '../lease/events.ts';
 import type { InventoryEntry } from './agents.ts';
 import type { IdleResource } from './crm-plan.ts';
 import type { GroupState } from './groups/group-state.ts';
@@ -101,6 +102,10 @@ export interface ManagerTraits {
    * own, so that resources that were removed meanwhile still stop in order.
    */
   readonly stopOrderAdopted: (state: NodeState) => void;
+  /** Returns why the manager starts nothing on an idle node, which then leaves the witness's vote to its peer. */
+  readonly obstacleToServing: (state: NodeState) => Obstacle | undefined;
+  /** Returns a text that changes whenever the scheduler may answer a lone, idle node differently. */
+  readonly placementInput: (state: NodeState) => string;
   /** Called when a group takes a new key, so that the manager can move its own records. */
   readonly groupRenamed: (state: NodeState, from: string, to: string) => void;
   /**

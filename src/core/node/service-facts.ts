@@ -8,6 +8,7 @@ import { isHeld } from './ownership/ownership-state.ts';
 import { mayRunUnmanagedAtPeer } from './ownership/unmanaged-at-peer.ts';
 import { isCutOff } from './ping/carrier-view.ts';
 import { type NodeState, stageOf } from './state.ts';
+import { traitsOf } from './traits.ts';
 
 export function serviceFacts(state: NodeState): ServiceFacts {
   const held = state.groups.filter(({ ownership }) => isHeld(ownership));
@@ -20,12 +21,8 @@ export function serviceFacts(state: NodeState): ServiceFacts {
     configuration,
     // A peer that has shut down needs no vote.
     obstacle: isIdle && state.peer.presence !== 'left' ? obstacleOf(state) : undefined,
-    placementInput: isIdle && state.crm !== undefined ? `${configuration} ${ownInput(state)}` : '',
+    placementInput: isIdle ? traitsOf(state).placementInput(state) : '',
   };
-}
-
-function ownInput({ attributes, crm }: NodeState): string {
-  return JSON.stringify([[...attributes.own], crm?.failures, crm?.carriers, crm?.shutdownLocks]);
 }
 
 function obstacleOf(state: NodeState): Obstacle | undefined {
@@ -39,10 +36,7 @@ function obstacleOf(state: NodeState): Obstacle | undefined {
   if (!canFence && lacksEnforcement(state)) return { reason: 'enforcement' };
   const managed = groups.filter((group) => !isUnmanaged(state, group));
   if (managed.every((group) => !canFence && mayRunUnmanagedAtPeer(state, group))) return { reason: 'maintenance' };
-  if (hasNoPlace(state)) return { reason: 'placement', untilUs: state.crm?.recheckAtUs };
-  return managed.every(({ ownership }) => ownership === 'startFailed') && state.crm === undefined
-    ? { reason: 'failures' }
-    : undefined;
+  return traitsOf(state).obstacleToServing(state);
 }
 
 function lacksEnforcement(state: NodeState): boolean {
@@ -50,12 +44,4 @@ function lacksEnforcement(state: NodeState): boolean {
   if (lease?.ability !== 'none' || acceptsUnenforced(state)) return false;
   // These permit a start without the end of the peer's lease.
   return fencing.proof === undefined && peer.guardian?.certain !== true && !groups.some(({ isShared }) => isShared);
-}
-
-/** Returns whether the scheduler starts nothing here, although it could take over and some resource should run. */
-function hasNoPlace({ crm, options, lease, fencing, peer }: NodeState): boolean {
-  if (crm === undefined || lease?.isValid !== true || !lease.hasVote) return false;
-  if (fencing.proof === undefined && (peer.guardian?.certain !== true || peer.guardian.holds.length > 0)) return false;
-  const isAnswered = crm.plan === undefined && crm.pendingQuestion === undefined && crm.settledBasis !== '';
-  return isAnswered && options.crm?.resources.some(({ isDisabled }) => isDisabled !== true) === true;
 }

@@ -59,6 +59,10 @@ export const crmTraits: ManagerTraits = {
   needsEveryMonitorResult,
   awaitsRecovery,
   idleReason,
+  obstacleToServing: (state) =>
+    hasNoPlace(state) ? { reason: 'placement', untilUs: state.crm?.recheckAtUs } : undefined,
+  placementInput: ({ options, attributes, crm }) =>
+    JSON.stringify([options.crm?.digest, [...attributes.own], crm?.failures, crm?.carriers, crm?.shutdownLocks]),
   completeSettings,
   stopOrderAdopted,
   groupRenamed,
@@ -95,6 +99,14 @@ function idleReason({ crm, options }: NodeState, key: string): IdleResource | un
   if (crm?.coordinator === options.peer) return undefined;
   const isThisGroup = (resource: string): boolean => resource === key || resource.replace(/:\d+$/, '') === key;
   return crm?.idle.find(({ resource, why }) => why !== '' && isThisGroup(resource));
+}
+
+/** Returns whether the scheduler starts nothing here, although it could take over and some resource should run. */
+function hasNoPlace({ crm, options, lease, fencing, peer }: NodeState): boolean {
+  if (crm === undefined || lease?.isValid !== true || !lease.hasVote) return false;
+  if (fencing.proof === undefined && (peer.guardian?.certain !== true || peer.guardian.holds.length > 0)) return false;
+  const isAnswered = crm.plan === undefined && crm.pendingQuestion === undefined && crm.settledBasis !== '';
+  return isAnswered && options.crm?.resources.some(({ isDisabled }) => isDisabled !== true) === true;
 }
 
 /** Returns the new settings, with the stop order of removed resources carried over from the current ones. */

@@ -40,6 +40,9 @@ export const haresourcesTraits: ManagerTraits = {
   /** A failed monitor is acted on at once. */
   awaitsRecovery: () => false,
   idleReason: () => undefined,
+  obstacleToServing: ({ groups }) =>
+    groups.every(({ ownership }) => ownership === 'startFailed') ? { reason: 'failures' } : undefined,
+  placementInput: () => '',
   /** Reloaded settings are used as they are. The next two callbacks maintain records that only crm mode has. */
   completeSettings: (_state, settings) => settings,
   stopOrderAdopted: () => {},

@@ -5,14 +5,14 @@
  */
 import { usPerMs } from '../../base/types.ts';
 import type { NodeEvent } from '../events.ts';
-import { isLinkOneWay } from '../membership/one-way-link.ts';
+import { fencePhaseOf } from '../fencing/fencing-state.ts';
+import { isFencingSuspended } from '../fencing/maintenance.ts';
+import { acceptsUnenforced } from '../fencing/witness.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import { unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { type NodeState, stageOf } from '../state.ts';
-import { fencePhaseOf } from './fencing-state.ts';
-import { isFencingSuspended } from './maintenance.ts';
-import { acceptsUnenforced } from './witness.ts';
+import { isLinkOneWay } from './one-way-link.ts';
 
 /** Returns whether the peer does not receive our packets, or has a new generation that this node cannot store. */
 export function isPeerUnresponsive(state: NodeState): boolean {
