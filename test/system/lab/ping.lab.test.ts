@@ -72,7 +72,7 @@ export const pingTests: readonly LabTest[] = [
   labTest('a dead port that only receives: the address moves to the node that reaches the gateway', async (context) => {
     const options: SceneOptions = { links: ['bcast eth0', 'bcast eth1'], keepaliveMs };
     const { node1, node2, probe, doubleOwnerMs } = await openScene(context, options);
-    for (const host of [node1, node2]) await host.exec(['ip', 'route', 'replace', 'default', 'via', gateway]);
+    for (const host of [node1, node2]) await host.exec(['ip', 'route', 'add', '10.77.0.0/16', 'via', gateway]);
     await node1.cut({ device: 'eth0', direction: 'out' });
     await probe.steady({ owner: 'node2' });
     await node1.heal({ device: 'eth0' });
@@ -86,8 +86,9 @@ export const pingTests: readonly LabTest[] = [
     const { pair, node1, node2, probe } = scene;
     const [group = ''] = /<group[\s\S]*<\/group>/.exec(cib()) ?? [];
     for (const host of [node1, node2]) {
-      await host.exec(['ip', 'route', 'replace', 'default', 'via', gateway]);
+      await host.exec(['ip', 'route', 'add', '10.77.0.0/16', 'via', gateway]);
       writeCib(host, cib().replace(group, ''));
+      host.writeFile('authkeys', 'auth 1\n1 sha256 only-for-the-hosts-of-this-test-0123456789\n', 0o600);
     }
     await pair.startBoth();
     await pair.settled();
