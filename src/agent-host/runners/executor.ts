@@ -107,6 +107,7 @@ const maximumWaiting = 64;
  */
 const monitorGraceMs = 2000;
 const cancelledByGuardian = 'stopped by the guardian';
+const cancelledByRelease = 'cancelled because the address is being released';
 const cancelledByChange = 'cancelled in favour of another operation';
 
 export function createExecutor(system: ExecutorSystem): Executor {
@@ -162,7 +163,9 @@ export function createExecutor(system: ExecutorSystem): Executor {
         gone || (operation.endsHold === true && isNotRunningResult(result)),
       );
     delete queue.current;
-    onResult({ id: operation.id, ...result, startedUs, finishedUs: system.clock.nowUs() });
+    const wasInterrupted = current.superseded && operation.action === 'stop' && result.outcome !== 'done';
+    const reported = wasInterrupted ? notRunResult(operation, cancelledByRelease) : result;
+    onResult({ id: operation.id, ...reported, startedUs, finishedUs: system.clock.nowUs() });
   };
 
   /**
@@ -286,7 +289,7 @@ export function createExecutor(system: ExecutorSystem): Executor {
     release(operations, onResult) {
       for (const operation of operations) {
         const queue = queueOf(operation);
-        refuseWaiting(queue, 'cancelled because the address is being released');
+        refuseWaiting(queue, cancelledByRelease);
         // The running operation is cancelled below, and must not overwrite the release's entry in the inventory when it
         // ends.
         if (queue.current !== undefined) queue.current.superseded = true;
@@ -361,6 +364,8 @@ function refusedResult(clock: Clock, operation: Operation, reason: string): Oper
  * `unknown`, so that it does not count as a failure of the resource.
  */
 function notRunResult(operation: Operation, reason: string): Pick<OperationResult, 'outcome' | 'reason'> {
+  // A failed stop would block the resource, or have the node fenced, although the release removes the address.
+  if (reason === cancelledByRelease && operation.action === 'stop') return { outcome: 'unknown', reason };
   const isBlameless = reason === cancelledByGuardian || reason === leaseEndedReason;
   return { outcome: operation.action === 'status' || isBlameless ? 'unknown' : 'failed', reason };
 }

@@ -227,7 +227,7 @@ export class AgentHost {
       if (lane?.current !== undefined) this.#abandon(lane, lane.current);
       this.#machine.world.truth.stop(this.#machine.index, resource.written);
       this.inventory.delete(resource.written);
-      for (const job of overtaken) job?.done('failed');
+      for (const job of overtaken) job?.done(job.operation.action === 'stop' ? 'unknown' : 'failed');
     }
   }
 

@@ -87,6 +87,16 @@ it('lets a release preempt a start that waits for the network, and all operation
   expect(inventory.isEmpty()).toBe(true);
 });
 
+it('does not report a stop as failed because a release has overtaken it', async () => {
+  executor.submit(operation(1, 'start'), answer);
+  await soon(() => expect(results).toHaveLength(1));
+  for (const id of [2, 3]) executor.submit(operation(id, 'stop'), answer);
+  executor.release([operation(4, 'stop')], answer);
+  await soon(() => expect(results).toHaveLength(4));
+  expect(Object.fromEntries(outcomes())).toEqual({ 1: 'done', 2: 'unknown', 3: 'unknown', 4: 'done' });
+  expect(network.addresses).toEqual([]);
+});
+
 it('releases every address at once, before any other operation runs', async () => {
   for (const id of [1, 2, 3]) executor.submit(operation(id, 'start', `10.0.0.${id}`), answer);
   await soon(() => expect(results).toHaveLength(3));
