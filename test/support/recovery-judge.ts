@@ -108,7 +108,8 @@ function exceptionAlone(world: WorldFacts, node: NodeFacts, peer: NodeFacts): Re
     return node.startedAlone && peer.hasPower ? 'peer-may-be-newer' : undefined;
   }
   if (node.hasCededVote) return undefined;
-  if (!node.reachesWitness) return 'peer-may-run';
+  // The holder of a ceded vote serves without the witness, so the witness cannot exclude it.
+  if (!node.reachesWitness || peer.hasCededVote) return 'peer-may-run';
   // Only etcd remembers which node ran last.
   const remembers = (protection === 'device-and-witness' ? (world.witness ?? 'etcd') : protection) === 'etcd';
   return node.wasOutlived || (node.startedAlone && !remembers) ? 'peer-may-be-newer' : undefined;

@@ -17,6 +17,7 @@ class NodeHistory {
   isUnmanaged = false;
   startedAlone = true;
   knowsPeerIsOff = false;
+  hasConfirmedOff = false;
   hasCededVote = false;
   wasOutlived = false;
   ranUnmanaged = false;
@@ -71,6 +72,8 @@ export class Observer {
     for (const machine of machines) {
       const own = this.of(machine);
       if (machine.daemon !== undefined && machine.daemon !== own.daemon) this.#daemonStarted(machine);
+      // An operator may have confirmed a hung node as off in turn, so its own confirmation ends.
+      if (machine.frozen && own.hasConfirmedOff) own.knowsPeerIsOff = false;
       if (!machine.powered) own.isUnmanaged = false;
       if (nowUs - this.#apartUs >= meetingUs) {
         own.ranUnmanaged = own.edits.isInMaintenance === true && this.#serves(machine);

@@ -115,7 +115,11 @@ class Run {
         dueUs = Math.max(observer.changedUs + observer.boundUs, observer.areInContact ? 0 : dueUs);
       }
       if (world.nowUs - beganUs > settlesWithinUs) this.#fail(`${stage}, the daemons keep restarting`);
-      if (downUs > dueUs && !(isBooting(world.machines) && expectationOf(observer.facts).kind !== 'must-serve'))
+      if (
+        observer.server === undefined &&
+        downUs > dueUs &&
+        !(isBooting(world.machines) && expectationOf(observer.facts).kind !== 'must-serve')
+      )
         return false;
       if (world.nowUs - Math.max(downUs, observer.changedUs) >= this.#steadyUs() && !isBooting(world.machines)) break;
     }

@@ -81,6 +81,7 @@ export class Site {
   confirmOff(machine: Machine): void {
     machine.daemon?.command({ verb: 'confirmOff', node: machine.other.name });
     this.observer.of(machine).knowsPeerIsOff = true;
+    this.observer.of(machine).hasConfirmedOff = true;
     this.observer.of(machine.other).ranUnmanaged = false;
   }
 

@@ -112,7 +112,15 @@ export const accidentSteps: Readonly<Record<SimulatedCase['accident'], Step>> = 
     machine.killHost(0);
     return lasting(site, 1, [() => machine.startDaemon()]);
   },
-  'service-restart': (site, machine) => lasting(site, 0.7, [site.stopService(machine)]),
+  'service-restart': (site, machine) => {
+    const history = site.observer.of(machine);
+    const { knowsPeerIsOff } = history;
+    lasting(site, 0.7, [site.stopService(machine)]);
+    site.observer.sample();
+    // A prompt restart is no reason to wait for a peer that is known to be off.
+    history.knowsPeerIsOff = knowsPeerIsOff;
+    return undefined;
+  },
   upgrade: (site, machine) => {
     machine.version = 'present';
     return restart(site, machine);
