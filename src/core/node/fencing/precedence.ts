@@ -29,17 +29,23 @@ export function delayBeforeFirstAttemptMs(state: NodeState): number {
   const lead = priorityLead(state);
   if (lead !== 0) return lead > 0 ? 0 : delayMs;
   if (fixedMs !== undefined) return fixedMs;
-  const ours = state.groups.filter((group) => isHeld(group.ownership)).length;
+  const ours = state.groups.filter(countsAsHeld).length;
   const theirs = countHeldThere(state);
   const first = ours === theirs ? compareText(state.options.self, state.options.peer) < 0 : ours > theirs;
   return first ? 0 : delayMs;
+}
+
+/** The end of a maintenance probes every stopped resource, which a peer that is already lost cannot know. */
+function countsAsHeld({ ownership, probe }: NodeState['groups'][number]): boolean {
+  const isOnlyProbed = ownership === 'unknown' && probe?.wasUnmanaged === true && probe.running.length === 0;
+  return isHeld(ownership) && !isOnlyProbed;
 }
 
 /** Returns the field of this node's report that has the total priority of its resources, if priorities count. */
 export function ownFencePriority({ options, groups }: NodeState): Pick<CrmReport, 'fencePriority'> {
   const priorities = options.crm?.fencePriorities;
   if (priorities === undefined) return {};
-  const held = groups.filter(({ key, ownership }) => isHeld(ownership) && Object.hasOwn(priorities, key));
+  const held = groups.filter((group) => countsAsHeld(group) && Object.hasOwn(priorities, group.key));
   return { fencePriority: held.reduce((sum, { key }) => sum + priorities[key]!, 0) };
 }
 
