@@ -45,6 +45,8 @@ export function commandToManage(state: NodeState, group: GroupState): string | u
 
 function waitForPeer(state: NodeState): Wait | undefined {
   const { lease, fencing, options, peer } = state;
+  if (peer.presence === 'up' && peer.notReceivingSinceUs !== undefined && needsProof(state) && !isStalePeerAlive(state))
+    return untilConfirmed(state, `${options.peer} does not hear this node`, 'Repair the links');
   if (peer.presence === 'up' || isStalePeerAlive(state)) return undefined;
   const isPeerExcluded = fencing.proof !== undefined || peer.presence === 'left' || isGuardianStoppingAll(state);
   if (lease?.isValid !== false && (isPeerExcluded || !needsProof(state))) return undefined;
