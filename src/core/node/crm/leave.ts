@@ -15,6 +15,7 @@ import { stopGroup } from '../groups/group-driver.ts';
 import { isUnmanaged, staysRunning } from '../groups/maintenance.ts';
 import { pinsHere } from '../groups/pins.ts';
 import { knownStopOrder } from '../known-stop-order.ts';
+import { isLinkOneWay } from '../membership/one-way-link.ts';
 import { digestDigits } from '../ownership/crm-report.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import type { NodeState } from '../state.ts';
@@ -28,7 +29,8 @@ import { basisOf, questionFor } from './question.ts';
  * the same CIB digest, because the peer then orders the stops (`stops` in its report). This is called repeatedly.
  */
 export function stopInOrderOnLeave(state: NodeState): void {
-  const peerReport = peerCrmReport(state);
+  // A peer that does not hear this node orders no stops.
+  const peerReport = isLinkOneWay(state) ? undefined : peerCrmReport(state);
   // A report carries only the first `digestDigits` digits of the digest.
   const isPlanned =
     peerReport?.canCoordinate === true && peerReport.configuration === state.options.crm?.digest.slice(0, digestDigits);

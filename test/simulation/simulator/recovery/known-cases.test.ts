@@ -5,6 +5,13 @@ import { runCase } from './run-case.ts';
 const cases = simulatedCases(Number.POSITIVE_INFINITY);
 
 it.each([
+  ['stops a clone unasked', 'one-way-link@passive service-restart@active crm none accident-first node1 promotable', []],
+  ['does so for both nodes', 'one-way-link@active pair-restart@passive crm none accident-first node1 promotable', []],
+  [
+    'names the command behind a one-way link',
+    'one-way-link@active all-killed@active crm device accident-first node1 addresses',
+    ['peer-may-be-newer'],
+  ],
   [
     'delays the fencing by the idle node',
     'maintenance@active split@active crm device state-first node2 promotable',
