@@ -93,6 +93,10 @@ export const fencingMessages: MessageTable = {
     meaning: 'Its resources may now be started here.',
     values: { verified: { true: 'its power status is OFF', false: 'the device cannot report a power status' } },
   },
+  'fenced-peer-silent': {
+    what: '{peer} has been silent since it was powered off.',
+    meaning: 'This node takes over without waiting for the deadtime.',
+  },
   'operator-confirmed-off': {
     what: '{who} has confirmed that {peer} is off[; {device} also reports OFF][, overriding the fence device: {reason}].',
     meaning: 'Its resources may now be started here. If it is not off, they run on both nodes.',

@@ -30,6 +30,7 @@ import type { NodeEvent } from './events.ts';
 import { fenceDeviceProbed, fenceDevicesChanged, probeFenceDevices } from './fencing/devices.ts';
 import { askAboutLatePeer, askAboutLivePeer } from './fencing/late-peer.ts';
 import { keepRule, liftRuleIfDisabled, recordRule } from './fencing/pair-rule.ts';
+import { silenceOfPoweredOffPeer } from './fencing/powered-off-peer.ts';
 import { recordContact } from './fencing/predecessor.ts';
 import { heardFencedPeer, isOfFencedIncarnation, recordProof } from './fencing/proof.ts';
 import { noteSbdObservation, settleSbd } from './fencing/sbd.ts';
@@ -296,6 +297,7 @@ function settle(state: NodeState, manager: Manager): void {
     settleGuardian(state);
     settleFencing(state);
     settleDiskFencing(state);
+    settlePoweredOffPeer(state);
     settleResources(state);
     settleGroups(state, manager);
     settleMonitoring(state);
@@ -317,6 +319,11 @@ function settle(state: NodeState, manager: Manager): void {
 function settleUnresponsivePeer(state: NodeState): void {
   const loss = lossOfUnresponsivePeer(state);
   if (loss !== undefined && peerSilent(state, loss, 'peer-unresponsive')) handlePeerGone(state);
+}
+
+function settlePoweredOffPeer(state: NodeState): void {
+  const silence = silenceOfPoweredOffPeer(state);
+  if (silence !== undefined && peerSilent(state, silence, 'fenced-peer-silent')) handlePeerGone(state);
 }
 
 /** Applies the rules of SBD and of storage fencing, both of which can leave a fenced node running. */

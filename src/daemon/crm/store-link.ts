@@ -45,8 +45,8 @@ export class StoreLink {
   reportPairState(): void {
     const { engine, planner } = this.#parts;
     const { peer, fencing, groups } = engine.node;
-    // A peer that runs Heartbeat has no store, and counts as absent.
-    const isPeerUp = peer.presence === 'up' && peer.product === 'pairbeat';
+    // A peer that runs Heartbeat has no store, and counts as absent. So does a fenced one that is not silent yet.
+    const isPeerUp = peer.presence === 'up' && peer.product === 'pairbeat' && fencing.proof?.by !== 'device';
     const pairState: PairState = {
       // The generation numbers the runs of the peer's daemon, so the planner notices a restart. Empty means no peer.
       peerIncarnation: isPeerUp ? String(peer.generation) : '',

@@ -42,8 +42,8 @@ function mustFenceLivePeer(state: NodeState, crm: CrmState): boolean {
   // A node that is still joining, or is already leaving, does not fence a live peer.
   if (stageOf(state) !== 'member') return false;
   const { fencing, peer: peerState } = state;
-  // This incarnation is confirmed to be off (`proof`, or `unrecorded` until that is on disk), but it counts as up for
-  // another deadtime. The demand stays in force meanwhile.
+  // This incarnation is confirmed to be off (`proof`, or `unrecorded` until that is on disk), but it counts as up until
+  // it is declared silent. The demand stays in force meanwhile.
   const isFenced = (fencing.proof ?? fencing.unrecorded)?.peerGeneration === peerState.generation;
   if (fencing.mustFencePeer && isFenced && peerState.presence === 'up') return true;
   // This is `undefined` unless the peer is up and wrote its report for the current incarnation of this node.

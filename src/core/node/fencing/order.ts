@@ -62,7 +62,7 @@ export function settleOrder(state: NodeState): void {
     reportOutcome(state, ordered.requestId, undefined);
     // The order may stay for a while, and its command must not be answered twice.
     ordered.requestId = undefined;
-    // The fenced peer counts as up for another deadtime. Until then, the order keeps the confirmation valid.
+    // The fenced peer counts as up until it is declared silent. Until then, the order keeps the confirmation valid.
     if (peer.presence !== 'up') fencing.ordered = undefined;
     return;
   }

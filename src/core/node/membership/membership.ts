@@ -81,6 +81,8 @@ export function peerSilent(state: NodeState, event: EventOf<'peerSilent'>, cause
   peer.linkViewVersion = event.linkViewVersion;
   // After a stall of this node, the silence says nothing about the peer.
   if (peer.presence === 'never') return false;
+  // A fenced peer can be declared silent before the transport does so.
+  if (peer.presence === 'silent' && state.fencing.proof?.by === 'device') return false;
   const wasLeft = peer.presence === 'left';
   peer.deadtimeMs = event.deadtimeMs;
   peer.silentSinceUs = event.lastHeardUs;

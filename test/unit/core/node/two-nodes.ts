@@ -52,6 +52,7 @@ export interface DeviceDeed {
   readonly kills: boolean;
   readonly says: 'confirmed' | 'failed' | 'unknown' | 'never';
   readonly afterMs: number;
+  readonly verified?: boolean;
 }
 
 export class TwoNodes {
@@ -290,7 +291,7 @@ export class TwoNodes {
       case 'operation':
         return this.operate(name, effect.operation, answer);
       case 'fence': {
-        const { kills, says, afterMs } = this.device(name, effect);
+        const { kills, says, afterMs, verified = false } = this.device(name, effect);
         this.tellStory(name, `fence ${effect.target} with ${effect.device}`);
         if (kills)
           this.plan(afterMs, () => {
@@ -304,7 +305,7 @@ export class TwoNodes {
             nowUs: this.nowUs,
             attempt: effect.attempt,
             outcome: says,
-            verified: false,
+            verified,
             detail: '',
           },
         }));

@@ -79,6 +79,19 @@ describe('a node that was fenced while it was up', () => {
     return { pair, survivor };
   }
 
+  it.each([
+    ['silent', true, false],
+    ['up', false, false],
+    ['up', true, true],
+  ])('counts as %s before its deadtime (power status OFF: %s, heard since: %s)', (presence, verified, isHeard) => {
+    const pair = failToStop('node2', 'node1', true);
+    const survivor = pair.nodes.node1;
+    survivor.dispatch({ type: 'fenceResult', attempt: fenced(pair, 'node1')[0]!.attempt, ...confirmed, verified });
+    if (isHeard) survivor.peerReports({ web: 'stopFailed' });
+    survivor.pass(4000);
+    expect(survivor.state.peer.presence).toBe(presence);
+  });
+
   it('is not fenced again when it is back', () => {
     expect(fenced(powerReturns().pair, 'node1')).toHaveLength(1);
   });

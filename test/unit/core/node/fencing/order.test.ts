@@ -1,7 +1,8 @@
 /** Tests `stonith_admin --reboot NODE`, an administrator's order to fence a node. */
 import { describe, expect, it } from 'vitest';
 import type { FenceAction } from '../../../../../src/core/node/fencing/settings.ts';
-import { evidenceOf, hasLogged, type Pair, pairWith } from './fenced-pair.ts';
+import { TwoNodes } from '../two-nodes.ts';
+import { evidenceOf, fencing, hasLogged, type Pair, pairWith } from './fenced-pair.ts';
 
 const fences = (pair: Pair): string[] => pair.operations.filter((deed) => deed.includes(' fence '));
 const wants = (pair: Pair, node: string, action: FenceAction = 'reset'): Pair =>
@@ -63,4 +64,32 @@ it('has the attempts and the ordering user recorded in the history', () => {
   expect(pair.members.node1.engine.node.fencing.history).toMatchObject([
     { device: 'ipmi', action: 'reset', outcome: 'confirmed', who: 'root' },
   ]);
+});
+
+describe('with a long deadtime, a live node that is fenced', () => {
+  function slowPair(kills = true): Pair {
+    const pair = TwoNodes.settled({ fencing, deadtimeMs: 30_000, initdeadMs: 60_000 });
+    pair.device = () => ({ kills, says: 'confirmed', afterMs: 20, verified: true });
+    return pair;
+  }
+
+  it('is not taken over while it cannot stop, if the device was wrong', () => {
+    const pair = slowPair(false);
+    pair.outcome = (name, { action }) => (name === 'node2' && action === 'stop' ? 'failed' : 'done');
+    wants(pair, 'node2').run(5000);
+    expect(pair.operations).not.toContain('node1 start web#0');
+  });
+
+  it('is taken over once its keepalives have ceased, and is declared silent only once', () => {
+    const pair = wants(slowPair(), 'node2').run(900);
+    expect(pair.operations).toEqual(['node1 fence node2 with ipmi']);
+    expect(pair.run(1500).operations).toContain('node1 start web#0');
+    expect(hasLogged(pair.run(40_000), 'node1', 'peer-silent')).toBe(false);
+  });
+
+  it('is taken back if it returns within that deadtime', () => {
+    const pair = wants(slowPair(), 'node2').run(3000).boot('node2').run(5000);
+    expect(pair.members.node1.engine.node.peer.presence).toBe('up');
+    expect(fences(pair)).toHaveLength(1);
+  });
 });
