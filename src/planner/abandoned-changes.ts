@@ -22,6 +22,8 @@ export interface AbandonedChangesOptions {
 
 const checkMs = 1000;
 const retryMs = 5000;
+/** A planner mostly starts after a boot, which no command survives. So it waits for only one renewal. */
+const lifetimeAtStartMs = 5000;
 
 export class AbandonedChanges {
   readonly #options: AbandonedChangesOptions;
@@ -33,6 +35,8 @@ export class AbandonedChanges {
 
   constructor(options: AbandonedChangesOptions) {
     this.#options = options;
+    for (const { id } of activeVersion(options.store.state)?.entry.temporary ?? [])
+      this.#silentChecks.set(id, (temporaryLifetimeMs - lifetimeAtStartMs) / checkMs);
   }
 
   /** Call this whenever another version becomes active. */

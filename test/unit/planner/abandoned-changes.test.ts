@@ -116,8 +116,18 @@ describe.each([
     await link(false);
     await here.manager.close();
     await here.start(name);
-    await pass(16);
+    await pass(6);
     expect(here.constraints).toEqual([]);
+  });
+
+  it('stays through a restart of the planner that its command survives', async () => {
+    await link(false);
+    await here.manager.close();
+    await here.start(name);
+    await pass(3.5);
+    here.manager.renewTemporaryChange('a');
+    await pass(10);
+    expect(here.constraints).toEqual(['move']);
   });
 
   it('stays for good if its command ends it without a change', async () => {
