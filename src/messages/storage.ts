@@ -77,7 +77,7 @@ export const storageMessages: MessageTable = {
     meaning:
       'heartbeat does not start, because the peer would refuse all its packets if it guessed too low a generation.',
     advice:
-      'Restore one of the files from a backup. Otherwise read this node\'s generation from "pairbeat status --json" on the peer, write a higher number into hb_generation (15 characters, right-aligned), remove pairbeat-identity and pairbeat-identity.previous, and start heartbeat again.',
+      'Restore one of the files from a backup. Otherwise make sure that the clock is right, because the new generation is taken from it. Then remove hb_generation, pairbeat-identity and pairbeat-identity.previous, and also hb_uuid unless it has 16 bytes, and start heartbeat again.',
   },
   'identity-missing': {
     what: 'There is no UUID or generation in {directory} yet.',

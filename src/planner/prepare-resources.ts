@@ -171,6 +171,7 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
     ...(skipsProbe ? { skipsProbe } : {}),
     ...(/^(nothing|quorum|fencing)$/i.test(meta.get('requires') ?? '') ? { skipsUnfencing: true as const } : {}),
     ...(!isManaged || node.isInMaintenance ? { isUnmanaged: true as const } : {}),
+    ...(options?.unmanaged?.rule === 'maintenance' ? { isInMaintenance: true as const } : {}),
   };
   const targetRole = meta.get('target-role')?.toLowerCase() ?? '';
   prepared.resources.push({

@@ -47,6 +47,8 @@ export interface CrmResource {
   readonly clusterAddress?: string;
   /** Maintenance, or `is-managed=false`: the resource keeps running when the daemon stops, crashes or hangs. */
   readonly isUnmanaged?: true;
+  /** It is unmanaged because of the meta attribute `maintenance`, which takes another command to end. */
+  readonly isInMaintenance?: true;
   /** Present if `target-role` keeps the resource stopped, or for a role keeps the instance unpromoted. */
   readonly isDisabled?: true;
   readonly startTimeoutMs: number;

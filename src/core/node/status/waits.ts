@@ -3,7 +3,7 @@
  * before the scheduler's, which knows neither the witness nor the state of the fencing. docs/operate/recovery.md lists the
  * waits that only a person can end.
  */
-import { instanceOf } from '../../config/crm-configuration.ts';
+import { crmResource, instanceOf } from '../../config/crm-configuration.ts';
 import type { LeaseView, TakeoverAbility } from '../../lease/view.ts';
 import { fencePhaseOf } from '../fencing/fencing-state.ts';
 import { canAttempt } from '../fencing/power.ts';
@@ -38,7 +38,9 @@ export function commandToManage(state: NodeState, group: GroupState): string | u
   const { self, crm } = state.options;
   if (group.unmanaged !== undefined) return `pairbeat manage ${group.key}`;
   if (!isUnmanaged(state, group)) return undefined;
-  if (crm?.maintenance?.nodes.includes(self) !== true) return `crm resource manage ${instanceOf(group.key)}`;
+  const id = instanceOf(group.key).replace(/:\d+$/, '');
+  if (crmResource(crm, group.key)?.isInMaintenance === true) return `crm resource maintenance ${id} off`;
+  if (crm?.maintenance?.nodes.includes(self) !== true) return `crm resource manage ${id}`;
   const isModeOn = crm.maintenance.isClusterWide === true && crm.maintenance.nodes.length > 1;
   return isModeOn ? 'crm maintenance off' : `crm node ready ${self}`;
 }

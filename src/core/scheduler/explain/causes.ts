@@ -58,7 +58,7 @@ export class CauseTracer {
     if (cause === undefined) return undefined;
     return this.#once(`limited ${primitive.id}`, () => {
       if (!('kind' in cause)) {
-        if (untouchable) return accountOf(cause, primitive.name);
+        if (untouchable) return accountOf(cause, unmanagedAs(primitive, cause));
         return to === undefined ? this.#whyStopped(primitive, cause) : this.#whyUnpromoted(primitive, to, cause);
       }
       const { steps, root = { rule: 'order-cycle' }, waitsFor } = blockedChainOf(this.#decision, cause);
@@ -298,3 +298,7 @@ export class CauseTracer {
     return accountOf({ rule, fields: { score: printScore(agentScore) } }, clone.name);
   }
 }
+
+/** Returns the outermost resource that is unmanaged for this reason, so that one command covers all its members. */
+const unmanagedAs = (primitive: Primitive, { rule }: Reason): string =>
+  (withParents(primitive).findLast(({ options }) => options.unmanaged?.rule === rule) ?? primitive).name;

@@ -28,7 +28,7 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
     cause: 'it is not managed (is-managed=false)',
     advice: 'Run "crm resource manage {by}" when the cluster may act again.',
   },
-  maintenance: { cause: 'it is in maintenance', advice: 'Set maintenance=false for it when you are done.' },
+  maintenance: { cause: 'it is in maintenance', advice: 'Run "crm resource maintenance {by} off" when you are done.' },
   'maintenance-mode': {
     cause: 'nothing is managed while the cluster is in maintenance (maintenance-mode=true)',
     advice: 'Run "crm maintenance off" when you are done.',
@@ -60,7 +60,7 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
   },
   'stop-all': {
     cause: 'all resources are to be stopped (stop-all-resources=true)',
-    advice: 'Set stop-all-resources=false.',
+    advice: 'Run "crm configure property stop-all-resources=false".',
   },
   fencing: { cause: 'a node must be fenced first' },
   'fencing-off': { cause: 'fencing is disabled', advice: fenceDeviceAdvice },

@@ -7,6 +7,7 @@ import type { NetworkView } from '../../../../../src/core/network/view.ts';
 import type { Operation, OperationOutcome } from '../../../../../src/core/node/agents.ts';
 import type { NodeEvent } from '../../../../../src/core/node/events.ts';
 import type { NodeState } from '../../../../../src/core/node/state.ts';
+import { commandToManage } from '../../../../../src/core/node/status/waits.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { Pair } from '../crm/pair.ts';
 import { emptyHello, resourceOf, type Untimed, vip } from '../lone-node.ts';
@@ -271,6 +272,15 @@ it('nothing is restored in maintenance mode', () => {
   node1.flush();
   pass(2000);
   expect(node1.calls).toEqual([]);
+});
+
+it.each([
+  ['maintenance', 'true', 'crm resource maintenance web off'],
+  ['is-managed', 'false', 'crm resource manage web'],
+])('the status knows the command that ends %s=%s', (name, value, command) => {
+  const meta = `<meta_attributes id="m"><nvpair id="n" name="${name}" value="${value}"/></meta_attributes>`;
+  const { state } = new Pair(cibOf(dummy('web', meta))).nodes.node1;
+  expect(commandToManage(state, state.groups[0]!)).toBe(command);
 });
 
 it('in crm mode, the failed start of a service outlasts the return of a device', () => {
