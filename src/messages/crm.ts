@@ -29,6 +29,10 @@ export const crmMessages: MessageTable = {
     advice:
       'Remove resources, or combine related services into one systemd target or one script. If a clone has more instances than it needs, lower its clone-max.',
   },
+  'standby-incomplete': {
+    what: 'These resources do not leave {node}: {resources}[. {reason}].',
+    advice: 'They move once the cause is removed. To end the standby instead, run "hb_takeover".',
+  },
   'crm-whole-node': {
     what: 'In crm mode, a handover always moves all resources of a node.',
     meaning: 'Nothing was changed.',

@@ -7,10 +7,10 @@ import { ask } from '../../client/connection.ts';
 import type { StandbyScope } from '../../core/node/groups/command-types.ts';
 import { exitCodeOf } from '../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../protocol/status.ts';
-import { pause } from '../common/pause.ts';
 import { printProblem } from '../common/report.ts';
 import type { Terminal } from '../common/terminal.ts';
 import { span } from '../common/text.ts';
+import { waitForStandby } from './standby-wait.ts';
 import { helpOption, parseToolOptions } from './tool-options.ts';
 
 export type HandoverCommand = 'hb_standby' | 'hb_takeover';
@@ -75,34 +75,8 @@ async function endInCrmMode(
     return 0;
   }
   terminal.out(`Going standby [all]. ${node} runs nothing until "hb_takeover" or a restart.\n`);
-  const began = performance.now();
-  let reportedNames = '';
-  while (runDir !== undefined) {
-    const status = await ask(runDir, 'status', {});
-    if (!status.ok) {
-      printProblem(terminal, command, status.problem);
-      return 1;
-    }
-    // In crm mode each entry of `groups` is one resource. `holdings` is its state on each node.
-    const here = status.value.groups.filter(({ holdings }) => !/^(stopped|start-failed)$/.test(holdings[node] ?? ''));
-    if (here.length === 0) {
-      terminal.out(`Done [all] in ${span(performance.now() - began)}.\n`);
-      return 0;
-    }
-    const names = here.map(({ key }) => key).join(', ');
-    if (performance.now() - began > progressAfterMs && names !== reportedNames) {
-      terminal.error(`Still running here: ${names}. For the reason: crm explain ${here[0]!.key}\n`);
-      reportedNames = names;
-    }
-    await pause(pollMs, terminal.interrupted);
-    if (terminal.interrupted.aborted) return 1;
-  }
-  return 0;
+  return runDir === undefined ? 0 : waitForStandby(runDir, node, terminal);
 }
-
-const pollMs = 100;
-/** Progress is printed only after this time, by which most handovers are complete. */
-const progressAfterMs = 5000;
 
 /**
  * Returns the groups to move. `failback` returns groups to their preferred node, so it means `foreign` for the giver,

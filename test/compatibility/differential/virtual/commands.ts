@@ -12,7 +12,11 @@ import type { NodeName } from '../story.ts';
 import { cibOf, openCib } from './boundaries.ts';
 import type { VirtualPair } from './pair.ts';
 
-function runOn(pair: VirtualPair, node: NodeName, command: (terminal: Terminal) => Promise<number>): Promise<Run> {
+export function runOn(
+  pair: VirtualPair,
+  node: NodeName,
+  command: (terminal: Terminal) => Promise<number>,
+): Promise<Run> {
   const { runDir } = pair.machines[node];
   return pair.finish(run(command, { environment: { PAIRBEAT_RUN_DIR: runDir, HOME: runDir }, columns: 400 }));
 }
