@@ -23,6 +23,11 @@ export const fencingMessages: MessageTable = {
     what: '{peer} failed to stop a resource, and the configuration requires fencing after a failed stop.',
     meaning: 'Its resources start here once a device has confirmed that it is off.',
   },
+  'fencing-unresponsive': {
+    what: 'Packets of {peer} still arrive, but the nodes can no longer exchange reports, and no watchdog enforces the end of its lease.',
+    meaning: "This node has the witness's vote, and fences {peer} before it starts the resources.",
+    advice: 'Check for a firewall or a one-way fault on the links to {peer}.',
+  },
   'fence-ordered': {
     what: '{who} requested that {node} be fenced ({action}).',
     meaning: 'Its resources start here once a device has confirmed that it is off.',

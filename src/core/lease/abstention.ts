@@ -36,6 +36,8 @@ export const mayReleaseAlone = ({ state }: LeaseStep): boolean =>
 function mayAbstain(step: LeaseStep): boolean {
   const { state, facts } = step;
   if (isTogether(step) || !facts.service.isIdle || hasOtherRight(step)) return false;
+  // Otherwise two nodes that cannot serve would boot, win the vote and reset each other without end.
+  if (facts.service.hasFencedPeer === true && state.exchange.grantedUs === 0) return false;
   return state.witness.changes.kind !== 'possible';
 }
 

@@ -63,6 +63,8 @@ export interface ServiceFacts {
   readonly mayWriteData: boolean;
   /** The digest of the CIB, or the empty text. */
   readonly configuration: string;
+  /** A device has fenced the peer for this daemon. */
+  readonly hasFencedPeer?: boolean;
   /** Why an idle node would start nothing even with the vote. */
   readonly obstacle: Obstacle | undefined;
   /** Changes whenever the scheduler may answer a lone, idle node differently. */

@@ -19,6 +19,7 @@ export function serviceFacts(state: NodeState): ServiceFacts {
     isIdle,
     mayWriteData: firstService(active.map((group) => group.configuration)) !== undefined,
     configuration,
+    hasFencedPeer: state.fencing.history.some(({ outcome }) => outcome === 'confirmed'),
     // A peer that has shut down needs no vote.
     obstacle: isIdle && state.peer.presence !== 'left' ? obstacleOf(state) : undefined,
     placementInput: isIdle ? traitsOf(state).placementInput(state) : '',
@@ -31,8 +32,9 @@ function obstacleOf(state: NodeState): Obstacle | undefined {
   if (options.awaitsCib === true) return { reason: 'configuration' };
   if (groups.length === 0) return undefined;
   if (isCutOff(state)) return { reason: 'carrier' };
-  // A peer that is still heard is not fenced.
-  const canFence = hasEnabledDevices(options) && state.peer.presence !== 'up';
+  // A peer that is still heard is fenced only once, and only for lack of enforcement.
+  const fencesHeardPeer = state.lease?.ability === 'none' && state.fencing.unresponsivePeer !== 'fenced';
+  const canFence = hasEnabledDevices(options) && (state.peer.presence !== 'up' || fencesHeardPeer);
   if (!canFence && lacksEnforcement(state)) return { reason: 'enforcement' };
   const managed = groups.filter((group) => !isUnmanaged(state, group));
   if (managed.every((group) => !canFence && mayRunUnmanagedAtPeer(state, group))) return { reason: 'maintenance' };

@@ -73,7 +73,7 @@ export function createWaitForAllChecker(): Checker {
         return;
       // The vote of a witness with state shows that the peer has not served alone since the nodes were together.
       if (
-        isStart &&
+        (isStart || world.setup.witness?.hasWatchdog === false) &&
         isExcused('S7: a witness with state has given its vote', hasVote && world.setup.witness?.kind === 'etcd')
       )
         return;

@@ -228,10 +228,14 @@ export class SimDisk {
     return new CoalescingWriter((name, bytes, done) => {
       this.#checker.writing(name, bytes);
       const lacksSpace = this.isFull && !essentialFiles.includes(name);
-      this.#runQueued(writeDurableFile(directory, name, bytes), { contents: 1, directories: 1, lacksSpace }, (result) => {
-        if (result.ok) this.#checker.written(name, bytes);
-        done(result);
-      });
+      this.#runQueued(
+        writeDurableFile(directory, name, bytes),
+        { contents: 1, directories: 1, lacksSpace },
+        (result) => {
+          if (result.ok) this.#checker.written(name, bytes);
+          done(result);
+        },
+      );
     });
   }
 

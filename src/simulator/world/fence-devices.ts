@@ -11,6 +11,7 @@ import { usPerMs } from '../../core/base/types.ts';
 import type { EngineEffect } from '../../core/engine.ts';
 import type { FenceAction, FenceOutcome, FencePower } from '../../core/node/fencing/settings.ts';
 import { peerReportsFailure } from '../failed-stop.ts';
+import { mayFenceOneWayPeer } from '../one-way-peer.ts';
 import type { Daemon } from './daemon.ts';
 import { Draw } from './draw.ts';
 import type { Machine } from './machine.ts';
@@ -210,7 +211,7 @@ export class FenceDevices {
     if (hit === machine) return;
     const { node } = daemon.engine;
     // A live peer may be fenced while it reports a failure, such as a failed stop.
-    if (node.peer.presence === 'up' && !peerReportsFailure(daemon))
+    if (node.peer.presence === 'up' && !peerReportsFailure(daemon) && !mayFenceOneWayPeer(daemon))
       this.#world.violate('S6', `${hit.name} is powered off by ${machine.name}, which receives its keepalives`);
   }
 

@@ -167,6 +167,7 @@ const entries: readonly Entry[] = [
       "S6: a resource that the peer's guardian left is managed again",
       'S6: the peer was never heard',
       'S6: the peer reports a failure',
+      'S6: an outvoted peer without a watchdog does not respond',
     ],
     isInShortRun: true,
   },

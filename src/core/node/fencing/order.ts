@@ -37,7 +37,7 @@ export function orderFencing(
   if (node === options.self) return askPeer(state, action, requestId, who);
   if (node !== options.peer)
     return refuse({ code: 'node-unknown', fields: { node, nodes: `${options.self} ${options.peer}` } });
-  if (stageOf(state) !== 'member') return refuse({ code: 'not-a-member', fields: { stage: stageOf(state) } });
+  if (!takesOrders(state)) return refuse({ code: 'not-a-member', fields: { stage: stageOf(state) } });
   if (options.fencing === undefined || (trustedDevices(state).length === 0 && !canResetByWatchdog(state)))
     return refuse({ code: 'fence-order-no-device', fields: { node } });
   if (fencing.ordered !== undefined) return refuse({ code: 'fence-order-under-way', fields: { node } });
@@ -66,7 +66,7 @@ export function settleOrder(state: NodeState): void {
     if (peer.presence !== 'up') fencing.ordered = undefined;
     return;
   }
-  if (stageOf(state) !== 'member') return endOrder(state, { code: 'not-a-member', fields: { stage: stageOf(state) } });
+  if (!takesOrders(state)) return endOrder(state, { code: 'not-a-member', fields: { stage: stageOf(state) } });
   if (phase === 'waiting' && trustedDevices(state).length === 0) {
     if (state.lease !== undefined && !isResetOverdue(state)) return;
     const detail =
@@ -79,6 +79,10 @@ export function settleOrder(state: NodeState): void {
   const fields = { node: options.peer, detail: fencing.lastFailure ?? '' };
   endOrder(state, { code: 'fence-order-failed', fields });
 }
+
+/** An order ends the wait for the peer too. It needs the agent host, which runs the device's agent. */
+const takesOrders = (state: NodeState): boolean =>
+  stageOf(state) === 'member' || (stageOf(state) === 'joining' && state.hostReady && state.options.awaitsCib !== true);
 
 function endOrder(state: NodeState, problem: Problem): void {
   const { ordered } = state.fencing;

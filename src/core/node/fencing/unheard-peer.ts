@@ -9,9 +9,13 @@ import { usPerMs } from '../../base/types.ts';
 import { hasAlarm } from '../alarms.ts';
 import type { NodeState } from '../state.ts';
 import type { SeenPower } from './fencing-state.ts';
+import { needsDeviceAfterLease } from './unenforced-peer.ts';
 
 /** Whether the peer is fenced when the wait for it is over. Otherwise this node waits without a limit. */
-export function fencesUnheardPeer({ fencing, options }: NodeState): boolean {
+export function fencesUnheardPeer(state: NodeState): boolean {
+  const { fencing, options } = state;
+  // The vote shows that the peer has not served alone, and keeps it from fencing this node after its reset.
+  if (needsDeviceAfterLease(state)) return true;
   // The peer was heard earlier in this boot, by this daemon (`peerSeen`) or the previous one (`inherited`), so this
   // node does not count as booting and need not wait.
   if (fencing.peerSeen || fencing.inherited !== undefined) return true;

@@ -40,6 +40,7 @@ import { type FenceRequestEvent, fenceRequestMachine } from './request-machine.t
 import { isSbdDevice, msgwaitSecondsOf, sbdObstacleOf, secondStageSecondsOf } from './sbd.ts';
 import { askPeerToReset, canResetByWatchdog } from './self-reset.ts';
 import type { FenceOutcome } from './settings.ts';
+import { fencesUnresponsivePeer, settleUnresponsiveFencing } from './unenforced-peer.ts';
 import { fencesUnheardPeer, offWhileJoining } from './unheard-peer.ts';
 import { isLeftToWitness, proofByWitness } from './witness.ts';
 
@@ -62,6 +63,7 @@ export function settleFencing(state: NodeState): void {
   // These two advance an administrator's `confirm-off` and an explicit order to fence, and reply when they are decided.
   settleConfirmation(state, confirmationActions);
   settleOrder(state);
+  settleUnresponsiveFencing(state);
   if (isFencingForbidden(state)) endAutomaticRequest(state);
   const phase = fencePhaseOf(state.fencing);
   // The peer is spared if it would be fenced, but maintenance mode or unmanaged resources forbid that.
@@ -181,8 +183,9 @@ function attemptNow(state: NodeState): void {
   settleWaiting(state);
 }
 
-/** Returns whether the resource manager or an administrator demands fencing, even if the peer is up. */
-const isFencingDemanded = ({ fencing }: NodeState): boolean => fencing.mustFencePeer || fencing.ordered !== undefined;
+/** Returns whether the resource manager, an administrator or a one-way link demands fencing, even if the peer is up. */
+const isFencingDemanded = (state: NodeState): boolean =>
+  state.fencing.mustFencePeer || state.fencing.ordered !== undefined || fencesUnresponsivePeer(state);
 
 /** Returns whether there is a reason to fence the peer. Other rules may still forbid or delay that. */
 const isTarget = (state: NodeState): boolean => isFencingDemanded(state) || isPeerGone(state);
@@ -240,8 +243,8 @@ function settleIdle(state: NodeState): void {
   // resource to protect.
   const isIdle = !needsProof(state) || options.awaitsCib === true || state.groups.length === 0;
   if (isIdle && fencing.ordered === undefined) return;
-  if (stageOf(state) === 'joining') return settleJoining(state);
-  if (stageOf(state) !== 'member') return;
+  if (stageOf(state) === 'joining' && !isFencingDemanded(state)) return settleJoining(state);
+  if (!isInCluster(state)) return;
   if (isLeftToWitness(state)) return;
   // When both nodes try to fence each other, one delays its first attempt, so that the other survives. By default that
   // is the node with fewer resources. With a witness, only one node has got this far.
@@ -268,7 +271,7 @@ function mayFence(state: NodeState): boolean {
   return fencesUnheardPeer(state);
 }
 
-/** While this node is joining, it fences nothing. It only polls whether the peer is powered off already. */
+/** While this node is joining, it fences only on demand. Otherwise it polls whether the peer is powered off already. */
 function settleJoining(state: NodeState): void {
   // A report of OFF counts only after this node has listened for a few keepalives, since the device may watch the wrong
   // outlet.
@@ -304,7 +307,8 @@ function begin(state: NodeState, delayMs: number): void {
   endAlarm(state, 'waiting-for-peer');
   wakeAt(state, state.nowUs + delayMs * usPerMs);
   if (delayMs > 0) askAgainIfPeerWasOn(state);
-  const code = fencing.mustFencePeer ? 'fencing-failed-stop' : 'fencing-needed';
+  const loss = fencesUnresponsivePeer(state) ? 'fencing-unresponsive' : 'fencing-needed';
+  const code = fencing.mustFencePeer ? 'fencing-failed-stop' : loss;
   const message = { code, fields: { peer: options.peer, delayMs } };
   // An order has already been logged.
   if (canAttempt(state) && fencing.ordered === undefined)
@@ -363,8 +367,8 @@ function startAttempt(state: NodeState): void {
   assert(settings !== undefined && devices.length > 0, 'a fence attempt needs a usable device');
   const isGone = state.peer.presence !== 'up' && (state.peer.presence !== 'left' || hasLeftResourcesRunning(state));
   assert(
-    isGone || fencing.ordered !== undefined || (fencing.mustFencePeer && state.peer.presence === 'up'),
-    'S6: only a peer that is lost, reports a failed stop, or is named in an order may be fenced',
+    isGone || fencing.ordered !== undefined || (isFencingDemanded(state) && state.peer.presence === 'up'),
+    'S6: only a peer that is lost or unresponsive, reports a failed stop, or is named in an order may be fenced',
   );
   const name = devices[fencing.attempts % devices.length]!;
   const action = cutsOnlyStorage(state, name) ? 'off' : (fencing.ordered?.action ?? settings.action);

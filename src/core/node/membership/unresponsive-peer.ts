@@ -1,7 +1,7 @@
 /**
  * Lets the node with the witness's vote take over from a peer whose packets still arrive, but with which it cannot
- * agree on anything. The end of a lease does not depend on silence, so such a peer then counts as lost. No device fences
- * it, because it would return behind the same fault.
+ * agree on anything. The end of a lease does not depend on silence, so such a peer then counts as lost. A device fences
+ * it only if nothing enforces its lease (fencing/unenforced-peer.ts), because it returns behind the same fault.
  */
 import { usPerMs } from '../../base/types.ts';
 import type { NodeEvent } from '../events.ts';

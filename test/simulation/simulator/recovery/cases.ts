@@ -9,6 +9,9 @@ interface Combination extends RecoveryCase {
   readonly accident: SimulatedAccident;
 }
 
+/** With a witness, addresses rely on their lifetimes, `no-watchdog` is a service that needs the device, and the others have a watchdog. */
+const workloads = ['addresses', 'service', 'promotable', 'no-watchdog'] as const;
+
 /** A variant of a combination. */
 export interface SimulatedCase extends Combination {
   /** The node that is in the state. */
@@ -16,8 +19,7 @@ export interface SimulatedCase extends Combination {
   readonly endsFirst: 'accident' | 'state';
   /** The node that serves at first. The order of the names breaks ties. */
   readonly first: 'node1' | 'node2';
-  /** With a witness, two addresses rely on their lifetimes, and the other workloads on a watchdog. */
-  readonly workload: 'addresses' | 'service' | 'promotable';
+  readonly workload: (typeof workloads)[number];
 }
 
 const absences: readonly RecoveryCase['state'][] = ['peer-stopped', 'peer-fenced', 'confirmed-off'];
@@ -51,13 +53,14 @@ function combinations(): Combination[] {
 }
 
 function variantsOf(combination: Combination): SimulatedCase[] {
-  const { state, accident, mode } = combination;
+  const { state, accident, mode, protection } = combination;
   const hasTwoRepairs = lastingAccidents.includes(accident) && !endlessStates.includes(state);
   return holdersOf(state)
     .flatMap((holder) => (['accident', 'state'] as const).map((endsFirst) => ({ ...combination, holder, endsFirst })))
     .flatMap((each) => (['node1', 'node2'] as const).map((first) => ({ ...each, first })))
-    .flatMap((each) => (['addresses', 'service', 'promotable'] as const).map((workload) => ({ ...each, workload })))
+    .flatMap((each) => workloads.map((workload) => ({ ...each, workload })))
     .filter(({ endsFirst }) => endsFirst === 'accident' || hasTwoRepairs)
+    .filter(({ workload }) => workload !== 'no-watchdog' || protection === 'device-and-witness')
     .filter(({ workload }) => workload !== 'promotable' || mode === 'crm');
 }
 

@@ -15,6 +15,7 @@ type PairKind = Pick<SimulatedCase, 'mode' | 'protection' | 'first' | 'workload'
 
 /** What the operator has changed in the CIB. */
 export interface CibEdits {
+  /** The name of a node, or `both`. */
   readonly standby?: string | undefined;
   readonly movedTo?: string;
   readonly isInMaintenance?: boolean;
@@ -30,14 +31,18 @@ const witnessLines: Readonly<Record<PairKind['protection'], string>> = {
   'device-and-witness': 'witness etcd http://192.0.2.9:2379 name=pair',
 };
 
+const hasService = (workload: PairKind['workload']): boolean => workload === 'service' || workload === 'no-watchdog';
+
 function readFiles({ mode, protection, first, workload }: PairKind, nodeName: string): Configuration {
   const haCf = [
     'node node1 node2\nbcast eth0\nkeepalive 650ms\nwarntime 1\ndeadtime 2\ninitdead 8',
     mode === 'crm' ? 'crm respawn' : 'auto_failback off',
     protection.startsWith('device') ? 'stonith_host * fence_apc ip=192.0.2.8 pcmk_host_map=node1:1;node2:2' : '',
-    witnessLines[protection] !== '' && workload !== 'addresses' ? 'watchdog /dev/watchdog' : '',
+    witnessLines[protection] !== '' && workload !== 'addresses' && workload !== 'no-watchdog'
+      ? 'watchdog /dev/watchdog'
+      : '',
   ];
-  const haresources = `${first} 192.0.2.1/24/eth0 192.0.2.2/24/eth0 ${workload === 'service' ? 'db' : ''}\n`;
+  const haresources = `${first} 192.0.2.1/24/eth0 192.0.2.2/24/eth0 ${hasService(workload) ? 'db' : ''}\n`;
   const texts = {
     haCf: `${haCf.join('\n')}\n`,
     authkeys: `auth 1\n1 sha256 ${sha256('key')}\n`,
@@ -66,7 +71,7 @@ function cibText({ protection, first, workload }: PairKind, edits: CibEdits): st
   const options = { 'stonith-enabled': protection !== 'none', 'maintenance-mode': edits.isInMaintenance === true };
   const nodes = nodeNames.map(
     (name) =>
-      `<node id="${name}" uname="${name}">${attributes('instance_attributes', `${name}-a`, { standby: name === edits.standby })}</node>`,
+      `<node id="${name}" uname="${name}">${attributes('instance_attributes', `${name}-a`, { standby: [name, 'both'].includes(edits.standby ?? '') })}</node>`,
   );
   const addresses = [1, 2].map((at) =>
     primitive(`ip${at}`, 'IPaddr2', { ip: `192.0.2.${at}`, cidr_netmask: 24, nic: 'eth0' }),
@@ -79,7 +84,7 @@ function cibText({ protection, first, workload }: PairKind, edits: CibEdits): st
   return `<cib validate-with="pacemaker-3.9"><configuration>
     <crm_config>${attributes('cluster_property_set', 'options', options)}</crm_config><nodes>${nodes.join('')}</nodes>
     <resources>${workload === 'promotable' ? clone : ''}
-      <group id="all">${addresses.join('')}${workload === 'service' ? primitive('db', 'Dummy') : ''}</group></resources>
+      <group id="all">${addresses.join('')}${hasService(workload) ? primitive('db', 'Dummy') : ''}</group></resources>
     <constraints>${workload === 'promotable' ? promotion : ''}
       <rsc_location id="prefer" rsc="all" node="${edits.movedTo ?? first}" score="${edits.movedTo ? 'INFINITY' : 50}"/></constraints>
     <rsc_defaults>${attributes('meta_attributes', 'defaults', { 'resource-stickiness': 100 })}</rsc_defaults>
@@ -89,6 +94,7 @@ function cibText({ protection, first, workload }: PairKind, edits: CibEdits): st
 const startOrders: Readonly<Record<PairKind['workload'], readonly string[]>> = {
   addresses: ['ip1', 'ip2'],
   service: ['ip1', 'ip2', 'db'],
+  'no-watchdog': ['ip1', 'ip2', 'db'],
   promotable: ['db', 'db#promoted', 'ip1', 'ip2'],
 };
 
