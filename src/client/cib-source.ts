@@ -18,6 +18,8 @@ export interface CibReading {
   readonly base: string;
   /** Present if this version is an unconfirmed commit, which is rolled back unless `crm confirm` is run in time. */
   readonly pending?: PendingCib;
+  /** This version has a change that a restart, move or drill is going to revert. */
+  readonly hasTemporaryChange?: true;
 }
 
 export interface CibCommitted {

@@ -114,7 +114,8 @@ export class CibService {
   async read(user: CibUser): Promise<Result<CibRead>> {
     if (this.#isUnreadable) return failure('configuration-unreadable');
     const situation = await this.#options.situation();
-    const fields = { base: this.#baseFor(user), ...this.#pendingConfirmation() };
+    const temporary = this.#active?.entry.temporary && { hasTemporaryChange: true as const };
+    const fields = { base: this.#baseFor(user), ...this.#pendingConfirmation(), ...temporary };
     const shown = this.#shownCib(user.isRoot, situation);
     if (shown.ok) return success({ text: printCib(shown.value), ...fields });
     // Root gets an unparsable document as it is, in order to repair it.

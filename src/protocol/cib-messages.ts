@@ -47,6 +47,8 @@ export interface CibRead {
   readonly text: string;
   readonly base: string;
   readonly pending?: PendingCib;
+  /** This version has a change that a restart, move or drill is going to revert. */
+  readonly hasTemporaryChange?: true;
 }
 
 /** An unconfirmed commit, which is rolled back in `leftMs` unless it is confirmed. */

@@ -3,7 +3,7 @@ import '../../compatibility/differential/virtual/mocks.ts';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { failure } from '../../../src/core/base/result.ts';
 import { CibService } from '../../../src/planner/cib-service.ts';
-import { crm } from '../../compatibility/differential/virtual/commands.ts';
+import { crm, pacemakerCommand } from '../../compatibility/differential/virtual/commands.ts';
 import { nodeNames, type VirtualPair, withVirtualPair } from '../../compatibility/differential/virtual/pair.ts';
 
 const timing = 'keepalive 500ms\ndeadtime 3000ms\ninitdead 6000ms\ncrm respawn';
@@ -50,6 +50,18 @@ describe('a temporary change', { timeout: 120_000 }, () => {
         expect(pair.machines.node1.running.has('web')).toBe(true);
       }),
   );
+
+  it('of a restart makes a stop warn that it may not last', () =>
+    withWeb(async (pair) => {
+      loseLastCommit();
+      await shell(pair, 'resource restart web');
+      const stop = '-r web -m -p target-role -v Stopped'.split(' ');
+      expect((await pacemakerCommand(pair, 'node2', 'crm_resource', ...stop)).error).toContain('repeat this command');
+      expect((await shell(pair, 'resource stop web')).error).toContain('repeat this command');
+      await pair.pass(18_000);
+      await shell(pair, 'resource stop web');
+      expect((await shell(pair, 'resource stop web')).error).toBe('');
+    }));
 
   it('of a move ends with its node, and does not bring back a ban from the survivor', () =>
     withWeb(async (pair) => {

@@ -5,7 +5,14 @@
  * A `tree` is the CIB as it was read, with an XML tree that the command may edit. The `kind` of a change decides which
  * version number rises: `epoch` for `configuration`, and `num_updates` for `status`.
  */
-import { type ChangeKind, commitCib, commitTree, isUnchanged, type OpenTree } from '../../../admin/cib-session.ts';
+import {
+  type ChangeKind,
+  commitCib,
+  commitTree,
+  isUnchanged,
+  type OpenTree,
+  temporaryValueWarning,
+} from '../../../admin/cib-session.ts';
 import { unsupportedOptionWarnings } from '../../../admin/option-warnings.ts';
 import type { CibCommitted } from '../../../client/cib-source.ts';
 import { wasInterrupted } from '../../../client/interruption.ts';
@@ -33,7 +40,12 @@ export async function commitEditedCib(
   after: Cib,
   kind: ChangeKind = 'configuration',
 ): Promise<number> {
-  if (isUnchanged(tree.cib, after)) return exitCodes.ok;
+  if (isUnchanged(tree.cib, after)) {
+    // Agents keep setting attributes to the same values, and their logs must not fill with this.
+    if (tree.hasTemporaryChange && call.name === 'crm_resource')
+      call.terminal.error(`${call.name}: warning: ${temporaryValueWarning}\n`);
+    return exitCodes.ok;
+  }
   if (await wasInterrupted(call.terminal.interrupted))
     return call.failWithProblem({ code: 'commit-interrupted', fields: {} });
   const committed = await commitCib(tree.source, tree, after, { tool: call.name, kind });

@@ -6,7 +6,7 @@
  * is the commit to wait for, or `{}` if nothing was committed.
  */
 
-import { type CibSnapshot, isUnchanged } from '../../../admin/cib-session.ts';
+import { type CibSnapshot, isUnchanged, temporaryValueWarning } from '../../../admin/cib-session.ts';
 import { CommitRetries } from '../../../admin/commit-retries.ts';
 import { unsupportedOptionWarnings } from '../../../admin/option-warnings.ts';
 import type { CibSource } from '../../../client/cib-source.ts';
@@ -63,6 +63,7 @@ function attemptChange(call: Call, edit: (cib: Cib) => Result<CibChange>, retrie
     for (const warning of warnings) printWarning(context, warning);
     const { dryRun } = context.options;
     if (committed === undefined) {
+      if (snapshot.hasTemporaryChange) printWarning(context, temporaryValueWarning);
       const text = dryRun ? 'Nothing would change: the configuration already says so.\n' : message;
       return answerAfterWaiting(call, {}, { ...data, changed: false }, text);
     }
