@@ -134,4 +134,6 @@ interface ProofDetails {
   readonly peerGeneration: number;
   readonly requestedUs: Microseconds;
   readonly confirmedUs: Microseconds;
+  /** When a restarted daemon last took the proof over. */
+  readonly adoptedUs?: Microseconds;
 }

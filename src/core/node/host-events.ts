@@ -74,7 +74,7 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   const lease = viewAtBoot(event.leaseRecord, event.hello.lease, event.nowUs);
   if (lease !== undefined) state.lease = lease;
   // Probes wait for the unfencing, so its devices must be known first.
-  ownDevicesChanged(state);
+  ownDevicesChanged(state, /* isFirstConfiguration */ true);
   // Until this wait ends, the peer's silence permits no start.
   waitForPeer(state, state.options.initdeadMs);
   // Resources in the inventory that are no longer configured are added to the groups, or they would never be stopped.
@@ -142,7 +142,9 @@ function adoptEvidence(state: NodeState, event: EventOf<'boot'>): void {
   const [isGuarded, isPrompt] = [wasGuarded(state, event.hello), isPromptRestart(state, event)];
   // Once this node's lease has ended, the peer may win the vote. Only an operator's confirmation rules that out.
   const needsNoVote = state.lease === undefined || fencedPeer?.by === 'operator';
-  adoptProof(state, fencedPeer, isGuarded || (isPrompt && needsNoVote));
+  // The previous daemon may have rejected an older proof, and then failed to erase it.
+  const wasInUse = (fencedPeer?.adoptedUs ?? fencedPeer?.confirmedUs ?? 0) >= (predecessor?.beganUs ?? 0);
+  adoptProof(state, fencedPeer, isGuarded || (isPrompt && needsNoVote && wasInUse));
   if (isGuarded || isPrompt) adoptDeparture(state, departure, predecessor);
 }
 

@@ -269,7 +269,7 @@ function applyEvent(state: NodeState, event: NodeEvent, manager: Manager): void 
       keepRule(state);
       reconfigure(state, event.settings);
       liftRuleIfDisabled(state, former);
-      ownDevicesChanged(state);
+      ownDevicesChanged(state, /* isFirstConfiguration */ former.awaitsCib === true);
       manager.reconfigured(state);
       cancelRemovedMonitors(state, before);
       // A resource that is no longer unmanaged may have been started or stopped by hand, so it is probed.

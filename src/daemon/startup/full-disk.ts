@@ -10,13 +10,20 @@ import { join } from 'node:path';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Result } from '../../core/base/result.ts';
 import { leaseFile } from '../../core/lease/record.ts';
+import { peerContactFile } from '../../core/node/fencing/predecessor-state.ts';
 import { identityFiles } from '../../io/files/node-identity.ts';
 import type { Logger } from '../../io/log/logger.ts';
 import { notifyServiceManager } from '../../io/system/notify.ts';
-import { peersFile } from '../state/records.ts';
+import { fencedPeerFile, peersFile } from '../state/records.ts';
 
-/** A node that cannot write these can neither rejoin nor accept its peer, so they have spares (spare-files.ts). */
-export const essentialFiles: readonly string[] = [...identityFiles, peersFile, leaseFile];
+/** A node writes these to rejoin, to accept its peer and to erase outdated evidence, so they have spares (spare-files.ts). */
+export const essentialFiles: readonly string[] = [
+  ...identityFiles,
+  peersFile,
+  leaseFile,
+  fencedPeerFile,
+  peerContactFile,
+];
 
 /** Several times the space that a start needs. */
 const reserveBytes = 64 * 1024;

@@ -127,6 +127,7 @@ export const parseFencedPeer: JsonParser<WrittenInBoot & FencedPeerRecord> = jso
         peerGeneration: safeInteger,
         requestedUs: safeInteger,
         confirmedUs: safeInteger,
+        adoptedUs: safeInteger,
       },
       required: ['name', 'verified', 'peerGeneration', 'requestedUs', 'confirmedUs'],
       anyOf: [

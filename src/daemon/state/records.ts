@@ -53,7 +53,7 @@ const splitFile = 'split.json';
 const stopFailedAtPeerFile = 'stuck-at-peer.json';
 const unmanagedFile = 'unmanaged.json';
 const crmFailuresFile = 'crm-failures.json';
-const fencedPeerFile = 'fenced-peer.json';
+export const fencedPeerFile = 'fenced-peer.json';
 const fencingRuleFile = 'fencing-rule.json';
 /** Limits the remembered UUIDs of the peer. A real pair has far fewer. */
 const peersMax = 32;

@@ -88,6 +88,44 @@ describe.each(['haresources', 'crm'] as const)('in %s mode', (mode) => {
     },
   );
 
+  describe.each([
+    ['device', 'peer-stopped'],
+    ['device', 'peer-fenced'],
+    ['etcd', 'peer-stopped'],
+    ['qnetd', 'peer-stopped'],
+  ] as const)('restarts of a lone node (%s, %s) start nothing twice', (protection, state) => {
+    it.each(['node1', 'node2', 'both'])('if the peer returns while the packets of %s are lost', (senders) => {
+      const site = siteIn({ mode, protection, state: 'healthy' });
+      const bringBack = stateSteps[state](site, site.active.other);
+      site.wait(3);
+      const mend = site.cutLinks(site.world.machines.filter(({ name }) => [name, 'both'].includes(senders)));
+      const start = site.stopService(site.active);
+      bringBack?.();
+      site.wait(1);
+      start();
+      site.wait(12);
+      accidentSteps['service-restart'](site, site.active);
+      site.wait(12);
+      mend();
+      site.wait(30, () => site.observer.server !== undefined);
+      expect(site.world.violation).toBeUndefined();
+      expect(site.observer.server).toBeDefined();
+    });
+  });
+
+  it.each(['peer-stopped', 'confirmed-off'] as const)('a stall ends the evidence (%s) on a full disk too', (state) => {
+    const site = siteIn({ mode, protection: 'device', state });
+    site.cutDevices(site.active);
+    site.active.disk.isFull = true;
+    site.active.hang();
+    site.wait(10);
+    site.active.thaw();
+    site.wait(3);
+    accidentSteps['service-restart'](site, site.active);
+    site.wait(5);
+    expectServer(site, undefined);
+  });
+
   it('nodes that have stopped together do not both rely on the shutdown of the other', () => {
     const site = siteIn({ mode, protection: 'device', state: 'healthy' });
     const { machines } = site.world;

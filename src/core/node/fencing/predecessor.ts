@@ -29,6 +29,8 @@ import { lastSbdAnnouncement } from './sbd.ts';
 const pendingForUs = 300 * usPerSecond;
 /** A stop and a start this close together are one restart, however short the deadtime is. */
 const restartWithinUs = 5 * usPerSecond;
+/** A process can wait without a limit before it boots, for example for disk space. It hears nothing meanwhile. */
+const startupMaxUs = 30 * usPerSecond;
 
 /**
  * Called at boot, once the fencing rule of the pair is known. Returns how long to listen for the peer before it is
@@ -79,6 +81,18 @@ function followsClosely(
     case 'crash':
       return isPending || (lastBeatUs > 0 && isWithin(lastBeatUs, deadtimeUs));
   }
+}
+
+/** Returns when the previous daemon began, if its end and this daemon's start are one restart. */
+export function restartOfUs(
+  { options }: NodeState,
+  { predecessor, hello, nowUs }: Extract<NodeEvent, { type: 'boot' }>,
+): Microseconds | undefined {
+  if (predecessor === undefined) return undefined;
+  const { beganUs, end, followedUs } = predecessor;
+  if (nowUs - followedUs > startupMaxUs) return undefined;
+  const endUs = end.kind === 'crash' ? Math.max(hello.lastBeatUs, beganUs) : end.atUs;
+  return followedUs - endUs <= Math.max(options.deadtimeMs * usPerMs, restartWithinUs) ? beganUs : undefined;
 }
 
 /** Returns whether the previous daemon ended in order and this one followed at once, as in `systemctl restart`. */
@@ -139,14 +153,3 @@ const isLeaving = ({ peer }: NodeState): boolean => peer.report?.stage === 'leav
 
 const recordOf = (contact: PeerContact | undefined): string =>
   contact === undefined ? noContact : JSON.stringify({ contact });
-
-/** Returns when the previous daemon began, if its end and this daemon's start are one restart. */
-export function restartOfUs(
-  { options }: NodeState,
-  { predecessor, hello }: Extract<NodeEvent, { type: 'boot' }>,
-): Microseconds | undefined {
-  if (predecessor === undefined) return undefined;
-  const { beganUs, end, followedUs } = predecessor;
-  const endUs = end.kind === 'crash' ? Math.max(hello.lastBeatUs, beganUs) : end.atUs;
-  return followedUs - endUs <= Math.max(options.deadtimeMs * usPerMs, restartWithinUs) ? beganUs : undefined;
-}

@@ -80,7 +80,8 @@ export function adoptProof(state: NodeState, proof: FenceProof | undefined, with
   // the proof.
   for (const event of [{ type: 'operatorConfirmed' }, { type: 'recorded' }] as const)
     fencing.phase = advance(fenceRequestMachine, fencing.phase, event).snapshot;
-  fencing.proof = proof;
+  // The journal of an earlier release has no stored generation, and its replay must not gain a write.
+  fencing.proof = fencing.storedPeerGeneration === undefined ? proof : { ...proof, adoptedUs: state.nowUs };
   // A peer that is off runs nothing, so the list of unmanaged resources that it left running is emptied.
   if (proof.by !== 'witness') noteUnmanaged(state, []);
 }

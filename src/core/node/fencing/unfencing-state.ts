@@ -25,6 +25,8 @@ export interface OwnDevice {
   isUnfenced: boolean;
   /** The device last confirmed that this node has access. */
   hasAccess: boolean;
+  /** The daemon began with this device, and has not seen yet that the node has access. */
+  isAccessUnknown?: boolean;
   /** Why the last `on` failed. */
   failure?: string | undefined;
   request?: { readonly id: number; readonly action: UnfenceAction; readonly askedUs: Microseconds } | undefined;

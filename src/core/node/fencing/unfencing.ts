@@ -18,6 +18,7 @@ import type { NodeEvent } from '../events.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { cutsOnlyStorage, failedUnfencing, ownStorageDevices } from '../storage-access.ts';
+import { isDepartureInherited } from './departure.ts';
 import { fenceDevicesChanged } from './devices.ts';
 import type { OwnDevice, UnfenceAction, UnfencingState } from './unfencing-state.ts';
 
@@ -37,7 +38,7 @@ function unfencingStateOf({ fencing }: NodeState): UnfencingState {
 }
 
 /** Follows the configuration, at boot and after a reload. A device with new parameters must unfence again. */
-export function ownDevicesChanged(state: NodeState): void {
+export function ownDevicesChanged(state: NodeState, isFirstConfiguration: boolean): void {
   const configured = state.options.fencing?.ownDevices ?? [];
   if (configured.length === 0 && state.fencing.unfencing === undefined) return;
   const { devices } = unfencingStateOf(state);
@@ -49,7 +50,8 @@ export function ownDevicesChanged(state: NodeState): void {
   for (const { name, type, version, isStorage } of configured) {
     if (devices.has(name)) continue;
     const kind = isStorage ? 'storage' : 'unidentified';
-    devices.set(name, { type, version, kind, isUnfenced: false, hasAccess: false, askedUs: 0, answeredUs: 0 });
+    const device: OwnDevice = { type, version, kind, isUnfenced: false, hasAccess: false, askedUs: 0, answeredUs: 0 };
+    devices.set(name, isFirstConfiguration ? { ...device, isAccessUnknown: true } : device);
   }
 }
 
@@ -79,11 +81,13 @@ export function settleUnfencing(state: NodeState): void {
 function nextRequest(
   state: NodeState,
   unfencing: UnfencingState,
-  { kind, isUnfenced, hasAccess, failure, askedUs, answeredUs }: OwnDevice,
+  device: OwnDevice,
 ): { readonly action: UnfenceAction; readonly dueUs: Microseconds } | undefined {
+  const { kind, isUnfenced, hasAccess, failure, askedUs, answeredUs } = device;
   if (kind === 'power') return undefined;
   if (kind === 'unidentified') return { action: 'identify', dueUs: 0 };
   if (kind === 'unanswered') return { action: 'identify', dueUs: answeredUs + identifyAgainUs };
+  if (mayHaveBeenFenced(state, device)) return { action: 'status', dueUs: answeredUs === 0 ? 0 : answeredUs + retryUs };
   if (!isUnfenced && mayUnfence(state, unfencing))
     return { action: 'on', dueUs: failure === undefined ? 0 : answeredUs + retryUs };
   // A restarted daemon needs to know whether it may fence a peer that it does not hear.
@@ -94,6 +98,11 @@ function nextRequest(
   if (hasJustFenced) return { action: 'status', dueUs: 0 };
   const isContested = proof === undefined && state.nowUs < unfencing.contestedUntilUs;
   return { action: 'status', dueUs: answeredUs + (isContested ? contestedCheckUs : routineCheckUs) };
+}
+
+/** The peer may have returned behind a partition and fenced this node, unnoticed by the daemon that left the evidence. */
+function mayHaveBeenFenced(state: NodeState, { isAccessUnknown }: OwnDevice): boolean {
+  return isAccessUnknown === true && (isDepartureInherited(state) || state.fencing.proof?.adoptedUs !== undefined);
 }
 
 function mayUnfence(state: NodeState, { wasFenced }: UnfencingState): boolean {
@@ -120,7 +129,8 @@ export function unfenceResult(state: NodeState, event: Extract<NodeEvent, { type
   device.answeredUs = state.nowUs;
   if (action === 'on') noteUnfencing(state, event.device, device, outcome === 'open' ? undefined : detail);
   else if (outcome === 'open') device.hasAccess = true;
-  return action === 'status' && outcome === 'cut' && device.hasAccess;
+  if (device.hasAccess) device.isAccessUnknown = false;
+  return action === 'status' && outcome === 'cut' && (device.hasAccess || mayHaveBeenFenced(state, device));
 }
 
 function noteUnfencing(state: NodeState, name: string, device: OwnDevice, failure: string | undefined): void {
