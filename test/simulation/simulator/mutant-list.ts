@@ -754,6 +754,20 @@ const mutantsOfRules: readonly Mutant[] = [
     test: 'test/simulation/simulator/needless-waits.test.ts',
   },
   {
+    name: "recovery: a restarted daemon forgets the peer's shutdown",
+    file: 'src/core/node/host-events.ts',
+    find: 'if (isGuarded || isPrompt) adoptDeparture(',
+    replace: 'if (isGuarded) adoptDeparture(',
+    test: 'test/simulation/simulator/recovery/judge.test.ts',
+  },
+  {
+    name: 'recovery: no vote is ceded while the witness is lost',
+    file: 'src/core/lease/cession.ts',
+    find: 'isWitnessLost === true &&',
+    replace: 'false &&',
+    test: 'test/simulation/simulator/recovery/judge.test.ts',
+  },
+  {
     name: "an earlier daemon's confirmation lets a node that starts alone fence",
     file: 'src/core/node/fencing/proof.ts',
     find: '  if (!withoutGap) return;\n  fencing.peerSeen = true;',

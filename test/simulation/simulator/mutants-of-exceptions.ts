@@ -191,6 +191,12 @@ const entries: readonly Entry[] = [
     ],
   },
   {
+    by: 'S7',
+    change: "a daemon relies on the peer's shutdown however late it follows",
+    situation: 'fencing: the last node is stopped for a while',
+    exceptions: ['S7: the daemon follows one that was released'],
+  },
+  {
     by: 'S9',
     change: 'a failed stop on the peer is forgotten when contact is lost',
     situation: 'a node crashes after a failed stop',

@@ -97,6 +97,10 @@ export const situations = {
     fencing,
     script: 'at 1s node2 kill-daemon; at 1s cut; at 1s node1 loses-device; at 3s node2 start-daemon; until 8s',
   },
+  'fencing: the last node is stopped for a while': {
+    fencing,
+    script: 'at 1s node2 stop; at 2s node1 stop; at 9s node1 start-daemon; until 12s',
+  },
   'fencing: wait_for_all is turned on during an attempt': {
     fencing: { ...fencing, waitForAll: false, delayMs: 0 },
     script: 'at 0s cut; at 1ms node2 kill-daemon; at 2.1s node1 waits-for-all; until 4s',
