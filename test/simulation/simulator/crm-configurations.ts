@@ -42,6 +42,17 @@ export function chain(length: number): CrmScene {
   };
 }
 
+/** Independent addresses. With a witness, their lifetimes enforce the lease. */
+export function addresses(count: number): CrmScene {
+  const names = Array.from({ length: count }, (_, index) => `vip${index}`);
+  return {
+    groups: names.map((name, index) => group(name, 'address', index)),
+    orders: [],
+    resources: names.map(primitive).join(''),
+    constraints: '',
+  };
+}
+
 /** A promotable database that prefers the first node, with an address on the promoted instance. */
 export function replicated(): CrmScene {
   const options = Object.entries({ promotable: 'true', notify: 'true' }).map(

@@ -14,9 +14,10 @@ import type { FaultName } from '../../../src/simulator/faults/kinds.ts';
 import type { Plan } from '../../../src/simulator/plan.ts';
 import { Draw } from '../../../src/simulator/world/draw.ts';
 import { nodeNames } from '../../../src/simulator/world/setup.ts';
-import { type CrmScene, chain, cibOf, filesOf, movable, replicated } from './crm-configurations.ts';
+import { addresses, type CrmScene, chain, cibOf, filesOf, movable, replicated } from './crm-configurations.ts';
 import { digestOf, laterScenes, versionsIn, withVersions } from './crm-reloads.ts';
 import { forReloads } from './draw-faults.ts';
+import { isAddressOnlySeed } from './draw-witness.ts';
 import { type Outcome, type RunOptions, runPlan } from './run-seed.ts';
 import { drawPlan } from './swarm.ts';
 
@@ -35,9 +36,13 @@ const leftOut = (seed: number): readonly FaultName[] => [
   ...(seed < everyFaultFrom ? (['workByHand', 'operator', 'stateRestored'] as const) : []),
 ];
 
-/** Returns the scene of a seed: every fourth has a promotable clone, and every fifth a migrating resource. */
+/**
+ * Returns the scene of a seed: every fourth has a promotable clone, and every fifth a migrating resource. Some pairs with
+ * a witness have only addresses.
+ */
 export function sceneOf(seed: number): CrmScene {
   if (isReplicated(seed)) return replicated();
+  if (isAddressOnlySeed(seed)) return addresses(1 + (seed % 3));
   return isMovable(seed) ? movable() : chain(1 + (seed % 3));
 }
 
@@ -85,7 +90,7 @@ export function crmPlan(seed: number): Plan {
   const { theme: _, ...plain } = drawn;
   const scene = sceneOf(seed);
   const commits = (): Plan['faults'] => withVersions(drawCommits(plain), scene, seed);
-  const more = isReplicated(seed) ? [] : isMovable(seed) ? drawStops(plain) : commits();
+  const more = isReplicated(seed) ? [] : isMovable(seed) || isAddressOnlySeed(seed) ? drawStops(plain) : commits();
   const left = drawn.faults.filter(({ kind }) => !leftOut(seed).includes(kind as FaultName));
   const pair = { setup: drawn.setup, together: 0 };
   const enough = seed < everyFaultFrom ? [] : forReloads(seed, pair, drawn.faultsForMs, left);

@@ -1,12 +1,20 @@
 /** Draws the witness of a simulated pair, and what enforces its lease. Only the seeds of one range have a witness. */
-import type { Draw } from '../../../src/simulator/world/draw.ts';
+import { Draw } from '../../../src/simulator/world/draw.ts';
 import { makeGroup, type Setup } from '../../../src/simulator/world/setup.ts';
 
 /** `--witness` adds this number to every seed below it. */
 export const witnessSeedsFrom = 100_000_000;
 
-export function withWitness(setup: Setup, draw: Draw): Setup {
-  const hasOnlyAddresses = draw.chance(0.35);
+const drawOf = (seed: number): Draw => new Draw(seed, 'witness setup');
+const onlyAddressesChance = 0.35;
+
+/** Repeats the first draw of `withWitness`, because crm mode replaces the groups. */
+export const isAddressOnlySeed = (seed: number): boolean =>
+  seed >= witnessSeedsFrom && drawOf(seed).chance(onlyAddressesChance);
+
+export function withWitness(setup: Setup, seed: number): Setup {
+  const draw = drawOf(seed);
+  const hasOnlyAddresses = draw.chance(onlyAddressesChance);
   const groups = setup.groups.map(({ key, owner, index, resources }) =>
     makeGroup(
       key,

@@ -20,10 +20,7 @@ export function drawPlan(seed: number): Plan {
     new Draw(seed, 'monitoring'),
   );
   const fenced = withFencing(withMtu(plain, new Draw(seed, 'mtu')), new Draw(seed, 'fencing'));
-  const setup =
-    seed < witnessSeedsFrom
-      ? withVersions(fenced, new Draw(seed, 'versions'))
-      : withWitness(fenced, new Draw(seed, 'witness setup'));
+  const setup = seed < witnessSeedsFrom ? withVersions(fenced, new Draw(seed, 'versions')) : withWitness(fenced, seed);
   const faultsForMs = draw.between(180_000, 600_000);
   const { deadtimeMs } = setup;
   const boot = {
