@@ -90,6 +90,7 @@ import { askPingNodes, beginReach, pingNodeAnswered } from './ping/reach.ts';
 import { noteLinkState, settleServiceNetworks } from './ping/service-network.ts';
 import { publish } from './publish.ts';
 import { type NodeState, stageOf } from './state.ts';
+import { settleUnresponsiveFencing } from './unresponsive-fencing.ts';
 
 /** The delay before a failed write to disk is retried. */
 const writeAgainUs = usPerSecond;
@@ -295,6 +296,7 @@ function settle(state: NodeState, manager: Manager): void {
     settleUnresponsivePeer(state);
     settleMembership(state);
     settleGuardian(state);
+    settleUnresponsiveFencing(state);
     settleFencing(state);
     settleDiskFencing(state);
     settlePoweredOffPeer(state);

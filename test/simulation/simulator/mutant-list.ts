@@ -651,7 +651,7 @@ const mutantsOfRules: readonly Mutant[] = [
   {
     name: 'a node that boots alone asks for the power of its peer only after initdead',
     file: 'src/core/node/fencing/workflow.ts',
-    find: "if (stageOf(state) === 'joining') return settleJoining(state);",
+    find: "if (stageOf(state) === 'joining' && !isFencingDemanded(state)) return settleJoining(state);",
     replace: '',
     test: 'test/simulation/simulator/last-survivor.test.ts',
   },

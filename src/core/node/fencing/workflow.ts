@@ -40,7 +40,7 @@ import { type FenceRequestEvent, fenceRequestMachine } from './request-machine.t
 import { isSbdDevice, msgwaitSecondsOf, sbdObstacleOf, secondStageSecondsOf } from './sbd.ts';
 import { askPeerToReset, canResetByWatchdog } from './self-reset.ts';
 import type { FenceOutcome } from './settings.ts';
-import { fencesUnresponsivePeer, settleUnresponsiveFencing } from './unenforced-peer.ts';
+import { fencesUnresponsivePeer } from './unenforced-peer.ts';
 import { fencesUnheardPeer, offWhileJoining } from './unheard-peer.ts';
 import { isLeftToWitness, proofByWitness } from './witness.ts';
 
@@ -63,7 +63,6 @@ export function settleFencing(state: NodeState): void {
   // These two advance an administrator's `confirm-off` and an explicit order to fence, and reply when they are decided.
   settleConfirmation(state, confirmationActions);
   settleOrder(state);
-  settleUnresponsiveFencing(state);
   if (isFencingForbidden(state)) endAutomaticRequest(state);
   const phase = fencePhaseOf(state.fencing);
   // The peer is spared if it would be fenced, but maintenance mode or unmanaged resources forbid that.

@@ -1,6 +1,7 @@
 /** Tests `stonith_admin --reboot NODE`, an administrator's order to fence a node. */
 import { describe, expect, it } from 'vitest';
 import type { FenceAction } from '../../../../../src/core/node/fencing/settings.ts';
+import { stageOf } from '../../../../../src/core/node/state.ts';
 import { TwoNodes } from '../two-nodes.ts';
 import { evidenceOf, fencing, hasLogged, type Pair, pairWith } from './fenced-pair.ts';
 
@@ -37,6 +38,15 @@ describe('a live node that is ordered to be fenced', () => {
     expect(fences(pair)).toHaveLength(1);
     expect(pair.members.node1.engine.node.peer.presence).toBe('up');
   });
+});
+
+it('fences a peer that it has never heard, without waiting for initdead', () => {
+  const pair = pairWith({}, 'off').boot('node1').run(10);
+  expect(stageOf(pair.members.node1.engine.node)).toBe('joining');
+  wants(pair, 'node2').run(300);
+  expect(replies(pair).at(-1)).toBe('1 ok final');
+  expect(fences(pair)).toEqual(['node1 fence node2 with ipmi']);
+  expect(evidenceOf(pair, 'node1', 'web')).toMatchObject({ kind: 'peerFenced' });
 });
 
 it('is fenced by the peer if it gives the order itself', () => {
