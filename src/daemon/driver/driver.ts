@@ -88,6 +88,7 @@ class EventLoop {
       commands: this.#commands,
       feed: (event) => this.feed(event),
       fail: (error) => this.#fail(error),
+      isClosed: () => this.#isClosed,
     });
     this.#timer = new DeadlineTimer(engine, ports.clock, {
       expired: () => this.#runStep(() => this.#runTimers()),

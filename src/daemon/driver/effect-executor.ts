@@ -24,7 +24,10 @@ export interface EffectExecutorParts {
   readonly feed: (event: EngineEvent) => void;
   /** Ends the daemon because of an error from which it cannot recover. */
   readonly fail: (error: unknown) => void;
+  readonly isClosed: () => boolean;
 }
+
+const rejoinRetryMs = 1000;
 
 type EffectOf<Type extends EngineEffect['type']> = Extract<EngineEffect, { type: Type }>;
 
@@ -190,14 +193,16 @@ export class EffectExecutor {
   /**
    * Stores a new generation for this node and lets it rejoin as a new incarnation. That is needed after the daemon has
    * hung for longer than the deadtime, or when the peer rejects its generation as outdated. `atLeast` is the lowest
-   * generation that the peer would accept. If the write fails, the daemon ends.
+   * generation that the peer would accept. A failed write is repeated, since a new daemon could not start either.
    */
-  async #rejoin(effect: EffectOf<'rejoin'>): Promise<void> {
-    const { ports, feed, fail } = this.#parts;
+  async #rejoin(effect: EffectOf<'rejoin'>, isRetry = false): Promise<void> {
+    const { ports, feed, fail, isClosed } = this.#parts;
+    if (isClosed()) return;
     const generation = await ports.records.nextGeneration(effect.atLeast);
     if (!generation.ok) {
-      ports.log.write('critical', generation.problem);
-      return fail(new Error(`no new generation: ${generation.problem.code}`));
+      if (!isRetry) ports.log.write('critical', generation.problem);
+      setTimeout(() => this.#rejoin(effect, true).catch(fail), rejoinRetryMs).unref();
+      return;
     }
     feed({ to: 'transport', event: { type: 'rejoin', nowUs: ports.clock.nowUs(), generation: generation.value } });
     feed({ to: 'node', event: { type: 'rejoined', nowUs: ports.clock.nowUs(), generation: generation.value } });

@@ -10,7 +10,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { jsonParser, jsonValidator } from '../../core/base/json.ts';
-import type { Microseconds } from '../../core/base/types.ts';
+import { type Microseconds, usPerSecond } from '../../core/base/types.ts';
 import type { DaemonEnd, Predecessor } from '../../core/node/fencing/predecessor-state.ts';
 import { fileProblem } from '../../io/files/file-operations.ts';
 import { readPlainFile, replacePlainFile } from '../../io/files/plain-file.ts';
@@ -24,6 +24,8 @@ export interface RunRecord {
   begin(): Predecessor | undefined;
   /** Called before this daemon ends on purpose. */
   end(kind: 'stop' | 'restart'): void;
+  /** Notes that this daemon still runs, at most once a second. The agent host knows that too, but may die with it. */
+  noteAlive(): void;
   acknowledgeCrashes(): void;
   alarms(): readonly DaemonAlarm[];
 }
@@ -60,11 +62,14 @@ export function createRunRecord({ runDir, bootId, processStartedUs, clock, log }
       ? []
       : [{ problem: { code: 'daemon-crashed', fields: { count: crashes.count } }, sinceUs: crashes.lastUs }];
 
+  const replace = (): void =>
+    replacePlainFile(file, `${JSON.stringify({ bootId, beganUs: processStartedUs, end, crashes })}\n`, 0o600);
+
   function write(): void {
     try {
       // If the new content cannot be written, the file must be gone: an outdated record would mislead.
       rmSync(file, { force: true });
-      replacePlainFile(file, `${JSON.stringify({ bootId, beganUs: processStartedUs, end, crashes })}\n`, 0o600);
+      replace();
     } catch (error) {
       log.write('error', fileProblem(error, file));
     }
@@ -86,6 +91,16 @@ export function createRunRecord({ runDir, bootId, processStartedUs, clock, log }
       end = { kind, atUs: clock.nowUs() };
       write();
     },
+    noteAlive() {
+      const aliveUs = clock.nowUs();
+      if (end.kind !== 'crash' || aliveUs < (end.aliveUs ?? processStartedUs) + usPerSecond) return;
+      end = { kind: 'crash', aliveUs };
+      try {
+        replace();
+      } catch {
+        // The earlier time stays, which only makes the next daemon wait for its peer.
+      }
+    },
     acknowledgeCrashes() {
       if (crashes === undefined) return;
       crashes = undefined;
@@ -102,7 +117,11 @@ const parseRun = jsonParser({
     beganUs: nonNegativeInteger,
     end: {
       type: 'object',
-      properties: { kind: { enum: ['crash', 'stop', 'restart'] }, atUs: nonNegativeInteger },
+      properties: {
+        kind: { enum: ['crash', 'stop', 'restart'] },
+        atUs: nonNegativeInteger,
+        aliveUs: nonNegativeInteger,
+      },
       required: ['kind'],
     },
   },
@@ -123,7 +142,12 @@ function read(file: string, thisBoot: string): StoredRun | undefined {
   const { beganUs, end } = record.value;
   const stored = validateCrashes(record.value['crashes']);
   const crashes = stored.ok ? { count: stored.value.count, lastUs: stored.value.lastUs } : undefined;
-  if (end.kind === 'crash') return { beganUs, end: { kind: end.kind }, crashes };
+  if (end.kind === 'crash')
+    return {
+      beganUs,
+      end: { kind: end.kind, ...(end.aliveUs === undefined ? {} : { aliveUs: end.aliveUs }) },
+      crashes,
+    };
   return end.atUs === undefined ? undefined : { beganUs, end: { kind: end.kind, atUs: end.atUs }, crashes };
 }
 

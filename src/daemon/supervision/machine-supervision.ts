@@ -56,7 +56,7 @@ export interface MachineSupervisionParts extends PriorityParts {
   readonly clock: Clock;
   readonly activity: Activity;
   readonly journal: Pick<Journal, 'trouble'>;
-  readonly runRecord: Pick<RunRecord, 'alarms' | 'acknowledgeCrashes'>;
+  readonly runRecord: Pick<RunRecord, 'alarms' | 'acknowledgeCrashes' | 'noteAlive'>;
 }
 
 /** The longest wait for all respawn programs to stop. Each gets 5 s before it is killed. */
@@ -95,6 +95,7 @@ export function createMachineSupervision(
       if (stageOf(engine.node) === 'member') respawnPrograms.begin(configuration.respawnPrograms);
       // Feeds systemd's own watchdog and updates the status line, so a daemon that sends no keepalives is restarted.
       systemd.keepaliveSent();
+      if (engine.node.lease?.hasVote === true) runRecord.noteAlive();
     },
     retry() {
       respawnPrograms.retry();

@@ -58,11 +58,14 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
  * Describes how the previous daemon ended, as `src/daemon/state/run-record.ts` does. `followedUs` is the start of the
  * new daemon.
  */
-function predecessorOf({ machine, engine: { node }, restart }: Daemon): Predecessor {
+function predecessorOf({ machine, engine: { node }, restart, aliveUs }: Daemon): Predecessor {
   if (restart === 'done')
     return { beganUs: node.bootUs, end: { kind: 'restart', atUs: node.nowUs }, followedUs: machine.clock() };
   // The stage `left` means that the daemon completed a clean shutdown.
-  const end = stageOf(node) === 'left' ? { kind: 'stop' as const, atUs: node.nowUs } : { kind: 'crash' as const };
+  const end =
+    stageOf(node) === 'left'
+      ? { kind: 'stop' as const, atUs: node.nowUs }
+      : { kind: 'crash' as const, ...(aliveUs > 0 && { aliveUs }) };
   return { beganUs: node.bootUs, end, followedUs: machine.clock() };
 }
 

@@ -93,6 +93,8 @@ export class Daemon {
   };
   /** Work that must wait until all effects of the current step have been carried out. */
   #afterStep: (() => void)[] = [];
+  /** What `noteAlive` of the run record has last written, or 0. */
+  aliveUs = 0;
   #timer: ScheduledEvent | undefined;
   #armedForUs: number | undefined;
   #nextRequestId = 1;
@@ -345,6 +347,8 @@ export class Daemon {
       case 'transmit':
         return world.network.transmit(machine.index, effect.link, effect.bytes);
       case 'keepaliveSent':
+        if (this.engine.node.lease?.hasVote === true && machine.clock() >= this.aliveUs + 1_000_000)
+          this.aliveUs = machine.clock();
         return machine.host?.keepaliveSent();
       // The deadtime that the peer now applies to this node, from which the guardian computes when to act.
       case 'ownDeadtime':
@@ -469,7 +473,8 @@ export class Daemon {
     const { machine } = this;
     machine.disk.nextGeneration(atLeast, (generation) =>
       this.deliver('disk', () => {
-        if (generation === undefined) return machine.daemonFailed();
+        if (generation === undefined)
+          return void machine.world.schedule(1_000_000, () => this.deliver('disk', () => this.#rejoin(atLeast)));
         machine.world.coverage.count('rejoined after a pause');
         this.waitingSinceUs = machine.world.nowUs;
         this.waitMs = 2 * this.engine.node.options.deadtimeMs;

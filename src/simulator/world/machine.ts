@@ -217,15 +217,6 @@ export class Machine {
     );
   }
 
-  /** Simulates a daemon that exits with an error. Its agent host keeps running. */
-  daemonFailed(): void {
-    this.world.trace(this, 'exit', () => 'the daemon gives up');
-    this.daemon?.end();
-    this.daemon = undefined;
-    this.host?.disconnect();
-    this.#startAgain();
-  }
-
   /** Simulates SIGKILL of the daemon alone. */
   killDaemon(): void {
     if (this.daemon === undefined) return;

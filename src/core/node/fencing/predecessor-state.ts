@@ -29,9 +29,11 @@ export interface Departure extends Pick<PeerIncarnation, 'writerUs' | 'generatio
 
 /**
  * How the previous daemon ended. `restart` is `heartbeat -R`; `stop` is a graceful stop, also as part of `systemctl
- * restart`.
+ * restart`. `aliveUs` is a time at which it still ran; only a daemon that serves alone with a vote records that.
  */
-export type DaemonEnd = { readonly kind: 'crash' } | { readonly kind: 'stop' | 'restart'; readonly atUs: Microseconds };
+export type DaemonEnd =
+  | { readonly kind: 'crash'; readonly aliveUs?: Microseconds }
+  | { readonly kind: 'stop' | 'restart'; readonly atUs: Microseconds };
 
 /** When the previous daemon began, and how it ended. */
 export interface Predecessor {

@@ -91,7 +91,7 @@ export function restartOfUs(
   if (predecessor === undefined) return undefined;
   const { beganUs, end, followedUs } = predecessor;
   if (nowUs - followedUs > startupMaxUs) return undefined;
-  const endUs = end.kind === 'crash' ? Math.max(hello.lastBeatUs, beganUs) : end.atUs;
+  const endUs = end.kind === 'crash' ? Math.max(hello.lastBeatUs, end.aliveUs ?? beganUs) : end.atUs;
   return followedUs - endUs <= Math.max(options.deadtimeMs * usPerMs, restartWithinUs) ? beganUs : undefined;
 }
 

@@ -315,13 +315,24 @@ describe('after a stall', () => {
     expect(daemon.faults).toEqual([]);
   });
 
-  it('fails if the new generation cannot be written', async () => {
-    const daemon = await pausedNode(async () => failure('disk-full', { file: 'hb_generation' }));
-    expect(daemon.faults).toHaveLength(1);
-    expect(codes(daemon)).toContain('disk-full');
-    const before = daemon.carriedOut.length;
+  it('runs nothing while the new generation cannot be written, and serves again when the disk works', async () => {
+    let result: Result<number> = failure('disk-read-only', { file: 'hb_generation' });
+    const daemon = await pausedNode(async () => result);
+    await pass(10_000);
+    expect(daemon.letters()).toBe('stopped stopped');
+    expect(codes(daemon).filter((code) => code === 'disk-read-only')).toHaveLength(1);
+    result = success(4711);
+    await pass(10_000);
+    expect(daemon.engine.node.generation).toBe(4711);
+    expect(daemon.letters()).toBe('running running');
+    expect(daemon.faults).toEqual([]);
+  });
+
+  it('can be stopped while the new generation cannot be written', async () => {
+    const daemon = await pausedNode(async () => failure('disk-read-only', { file: 'hb_generation' }));
+    daemon.driver.feed({ to: 'node', event: { type: 'stopRequested', nowUs: daemon.clock.nowUs() } });
     await pass(5000);
-    expect(daemon.carriedOut.length).toBe(before);
+    expect(daemon.carriedOut).toContain('exit');
   });
 });
 

@@ -47,6 +47,17 @@ describe('the run record', () => {
     expect(second.alarms()).toEqual([]);
   });
 
+  it('notes once a second that the daemon runs, but not after its end', () => {
+    const first = begun();
+    for (nowUs of [5_000_000, 5_500_000]) first.noteAlive();
+    const second = daemon();
+    expect(second.begin()?.end).toEqual({ kind: 'crash', aliveUs: 5_000_005 });
+    second.end('stop');
+    nowUs += 5_000_000;
+    second.noteAlive();
+    expect(daemon().begin()?.end.kind).toBe('stop');
+  });
+
   it('keeps crashes across restarts until they are acknowledged', () => {
     begun();
     begun();
