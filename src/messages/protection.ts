@@ -110,7 +110,7 @@ export const protectionMessages: MessageTable = {
   'protection-leaving': {
     what: 'heartbeat is shutting down on {node}.',
     advice:
-      'Wait until it has exited. If it does not exit, "pairbeat status" on {node} shows the resource that does not stop.',
+      'Wait until it has exited. If it does not exit, "pairbeat status" on {node} shows the resource that does not stop, or its log shows a disk that cannot be written.',
   },
   'protection-paused': {
     what: '{node} stalled or was declared dead, so it stops all its resources before it rejoins.',

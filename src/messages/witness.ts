@@ -12,7 +12,7 @@ const obstacle = {
   carrier: 'its network devices have no carrier',
   enforcement: 'nothing would show that the resources of its peer have ended',
   maintenance: 'the resources are in maintenance or unmanaged',
-  placement: 'standby, constraints or failures keep every resource off it',
+  placement: 'standby, constraints or failures keep it from serving',
   failures: 'every group has failed on it',
 };
 

@@ -54,12 +54,14 @@ export interface Obstacle {
   readonly reason: ObstacleReason;
   /** When time alone may end it. */
   readonly untilUs?: Microseconds | undefined;
+  /** Set if the monitor of a running clone instance may end it: the time to allow for that. */
+  readonly settlingUs?: Microseconds;
 }
 
 export interface ServiceFacts {
-  /** No resource is known to run here, and none is being started or stopped. */
+  /** Apart from passive clone instances, no resource is known to run here, and none is being started or stopped. */
   readonly isIdle: boolean;
-  /** A resource other than an address may be running here. */
+  /** A resource other than an address or such an instance may be running here. */
   readonly mayWriteData: boolean;
   /** The digest of the CIB, or the empty text. */
   readonly configuration: string;

@@ -103,6 +103,8 @@ export interface WitnessState {
   changes: { readonly kind: 'unknown' | 'possible' } | { readonly kind: 'none'; readonly configuration: string };
   /** Since when this node has had a reason to abstain, and that reason once it does (abstention.ts). */
   unableSinceUs: Microseconds | undefined;
+  /** How often this node has stopped its clone instances to abstain, since the nodes were together. */
+  briefAbstentions: number;
   abstention: (Obstacle & { readonly placementInput: string }) | undefined;
 }
 
@@ -122,6 +124,7 @@ export const createWitnessState = (id: string, nextId: number): WitnessState => 
   wasOutvoted: false,
   changes: { kind: 'unknown' },
   unableSinceUs: undefined,
+  briefAbstentions: 0,
   abstention: undefined,
 });
 

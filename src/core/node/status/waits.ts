@@ -5,14 +5,17 @@
  */
 import { crmResource, instanceOf } from '../../config/crm-configuration.ts';
 import type { LeaseView, TakeoverAbility } from '../../lease/view.ts';
+import { hasAlarm } from '../alarms.ts';
 import { fencePhaseOf } from '../fencing/fencing-state.ts';
 import { canAttempt } from '../fencing/power.ts';
 import { fencesUnheardPeer } from '../fencing/unheard-peer.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { isUnmanaged } from '../groups/maintenance.ts';
+import { isLinkOneWay } from '../membership/one-way-link.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
-import { type NodeState, needsProof } from '../state.ts';
+import { type NodeState, needsProof, waitsUntilUs } from '../state.ts';
+import { traitsOf } from '../traits.ts';
 import { waitForWitness } from './witness-protection.ts';
 
 /** Both are clauses for the message `condition-nowhere`. */
@@ -49,6 +52,7 @@ function waitForPeer(state: NodeState): Wait | undefined {
   const { lease, fencing, options, peer } = state;
   if (peer.presence === 'up' && peer.notReceivingSinceUs !== undefined && needsProof(state) && !isStalePeerAlive(state))
     return untilConfirmed(state, `${options.peer} does not hear this node`, 'Repair the links');
+  if (isBehindOneWayLink(state) && !needsProof(state)) return waitBehindOneWayLink(state);
   if (peer.presence === 'up' || isStalePeerAlive(state)) return undefined;
   const isPeerExcluded = fencing.proof !== undefined || peer.presence === 'left' || isGuardianStoppingAll(state);
   if (lease?.isValid !== false && (isPeerExcluded || !needsProof(state))) return undefined;
@@ -66,6 +70,24 @@ function waitForPeer(state: NodeState): Wait | undefined {
   if (!canAttempt(state) || fencing.lastFailure !== undefined)
     return untilConfirmed(state, `${options.peer} is lost and could not be fenced, so it may still be serving`);
   return untilConfirmed(state, `${options.peer} is lost, and has not been fenced yet`, 'Wait for the fencing');
+}
+
+function isBehindOneWayLink(state: NodeState): boolean {
+  if (isStalePeerAlive(state)) return false;
+  if (state.peer.presence === 'up') return isLinkOneWay(state);
+  return hasAlarm(state, 'peer-does-not-hear-us') && state.nowUs < waitsUntilUs(state);
+}
+
+/** Without fencing, such a peer takes this node for dead, and starts a resource as soon as its own settings permit it. */
+function waitBehindOneWayLink(state: NodeState): Wait {
+  const { peer } = state.options;
+  const online = traitsOf(state).explainsIdleResources
+    ? ` If ${peer} is in standby, run "crm node online ${peer}" there.`
+    : '';
+  return {
+    reason: `${peer} does not hear this node, and may run or start it`,
+    remedy: `Repair the links.${online} To serve from this node, run "systemctl stop heartbeat" on ${peer}`,
+  };
 }
 
 const missingVoteReasons: Partial<Record<TakeoverAbility, string>> = {

@@ -1,5 +1,9 @@
 /** Tests lasting faults that need more steps than a case of the matrix has. */
 import { describe, expect, it } from 'vitest';
+import { worstFailoverMs } from '../../../../src/core/config/runtime/lease-timing.ts';
+import { conditionProblems } from '../../../../src/core/node/status/condition.ts';
+import { describeWithAdvice } from '../../../../src/messages/catalogue.ts';
+import type { Machine } from '../../../../src/simulator/world/machine.ts';
 import type { SimulatedCase } from './cases.ts';
 import { Site } from './site.ts';
 import { accidentSteps } from './steps.ts';
@@ -71,4 +75,120 @@ it.each(['a split', 'a one-way link'])('two nodes in standby do not keep resetti
   site.cutLinks(fault === 'a split' ? [node1, node2] : [node1]);
   serverAfter(120);
   expect(fenced.toSorted()).toEqual(['node1', 'node2']);
+});
+
+const statusOf = ({ daemon }: Machine): string =>
+  conditionProblems(daemon!.engine.node)
+    .map(({ problem }) => describeWithAdvice(problem))
+    .join(' ');
+
+describe.each(['etcd', 'qnetd'] as const)('with %s, a node that may not serve', (protection) => {
+  it.each([
+    ['gives the vote back although it runs a replica', 'promotable', undefined, 'node1'],
+    ['gives the vote back although it monitors the network', 'addresses', 'ethmonitor', 'node1'],
+    ['keeps the vote for a clone that may store data', 'addresses', 'rabbitmq-cluster', undefined],
+  ] as const)('%s', (_, workload, cloned, server) => {
+    const { site, serverAfter, node1, node2 } = boot({ mode: 'crm', protection, workload });
+    site.commit(node1, { banned: 'node2', cloned });
+    serverAfter(3);
+    const reconnect = site.cutWitness(node1);
+    site.cutLinks();
+    serverAfter(15);
+    reconnect();
+    expect(serverAfter(30)).toBeUndefined();
+    expect([...site.world.truth.all(node2.index)]).toHaveLength(1);
+    expect(serverAfter(45)).toBe(server);
+  });
+
+  it('runs its replica again if the peer is dead, and then keeps the vote for longer', () => {
+    const { site, serverAfter, node1, node2 } = boot({ mode: 'crm', protection, workload: 'promotable' });
+    site.commit(node1, { banned: 'node2' });
+    serverAfter(3);
+    const { generation } = node2.daemon!.engine.node;
+    site.cutPower(node1);
+    serverAfter(175);
+    expect(node2.daemon!.engine.node.generation).toBe(generation + 1);
+    site.commit(node2, { banned: undefined });
+    expect(serverAfter(2)).toBe('node2');
+  });
+});
+
+describe.each(['keeps running', 'restarts'])('an unprotected node that %s, unheard by its peer in standby,', (how) => {
+  it.each([
+    ['crm node online node2', 'node2'],
+    ['systemctl stop heartbeat', 'node1'],
+  ])('names "%s", which ends the wait', (command, server) => {
+    const { site, serverAfter, node1, node2 } = boot({ mode: 'crm', protection: 'none', workload: 'service' });
+    site.cutLinks([node1]);
+    serverAfter(10);
+    site.commit(node2, { standby: 'node2' });
+    if (how === 'restarts') accidentSteps['service-restart'](site, node1);
+    expect(serverAfter(20)).toBeUndefined();
+    expect(statusOf(node1)).toContain(command);
+    if (server === 'node2') site.commit(node2, { standby: undefined });
+    else site.stopService(node2);
+    expect(serverAfter(8)).toBe(server);
+  });
+});
+
+describe.each(['haresources', 'crm'] as const)(
+  'in %s mode, a survivor with qnetd whose processes are killed',
+  (mode) => {
+    function killedFor(seconds: number): ReturnType<typeof boot> {
+      const pair = boot({ mode, protection: 'qnetd', workload: 'addresses' });
+      pair.site.cutPower(pair.node2);
+      pair.serverAfter(15);
+      pair.node1.killDaemon();
+      pair.node1.killHost(0);
+      pair.site.wait(seconds);
+      pair.node1.startDaemon();
+      return pair;
+    }
+
+    it('serves again if its daemon returns at once', () => {
+      expect(killedFor(1).serverAfter(20)).toBe('node1');
+    });
+
+    it('asks for a confirmation after a longer break, in which the peer may have served', () => {
+      const { serverAfter, node1 } = killedFor(6);
+      expect(serverAfter(25)).toBeUndefined();
+      expect(statusOf(node1)).toContain('pairbeat confirm-off node2');
+    });
+  },
+);
+
+it.each(['etcd', 'qnetd'] as const)(
+  'a node in standby passes the vote of %s on within the documented time',
+  (protection) => {
+    const { site, serverAfter, node1 } = boot({ mode: 'crm', protection, workload: 'addresses' });
+    site.commit(node1, { standby: 'node2' });
+    serverAfter(3);
+    const reconnect = site.cutWitness(node1);
+    site.cutLinks();
+    expect(serverAfter(5)).toBeUndefined();
+    reconnect();
+    const returnMs = 3 * 2000 + worstFailoverMs(2000, { kind: 'lifetime' }, protection === 'etcd');
+    expect(serverAfter(site.observer.boundUs / 1e6 + returnMs / 1000 - 5)).toBe('node1');
+  },
+);
+
+it('sends at most four datagrams for each keepalive on a link that works in one direction', () => {
+  const { site, serverAfter, node1 } = boot({ mode: 'haresources', protection: 'etcd', workload: 'addresses' });
+  site.cutLinks([node1]);
+  serverAfter(10);
+  accidentSteps['service-restart'](site, node1);
+  serverAfter(20);
+  const sent = new Map<string, number>();
+  site.world.addChecker({
+    stepped(_world, { machine }, _event, effects) {
+      for (const effect of effects.filter((each) => each.type === 'transmit')) {
+        const path = `${machine.name} ${effect.link} ${effect.to}`;
+        sent.set(path, (sent.get(path) ?? 0) + 1);
+      }
+    },
+  });
+  const keepalives = 20;
+  serverAfter((keepalives * site.world.setup.keepaliveMs) / 1000);
+  expect(Math.max(...sent.values())).toBeGreaterThanOrEqual(keepalives);
+  expect(Math.max(...sent.values())).toBeLessThanOrEqual(4 * keepalives);
 });

@@ -17,6 +17,10 @@ type PairKind = Pick<SimulatedCase, 'mode' | 'protection' | 'first' | 'workload'
 export interface CibEdits {
   /** The name of a node, or `both`. */
   readonly standby?: string | undefined;
+  /** The node that may neither promote nor run the group. */
+  readonly banned?: string | undefined;
+  /** The agent of an additional clone. */
+  readonly cloned?: string | undefined;
   readonly movedTo?: string;
   readonly isInMaintenance?: boolean;
 }
@@ -81,11 +85,16 @@ function cibText({ protection, first, workload }: PairKind, edits: CibEdits): st
       <expression id="score-e" attribute="#uname" operation="defined"/></rule></rsc_location>
     <rsc_colocation id="with" rsc="all" with-rsc="ms" with-rsc-role="Promoted" score="INFINITY"/>
     <rsc_order id="after" first="ms" first-action="promote" then="all" then-action="start"/>`;
+  const ban = (id: string, role: string): string =>
+    edits.banned
+      ? `<rsc_location id="ban-${id}" rsc="${id}" role="${role}" node="${edits.banned}" score="-INFINITY"/>`
+      : '';
+  const extra = edits.cloned ? `<clone id="extras">${primitive('extra', edits.cloned)}</clone>` : '';
   return `<cib validate-with="pacemaker-3.9"><configuration>
     <crm_config>${attributes('cluster_property_set', 'options', options)}</crm_config><nodes>${nodes.join('')}</nodes>
-    <resources>${workload === 'promotable' ? clone : ''}
+    <resources>${workload === 'promotable' ? clone : ''}${extra}
       <group id="all">${addresses.join('')}${hasService(workload) ? primitive('db', 'Dummy') : ''}</group></resources>
-    <constraints>${workload === 'promotable' ? promotion : ''}
+    <constraints>${workload === 'promotable' ? promotion + ban('ms', 'Promoted') : ban('all', 'Started')}
       <rsc_location id="prefer" rsc="all" node="${edits.movedTo ?? first}" score="${edits.movedTo ? 'INFINITY' : 50}"/></constraints>
     <rsc_defaults>${attributes('meta_attributes', 'defaults', { 'resource-stickiness': 100 })}</rsc_defaults>
     </configuration></cib>`;
