@@ -79,8 +79,9 @@ export function expectationOf(world: WorldFacts): Expectation {
     if (!isAvailable(world.nodes[node])) continue;
     const exception = exceptionOf(world, world.nodes[node], world.nodes[node === 0 ? 1 : 0]);
     if (exception === undefined) return { kind: 'must-serve' };
-    // The node that the administrator has not excluded has the more useful reason.
-    if (world.nodes[node].isInStandby) waits.push({ kind: 'may-wait', exception, node });
+    // A node in standby has the less useful reason, and so has one that cannot learn of its peer's failed stop.
+    const isUninformed = exception === 'failed-stop' && !world.linksWork && !world.nodes[node].hasFailedStop;
+    if (world.nodes[node].isInStandby || isUninformed) waits.push({ kind: 'may-wait', exception, node });
     else waits.unshift({ kind: 'may-wait', exception, node });
   }
   return waits[0] ?? { kind: 'no-node' };
