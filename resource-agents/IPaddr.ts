@@ -163,11 +163,21 @@ async function monitor(context: AgentContext): Promise<AgentResult> {
 }
 
 async function announce(context: AgentContext): Promise<AgentResult> {
+  // The check takes time, in which the address may be released, so the placement is read after it.
+  if (context.careful && !(await isUncontested(context))) return { exitCode: ocf.success };
   const found = await findPlacement(context);
   if (!found.ok) return refusal(found.problem);
   const { placement, held } = found.value;
   if (held.length === 0) return { exitCode: ocf.notRunning, reason: 'the address is not configured here' };
   return { exitCode: ocf.success, ...(await announceOnce(context, placement)) };
+}
+
+/** Returns whether a conflict check shows that no other machine answers for the address. */
+async function isUncontested(context: AgentContext): Promise<boolean> {
+  const found = await findPlacement(context);
+  if (!found.ok || !context.conflictCheck) return false;
+  const { link, address } = found.value.placement;
+  return (await waitForOwner(context, link, address)) === undefined;
 }
 
 interface Found {

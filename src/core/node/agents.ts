@@ -45,7 +45,7 @@ export interface Operation<Action extends AgentAction = AgentAction> {
   /**
    * Set on a `start` that is not urgent (a cold start). The built-in address agent then first checks for up to 0.1 s
    * whether another host has the address, and fails if one does. In a takeover it configures the address at once and
-   * checks in parallel.
+   * checks in parallel. On an `announce`, it makes the same check, and sends nothing if another host answers.
    */
   readonly careful?: boolean;
   /** Additional `OCF_RESKEY_CRM_meta_*` variables for the agent of a clone instance. */

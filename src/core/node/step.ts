@@ -43,7 +43,7 @@ import { checkResourceNow, settleMonitoring } from './groups/monitor.ts';
 import { cancelRemovedMonitors } from './groups/monitor-schedule.ts';
 import { noteNetworkChange } from './groups/network-loss.ts';
 import { persistGroupFlags, writeRecordsAgain } from './groups/persisted-flags.ts';
-import { settleReclaims } from './groups/reclaim.ts';
+import { announceUncontested, settleReclaims, silentPeerTimer } from './groups/reclaim.ts';
 import { reconfigure, settleResources } from './groups/reconfigure.ts';
 import { resolveFailedStops, resolveGuardianHolds } from './groups/renaming/identity.ts';
 import { reprobeManagedAgain } from './groups/reprobe.ts';
@@ -351,6 +351,8 @@ function timer(state: NodeState): void {
       // Service addresses are announced periodically, to refresh the neighbours' ARP caches.
       announceAddresses(state, state.groups);
       armPeriodicAnnounce(state);
+    } else if (name === silentPeerTimer) {
+      announceUncontested(state);
     } else if (name === 'fence devices') {
       probeFenceDevices(state);
     } else if (name === 'write again') {

@@ -261,6 +261,17 @@ describe('an address that another machine uses', () => {
     expect(network.actions.some((deed) => deed.startsWith('announce'))).toBe(false);
   });
 
+  it.each([
+    ['is not announced while the other machine answers', contested, false],
+    ['is announced if nothing answers', machine, true],
+  ])('in a careful announcement: %s', async (_, createNetwork, isAnnounced) => {
+    const network = createNetwork();
+    await IPaddr.start(fakeContext(network, parameters).context);
+    const earlier = network.actions.length;
+    await IPaddr.announce(fakeContext(network, parameters, { careful: true }).context);
+    expect(network.actions.slice(earlier).some((action) => action.startsWith('announce'))).toBe(isAnnounced);
+  });
+
   it('on a cold start without a reply: is added after 0.1 s', async () => {
     const network = machine();
     const { context, slept } = fakeContext(network, parameters, { careful: true });

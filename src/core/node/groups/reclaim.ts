@@ -5,15 +5,23 @@
  * A split brain can end before this node sees it, for example if the peer yields behind a one-way link or restarts. So
  * without fencing, every silence of the peer counts.
  */
+import { arm, disarm } from '../../base/timers.ts';
+import { usPerSecond } from '../../base/types.ts';
 import { crmResource } from '../../config/crm-configuration.ts';
 import { addressResourceOf } from '../../network/view.ts';
+import type { Operation } from '../agents.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import { isHeartbeat3Peer, type NodeState, needsProof } from '../state.ts';
-import { announceAddresses } from './addresses.ts';
+import { addressIndexes, announceAddresses } from './addresses.ts';
 import { operationFor } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
 import { knowsPeerLists } from './reservations.ts';
 import { competingPeerStatement, peerHasAcknowledgedHold } from './split-brain.ts';
+
+export const silentPeerTimer = 'announce while the peer is silent';
+const silentPeerIntervalUs = 5 * usPerSecond;
+/** After this time, only `announce_interval` applies. */
+const silentPeerLimitUs = 600 * usPerSecond;
 
 export function settleReclaims(state: NodeState): void {
   if (state.options.afterSplit === undefined) return;
@@ -27,6 +35,24 @@ export function settleReclaims(state: NodeState): void {
     else if (group.rivalry !== undefined) settleRivalry(state, group, group.rivalry);
     else if (maySplit)
       group.rivalry = group.takenUnfenced ? { kind: 'takenFrom', generation: peer.generation } : { kind: 'possible' };
+  }
+  const repeats =
+    maySplit && state.options.announceIntervalMs > 0 && state.nowUs < peer.silentSinceUs + silentPeerLimitUs;
+  if (!repeats) disarm(state.timers, silentPeerTimer);
+  else if (!state.timers.armed.has(silentPeerTimer))
+    arm(state.timers, silentPeerTimer, state.nowUs + silentPeerIntervalUs);
+}
+
+/**
+ * A silent peer may have announced an address, and then have yielded or died unheard. The announcements are `careful`,
+ * so that clients do not alternate between two nodes that both have the address.
+ */
+export function announceUncontested(state: NodeState): void {
+  for (const group of state.groups) {
+    if (group.rivalry === undefined || group.ownership !== 'running') continue;
+    const builtIn = addressIndexes(group).map((index) => operationFor(state, group, index, 'announce'));
+    for (const operation of [...builtIn, ...installedAgentAnnouncements(state, group)])
+      state.effects.push({ type: 'operation', operation: { ...operation, careful: true } });
   }
 }
 
@@ -62,9 +88,13 @@ function reclaim(state: NodeState, group: GroupState): void {
   for (const [index, { type }] of group.configuration.resources.entries())
     if (type === 'SendArp')
       state.effects.push({ type: 'operation', operation: operationFor(state, group, index, 'announce') });
+  for (const operation of installedAgentAnnouncements(state, group))
+    state.effects.push({ type: 'operation', operation });
+}
+
+/** An installed agent has no such action, so the built-in one announces its address. */
+function installedAgentAnnouncements(state: NodeState, group: GroupState): Operation<'announce'>[] {
   const watched = crmResource(state.options.crm, group.key)?.watchedAddress;
-  if (watched === undefined) return;
-  // An installed agent has no such action, so the built-in one announces its address.
-  const operation = { ...operationFor(state, group, 0, 'announce'), resource: addressResourceOf(watched) };
-  state.effects.push({ type: 'operation', operation });
+  if (watched === undefined) return [];
+  return [{ ...operationFor(state, group, 0, 'announce'), resource: addressResourceOf(watched) }];
 }

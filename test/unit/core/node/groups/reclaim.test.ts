@@ -43,6 +43,14 @@ it.each<[string, Name, (pair: TwoNodes) => unknown]>([
   expect(pair.operations).toContain(`${keeper} announce vip#0`);
 });
 
+it('announces the address for ten minutes while the peer is silent, because the peer may drop it unheard', () => {
+  const pair = TwoNodes.settled({ announceIntervalMs: 3_600_000, afterSplit: { notified: [] } });
+  connect(pair, []).crash('node2');
+  expect(connect(pair, [], 10_000).operations).toEqual(['node1 announce vip#0', 'node1 announce vip#0']);
+  expect(connect(pair.run(600_000), [], 10_000).operations).toEqual([]);
+  expect(reclaimedUs(pair, 'node1')).toBe(0);
+});
+
 it('repeats nothing after an ordinary failover, or a restart of the peer in place', () => {
   expect(reclaimedUs(settled().crash('node1').run(1500).restartDaemon('node1').run(1500), 'node2')).toBe(0);
   expect(reclaimedUs(settled().restartDaemon('node2').run(1500), 'node1')).toBe(0);
