@@ -144,7 +144,11 @@ function adoptEvidence(state: NodeState, event: EventOf<'boot'>): void {
   const needsNoVote = state.lease === undefined || fencedPeer?.by === 'operator';
   // The previous daemon may have rejected an older proof, and then failed to erase it.
   const wasInUse = (fencedPeer?.adoptedUs ?? fencedPeer?.confirmedUs ?? 0) >= (predecessor?.beganUs ?? 0);
-  adoptProof(state, fencedPeer, isGuarded || (isPrompt && needsNoVote && wasInUse));
+  // Release 1.0.0 does not note an adoption, but writes the contact after the proof.
+  // Its journals have no stored generation, and replay as they ran.
+  const wasKept =
+    storedPeerGeneration === undefined || (event.peerContact?.writerUs ?? 0) >= (predecessor?.beganUs ?? 0);
+  adoptProof(state, fencedPeer, (isGuarded && (wasInUse || wasKept)) || (isPrompt && needsNoVote && wasInUse));
   if (isGuarded || isPrompt) adoptDeparture(state, departure, predecessor);
 }
 

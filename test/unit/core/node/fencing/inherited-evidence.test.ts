@@ -4,15 +4,19 @@ import type { FencingSettings } from '../../../../../src/core/node/fencing/setti
 import { TwoNodes } from '../two-nodes.ts';
 import { fencing, lastProof, type Pair, pairWith } from './fenced-pair.ts';
 
+function storedOf(pair: Pair) {
+  const line = pair.records.findLast((record) => record.startsWith('node1 peer-contact.json '));
+  const { contact: peerContact, departure } = JSON.parse(line?.split(' ')[2] ?? '{}');
+  return { peerContact, departure, storedPeerGeneration: 100 };
+}
+
 /** Stops and starts the service of node1. The new process begins after `downMs`, and boots `startupMs` later. */
 function restart(pair: Pair, { downMs = 10, startupMs = 0 } = {}): Pair {
   pair.sendEvent('node1', { type: 'stopRequested' }).run(100);
   const end = { kind: 'stop', atUs: pair.nowUs } as const;
   pair.members.node1.alive = false;
   const predecessor = { beganUs: pair.members.node1.engine.node.bootUs, end, followedUs: pair.run(downMs).nowUs };
-  const line = pair.run(startupMs).records.findLast((record) => record.startsWith('node1 peer-contact.json '));
-  const { contact: peerContact, departure } = JSON.parse(line?.split(' ')[2] ?? '{}');
-  const stored = { predecessor, peerContact, departure, storedPeerGeneration: 100 };
+  const stored = { ...storedOf(pair.run(startupMs)), predecessor };
   return pair.restartDaemon('node1', { lastBeatUs: 0 }, lastProof(pair, 'node1'), stored).run(3000);
 }
 
@@ -43,6 +47,19 @@ describe.each(['has shut down', 'was confirmed off'] as const)('a node whose pee
     const written = pair.records.length;
     restart(pair, { downMs: 60_000 }).records.length = written;
     expect(ownStates(restart(pair))).toBe('stopped stopped');
+  });
+
+  it('waits if the previous daemon had rejected the record, and crashed before it could erase it', () => {
+    const pair = leaveAlone(pairWith());
+    const written = pair.records.length;
+    restart(pair, { downMs: 60_000 }).records.length = written;
+    const beganUs = pair.members.node1.engine.node.bootUs;
+    const predecessor = { beganUs, end: { kind: 'crash' }, followedUs: pair.nowUs } as const;
+    pair.restartDaemon('node1', { lastBeatUs: pair.nowUs }, lastProof(pair, 'node1'), {
+      ...storedOf(pair),
+      predecessor,
+    });
+    expect(ownStates(pair.run(3000))).toBe('stopped stopped');
   });
 
   /** `keys` are the nodes with access to the disks. */
