@@ -44,11 +44,12 @@ export const maintenanceMessages = {
   'fencing-suspended': {
     what: '{peer} does not answer, and it is not fenced because of maintenance.',
     meaning: 'If {peer} is still away when maintenance ends, it is fenced then.',
-    advice: 'Bring {peer} back before you end maintenance.',
+    advice:
+      'If {peer} still runs, restore contact first. If it has failed, end the maintenance, so that it can be fenced.',
   },
   'protection-maintenance': {
     what: 'The cluster is in maintenance and manages no resource, so nothing fails over and no node is fenced.',
-    advice: 'When you are done: "crm configure property maintenance-mode=false", or "crm resource manage RESOURCE".',
+    advice: 'When you are done: "crm maintenance off", or "crm resource manage RESOURCE".',
   },
   'host-replaced-for-maintenance': {
     what: 'The agent host is from an older release and would stop unmanaged resources, so it is being replaced.',

@@ -43,6 +43,9 @@ export const witnessStatusMessages: MessageTable = {
   'peer-wait-witness': {
     what: 'This node has waited {waitedSeconds} s for {peer}. In {remainingSeconds} s it asks the witness whether it may continue alone.',
   },
+  'peer-wait-with-vote': {
+    what: 'This node has waited {waitedSeconds} s for {peer}. It already has the deciding vote, but {peer} may still run resources.',
+  },
   'peer-wait-operator': {
     what: 'This node has waited {waitedSeconds} s for {peer}. The witness cannot tell whether {peer} has newer data, so it waits until {peer} joins or is confirmed to be off.',
   },

@@ -30,7 +30,8 @@ export function peerWaitReport(node: NodeState, nowUs: Microseconds): Pick<Statu
     waitedSeconds: Math.floor(waitedMs / 1000),
     remainingSeconds: Math.ceil(remainingMs / 1000),
   };
-  const text = describeLine({ code: `peer-wait-${step}`, fields });
+  const hasVote = step === 'witness' && node.lease?.hasVote === true;
+  const text = describeLine({ code: hasVote ? 'peer-wait-with-vote' : `peer-wait-${step}`, fields });
   const next = step === 'witness' || step === 'operator' ? 'wait' : step;
   return { peerWait: { next, waitedMs, ...(hasTimeout ? { remainingMs } : {}), text } };
 }

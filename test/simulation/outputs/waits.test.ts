@@ -94,3 +94,23 @@ it('a restart that gets its own node fenced ends on the peer long before the dea
     expect(pair.machines.node2.running.has('web'), pair.log).toBe(true);
   }),
 );
+
+it('advises the end of maintenance if the active node is lost during it', { timeout: 120_000 }, () =>
+  withSite(async (pair) => {
+    await shell(
+      pair,
+      'configure primitive pdu stonith:fence_strip params pcmk_host_list=node1,node2',
+      'configure property stonith-enabled=true',
+      'maintenance on',
+    );
+    pair.cutPower('node1');
+    await pair.pass(32_000);
+    const text = (await pairbeat(pair, 'node2', 'status')).out.replace(/\s+/g, ' ');
+    expect(text).toContain('If it has failed, end the maintenance');
+    const [, command = ''] = /When you are done: "crm ([^"]+)"/.exec(text) ?? [];
+    await crm(pair, 'node2', command.split(' '));
+    await pair.pass(20_000);
+    expect([...pair.fenced]).toEqual(['node1']);
+    expect(pair.machines.node2.running.has('web'), pair.log).toBe(true);
+  }),
+);

@@ -27,3 +27,16 @@ it('shows when the peer will be fenced without wait_for_all', () => {
 it('shows nothing once the peer has been seen', () => {
   expect(reportOf(LoneNode.settled())).toBeUndefined();
 });
+
+it.each([
+  [false, 'In 15 s it asks the witness'],
+  [true, 'It already has the deciding vote'],
+])('announces a request to the witness only without the vote (vote: %s)', (hasVote, text) => {
+  const witness = { id: 'etcd pair', keepsState: true };
+  const { state, nowUs } = new LoneNode({ initdeadMs, witness }).boot().pass(5000);
+  const lease = { isValid: hasVote, hasVote, canCede: false, ability: 'lifetime', peerAbility: 'lifetime' } as const;
+  expect(peerWaitReport({ ...state, lease }, nowUs).peerWait).toMatchObject({
+    next: 'wait',
+    text: expect.stringContaining(text),
+  });
+});
