@@ -56,6 +56,21 @@ describe.each(modes)('in %s mode, with a witness', (mode) => {
       expect((await statusOf(site, 'node2')).alarms).toEqual([]);
     }));
 
+  it.each([
+    ['Wait until initdead has passed', etcd, ['node1']],
+    ['Start node2', qnetd, []],
+  ])('a node that boots alone first advises: %s', (advice, witness, serving) =>
+    withSite(mode, witness, async (site) => {
+      for (const node of nodeNames) site.pair.cutPower(node);
+      await site.pair.pass(10_000);
+      await site.pair.start('node1');
+      await site.pair.pass(2000);
+      expect((await statusOf(site, 'node1')).cluster?.verdict.reasons[0]?.advice).toMatch(new RegExp(`^${advice}`));
+      await site.pair.pass(40_000);
+      expect(site.nodesRunning('web')).toEqual(serving);
+    }),
+  );
+
   it('a ceded vote counts for the active node', () =>
     withSite(mode, qnetd, async (site) => {
       await inTurn(loseWitness)(site);

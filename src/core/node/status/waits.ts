@@ -109,9 +109,19 @@ function waitForVote(state: NodeState, lease: LeaseView): Wait | undefined {
       return untilConfirmed(state, `${peer} is not heard, and nothing shows that its resources have ended`);
     default: {
       const cause = missingVoteReasons[lease.ability] ?? "this node does not have the witness's vote";
-      return untilConfirmed(state, `${peer} is not heard, and ${cause}`);
+      const first = asksAfterInitdead(state, lease)
+        ? 'Wait until initdead has passed. This node then asks the witness'
+        : undefined;
+      return untilConfirmed(state, `${peer} is not heard, and ${cause}`, first);
     }
   }
+}
+
+/** Only a witness that remembers the last survivor decides for a node that has started alone. */
+function asksAfterInitdead(state: NodeState, lease: LeaseView): boolean {
+  const isWaiting = state.peer.presence === 'never' && state.nowUs < waitsUntilUs(state);
+  const canDecide = state.options.witness?.keepsState === true;
+  return isWaiting && canDecide && waitForWitness(state, lease) === 'protection-alone-asking';
 }
 
 function untilConfirmed(
