@@ -230,6 +230,7 @@ function withResult(
 
 function report(episode: Episode, nowUs: Microseconds): FailoverReport {
   const starts = [...episode.starts.values()];
+  const failed = new Set(starts.filter((start) => start.failed === true).map(({ group }) => group));
   const ends = phaseEnds(episode, starts);
   const millisecondsAt = (us: Microseconds): number => (us - episode.zeroUs) / 1000;
   const names = phaseNames.filter((name) => name !== 'lease' || episode.leaseEndedUs !== undefined);
@@ -242,7 +243,7 @@ function report(episode: Episode, nowUs: Microseconds): FailoverReport {
     kind: episode.kind,
     from: episode.from,
     agoMs: Math.round((nowUs - ends.announce) / 1000),
-    groups: [...new Set(starts.filter((start) => start.failed !== true).map(({ group }) => group))],
+    groups: [...new Set(starts.map(({ group }) => group))].filter((group) => !failed.has(group)),
     phases,
     protection: starts.length === 0 ? '' : episode.unprotected ? 'UNPROTECTED' : 'PROTECTED',
     totalMs: millisecondsAt(ends.announce),

@@ -114,3 +114,16 @@ it('advises the end of maintenance if the active node is lost during it', { time
     expect(pair.machines.node2.running.has('web'), pair.log).toBe(true);
   }),
 );
+
+it.each([
+  ['DOWN', 'has lost its power', (pair: VirtualPair) => pair.cutPower('node1')],
+  ['DEGRADED', 'has stopped only its daemon', (pair: VirtualPair) => pair.stop('node1')],
+])('reports an unmanaged resource as %s if its node %s', { timeout: 120_000 }, (severity, _, leave) =>
+  withSite(async (pair) => {
+    await shell(pair, 'maintenance on');
+    await leave(pair);
+    await pair.pass(32_000);
+    const text = (await pairbeat(pair, 'node2', 'status')).out.replace(/\s+/g, ' ');
+    expect(/([A-Z]+): [^:]*was unmanaged when node1 went away/.exec(text)?.[1], text).toBe(severity);
+  }),
+);

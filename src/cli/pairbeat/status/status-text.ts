@@ -193,7 +193,9 @@ function drillLine(terminal: Terminal, { lastDrill }: StatusReport): string {
 
 function failoverLine(terminal: Terminal, { lastFailover }: StatusReport): string {
   if (lastFailover === undefined) return '';
-  const { kind, from, groups, totalMs, agoMs } = lastFailover;
+  const { kind, from, groups, totalMs, agoMs, protection } = lastFailover;
+  // `protection` is set once a start was tried. If every group failed to start, nothing was taken over.
+  if (groups.length === 0 && protection !== '') return '';
   const what = [...new Set(groups.map(instanceOf))].join(', ');
   // On the node that handed over, `groups` is empty, because only the peer knows when they started.
   const gave = `${from} handed over its resources`;

@@ -133,8 +133,9 @@ function groupProblem(state: NodeState, group: GroupState, knowledge: GroupKnowl
   if (isHeld(ownership)) return problemOf('down', transitionCode(ownership), { node: self });
   if (statement !== undefined && isHeld(statement.ownership))
     return problemOf('down', transitionCode(statement.ownership), { node: peer });
-  // The absent peer left this resource running as unmanaged, so it probably still serves there.
-  if (mayRunUnmanagedAtPeer(state, group)) return problemOf('degraded', 'condition-left-running', { peer });
+  // The absent peer left this resource running as unmanaged, so it probably still serves there, unless the peer failed.
+  if (mayRunUnmanagedAtPeer(state, group))
+    return problemOf(state.peer.presence === 'silent' ? 'down' : 'degraded', 'condition-left-running', { peer });
   // After a reload, the group's resources may still run in a group with another name.
   const former = runningUnderName(state, group);
   if (former !== undefined) return problemOf('degraded', 'condition-other-name', { former });

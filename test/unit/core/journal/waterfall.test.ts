@@ -156,6 +156,17 @@ describe('failover waterfall', () => {
     expect(report).toMatchObject({ groups: ['vip'], totalMs: 301 });
   });
 
+  it('leaves out a group of which only the first member started', () => {
+    const report = only([
+      { kind: 'peerSilent', us: 300_000, node: node1, lastHeardUs: 0 },
+      start(300_000, 'web'),
+      result(301_000, 'web', { finishedUs: 301_000 }),
+      { ...start(301_000, 'web'), index: 1 },
+      { ...result(305_000, 'web', { finishedUs: 305_000 }), index: 1, outcome: 'failed' },
+    ]);
+    expect(report).toMatchObject({ groups: [] });
+  });
+
   it('is none when silence led to no start, and when there was nothing at all', () => {
     expect(failovers([], 0)).toEqual([]);
     expect(failovers([{ kind: 'peerSilent', us: 300_000, node: node1, lastHeardUs: 0 }], 0)).toEqual([]);
