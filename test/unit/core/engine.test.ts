@@ -93,17 +93,24 @@ describe('a start that fails', () => {
     expect(pair.ranTwice.size).toBe(0);
   });
 
-  it('on both nodes is not retried, and causes no further messages', () => {
+  it('on both nodes is retried after growing pauses, and logs nothing but the attempts', () => {
     const pair = new TwoNodes();
     pair.outcome = (_, { action, group }) =>
       action === 'status' ? 'not-running' : action === 'start' && group === 'vip' ? 'failed' : 'done';
     pair.boot('node1', 'node2').run(1000);
     expect(pair.states).toBe('startFailed stopped | startFailed running');
-    const { length } = pair.timeline;
-    const logged = pair.members.node1.log.length + pair.members.node2.log.length;
+    const members = [pair.members.node1, pair.members.node2];
+    for (const { log } of members) log.length = 0;
+    const failedMs = Number.parseFloat(pair.timeline.at(-1)!);
+    pair.timeline.length = 0;
     pair.run(60_000);
-    expect(pair.timeline).toHaveLength(length);
-    expect(pair.members.node1.log.length + pair.members.node2.log.length).toBe(logged);
+    const seconds = pair.timeline.map((line) => Math.round((Number.parseFloat(line) - failedMs) / 1000));
+    const round = ['node1 start vip#0', 'node1 stop vip#0', 'node2 start vip#0', 'node2 stop vip#0'];
+    expect(pair.operations).toEqual([...round, ...round, ...round]);
+    expect(seconds).toEqual([5, 5, 5, 5, 15, 15, 15, 15, 35, 35, 35, 35]);
+    const attempt = ['group-retried', 'group-starting', 'operation-failed', 'group-start-failed', 'group-stopped'];
+    for (const { log } of members) expect(log).toEqual([...attempt, ...attempt, ...attempt]);
+    expect(pair.ranTwice.size).toBe(0);
   });
 });
 

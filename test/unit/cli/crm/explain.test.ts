@@ -74,7 +74,7 @@ it.each<[string, Parameters<typeof why>, RegExp]>([
   [
     'It is not restarted when it dies',
     [['primitive web Dummy meta is-managed=false'], ['web_monitor_10000@alpha=7'], 'web'],
-    /does not act on it.*not managed[\s\S]*is-managed=true/,
+    /does not act on it.*not managed[\s\S]*"crm resource manage web"/,
   ],
   [
     'It failed three times and went away',
@@ -94,7 +94,7 @@ it.each<[string, Parameters<typeof why>, RegExp]>([
   [
     'Everything is unmanaged',
     [['property maintenance-mode=true'], []],
-    /maintenance-mode=true[\s\S]*maintenance-mode=false/,
+    /maintenance-mode=true[\s\S]*"crm maintenance off"/,
   ],
   [
     'It waits for something that does not run',
@@ -220,7 +220,7 @@ it.each<[string, Parameters<typeof why>, RegExp, RegExp?]>([
       ['c_start_0@alpha=5', 'c_start_0@beta=5'],
     ],
     /needs a .*needs b .*needs c .*not installed/,
-    /Install .*cleanup c"/,
+    /Check the paths .*programs are installed.*cleanup c"/,
   ],
   [
     'a chain of colocations ends at a stopped group',
