@@ -13,6 +13,7 @@
 import { advance } from '../base/machine.ts';
 import { arm } from '../base/timers.ts';
 import { usPerMs } from '../base/types.ts';
+import type { TakeoverAbility } from '../lease/view.ts';
 import { messageOf } from '../transport/codec/message.ts';
 import { hasAlarm, raiseAlarm } from './alarms.ts';
 import type { GroupState } from './groups/group-state.ts';
@@ -33,6 +34,9 @@ const lingerWithHeartbeat3Ms: readonly number[] = [1000];
 const lastLinger = 'linger last';
 /** The longest wait for the peer to take this node's vote. A slow disk must not hold up a shutdown. */
 const cedingLimitMs = 1000;
+/** The limit if the peer cannot use the witness. It would stop serving without the vote. */
+const neededVoteLimitMs = 15_000;
+const needingVote: readonly TakeoverAbility[] = ['ceded', 'unreachable', 'outvoted', 'unrecorded', 'unconfirmed'];
 
 /**
  * Handles SIGTERM: moves the node to the stage `leaving`, and records the time from which the journal measures the
@@ -87,10 +91,16 @@ export function settleLeaving(state: NodeState, manager: Manager): void {
 
 /** With a witness, waits a moment until the peer has this node's vote, so that it needs no witness afterwards. */
 function isCedingVote(state: NodeState): boolean {
-  if (state.lease?.canCede !== true) return false;
-  state.cedingUntilUs ??= state.nowUs + cedingLimitMs * usPerMs;
-  if (state.nowUs >= state.cedingUntilUs) return false;
-  arm(state.timers, 'ceding', state.cedingUntilUs);
+  const { lease, peer } = state;
+  if (lease === undefined) return false;
+  const stays = peer.presence === 'up' && peer.notReceivingSinceUs === undefined && peer.report?.stage === 'member';
+  // The message that returns the peer's own vote may be lost, so only the peer's answer counts.
+  if (!lease.canCede && !(stays && lease.peerAbility === 'ceded')) return false;
+  state.cedingSinceUs ??= state.nowUs;
+  const limitMs = needingVote.includes(lease.peerAbility) ? neededVoteLimitMs : cedingLimitMs;
+  const untilUs = state.cedingSinceUs + limitMs * usPerMs;
+  if (state.nowUs >= untilUs) return false;
+  arm(state.timers, 'ceding', untilUs);
   return true;
 }
 

@@ -145,8 +145,8 @@ export interface NodeState {
   readonly fencing: FencingState;
   /** Present while this node runs resources only under a lease, because the pair has a witness. */
   lease?: LeaseView | undefined;
-  /** While this node leaves: until when it waits for the peer to take its vote. */
-  cedingUntilUs?: Microseconds;
+  /** When this leaving node began to wait for the peer to take its vote. */
+  cedingSinceUs?: Microseconds;
   /** Present only in crm mode. */
   readonly crm?: CrmState;
   /** This machine's addresses. Absent until they have been read, and in journals of older releases. */

@@ -167,6 +167,21 @@ describe.each(['etcd', 'qnetd'] as const)('with %s', (kind) => {
       pair.expectReunion();
     });
 
+    it('the standby keeps serving if the active node shuts down on a slow disk while the witness is away', () => {
+      const pair = new Pair(kind, mode).witnessed().pass(15);
+      pair.active.disk.faults.slowness = 400;
+      pair.active.daemon!.requestStop();
+      expect(pair.pass(30).servers).toEqual(['node1']);
+      expect(pair.restart(pair.idle).pass(25).servers).toEqual(['node1']);
+    });
+
+    it('a broken disk does not prevent that shutdown', () => {
+      const pair = new Pair(kind, mode).witnessed().pass(15);
+      pair.active.disk.faults.fails = 1;
+      pair.active.daemon!.requestStop();
+      expect(pair.pass(25).active.daemon).toBeUndefined();
+    });
+
     it.each(['has shut down', 'has lost power'])('the survivor serves after each restart if its peer %s', (how) => {
       const pair = new Pair(kind, mode);
       if (how === 'has shut down') pair.stop(pair.idle).witnessed();
