@@ -37,12 +37,13 @@ describe.each(modes)('in %s mode', (mode) => {
       await site.settle();
       site.pair.shared.faults.clear();
       expect((await pairbeat(site.pair, 'node1', 'cleanup', 'nosuch')).code).not.toBe(0);
-      await site.settle();
+      // Both waits end within the 20 s pause before haresources mode retries, so only the cleanup can cause the start.
+      await site.pair.pass(5000);
       expect(site.nodesRunning('web')).toEqual([]);
       // In haresources mode each node keeps its own failures.
       for (const node of mode === 'crm' ? (['node1'] as const) : nodeNames)
         await site.pairbeat(`cleanup ${site.group}`, node);
-      await site.settle();
+      await site.pair.pass(5000);
       expect(site.nodesRunning('web')).toHaveLength(1);
       await site.pairbeat('check-health');
     }));
