@@ -58,6 +58,19 @@ it.each([...nodeNames, undefined])(
 );
 
 it('the status names the unmanaged resources that outlive the lease of the peer', () =>
+  withSite('crm', { witness: 'etcd', hasFencing: false, more: [primitive('other')] }, async (site) => {
+    // The resource that stays managed gives node2 a reason to take the vote.
+    await site.crm('resource maintenance service on');
+    await site.pair.pass(3000);
+    site.pair.witness.cutOff.add('node1');
+    await inTurn(split)(site);
+    await site.settle();
+    const { fencing } = JSON.parse((await pairbeat(site.pair, 'node2', 'status', '--json')).out);
+    expect(fencing.now).toMatch(/^The lease of node1 has ended.*data, web may still run there\.$/);
+    expect(site.nodesRunning('web')).toEqual(['node1']);
+  }));
+
+it('the status says that a node leaves the vote to a peer that may run everything unmanaged', () =>
   withSite('crm', { witness: 'etcd', hasFencing: false }, async (site) => {
     await site.crm('maintenance on');
     await site.pair.pass(3000);
@@ -65,7 +78,8 @@ it('the status names the unmanaged resources that outlive the lease of the peer'
     await inTurn(split)(site);
     await crm(site.pair, 'node2', ['maintenance', 'off']);
     await site.settle();
-    const { fencing } = JSON.parse((await pairbeat(site.pair, 'node2', 'status', '--json')).out);
-    expect(fencing.now).toMatch(/^The lease of node1 has ended.*data, web may still run there\.$/);
+    const { out } = await pairbeat(site.pair, 'node2', 'status');
+    expect(out).toContain("node2 leaves the witness's vote to node1, because the resources are in maintenance");
+    expect(out).toMatch(/these resources may still run there: data web\..*"pairbeat confirm-off node1 --yes"/);
     expect(site.nodesRunning('web')).toEqual(['node1']);
   }));
