@@ -770,7 +770,7 @@ const mutantsOfRules: readonly Mutant[] = [
   {
     name: "an earlier daemon's confirmation lets a node that starts alone fence",
     file: 'src/core/node/fencing/proof.ts',
-    find: '  if (!withoutGap) return;\n  fencing.peerSeen = true;',
+    find: '  if (!withoutGap) return;',
     replace: '  fencing.peerSeen = true;\n  if (!withoutGap) return;',
     test: 'test/unit/core/node/fencing/manual-confirmation.test.ts',
   },

@@ -74,8 +74,9 @@ export function adoptProof(state: NodeState, proof: FenceProof | undefined, with
   // This is set even if the proof is rejected, so that `recordProof` sees a difference and clears the file.
   fencing.recorded = recordOf(state, proof);
   if (!withoutGap) return;
-  // The peer counts as heard in this boot, so this daemon does not have to wait for it before it may fence.
-  fencing.peerSeen = true;
+  // The peer counts as heard in this boot, unless a device only found it off: that permits starts, but no fencing.
+  // The journal of an earlier release has no stored generation, and must replay as it ran.
+  fencing.peerSeen = proof.by !== 'device' || proof.peerGeneration !== 0 || fencing.storedPeerGeneration === undefined;
   // Moves the fence request to its phase `confirmed`. The event `operatorConfirmed` skips the attempts, whoever gave
   // the proof.
   for (const event of [{ type: 'operatorConfirmed' }, { type: 'recorded' }] as const)

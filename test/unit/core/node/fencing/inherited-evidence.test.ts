@@ -1,6 +1,7 @@
 /** Tests when a daemon must not start resources on what the previous daemon knew about the peer. */
 import { describe, expect, it } from 'vitest';
 import type { FencingSettings } from '../../../../../src/core/node/fencing/settings.ts';
+import { fencesUnheardPeer } from '../../../../../src/core/node/fencing/unheard-peer.ts';
 import { TwoNodes } from '../two-nodes.ts';
 import { fencing, lastProof, type Pair, pairWith } from './fenced-pair.ts';
 
@@ -99,4 +100,11 @@ describe.each(['has shut down', 'was confirmed off'] as const)('a node whose pee
     expect([...keys]).toEqual(['node2']);
     expect([restart(pair).states, ...keys]).toEqual(['stopped stopped | running running', 'node2']);
   });
+});
+
+it('gains no right to fence from a restart, if a device has only found the peer off', () => {
+  const pair = new TwoNodes({ fencing });
+  pair.power = () => 'off';
+  expect(ownStates(restart(pair.boot('node1').run(10_000)))).toBe('running running');
+  expect(fencesUnheardPeer(pair.members.node1.engine.node)).toBe(false);
 });
