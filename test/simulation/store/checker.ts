@@ -262,7 +262,10 @@ export class StoreChecker {
     // The facts in a corrupted file cannot be read, so there is no expectation.
     if (this.#rotted.size > 0) return;
     const peer = this.#world.peerOf(node);
-    const common = highestCommon(node.versions(), peer.versions());
+    // A failed attempt can leave its file behind. It names the winner as its parent, which makes no common history.
+    const current = node.state?.current?.entry.version;
+    const history = new Map([...node.versions()].filter(([, { entry }]) => !isAfter(entry.version, current)));
+    const common = highestCommon(history, peer.versions());
     const strengthOf = (side: StoreNode): readonly number[] => {
       const alone = [...side.versions().values()]
         .filter(({ entry, name }) => !isLostFile(name) && isAfter(entry.version, common))
