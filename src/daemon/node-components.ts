@@ -99,7 +99,7 @@ export class NodeComponents {
       alone: () => parts.engine.node.peer.presence !== 'up',
       log: parts.log,
     });
-    this.notifier = new Notifier({ ...parts, node: () => parts.engine.node });
+    this.notifier = new Notifier({ ...parts, node: () => parts.engine.node, changed: () => activity.noteChange() });
     this.checks = new Checks({
       ...parts,
       network: () => this.networkEvents.view(),

@@ -41,7 +41,10 @@ export function openControlSockets(
     self: engine.node.options.self,
     peer: engine.node.options.peer,
     hasClient: (name) => hasClient(engine.node, name),
-    retryRespawnPrograms: () => components.supervision.retry(),
+    retryRespawnPrograms: () => {
+      components.supervision.retry();
+      components.notifier.clearUnfinished();
+    },
     nowMs: () => Math.round(clock.nowUs() / 1000),
     msUntilKeepalive: () => (engine.transport.nextKeepaliveUs - clock.nowUs()) / 1000,
     parameters: () => configuration.parameters,

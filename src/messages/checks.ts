@@ -19,6 +19,12 @@ export const checkMessages: MessageTable = {
       'An agent host that still runs from an older release cannot run checks. Stop and start Pairbeat on {node} to replace it.',
   },
   'check-gives': { what: 'This node hands {group} over to {peer}, because {reason}.' },
+  'notify-unfinished': {
+    what: 'The notify script {script} did not finish for the state {state} of {name}: {cause}.',
+    meaning: 'Its work may be incomplete. The script is not run again, and nothing moves.',
+    advice:
+      'Complete its work by hand, then run "pairbeat cleanup" on that node. If it needs more time, raise timeout= on its line in pairbeat.conf.',
+  },
   'check-target-unknown': {
     what: 'pairbeat.conf names {name} in a check, priority or notify line, but the CIB has no such primitive or group outside a clone.',
     meaning: 'The line has no effect on it.',

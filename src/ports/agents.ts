@@ -101,6 +101,8 @@ export interface HookCall {
   readonly runAs?: { readonly user: string; readonly group?: string };
   /** The result is not logged, because the caller evaluates it. */
   readonly isQuiet?: true;
+  /** After this time the next hook of the queue starts, while this one continues. A host of an older release waits. */
+  readonly holdsQueueMs?: number;
 }
 
 export interface HookOutcome {

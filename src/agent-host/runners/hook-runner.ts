@@ -1,7 +1,7 @@
 /**
  * Runs hooks for the daemon: the administrator's scripts in `rc.d`, alert programs, checks and notify scripts. Hooks of one queue run in
  * sequence, in parallel with other queues and with agents, so a slow hook delays only its own queue. The result of a
- * hook is logged and reported to the daemon, which ignores it unless the hook is a check.
+ * hook is logged and reported to the daemon.
  *
  * It is part of the agent host, the separate process that runs external programs for the daemon.
  */
@@ -29,6 +29,8 @@ export interface HookRunner {
 export const hooksWaitingMax = 64;
 /** The limit for the queue of an alert recipient, which in crm mode gets several alerts for each resource at once. */
 export const alertsWaitingMax = 1024;
+/** The limit on hooks that continue after their queue has moved on. Any further one holds its queue until it ends. */
+const overlappingMax = 64;
 const idlePollMs = 20;
 
 interface WaitingHook {
@@ -43,12 +45,30 @@ export function createHookRunner(
   /** The waiting hooks of each queue. A queue is in the map only while one of its hooks is running. */
   const queues = new Map<string, WaitingHook[]>();
 
+  const overlapping = new Set<WaitingHook>();
+
+  /** Resolves when the next hook of the queue may start. */
+  const run = (hook: WaitingHook): Promise<void> =>
+    new Promise((release) => {
+      const { call, ended } = hook;
+      const overlap = (): void => {
+        if (overlapping.size >= overlappingMax) return;
+        overlapping.add(hook);
+        release();
+      };
+      const timer = call.holdsQueueMs === undefined ? undefined : setTimeout(overlap, call.holdsQueueMs);
+      void runHook(call, settings()).then((result) => {
+        clearTimeout(timer);
+        overlapping.delete(hook);
+        const outcome = outcomeOf(call, result);
+        if (call.isQuiet !== true) logOutcome(call, outcome, log);
+        release();
+        ended?.(outcome);
+      });
+    });
+
   const runQueue = async (name: string, waiting: WaitingHook[]): Promise<void> => {
-    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) {
-      const outcome = outcomeOf(next.call, await runHook(next.call, settings()));
-      if (next.call.isQuiet !== true) logOutcome(next.call, outcome, log);
-      next.ended?.(outcome);
-    }
+    for (let next = waiting.shift(); next !== undefined; next = waiting.shift()) await run(next);
     queues.delete(name);
   };
 

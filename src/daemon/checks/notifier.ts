@@ -1,6 +1,6 @@
 /**
  * Runs the scripts of the `notify` lines when a group changes its state on this node (docs/configure/checks.md). It only
- * observes the core. The agent host runs the scripts of one group in order, and their results affect nothing.
+ * observes the core. The agent host runs the scripts of one group in order, and their results move nothing.
  */
 import { readCheckReport } from '../../core/checks/report.ts';
 import { type Standing, standingOf } from '../../core/checks/standing.ts';
@@ -9,7 +9,7 @@ import { findGroup } from '../../core/node/groups/find-group.ts';
 import { isInTransition } from '../../core/node/ownership/ownership-state.ts';
 import { servedHere } from '../../core/node/ping/carrier-view.ts';
 import { type NodeState, stageOf } from '../../core/node/state.ts';
-import type { AgentHost } from '../../ports/agents.ts';
+import type { AgentHost, HookOutcome } from '../../ports/agents.ts';
 import type { Log } from '../../ports/log.ts';
 import type { DaemonAlarm } from '../daemon-alarms.ts';
 import { hookTimeoutMs } from '../hooks/hooks.ts';
@@ -22,6 +22,8 @@ export interface NotifierParts {
   readonly node: () => NodeState;
   readonly host: Pick<AgentHost, 'runHook'>;
   readonly log: Log;
+  /** Called when the end of a script has changed `alarms`. */
+  readonly changed?: () => void;
 }
 
 export class Notifier {
@@ -32,6 +34,8 @@ export class Notifier {
   /** The configuration from which `#watched` was derived. */
   #source: readonly unknown[] = [];
   #alarms: readonly DaemonAlarm[] = [];
+  /** The alarms about scripts whose last run was killed or did not begin, by `scriptKey`. */
+  readonly #unfinished = new Map<string, DaemonAlarm>();
   /** The groups that ran before this daemon did. Undefined while nothing is to be reported. */
   #adopted: Set<string> | undefined;
 
@@ -39,9 +43,14 @@ export class Notifier {
     this.#parts = parts;
   }
 
-  /** The names in pairbeat.conf that the CIB lacks. */
+  /** The names in pairbeat.conf that the CIB lacks, and the scripts that did not finish. */
   get alarms(): readonly DaemonAlarm[] {
-    return this.#alarms;
+    return [...this.#alarms, ...this.#unfinished.values()];
+  }
+
+  /** Handles `pairbeat cleanup`. */
+  clearUnfinished(): void {
+    this.#unfinished.clear();
   }
 
   /** Called once the node has booted. The previous daemon has already announced the `adopted` groups. */
@@ -72,6 +81,8 @@ export class Notifier {
     this.#watched = notifiedTargets(configuration);
     const names = new Set(this.#watched.map(({ target }) => target.name));
     for (const name of this.#states.keys()) if (!names.has(name)) this.#states.delete(name);
+    const scripts = new Set(this.#watched.flatMap(({ target, lines }) => lines.map((line) => scriptKey(target, line))));
+    for (const key of this.#unfinished.keys()) if (!scripts.has(key)) this.#unfinished.delete(key);
     this.#alarms = unknownNames(configuration).map((name) => {
       const raised = this.#alarms.find(({ problem }) => problem.fields['name'] === name);
       const problem = { code: 'check-target-unknown', fields: { name } };
@@ -109,14 +120,34 @@ export class Notifier {
   }
 
   #run(line: NotifyConfiguration, target: Target, state: NotifyState, priority: number): void {
-    const { program, hasArguments, type, name = target.name } = line;
+    const { program, hasArguments, type, name = target.name, timeoutMs = hookTimeoutMs } = line;
+    const ended = (outcome?: HookOutcome): void => outcome && this.#record(line, target, state, outcome);
     const reason = refusalOf(program);
-    if (reason !== undefined)
-      return this.#parts.log.write('warning', { code: 'hook-unsafe', fields: { hook: program.file, reason } });
+    if (reason !== undefined) {
+      this.#parts.log.write('warning', { code: 'hook-unsafe', fields: { hook: program.file, reason } });
+      return ended({ kind: 'unstarted', how: `it was not run, because ${reason}` });
+    }
     const args = [...program.args, ...(hasArguments ? [type, name, state.toUpperCase(), String(priority)] : [])];
-    this.#parts.host.runHook(callOf({ ...program, args }, `notify ${target.name}`, hookTimeoutMs));
+    const call = callOf({ ...program, args }, `notify ${target.name}`, timeoutMs);
+    // A `master` script that hangs must not keep the `backup` script waiting for a day.
+    this.#parts.host.runHook(timeoutMs > hookTimeoutMs ? { ...call, holdsQueueMs: hookTimeoutMs } : call, ended);
+  }
+
+  #record(line: NotifyConfiguration, target: Target, state: NotifyState, { kind, how, said }: HookOutcome): void {
+    const key = scriptKey(target, line);
+    // Only the text distinguishes a kill, also from the agent host of 1.0.0. Many scripts exit with an arbitrary code.
+    if (how.startsWith('exit code')) this.#unfinished.delete(key);
+    else {
+      const cause = kind === 'unstarted' && said !== undefined ? `${how}: ${said}` : how;
+      const fields = { script: line.program.file, name: target.name, state, cause };
+      this.#unfinished.set(key, { problem: { code: 'notify-unfinished', fields }, sinceUs: this.#parts.node().nowUs });
+    }
+    this.#parts.changed?.();
   }
 }
+
+const scriptKey = ({ name }: Target, { states, program }: NotifyConfiguration): string =>
+  JSON.stringify([name, states, program]);
 
 /** In crm mode the peer gives up the members of a group one by one, and the scripts wait for the last. */
 function isReclaimedSince(node: NodeState, { keys }: Target, sinceUs: number): boolean {

@@ -23,7 +23,7 @@ const checkOptions = [
   'interface',
   ...sharedOptions,
 ];
-const notifyOptions = ['name', 'type', 'arguments', ...sharedOptions];
+const notifyOptions = ['name', 'type', 'arguments', 'timeout', ...sharedOptions];
 const defaultIntervalMs = 2000;
 const defaultHoldMs = 5000;
 /** A shell would interpret such a word, whereas the program gets it as it stands. */
@@ -94,12 +94,14 @@ function parseNotify(context: ParserContext, parts: Parts): void {
   const name = options.text('name', /^.{1,128}$/, 'a name of at most 128 characters');
   const isGroup = options.text('type', /^(?:instance|group)$/i, 'INSTANCE or GROUP')?.toUpperCase() === 'GROUP';
   const hasArguments = options.boolean('arguments') ?? true;
+  const timeoutMs = options.timeMs('timeout', 100);
   const program = programOf(context, parts, options, notifyOptions);
   if (program === undefined) return;
   const named = name === undefined ? {} : { name };
+  const limited = timeoutMs === undefined ? {} : { timeoutMs };
   result.notifications.push({
     ...scope,
-    value: { states, program, hasArguments, type: isGroup ? 'GROUP' : 'INSTANCE', ...named },
+    value: { states, program, hasArguments, type: isGroup ? 'GROUP' : 'INSTANCE', ...named, ...limited },
   });
 }
 

@@ -50,6 +50,8 @@ export interface NotifyConfiguration {
   readonly type: 'INSTANCE' | 'GROUP';
   /** Absent for the name of the group. */
   readonly name?: string;
+  /** Absent for the timeout of a hook. */
+  readonly timeoutMs?: number;
   readonly groups?: readonly string[];
 }
 
@@ -62,6 +64,8 @@ export interface Tracking {
 export const defaultPriority = 100;
 export const checksMax = 32;
 export const notificationsMax = 256;
+/** The longest `timeout` of a `notify` line: a day. */
+export const notifyTimeoutMaxMs = 86_400_000;
 
 /** Returns the lines with their defaults filled in. */
 export function trackingLines(tracking: Tracking | undefined, node: string): string[] {
@@ -93,11 +97,12 @@ function checkLine(check: CheckConfiguration): string {
   ].join(' ');
 }
 
-function notifyLine({ states, program, hasArguments, type, name, groups }: NotifyConfiguration): string {
+function notifyLine({ states, program, hasArguments, type, name, groups, timeoutMs }: NotifyConfiguration): string {
   return [
     `notify ${states.join(',')}`,
     ...forOption(groups),
     ...(name === undefined ? [] : [`name=${name}`]),
+    ...(timeoutMs === undefined ? [] : [`timeout=${time(timeoutMs)}`]),
     hasArguments ? `type=${type}` : 'arguments=no',
     programText(program),
   ].join(' ');

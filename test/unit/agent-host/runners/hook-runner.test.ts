@@ -82,3 +82,12 @@ it('calls back when a hook has ended, even if it failed or was dropped', async (
   runner.submit(call(join(directory, 'missing')), () => void ended.push('missing'));
   await soon(() => expect(ended).toEqual(['fails', 'missing']));
 });
+
+it('starts the next hook alongside one that has held the queue for its time', async () => {
+  const flag = join(directory, 'flag');
+  const file = hook('long', `until test -e ${flag}; do sleep 0.05; done`);
+  const call = { file, args: [], environment: {}, timeoutMs: 60_000, holdsQueueMs: 10 };
+  const outcome = new Promise((ended) => runner.submit(call, ended));
+  submit(hook('next', `touch ${flag}`));
+  expect(await outcome).toMatchObject({ kind: 'succeeded' });
+});

@@ -3,6 +3,7 @@ import { expect, it } from 'vitest';
 import type { CheckState } from '../../../../src/core/checks/report.ts';
 import { type NotifyConfiguration, notifyStates } from '../../../../src/core/config/runtime/checks.ts';
 import { Notifier } from '../../../../src/daemon/checks/notifier.ts';
+import type { HookCall, HookOutcome } from '../../../../src/ports/agents.ts';
 import { published } from '../../core/checks/attributes.ts';
 import { TwoNodes } from '../../core/node/two-nodes.ts';
 
@@ -19,10 +20,16 @@ function watching(more: Partial<NotifyConfiguration> = {}, adopted: readonly str
     ...more,
   };
   const calls: string[] = [];
+  const runs: { call: HookCall; ended: ((outcome?: HookOutcome) => void) | undefined }[] = [];
   const notifier = new Notifier({
     configuration: { groups: node.options.groups, tracking: { checks: [], priorities: [], notifications: [line] } },
     node: () => node,
-    host: { runHook: ({ args }) => void calls.push(args.join(' ')) },
+    host: {
+      runHook: (call, ended) => {
+        calls.push(call.args.join(' '));
+        runs.push({ call, ended });
+      },
+    },
     log: { write: (_, { code }) => void calls.push(code) },
   });
   notifier.begin(adopted);
@@ -35,7 +42,7 @@ function watching(more: Partial<NotifyConfiguration> = {}, adopted: readonly str
     }
   };
   for (const [name, value] of Object.entries(published())) pair.command('node2', { verb: 'attribute', name, value });
-  return { pair, notifier, calls, check };
+  return { pair, notifier, calls, runs, check };
 }
 
 it("announces each state once, with keepalived's arguments after the script's own", () => {
@@ -79,4 +86,28 @@ it.each([
   check('passing');
   check('passing');
   expect(calls).toEqual(Array(times).fill('own INSTANCE vip MASTER 100'));
+});
+
+it('gives a script the timeout of its line, but lets it delay the next one only for a minute', () => {
+  const { runs, check } = watching({ timeoutMs: 300_000 });
+  check('passing');
+  expect(runs).toMatchObject([{ call: { timeoutMs: 300_000, holdsQueueMs: 60_000 } }]);
+});
+
+it('raises an alarm for a killed script, until the script next finishes', () => {
+  const { notifier, runs, check } = watching();
+  check('passing');
+  runs[0]?.ended?.({ kind: 'failed', how: 'timed out after 60000 ms and was killed' });
+  check('failing');
+  expect(notifier.alarms).toMatchObject([{ problem: { code: 'notify-unfinished', fields: { state: 'master' } } }]);
+  runs[1]?.ended?.({ kind: 'failed', how: 'exit code 1' });
+  expect(notifier.alarms).toEqual([]);
+});
+
+it('raises an alarm for a script that may not run, until a cleanup', () => {
+  const { notifier, check } = watching({ program: { file: '/no/such/script', args: [] } });
+  check('passing');
+  expect(notifier.alarms).toMatchObject([{ problem: { code: 'notify-unfinished' } }]);
+  notifier.clearUnfinished();
+  expect(notifier.alarms).toEqual([]);
 });

@@ -55,6 +55,7 @@ it.each([
   ['priority 10.0.0.50 150', 'arguments-missing'],
   ['priority 10.0.0.50 node1=256', 'check-option-value'],
   ['notify /bin/true', 'notify-states'],
+  ['notify all timeout=0 /bin/true', 'check-option-value'],
 ])('reports case %#', (text, code) => {
   expect(findingsOf(text).map((finding) => finding.code)).toEqual([code]);
 });
