@@ -7,9 +7,10 @@
  */
 
 import { ask } from '../client/connection.ts';
+import { parseMilliseconds } from '../core/base/duration.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import type { Cib, NodeState } from '../core/cib/model.ts';
-import { infinity, parseScore, printScore } from '../core/cib/values.ts';
+import { infinity, parseDurationMs, parseScore, printScore } from '../core/cib/values.ts';
 import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-state.ts';
 import { withAttributeChanges } from './attributes.ts';
 import type { CibNode } from './nodes.ts';
@@ -146,4 +147,13 @@ export function withFailCount(cib: Cib, resource: string, node: CibNode, count: 
   const location = { scope: 'status', nodeId: node.id } as const;
   const change = { location, name: `fail-count-${resource}`, value: printScore(count) };
   return withAttributeChanges(withoutFailures(cib, { resource, node }), [change]);
+}
+
+/**
+ * Parses the interval by which a command selects an operation. Every spelling of the CIB is valid. The CIB drops a
+ * fraction, so `1.5s` selects 1500 ms, or 1000 ms if only that operation has failed.
+ */
+export function selectedIntervalMs(text = '0', hasFailed?: (intervalMs: number) => boolean): number | undefined {
+  const readings = [parseMilliseconds(text), parseDurationMs(text)].filter((ms) => ms !== undefined);
+  return readings.find((ms) => hasFailed?.(ms)) ?? readings[0];
 }

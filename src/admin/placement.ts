@@ -6,6 +6,7 @@
  * The file also parses the lifetime of a move or ban. The functions return a changed CIB, which the caller commits.
  */
 
+import { parseMilliseconds } from '../core/base/duration.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import { parseDateS } from '../core/cib/dates.ts';
 import { removeById } from '../core/cib/edit.ts';
@@ -179,14 +180,6 @@ function locationConstraint(
   return { ...common, rules: [{ kind: 'rule', id: ids.rule, score, booleanOp: 'and', expressions }] };
 }
 
-const lifetimeUnits: readonly (readonly [spellings: RegExp, milliseconds: number])[] = [
-  [/^(ms|msec)$/i, 1],
-  [/^(|s|secs?|seconds?)$/i, 1000],
-  [/^(m|mins?|minutes?)$/i, 60_000],
-  [/^(h|hrs?|hours?)$/i, 3_600_000],
-  [/^(d|days?)$/i, 86_400_000],
-];
-
 /** A date in a rule has a four-digit year. */
 const latestExpiryMs = Date.UTC(9999, 11, 31);
 
@@ -196,15 +189,8 @@ const latestExpiryMs = Date.UTC(9999, 11, 31);
  * `1month` as a minute.
  */
 export function expiryOfLifetime(lifetime: string, nowMs: number): Result<Date> {
-  const lengthMs = lifetimeMs(lifetime.trim());
+  const lengthMs = /^\s*p/i.test(lifetime) ? parseDurationMs(lifetime) : parseMilliseconds(lifetime);
   if (lengthMs === undefined || lengthMs < 1000 || nowMs + lengthMs > latestExpiryMs)
     return failure('crm-lifetime-invalid', { lifetime });
   return success(new Date(nowMs + lengthMs));
-}
-
-function lifetimeMs(text: string): number | undefined {
-  if (/^p/i.test(text)) return parseDurationMs(text);
-  const [, amount, unit = ''] = /^(\d+(?:\.\d+)?)\s*([a-z]*)$/i.exec(text) ?? [];
-  const unitMs = lifetimeUnits.find(([spellings]) => spellings.test(unit))?.[1];
-  return amount === undefined || unitMs === undefined ? undefined : Number(amount) * unitMs;
 }

@@ -2,16 +2,18 @@
  * Parses and formats the times of `pairbeat timeline` and `pairbeat replay`, in the local time zone. A time is written
  * as `14:30`, as `2026-11-25 14:30:05`, or as an age such as `10m`.
  */
-import { failure, type Result, success } from '../../core/base/result.ts';
 
-const secondsOf: Readonly<Record<string, number>> = { s: 1, m: 60, min: 60, h: 3600, d: 86_400 };
+import { parseMilliseconds } from '../../core/base/duration.ts';
+import { failure, type Result, success } from '../../core/base/result.ts';
 
 /**
  * Returns the time in seconds since 1970. A time of day means its most recent occurrence. Problem code: `when-unclear`.
  */
 export function parseTime(text: string, nowSeconds: number): Result<number> {
-  const ago = /^(\d+(?:\.\d+)?)\s*(s|min|m|h|d)(?:\s+ago)?$/.exec(text.trim());
-  if (ago !== null) return success(nowSeconds - Number(ago[1]) * (secondsOf[ago[2]!] ?? 1));
+  const age = text.trim().replace(/\sago$/, '');
+  // A number without a unit could also be an hour or a year.
+  const ageMs = /[a-z]/i.test(age) ? parseMilliseconds(age) : undefined;
+  if (ageMs !== undefined) return success(nowSeconds - ageMs / 1000);
   const time = /^(\d{1,2}):(\d{2})(?::(\d{2}(?:\.\d+)?))?$/.exec(text.trim());
   if (time !== null) {
     const day = new Date(nowSeconds * 1000);

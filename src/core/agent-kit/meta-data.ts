@@ -1,7 +1,7 @@
 /**
- * Parses the output of an OCF agent's `meta-data` action into its descriptions, parameters and actions. `pairbeat ra`
- * and `crm ra info` display the result, and configuration checks use it to find unknown or missing parameters.
+ * The description of an OCF agent that `pairbeat ra` displays and tests.
  */
+import { type DeclaredParameter, readMetadata } from './read-metadata.ts';
 
 export interface AgentMetaData {
   readonly name: string;
@@ -23,53 +23,20 @@ export interface MetaDataParameter {
   readonly about: string;
 }
 
-/**
- * Parses the meta-data, or returns `undefined` if the text has no `<resource-agent>` element. It uses patterns rather
- * than an XML parser, because many agents print descriptions that are not well-formed or that use DTD entities.
- */
+/** Returns `undefined` if the text has no whole `<resource-agent>` element. */
 export function parseMetaData(text: string): AgentMetaData | undefined {
-  const visible = text.replace(/<!--[\s\S]*?-->/g, '');
-  const root = /<resource-agent\b([^>]*)>([\s\S]*)<\/resource-agent>/.exec(visible);
-  if (root === null) return undefined;
-  const [, head = '', body = ''] = root;
-  const [before = '', list = ''] = body.split(/<parameters\b[^>]*>/);
+  const { root, attributes, shortdesc, longdesc, parameters, actions } = readMetadata(text);
+  if (root !== 'whole') return undefined;
   return {
-    name: attribute(head, 'name'),
-    summary: textIn(before, 'shortdesc') || textIn(body.split('</parameters>').at(-1) ?? '', 'shortdesc'),
-    description: textIn(before, 'longdesc'),
-    parameters: [...list.matchAll(/<parameter\b([^>]*)>([\s\S]*?)<\/parameter>/g)].map(([, tag = '', inside = '']) =>
-      parameterOf(tag, inside),
-    ),
-    actions: [...body.matchAll(/<action\b([^>]*)>/g)].map(([, tag = '']) => ({
-      name: attribute(tag, 'name'),
-      timeout: attribute(tag, 'timeout'),
-      interval: attribute(tag, 'interval'),
-    })),
+    name: attributes['name'] ?? '',
+    summary: shortdesc,
+    description: longdesc,
+    parameters: parameters.map(parameterOf),
+    actions: actions.map(({ name = '', timeout = '', interval = '' }) => ({ name, timeout, interval })),
   };
 }
 
-function parameterOf(tag: string, inside: string): MetaDataParameter {
-  const content = /<content\b([^>]*)>/.exec(inside)?.[1] ?? '';
-  const usual = attribute(content, 'default');
-  return {
-    name: attribute(tag, 'name'),
-    required: /^(1|true|yes)$/i.test(attribute(tag, 'required')),
-    type: attribute(content, 'type') || 'string',
-    ...(usual === '' ? {} : { usual }),
-    values: [...inside.matchAll(/<option\b([^>]*)>/g)].map(([, option = '']) => attribute(option, 'value')),
-    about: textIn(inside, 'longdesc') || textIn(inside, 'shortdesc'),
-  };
+function parameterOf({ name, required, content, values, shortdesc, longdesc }: DeclaredParameter): MetaDataParameter {
+  const { type, default: usual } = content;
+  return { name, required, type: type || 'string', ...(usual ? { usual } : {}), values, about: longdesc || shortdesc };
 }
-
-const textIn = (text: string, element: string): string =>
-  plain(new RegExp(`<${element}\\b[^>]*>([\\s\\S]*?)</${element}>`).exec(text)?.[1] ?? '');
-
-const attribute = (tag: string, name: string): string => {
-  const match = new RegExp(`\\b${name}\\s*=\\s*(?:"([^"]*)"|'([^']*)')`).exec(tag);
-  return plain(match?.[1] ?? match?.[2] ?? '');
-};
-
-const entities: Readonly<Record<string, string>> = { lt: '<', gt: '>', quot: '"', apos: "'", amp: '&' };
-
-const plain = (text: string): string =>
-  text.replace(/&(lt|gt|quot|apos|amp);/g, (_, name: string) => entities[name] ?? '').trim();

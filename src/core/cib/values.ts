@@ -4,6 +4,7 @@
  * The model keeps all values as strings, and the scheduler, validation and the commands parse them here. Each parser
  * returns undefined for a value that Pacemaker would not accept, and the caller chooses the default.
  */
+import { parseMilliseconds, splitDuration, unitMsByPrefix } from '../base/duration.ts';
 
 /** The highest score, which is written `INFINITY`. */
 export const infinity = 1_000_000;
@@ -51,17 +52,6 @@ export function parseInteger(text: string | undefined): number | undefined {
 }
 
 /**
- * The time units by prefix, as Pacemaker matches them: `s`, `sec` and `seconds` are the same. The first match counts.
- */
-const units: readonly (readonly [beginning: string, factorMs: number])[] = [
-  ['ms', 1],
-  ['us', 0.001],
-  ['s', 1000],
-  ['m', 60_000],
-  ['h', 3_600_000],
-];
-
-/**
  * Parses a duration into whole milliseconds. It is a number with the unit `us`, `ms`, `s` (the default), `min` or `h`,
  * or an ISO 8601 duration such as `PT30S`. A fraction in the number is ignored.
  */
@@ -82,28 +72,15 @@ const durationsMax = 500;
 
 function readDurationMs(text: string): number | undefined {
   const trimmed = text.trim();
-  if (/^p/i.test(trimmed)) return parseIsoDurationMs(trimmed);
-  const match = /^(\d+)[.\d]*\s*(.*)$/.exec(trimmed);
-  const unit = match?.[2]?.toLowerCase();
-  const factorMs = unit === '' ? 1000 : units.find(([prefix]) => unit?.startsWith(prefix))?.[1];
-  if (match === null || factorMs === undefined) return undefined;
-  const value = Math.trunc(Number(match[1]) * factorMs);
+  if (/^p/i.test(trimmed)) return parseMilliseconds(trimmed.replace(/([THM]\d+)\.\d*S$/i, '$1S'));
+  const { digits, unit } = splitDuration(trimmed);
+  const value = Math.trunc(Number.parseInt(digits, 10) * (unitMsByPrefix(unit.trimStart()) ?? Number.NaN));
   return Number.isSafeInteger(value) ? value : undefined;
 }
 
-const dayMs = 86_400_000;
-
-/** Parses an ISO 8601 duration. A year counts as 365 days and a month as 30, because an interval has no start date. */
-function parseIsoDurationMs(text: string): number | undefined {
-  const match = /^P(?:(\d+)Y)?(?:(\d+)M)?(?:(\d+)W)?(?:(\d+)D)?(T(?:(\d+)H)?(?:(\d+)M)?(?:(\d+)(?:\.\d*)?S)?)?$/i.exec(
-    text,
-  );
-  if (match === null || /[PT]$/i.test(text)) return undefined;
-  const [years, months, weeks, days, , hours, minutes, seconds] = match.slice(1).map((part) => Number(part ?? 0));
-  const wholeDays = years! * 365 + months! * 30 + weeks! * 7 + days!;
-  const value = wholeDays * dayMs + hours! * 3_600_000 + minutes! * 60_000 + seconds! * 1000;
-  return Number.isSafeInteger(value) ? value : undefined;
-}
+/** Returns whether two operations have the same interval, however it is spelled. */
+export const isSameInterval = (first = '0', second = '0'): boolean =>
+  (parseDurationMs(first) ?? first) === (parseDurationMs(second) ?? second);
 
 /** The roles of a resource, by their names in Pacemaker 2.1 and 3.0. */
 export type Role = 'Stopped' | 'Started' | 'Unpromoted' | 'Promoted';

@@ -14,6 +14,7 @@ import { execaSync } from 'execa';
 import type { BuiltInAgent } from '../../../resource-agents/context.ts';
 import { metaData } from '../../../resource-agents/meta-data.ts';
 import { agentOfProvider, builtInAgent } from '../../../resource-agents/registry.ts';
+import { isFlagSet, readMetadata } from '../../core/agent-kit/read-metadata.ts';
 import { parseDurationMs } from '../../core/cib/values.ts';
 import { findFenceProgram } from '../fencing/find-device.ts';
 import { findCalledAgent } from './script-lookup.ts';
@@ -123,30 +124,18 @@ function isUnknownUnit(unit: string): boolean {
   return refusedLoadState(stdout ?? '') !== undefined;
 }
 
-/**
- * Parses OCF metadata. It reads only the `parameter` and `action` tags and uses no XML parser, because the descriptions
- * between them are free text that is often not well-formed.
- */
+/** Returns undefined if the text has no `<resource-agent>` element. */
 export function parseAgentMetadata(text: string): AgentMetadata | undefined {
-  const uncommented = text.replace(/<!--[\s\S]*?-->/g, '');
-  if (!/<resource-agent\b/.test(uncommented)) return undefined;
-  const tags = (name: string): readonly Readonly<Record<string, string>>[] =>
-    [...uncommented.matchAll(new RegExp(`<${name}\\b([^>]*)>`, 'g'))].map(([, inside = '']) =>
-      Object.fromEntries(
-        [...inside.matchAll(/([\w-]+)\s*=\s*(?:"([^"]*)"|'([^']*)')/g)].map((pair) => [
-          pair[1]!,
-          pair[2] ?? pair[3] ?? '',
-        ]),
-      ),
-    );
+  const { root, parameters, actions } = readMetadata(text);
+  if (root === 'missing') return undefined;
   return {
-    parameters: tags('parameter').map(({ name = '', required = '', unique = '', reloadable = '' }) => ({
+    parameters: parameters.map(({ name, required, attributes: { unique, reloadable } }) => ({
       name,
-      required: isTrue(required),
-      ...(isTrue(unique) ? { unique: true } : {}),
-      ...(isTrue(reloadable) ? { reloadable: true } : {}),
+      required,
+      ...(isFlagSet(unique) ? { unique: true } : {}),
+      ...(isFlagSet(reloadable) ? { reloadable: true } : {}),
     })),
-    actions: tags('action').map(({ name = '', timeout = '0', interval }) => ({
+    actions: actions.map(({ name = '', timeout = '0', interval }) => ({
       name,
       timeout: inSeconds(timeout),
       ...(interval === undefined ? {} : { interval }),
@@ -154,8 +143,5 @@ export function parseAgentMetadata(text: string): AgentMetadata | undefined {
   };
 }
 
-const isTrue = (text: string): boolean => /^(1|true|yes)$/i.test(text);
-
 /** Converts a timeout to seconds with a unit. Old agents omit the unit. */
-const inSeconds = (text: string): string =>
-  /^\d+$/.test(text) ? `${text}s` : `${(parseDurationMs(text) ?? 0) / 1000}s`;
+const inSeconds = (text: string): string => `${(parseDurationMs(text) ?? 0) / 1000}s`;

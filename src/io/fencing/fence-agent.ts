@@ -16,6 +16,7 @@
  * A `FenceRun` runs the programs of one attempt under a common timeout, and kills them if it is cancelled.
  */
 import { setTimeout as delay } from 'node:timers/promises';
+import { isFlagSet, readMetadata } from '../../core/agent-kit/read-metadata.ts';
 import { nodeName } from '../../core/base/types.ts';
 import { type FenceDevice, hostCheckOf, outletsIn, plugOf } from '../../core/config/fencing/fence-device.ts';
 import { sbdAgentTimeoutMs, sbdDisksOf, usesSbd } from '../../core/config/fencing/sbd.ts';
@@ -320,20 +321,21 @@ async function capabilitiesOf(file: string, run: FenceRun): Promise<Capabilities
   const cached = capabilitiesCache.get(file);
   if (cached !== undefined) return cached;
   const end = await run.call({ file, args: [], input: 'action=metadata\n' });
-  const found = end.kind === 'exited' && end.exitCode === 0 ? readMetadata(end.output) : undefined;
+  const found = end.kind === 'exited' && end.exitCode === 0 ? capabilitiesIn(end.output) : undefined;
   if (found === undefined) return defaultCapabilities;
   if (capabilitiesCache.size < cacheSizeMax) capabilitiesCache.set(file, found);
   return found;
 }
 
-export function readMetadata(text: string): Capabilities | undefined {
-  const actions = new Set([...text.matchAll(/<action\b[^>]*\bname="([^"]+)"/g)].map((match) => match[1]!));
+export function capabilitiesIn(text: string): Capabilities | undefined {
+  const metadata = readMetadata(text);
+  const actions = new Set(metadata.actions.flatMap(({ name }) => name || []));
   if (actions.size === 0) return undefined;
-  const parameters = new Set([...text.matchAll(/<parameter\b[^>]*\bname="([^"]+)"/g)].map((match) => match[1]!));
+  const parameters = new Map(metadata.parameters.map((parameter) => [parameter.name, parameter]));
   // The fence-agents package prints `automatic="1"` for every agent that has the option `fabric_fencing`.
-  const on = /<action\b[^>]*\bname="on"[^>]*>/.exec(text)?.[0] ?? '';
-  const methodParameter = /<parameter\b[^>]*\bname="method"[^>]*>(.*?)<\/parameter>/s.exec(text)?.[1] ?? '';
-  const method = /<content\b[^>]*\bdefault="([^"]+)"/.exec(methodParameter)?.[1];
+  const on = metadata.actions.find(({ name }) => name === 'on') ?? {};
+  const tags = [metadata.attributes, ...metadata.actions, ...metadata.parameters.map(({ attributes }) => attributes)];
+  const method = parameters.get('method')?.content['default'] || undefined;
   return {
     actions,
     ...(method === undefined ? {} : { method }),
@@ -341,6 +343,6 @@ export function readMetadata(text: string): Capabilities | undefined {
     ...(parameters.has('lanplus') ? { isIpmi: true } : {}),
     plug: parameters.has('plug') ? 'plug' : parameters.has('port') ? 'port' : undefined,
     // These attributes of `on` ask for unfencing, which a running node needs only after it was cut off from a fabric.
-    fabric: /\b(automatic|on_target)="1"/.test(on) || /\bfabric_fencing="1"/.test(text),
+    fabric: [on['automatic'], on['on_target'], ...tags.map((tag) => tag['fabric_fencing'])].some(isFlagSet),
   };
 }

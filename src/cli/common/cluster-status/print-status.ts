@@ -11,6 +11,7 @@ import { lstatSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { readCluster } from '../../../admin/cluster-view.ts';
 import { ask } from '../../../client/connection.ts';
 import { statusInHaresourcesMode } from '../../../client/haresources-status.ts';
+import { parseMilliseconds } from '../../../core/base/duration.ts';
 import type { Result } from '../../../core/base/result.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
@@ -25,7 +26,6 @@ import {
   type CrmCommand,
   cannotCreateExitCode,
   pacemakerVersion,
-  parseMilliseconds,
   writeOutputFile,
 } from '../pacemaker/command.ts';
 import { element } from '../pacemaker/element.ts';

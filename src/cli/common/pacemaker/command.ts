@@ -9,6 +9,7 @@ import { CommitRetries } from '../../../admin/commit-retries.ts';
 import { openCib } from '../../../admin/open-cib.ts';
 import { selectedCibFile } from '../../../admin/shadows.ts';
 import type { CibSource } from '../../../client/cib-source.ts';
+import { parseMilliseconds } from '../../../core/base/duration.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
@@ -275,16 +276,4 @@ export function writeOutputFile(name: string, terminal: Terminal, write: () => v
     terminal.error(`${name}: Cannot create output file: ${(error as Error).message}\n`);
     return false;
   }
-}
-
-/**
- * Parses a number of seconds, or a number with a unit such as `500ms`. Returns undefined if the text is not a duration.
- */
-export function parseMilliseconds(text: string): number | undefined {
-  const match = /^(\d+(?:\.\d+)?)\s*(ms|msec|s|sec|m|min|h|hr)?$/.exec(text.trim().toLowerCase());
-  if (match === null) return undefined;
-  const unit = { ms: 1, msec: 1, s: 1000, sec: 1000, m: 60_000, min: 60_000, h: 3_600_000, hr: 3_600_000 }[
-    match[2] ?? 's'
-  ];
-  return Math.round(Number(match[1]) * (unit ?? 1000));
 }

@@ -14,7 +14,7 @@
  */
 
 import type { RawElement } from '../../../core/cib/model.ts';
-import { parseBoolean, parseRole } from '../../../core/cib/values.ts';
+import { isSameInterval, parseBoolean, parseRole } from '../../../core/cib/values.ts';
 import { type Cursor, type Remark, StatementError } from './cursor.ts';
 import { type Draft, idsInside, isResource, sectionOf } from './draft.ts';
 import { element, idOf, isId } from './elements.ts';
@@ -237,7 +237,7 @@ function addMonitor(draft: Draft, cursor: Cursor): undefined {
   const at = resource.children.findIndex(({ name }) => name === 'operations');
   const operations = resource.children[at];
   const isSame = ({ attributes }: RawElement): boolean =>
-    attributes['name'] === 'monitor' && attributes['interval'] === interval && attributes['role'] === role;
+    attributes['name'] === 'monitor' && isSameInterval(attributes['interval'], interval) && attributes['role'] === role;
   if (operations?.children.some(isSame))
     throw new StatementError(`${id} already has a monitor op with interval ${interval}`);
   const children =
@@ -311,7 +311,7 @@ function withOperation(
   const operations = object.children[at];
   const place = operations?.children.findIndex(
     ({ attributes }) =>
-      attributes['name'] === operation && (interval === undefined || attributes['interval'] === interval),
+      attributes['name'] === operation && (interval === undefined || isSameInterval(attributes['interval'], interval)),
   );
   const found = operations?.children[place ?? -1];
   const isOneOfSeveral =

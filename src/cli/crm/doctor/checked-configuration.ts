@@ -18,6 +18,7 @@ import type {
   Template,
 } from '../../../core/cib/model.ts';
 import { optionValue } from '../../../core/cib/options.ts';
+import { isSameInterval } from '../../../core/cib/values.ts';
 import type { AgentFacts } from '../configure/agents.ts';
 
 export type Values = Readonly<Record<string, string>>;
@@ -127,8 +128,9 @@ export const valuesOf = (sets: readonly NvSet[]): Values =>
 
 /** Returns the primitive's operations, and those of its template that it does not override. */
 function operationsOf({ operations }: Primitive, template: Template | undefined): readonly Operation[] {
-  const own = new Set(operations.map(({ name, interval = '0' }) => `${name} ${interval}`));
-  const more = template?.operations.filter(({ name, interval = '0' }) => !own.has(`${name} ${interval}`)) ?? [];
+  const isOverridden = ({ name, interval }: Operation): boolean =>
+    operations.some((own) => own.name === name && isSameInterval(own.interval, interval));
+  const more = template?.operations.filter((operation) => !isOverridden(operation)) ?? [];
   return [...operations, ...more];
 }
 

@@ -2,38 +2,29 @@
  * Turns the XML metadata of a resource agent into the page that `crm ra info` prints: its description, its parameters
  * and its advised timeouts. The layout is that of crmsh. `data` has the same content for `--json`.
  */
-import type { RawElement } from '../../../core/cib/model.ts';
+
+import { readMetadata } from '../../../core/agent-kit/read-metadata.ts';
 import { wrap } from '../../common/text.ts';
-import { readElement } from './lenient-xml.ts';
 
 export interface Manual {
   readonly data: object;
   readonly text: string;
 }
 
-const childNamed = ({ children }: RawElement, name: string): RawElement | undefined =>
-  children.find((child) => child.name === name);
+const inOneLine = (text: string): string => text.replace(/\s+/g, ' ');
 
-const textIn = (element: RawElement | undefined): string => (element?.text ?? '').replace(/\s+/g, ' ').trim();
-
-export function manualOf(metadata: string, agent: string): Manual {
-  const root = readElement(metadata);
-  const parameters = (root === undefined ? [] : (childNamed(root, 'parameters')?.children ?? [])).map((parameter) => {
-    const content = childNamed(parameter, 'content')?.attributes ?? {};
-    return {
-      name: parameter.attributes['name'] ?? '',
-      required: /^(1|true|yes)$/i.test(parameter.attributes['required'] ?? ''),
-      type: content['type'] ?? 'string',
-      ...(content['default'] === undefined || content['default'] === '' ? {} : { default: content['default'] }),
-      short: textIn(childNamed(parameter, 'shortdesc')),
-      long: textIn(childNamed(parameter, 'longdesc')),
-    };
-  });
-  const actions = (root === undefined ? [] : (childNamed(root, 'actions')?.children ?? [])).map(
-    ({ attributes }) => attributes,
-  );
-  const short = root === undefined ? '' : textIn(childNamed(root, 'shortdesc'));
-  const long = root === undefined ? '' : textIn(childNamed(root, 'longdesc'));
+export function manualOf(xml: string, agent: string): Manual {
+  const metadata = readMetadata(xml);
+  const parameters = metadata.parameters.map(({ name, required, content, shortdesc, longdesc }) => ({
+    name,
+    required,
+    type: content['type'] ?? 'string',
+    ...(content['default'] ? { default: content['default'] } : {}),
+    short: inOneLine(shortdesc),
+    long: inOneLine(longdesc),
+  }));
+  const { actions } = metadata;
+  const [short, long] = [inOneLine(metadata.shortdesc), inOneLine(metadata.longdesc)];
   const parameterTexts = parameters.map(
     ({ name, required, type, default: defaultValue, short: title, long: description }) => {
       const details = [type, ...(defaultValue === undefined ? [] : [`[${defaultValue}]`])].join(', ');

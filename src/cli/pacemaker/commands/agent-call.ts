@@ -7,12 +7,13 @@
 import { spawnSync } from 'node:child_process';
 import type { ClusterView } from '../../../admin/cluster-view.ts';
 import { withoutInstanceNumber } from '../../../admin/resources.ts';
+import { parseMilliseconds } from '../../../core/base/duration.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { type Clone, type Primitive, promoted, type Resource } from '../../../core/scheduler/model.ts';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
 import { directoriesFrom } from '../../../protocol/directories.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { type Call, featureSet, parseMilliseconds } from '../../common/pacemaker/command.ts';
+import { type Call, featureSet } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import type { InstalledAgents } from '../../common/terminal.ts';
 import { usageError } from './argument-checks.ts';

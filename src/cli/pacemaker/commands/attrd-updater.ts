@@ -6,16 +6,11 @@
 
 import { ask } from '../../../client/connection.ts';
 import { readPublishedAttributes } from '../../../client/published-attributes.ts';
+import { parseMilliseconds } from '../../../core/base/duration.ts';
 import { checkAttributeCharacters } from '../../../core/cib/characters.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { VerbArguments } from '../../../protocol/schemas.ts';
-import {
-  type Call,
-  type CrmCommand,
-  duration,
-  parseMilliseconds,
-  withoutEffect,
-} from '../../common/pacemaker/command.ts';
+import { type Call, type CrmCommand, duration, withoutEffect } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
 
 const changes = ['update', 'update-both', 'update-delay', 'delete'];

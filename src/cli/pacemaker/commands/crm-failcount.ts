@@ -13,6 +13,7 @@ import {
   readFailCount,
   requestCleanup,
   requestFailCount,
+  selectedIntervalMs,
   withFailCount,
   withoutFailures,
 } from '../../../admin/failures.ts';
@@ -21,7 +22,7 @@ import { resourcesNamed, withoutInstanceNumber } from '../../../admin/resources.
 import { printScore } from '../../../core/cib/values.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { OptionTable } from '../../common/options.ts';
-import { type Call, type CrmCommand, parseMilliseconds } from '../../common/pacemaker/command.ts';
+import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
 import { commitEditedCib } from '../../common/pacemaker/commit.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import { exclusiveOptions, repeatedOption } from './argument-checks.ts';
@@ -79,7 +80,7 @@ function mistakeIn(call: Call): string | undefined {
   if (!options.has('query', 'update', 'delete')) return 'must specify a command';
   if (count !== undefined && parseFailCount(count) === undefined)
     return `"${count}" is not a fail count. Give a number or INFINITY`;
-  if (interval !== undefined && parseMilliseconds(interval) === undefined)
+  if (interval !== undefined && selectedIntervalMs(interval) === undefined)
     return `"${interval}" is not an interval. Give a time such as 10s`;
   if (interval !== undefined && !options.has('operation')) return '--interval requires --operation';
   return (
@@ -90,7 +91,9 @@ function mistakeIn(call: Call): string | undefined {
 
 function printFailCount(call: Call, { cib }: OpenTree, resource: string, node: CibNode): number {
   const { options } = call;
-  const intervalMs = parseMilliseconds(options.get('interval') ?? '0');
+  const hasFailed = (ms: number): boolean =>
+    readFailCount(cib, resource, node, `${options.get('operation')}_${ms}`) > 0;
+  const intervalMs = selectedIntervalMs(options.get('interval'), hasFailed);
   const operation = options.has('operation') ? `${options.get('operation')}_${intervalMs}` : undefined;
   const name = operation === undefined ? `fail-count-${resource}` : `fail-count-${resource}#${operation}`;
   const value = printScore(readFailCount(cib, resource, node, operation));

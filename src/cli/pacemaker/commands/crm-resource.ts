@@ -7,9 +7,11 @@
  * `view` is the status as `crm_mon` shows it.
  */
 import { type ClusterView, findResource, readCluster } from '../../../admin/cluster-view.ts';
+import { selectedIntervalMs } from '../../../admin/failures.ts';
 import { findNode } from '../../../admin/nodes.ts';
+import { parseMilliseconds } from '../../../core/base/duration.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { type Call, type CrmCommand, parseMilliseconds } from '../../common/pacemaker/command.ts';
+import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
 import { type AgentOption, callAgent, mistakeInOptions, validateNamedAgent } from './agent-call.ts';
 import { exclusiveOptions, repeatedOption, usageError } from './argument-checks.ts';
 import { printAgentInformation } from './resource-agents.ts';
@@ -186,7 +188,7 @@ function mistakeIn(call: Call, taskName: string, task: Task): string | undefined
   const timeout = options.get('timeout');
   if (timeout !== undefined && parseMilliseconds(timeout) === undefined)
     return `"${timeout}" is not a timeout. Give a number of seconds, or a time such as 2min`;
-  if (parseMilliseconds(options.get('interval') ?? '0') === undefined)
+  if (selectedIntervalMs(options.get('interval')) === undefined)
     return `"${options.get('interval')}" is not an interval. Give a number of seconds, or a time such as 2min`;
   if (options.has('expired') && taskName !== 'clear') return '--expired requires --clear or -U';
   const [unused] = unusedModifiers(call, task);

@@ -3,10 +3,11 @@
  * wording, in which the coordinator is the "Designated Controller" (DC).
  */
 import { readTree } from '../../../admin/cib-session.ts';
+import { parseMilliseconds } from '../../../core/base/duration.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { oneOf } from '../../common/options.ts';
-import { type Call, type CrmCommand, duration, parseMilliseconds } from '../../common/pacemaker/command.ts';
+import { type Call, type CrmCommand, duration } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import { isHeardAgain, isMember, statusOf } from './membership.ts';
 

@@ -3,6 +3,7 @@
  * switches no power. pcs calls it before it creates or changes a fence device, and reads the XML output.
  */
 import { execa } from 'execa';
+import { readMetadata } from '../../../core/agent-kit/read-metadata.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
@@ -32,8 +33,8 @@ export async function validateFenceAgent(call: Call, timeoutMs: number): Promise
     printResult(call, agent, { code: 2, stdout: '', stderr: `Agent ${agent} not found` });
     return exitCodes['no-such-object'];
   }
-  const metadata = installed.metadata('stonith', '', agent) ?? '';
-  const declares = (name: string): boolean => new RegExp(`<parameter\\s[^>]*\\bname=["']${name}["']`).test(metadata);
+  const { parameters } = readMetadata(installed.metadata('stonith', '', agent) ?? '');
+  const declares = (name: string): boolean => parameters.some((parameter) => parameter.name === name);
   const given = new Map(pairs.map(([name, value]) => [name.trim(), value]));
   const targetParameter = given.get('pcmk_host_argument') ?? ['plug', 'port'].find(declares) ?? 'none';
   if (targetParameter !== 'none' && ![targetParameter, 'plug', 'port'].some((name) => given.has(name)))

@@ -3,6 +3,7 @@
  * and reads only the exit code.
  */
 import { utcOffsetS } from '../../../admin/preview/time-zone.ts';
+import { type IsoDuration, parseIsoDuration } from '../../../core/base/duration.ts';
 import { parseDateS, partsOfDate } from '../../../core/cib/dates.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
@@ -81,23 +82,12 @@ function parseExistingDateS(text = ''): number | undefined {
   return hour > 24 || minute > 59 || second > 60 ? undefined : parseDateS(text, utcOffsetS);
 }
 
-interface Duration {
-  readonly years: number;
-  readonly months: number;
-  readonly days: number;
-  readonly seconds: number;
-}
-
-function parseDuration(text: string): Duration | undefined {
-  const parts = (units: string): string => [...units].map((unit) => `(?:(-?\\d{1,9})${unit})?`).join('');
-  const match = new RegExp(`^P${parts('YMWD')}(?:T${parts('HMS')})?$`).exec(text);
-  if (match === null || !/\d/.test(text)) return undefined;
-  const at = (index: number): number => Number(match[index] ?? 0);
-  return { years: at(1), months: at(2), days: at(3) * 7 + at(4), seconds: at(5) * 3600 + at(6) * 60 + at(7) };
-}
+/** Dates are printed in whole seconds, and a field has at most nine digits. */
+const parseDuration = (text: string): IsoDuration | undefined =>
+  /\.|\d{10}/.test(text) ? undefined : parseIsoDuration(text);
 
 /** A day that the resulting month does not have becomes its last day. */
-function addDuration(atS: number, { years, months, days, seconds }: Duration): number {
+function addDuration(atS: number, { years, months, days, seconds }: IsoDuration): number {
   const start = new Date(atS * 1000);
   const [year, month] = [start.getUTCFullYear() + years, start.getUTCMonth() + months];
   const movedMs = start.setUTCFullYear(year, month, Math.min(start.getUTCDate(), daysInMonth(year, month + 1)));
@@ -111,7 +101,7 @@ const counted = (amounts: Readonly<Record<string, number>>): string =>
     .map(([unit, amount]) => `${amount} ${unit}${amount === 1 ? '' : 's'}`)
     .join(' ');
 
-function formatDuration({ years, months, days, seconds }: Duration): string {
+function formatDuration({ years, months, days, seconds }: IsoDuration): string {
   const clock = { hour: Math.trunc(seconds / 3600), minute: Math.trunc(seconds / 60) % 60, second: seconds % 60 };
   const total = counted({ year: years, month: months, day: days, second: seconds }) || '0 seconds';
   return Math.abs(seconds) < 60 ? total : `${total} (${counted(clock)})`;

@@ -4,10 +4,10 @@
  * other operations have failed, and otherwise names the other failures that it clears.
  */
 import type { ClusterView } from '../../../admin/cluster-view.ts';
-import { failedOperations } from '../../../admin/failures.ts';
+import { failedOperations, selectedIntervalMs } from '../../../admin/failures.ts';
 import { findNode } from '../../../admin/nodes.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { type Call, parseMilliseconds } from '../../common/pacemaker/command.ts';
+import type { Call } from '../../common/pacemaker/command.ts';
 import { cleanUpFailures } from './crm-failcount.ts';
 import { requestedNode } from './resource-placement.ts';
 
@@ -23,8 +23,11 @@ export async function runCleanup(
   const node = requestedNode(call, cluster);
   const selection = { resource: id, node: node === undefined ? undefined : findNode(cluster.tree.cib, node) };
   if (options.has('operation') && !reprobe) {
-    const wanted = `${options.get('operation')}_${parseMilliseconds(options.get('interval') ?? '0')}`;
     const failures = failedOperations(cluster.tree.cib, selection);
+    const keyOf = (intervalMs?: number): string => `${options.get('operation')}_${intervalMs}`;
+    const hasFailed = (intervalMs: number): boolean =>
+      failures.some(({ operation }) => operation === keyOf(intervalMs));
+    const wanted = keyOf(selectedIntervalMs(options.get('interval'), hasFailed));
     const others = failures.filter(({ operation }) => operation !== wanted);
     if (others.length === failures.length && failures.length > 0) {
       call.warn(`nothing was cleaned up, because only other operations than ${wanted} have failed`);

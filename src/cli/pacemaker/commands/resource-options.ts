@@ -24,6 +24,7 @@ import {
   setOption,
 } from '../../../admin/resource-options.ts';
 import { parentsOf, withoutInstanceNumber } from '../../../admin/resources.ts';
+import { type DeclaredParameter, readMetadata } from '../../../core/agent-kit/read-metadata.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
 import { parseCib, printCib } from '../../../core/cib/xml.ts';
@@ -149,20 +150,12 @@ async function warnOfUnknownParameter(call: Call, cluster: ClusterView, { owner,
     );
 }
 
-interface DeclaredParameter {
-  readonly name: string | undefined;
-  readonly isRequired: boolean;
-}
-
 /** Returns the parameters in the metadata of a primitive's OCF agent. It returns none if the agent cannot be asked. */
 async function declaredParameters(call: Call, cluster: ClusterView, id: string): Promise<readonly DeclaredParameter[]> {
   const { class: agentClass, provider = '', type = '' } = resourceElement(cluster, id)?.attributes ?? {};
   if (agentClass !== 'ocf') return [];
   const metadata = (await call.terminal.agents?.())?.metadata(agentClass, provider, type) ?? '';
-  return [...metadata.matchAll(/<parameter\s[^>]*/g)].map(([tag]) => ({
-    name: /\bname=["']([^"']+)/.exec(tag)?.[1],
-    isRequired: /\brequired=["'](1|true)["']/.test(tag),
-  }));
+  return readMetadata(metadata).parameters;
 }
 
 /** Returns whether the agent requires a parameter that the resource does not have in `changed`. */
@@ -175,7 +168,7 @@ async function lacksRequiredParameter(
   // `inheritsParameter` is true if the value may still come from a template, a parent or a set with a rule.
   if (address.kind !== 'params' || inheritsParameter(changed, address)) return false;
   const declared = await declaredParameters(call, cluster, address.owner);
-  return declared.some(({ name, isRequired }) => name === address.name && isRequired);
+  return declared.some(({ name, required }) => name === address.name && required);
 }
 
 export async function runDeleteParameter(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {

@@ -8,8 +8,9 @@ import { pendingWorkOf, previewCluster } from '../../../admin/preview/preview.ts
 import { locationsOf } from '../../../admin/resource-locations.ts';
 import { withoutInstanceNumber } from '../../../admin/resources.ts';
 import { type RestartSteps, restartResources } from '../../../admin/restart.ts';
+import { parseMilliseconds } from '../../../core/base/duration.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { type Call, parseMilliseconds } from '../../common/pacemaker/command.ts';
+import type { Call } from '../../common/pacemaker/command.ts';
 import { pause } from '../../common/pause.ts';
 import { onTermination } from '../../common/termination.ts';
 import { usageError } from './argument-checks.ts';

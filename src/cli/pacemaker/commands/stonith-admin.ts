@@ -9,16 +9,11 @@
 
 import { readdirSync } from 'node:fs';
 import { ask } from '../../../client/connection.ts';
+import { parseMilliseconds } from '../../../core/base/duration.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { FenceAttemptReport, StatusReport } from '../../../protocol/status.ts';
-import {
-  type Call,
-  type CrmCommand,
-  duration,
-  parseMilliseconds,
-  withoutEffect,
-} from '../../common/pacemaker/command.ts';
+import { type Call, type CrmCommand, duration, withoutEffect } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
 import {
   clearFenceHistory,

@@ -2,13 +2,14 @@
  * Reads the `NAME=VALUE` options of a `check`, `priority` or `notify` line (check-line.ts). An unknown, repeated or
  * invalid option is reported as an error, and reading continues with its default.
  */
+
+import { parseMilliseconds } from '../../base/duration.ts';
 import type { Reporter } from '../findings.ts';
 import type { Word } from '../syntax/lexer.ts';
 import { nearestWord } from '../syntax/nearest.ts';
 import { readBoolean } from '../syntax/values.ts';
 
 const longestMs = 86_400_000;
-const msPerUnit: Readonly<Record<string, number>> = { ms: 1, '': 1000, s: 1000, m: 60_000, min: 60_000 };
 
 export const isOption = ({ text }: Word): boolean => /^[\w.-]+=/.test(text);
 
@@ -57,9 +58,8 @@ export class LineOptions {
   /** A number without a unit is in seconds. */
   timeMs(option: string, leastMs: number): number | undefined {
     return this.#read(option, `a time from ${leastMs}ms to a day, such as 2s or 500ms`, (text) => {
-      const [, amount, unit = ''] = /^(\d+(?:\.\d+)?)(ms|s|min|m)?$/.exec(text.toLowerCase()) ?? [];
-      const ms = Math.round(Number(amount) * msPerUnit[unit]!);
-      return ms >= leastMs && ms <= longestMs ? ms : undefined;
+      const ms = parseMilliseconds(text);
+      return ms !== undefined && ms >= leastMs && ms <= longestMs ? ms : undefined;
     });
   }
 

@@ -7,6 +7,7 @@
  * is malformed but Heartbeat accepts it, such as `10x` for 10.
  */
 
+import { parseMilliseconds } from '../../base/duration.ts';
 import { baudRates } from '../directives/links.ts';
 import type { Directive } from '../directives.ts';
 import type { Word } from '../syntax/lexer.ts';
@@ -133,16 +134,8 @@ export function readTimeValue(context: ParserContext, directive: Directive, word
 
 /** Converts a time in the syntax of other programs, such as `30s`, `2min` or `1h`, to the syntax of ha.cf. */
 function suggestTime(text: string): string {
-  const match = /^(\d{1,6}(?:\.\d{1,3})?)(s|sec|secs|seconds?|m|min|mins|minutes?|h|hours?|milliseconds?)$/i.exec(text);
-  if (match === null) return '';
-  const unit = match[2]!.toLowerCase();
-  return printTime(Math.round(Number(match[1]) * millisecondsPerUnit(unit)));
-}
-
-function millisecondsPerUnit(unit: string): number {
-  if (unit.startsWith('s')) return 1000;
-  if (unit.startsWith('milli')) return 1;
-  return unit.startsWith('m') ? 60_000 : 3_600_000;
+  const ms = parseMilliseconds(text);
+  return ms === undefined || ms > maxTimeMs ? '' : printTime(ms);
 }
 
 function readIntegerValue(context: ParserContext, directive: Directive, word: Word): number | undefined {

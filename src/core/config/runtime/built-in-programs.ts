@@ -6,7 +6,10 @@
  * ipfail moves the resources to the node that reaches more ping nodes. pingd publishes the number of reachable ping
  * nodes as a node attribute. dopd marks the peer's DRBD data as outdated when replication is interrupted.
  */
+
+import { parseMilliseconds } from '../../base/duration.ts';
 import type { BuiltInProgramConfiguration, PingdConfiguration } from '../configuration.ts';
+import { maxTimeMs } from '../syntax/values.ts';
 
 const builtIn: ReadonlySet<string> = new Set(['ipfail', 'pingd', 'dopd']);
 
@@ -132,21 +135,8 @@ function withOption(program: PingdConfiguration, option: string, value: string):
   }
 }
 
-const unitsMs: Readonly<Record<string, number>> = {
-  '': 1000,
-  s: 1000,
-  sec: 1000,
-  ms: 1,
-  msec: 1,
-  m: 60_000,
-  min: 60_000,
-  h: 3_600_000,
-};
-
 /** Parses a time in Pacemaker's syntax (`5`, `5s`, `500ms`, `2min`), which differs from that of ha.cf. */
 function readInterval(text: string): number | undefined {
-  const match = /^(\d{1,9})([a-z]*)$/.exec(text);
-  const unit = match !== null && Object.hasOwn(unitsMs, match[2]!) ? unitsMs[match[2]!] : undefined;
-  // The limit is the longest delay that a Node.js timer accepts.
-  return match === null || unit === undefined ? undefined : Math.min(Number(match[1]) * unit, 2_147_483_647);
+  const ms = parseMilliseconds(text);
+  return ms === undefined ? undefined : Math.min(ms, maxTimeMs);
 }

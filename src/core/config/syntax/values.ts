@@ -3,6 +3,7 @@
  * Heartbeat 3.0.6 was observed to accept (`test/unit/core/config/heartbeat-verdicts.json`). Where Heartbeat accepts a
  * malformed value, such as `10x` for 10, it is read the same way and marked `isIrregular`, so that the caller can warn.
  */
+import { splitDuration, unitMsByPrefix } from '../../base/duration.ts';
 
 export type Reading<Value> =
   | { readonly ok: true; readonly value: Value; readonly isIrregular: boolean }
@@ -16,12 +17,9 @@ export const maxTimeMs = 2_147_483_647;
  * result is rounded to milliseconds, halves up. `1s`, `2min`, `1e1`, signs and hexadecimal numbers are invalid.
  */
 export function readTime(text: string): Reading<number> {
-  const match = /^([0-9.]+)(.*)$/.exec(text);
-  if (match === null) return { ok: false, reason: 'syntax' };
-  const digits = match[1]!;
-  const unit = match[2]!.toLowerCase();
-  const factor = millisecondsPerUnit(unit);
-  if (factor === undefined) return { ok: false, reason: 'syntax' };
+  const { digits, unit } = splitDuration(text);
+  const factor = /^($|ms|us)/.test(unit) ? unitMsByPrefix(unit) : undefined;
+  if (digits === '' || factor === undefined) return { ok: false, reason: 'syntax' };
   // A second dot ends the number, as in C's atof.
   const number = /^(\d*)(?:\.(\d*))?/.exec(digits)!;
   const amount = Number(`${number[1] || '0'}.${number[2] || '0'}`);
@@ -29,12 +27,6 @@ export function readTime(text: string): Reading<number> {
   if (!(milliseconds <= maxTimeMs)) return { ok: false, reason: 'range' };
   const wellFormed = /^\d+(\.\d+)?$/.test(digits) && ['', 'ms', 'msec', 'us', 'usec'].includes(unit);
   return { ok: true, value: milliseconds, isIrregular: !wellFormed };
-}
-
-function millisecondsPerUnit(unit: string): number | undefined {
-  if (unit === '') return 1000;
-  if (unit.startsWith('ms')) return 1;
-  return unit.startsWith('us') ? 0.001 : undefined;
 }
 
 /** Returns a time in the syntax of ha.cf: whole seconds if possible, and otherwise milliseconds. */

@@ -3,7 +3,7 @@
  * gets.
  */
 import { afterEach, beforeEach, describe, expect, test } from 'vitest';
-import { readMetadata } from '../../../../src/io/fencing/fence-agent.ts';
+import { capabilitiesIn } from '../../../../src/io/fencing/fence-agent.ts';
 import { soon } from '../../../support/soon.ts';
 import { agentHead, type FenceBench, openFenceBench, target } from './bench.ts';
 
@@ -258,8 +258,8 @@ describe('probing a fence agent', () => {
 });
 
 test('metadata', () => {
-  expect(readMetadata('no xml')).toBeUndefined();
-  expect(readMetadata('<action name="on" on_target="1" automatic="1"/><action name="off"/>')).toMatchObject({
+  expect(capabilitiesIn('no xml')).toBeUndefined();
+  expect(capabilitiesIn('<action name="on" on_target="1" automatic="1"/><action name="off"/>')).toMatchObject({
     plug: undefined,
     fabric: true,
   });
