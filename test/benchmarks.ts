@@ -16,6 +16,7 @@ export const benchmarks: readonly Benchmark[] = [
   bench('shares', 'The losses and the balance of a CLUSTERIP address', 'namespaces'),
   { ...bench('scheduler', 'A decision about up to 5,000 resources', 'crm_simulate'), aliases: ['bench:policy'] },
   bench('size', 'The growth of the commands with the configuration', 'crm_simulate'),
+  bench('limits', 'The refusal of input beyond each limit, with a heap of 256 MB'),
   bench('resources', 'The start and the memory of a pair with many resources', 'namespaces', 'agents', 'witnesses'),
   bench('steps', 'The time for which one event blocks the daemon'),
   bench('witness-load', 'One etcd with many pairs', 'witnesses'),

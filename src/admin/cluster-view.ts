@@ -6,6 +6,7 @@
 
 import type { CibSource } from '../client/cib-source.ts';
 import { type Result, success } from '../core/base/result.ts';
+import { checkLimits, fileLimits } from '../core/cib/limits/limits.ts';
 import { readClusterState } from '../core/scheduler/cluster-state/read-cluster-state.ts';
 import type { ClusterState } from '../core/scheduler/model.ts';
 import { type OpenTree, readTree } from './cib-session.ts';
@@ -23,6 +24,9 @@ export interface ClusterView {
 export async function readCluster(source: CibSource): Promise<Result<ClusterView>> {
   const tree = await readTree(source);
   if (!tree.ok) return tree;
+  // The status of a running cluster is always shown, because a repair needs it.
+  const limited = source.isLive ? undefined : checkLimits(tree.value.root, fileLimits);
+  if (limited?.ok === false) return limited;
   const clusterState = readClusterState(tree.value.cib, { nowS: Math.floor(Date.now() / 1000), utcOffsetS, md5 });
   // The scheduler needs `md5` to compare the digests of resource parameters.
   return success({ tree: tree.value, clusterState, view: statusView(clusterState) });

@@ -34,6 +34,27 @@ export const cibMessages: MessageTable = {
     meaning: 'The configuration was not loaded.',
     advice: 'This is far larger than the CIB of a two-node cluster. Check that you gave the right file.',
   },
+  'cib-over-limit': {
+    what: 'The cluster configuration exceeds[, in {id},] the limit of {limit} {measure}.',
+    meaning:
+      'New input beyond the limit is refused. A configuration that the cluster already has stays in use, and can be repaired.',
+    advice:
+      'Shorten or simplify that part. Put a long value into a file, and give the agent its path. The page "Limits and robustness" of the manual says how each limit is counted.',
+    values: {
+      measure: {
+        nesting: 'levels of nesting, because its references (id-ref) form a cycle or a long chain',
+        instances: 'instances of resources and fence devices, as clone-max gives them',
+        elements: 'elements, once its references, templates, clones, tags, sets and patterns are expanded',
+        added: 'elements that one commit of this user may add',
+        pattern: 'parts of a pattern, or has a back-reference or look-around in a complex pattern',
+        id: 'characters in an ID',
+        value: 'bytes for one value with its name',
+        environment: 'bytes for the parameters and meta attributes of one agent',
+        settings: 'characters for the parameters of all resources and the dependencies between them',
+        total: 'bytes for the parameters and meta attributes of all agents together',
+      },
+    },
+  },
   'cib-not-a-cib': {
     what: 'The root element of the file is <{found}>, but a cluster configuration has <cib> or <configuration>.',
     meaning: 'The configuration was not loaded.',

@@ -98,6 +98,14 @@ export const controlMessages = {
     meaning: 'The message was discarded, and the connection was closed.',
   },
   'frame-malformed': { what: 'A message on the control socket is not a line of JSON ({bytes} bytes).' },
+  'frame-too-complex': {
+    what: 'A message on the control socket has more than {limit}.',
+    meaning: 'The message was discarded, and the connection was closed.',
+  },
+  'request-refused': {
+    what: 'A request[ for {verb}] by {who} was refused with {reason}.',
+    meaning: 'Nothing was changed. At most 20 such refusals a minute are logged for each user.',
+  },
   'answer-too-large': {
     what: 'The answer would have {bytes} bytes, and the limit is {limit}.',
     advice: 'Request less data (a smaller --count).',

@@ -10,7 +10,8 @@
 import { mkdirSync, renameSync, rmSync, symlinkSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { failure, type Problem, type Result } from '../core/base/result.ts';
+import { exceededJsonLimit, requestJsonLimits } from '../core/base/json-limits.ts';
+import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import {
   admitClient,
   anonymousClient,
@@ -35,6 +36,10 @@ export type CibHandler = (request: CibQuestion, user: CibUser) => Promise<Result
 export interface CibServerOptions {
   /** Is called for a commit or confirmation that the `apiauth` rules refuse, so that it can be logged. */
   readonly refused?: (tool: string, user: CibUser, problem: Problem) => void;
+  /** Is called for any other request that is refused before it is handled. */
+  readonly turnedAway?: (uid: number | undefined, problem: Problem) => void;
+  /** Returns the size of the stored CIB. */
+  readonly cibBytes?: () => number;
   /** Only tests pass these two. */
   readonly identify?: (client: Socket) => ClientUser | undefined;
   readonly deadlineMs?: number;
@@ -47,15 +52,29 @@ const defaultDeadlineMs = 30_000;
 /** How long a client for which there is no place may take to read that. */
 const rejectionDeadlineMs = 1000;
 const newline = 0x0a;
+/** An operator sends the stored CIB back, escaped. This is the room for its status section and for the change. */
+export const operatorExtraBytes = 8 << 20;
+
+/** The memory for the requests of root, or for those of all other users together. */
+interface Room {
+  freeBytes: number;
+}
 
 export async function serveCib(
   runDir: string,
   access: ClientAccess,
   handle: CibHandler,
-  { refused, identify = credentialsOf, deadlineMs = defaultDeadlineMs }: CibServerOptions = {},
+  {
+    refused,
+    turnedAway,
+    cibBytes = () => 0,
+    identify = credentialsOf,
+    deadlineMs = defaultDeadlineMs,
+  }: CibServerOptions = {},
 ): Promise<Result<Server>> {
   const path = join(runDir, cibSocket.name);
   const counts = { root: 0, others: 0 };
+  const rooms = { root: { freeBytes: 2 * cibFrameBytesMax }, others: { freeBytes: cibFrameBytesMax } };
   // With `allowHalfOpen`, a client that closes its sending side after the request still gets the reply.
   const server = createServer({ allowHalfOpen: true }, (client) => {
     // A client that disconnects early must not crash the planner with an unhandled `error` event.
@@ -72,13 +91,22 @@ export async function serveCib(
     if (counts[kind] > 2 * clientsMax) return void client.destroy();
     if (counts[kind] > clientsMax)
       return finish(client, failure('too-many-clients', { limit: clientsMax }), rejectionDeadlineMs);
-    serve(client, deadlineMs, (request) => {
-      const user = { name: nameOf(credentials), isRoot };
+    // The size is rounded, because the refusal names the limit, which must not reveal the length of a secret.
+    const operatorBytes = operatorExtraBytes + 2 * ((cibBytes() >> 20) << 20);
+    const limit = isRoot ? cibFrameBytesMax : Math.min(cibFrameBytesMax, operatorBytes);
+    serve(client, { deadlineMs, limit, room: rooms[kind] }, (received) => {
+      if (!received.ok) {
+        turnedAway?.(credentials?.uid, received.problem);
+        return Promise.resolve(received);
+      }
+      const request = received.value;
+      const user = { name: userNameOf(credentials?.uid), isRoot };
       // `ask` is the type of the request: read, versions, commit or confirm. `client` is the name that `apiauth` rules match.
       const { client: name = anonymousClient, ask: verb } = request;
       const admitted = admitClient(access, { client: name, verb, reads: isCibQuery(request) }, credentials);
       if (admitted.ok) return handle(request, user);
-      if (!isCibQuery(request)) refused?.(request.tool, user, admitted.problem);
+      if (isCibQuery(request)) turnedAway?.(credentials?.uid, admitted.problem);
+      else refused?.(request.tool, user, admitted.problem);
       return Promise.resolve(admitted);
     });
   });
@@ -103,28 +131,49 @@ function linkForMonitoring(runDir: string): void {
   }
 }
 
-const nameOf = (user: ClientUser | undefined): string =>
-  user === undefined ? 'unknown' : (findUserName(user.uid) ?? `uid ${user.uid}`);
+export const userNameOf = (uid: number | undefined): string =>
+  uid === undefined ? 'unknown' : (findUserName(uid) ?? `uid ${uid}`);
 
-function serve(client: Socket, deadlineMs: number, answer: (request: CibQuestion) => Promise<Result<unknown>>): void {
+function serve(
+  client: Socket,
+  { deadlineMs, limit, room }: { readonly deadlineMs: number; readonly limit: number; readonly room: Room },
+  answer: (request: Result<CibQuestion>) => Promise<Result<unknown>>,
+): void {
   const pieces: Buffer[] = [];
   let bytes = 0;
   const deadline = closeAfter(client, deadlineMs);
-  client.on('data', (chunk) => {
-    const end = chunk.indexOf(newline);
-    pieces.push(end < 0 ? chunk : chunk.subarray(0, end));
-    bytes += chunk.length;
-    if (end < 0 && bytes <= cibFrameBytesMax) return;
+  const release = (): void => {
+    room.freeBytes += bytes;
+    bytes = 0;
+    pieces.length = 0;
+  };
+  const conclude = (request: Result<CibQuestion>): void => {
     // Anything further is read and discarded.
     client.removeAllListeners('data').resume();
     // A commit may wait for the peer for longer than the deadline.
     clearTimeout(deadline);
-    const reply = (result: Result<unknown>): void => finish(client, result, deadlineMs);
-    if (bytes > cibFrameBytesMax) return reply(failure('frame-oversized', { limit: cibFrameBytesMax }));
-    const request = readCibQuestion(Buffer.concat(pieces).toString('utf8'));
-    if (request === undefined) return reply(failure('frame-malformed', { bytes }));
-    void answer(request).then(reply);
+    release();
+    void answer(request).then((result) => finish(client, result, deadlineMs));
+  };
+  client.once('close', release);
+  client.on('data', (chunk) => {
+    const end = chunk.indexOf(newline);
+    pieces.push(end < 0 ? chunk : chunk.subarray(0, end));
+    bytes += chunk.length;
+    room.freeBytes -= chunk.length;
+    if (bytes > limit) conclude(failure('frame-oversized', { limit }));
+    else if (end >= 0) conclude(requestIn(Buffer.concat(pieces)));
+    // Commands send their request again after this answer.
+    else if (room.freeBytes < 0) conclude(failure('too-many-clients', { limit: clientsMax }));
   });
+}
+
+function requestIn(line: Buffer): Result<CibQuestion> {
+  const text = line.toString('utf8');
+  const limit = exceededJsonLimit(text, requestJsonLimits);
+  if (limit !== undefined) return failure('frame-too-complex', { limit });
+  const request = readCibQuestion(text);
+  return request === undefined ? failure('frame-malformed', { bytes: line.length + 1 }) : success(request);
 }
 
 function finish(client: Socket, result: Result<unknown>, deadlineMs: number): void {

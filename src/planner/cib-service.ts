@@ -33,12 +33,12 @@ import type { CrmQuestion } from '../core/node/crm-plan.ts';
 import type { ConfigurationStore } from '../io/files/configuration-store.ts';
 import type { CibAnswerValue, CibCommit, CibQuestion, CibRead } from '../protocol/cib-messages.ts';
 import { withNodes } from './cib-nodes.ts';
-import { committedText, readDocument } from './configuration-file.ts';
+import { committedText } from './configuration-file.ts';
 import { hasFenceDevices } from './fence-devices.ts';
-import { checkOperatorChange } from './operator-change.ts';
 import { operatorView } from './operator-view.ts';
 import { peerCopyOf } from './peer-copy.ts';
 import { rollbackOf } from './rollback-document.ts';
+import { readFromOperator, readFromRoot, readPlacedFile } from './submitted-document.ts';
 import { type VersionStore, versionHistory } from './version-history.ts';
 
 /** A confirmation is retried if another commit comes first. */
@@ -219,14 +219,15 @@ export class CibService {
   async #commit(question: CibQuestion & { readonly ask: 'commit' }, user: CibUser): Promise<Result<CibCommit>> {
     const { store, commit, now } = this.#options;
     if (!user.isRoot && this.#isReadOnly()) return readOnly;
-    const read = readDocument(question.text);
-    if (!read.ok) return read;
-    // This comes before the checks against the active version, which may change while the daemon is asked.
-    const situation = reliesOnWatchdog(read.value) ? await this.#options.situation() : undefined;
-    const permitted = user.isRoot ? read : this.#checkOperatorChange(read.value);
-    const isBasedOnActive = question.base === this.#baseFor(user);
+    const checkedBase = this.#baseFor(user);
+    const permitted = this.#readSubmitted(question.text, user);
+    const isBasedOnActive = question.base === checkedBase;
     // An operator's outdated document seems to undo what root has committed since, which the operator did not ask for.
-    if (!permitted.ok) return isBasedOnActive ? permitted : this.#staleProblem();
+    if (!permitted.ok)
+      return isBasedOnActive || permitted.problem.code !== 'cib-root-needed' ? permitted : this.#staleProblem();
+    const situation = reliesOnWatchdog(permitted.value) ? await this.#options.situation() : undefined;
+    // The active version may have changed while the daemon was asked.
+    if (this.#baseFor(user) !== checkedBase) return this.#staleProblem();
     const safe = checkUnsafeAdditions(() => this.#storedTree(), cibToTree(permitted.value));
     if (!safe.ok) return safe;
     const watchdog = this.#checkWatchdogOptions(permitted.value, situation);
@@ -284,7 +285,7 @@ export class CibService {
   ): Promise<Result<Committed>> {
     const { store, commit, now } = this.#options;
     const { rejected, condition } = store.state;
-    const found = rejected === undefined ? success(emptyCibText) : readDocument(rejected);
+    const found = rejected === undefined ? success(emptyCibText) : readPlacedFile(rejected, undefined);
     if (!found.ok) return found;
     const document = typeof found.value === 'string' ? found.value : committedText(found.value);
     return commit({ document, parent: '', who: name, when: now(), tool, adopts: condition === 'foreign' });
@@ -320,13 +321,10 @@ export class CibService {
     return parsed?.ok === true ? parsed.value.positions.root : undefined;
   }
 
-  /** Returns the submitted CIB with its masked passwords restored, or fails if the change needs root. */
-  #checkOperatorChange(submitted: Cib): Result<Cib> {
-    const current = this.#active;
-    const now = current === undefined ? undefined : parseCib(new TextDecoder().decode(current.document));
-    if (now?.ok !== true) return rootNeeded;
-    const changed = checkOperatorChange(withNodes(now.value.cib, this.#options.nodes), submitted);
-    return changed === undefined ? rootNeeded : success(changed);
+  #readSubmitted(text: string, { isRoot }: CibUser): Result<Cib> {
+    // A cib.xml that was never accepted excuses no excess.
+    if (isRoot) return readFromRoot(text, this.#active === undefined ? emptyCibText : this.#storedText());
+    return this.#active === undefined ? rootNeeded : readFromOperator(text, this.#storedText(), this.#options.nodes);
   }
 }
 

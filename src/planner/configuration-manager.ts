@@ -31,6 +31,7 @@ import { AbandonedChanges } from './abandoned-changes.ts';
 import { committedText, readDocument } from './configuration-file.ts';
 import { PeerStore } from './peer-store.ts';
 import { RollbackTimer } from './rollback-timer.ts';
+import { readPlacedFile } from './submitted-document.ts';
 
 export interface ConfigurationHooks {
   /** Is called with each configuration that becomes active. */
@@ -245,7 +246,7 @@ export class ConfigurationManager {
 
   async #importFile(bytes: Uint8Array): Promise<boolean> {
     const store = this.#store;
-    const read = readDocument(bytes);
+    const read = readPlacedFile(bytes, store && activeVersion(store.state)?.document);
     if (store === undefined || !read.ok) {
       if (!read.ok) this.#hooks.problem(read.problem);
       return false;

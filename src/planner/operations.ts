@@ -6,6 +6,9 @@
  * The planner is the process in crm mode that stores the CIB and runs the scheduler. The agent host is the process that
  * runs resource agents. The daemon treats the promoted role as a resource of its own.
  */
+
+import { variableOverhead } from '../core/cib/limits/expanded-size.ts';
+import { clusterLimits } from '../core/cib/limits/limits.ts';
 import type { Operation, Primitive, Template } from '../core/cib/model.ts';
 import { parseDurationMs } from '../core/cib/values.ts';
 import type { CrmMonitor, CrmResource } from '../core/config/crm-configuration.ts';
@@ -172,5 +175,19 @@ const setForEachCall: ReadonlySet<string> = new Set(['name', 'interval', 'timeou
  */
 export function metaForAgent(values: ReadonlyMap<string, string>): Record<string, string> {
   const named = [...values].map(([name, value]) => [name.replaceAll('-', '_'), value] as const);
-  return Object.fromEntries(named.filter(([name]) => /^\w+$/.test(name) && !setForEachCall.has(name)));
+  return Object.fromEntries(fitting(named.filter(([name]) => /^\w+$/.test(name) && !setForEachCall.has(name))));
+}
+
+/**
+ * Leaves out the variables beyond the limits, which only a commit of an earlier release can have. With them the agent
+ * might not run at all, and a failed stop gets the node fenced.
+ */
+function fitting(variables: readonly (readonly [string, string])[]): (readonly [string, string])[] {
+  let room: number = clusterLimits.environment;
+  return variables.filter(([name, value]) => {
+    const bytes = name.length + Buffer.byteLength(value);
+    const fits = bytes <= clusterLimits.value && bytes + variableOverhead <= room;
+    if (fits) room -= bytes + variableOverhead;
+    return fits;
+  });
 }

@@ -8,6 +8,8 @@
  * against the masked one first, and the secrets are put back only afterwards.
  */
 import { canonicalText } from '../core/cib/digest.ts';
+import { ExpandedSizes } from '../core/cib/limits/expanded-size.ts';
+import { clusterLimits } from '../core/cib/limits/limits.ts';
 import type { Cib, RawElement } from '../core/cib/model.ts';
 import { resolveReferences } from '../core/cib/resolve-references.ts';
 import { isMaskedFormOf, maskTree, shownValueOf } from '../core/cib/secret.ts';
@@ -18,6 +20,7 @@ import { addsIndirection } from './operator-indirection.ts';
 /** Returns the submitted configuration with its masked secrets restored, or undefined if the change needs root. */
 export function checkOperatorChange(current: Cib, submitted: Cib): Cib | undefined {
   const [before, written] = [cibToTree(current), cibToTree(submitted)];
+  if (!canResolve(before) || !canResolve(written)) return undefined;
   const secrets = secretsById(before);
   // A secret may be deleted with its pair, but wherever it stays, it must be masked and keep its name and place.
   const isKept = ({ element, place }: PlacedElement): boolean => {
@@ -39,6 +42,12 @@ export function checkOperatorChange(current: Cib, submitted: Cib): Cib | undefin
   const after = withValues(({ attributes }) => attributes['value']!, written);
   // This refuses stars that stand for no known secret, which would replace one.
   return rootOnlyText(before) === rootOnlyText(after) ? cibFromTree(after, submitted) : undefined;
+}
+
+/** The comparison resolves all references, also those in the status section, which must not multiply the work. */
+function canResolve(root: RawElement): boolean {
+  const { elements, depth } = new ExpandedSizes(root).of(root);
+  return elements <= 2 * clusterLimits.elements && depth <= 2 * clusterLimits.nesting;
 }
 
 interface PlacedElement {

@@ -4,7 +4,7 @@
  *  - a reference (`id-ref`, `value-source`, or a template in a constraint), which could fetch a secret or give a value
  *    the name `terminate`;
  *  - a rule on a secret node attribute, because the placement of a resource would reveal the result of the comparison;
- *  - `rsc-pattern`, because a regular expression can backtrack for so long that both planners hang.
+ *  - `rsc-pattern`, because the scheduler of each node tries it on every resource for every plan.
  *
  * What root has written may stay as it is, or be deleted.
  */

@@ -15,9 +15,11 @@
 import { createHash } from 'node:crypto';
 import { createInterface } from 'node:readline';
 import { isDeepStrictEqual } from 'node:util';
+import { createRefusalBudget } from '../core/base/refusal-budget.ts';
 import type { Problem } from '../core/base/result.ts';
 import { pairEnablingAcls } from '../core/cib/access-control.ts';
 import { configurationDigest } from '../core/cib/digest.ts';
+import { checkLimits, clusterLimits } from '../core/cib/limits/limits.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { secretsInTree } from '../core/cib/secret.ts';
 import { activeVersion } from '../core/cib/store/state.ts';
@@ -36,7 +38,7 @@ import { prepareAlerts } from './alerts.ts';
 import { AttributeWriter } from './attribute-writer.ts';
 import { CallNames } from './call-name.ts';
 import { withNodes, withoutFormerNodes } from './cib-nodes.ts';
-import { serveCib } from './cib-server.ts';
+import { serveCib, userNameOf } from './cib-server.ts';
 import { CibService } from './cib-service.ts';
 import { ConfigurationManager, type NodeNames } from './configuration-manager.ts';
 import { ExitReasonExchange } from './exit-reasons.ts';
@@ -121,6 +123,9 @@ export class PlannerProcess {
     // `leftOut` lists the configured resources and fence devices that Pairbeat cannot use, such as bundles.
     for (const { resource, why } of leftOut)
       this.#send({ type: 'problem', problem: { code: `crm-left-out-${why}`, fields: { resource } } });
+    // An earlier release may have stored more than a commit can add today.
+    const limited = checkLimits(cibToTree(cib), clusterLimits);
+    if (!limited.ok) this.#send({ type: 'problem', problem: limited.problem });
   }
 
   /** Evaluates the configuration for the time `atS`, and sends the daemon the result if that is new. */
@@ -286,8 +291,17 @@ export class PlannerProcess {
       now: () => new Date().toISOString(),
       log: (problem) => this.#send({ type: 'problem', problem }),
     });
+    const cibBytes = (): number => (activeVersion(store.state)?.document ?? store.state.rejected)?.length ?? 0;
+    const mayLog = createRefusalBudget(() => performance.now());
+    const logRefusal = (socket: string, uid: number | undefined, { code }: Problem): void => {
+      if (!mayLog(String(uid))) return;
+      const fields = { who: `user ${userNameOf(uid)} on ${socket}`, reason: code };
+      this.#send({ type: 'problem', problem: { code: 'request-refused', fields } });
+    };
     const served = await serveCib(runDir, access, (question, user) => service.answer(question, user), {
       refused: (tool, user, problem) => service.logRefusal(tool, user, problem),
+      turnedAway: (uid, problem) => logRefusal('cib.sock', uid, problem),
+      cibBytes,
     });
     if (!served.ok) this.#send({ type: 'problem', problem: served.problem });
     if (this.#answerQuery === undefined) return;
@@ -296,7 +310,8 @@ export class PlannerProcess {
       access,
       answer: this.#answerQuery,
       read: (isRoot, withStatus) => service.readParsed(isRoot, withStatus),
-      cibBytes: () => (activeVersion(store.state)?.document ?? store.state.rejected)?.length ?? 0,
+      turnedAway: (uid, problem) => logRefusal('query.sock', uid, problem),
+      cibBytes,
     });
     if (!queries.ok) this.#send({ type: 'problem', problem: queries.problem });
   }

@@ -10,8 +10,8 @@
  */
 
 import { compareText } from '../core/base/types.ts';
+import { isForScheduler } from '../core/cib/limits/expanded-size.ts';
 import type { Clone, Group, NvSet, Primitive } from '../core/cib/model.ts';
-import { optionNamed } from '../core/cib/options.ts';
 import { parseDurationMs } from '../core/cib/values.ts';
 import type { CrmResource } from '../core/config/crm-configuration.ts';
 import type { CibReader } from '../core/scheduler/cluster-state/cib-reader.ts';
@@ -148,9 +148,7 @@ function addMember(prepared: PreparedResources, { primitive, parents, instance }
   const call = callName(id, agent, parameterSets, context);
   // The agent receives these as `OCF_RESKEY_CRM_meta_*`. As in Pacemaker, it does not get the options that are meant
   // for the scheduler, such as `target-role`.
-  const customMeta = new Map(
-    [...meta].filter(([name]) => (optionNamed('clone', name) ?? optionNamed('group', name)) === undefined),
-  );
+  const customMeta = new Map([...meta].filter(([name]) => !isForScheduler(name)));
   const agentMeta = {
     ...metaForAgent(customMeta),
     on_node: node.name,

@@ -10,7 +10,7 @@
 import { rmSync, statSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
-import { type Result, success } from '../core/base/result.ts';
+import { type Problem, type Result, success } from '../core/base/result.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { admitClient, type ClientAccess, type ClientUser } from '../core/config/runtime/client-access.ts';
 import { groupIdOf, listenAt } from '../io/system/listen.ts';
@@ -37,6 +37,8 @@ export interface QueryServerOptions {
   readonly read: (isRoot: boolean, withStatus: boolean) => Promise<Result<Cib>>;
   /** Returns the size of the stored CIB. */
   readonly cibBytes: () => number;
+  /** Is called for a query that the `apiauth` rules refuse. */
+  readonly turnedAway?: (uid: number, problem: Problem) => void;
   /** Only tests pass this. */
   readonly identify?: (client: Socket) => ClientUser | undefined;
 }
@@ -80,9 +82,12 @@ export async function serveQueries(options: QueryServerOptions): Promise<Result<
       queue.remove(client);
     });
     receive(client, (query) => {
+      if (query === undefined) return void client.destroy();
+      const admitted = admitClient(access, { client: query.name, verb: 'read', reads: true }, user);
+      if (!admitted.ok) options.turnedAway?.(user.uid, admitted.problem);
       const isAdmitted =
-        query?.installation === installation &&
-        admitClient(access, { client: query.name, verb: 'read', reads: true }, user).ok &&
+        query.installation === installation &&
+        admitted.ok &&
         (query.file === undefined ? cibBytes() <= cibBytesMax : isRoot);
       if (!isAdmitted) return void client.destroy();
       queue.add(client, isRoot, () => {

@@ -135,6 +135,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'crm-configuration-invalid': 'configuration',
   'configuration-masked-secret': 'configuration',
   'crm-configuration-too-many': 'configuration',
+  'cib-over-limit': 'configuration',
   'crm-misuse': 'usage',
   'crm-surplus-arguments': 'usage',
   'crm-lifetime-invalid': 'usage',

@@ -4,6 +4,7 @@
  * unbounded memory.
  */
 import { jsonParser } from '../core/base/json.ts';
+import { exceededJsonLimit, type JsonLimits } from '../core/base/json-limits.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 
 /**
@@ -64,7 +65,7 @@ export interface FrameSplitter {
   next(): Result<Frame> | undefined;
 }
 
-export function createFrameSplitter(limitBytes = maximumFrameBytes): FrameSplitter {
+export function createFrameSplitter(limitBytes = maximumFrameBytes, jsonLimits?: JsonLimits): FrameSplitter {
   const fed: Uint8Array[] = [];
   let pending: Uint8Array[] = [];
   let pendingBytes = 0;
@@ -82,7 +83,7 @@ export function createFrameSplitter(limitBytes = maximumFrameBytes): FrameSplitt
         pendingBytes += piece.byteLength;
         if (end < 0) continue;
         const bytes = pendingBytes;
-        const parsed = parseLine(joined(pending, bytes));
+        const parsed = parseLine(joined(pending, bytes), jsonLimits);
         pending = [];
         pendingBytes = 0;
         return parsed.ok ? success({ message: parsed.value, bytes }) : parsed;
@@ -93,10 +94,12 @@ export function createFrameSplitter(limitBytes = maximumFrameBytes): FrameSplitt
 }
 
 /** Parses one line. An empty line is allowed, because a person may be typing into the socket, and gives `undefined`. */
-function parseLine(bytes: Uint8Array): Result<unknown> {
+function parseLine(bytes: Uint8Array, jsonLimits: JsonLimits | undefined): Result<unknown> {
   try {
     const text = new TextDecoder('utf-8', { fatal: true }).decode(bytes).trim();
     if (text === '') return success(undefined);
+    const limit = jsonLimits && exceededJsonLimit(text, jsonLimits);
+    if (limit !== undefined) return failure('frame-too-complex', { limit });
     const frame = parseFrame(text);
     return frame.ok ? frame : failure('frame-malformed', { bytes: bytes.byteLength });
   } catch {

@@ -15,6 +15,7 @@ export const querySocket = { ...cibSocket, name: 'query.sock' } as const;
 
 /** The client sends at most 1 MiB of `CIB_file`. The rest is for the command line. */
 export const queryBytesMax = (1 << 20) + (16 << 10);
+const argumentsMax = 256;
 
 export interface Query {
   /** Identifies the client's files by the inode number and change time of query.pl. */
@@ -48,8 +49,8 @@ export interface QueryReply {
 export function readQuery(bytes: Buffer): Query | undefined {
   const [installation = '', terminal, zone = '', source, file = '', name, ...argv] = bytes
     .toString('latin1')
-    .split('\0');
-  if (name === undefined) return undefined;
+    .split('\0', 2 * argumentsMax);
+  if (name === undefined || argv.length > argumentsMax) return undefined;
   const decoded = (field: string): string => Buffer.from(field, 'latin1').toString();
   return {
     installation,

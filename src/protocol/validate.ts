@@ -18,11 +18,11 @@ export function readRequest(frame: unknown): Result<Request> {
     return failure('request-malformed', { expected: '{v, id, verb, args}' });
   const version = request['v'];
   if (typeof version !== 'number' || version < protocolVersion.min || version > protocolVersion.max) {
-    return failure('protocol-version', { asked: String(version), min: protocolVersion.min, max: protocolVersion.max });
+    return failure('protocol-version', { asked: shown(version), min: protocolVersion.min, max: protocolVersion.max });
   }
   const verb = request['verb'];
   if (typeof verb !== 'string' || !Object.hasOwn(verbs, verb)) {
-    return failure('unknown-verb', { verb: String(verb).slice(0, 64), known: Object.keys(verbs).join(' ') });
+    return failure('unknown-verb', { verb: shown(verb), known: Object.keys(verbs).join(' ') });
   }
   const args = recordOf(request['args'] ?? {});
   if (args === undefined) return failure('invalid-arguments', { verb, reason: 'args must be an object' });
@@ -33,6 +33,10 @@ export function readRequest(frame: unknown): Result<Request> {
   const named = typeof client === 'string' && /^[A-Za-z0-9_.-]{1,64}$/.test(client) ? { client } : {};
   return success({ v: version, id: id as number, verb: verb as Verb, args, ...named });
 }
+
+/** `String` would throw for an object such as `{"toString": 1}`. */
+const shown = (value: unknown): string =>
+  (typeof value === 'object' ? JSON.stringify(value) : String(value)).slice(0, 64);
 
 /** Returns the ID with which to answer a request that failed validation. */
 export function requestIdOf(frame: unknown): number {

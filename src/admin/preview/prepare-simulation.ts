@@ -8,9 +8,9 @@ import type { createHash } from 'node:crypto';
 import { reasonOf } from '../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { parseDateS } from '../../core/cib/dates.ts';
+import { parseLimitedCib } from '../../core/cib/limits/limits.ts';
 import type { Cib } from '../../core/cib/model.ts';
 import { type CibFinding, validateCib } from '../../core/cib/validate.ts';
-import { parseCib } from '../../core/cib/xml.ts';
 import type { Environment } from '../../core/scheduler/model.ts';
 import { type Simulation, simulate } from '../../core/scheduler/simulate.ts';
 import { type Injection, inject } from '../../core/scheduler/simulation/inject.ts';
@@ -65,7 +65,7 @@ export async function prepareSimulation(
   const text =
     request.cluster === undefined ? await readInput(request.file, interrupted) : await readCluster(request.cluster);
   if (!text.ok) return text;
-  const parsed = parseCib(text.value);
+  const parsed = parseLimitedCib(text.value);
   if (!parsed.ok) return parsed;
   const nowS = timeOf(request.now, parsed.value.cib);
   if (!nowS.ok) return nowS;

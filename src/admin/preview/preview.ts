@@ -4,7 +4,9 @@
  */
 
 import { failure, type Result, success } from '../../core/base/result.ts';
+import { checkLimits, fileLimits } from '../../core/cib/limits/limits.ts';
 import type { Cib } from '../../core/cib/model.ts';
+import { cibToTree } from '../../core/cib/xml.ts';
 import type { ActionEntry } from '../../core/scheduler/report/report.ts';
 import { type Simulation, simulate } from '../../core/scheduler/simulate.ts';
 import { type Injection, inject } from '../../core/scheduler/simulation/inject.ts';
@@ -28,6 +30,8 @@ const nowS = (): number => Math.floor(Date.now() / 1000);
 
 /** Fails if an event cannot be injected, or with `simulate-too-entangled` if the scheduler overflows the stack. */
 export function previewCluster(cib: Cib, { injections = [], failures = [] }: PreviewEvents = {}): Result<Preview> {
+  const limited = checkLimits(cibToTree(cib), fileLimits);
+  if (!limited.ok) return limited;
   const assumesNodesUp = cib.status.nodes.length === 0;
   const nodesUp = assumesNodesUp
     ? cib.configuration.nodes.map(({ uname }) => ({ kind: 'node', node: uname, state: 'up' }) as const)

@@ -8,8 +8,9 @@
 import type { CibSource } from '../../client/cib-source.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { checkCharacters } from '../../core/cib/characters.ts';
+import { parseLimitedCib } from '../../core/cib/limits/limits.ts';
 import type { RawElement } from '../../core/cib/model.ts';
-import { cibToTree, parseCib } from '../../core/cib/xml.ts';
+import { cibToTree } from '../../core/cib/xml.ts';
 import { readText } from '../../core/config/syntax/decode-text.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import type { Query, QueryContext, QueryReply } from '../../protocol/query-messages.ts';
@@ -126,7 +127,7 @@ export async function runInProcess(query: Query, context: QueryContext): Promise
 
 async function readRoot({ file }: Query, context: QueryContext, withStatus: boolean): Promise<Result<RawElement>> {
   if (file !== undefined) {
-    const parsed = parseCib(readText(file));
+    const parsed = parseLimitedCib(readText(file));
     return parsed.ok ? success(parsed.value.positions.root) : parsed;
   }
   const cib = await context.read(withStatus);

@@ -3,6 +3,7 @@
  * `crm_attribute --pattern`. Pacemaker defines them as POSIX extended expressions, whose brackets differ from
  * JavaScript's: they may contain classes such as `[:digit:]`, and a `]` at their start is an ordinary character.
  */
+import { linearMatcher } from './linear-pattern.ts';
 
 /** The members of each class in the C locale, as they are written inside JavaScript's brackets. */
 const characterClasses: ReadonlyMap<string, string> = new Map([
@@ -33,8 +34,14 @@ const specialMember = /\[:([a-z]*):\]|\[[.=](.)[.=]\]|\\.|[[\]]/gs;
 /** The word boundaries of the GNU C library, which Pacemaker's users on Linux can rely on. */
 const wordBoundaries: Readonly<Record<string, string>> = { '\\<': '\\b(?=\\w)', '\\>': '\\b(?<=\\w)' };
 
+export interface Pattern {
+  readonly test: (text: string) => boolean;
+  /** False if a test may take exponential time. New input with such a pattern is refused. */
+  readonly isBounded: boolean;
+}
+
 /** Returns the expression, or undefined if it is invalid. `flags` are those of `RegExp`. */
-export function compilePosixPattern(pattern: string, flags = ''): RegExp | undefined {
+export function compilePosixPattern(pattern: string, flags = ''): Pattern | undefined {
   let hasUnknownClass = false;
   const translateMember = (member: string, className?: string, character?: string): string => {
     if (character !== undefined) return /\w/.test(character) ? character : `\\${character}`;
@@ -49,8 +56,17 @@ export function compilePosixPattern(pattern: string, flags = ''): RegExp | undef
   );
   if (hasUnknownClass) return undefined;
   try {
-    return new RegExp(source, flags);
+    return patternOf(new RegExp(source, flags));
   } catch {
     return undefined;
   }
+}
+
+function patternOf(expression: RegExp): Pattern {
+  const { source } = expression;
+  // JavaScript's engine is much faster, and has little to try if there are few choices and no group is repeated.
+  const choices = source.match(/[*+{|]|(?<!\()\?|\\\(\?/g) ?? [];
+  const isSimple = choices.length <= 3 && !/\)[*+{]/.test(source);
+  const linear = isSimple ? undefined : linearMatcher(expression);
+  return { test: linear ?? ((text) => expression.test(text)), isBounded: isSimple || linear !== undefined };
 }

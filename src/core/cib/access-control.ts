@@ -3,7 +3,7 @@
  * more than the lists allow, `enable-acl=true` makes all users but root read-only, on cib.sock and the control sockets.
  */
 import type { RawElement } from './model.ts';
-import { elementsIn, resolveReferences } from './resolve-references.ts';
+import { targetsById } from './resolve-references.ts';
 import { parseBoolean } from './values.ts';
 
 export const aclOption = 'enable-acl';
@@ -13,12 +13,20 @@ export const aclOption = 'enable-acl';
  * set turns it on, it is on at all times.
  */
 export function pairEnablingAcls(root: RawElement): RawElement | undefined {
-  const propertiesIn = (cib: RawElement): RawElement[] => sectionsOf(cib, 'crm_config').flatMap(elementsIn);
-  const written = propertiesIn(root);
-  const hasReference = written.some(({ attributes }) => attributes['id-ref'] !== undefined);
-  return (hasReference ? propertiesIn(resolveReferences(root)) : written).find(
-    ({ attributes: { name, value } }) => name === aclOption && parseBoolean(value) === true,
-  );
+  let targets: ReadonlyMap<string, RawElement> | undefined;
+  const reached = new Set(sectionsOf(root, 'crm_config'));
+  // The loop also visits the elements that it adds, and each of them only once.
+  for (const element of reached) {
+    const reference = element.attributes['id-ref'];
+    if (reference !== undefined) targets ??= targetsById(root);
+    const target = reference === undefined ? undefined : targets?.get(reference);
+    const attributes = { ...target?.attributes, ...element.attributes };
+    if (attributes['name'] === aclOption && parseBoolean(attributes['value']) === true)
+      return { ...element, attributes };
+    if (target !== undefined && target.name !== 'nvpair') reached.add(target);
+    for (const child of element.children) reached.add(child);
+  }
+  return undefined;
 }
 
 /** Returns the `<acls>` section, if it defines anything. */

@@ -4,8 +4,8 @@
  */
 import type { RawElement } from './model.ts';
 
-/** Returns the `<cib>` element with its references resolved. One without a target, or in a cycle, stays as it is. */
-export function resolveReferences(root: RawElement): RawElement {
+/** Returns the elements that an `id-ref` can name, given the `<cib>` element. */
+export function targetsById(root: RawElement): ReadonlyMap<string, RawElement> {
   const byId = new Map<string, RawElement>();
   // As in the scheduler, only the configuration has targets. The IDs in the status section need not even be unique.
   for (const element of root.children.filter(({ name }) => name === 'configuration').flatMap(elementsIn)) {
@@ -14,6 +14,15 @@ export function resolveReferences(root: RawElement): RawElement {
     const isTarget = !['resource_ref', 'obj_ref', 'role', 'acl_target', 'node'].includes(element.name);
     if (id !== undefined && isTarget && !byId.has(id)) byId.set(id, element);
   }
+  return byId;
+}
+
+/**
+ * Returns the `<cib>` element with its references resolved. One without a target, or in a cycle, stays as it is. The
+ * result can be exponentially larger, so check the limits first (`limits/limits.ts`).
+ */
+export function resolveReferences(root: RawElement): RawElement {
+  const byId = targetsById(root);
   const resolve = (element: RawElement, followed: readonly string[]): RawElement => {
     const { 'id-ref': reference, ...own } = element.attributes;
     const target = reference === undefined || followed.includes(reference) ? undefined : byId.get(reference);

@@ -17,10 +17,14 @@ export type { CibFinding };
 
 /**
  * @param positions - the positions that `parseCib` returned with this CIB. Without them, findings have no line numbers.
+ * @param keepsWarnings - warnings count towards the limit on findings, so many of them can hide an error.
  */
-export function validateCib(cib: Cib, positions?: CibPositions): readonly CibFinding[] {
+export function validateCib(cib: Cib, positions?: CibPositions, keepsWarnings = true): readonly CibFinding[] {
   const root = positions?.root ?? cibToTree(cib);
-  const findings = new Findings(positions === undefined ? undefined : once(() => new LineIndex(positions.text)));
+  const findings = new Findings(
+    positions === undefined ? undefined : once(() => new LineIndex(positions.text)),
+    keepsWarnings,
+  );
   // A bare or new configuration has no version attributes yet. The store adds them.
   const versioned = Object.keys(root.attributes).length > 0;
   const idUsage = checkStructure(root, findings, versioned);

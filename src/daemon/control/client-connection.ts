@@ -7,11 +7,12 @@
  * frame is one line of JSON. In an answer, `v` is the protocol version, and `more` means that further answers follow.
  */
 import type { Socket } from 'node:net';
+import { requestJsonLimits } from '../../core/base/json-limits.ts';
 import { failure, type Problem, type Result } from '../../core/base/result.ts';
 import { admitClient, anonymousClient } from '../../core/config/runtime/client-access.ts';
 import { isRootAttribute } from '../../core/node/attributes/attributes-state.ts';
 import { createFrameSplitter, encodeFrame } from '../../protocol/frames.ts';
-import { type Answer, noRequest, type Request } from '../../protocol/messages.ts';
+import { type Answer, noRequest, type Request, recordOf } from '../../protocol/messages.ts';
 import type { VerbArguments } from '../../protocol/schemas.ts';
 import { type ControlSocket, controlSockets, mayUse } from '../../protocol/sockets.ts';
 import { readRequest, requestIdOf } from '../../protocol/validate.ts';
@@ -23,6 +24,7 @@ import type { RequestQueue } from './request-queue.ts';
 export interface ClientService extends Omit<ControlServerOptions, 'limits'> {
   readonly limits: ControlLimits;
   readonly requestQueue: RequestQueue;
+  readonly mayLogRefusal: (user: string) => boolean;
   /** The user and the group that may read everything, in addition to root. */
   readonly operators: { readonly uid: number; readonly gid?: number };
   /** Counts the connections that were closed for not reading their answers, sending garbage, or being idle. */
@@ -32,10 +34,22 @@ export interface ClientService extends Omit<ControlServerOptions, 'limits'> {
 /** A request costs one unit of the rate limit, and one more for each multiple of this size. */
 const ordinaryRequestBytes = 8192;
 
+/** An unknown verb or argument is not logged, because a command of a later release tries them in normal use. */
+const loggedRefusals: ReadonlySet<string> = new Set([
+  'rights-missing',
+  'cib-read-only',
+  'cib-root-needed',
+  'client-refused',
+  'client-unidentified',
+  'frame-oversized',
+  'frame-too-complex',
+  'frame-malformed',
+]);
+
 export function serveClient(client: Socket, socket: ControlSocket, service: ClientService): void {
   const { limits, tally } = service;
   const gone = new AbortController();
-  const requests = createFrameSplitter(limits.frameBytes[socket.rights]);
+  const requests = createFrameSplitter(limits.frameBytes[socket.rights], requestJsonLimits);
   const credentials = credentialsOf(client, service);
   const who = describeCaller(credentials, socket);
   // Only operators see confidential details in answers. The file modes admit nobody else to the non-public sockets.
@@ -70,13 +84,21 @@ export function serveClient(client: Socket, socket: ControlSocket, service: Clie
       finishIfDone();
     }
   };
+  const logRefusal = ({ code }: Problem, verb?: unknown): void => {
+    if (!loggedRefusals.has(code) || !service.mayLogRefusal(String(credentials?.uid))) return;
+    const fields = { who, reason: code, ...(typeof verb === 'string' ? { verb } : {}) };
+    // Every user can open status.sock, and must not be able to add events to the history.
+    service.log.write(isOperator ? 'warning' : 'info', { code: 'request-refused', fields });
+  };
   const handleFrame = (frame: unknown) => {
     const request = admit(frame, socket, credentials, inFlight, service);
-    if (request.ok) void serve(request.value);
-    else write(answerOf(requestIdOf(frame), request, false));
+    if (request.ok) return void serve(request.value);
+    logRefusal(request.problem, recordOf(frame)?.['verb']);
+    write(answerOf(requestIdOf(frame), request, false));
   };
 
-  const refuse = (unreadable: Result<never>) => {
+  const refuse = (unreadable: Result<never> & { readonly ok: false }) => {
+    logRefusal(unreadable.problem);
     tally.unreadable += 1;
     write(answerOf(noRequest, unreadable, false));
     client.end();

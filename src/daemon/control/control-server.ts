@@ -6,6 +6,7 @@
 import { unlinkSync } from 'node:fs';
 import { createServer, type Server, type Socket } from 'node:net';
 import { join } from 'node:path';
+import { createRefusalBudget } from '../../core/base/refusal-budget.ts';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
 import type { ClientAccess } from '../../core/config/runtime/client-access.ts';
 import { clearStaleSocket, groupIdOf, listenAt, prepareRunDirectory } from '../../io/system/listen.ts';
@@ -71,6 +72,7 @@ export async function createControlServer(options: ControlServerOptions): Promis
   const limits = { ...defaultLimits, ...options.limits };
   // All connections share this queue, which limits the rate of requests so that clients cannot delay keepalives.
   const requestQueue = createRequestQueue(limits);
+  const mayLogRefusal = createRefusalBudget(() => performance.now());
   const tally = { refused: 0, slowReaders: 0, unreadable: 0, idle: 0 };
   const open: { readonly server: Server; readonly path: string; readonly clients: Set<Socket> }[] = [];
 
@@ -99,7 +101,7 @@ export async function createControlServer(options: ControlServerOptions): Promis
       if (clients.size >= limits.clientsPerSocket) return rejectClient(client, limits, tally);
       clients.add(client);
       client.once('close', () => clients.delete(client));
-      serveClient(client, socket, { ...options, limits, requestQueue, tally, operators });
+      serveClient(client, socket, { ...options, limits, requestQueue, tally, operators, mayLogRefusal });
     });
     // Removes a socket file that a dead daemon left, and fails if a process still listens on it.
     const cleared = await clearStaleSocket(path);

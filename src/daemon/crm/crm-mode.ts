@@ -48,6 +48,7 @@ import type { Driver } from '../driver/driver.ts';
 import { nodeSettings } from '../engine-factory.ts';
 import { withFencing } from './crm-fencing.ts';
 import { FailoverPlanCache } from './failover-plan-cache.ts';
+import { keptCalls } from './kept-calls.ts';
 import { OutlookCache } from './outlook-cache.ts';
 import { StoreLink } from './store-link.ts';
 
@@ -67,6 +68,8 @@ const plannerLogLevels: Readonly<Record<string, 'notice' | 'warning'>> = {
   // Every new pair begins without a configuration.
   'crm-configuration-missing': 'notice',
   'configuration-commit-refused': 'warning',
+  'request-refused': 'warning',
+  'cib-over-limit': 'warning',
 };
 
 export interface CrmModeParts {
@@ -233,7 +236,7 @@ export class CrmMode {
   #remember(configured: Configured): void {
     this.#configured = configured;
     this.#parts.learnSecrets?.(configured.secrets ?? []);
-    this.#calls = { ...this.#calls, ...configured.calls };
+    this.#calls = keptCalls(this.#calls, configured.calls, configured.configuration.stopOrder);
   }
 
   /** Connects to the running node after it has booted. */

@@ -41,6 +41,8 @@ import type { TimestampLocation } from './keepalive-timestamp.ts';
 export const hostProtocolVersion = 1;
 /** A longer line ends the connection. The largest real message is an inventory of some hundred entries. */
 export const maximumLineBytes = 4 << 20;
+/** The part of a line that the agent calls and the stop order may fill. */
+export const resourceSettingsMax = maximumLineBytes - (512 << 10);
 
 /** The daemon's last `setLease`. Without `lease`, it has ordered that none is enforced. */
 export interface LeaseOrder {

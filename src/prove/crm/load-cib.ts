@@ -6,11 +6,12 @@
 
 import { type Problem, success } from '../../core/base/result.ts';
 import { maskText } from '../../core/base/secret.ts';
+import { parseLimitedCib } from '../../core/cib/limits/limits.ts';
 import { secretsInXmlText } from '../../core/cib/secret.ts';
 import { type ConfiguredProtection, configuredProtection } from '../../core/config/check/protection.ts';
 import { configuredEnforcement } from '../../core/config/check/witness-protection.ts';
 import { describe } from '../../messages/catalogue.ts';
-import { readDocument } from '../../planner/configuration-file.ts';
+import { checkDocument, readDocument } from '../../planner/configuration-file.ts';
 import type { CibAccess, ProvedCib } from '../../protocol/prove-report.ts';
 import { labelOf } from '../crm-model.ts';
 import type { UserPair } from '../user-pair.ts';
@@ -53,7 +54,8 @@ export async function loadCib(files: Views, access: CibAccess | undefined): Prom
   const { source, xml } = reading.value;
   const secrets = secretsInXmlText(xml);
   const clause = (sentence: string): string => maskText(sentence, secrets).replace(/\.$/, '');
-  const document = readDocument(xml);
+  const parsed = parseLimitedCib(xml);
+  const document = parsed.ok ? checkDocument(parsed.value) : parsed;
   if (!document.ok) {
     // For an invalid CIB, `first` is its first error.
     const reason = String(document.problem.fields['first'] ?? describe(document.problem).what);

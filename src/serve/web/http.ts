@@ -1,6 +1,7 @@
 /** How the routes of the web page read a request's body, and how their answers and refusals are written. */
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import type { JsonParser } from '../../core/base/json.ts';
+import { requestJsonLimits, withJsonLimits } from '../../core/base/json-limits.ts';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
 import { describe, describeLine } from '../../messages/catalogue.ts';
 import type { Refusal } from '../../protocol/web-api.ts';
@@ -49,6 +50,9 @@ const httpStatuses: Readonly<Record<string, number>> = {
   'connection-lost': 503,
 };
 
+/** Returns whether the sender lacks a right, or has sent more than is allowed. */
+export const isDenial = ({ code }: Problem): boolean => [401, 403, 413, 421].includes(httpStatuses[code] ?? 0);
+
 export function refusalOf(problem: Problem): Refusal {
   return { code: problem.code, text: describeLine(problem), advice: describe(problem).advice };
 }
@@ -69,7 +73,7 @@ export async function readBody<Value>(request: IncomingMessage, parse: JsonParse
     if (bytes > bodyBytesMax) return failure('web-body-too-large', { limit: bodyBytesMax });
     chunks.push(chunk as Buffer);
   }
-  const parsed = parse(Buffer.concat(chunks).toString('utf8'));
+  const parsed = withJsonLimits(parse, requestJsonLimits)(Buffer.concat(chunks).toString('utf8'));
   if (parsed.ok) return success(parsed.value);
   // The message about a syntax error quotes the text, which may be a password.
   const reason = parsed.problem.kind === 'syntax' ? 'the body is not JSON' : parsed.problem.reason;

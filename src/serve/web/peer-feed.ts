@@ -2,6 +2,7 @@
 import { get as getHttp, type IncomingMessage } from 'node:http';
 import { get as getHttps } from 'node:https';
 import { setTimeout as pause } from 'node:timers/promises';
+import { answerJsonLimits, withJsonLimits } from '../../core/base/json-limits.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import type { NodeView } from '../../protocol/web-api.ts';
@@ -55,7 +56,7 @@ async function readView(url: URL, stopped: AbortSignal): Promise<Result<NodeView
     if (response.statusCode === 421) return unusable(`that server needs --host ${url.hostname}`);
     if (response.statusCode === 404) return unusable('it has no web page there, as in an earlier release of Pairbeat');
     if (response.statusCode !== 200) return unusable(`its HTTP status is ${response.statusCode}`);
-    const view = parseNodeView(Buffer.concat(chunks).toString('utf8'));
+    const view = withJsonLimits(parseNodeView, answerJsonLimits)(Buffer.concat(chunks).toString('utf8'));
     return view.ok ? view : unusable(view.problem.kind === 'syntax' ? 'it is not JSON' : view.problem.reason);
   } catch (error) {
     const reason = limit.signal.aborted ? `no answer within ${timeoutMs} ms` : (error as Error).message;

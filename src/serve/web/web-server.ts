@@ -5,15 +5,16 @@
 import type { IncomingMessage, ServerResponse } from 'node:http';
 import { hostname } from 'node:os';
 import { jsonParser } from '../../core/base/json.ts';
-import { failure, type Result, success } from '../../core/base/result.ts';
+import { createRefusalBudget } from '../../core/base/refusal-budget.ts';
+import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
 import { productFile } from '../../io/system/product-files.ts';
-import { Access, pageSessionOf } from './access.ts';
+import { Access, addressOf, pageSessionOf } from './access.ts';
 import { accountReader } from './account-file.ts';
 import { type AuditLog, createAuditLog } from './audit-log.ts';
 import { commandRoutes } from './command-routes.ts';
 import { createPageCommands, type PageCommands } from './commands/index.ts';
 import { EventStreams, publicNodeView } from './event-streams.ts';
-import { readBody, refusalOf, sendResult } from './http.ts';
+import { isDenial, readBody, refusalOf, sendResult } from './http.ts';
 import { LocalDaemons } from './local-daemons.ts';
 import { type Credentials, type DemoHook, isLoopback, type WebOptions } from './options.ts';
 import { canonicalName, checkHost, checkOrigin, type KnownHosts } from './request-guards.ts';
@@ -41,6 +42,7 @@ export class WebServer {
   readonly #access: Access;
   readonly #streams: EventStreams;
   readonly #routes: Routes;
+  readonly #mayLogRefusal = createRefusalBudget(() => performance.now());
   #requests = 0;
 
   /** `address` is the one that the server has bound. */
@@ -74,6 +76,7 @@ export class WebServer {
   async respond(request: IncomingMessage, response: ServerResponse, url: URL): Promise<void> {
     try {
       const result = await this.#answer(request, response, url);
+      if (result?.ok === false) this.#logDenial(request, url.pathname, result.problem);
       if (result !== undefined) sendResult(response, result);
     } catch (error) {
       if (request.socket.destroyed) return;
@@ -87,6 +90,17 @@ export class WebServer {
 
   close(): void {
     this.#streams.close();
+  }
+
+  #logDenial(request: IncomingMessage, path: string, problem: Problem): void {
+    if (!isDenial(problem)) return;
+    const user = this.#access.visitorOf(request).session?.account.name ?? '';
+    const from = addressOf(request);
+    // Sign-ins and the actions of an account have lines of their own, once they have reached their route.
+    const hasOwnLine = request.method === 'POST' && (path === '/api/session' || (path === '/api/run' && user !== ''));
+    const isEarly = ['web-host-foreign', 'web-origin-foreign', 'web-body-too-large'].includes(problem.code);
+    if ((isEarly || !hasOwnLine) && this.#mayLogRefusal(`${user} ${from}`))
+      this.#log('request-refused', { user, from, path, reason: problem.code });
   }
 
   /** Returns undefined if it has written the response itself. */

@@ -65,3 +65,24 @@ it('reports a commit that apiauth refuses', async () => {
   await send(await connect(), { ask: 'commit', tool: 'crm', text: '', base: '' });
   expect(refusals).toEqual(['crm uid 47110 client-refused']);
 });
+
+it('reports the user of a read that apiauth refuses, and of a nested request', async () => {
+  const refusals: string[] = [];
+  const turnedAway: CibServerOptions['turnedAway'] = (uid, { code }) => refusals.push(`${uid} ${code}`);
+  const rules = [{ client: 'default', uids: [], gids: [] }];
+  const connect = await serve({ identify: () => ({ uid: 47110, gids: [] }), turnedAway }, rules);
+  await send(await connect(), { ask: 'read' });
+  await send(await connect(), { ask: 'read', more: JSON.parse(`${'['.repeat(40)}${']'.repeat(40)}`) });
+  expect(refusals).toEqual(['47110 client-refused', '47110 frame-too-complex']);
+});
+
+it('limits the memory for the unfinished requests of all operators together', async () => {
+  let uid = 4711;
+  const connect = await serve({ identify: () => ({ uid, gids: [] }), deadlineMs: 600_000 });
+  const clients: Socket[] = [];
+  for (let count = 0; count < 6; count++) clients.push(await connect());
+  for (const client of clients) client.write(Buffer.alloc(7 << 20, ' '));
+  expect(String(await Promise.race(clients.map((client) => once(client, 'data'))))).toContain('too-many-clients');
+  uid = 0;
+  expect(await send(await connect(), { ask: 'read', more: ' '.repeat(9 << 20) })).toMatchObject({ ok: true });
+});

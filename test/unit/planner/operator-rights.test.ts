@@ -10,6 +10,7 @@ import { ConfigurationManager } from '../../../src/planner/configuration-manager
 import { PlanService } from '../../../src/planner/plan-service.ts';
 import { PlannerProcess } from '../../../src/planner/planner-process.ts';
 import type { CibRead } from '../../../src/protocol/cib-messages.ts';
+import { doublingRules } from '../../support/limits/documents.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { ask, cibOf, dummy, environment, node, nowS } from './cluster.ts';
 
@@ -98,6 +99,11 @@ describe('an operator', () => {
   });
 
   it.each<readonly [string, string | RegExp, string]>([
+    [
+      'a pattern, which is refused before the rest is validated',
+      ...constraint('<rsc_location id="p" rsc-pattern="^([a-z]+_?)+-ip$" node="node1" score="wrong"/>'),
+    ],
+    ['references that multiply', ...constraint(doublingRules(40, 'db'))],
     ['terminate by a reference', ...onNode2(set('instance', 'n2', '<nvpair id-ref="t"/>'))],
     ['a reference to a set', ...onNode2('<instance_attributes id-ref="n1-t"/>')],
     ['a reference to a password', ...onNode2(set('instance', 'n2', '<nvpair id-ref="db-pass" name="x"/>'))],

@@ -8,6 +8,7 @@
  * The draft is the `<configuration>` element as the session has changed it so far.
  */
 import { checkCharacters } from '../../../core/cib/characters.ts';
+import { checkLimits, fileLimits } from '../../../core/cib/limits/limits.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import { type CibFinding, hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
@@ -77,6 +78,8 @@ export class WorkingCopy {
     if (!parsed.ok) return { errors: [describe(parsed.problem).what], remarks: [] };
     const characters = checkCharacters(draft.root);
     if (!characters.ok) return { errors: [describe(characters.problem).what], remarks: [] };
+    const limited = checkLimits(parsed.value.positions.root, fileLimits, () => element('cib', {}, [committed]));
+    if (!limited.ok) return { errors: [describe(limited.problem).what], remarks: [] };
     const findings = validateCib(parsed.value.cib);
     const known = new Set(isWhole ? [] : warningsIn(committed));
     const errors = hasCibErrors(findings)

@@ -11,6 +11,7 @@
 import { requireNode } from '../../../admin/nodes.ts';
 import { previewCluster } from '../../../admin/preview/preview.ts';
 import { ask } from '../../../client/connection.ts';
+import { checkLimits, fileLimits } from '../../../core/cib/limits/limits.ts';
 import { validateCib } from '../../../core/cib/validate.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -162,6 +163,8 @@ function printFindings(call: Call, findings: readonly Finding[]): number {
 async function verify(call: Call): Promise<number> {
   const snapshot = await call.context.read();
   if (!snapshot.ok) return call.refuse(snapshot.problem);
+  const limited = checkLimits(snapshot.value.root, fileLimits);
+  if (!limited.ok) return call.refuse(limited.problem);
   const findings = validateCib(snapshot.value.cib);
   const errors = findings.filter(({ severity }) => severity === 'error');
   const code = errors.length === 0 ? exitCodes.ok : exitCodes.configuration;

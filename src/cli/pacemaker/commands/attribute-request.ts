@@ -8,6 +8,7 @@ import { applyAttributeChange, checkAttributeValue, setTransientAttribute } from
 import { type OpenTree, readTree } from '../../../admin/cib-session.ts';
 import { type CibNode, findNode } from '../../../admin/nodes.ts';
 import { unknownOptionWarning } from '../../../admin/option-warnings.ts';
+import type { Pattern } from '../../../core/base/posix-pattern.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { type PairLocation, pairsIn, type Scope } from '../../../core/cib/nvpairs.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -33,7 +34,7 @@ export interface AttributeRequest {
   readonly node: string | undefined;
   /** A query without a name, pattern or ID lists all attributes. */
   readonly name: string | undefined;
-  readonly pattern?: RegExp | undefined;
+  readonly pattern?: Pattern | undefined;
   /** Selects only the `<nvpair>` with this XML ID. */
   readonly pairId?: string | undefined;
   /** Selects only the attribute set with this XML ID. */

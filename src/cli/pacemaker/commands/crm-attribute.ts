@@ -111,6 +111,7 @@ export const crmAttribute: CrmCommand = {
     const pattern = patternText === undefined ? undefined : compilePosixPattern(patternText);
     if (patternText !== undefined && pattern === undefined)
       return usageError(call, `"${patternText}" is not a valid regular expression`);
+    if (pattern?.isBounded === false) return usageError(call, 'The pattern is too complex; use a simpler one');
     const scope = scopeOf(call);
     if (options.has('node') && !isNodeScope(scope)) call.warn(`--node has no effect with --type ${scope}`);
     // The action is a query, an update or a deletion. `runAttributeRequest` carries it out on the CIB, prints the

@@ -9,10 +9,10 @@ import { md5 } from '../../../admin/preview/prepare-simulation.ts';
 import { utcOffsetS } from '../../../admin/preview/time-zone.ts';
 import { InputRefused } from '../../../client/bounded-input.ts';
 import { ask } from '../../../client/connection.ts';
+import { checkLimits, clusterLimits, parseLimitedCib } from '../../../core/cib/limits/limits.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { unsupportedSettingsIn, warningAbout } from '../../../core/cib/unsupported-settings.ts';
 import { hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
-import { parseCib } from '../../../core/cib/xml.ts';
 import { readClusterState } from '../../../core/scheduler/cluster-state/read-cluster-state.ts';
 import { describe, describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -50,9 +50,11 @@ async function verify(call: Call): Promise<number> {
     !writeOutputFile(call.name, call.terminal, () => writeFileSync(copy, text, { mode: 0o600 }))
   )
     return cannotCreateExitCode;
-  const parsed = parseCib(text);
+  const parsed = parseLimitedCib(text);
   const problems: string[] = [];
-  if (!parsed.ok) problems.push(describeLine(parsed.problem));
+  if (!parsed.ok && parsed.problem.code === 'cib-over-limit')
+    call.printError(`  error: ${describeLine(parsed.problem)}`);
+  else if (!parsed.ok) problems.push(describeLine(parsed.problem));
   else {
     const findings = validateCib(parsed.value.cib, parsed.value.positions);
     const lacksFenceDevice = await lacksDevice(call, parsed.value.cib);
@@ -60,6 +62,9 @@ async function verify(call: Call): Promise<number> {
       const { what, meaning } = describe(warningAbout(setting));
       call.printError(`  warning: ${what} ${meaning}`);
     }
+    const { id, value, environment } = clusterLimits;
+    const runnable = checkLimits(parsed.value.positions.root, { id, value, environment });
+    if (!runnable.ok) call.printError(`  warning: ${describeLine(runnable.problem)}`);
     const others = findings.filter(({ code }) => code !== 'cib-option-unsupported' && !code.startsWith('cib-acls-'));
     if (!hasCibErrors(findings) && !lacksFenceDevice) {
       if (call.options.has('verbose')) for (const other of others) call.printError(`  warning: ${describeLine(other)}`);

@@ -13,8 +13,9 @@ import { replaceCib } from '../../../admin/cib-session.ts';
 import { openCib } from '../../../admin/open-cib.ts';
 import type { CibCommitted, CibSource } from '../../../client/cib-source.ts';
 import { failure, type Result } from '../../../core/base/result.ts';
+import { checkLimits, clusterLimits } from '../../../core/cib/limits/limits.ts';
 import type { Cib, Primitive, ResourceDefinition } from '../../../core/cib/model.ts';
-import { parseCib, printCib } from '../../../core/cib/xml.ts';
+import { cibToTree, parseCib, printCib } from '../../../core/cib/xml.ts';
 import { importHaresources } from '../../../core/migration/import-cib.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { fail, succeed, warn } from '../../common/report.ts';
@@ -40,6 +41,8 @@ async function runImport(session: Session, directory: string | undefined, option
   if (!source.ok) return fail(invocation, source.problem);
   // `places` describes the installed scripts, from which the import chooses each resource's agent.
   const imported = importHaresources(source.value.cluster, source.value.places);
+  const limited = checkLimits(cibToTree(imported.cib), clusterLimits);
+  if (!limited.ok) return fail(invocation, limited.problem);
   const { environment } = session.terminal;
   if (options.output === standardOutput) {
     if (options.json || options.replace) warn(invocation, '--json and --replace have no effect with --output -');

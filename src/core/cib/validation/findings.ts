@@ -36,8 +36,10 @@ type Fields = Problem['fields'];
 export class Findings {
   readonly list: CibFinding[] = [];
   private readonly lines: (() => LineIndex) | undefined;
+  private readonly keepsWarnings: boolean;
 
-  constructor(lines: (() => LineIndex) | undefined) {
+  constructor(lines: (() => LineIndex) | undefined, keepsWarnings = true) {
+    this.keepsWarnings = keepsWarnings;
     this.lines = lines;
   }
 
@@ -46,7 +48,7 @@ export class Findings {
   }
 
   warning(code: string, subject: FindingTarget, fields: Fields, againstSchema = false): void {
-    this.add('warning', code, subject, fields, againstSchema);
+    if (this.keepsWarnings) this.add('warning', code, subject, fields, againstSchema);
   }
 
   get full(): boolean {

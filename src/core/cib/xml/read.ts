@@ -22,11 +22,25 @@ export function readXml(text: string): Result<XmlDocument> {
   if (text.length > xmlLimits.characters) {
     return failure('cib-xml-too-large', { characters: text.length, limit: xmlLimits.characters });
   }
+  if (countElements(text, xmlLimits.elements) > xmlLimits.elements)
+    return failure('cib-xml-malformed', { line: 1, column: 1, fault: `more than ${xmlLimits.elements} elements` });
   const reader = new Reader(text);
   const document = reader.document();
   if (document !== undefined) return success(document);
   const { line, column } = lineAndColumn(text, reader.faultOffset);
   return failure('cib-xml-malformed', { line, column, fault: reader.fault });
+}
+
+/** Counts elements and comments without building them, which would take hundreds of megabytes. It stops beyond `limit`. */
+export function countElements(text: string, limit = Number.POSITIVE_INFINITY): number {
+  let count = 0;
+  for (let at = text.indexOf('<'); at >= 0 && count <= limit; at = text.indexOf('<', at + 1)) {
+    const next = text.charCodeAt(at + 1);
+    if (next !== slash && next !== question) count += 1;
+    if (next === exclamation) at = text.indexOf('-->', at);
+    if (at < 0) break;
+  }
+  return count;
 }
 
 interface OpenElement {
@@ -63,7 +77,6 @@ class Reader {
   faultOffset = 0;
   private readonly text: string;
   private position = 0;
-  private elements = 0;
   private readonly attributeNames = new Map<string, string[]>();
 
   constructor(text: string) {
@@ -156,8 +169,6 @@ class Reader {
     this.position += 1;
     const name = this.name();
     if (name === undefined) return this.fail('< is not followed by a name', offset);
-    this.elements += 1;
-    if (this.elements > xmlLimits.elements) return this.fail(`more than ${xmlLimits.elements} elements`, offset);
     if (stack.length >= xmlLimits.depth) return this.fail(`elements nested deeper than ${xmlLimits.depth}`, offset);
     const attributes = this.attributes(name);
     if (attributes === undefined) return undefined;
@@ -254,27 +265,33 @@ class Reader {
    */
   private unescaped(raw: string, start: number): string | undefined {
     let value = '';
+    // A text that grows by small pieces takes 32 bytes for each, so they are joined in batches.
+    const batch: string[] = [];
     for (let at = 0; at < raw.length; at += 1) {
+      if (batch.length === 4096) value += batch.splice(0).join('');
       const code = raw.charCodeAt(at);
       if (code === ampersand) {
         const end = raw.indexOf(';', at);
         const character = end < 0 ? undefined : resolveReference(raw.slice(at + 1, end));
         if (character === undefined)
           return this.fail('unknown entity or invalid character reference; write &amp; for &', start + at);
-        value += character;
+        batch.push(character);
         at = end;
       } else if (code === tab || code === lineFeed) {
-        value += ' ';
+        batch.push(' ');
       } else if (code === carriageReturn) {
         if (raw.charCodeAt(at + 1) === lineFeed) at += 1;
-        value += ' ';
+        batch.push(' ');
       } else if (code < space) {
         return this.fail('a control character is not allowed in a value', start + at);
       } else {
-        value += raw[at];
+        plainRun.lastIndex = at;
+        plainRun.test(raw);
+        batch.push(raw.slice(at, plainRun.lastIndex));
+        at = plainRun.lastIndex - 1;
       }
     }
-    return value;
+    return value + batch.join('');
   }
 
   private commentInto(stack: OpenElement[]): boolean {
@@ -360,6 +377,7 @@ const illegal = /[\u0000-\u0008\u000b\u000c\u000e-\u001f\ufffe\uffff]/;
 
 /** Matches an attribute value that cannot be used literally. */
 const needsUnescaping = /[&<\u0000-\u001f]/;
+const plainRun = /[^&\u0000-\u001f]+/y;
 
 const namedEntities: Readonly<Record<string, string>> = { amp: '&', lt: '<', gt: '>', quot: '"', apos: "'" };
 

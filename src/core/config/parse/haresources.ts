@@ -15,6 +15,7 @@ import type { Place, Reporter } from '../findings.ts';
 import { wholeFile } from '../findings.ts';
 import type { HostFacts } from '../host-facts.ts';
 import { clusterAddressGroups, clusterAddressType, readClusterAddress } from '../resources/cluster-address.ts';
+import { groupsMax } from '../resources/groups-max.ts';
 import type { Line, Word } from '../syntax/lexer.ts';
 import { maxLineLength, splitLines, splitWords, withoutComment } from '../syntax/lexer.ts';
 import { nearestNode } from '../syntax/nearest-node.ts';
@@ -41,6 +42,8 @@ export function parseHaresources(
   // A file whose groups all have errors is not reported as empty as well.
   const hasErrors = reporter.findings.some(({ file, severity }) => file === 'haresources' && severity === 'error');
   if (groups.all.length === 0 && !hasErrors) reporter.report('groups-missing', wholeFile('haresources'));
+  if (groups.all.length > groupsMax)
+    reporter.report('groups-too-many', wholeFile('haresources'), { count: groups.all.length, limit: groupsMax });
   return groups.all;
 }
 

@@ -7,6 +7,7 @@ export function nearestWord(written: string, known: readonly string[]): string |
   let best: string | undefined;
   let bestDistance = limit + 1;
   for (const candidate of known) {
+    if (Math.abs(candidate.length - word.length) > limit) continue;
     const distance = editDistance(word, candidate.toLowerCase());
     if (distance < bestDistance) {
       best = candidate;

@@ -62,7 +62,9 @@ export function importKeepalived(
   for (const side of [0, 1] as const) {
     const host = { nodeName: names[side], directory: '/etc/ha.d', sha256: () => '' };
     const { findings } = parseConfiguration({ ...texts, haCf: haCf[side], authkeys: '' }, host);
-    const error = findings.find(({ severity, file }) => severity === 'error' && file !== 'authkeys');
+    const error = findings.find(
+      ({ severity, code, file }) => (severity === 'error' || code === 'groups-too-many') && file !== 'authkeys',
+    );
     if (error !== undefined) {
       const { file, line } = first.groups[0]!;
       return failure('keepalived-result-invalid', { file, line, finding: renderFinding(error).split('\n')[0]! });

@@ -3,6 +3,7 @@
  * constraints, node IDs and permanent node attributes (among them the promotion scores of some agents) stay as they are.
  */
 import type { Problem } from '../../base/result.ts';
+import { checkLimits, clusterLimits } from '../../cib/limits/limits.ts';
 import type { RawElement } from '../../cib/model.ts';
 import { ensureSection, type MutableElement, toMutableTree, walk } from '../../cib/mutable-tree.ts';
 import { validateCib } from '../../cib/validate.ts';
@@ -31,6 +32,8 @@ const unusedFenceAgents = /^(null|(external\/)?ssh|fence_(dummy|watchdog|ifmib|c
 /** @param nodes - the names of the two nodes, as Pacemaker spells them. */
 export function importPacemakerCib(original: RawElement, nodes: readonly string[]): ImportedCib {
   const root = toMutableTree(original);
+  const limited = checkLimits(original, clusterLimits);
+  if (!limited.ok) return { root, refusals: [limited.problem], remarks: [] };
   const refusals = refusalsOf(root);
   const remarks = [...agentsIn(root).flatMap(agentRemarks), ...fencingRemarks(root)];
   const failCounts = elementsNamed(ensureSection(root, 'status'), 'nvpair').filter(

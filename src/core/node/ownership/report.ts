@@ -24,6 +24,7 @@
  */
 
 import type { Unfinished } from '../../base/types.ts';
+import { groupsMax } from '../../config/resources/groups-max.ts';
 import type { Field, Message } from '../../transport/codec/message.ts';
 import { textOf, textOfFields } from '../../transport/codec/message.ts';
 import { decodeCrmReport, encodeCrmReport } from './crm-report.ts';
@@ -40,7 +41,8 @@ import {
 import { decodeOwnership, decodeProbeResult, encodeOwnership, encodeProbeResult } from './state-letters.ts';
 
 /** The most groups in a report, which is more than any pair has. A longer report is rejected. */
-export const groupsMax = 512;
+export { groupsMax };
+
 const stageLetters: Readonly<Record<ReportStage, string>> = {
   joining: 'j',
   member: 'm',

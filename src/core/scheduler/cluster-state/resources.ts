@@ -7,6 +7,7 @@
  * that are still missing. `optional(key, value)` yields that field only if the value is defined.
  */
 
+import { cloneInstancesMax } from '../../cib/limits/resource-demand.ts';
 import type {
   Clone as CloneDefinition,
   Group as GroupDefinition,
@@ -216,9 +217,9 @@ export class ResourceTreeReader {
   }
 
   #boundedCloneMax(clone: string, wanted: number): number {
-    if (wanted > instancesMax)
-      this.#cibReader.warnings.push({ code: 'clone-max-too-large', fields: { clone, limit: instancesMax } });
-    return Math.max(0, Math.min(wanted, instancesMax));
+    if (wanted > cloneInstancesMax)
+      this.#cibReader.warnings.push({ code: 'clone-max-too-large', fields: { clone, limit: cloneInstancesMax } });
+    return Math.max(0, Math.min(wanted, cloneInstancesMax));
   }
 
   /**
@@ -305,8 +306,6 @@ export class ResourceTreeReader {
 
 const noUtilization: ReadonlyMap<string, number> = new Map();
 const withoutParameters: readonly string[] = ['lsb', 'systemd', 'upstart', 'service'];
-/** The limit on `clone-max`. Each instance costs time and memory, and no small cluster needs more. */
-const instancesMax = 1000;
 /** A placeholder that gives a clone's own options the defaults of its instances. */
 const anyInstance: InstanceSlot = { number: 0, unique: false };
 

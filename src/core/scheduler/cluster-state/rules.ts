@@ -33,11 +33,26 @@ export interface RuleContext {
   readonly recheck?: (atS: number) => void;
 }
 
-export function ruleHolds(rule: Rule, context: RuleContext): boolean {
-  const { expressions, booleanOp } = resolveRule(rule, context);
-  if (expressions.length === 0) return true;
-  const holds = (expression: RuleExpression): boolean => expressionHolds(expression, context);
-  return booleanOp?.toLowerCase() === 'or' ? expressions.some(holds) : expressions.every(holds);
+/** A longer chain of references would overflow the stack. A commit is refused far earlier. */
+const depthMax = 1000;
+
+export function ruleHolds(outermost: Rule, context: RuleContext): boolean {
+  // Each rule is evaluated once, however many references lead to it. A reference that closes a cycle is false.
+  const results = new Map<Rule, boolean>();
+  const evaluate = (written: Rule, depth: number): boolean => {
+    const rule = resolveRule(written, context);
+    // In a CIB that is not valid, a reference may name another kind of element.
+    const { expressions = [], booleanOp } = rule;
+    if (expressions.length === 0) return true;
+    if (results.has(rule) || depth > depthMax) return results.get(rule) === true;
+    results.set(rule, false);
+    const holds = (expression: RuleExpression): boolean =>
+      expression.kind === 'rule' ? evaluate(expression, depth + 1) : expressionHolds(expression, context);
+    const result = booleanOp?.toLowerCase() === 'or' ? expressions.some(holds) : expressions.every(holds);
+    results.set(rule, result);
+    return result;
+  };
+  return evaluate(outermost, 0);
 }
 
 /** Returns the rule that `id-ref` points to, or else the rule itself. */
@@ -45,10 +60,8 @@ export function resolveRule(rule: Rule, { ruleById }: Pick<RuleContext, 'ruleByI
   return rule.idRef === undefined ? rule : (ruleById.get(rule.idRef) ?? rule);
 }
 
-function expressionHolds(expression: RuleExpression, context: RuleContext): boolean {
+function expressionHolds(expression: Exclude<RuleExpression, { kind: 'rule' }>, context: RuleContext): boolean {
   switch (expression.kind) {
-    case 'rule':
-      return ruleHolds(expression, context);
     case 'attribute':
       return attributeHolds(expression, context);
     case 'date':

@@ -381,3 +381,24 @@ describe('the client', () => {
     future.close();
   });
 });
+
+describe('a refused request', () => {
+  it('is logged with its user, and not handled', async () => {
+    const daemon = await fake({}, { credentials: () => ({ pid: 7, uid: 4711 }) });
+    const client = rawClient(daemon, 'oper.sock');
+    client.send({ v: 1, id: 1, verb: 'stop' });
+    client.socket.write(`${'['.repeat(100)}\n`);
+    await client.ended;
+    expect(daemon.logged.map((line) => describeLine(line))).toEqual([
+      expect.stringContaining('A request for stop by uid 4711 (pid 7) on oper.sock was refused with rights-missing.'),
+      expect.stringContaining('A request by uid 4711 (pid 7) on oper.sock was refused with frame-too-complex.'),
+    ]);
+    expect(daemon.asked).toEqual([]);
+  });
+
+  it.each(['v', 'verb'])('may have an object that cannot be printed as its %s', async (field) => {
+    const client = rawClient(await fake({}));
+    client.send({ v: 1, id: 1, verb: 'status', [field]: { toString: 1 } });
+    expect(await client.line(1)).toMatchObject({ id: 1, ok: false });
+  });
+});

@@ -143,9 +143,18 @@ describe('an action', () => {
     expect((await browser.ask('POST /api/run', { ...order, digest: 'old' })).body.code).toBe('page-preview-changed');
     expect((await browser.ask('POST /api/run', order)).body).toMatchObject({ command });
     expect(log.map((line) => line.split(' ')[1]).join(' ')).toBe(
-      'sign-in action-refused action-refused action action-failed action action-done',
+      'request-refused sign-in action-refused action-refused action action-failed action action-done',
     );
     expect(log.at(-1)).toContain(`user="ann" from="127.0.0.1" kind="cleanup" command="${command}"`);
+  });
+
+  it('is logged with its sender if it is refused', async () => {
+    const { browser, log } = await startSite(withActions());
+    await browser.ask('POST /api/run', { action: cleanup, digest: '' });
+    expect(log[0]).toContain('request-refused user="" from="127.0.0.1" path="/api/run" reason="web-sign-in-needed"');
+    await browser.signIn('vic');
+    await browser.ask('POST /api/preview', cleanup);
+    expect(log.at(-1)).toContain('request-refused user="vic" from="127.0.0.1" path="/api/preview"');
   });
 
   it('is refused to a viewer', async () => {

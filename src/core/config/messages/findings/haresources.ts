@@ -22,6 +22,13 @@ export const haresourcesTexts = {
     heartbeat: 'accepts',
     problem: ({ node }) => `the line names no resource for ${node} and has no effect`,
   },
+  'groups-too-many': {
+    severity: 'warning',
+    heartbeat: 'accepts',
+    problem: ({ count, limit }) =>
+      `there are ${count} groups, but a Pairbeat peer can read the state of at most ${limit}`,
+    advice: () => 'Put resources that move together on one line.',
+  },
   'groups-missing': {
     severity: 'warning',
     heartbeat: 'accepts',

@@ -178,6 +178,7 @@ describe('haresources', () => {
 
   test.each([
     ['', 'haresources:0:0 groups-missing'],
+    [Array.from({ length: 513 }, (_, at) => `node1 s${1000 + at}\n`).join(''), 'haresources:0:0 groups-too-many'],
     ['node1 x 10.0.0.1/24\nnode1 y 10.0.0.1/24\n', 'haresources:2:9 resource-twice'],
     ['node1 axb\nnode2 a.b\n', 'haresources:2:7 group-ambiguous'],
     ['node1 a b\nnode2 b\n', 'haresources:2:7 group-ambiguous'],

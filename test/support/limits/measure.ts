@@ -1,0 +1,18 @@
+/** Gives the inputs of `cases.ts` to the product, in a process whose heap is capped. It fails if the heap runs out. */
+import { join } from 'node:path';
+import { execa } from 'execa';
+
+export interface Measurement {
+  readonly name: string;
+  readonly stated: string;
+  readonly refusal: string;
+  readonly answer: string;
+  readonly cpuMs: number;
+  readonly wallMs: number;
+}
+
+export async function measureRefusals(): Promise<Measurement[]> {
+  const argv = ['--max-old-space-size=256', '--import', 'tsx', join(import.meta.dirname, 'refuse-all.ts')];
+  const { stdout } = await execa(process.execPath, argv, { lines: true });
+  return stdout.map((line) => JSON.parse(line) as Measurement);
+}
