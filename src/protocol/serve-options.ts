@@ -1,4 +1,12 @@
-/** The options that the command `pairbeat serve` passes to the server of the web page (src/serve/web). */
+/** The options that the command `pairbeat serve` passes to the server (src/serve). */
+
+/** The releases whose labels the metrics can have. */
+export const metricLabelVersions = ['1.0', '0.1'] as const;
+
+export interface MetricSettings {
+  /** Default: 1.0. */
+  readonly metricLabels?: (typeof metricLabelVersions)[number] | undefined;
+}
 
 export interface WebSettings {
   /** The file of accounts. Unless it is required, it may be missing, or appear later. */

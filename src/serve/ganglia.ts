@@ -3,14 +3,16 @@
  * Ganglia has no labels, so label values become part of the name, as in `pairbeat_protection_PROTECTED`. `gmetric`
  * finds the collector through its own configuration.
  */
+
 import { execa } from 'execa';
 import { ask } from '../client/connection.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import { infinity } from '../core/cib/values.ts';
+import type { MetricSettings } from '../protocol/serve-options.ts';
 import type { Family } from './metric-family.ts';
 import { metricFamilies } from './metrics.ts';
 
-export interface GangliaOptions {
+export interface GangliaOptions extends MetricSettings {
   readonly runDir: string;
   readonly program: string;
   /** The path of gmond.conf, if it is not the default. */
@@ -74,7 +76,7 @@ const gmetricTimeoutMs = 5000;
 export async function sendToGanglia(options: GangliaOptions): Promise<Result<number>> {
   const { runDir, program, conf, everySeconds } = options;
   const status = await ask(runDir, 'status', {}, { timeoutMs: statusTimeoutMs });
-  const metrics = gangliaMetrics(metricFamilies(status.ok ? status.value : undefined, 0));
+  const metrics = gangliaMetrics(metricFamilies(status.ok ? status.value : undefined, 0, options));
   for (const { name, value, units } of metrics) {
     const named = { name, value, type: 'double', units, group: 'pairbeat', tmax: everySeconds, dmax: 3 * everySeconds };
     const args = Object.entries({ ...(conf === undefined ? {} : { conf }), ...named }).map(

@@ -10,3 +10,8 @@ export interface Family {
   readonly help: string;
   readonly rows: readonly Row[];
 }
+
+/** Returns one series for each status, with the value 0 or 1. */
+export function statusRows(labels: Labels, states: Readonly<Record<string, boolean>>): Row[] {
+  return Object.entries(states).map(([status, isSet]) => [{ ...labels, status }, Number(isSet)]);
+}

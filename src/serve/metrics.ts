@@ -6,14 +6,19 @@
  */
 
 import { Counter, Gauge, Registry } from 'prom-client';
+import type { MetricSettings } from '../protocol/serve-options.ts';
 import type { NodeReport, StatusReport } from '../protocol/status.ts';
 import type { Family, Row } from './metric-family.ts';
 import { modelFamilies } from './model-metrics.ts';
 import { witnessFamilies } from './witness-metrics.ts';
 
-export async function metricsText(status: StatusReport | undefined, scrapeSeconds: number): Promise<string> {
+export async function metricsText(
+  status: StatusReport | undefined,
+  scrapeSeconds: number,
+  settings: MetricSettings = {},
+): Promise<string> {
   const registry = new Registry();
-  const families = metricFamilies(status, scrapeSeconds);
+  const families = metricFamilies(status, scrapeSeconds, settings);
   // An empty family is skipped, because prom-client would report it with the value 0.
   for (const { name, help, rows } of families.filter((family) => family.rows.length > 0)) {
     const labelNames = [...new Set(rows.flatMap(([labels]) => Object.keys(labels)))];
@@ -31,8 +36,12 @@ export async function metricsText(status: StatusReport | undefined, scrapeSecond
 }
 
 /** Returns all metric families. Without a status, they show only that the daemon is down. */
-export function metricFamilies(status: StatusReport | undefined, scrapeSeconds: number): Family[] {
-  const ofCluster = status === undefined ? [] : [...modelFamilies(status), ...membershipFamilies(status)];
+export function metricFamilies(
+  status: StatusReport | undefined,
+  scrapeSeconds: number,
+  settings: MetricSettings = {},
+): Family[] {
+  const ofCluster = status === undefined ? [] : [...modelFamilies(status, settings), ...membershipFamilies(status)];
   const ofWitness = status?.witness === undefined ? [] : witnessFamilies(status.witness);
   return [...pairbeatFamilies(status, scrapeSeconds), ...ofCluster, ...ofWitness];
 }

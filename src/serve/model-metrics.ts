@@ -3,13 +3,16 @@
  * `ha_cluster_*` metrics have the names and labels of ha_cluster_exporter. As in that exporter, each possible status is a
  * series with the value 0 or 1.
  */
+
 import { infinity } from '../core/cib/values.ts';
 import type { ClusterModel, ClusterNode, ClusterResource, ResourceOnNode } from '../protocol/cluster-model.ts';
 import { modelOf } from '../protocol/model-of-status.ts';
+import type { MetricSettings } from '../protocol/serve-options.ts';
 import type { StatusReport } from '../protocol/status.ts';
-import type { Family, Labels, Row } from './metric-family.ts';
+import { formerResourceRows } from './former-labels.ts';
+import { type Family, type Labels, type Row, statusRows } from './metric-family.ts';
 
-export function modelFamilies(status: StatusReport): Family[] {
+export function modelFamilies(status: StatusReport, { metricLabels }: MetricSettings): Family[] {
   const model = modelOf(status);
   const failures = failureSeries(model, status);
   return [
@@ -22,7 +25,10 @@ export function modelFamilies(status: StatusReport): Family[] {
     {
       name: 'ha_cluster_pacemaker_resources',
       help: 'The resources, one line for each status; 1 means that the resource has it.',
-      rows: model.resources.flatMap((resource) => resourceRows(resource, status)),
+      rows:
+        metricLabels === '0.1'
+          ? formerResourceRows(status)
+          : model.resources.flatMap((resource) => resourceRows(resource, status)),
     },
     {
       name: 'ha_cluster_pacemaker_fail_count',
@@ -73,10 +79,6 @@ function verdictFamilies({ verdict, resources }: ClusterModel): Family[] {
 /** A haresources entry is `AGENT::ARG1::ARG2`. Its label keeps only the agent and the first argument. */
 function identityOf({ id, group = '', clone = '' }: ClusterResource): Labels {
   return { resource: id.split('::').slice(0, 2).join('::'), group, clone };
-}
-
-function statusRows(labels: Labels, states: Readonly<Record<string, boolean>>): Row[] {
-  return Object.entries(states).map(([status, isSet]) => [{ ...labels, status }, Number(isSet)]);
 }
 
 /** The states that are always false exist because dashboards expect the series. */

@@ -2,13 +2,15 @@
  * The pages of `pairbeat serve`: `/metrics` for Prometheus, `/health` for monitoring, and `/primary` for load balancers.
  * Each is a function of the daemon's status, which is undefined if the daemon does not answer. server.ts speaks HTTP.
  */
+
 import { healthOf } from '../protocol/health.ts';
 import { modelOf } from '../protocol/model-of-status.ts';
+import type { MetricSettings } from '../protocol/serve-options.ts';
 import type { StatusReport } from '../protocol/status.ts';
 import { metricsText, metricsType } from './metrics.ts';
 import { primaryOf } from './primary.ts';
 
-export interface PageRequest {
+export interface PageRequest extends MetricSettings {
   readonly status: StatusReport | undefined;
   /** The time taken to read the status. */
   readonly seconds: number;
@@ -22,10 +24,10 @@ export interface PageResponse {
 }
 
 export const pages: Readonly<Record<string, (request: PageRequest) => PageResponse | Promise<PageResponse>>> = {
-  '/metrics': async ({ status, seconds }) => ({
+  '/metrics': async ({ status, seconds, metricLabels }) => ({
     code: 200,
     type: metricsType,
-    body: await metricsText(status, seconds),
+    body: await metricsText(status, seconds, { metricLabels }),
   }),
   '/health': healthPage,
   '/primary': primaryPage,
@@ -43,8 +45,11 @@ function healthPage({ status }: PageRequest): PageResponse {
 }
 
 function primaryPage({ status, query }: PageRequest): PageResponse {
+  const instance = query.get('instance') ?? 'promoted';
+  if (instance !== 'promoted' && instance !== 'any')
+    return jsonResponse(400, { error: 'instance must be promoted or any' });
   if (status === undefined) return jsonResponse(503, { primary: false, groups: [] });
-  const answer = primaryOf(modelOf(status), status.node, query.get('group') ?? undefined);
+  const answer = primaryOf(status, query.get('group') ?? undefined, instance);
   return jsonResponse(answer.primary ? 200 : 503, { node: status.node, ...answer });
 }
 

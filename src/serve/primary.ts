@@ -1,8 +1,11 @@
 /**
- * Decides whether a load balancer should send clients to a node, for the `/primary` route. It reads only the model of
+ * Decides whether a load balancer should send clients to a node, for the `/primary` route. It reads the model of
  * the cluster, in which a promotable clone serves where it is promoted.
  */
-import type { ClusterModel, ClusterResource } from '../protocol/cluster-model.ts';
+
+import type { ClusterResource } from '../protocol/cluster-model.ts';
+import { modelOf } from '../protocol/model-of-status.ts';
+import type { StatusReport } from '../protocol/status.ts';
 
 export interface Primary {
   readonly primary: boolean;
@@ -11,8 +14,22 @@ export interface Primary {
 }
 
 /** `name` is a haresources line or one of its resources, or the ID of a primitive, a group or a clone. */
-export function primaryOf({ resources }: ClusterModel, node: string, name: string | undefined): Primary {
-  const named = resources.filter((resource) => name === undefined || namesOf(resource).includes(name));
+export function primaryOf(status: StatusReport, name: string | undefined, instance: 'promoted' | 'any'): Primary {
+  const { node, groups } = status;
+  const named = modelOf(status).resources.filter((resource) => name === undefined || namesOf(resource).includes(name));
+  if (named.length > 0) return primaryAmong(instance === 'any' ? named.map(withoutRoles) : named, node);
+  // Release 0.1 took every key of the status. The model lacks those of promoted roles (`db#promoted`).
+  const keyed = groups.find(({ key }) => key === name);
+  return { primary: keyed?.holdings[node] === 'running', groups: keyed === undefined ? [] : [keyed.key] };
+}
+
+/** Turns a promotable clone into a plain one, which serves wherever an instance runs. */
+function withoutRoles({ promotable, ...resource }: ClusterResource): ClusterResource {
+  if (promotable === undefined) return resource;
+  return { ...resource, servingOn: Object.keys(resource.on).filter((node) => resource.on[node]?.state === 'running') };
+}
+
+function primaryAmong(named: readonly ClusterResource[], node: string): Primary {
   const inUse = named.filter(isInUse);
   // A plain clone runs on both nodes, so it counts only where there is nothing else to go by.
   const exclusive = inUse.filter(({ clone, promotable }) => clone === undefined || promotable);

@@ -10,13 +10,14 @@ import { createServer as createTlsServer, type Server as TlsServer } from 'node:
 import { ask } from '../client/connection.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import { statusFor } from '../protocol/public-view.ts';
+import type { MetricSettings } from '../protocol/serve-options.ts';
 import type { StatusReport } from '../protocol/status.ts';
 import { jsonResponse, type PageResponse, pages } from './pages.ts';
 import { streamsMax } from './web/event-streams.ts';
 import { checkSignIn, loadCredentials, type Tls, type WebOptions } from './web/options.ts';
 import { isWebPath, WebServer } from './web/web-server.ts';
 
-export interface ServeOptions extends WebOptions {
+export interface ServeOptions extends WebOptions, MetricSettings {
   readonly address: string;
   readonly port: number;
 }
@@ -53,7 +54,7 @@ export async function serve(options: ServeOptions): Promise<Result<RunningServer
     if (isWebPath(url.pathname)) return web.respond(request, response, url);
     // Request bodies are discarded.
     request.resume();
-    send(response, await respond(request, url, read));
+    send(response, await respond(request, url, read, options));
   };
   server.on('request', (request, response) => void handle(request, response).catch(() => response.destroy()));
   const close = (): Promise<void> => {
@@ -106,14 +107,19 @@ function isAdministrator(runDir: string): boolean {
   return uid === 0 || uid === statSync(runDir, { throwIfNoEntry: false })?.uid;
 }
 
-async function respond(request: IncomingMessage, url: URL, read: () => Promise<StatusSample>): Promise<PageResponse> {
+async function respond(
+  request: IncomingMessage,
+  url: URL,
+  read: () => Promise<StatusSample>,
+  { metricLabels }: MetricSettings,
+): Promise<PageResponse> {
   // OPTIONS is answered like GET, because HAProxy's health checks use it by default.
   if (request.method !== 'GET' && request.method !== 'HEAD' && request.method !== 'OPTIONS')
     return jsonResponse(405, { error: 'only GET, HEAD and OPTIONS are supported' });
   const page = pages[url.pathname];
   if (page === undefined) return jsonResponse(404, { error: 'there is no such page', pages: Object.keys(pages) });
   const { status, seconds } = await read();
-  return page({ status: status.ok ? status.value : undefined, seconds, query: url.searchParams });
+  return page({ status: status.ok ? status.value : undefined, seconds, query: url.searchParams, metricLabels });
 }
 
 function send(response: ServerResponse, { code, type, body }: PageResponse): void {

@@ -17,7 +17,7 @@ import { type Directories, directoriesFrom } from '../../protocol/directories.ts
 import type { FenceProbeReport } from '../../protocol/fence-probe.ts';
 import type { LinkTestReport } from '../../protocol/link-test.ts';
 import type { CibChoice, ProveAnswer, ProveQuestion } from '../../protocol/prove-report.ts';
-import type { WebSettings } from '../../protocol/serve-options.ts';
+import type { MetricSettings, WebSettings } from '../../protocol/serve-options.ts';
 import type { Invocation } from '../common/report.ts';
 import type { Terminal } from '../common/terminal.ts';
 import type { SeenDatagram } from './observe/observation.ts';
@@ -91,11 +91,12 @@ export interface PairbeatServices {
   groupId?(name: string): Promise<number | undefined>;
   /** For `serve`: the web page, metrics and health over HTTP. Problem codes: serve-address-unusable, web-*. */
   serve(
-    options: WebSettings & {
-      readonly runDir: string;
-      readonly address: string;
-      readonly port: number;
-    },
+    options: WebSettings &
+      MetricSettings & {
+        readonly runDir: string;
+        readonly address: string;
+        readonly port: number;
+      },
   ): Promise<Result<{ readonly address: string; readonly port: number; close(): Promise<void> }>>;
   /**
    * For `prove`: simulates failures with the files in `directory`. Errors in the files are returned as findings, as
@@ -108,12 +109,14 @@ export interface PairbeatServices {
    */
   demo(request: DemoRequest, started: (start: DemoStart) => void): Promise<Result<DemoOutcome>>;
   /** For `gmetric`: returns the number of metrics sent. Problem codes: gmetric-missing, gmetric-failed. */
-  sendToGanglia(options: {
-    readonly runDir: string;
-    readonly program: string;
-    readonly conf?: string;
-    readonly everySeconds: number;
-  }): Promise<Result<number>>;
+  sendToGanglia(
+    options: MetricSettings & {
+      readonly runDir: string;
+      readonly program: string;
+      readonly conf?: string;
+      readonly everySeconds: number;
+    },
+  ): Promise<Result<number>>;
   /**
    * For `observe`: passes every UDP datagram on this device and port to `see`. `dropped` counts those that the kernel
    * lost.

@@ -57,12 +57,15 @@ describe('in crm mode', () => {
           'node2 cache - caches ocf:test:Recorder started',
           'node2 db - dbs ocf:test:Recorder unpromoted',
         ]);
-      for (const name of ['web', 'service', 'db', 'dbs']) expect(await primaries(site, name), name).toEqual(['node1']);
-      for (const name of ['cache', 'caches']) expect(await primaries(site, name), name).toEqual(nodeNames);
-      for (const name of ['spare', 'strip']) expect(await primaries(site, name), name).toEqual([]);
+      for (const name of ['web', 'service', 'db', 'dbs', 'db%23promoted'])
+        expect(await primaries(site, name), name).toEqual(['node1']);
+      for (const name of ['cache', 'caches', 'db&instance=any'])
+        expect(await primaries(site, name), name).toEqual(nodeNames);
+      for (const name of ['spare', 'strip', 'cache%23promoted']) expect(await primaries(site, name), name).toEqual([]);
       await site.crm('resource meta dbs set target-role Unpromoted');
       await site.settle();
-      expect(await primaries(site, 'dbs')).toEqual([]);
+      for (const name of ['dbs', 'db%23promoted']) expect(await primaries(site, name), name).toEqual([]);
+      expect(await primaries(site, 'dbs&instance=any')).toEqual(nodeNames);
     }));
 
   it('both nodes show standby, maintenance and a fail count of INFINITY', () =>

@@ -71,6 +71,7 @@ describe('health', () => {
     ['/primary', healthy, 200],
     ['/primary', elsewhere, 503],
     ['/primary?group=nosuch', healthy, 503],
+    ['/primary?instance=some', healthy, 400],
     ['/nosuch', healthy, 404],
   ])('%s', async (path, status, code) => {
     expect((await get(path, status)).code).toBe(code);

@@ -5,12 +5,14 @@
 
 import type { Command } from 'commander';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
+import type { MetricSettings } from '../../../protocol/serve-options.ts';
 import { pause } from '../../common/pause.ts';
 import { fail, printProblem, succeed } from '../../common/report.ts';
+import { metricLabelsOption } from '../metric-labels-option.ts';
 import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
-interface Options extends CommonOptions {
+interface Options extends CommonOptions, MetricSettings {
   readonly every?: number;
   readonly program: string;
   readonly conf?: string;
@@ -25,7 +27,8 @@ export function addGmetric(program: Command, session: Session): void {
     .description("send the pair's metrics to Ganglia; needs no privileges")
     .option('--every <seconds>', 'repeat at this interval until Ctrl-C', wholeNumber(1, 86_400))
     .option('--program <file>', 'path of the gmetric program', 'gmetric')
-    .option('--conf <file>', 'path of gmond.conf');
+    .option('--conf <file>', 'path of gmond.conf')
+    .addOption(metricLabelsOption());
   withCommonOptions(command).action(async (options: Options) => {
     const invocation = invocationOf(session, 'gmetric', options);
     const { interrupted } = session.terminal;
@@ -34,6 +37,7 @@ export function addGmetric(program: Command, session: Session): void {
     const request = {
       runDir,
       program: file,
+      metricLabels: options.metricLabels,
       everySeconds: every ?? defaultIntervalSeconds,
       ...(conf === undefined ? {} : { conf }),
     };

@@ -7,12 +7,13 @@ import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { WebSettings } from '../../../protocol/serve-options.ts';
+import type { MetricSettings, WebSettings } from '../../../protocol/serve-options.ts';
 import { accountsFileName } from '../../../protocol/web-accounts.ts';
 import { fail, warn } from '../../common/report.ts';
+import { metricLabelsOption } from '../metric-labels-option.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
-interface Options extends CommonOptions {
+interface Options extends CommonOptions, MetricSettings {
   readonly listen: string;
   readonly peer?: string;
   readonly users?: string;
@@ -30,6 +31,7 @@ export function addServe(program: Command, session: Session): void {
     .command('serve')
     .description('serve the web page, Prometheus metrics and health checks until Ctrl-C; needs no privileges')
     .option('--listen <address>', 'address and port: 127.0.0.1:9664, [::1]:9664, 0.0.0.0:9664', defaultListen)
+    .addOption(metricLabelsOption())
     .option('--peer <url>', "address of the peer's page, to show its view when the nodes disagree")
     .option('--users <file>', 'accounts of the page (web-users in the configuration directory)')
     .option('--actions', 'let operators who have signed in run actions')
@@ -51,6 +53,7 @@ export function addServe(program: Command, session: Session): void {
     const server = await session.services.serve({
       runDir,
       ...endpoint,
+      metricLabels: options.metricLabels,
       ...settings.value,
       environment: { ...session.terminal.environment, PAIRBEAT_HA_DIR: haDir },
       log: (line) => session.terminal.error(`${line}\n`),
