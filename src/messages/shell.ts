@@ -57,8 +57,8 @@ export const shellMessages: MessageTable = {
   },
   'crm-parameter-unknown': {
     what: 'The agent of {resource} has no parameter "{name}"[ (did you mean "{nearest}"?)].',
-    meaning: 'Nothing was changed.',
-    advice: '"crm ra info {agent}" lists its parameters. "crm -F" stores the parameter anyway.',
+    meaning: 'The agent may ignore it.',
+    advice: '"crm ra info {agent}" lists its parameters.',
   },
   'crm-parameter-required': {
     what: 'The agent of {resource} requires the parameter "{name}".',

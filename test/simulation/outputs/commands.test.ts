@@ -111,7 +111,7 @@ describe('in crm mode', () => {
       await site.settle();
       const { out } = await crm(site.pair, 'node1', ['doctor']);
       expect(out).toMatch(/\[no-failover\]\n +If node1 fails, node2 does not serve data, web: /);
-      expect(out.match(/in standby/g)).toHaveLength(1);
+      expect(out.match(/\[no-failover\]/g)).toHaveLength(1);
       expect(out).toContain('crm node online node2');
       expect(
         site.pair.services
@@ -138,6 +138,14 @@ describe('in crm mode', () => {
       expect(out).toMatch(/\w; CANNOT FAIL OVER/);
       expect(out).not.toContain('.;');
     }));
+
+  it.each(['standby', 'maintenance'])('crm doctor has the stable ID of a node in %s', (state) =>
+    withSite('crm', {}, async (site) => {
+      await site.crm(`node ${state} node2`);
+      await site.settle();
+      expect((await crm(site.pair, 'node1', ['doctor'])).out).toContain(`node2 [node-left-in-${state}]`);
+    }),
+  );
 
   it('crm doctor reports a red health attribute, transient or permanent', () =>
     withSite('crm', {}, async (site) => {

@@ -167,7 +167,10 @@ describe('meta attributes and parameters', () => {
         ['- vip instance_attributes nic=eth0'],
       ],
       [['crm resource param d1 set fake -x', 'crm_resource -r d1 -p fake -v -x'], ['+ d1 instance_attributes fake=-x']],
-      [['crm -F resource param d1 set faek 1'], ['+ d1 instance_attributes faek=1']],
+      [
+        ['crm resource param d1 set faek 1', 'crm -F resource param d1 set faek 1'],
+        ['+ d1 instance_attributes faek=1'],
+      ],
       [
         [
           'crm resource utilization d1 set cpu 2',
@@ -391,8 +394,6 @@ it.each([
   'crm_resource --wait -T soon',
   'crm_resource -D -r both -t primitive',
   'crm resource promote g',
-  'crm resource param vip set nci eth1',
-  'crm resource secret vip set nci eth1',
   'crm resource param vip delete ip',
   'crm resource param vip delete nic eth0',
   'crm resource param vip set nic eth1 eth2',

@@ -13,6 +13,8 @@ const unwrapped = (text: string): string => text.replace(/\s+/g, ' ');
 it.each([
   ['crm resource meta d1 set targetrole Stopped', 'did you mean target-role?'],
   ['crm_resource -r d1 -m -p targetrole -v Stopped', 'did you mean target-role?'],
+  ['crm resource param vip set nci eth1', 'has no parameter "nci"'],
+  ['crm resource secret vip set passwd s3cret', 'has no parameter "passwd"'],
   ['crm resource meta g set is-managed false', 'web has its own is-managed=true'],
   ['crm_resource -r g -m -p is-managed -v false', 'web has its own is-managed=true'],
   ['crm resource stop p; crm_resource -r both -m -p target-role -v Started', 'p has its own target-role=Stopped'],

@@ -16,14 +16,12 @@ import { withWitness } from './witness.ts';
 
 /**
  * Adds the cluster's findings to those about the CIB. The finding that there is no fence device is dropped if ha.cf
- * defines one. That about a node in standby or maintenance is dropped if one of the cluster's gives the same command.
+ * defines one.
  */
 export function withClusterFindings(found: readonly Finding[], status: StatusReport): readonly Finding[] {
   const hasDevice = (status.fencing?.devices.length ?? 0) > 0;
   const current = clusterFindings(status);
-  const isRepeated = ({ id, fix }: Finding): boolean =>
-    id.startsWith('node-left-in-') && current.some((other) => other.fix.includes(`"${fix}"`));
-  const kept = found.filter((one) => !(hasDevice && one.id === noFenceDeviceId) && !isRepeated(one));
+  const kept = found.filter((one) => !(hasDevice && one.id === noFenceDeviceId));
   return [...withWitness(kept, status), ...current];
 }
 

@@ -6,6 +6,7 @@
  * An `OptionAddress` names a value by the ID of its resource or template (`owner`), its `kind` (`params`, `meta` or
  * `utilization`) and its `name`.
  */
+
 import { metaAttributeWarnings } from '../../../admin/option-warnings.ts';
 import { scheduledOptionsOf } from '../../../admin/resource-locations.ts';
 import {
@@ -21,6 +22,7 @@ import { findDefinition, noSuchObject, primitivesWithin } from '../../../admin/r
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
+import { describe } from '../../../messages/catalogue.ts';
 import type { Call, Command } from '../context/command.ts';
 import { commitChange, withSnapshot } from './commit-change.ts';
 
@@ -41,7 +43,7 @@ export function resourceValueCommand(keyword: string, kind: OptionKind, summary:
         if (!changed.ok) return changed;
         // These warn of an unknown meta attribute, and of members whose own value overrides the new one.
         const warnings = value === undefined ? [] : metaAttributeWarnings(cib, address, value);
-        return success({ cib: changed.value, message: '', warnings });
+        return success({ cib: changed.value.cib, message: '', warnings: [...changed.value.warnings, ...warnings] });
       });
     },
   };
@@ -70,21 +72,29 @@ export function changeResourceValue(
   cib: Cib,
   address: OptionAddress,
   value: string | undefined,
-): Result<Cib> {
+): Result<{ readonly cib: Cib; readonly warnings: readonly string[] }> {
   if (agentsOf(cib, address.owner) === undefined) return noSuchObject(address.owner, 'resource');
   const changed = value === undefined ? deleteOption(cib, address) : setOption(cib, address, value);
   // Both edits return the same object if they have changed nothing, and then there is nothing to check.
-  if (call.context.options.force || changed === cib) return success(changed);
+  if (call.context.options.force || changed === cib) return success({ cib: changed, warnings: [] });
   const checked = checkChange(call, changed, address, value);
-  return checked.ok ? success(changed) : checked;
+  return checked.ok ? success({ cib: changed, warnings: checked.value }) : checked;
 }
 
 /**
- * Checks a parameter's name against the agent's metadata, and refuses to delete a required one. Of a meta attribute or
- * utilization, only the value is checked.
+ * Refuses to delete a required parameter. An undeclared one gets only a warning, because agents may read parameters that
+ * their metadata omits. Of a meta attribute or utilization, only the value is checked.
  */
-function checkChange(call: Call, changed: Cib, address: OptionAddress, value: string | undefined): Result<void> {
-  if (address.kind !== 'params') return value === undefined ? success(undefined) : checkOptionValue(address, value);
+function checkChange(
+  call: Call,
+  changed: Cib,
+  address: OptionAddress,
+  value: string | undefined,
+): Result<readonly string[]> {
+  if (address.kind !== 'params') {
+    const checked = value === undefined ? undefined : checkOptionValue(address, value);
+    return checked === undefined || checked.ok ? success([]) : checked;
+  }
   const { owner: resource, name } = address;
   const agents = agentsOf(changed, resource) ?? [];
   const declared = agents.map(
@@ -92,22 +102,24 @@ function checkChange(call: Call, changed: Cib, address: OptionAddress, value: st
       call.context.system.askAgent(agentClass, provider, type)?.parameters,
   );
   // An agent that is not installed here, or that has no metadata, cannot be asked.
-  if (agents.length === 0 || declared.includes(undefined)) return success(undefined);
+  if (agents.length === 0 || declared.includes(undefined)) return success([]);
   const parameters = declared.flatMap((list) => list ?? []);
   const parameter = parameters.find((candidate) => candidate.name === name);
   if (value === undefined) {
     // A required parameter may be deleted only if the resource still inherits a value, for example from its template.
     const isMissed = parameter?.required === true && !inheritsParameter(changed, address);
-    return isMissed ? failure('crm-parameter-required', { resource, name }) : success(undefined);
+    return isMissed ? failure('crm-parameter-required', { resource, name }) : success([]);
   }
   // `trace_ra` is read by the shell functions that all OCF agents include.
-  if (parameter !== undefined || name === 'trace_ra') return success(undefined);
+  if (parameter !== undefined || name === 'trace_ra') return success([]);
   const nearest = nearestWord(
     name,
     parameters.map((candidate) => candidate.name),
   );
   const agent = [agents[0]?.class, agents[0]?.provider, agents[0]?.type].filter(Boolean).join(':');
-  return failure('crm-parameter-unknown', { resource, name, agent, ...(nearest === undefined ? {} : { nearest }) });
+  const fields = { resource, name, agent, ...(nearest === undefined ? {} : { nearest }) };
+  const { what, meaning, advice } = describe({ code: 'crm-parameter-unknown', fields });
+  return success([`${what} ${meaning} ${advice}`]);
 }
 
 interface AgentName {

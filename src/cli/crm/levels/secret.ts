@@ -42,9 +42,9 @@ function store(call: Call, address: OptionAddress, value: string | undefined): P
     if (value === undefined && !existing.ok) return existing;
     const changed = changeResourceValue(call, cib, address, value);
     if (!changed.ok) return changed;
-    if (value === undefined) return success({ cib: changed.value, message: `Deleted ${name} of ${owner}.\n` });
+    if (value === undefined) return success({ ...changed.value, message: `Deleted ${name} of ${owner}.\n` });
     const hint = isSecretName(name) ? '' : `"show" does not hide ${name}; "show obscure:${name}" does.\n`;
-    return success({ cib: changed.value, message: `${owner} has a new ${name}, on both nodes.\n${hint}` });
+    return success({ ...changed.value, message: `${owner} has a new ${name}, on both nodes.\n${hint}` });
   });
 }
 
