@@ -203,6 +203,7 @@ export class NodeComponents {
           ...parts.history.lostCommits.alarms(),
           ...(parts.crm?.alarms ?? []),
           ...this.notifier.alarms,
+          ...this.alerts.alarms(),
         ].map(({ problem }) => problem),
       witness: () => parts.configuration.witness,
       watchdog: () => this.supervision.report().watchdog,
@@ -339,7 +340,12 @@ export class NodeComponents {
       weightAndSiteOf: (node) => this.#hostCache.weightAndSiteOf(node),
       supervision: {
         ...supervision,
-        alarms: [...supervision.alarms, ...this.#parts.history.lostCommits.alarms(), ...this.notifier.alarms],
+        alarms: [
+          ...supervision.alarms,
+          ...this.#parts.history.lostCommits.alarms(),
+          ...this.notifier.alarms,
+          ...this.alerts.alarms(),
+        ],
       },
       troubles: this.troubleWatch.troubles,
     });

@@ -45,6 +45,7 @@ export function openControlSockets(
       components.supervision.retry();
       components.notifier.clearUnfinished();
     },
+    clearAlertAlarms: () => components.alerts.clearAlarms(),
     nowMs: () => Math.round(clock.nowUs() / 1000),
     msUntilKeepalive: () => (engine.transport.nextKeepaliveUs - clock.nowUs()) / 1000,
     parameters: () => configuration.parameters,

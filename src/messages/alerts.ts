@@ -13,6 +13,12 @@ export const alertMessages: Readonly<Record<string, MessageTemplate>> = {
     meaning: 'This recipient will not get that alert. Other recipients are not affected.',
     advice: 'Check the recipient in pairbeat.conf, and run "pairbeat status" for the current state.',
   },
+  'alert-undelivered': {
+    what: 'An alert of {node} was not delivered: {reason}.',
+    meaning: 'This recipient may not learn of a failure. The alarm ends when an alert reaches it.',
+    advice:
+      'Repair the recipient; if an agent lacks rights, set alert_agent_user in pairbeat.conf. Then run "pairbeat cleanup" on {node}.',
+  },
   'alerts-not-saved': {
     what: 'The alerts that wait for delivery could not be saved ({reason}).',
     meaning: 'They are still sent, but are lost if the daemon ends first.',

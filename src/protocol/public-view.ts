@@ -18,6 +18,9 @@ const withheld = 'for root and the group haclient only';
 /** Matches the sentence about a failing check. Its output follows the name of the node. */
 const checkOutput = /(\bcheck [\w.-]+ fails on [\w.-]+)(?:: | \().*/s;
 
+/** Matches the sentence about an undelivered alert, which goes on with the recipient and its answer. */
+const alertRecipient = /(\balert of \S+ was not delivered): .*/s;
+
 export function statusFor({ isOperator }: Reader, complete: StatusReport): StatusReport {
   const status = maskData(complete);
   if (isOperator) return status;
@@ -72,7 +75,7 @@ function publicModel(status: StatusReport): Pick<StatusReport, 'cluster' | 'cond
       return Object.fromEntries(Object.entries(value).map(([key, part]) => [key, hide(part, key)]));
     const isText = typeof value === 'string' && ['id', 'text', 'reason'].includes(name);
     const rest = isText ? changed.reduce((left, [text, shown]) => left.replaceAll(text, shown), value) : value;
-    return typeof rest === 'string' ? rest.replace(checkOutput, '$1') : rest;
+    return typeof rest === 'string' ? rest.replace(checkOutput, '$1').replace(alertRecipient, '$1.') : rest;
   };
   return hide({ ...(cluster && { cluster }), ...(condition && { condition }), protection }) as StatusReport;
 }

@@ -128,10 +128,14 @@ export function effectiveTuning(parsed: ParsedDirectives): Tuning {
   };
 }
 
-function effectiveAlerting({ scalars, alerts }: ParsedDirectives, { nodeName }: HostFacts): AlertingConfiguration {
+function effectiveAlerting(
+  { scalars, alerts, alertAgentUsers }: ParsedDirectives,
+  { nodeName }: HostFacts,
+): AlertingConfiguration {
   const caFile = scalars.get('alert_ca_file')?.value;
   return {
     targets: alerts,
+    ...(alertAgentUsers.length === 0 ? {} : { agentUsers: alertAgentUsers }),
     smtp: String(directiveValue({ scalars }, 'alert_smtp')),
     smtpTls: directiveValue({ scalars }, 'alert_smtp_tls') === 'verify' ? 'verify' : 'opportunistic',
     ...(caFile === undefined ? {} : { caFile: String(caFile) }),

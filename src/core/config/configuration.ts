@@ -95,6 +95,8 @@ export interface Configuration {
 /** The recipients of alerts, in the order of the file, and the settings for sending to them. */
 export interface AlertingConfiguration {
   readonly targets: readonly AlertTarget[];
+  /** Absent without an `alert_agent_user` line. The CIB cannot set these, so only root can. */
+  readonly agentUsers?: readonly AlertAgentUser[];
   /** The mail server, as `host` or `host:port`. */
   readonly smtp: string;
   /** With `verify`, mail is sent only over TLS, and only to a server with a valid certificate. */
@@ -103,6 +105,12 @@ export interface AlertingConfiguration {
   readonly caFile?: string;
   readonly sender: string;
   readonly timeoutMs: number;
+}
+
+export interface AlertAgentUser {
+  readonly user: string;
+  /** Absent if the user runs all agents that no other entry names. */
+  readonly file?: string;
 }
 
 export type AlertTarget =

@@ -13,9 +13,12 @@ import type { Log } from '../../ports/log.ts';
 import { type Alert, reportsProblem } from '../../protocol/alerts.ts';
 import type { ClusterModel } from '../../protocol/cluster-model.ts';
 import type { Activity } from '../activity.ts';
+import type { DaemonAlarm } from '../daemon-alarms.ts';
 import { guardedReport } from '../reporting-guard.ts';
 import { agentCall } from './agent-call.ts';
+import type { AlertContext } from './alert-environment.ts';
 import { attemptDelivery, type DeliveryParts, type MessageTarget, recipientKey } from './delivery.ts';
+import { DeliveryAlarms } from './delivery-alarms.ts';
 import { Outbox } from './outbox.ts';
 import { OutboxFile } from './outbox-file.ts';
 import { watchVerdict } from './verdict-watcher.ts';
@@ -34,6 +37,10 @@ export interface Alerts {
   /** Takes over the alerts that the previous daemon left. New alerts are held until then, so that the order is kept. It also begins to watch the verdict. */
   open(): Promise<void>;
   send(alert: Alert): void;
+  /** One alarm for each recipient whose last alert was not delivered. */
+  alarms(): readonly DaemonAlarm[];
+  /** Handles `pairbeat cleanup`. */
+  clearAlarms(): void;
   /** Saves the waiting alerts now, because the daemon is about to be replaced. */
   save(): Promise<void>;
   /** Gives the alerts that are on their way a few seconds, and saves the rest, because the daemon is stopping. */
@@ -53,9 +60,16 @@ export function createAlerts(options: AlertsOptions): Alerts {
     configuration()
       .alerting.targets.filter((target) => target.kind !== 'agent')
       .find((target) => recipientKey(target) === recipient);
+  const alarms = new DeliveryAlarms(options);
   const outbox: Outbox = new Outbox({
     // The outbox tries only recipients that `nameOf` has just found.
-    attempt: (recipient, waiting) => attemptDelivery(options, targetOf(recipient)!, waiting),
+    async attempt(recipient, waiting) {
+      const target = targetOf(recipient)!;
+      const receipt = await attemptDelivery(options, target, waiting);
+      if (receipt.outcome === 'delivered') alarms.delivered(target);
+      else alarms.failed(target, receipt.reason);
+      return receipt;
+    },
     nameOf(recipient) {
       const target = targetOf(recipient);
       return target === undefined ? undefined : describeAlertTarget(target);
@@ -77,10 +91,23 @@ export function createAlerts(options: AlertsOptions): Alerts {
     const waiting = { id: randomUUID(), alert, sequence, wallMs };
     const recipients = new Set(targets.filter((target) => target.kind !== 'agent').map(recipientKey));
     for (const recipient of recipients) outbox.add(recipient, waiting);
-    for (const target of targets.filter((target) => target.kind === 'agent')) {
-      const call = agentCall(target, { ...waiting, nodes: [...nodes].sort() }, alerting.timeoutMs, log);
-      if (call !== undefined) host.runHook(call);
+    for (const target of targets.filter((target) => target.kind === 'agent'))
+      runAgent(target, { ...waiting, nodes: [...nodes].sort() });
+  }
+
+  function runAgent(agent: AlertAgent, context: AlertContext): void {
+    const call = agentCall(agent, context, configuration().alerting);
+    if (!call.ok) {
+      const { reason, how } = call.problem.fields;
+      log.write('warning', call.problem);
+      alarms.failed(agent, String(reason ?? how));
+      return;
     }
+    host.runHook(call.value, (outcome) => {
+      if (outcome === undefined) alarms.failed(agent, 'its queue was full, or the agent host was lost');
+      else if (outcome.kind === 'succeeded') alarms.delivered(agent);
+      else alarms.failed(agent, outcome.said ? `${outcome.how}: ${outcome.said}` : outcome.how);
+    });
   }
 
   async function restore(): Promise<void> {
@@ -114,6 +141,8 @@ export function createAlerts(options: AlertsOptions): Alerts {
       if (held !== undefined && held.length < heldMax) held.push({ alert, wallMs: Date.now() });
       else dispatch(alert, Date.now());
     },
+    alarms: () => alarms.list(),
+    clearAlarms: () => alarms.clear(),
     save,
     async finish() {
       stopWatching();

@@ -49,6 +49,7 @@ export interface ControlHandlerOptions {
   readonly reloadKeys: (options: ChangeKeysOptions) => Promise<Result<KeysReport>>;
   /** Restarts the respawn programs that were given up after too many failures. */
   readonly retryRespawnPrograms?: () => void;
+  readonly clearAlertAlarms?: () => void;
   readonly reload: (options: ReloadOptions) => Promise<Result<ReloadReport>>;
   readonly restart: (who: string) => Promise<Result<CommandReport>>;
   /** Resolves when the scheduler has had a moment to judge the latest change, so that the status includes it. */
@@ -142,7 +143,10 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
         // `looks` is the protocol's name for probing the resource again. A cleanup clears recorded failures. Without a
         // group it covers everything, including the respawn programs.
         const { looks: reprobe, ...target } = args;
-        if (target.group === undefined) options.retryRespawnPrograms?.();
+        if (target.group === undefined) {
+          options.retryRespawnPrograms?.();
+          options.clearAlertAlarms?.();
+        }
         return runCommand({ verb, ...target, ...(reprobe === undefined ? {} : { reprobe }) }, caller);
       }
       case 'attribute':

@@ -164,10 +164,10 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
   let credentials: GuardianCredentials | undefined;
   let leaseOrder: LeaseOrder | undefined;
   /** The callbacks that wait for the end of a hook, by hook number. */
-  const hooks = new Map<number, (outcome?: HookOutcome) => void>();
+  const hooks = new Map<number, (outcome?: HookOutcome, logged?: HookOutcome) => void>();
   let hookNumber = 0;
-  const hookEnded = (number: number, outcome?: HookOutcome): void => {
-    hooks.get(number)?.(outcome?.said === undefined ? outcome : { ...outcome, said: mask(outcome.said) });
+  const hookEnded = (number: number, outcome?: HookOutcome, logged?: HookOutcome): void => {
+    hooks.get(number)?.(outcome?.said === undefined ? outcome : { ...outcome, said: mask(outcome.said) }, logged);
     hooks.delete(number);
   };
 
@@ -325,7 +325,8 @@ export function createAgentHost(initial: AgentHostOptions): AgentHost {
         return;
       }
       hookNumber += 1;
-      hooks.set(hookNumber, ended);
+      // A check takes no outcome from the log, which does not tell a failure from a program that could not be run.
+      hooks.set(hookNumber, (outcome, logged) => ended(call.isQuiet === true ? outcome : (outcome ?? logged)));
       connection.send({ type, call, number: hookNumber });
     },
     setRespawnPrograms(wanted) {

@@ -32,6 +32,7 @@ import { credentialsOf } from '../system/peer-credentials.ts';
 import { encodeLine, hostProtocolVersion, type LeaseOrder, lineReader, type MessageToHost } from './host-messages.ts';
 import { parseMessageFromHost } from './host-schemas.ts';
 import { KeepaliveReporter } from './keepalive-reporter.ts';
+import { loggedOutcomeOf } from './logged-outcome.ts';
 
 export interface HostConnectionHandlers {
   /** `isFollowed`: another message has already arrived, so the daemon may put off its decisions until the last. */
@@ -43,7 +44,8 @@ export interface HostConnectionHandlers {
   outdated(id: number, exitCode: number | undefined): void;
   fenced(result: FenceResult): void;
   fenceDeviceProbed(result: FenceProbeResult): void;
-  hookEnded(number: number, outcome?: HookOutcome): void;
+  /** `logged` is the outcome that the host has logged directly before. */
+  hookEnded(number: number, outcome?: HookOutcome, logged?: HookOutcome): void;
   services(services: readonly RespawnView[]): void;
   watchdog(watchdog: WatchdogView | undefined): void;
   enforcement(enforcement: HostEnforcement): void;
@@ -143,7 +145,10 @@ export function openHostConnection(
   };
 
   let batchPosition = 0;
+  let logged: HookOutcome | undefined;
   const read = lineReader(parseMessageFromHost, (message, isFollowed) => {
+    const loggedBefore = logged;
+    logged = message.type === 'log' ? loggedOutcomeOf(message.message) : undefined;
     switch (message.type) {
       case 'hello':
         if (message.version !== hostProtocolVersion) return close('the agent host uses another protocol version');
@@ -165,7 +170,7 @@ export function openHostConnection(
       case 'pong':
         return watch.answered();
       case 'hookEnded':
-        return handlers.hookEnded(message.number, message.outcome);
+        return handlers.hookEnded(message.number, message.outcome, loggedBefore);
       case 'result':
         // Every `resultBatchMax`th result is passed on as the last of its batch, even if more follow.
         batchPosition = isFollowed ? (batchPosition + 1) % resultBatchMax : 0;

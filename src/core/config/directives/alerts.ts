@@ -34,6 +34,14 @@ export const alertDirectives: readonly Directive[] = [
   },
   {
     ...common,
+    name: 'alert_agent_user',
+    shape: { kind: 'line' },
+    usage: 'user [file ...]',
+    summary:
+      'The user that runs these alert agents, or without a file all others. By default, the agents of the CIB run as `hacluster`, and those of `alert_agent` as root.',
+  },
+  {
+    ...common,
     name: 'alert_smtp',
     shape: { kind: 'word' },
     usage: 'host[:port]',

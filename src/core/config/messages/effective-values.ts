@@ -116,6 +116,7 @@ function tuningLines({ tuning, alerting, witness, tracking, localNode }: Configu
     `alert_sender ${alerting.sender}`,
     `alert_timeout ${printTime(alerting.timeoutMs)}`,
     ...alerting.targets.map(describeAlertTarget),
+    ...(alerting.agentUsers ?? []).map(({ user, file = '' }) => `alert_agent_user ${user} ${file}`.trimEnd()),
     ...trackingLines(tracking, localNode),
   ];
 }

@@ -1,6 +1,6 @@
 /**
  * Parses the lines of pairbeat.conf that name recipients of alerts: `alert_mail`, `alert_webhook` and `alert_agent`. A
- * malformed recipient gets a warning and is left out.
+ * malformed recipient gets a warning and is left out. It also parses `alert_agent_user`.
  */
 import type { AlertTarget } from '../configuration.ts';
 import type { Directive } from '../directives.ts';
@@ -15,6 +15,7 @@ export function parseAlert(context: ParserContext, { name }: Directive, words: r
   const { result } = context;
   if (name === 'alert_mail') for (const word of words) parseMail(context, word);
   else if (name === 'alert_webhook') parseWebhook(context, words);
+  else if (name === 'alert_agent_user') parseAgentUser(context, words);
   else {
     const agent = parseAgent(context, words);
     if (agent !== undefined) result.alerts.push(agent);
@@ -72,4 +73,23 @@ function parseAgent({ host, reporter }: ParserContext, [file, ...words]: readonl
     ...(recipient === undefined ? {} : { recipient }),
     parameters: Object.fromEntries(pairs),
   };
+}
+
+/** A missing user is kept, so that the agent fails instead of running with the rights of the default user. */
+function parseAgentUser({ host, reporter, result }: ParserContext, [name, ...files]: readonly Word[]): void {
+  if (name === undefined) return;
+  const user = name.text;
+  const add = (place: Word, file: string | undefined): void => {
+    if (result.alertAgentUsers.some((other) => other.file === file && other.user !== user))
+      reporter.report('alert-user-conflict', place, { agents: file ?? 'all alert agents' });
+    else result.alertAgentUsers.push({ user, ...(file === undefined ? {} : { file }) });
+  };
+  if (host.userExists?.(user) === false) reporter.report('alert-user-missing', name, { user });
+  if (files.length === 0) add(name, undefined);
+  for (const file of files) {
+    if (!file.text.startsWith('/')) reporter.report('alert-user-file', file, { file: file.text });
+    else if (host.fileKind !== undefined && host.fileKind(file.text) !== 'executable')
+      reporter.report('alert-agent-missing', file, { file: file.text });
+    add(file, file.text);
+  }
 }

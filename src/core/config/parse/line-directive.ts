@@ -73,6 +73,8 @@ function requiredArguments(directive: Directive): readonly string[] {
       return ['address'];
     case 'alert_webhook':
       return ['url'];
+    case 'alert_agent_user':
+      return ['user'];
     case 'alert_agent':
       return ['file'];
     case 'stonith':

@@ -5,6 +5,7 @@
  */
 
 import type {
+  AlertAgentUser,
   AlertTarget,
   BuiltInProgramConfiguration,
   ClientRule,
@@ -76,6 +77,7 @@ export interface ParsedDirectives {
   readonly monitorIntervals: { readonly name: string; readonly intervalMs: number; readonly place: Place }[];
   /** The recipients from the `alert_*` lines of pairbeat.conf. */
   readonly alerts: AlertTarget[];
+  readonly alertAgentUsers: AlertAgentUser[];
   /** The `check`, `notify` and `priority` lines of pairbeat.conf, including those for the peer. */
   readonly checks: (TrackingScope & { readonly value: CheckConfiguration })[];
   readonly notifications: (TrackingScope & { readonly value: NotifyConfiguration })[];
@@ -112,6 +114,7 @@ export function emptyParsedDirectives(): ParsedDirectives {
     witness: undefined,
     monitorIntervals: [],
     alerts: [],
+    alertAgentUsers: [],
     checks: [],
     notifications: [],
     priorities: [],

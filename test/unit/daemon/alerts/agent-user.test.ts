@@ -1,4 +1,5 @@
 /** Tests under which user alert agents run. It needs root, the user hacluster and the built programs. */
+
 import { chmodSync, chownSync, existsSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
@@ -11,10 +12,12 @@ import type { HookCall } from '../../../../src/ports/agents.ts';
 import { ability, otherUsers } from '../../../support/abilities.ts';
 import { needs } from '../../../support/needs.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
+import { parse } from '../../core/config/parsing.ts';
+import { configurationWith } from './alerts-fixture.ts';
 
 const hacluster = findLocalUser('hacluster');
 
-function agentWith(body: string, settings: Partial<AlertAgent>) {
+function agentWith(body: string, settings: Partial<AlertAgent>, lines = '') {
   const directory = temporaryDirectory();
   chmodSync(directory, 0o777);
   const [file, out] = [join(directory, 'agent.sh'), join(directory, 'out')];
@@ -23,7 +26,12 @@ function agentWith(body: string, settings: Partial<AlertAgent>) {
   const write = (_level: string, problem: Problem): void => void logged.push(problem);
   const alert = { kind: 'node', node: 'node2', state: 'lost', text: '' } as const;
   const context = { alert, sequence: 1, wallMs: 0, nodes: [] };
-  const call = () => agentCall({ kind: 'agent', file, parameters: {}, ...settings }, context, 60_000, { write })!;
+  const { alerting } = configurationWith(`alert_timeout 120\n${lines.replaceAll('FILE', file)}\n`);
+  const call = (): HookCall => {
+    const made = agentCall({ kind: 'agent', file, parameters: {}, ...settings }, context, alerting);
+    if (!made.ok) throw new Error(made.problem.code);
+    return made.value;
+  };
   const runner = createHookRunner(() => ({ haDir: '', agentStateDir: '', environment: {} }) as never, write);
   const run = (hook: HookCall = call()) => new Promise<void>((resolve) => runner.submit(hook, () => resolve()));
   return { file, out, call, run, logged };
@@ -70,6 +78,40 @@ describe('an alert agent', () => {
     await run();
     expect(readFileSync(out, 'utf8')).toBe('0\n');
     chownSync(file, hacluster!.uid, hacluster!.gid);
-    expect(call()).toBeUndefined();
+    expect(call).toThrow('hook-unsafe');
   });
+
+  it.each([
+    ['alert_agent_user root', { isOfCluster: true }, 'root'],
+    ['alert_agent_user root /bin/true FILE', { isOfCluster: true }, 'root'],
+    ['alert_agent_user root /bin/true', { isOfCluster: true }, 'hacluster'],
+    ['alert_agent_user root\nalert_agent_user hacluster FILE', { isOfCluster: true }, 'hacluster'],
+    ['alert_agent_user hacluster', {}, 'hacluster'],
+  ] as const)('with %j and %j runs as %s', async (lines, settings, user) => {
+    const { out, run } = agentWith('id -un', settings, lines);
+    await run();
+    expect(readFileSync(out, 'utf8')).toBe(`${user}\n`);
+  });
+
+  it('of the CIB that runs as root may not belong to hacluster', () => {
+    const { file, call } = agentWith('true', { isOfCluster: true }, 'alert_agent_user root');
+    chownSync(file, hacluster!.uid, hacluster!.gid);
+    expect(call).toThrow('hook-unsafe');
+  });
+
+  it('does not fall back to root if its user is missing', async () => {
+    const { out, run } = agentWith('true', {}, 'alert_agent_user no-such-user');
+    await run();
+    expect(existsSync(out)).toBe(false);
+  });
+});
+
+it.each([
+  ['alert_agent_user', 'arguments-missing'],
+  ['alert_agent_user no-such-user', 'alert-user-missing'],
+  ['alert_agent_user /bin/true root', 'alert-user-file'],
+  ['alert_agent_user root\nalert_agent_user hacluster', 'alert-user-conflict'],
+  ['alert_agent_user root /bin/true\nalert_agent_user hacluster /bin/true', 'alert-user-conflict'],
+])('%j is reported as %s', (lines, code) => {
+  expect(parse({ pairbeatConf: `${lines}\n` }).findings.map((finding) => finding.code)).toContain(code);
 });

@@ -9,7 +9,12 @@ import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { emptyHello } from '../../core/node/lone-node.ts';
 
 /** Returns whether a daemon with these settings accepts a host with these capabilities. */
-async function isTaken(settings: Partial<HostSettings>, abilities: object): Promise<boolean> {
+async function isTaken(
+  settings: Partial<HostSettings>,
+  abilities: object,
+  later: readonly object[] = [],
+  hookEnded = vi.fn(),
+): Promise<boolean> {
   // Timers are frozen, so that a busy machine cannot cause a timeout.
   vi.useFakeTimers({ toFake: ['setTimeout', 'setInterval'] });
   const folder = temporaryDirectory();
@@ -17,13 +22,13 @@ async function isTaken(settings: Partial<HostSettings>, abilities: object): Prom
   const answer = { type: 'hello', version: hostProtocolVersion, hello: emptyHello, ...abilities };
   const server = createServer((socket) => {
     socket.on('error', () => undefined);
-    socket.write(`${JSON.stringify(answer)}\n`);
+    socket.write([answer, ...later].map((message) => `${JSON.stringify(message)}\n`).join(''));
   });
   await new Promise<void>((resolve) => void server.listen(path, resolve));
   const nothing = (): void => undefined;
   const handlers = {
     ...{ result: nothing, guardianActed: nothing, conflict: nothing, outdated: nothing, fenced: nothing, log: nothing },
-    ...{ fenceDeviceProbed: nothing, hookEnded: nothing, services: nothing, watchdog: nothing, closed: nothing },
+    ...{ fenceDeviceProbed: nothing, hookEnded, services: nothing, watchdog: nothing, closed: nothing },
     ...{ slow: nothing, hung: nothing, enforcement: nothing },
     syncLog: async () => undefined,
   };
@@ -44,4 +49,25 @@ it('accepts it in haresources mode', async () => {
 it('rejects it in crm mode, which that host does not support', async () => {
   expect(await isTaken({ calls: {} }, { fences: true, power: true })).toBe(false);
   expect(await isTaken({ calls: {} }, { fences: true, power: true, crm: true })).toBe(true);
+});
+
+it('takes the outcome of a hook from the log message directly before its end', async () => {
+  const log = (code: string) => ({
+    type: 'log',
+    level: 'warning',
+    message: { code, fields: { how: 'exit code 2', said: 's3cret' } },
+  });
+  const end = (number: number) => ({ type: 'hookEnded', number });
+  const ended = vi.fn();
+  await isTaken(
+    {},
+    {},
+    [log('hook-failed'), end(1), log('hook-done'), end(2), log('hook-done'), log('hook-dropped'), end(3)],
+    ended,
+  );
+  expect(ended.mock.calls).toEqual([
+    [1, undefined, { kind: 'failed', how: 'exit code 2' }],
+    [2, undefined, { kind: 'succeeded', how: 'exit code 0' }],
+    [3, undefined, undefined],
+  ]);
 });

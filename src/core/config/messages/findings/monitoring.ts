@@ -38,6 +38,24 @@ export const monitoringTexts = {
     problem: ({ file }) => `"${file}" is not an absolute path, so this agent gets no alerts`,
     advice: () => "Write the agent's path, beginning with /.",
   },
+  'alert-user-missing': {
+    severity: 'warning',
+    heartbeat: 'ignores',
+    problem: ({ user }) => `there is no user ${user} on this machine, so these alert agents are not run`,
+    advice: () => 'Correct the name, or create the user.',
+  },
+  'alert-user-file': {
+    severity: 'error',
+    heartbeat: 'ignores',
+    problem: ({ file }) => `"${file}" is not an absolute path, so it names no alert agent`,
+    advice: () => 'Write the user first, and then the path of each agent as it is configured.',
+  },
+  'alert-user-conflict': {
+    severity: 'error',
+    heartbeat: 'ignores',
+    problem: ({ agents }) => `an earlier line sets another user for ${agents}`,
+    advice: () => 'Remove one of the two settings.',
+  },
   'alert-agent-missing': {
     severity: 'warning',
     heartbeat: 'ignores',
