@@ -9,12 +9,13 @@ import type { ClusterModel, ClusterNode, ClusterResource, ResourceOnNode } from 
 import { modelOf } from '../protocol/model-of-status.ts';
 import type { MetricSettings } from '../protocol/serve-options.ts';
 import type { StatusReport } from '../protocol/status.ts';
-import { formerResourceRows } from './former-labels.ts';
+import { formerResourceRows, withRoleSeries } from './former-labels.ts';
 import { type Family, type Labels, type Row, statusRows } from './metric-family.ts';
 
 export function modelFamilies(status: StatusReport, { metricLabels }: MetricSettings): Family[] {
   const model = modelOf(status);
-  const failures = failureSeries(model, status);
+  const ofInstances = failureSeries(model, status);
+  const failures = metricLabels === '0.1' ? withRoleSeries(ofInstances, status) : ofInstances;
   return [
     ...verdictFamilies(model),
     {
