@@ -23,11 +23,17 @@ const reasons: Readonly<Record<string, string>> = { ENOENT: 'it does not exist',
 const refused = (reason: string): Result<never, string> => ({ ok: false, problem: reason });
 
 /** `path` is a keepalived.conf, or the directory that has it. */
-export function keepalivedFiles(path: string): KeepalivedFiles {
+export function keepalivedFiles(path: string): KeepalivedFiles & { hasReadPrivateFile(): boolean } {
+  let isPrivate = false;
   const main = resolve(isDirectory(path) ? join(path, 'keepalived.conf') : path);
   return {
     main,
-    read,
+    hasReadPrivateFile: () => isPrivate,
+    read(file) {
+      const content = read(file);
+      isPrivate ||= content.ok && !isOpenToAll(content.value.identity, 0o004);
+      return content;
+    },
     match(pattern, from) {
       // In a copy of the peer's /etc/keepalived, an absolute path means the copy and not this machine's own file.
       const isInCopy = pattern.startsWith(`${keepalivedDirectory}/`) && !main.startsWith(`${keepalivedDirectory}/`);
@@ -47,6 +53,12 @@ function read(path: string): ReturnType<KeepalivedFiles['read']> {
     const code = (error as NodeJS.ErrnoException).code ?? '';
     return refused(reasons[code] ?? code);
   }
+}
+
+/** Returns whether all users have this right to the path, and may enter every folder above it. */
+function isOpenToAll(path: string, right: number): boolean {
+  const mode = statSync(path, { throwIfNoEntry: false })?.mode ?? 0;
+  return (mode & right) !== 0 && (path === '/' || isOpenToAll(dirname(path), 0o001));
 }
 
 function isDirectory(path: string): boolean {

@@ -32,6 +32,7 @@ import type { PersistedPeer } from '../core/transport/settings.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
 import { nodeZlib } from '../io/system/zlib.ts';
 import { notifiedTargets } from './checks/targets.ts';
+import { linesForPeer } from './configuration/shown-digest.ts';
 
 export interface EngineInputs {
   readonly uuid: string;
@@ -126,7 +127,7 @@ export function nodeSettings(configuration: Configuration, before?: readonly Fen
     legacyFailback: configuration.autoFailback === 'legacy',
     configurationDigest: configuration.digest,
     // The normalized lines behind the digest, from which a difference between the nodes is shown.
-    configurationMeaning: configuration.digestLines,
+    configurationMeaning: linesForPeer(configuration),
     // The `respawn` programs, such as ipfail, whose function is built in.
     clients: configuration.builtInPrograms.map(({ kind }) => kind),
     // `tuning` has the settings of pairbeat.conf, and `tuningFor` selects those that one part of the daemon uses.

@@ -1,4 +1,5 @@
 /** Opens the interfaces through which other programs reach the daemon: the control sockets, and the FIFO for scripts. */
+
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Result } from '../core/base/result.ts';
@@ -15,7 +16,7 @@ import { openScriptFifo } from './control/script-messages.ts';
 import type { NodeComponents } from './node-components.ts';
 import type { NodeParts } from './node-parts.ts';
 import { membershipReport } from './status/membership-report.ts';
-import { configurationReport } from './status/status-report.ts';
+import { configurationReport, shownConfigurationReport } from './status/status-report.ts';
 import { productVersion } from './version.ts';
 
 export interface ControlledNode {
@@ -56,7 +57,8 @@ export function openControlSockets(
     status: () => components.status(),
     whenStatusIsCurrent: () => parts.crm?.whenOutlookIsCurrent(),
     membership: () => membershipReport(parts.engine.node),
-    configuration: () => configurationReport(parts.engine.node),
+    configuration: ({ isRoot }) =>
+      isRoot ? configurationReport(parts.engine.node) : shownConfigurationReport(parts.engine),
     linkTest: (durationMs) => linkTester.run(durationMs),
     linkQuality: () => meter.report(),
     reloadKeys: (options) => components.reloadKeys(options),

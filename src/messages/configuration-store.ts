@@ -112,12 +112,13 @@ export const configurationStoreMessages: MessageTable = {
   'configuration-superseded': {
     what: "The configuration was committed, but was then replaced by the peer's configuration.",
     meaning:
-      'Both nodes changed the configuration while they were out of contact. Yours is kept as a lost version, digest {digest}.',
+      'Both nodes changed the configuration while they were out of contact. Yours is kept as a lost version, in a file lost-NN.xml next to cib.xml.',
     advice: 'Compare it with the current configuration, and commit it again if you still need it.',
   },
   'configuration-diverged': {
     what: 'Both nodes changed the configuration while they were out of contact: version {winner} is now active and replaces version {lost}[, because {reason}].',
-    meaning: 'Nothing was merged. Both nodes keep the replaced configuration as a lost version, digest {digest}.',
+    meaning:
+      'Nothing was merged. Both nodes keep the replaced configuration as a lost version, in a file lost-NN.xml next to cib.xml.',
     advice: 'Compare the two versions. If a change is missing now, commit it again.',
     values: {
       reason: {

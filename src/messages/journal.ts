@@ -97,7 +97,7 @@ export const journalMessages = {
   'commit-lost': {
     what: 'A commit was lost in a split: version {lost} of the configuration was replaced by version {winner}.',
     meaning:
-      'Both nodes changed the configuration while they were out of contact. Both keep the replaced one as a lost version, digest {digest}.',
+      'Both nodes changed the configuration while they were out of contact. Both keep the replaced one as a lost version, in a file lost-NN.xml next to cib.xml.',
     advice:
       '"crm history events" shows who made that commit. Commit the change again if it is still needed, then run "pairbeat acknowledge-split" on each node.',
   },

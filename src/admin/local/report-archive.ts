@@ -13,20 +13,18 @@ import { KnownSecrets } from '../../core/base/known-secrets.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import { readText } from '../../core/config/syntax/decode-text.ts';
+import { maskLikelySecrets, secretsInUnparsedFile } from '../../core/config/unparsed-secrets.ts';
 import { configuredSecrets } from '../../daemon/configuration/configured-secrets.ts';
 import { loadConfiguration } from '../../daemon/configuration/load-configuration.ts';
+import { shownDigest } from '../../daemon/configuration/shown-digest.ts';
 import { witnessSecrets } from '../../daemon/configuration/witness-credentials.ts';
 import { productVersion } from '../../daemon/version.ts';
 import { exportJournal } from '../../io/journal/export.ts';
 import { readHistory } from '../../io/journal/history-files.ts';
+import { withDigestAliases } from '../../io/log/digest-aliases.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import { readStoredCib } from './report-cib.ts';
-import {
-  maskLikelySecrets,
-  secretsInAttributeFiles,
-  secretsInJournal,
-  secretsInUnparsedFile,
-} from './report-secrets.ts';
+import { secretsInAttributeFiles, secretsInJournal } from './report-secrets.ts';
 
 export interface ReportOptions {
   readonly directories: Directories;
@@ -67,11 +65,25 @@ export async function collectReport({
     const inside = join(scratch, folder);
     mkdirSync(inside);
     const cib = readStoredCib(directories.stateDir);
-    const secrets = new KnownSecrets([...cib.secrets, ...(await secretsOf(configuration, directories))]);
+    const recorded = [
+      ...cib.secrets,
+      ...secretsInAttributeFiles(directories.runDir),
+      ...(await secretsInJournal(join(directories.stateDir, 'journal'))),
+    ];
+    const secrets = new KnownSecrets([...recorded, ...secretsInFiles(configuration, directories)]);
+    // A replay needs the real digests, so they are kept unless one of them may cover a secret.
+    const hidesDigests =
+      recorded.length > 0 || configuration === undefined || shownDigest(configuration) !== configuration.digest;
+    const inJournal = hidesDigests
+      ? { isEmpty: false, mask: (text: string) => withDigestAliases(secrets.mask(text), 'digests') }
+      : secrets;
     const files: string[] = [];
     const put = (name: string, text: string | undefined): void => {
       if (text === undefined) return;
-      writeFileSync(join(inside, name), maskLikelySecrets(secrets.mask(text)));
+      const shown = maskLikelySecrets(secrets.mask(text));
+      // Long hexadecimal words in the configuration are the user's own, such as the ID of a disk.
+      const isConfiguration = [...configurationFiles, 'check.txt'].includes(name) || name in cib.files;
+      writeFileSync(join(inside, name), hidesDigests && !isConfiguration ? withDigestAliases(shown) : shown);
       files.push(name);
     };
     put('machine.txt', machineText());
@@ -89,7 +101,7 @@ export async function collectReport({
     // The journal is the daemon's record of events. Its last `hours` are exported as one JSON object per line.
     const journal = join(inside, 'journal.ndjson');
     const since = Date.now() / 1000 - hours * 3600;
-    const exported = await exportJournal(join(directories.stateDir, 'journal'), journal, since, secrets);
+    const exported = await exportJournal(join(directories.stateDir, 'journal'), journal, since, inJournal);
     if (exported.ok) files.push('journal.ndjson');
     else rmSync(journal, { force: true });
     // The peer's archive is compressed, and is included without further masking.
@@ -120,7 +132,7 @@ export async function collectReport({
   }
 }
 
-async function secretsOf(configuration: Configuration | undefined, directories: Directories): Promise<string[]> {
+function secretsInFiles(configuration: Configuration | undefined, directories: Directories): string[] {
   const unparsed = (name: string) => secretsInUnparsedFile(name, readTail(join(directories.haDir, name)) ?? '');
   return [
     ...(configuration === undefined
@@ -128,8 +140,6 @@ async function secretsOf(configuration: Configuration | undefined, directories: 
       : // The archive leaves the site, so every `env` value is masked, whatever its name.
         [...configuredSecrets(configuration), ...Object.values(configuration.environment)]),
     ...witnessSecrets(join(directories.haDir, 'witness')),
-    ...secretsInAttributeFiles(directories.runDir),
-    ...(await secretsInJournal(join(directories.stateDir, 'journal'))),
   ];
 }
 

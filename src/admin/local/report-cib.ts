@@ -29,7 +29,7 @@ export function readStoredCib(stateDir: string): StoredCibReport {
   const commits = [...new Map(versions.map((entry) => [entry.digest, entry])).values()];
   const documents = { 'cib.xml': current?.document ?? rejected, 'cib-edited.xml': current && rejected };
   const files = Object.entries(documents).flatMap(([name, bytes]) =>
-    bytes === undefined ? [] : [[name, maskXmlText(withoutEntry(readText(bytes)))]],
+    bytes === undefined ? [] : [[name, maskXmlText(withoutDigests(withoutEntry(readText(bytes))))]],
   );
   if (commits.length > 0) files.push(['cib-commits.txt', commitsText(commits)]);
   // The oldest differences are all that is left of the versions before them.
@@ -39,6 +39,9 @@ export function readStoredCib(stateDir: string): StoredCibReport {
 
 /** An edited file still ends in the store's comment about the commit, in which secrets are spelled differently. */
 const withoutEntry = (text: string): string => text.replace(/\n<!-- pairbeat \{.*-->\n/, '\n');
+
+/** A file that was copied from a running cluster has a status section, with digests of the parameters. */
+const withoutDigests = (text: string): string => text.replace(/\sop-[\w-]*digest\s*=\s*(?:"[^"]*"|'[^']*')/g, '');
 
 /** An older release masked fewer secrets in the differences that it stored, so they are masked again. */
 const commitsText = (commits: readonly VersionEntry[]): string =>

@@ -4,7 +4,9 @@
  * parts: what happened, what it means, and what to do. Every `pairbeat` subcommand ends here, so that all of them fail
  * in the same way.
  */
+
 import type { Problem } from '../../core/base/result.ts';
+import { maskData } from '../../core/base/secret.ts';
 import { describe } from '../../messages/catalogue.ts';
 import { exitCodeOf, exitCodes } from '../../protocol/exit-codes.ts';
 import type { Terminal } from './terminal.ts';
@@ -27,7 +29,8 @@ export function succeed(invocation: Invocation, data: object, text: () => string
   return code;
 }
 
-export function fail(invocation: Invocation, problem: Problem, code: number = exitCodeOf(problem)): number {
+export function fail(invocation: Invocation, cause: Problem, code: number = exitCodeOf(cause)): number {
+  const problem = masked(cause);
   const description = describe(problem);
   if (invocation.json) {
     printEnvelope(
@@ -48,11 +51,14 @@ export function warn({ terminal, request }: Pick<Invocation, 'terminal' | 'reque
 }
 
 export function printProblem(terminal: Terminal, command: string, problem: Problem): void {
-  const { what, meaning, advice } = describe(problem);
+  const { what, meaning, advice } = describe(masked(problem));
   terminal.error(wrap(`${command}: ${what}`, terminal.columns, '  ', ''));
   if (meaning !== '') terminal.error(wrap(meaning, terminal.columns, '  '));
   if (advice !== '') terminal.error(wrap(`${adviceArrow}${advice}`, terminal.columns, '     ', '  '));
 }
+
+/** A problem may quote a line of a file. A usage error only describes the syntax, such as `password=VALUE`. */
+const masked = (problem: Problem): Problem => (problem.code === 'usage' ? problem : maskData(problem));
 
 const adviceArrow = '-> ';
 

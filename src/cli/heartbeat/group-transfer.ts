@@ -6,8 +6,10 @@
  * A group is one line of haresources, and its `key` is its name. In the daemon's status, `holdings` is the group's
  * state on each node, and `status.node` is this node.
  */
+
 import { ask } from '../../client/connection.ts';
 import { failure, type Problem, type Result } from '../../core/base/result.ts';
+import { maskEmbeddedSecrets } from '../../core/base/secret.ts';
 import type { GroupConfiguration, ResourceConfiguration } from '../../core/config/configuration.ts';
 import { nearestWord } from '../../core/config/syntax/nearest.ts';
 import type { Directories } from '../../protocol/directories.ts';
@@ -133,7 +135,7 @@ function giveWithoutDaemon(call: Call): Promise<number> {
         const fields = { resource: resource.written, reason: reason ?? outcome };
         return failWithProblem(call.terminal, call.name, failure('resource-not-stopped', fields).problem);
       }
-      call.terminal.out(`Stopped: ${resource.written}.\n`);
+      call.terminal.out(`Stopped: ${maskEmbeddedSecrets(resource.written)}.\n`);
     }
     return 0;
   });

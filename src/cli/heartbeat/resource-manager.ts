@@ -9,8 +9,10 @@
  * `withGroups` reads the groups from the configuration files and calls its function with them, or reports the error.
  * `failWithProblem` only prints a problem and returns an exit code, so a caller can ignore that code and continue.
  */
+
 import { ask } from '../../client/connection.ts';
 import { failure } from '../../core/base/result.ts';
+import { maskEmbeddedSecrets } from '../../core/base/secret.ts';
 import type { GroupConfiguration } from '../../core/config/configuration.ts';
 import { nearestWord } from '../../core/config/syntax/nearest.ts';
 import type { Terminal } from '../common/terminal.ts';
@@ -168,7 +170,9 @@ function groupStatus(call: Call): Promise<number> {
     if (group === undefined) return failWithProblem(call.terminal, call.name, unknownGroup(call.argument, groups));
     for (const resource of group.resources) {
       const { outcome } = await call.services.status(call.directories, resource);
-      call.terminal.out(`${resource.written}\t${outcome === 'not-running' ? 'stopped' : outcome}\n`);
+      call.terminal.out(
+        `${maskEmbeddedSecrets(resource.written)}\t${outcome === 'not-running' ? 'stopped' : outcome}\n`,
+      );
     }
     return 0;
   });

@@ -51,6 +51,8 @@ const commands: readonly (readonly [names: readonly string[], load: () => Promis
   [['completion'], async () => (await import('./support/completion.ts')).addCompletion],
 ];
 
+export const subcommandNames: readonly string[] = commands.flatMap(([names]) => names);
+
 export async function runPairbeat(
   argv: readonly string[],
   terminal: Terminal,

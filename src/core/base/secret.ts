@@ -15,9 +15,12 @@ export const maskedValue = '******';
 
 /**
  * `community` is the password of SNMP. The address of a webhook is all that is needed to use it. `OCF_RESKEY_` is the
- * prefix of every parameter in an agent's environment, and `notify_key_type` describes a notification.
+ * prefix of every parameter in an agent's environment, and `notify_key_type` describes a notification. A key to sort by
+ * and a keyboard open nothing. `primary_key` and `routing_key` are credentials of some cloud services.
  */
-const secretWords = 'pass|pwd|secret|token|cred|community|(?<!ocf_res|notify_)key|psk|webhook';
+const keyWord =
+  'key(?<!(?:ocf_res|notify_|(?<![a-z])(?:sort|partition|shard|foreign|lookup)[_-]?)key)(?!(?:board|map|space|word)s?(?![a-z]))';
+const secretWords = `pass(?!ive(?![a-z]))|pwd|secret|token|cred|community|${keyWord}|psk|webhook`;
 const secretName = new RegExp(`${secretWords}|pin$|(?:^|[_-])pw$`, 'i');
 
 /** Returns whether the value of a parameter, attribute or property of this name is a secret. */
@@ -29,16 +32,43 @@ const isScore = (name: string | undefined, value: string): boolean =>
 
 const isWholeSecret = (name: string | undefined, value: string): boolean => isSecretName(name) && !isScore(name, value);
 
-/** In both patterns, the first group introduces a secret and the second group is the secret. */
-const urlUser = /(:\/\/)([^\s/"<>]{1,512})(?=@)/g;
-const assignment = new RegExp(
-  `((?:(?:${secretWords})[\\w-]{0,40}|\\b(?:pin|pw))=)("[^"\\n]*"|'[^'\\n]*'|[^\\s,;&"']+)`,
-  'gi',
-);
+// In each of these patterns, the first group introduces a secret and the second group is the secret.
+
+/** A password may contain slashes. In `http://host:80/a@b`, the number is a port and the `@` belongs to the path. */
+const urlUser =
+  /(:\/\/)((?!(?<=https?:\/\/)[^\s/:]{1,255}:\d{1,5}\/)[^\s/:"<>[]{0,255}:(?!:)(?:(?!:\/\/)[^\s"]){1,512}|[^\s/"<>]{1,512})(?=@)/g;
+
+const quotedValue = String.raw`"(?:\\"(?=[^\s"]{0,512}")|[^"\n])*"|'(?:\\'(?=[^\s']{0,512}')|[^'\n])*'`;
+/** `;` and `&` end a value only before another setting or an XML entity. */
+const bareValue = String.raw`[^\s,;&"']+(?:[;&](?![\w .-]{1,40}=|(?:amp|lt|gt|quot|apos|#\w{1,6});)[^\s,;&"']+){0,16}`;
+const introductions = [
+  // In `password= host=db`, the password is empty.
+  String.raw`(?:(?:${secretWords})[\w-]{0,40}|(?<![a-z\d])(?:pin|pw))(?:[ \t]{1,40}=(?![=>])[ \t]{0,40}|=(?:[ \t]{1,40}(?![\w-]{1,40}=[^\s=]))?)`,
+  String.raw`--[\w-]{0,40}(?:password|passwd|passphrase|token|secret|api-?key)[ \t]{1,40}(?!-)`,
+  String.raw`(?:authorization: ?(?:bearer|basic) |\bx-[\w-]{0,40}(?:token|key): ?)`,
+  // In a sentence or after a path, a colon introduces a reason.
+  '(?<![a-z] |/)passw(?:or)?d: ',
+];
+const assignment = new RegExp(`(${introductions.join('|')})(${quotedValue}|${bareValue})`, 'gi');
+const jsonMember = /((?:passw(?:or)?d|secret|token|api_?key)" ?: ?")((?:\\.|[^"\\\n]){1,4096})(?=")/gi;
+
+/** In the lines that the nodes compare, a hash stands for the value of `env`. Guesses could be tested against it. */
+const hashedVariable = /(\benv [\w-]+=)sha256:[\da-f]+/g;
 
 /** Masks the secrets that can be recognized without the configuration: user parts of URLs, and `password=...`. */
 export const maskEmbeddedSecrets = (text: string): string =>
-  text.replace(urlUser, `$1${maskedValue}`).replace(assignment, `$1${maskedValue}`);
+  [urlUser, assignment, jsonMember, hashedVariable].reduce(
+    (shown, pattern) => shown.replace(pattern, `$1${maskedValue}`),
+    text,
+  );
+
+/** Masks a line that an error message quotes, and moves the range that the message points at accordingly. */
+export function maskQuotedLine(line: string, at: number, length: number): { text: string; at: number; length: number } {
+  const text = maskEmbeddedSecrets(line);
+  if (text === line) return { text, at, length };
+  const moved = (offset: number): number => Math.min(maskEmbeddedSecrets(line.slice(0, offset)).length, text.length);
+  return { text, at: moved(at), length: Math.max(1, moved(at + length) - moved(at)) };
+}
 
 /** Returns the value of a setting as it may be shown. */
 export const maskValue = (name: string | undefined, value: string): string =>
@@ -63,7 +93,9 @@ export const maskRecipient = (recipient: string): string =>
 /** Returns the secrets in a setting, for `maskText`. */
 export function secretsInValue(name: string | undefined, value: string): readonly string[] {
   const users = Array.from(value.matchAll(urlUser), (match) => match[2]!).flatMap(secretsInUrlUser);
-  const assigned = Array.from(value.matchAll(assignment), (match) => match[2]!.replace(/^["']|["']$/g, ''));
+  const assigned = [...value.matchAll(assignment), ...value.matchAll(jsonMember)].map((match) =>
+    match[2]!.replace(/^["']|["']$/g, ''),
+  );
   return [...(isWholeSecret(name, value) ? [value, ...secretsInUrlPath(value)] : []), ...users, ...assigned];
 }
 

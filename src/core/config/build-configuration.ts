@@ -72,8 +72,7 @@ export function buildConfiguration(
     parameters: effectiveParameters(haCf, host),
   };
   const lines = digestLinesOf(settings);
-  // The digest covers the secrets too. The lines, which are shown to users and sent to the peer, contain only their
-  // hashes.
+  // The digest covers the secrets too. Outputs must use `shownDigest`, and mask the lines.
   const digest = host.sha256(lines.join('\n'));
   return { ...settings, digestLines: lines.map((line) => withoutSecret(line, host)), digest };
 }

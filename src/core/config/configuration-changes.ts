@@ -6,6 +6,7 @@
  * The file also builds the configuration that is in effect after the reload, and checks that a link remains.
  */
 
+import { maskEmbeddedSecrets } from '../base/secret.ts';
 import type { BuiltInProgramConfiguration, ClientRule, Configuration, LinkConfiguration } from './configuration.ts';
 import { directives } from './directives.ts';
 import { trackingArguments, trackingLines } from './runtime/checks.ts';
@@ -24,7 +25,8 @@ export function configurationChanges(before: Configuration, after: Configuration
   const [old, fresh] = [linesOf(before), linesOf(after)];
   const removed = without(old, fresh).map((line) => ({ sign: '-' as const, line, effect: effectOf(line) }));
   const added = without(fresh, old).map((line) => ({ sign: '+' as const, line, effect: effectOf(line) }));
-  return [...removed, ...added, ...fenceParameterChanges(before, after), ...argumentChanges(before, after)];
+  const shown = [...removed, ...added].map((change) => ({ ...change, line: maskEmbeddedSecrets(change.line) }));
+  return [...shown, ...fenceParameterChanges(before, after), ...argumentChanges(before, after)];
 }
 
 /** Reports that only the arguments of a check or notify script have changed, which its line does not show. */

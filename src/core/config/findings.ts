@@ -3,6 +3,7 @@
  * finding is data: a code, its fields and a position. The texts are in `messages/finding-texts.ts`, so `pairbeat
  * check`, its JSON output, the daemon's log and the tests all show the same thing.
  */
+import { maskData, maskQuotedLine } from '../base/secret.ts';
 import type { FindingCode } from './messages/finding-texts.ts';
 import { findingText } from './messages/finding-texts.ts';
 
@@ -42,16 +43,17 @@ export function createReporter(): Reporter {
       if (findings.length > maxFindings) return;
       const last = findings.length === maxFindings;
       const chosen = last ? 'too-many-findings' : code;
+      const shown = maskQuotedLine(place.source, place.column - 1, place.length);
       findings.push({
         severity: findingText(chosen).severity,
         code: chosen,
         file: place.file,
         line: last ? 0 : place.line,
         // Masking a secret can shorten the displayed line.
-        column: last ? 0 : Math.min(place.column, place.source.length + 2),
-        length: last ? 0 : place.length,
-        source: last ? '' : place.source,
-        fields: last ? { limit: maxFindings } : fields,
+        column: last ? 0 : Math.min(shown.at + 1, shown.text.length + 2),
+        length: last ? 0 : shown.length,
+        source: last ? '' : shown.text,
+        fields: last ? { limit: maxFindings } : maskData(fields),
       });
     },
   };

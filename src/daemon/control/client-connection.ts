@@ -54,6 +54,7 @@ export function serveClient(client: Socket, socket: ControlSocket, service: Clie
   const who = describeCaller(credentials, socket);
   // Only operators see confidential details in answers. The file modes admit nobody else to the non-public sockets.
   const isOperator = socket.rights !== 'read' || isOperatorUser(service.operators, credentials);
+  const isRoot = credentials !== undefined && [0, service.operators.uid].includes(credentials.uid);
   let inFlight = 0;
   let hasEndedInput = false;
 
@@ -76,7 +77,7 @@ export function serveClient(client: Socket, socket: ControlSocket, service: Clie
   };
   const serve = async (request: Request) => {
     inFlight += 1;
-    const caller: Caller = { rights: socket.rights, isOperator, who, gone: gone.signal };
+    const caller: Caller = { rights: socket.rights, isOperator, isRoot, who, gone: gone.signal };
     try {
       await answerRequest(request, caller, service, write);
     } finally {

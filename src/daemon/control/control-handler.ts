@@ -40,7 +40,7 @@ export interface ControlHandlerOptions {
   readonly administration: Administration;
   readonly status: () => StatusReport;
   readonly membership: () => MembershipReport;
-  readonly configuration: () => ConfigurationReport;
+  readonly configuration: (caller: Caller) => ConfigurationReport;
   readonly linkTest: (durationMs: number) => Promise<Result<LinkTestReport>>;
   readonly linkQuality: () => readonly LinkQuality[];
   readonly probeFence: () => Promise<Result<FenceProbeReport>>;
@@ -181,7 +181,7 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
         options.history?.lostCommits.acknowledge();
         return runCommand({ verb }, caller);
       case 'configuration':
-        return Promise.resolve(success(configurationFor(caller, options.configuration())));
+        return Promise.resolve(success(configurationFor(caller, options.configuration(caller))));
       case 'reloadKeys':
         return options.reloadKeys({ ...args, who: caller.who });
       case 'reload':

@@ -25,6 +25,8 @@ export interface Caller {
    * status.sock, which every user may open. Only operators see confidential details in answers.
    */
   readonly isOperator: boolean;
+  /** True for root and the daemon's user, who can read the configuration files. */
+  readonly isRoot?: boolean;
   /** A description for the log and the journal, such as `root (pid 4711) on admin.sock`. No decision depends on it. */
   readonly who: string;
   /** Aborted when the client has disconnected. */

@@ -80,8 +80,8 @@ export function createLostCommits(nowUs: () => number): LostCommits {
     alarms: () =>
       commits
         .filter(({ isAcknowledged }) => !isAcknowledged)
-        .map(({ lost, winner, digest, atMs }) => ({
-          problem: { code: 'commit-lost', fields: { lost, winner, digest } },
+        .map(({ lost, winner, atMs }) => ({
+          problem: { code: 'commit-lost', fields: { lost, winner } },
           sinceUs: nowUs() - Math.max(0, Date.now() - atMs) * 1000,
         })),
   };

@@ -29,6 +29,7 @@ import type { Outline, Outlook } from '../../ports/outlook.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import type { ConfigurationReport } from '../../protocol/schemas.ts';
 import type { FailoverReport, GroupReport, NodeReport, PingNodeReport, StatusReport } from '../../protocol/status.ts';
+import { type DigestedFiles, shownDigest, shownPeerDigest } from '../configuration/shown-digest.ts';
 import type { DaemonAlarm } from '../daemon-alarms.ts';
 import { defaultWeightAndSite, type WeightAndSite } from '../state/host-cache.ts';
 import type { MachineSupervision } from '../supervision/machine-supervision.ts';
@@ -102,7 +103,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     hostPid: inputs.hostPid,
     configuration: {
       directory: configuration.directory,
-      digest: configuration.digest,
+      digest: shownDigest(digestedFiles(inputs)),
       keepaliveMs: configuration.timing.keepaliveMs,
       deadtimeMs: configuration.timing.deadtimeMs,
       autoFailback: configuration.autoFailback,
@@ -157,6 +158,7 @@ function nodeReports({ engine, configuration, nowUs, failedLinks, weightAndSiteO
     const lastReceived = seen?.lastHeardUs === undefined ? {} : { lastHeardMs: ms(nowUs - seen.lastHeardUs) };
     return { link: link.id, device: link.device, up: seen?.up ?? false, ...lastReceived };
   });
+  const files = digestedFiles({ engine, configuration });
   const self: NodeReport = {
     name: node.options.self,
     self: true,
@@ -165,7 +167,7 @@ function nodeReports({ engine, configuration, nowUs, failedLinks, weightAndSiteO
     generation: node.generation,
     deadtimeMs: configuration.timing.deadtimeMs,
     product: 'pairbeat',
-    configurationDigest: configuration.digest.slice(0, 16),
+    configurationDigest: shownDigest(files).slice(0, 16),
     // The numbers in authkeys of the key that signs outgoing packets and of the keys accepted on incoming ones.
     keys: {
       signsWith: transport.authentication.sendIndex,
@@ -178,7 +180,10 @@ function nodeReports({ engine, configuration, nowUs, failedLinks, weightAndSiteO
   };
   // For the peer's times and its deadtime, 0 means that nothing has been received yet.
   const lastReceived = peer.lastHeardUs === 0 ? {} : { lastHeardMs: ms(nowUs - peer.lastHeardUs) };
-  const digest = peer.configurationDigest === undefined ? {} : { configurationDigest: peer.configurationDigest };
+  const digest =
+    peer.configurationDigest === undefined
+      ? {}
+      : { configurationDigest: shownPeerDigest(files, peer.configurationDigest, node.exchange.theirs) };
   const other: NodeReport = {
     name: node.options.peer,
     self: false,
@@ -347,6 +352,23 @@ export function configurationReport({ options, peer, exchange }: NodeState): Con
     ...own,
     peer: { node: options.peer, digest: theirs, ...(peerLines === undefined ? {} : { meaning: peerLines }) },
   };
+}
+
+/** The report for users other than root, who must not get the real digests. */
+export function shownConfigurationReport({ node, transport }: StatusInputs['engine']): ConfigurationReport {
+  const { peer, ...own } = configurationReport(node);
+  const files = { digest: own.digest, digestLines: own.meaning, authentication: transport.authentication };
+  return {
+    ...own,
+    digest: shownDigest(files),
+    ...(peer && { peer: { ...peer, digest: shownPeerDigest(files, peer.digest, peer.meaning) } }),
+  };
+}
+
+/** The keys are those in use, which can change without a reload of the other files. */
+function digestedFiles({ engine, configuration }: Pick<StatusInputs, 'engine' | 'configuration'>): DigestedFiles {
+  const { digest, digestLines } = configuration;
+  return { digest, digestLines, authentication: engine.transport.authentication };
 }
 
 const differenceLinesMax = 100;

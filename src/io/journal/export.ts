@@ -8,10 +8,9 @@
  */
 
 import { open } from 'node:fs/promises';
-import type { KnownSecrets } from '../../core/base/known-secrets.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { type JournalRecord, type SegmentRecord, wallSecondsOf } from '../../core/journal/records.ts';
-import { encodeLine } from './line.ts';
+import { encodeLine, type Masking } from './line.ts';
 import { openJournal } from './read.ts';
 
 /**
@@ -22,7 +21,7 @@ export async function exportJournal(
   path: string,
   file: string,
   sinceSeconds: number,
-  secrets?: KnownSecrets,
+  secrets?: Masking,
 ): Promise<Result<number>> {
   const opened = await openJournal(path);
   if (!opened.ok) return opened;

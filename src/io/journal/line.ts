@@ -19,8 +19,10 @@ import { verifiedJson, withChecksum } from '../files/checked-line.ts';
  */
 export const lineLimitBytes = 4 * 1024 * 1024;
 
+export type Masking = Pick<KnownSecrets, 'isEmpty' | 'mask'>;
+
 /** Returns undefined if the record is too long. A record that held one of the `secrets` is marked with `isMasked`. */
-export function encodeLine(record: JournalRecord, secrets?: KnownSecrets): Buffer | undefined {
+export function encodeLine(record: JournalRecord, secrets?: Masking): Buffer | undefined {
   const line = Buffer.from(`${withChecksum(jsonOf(translateRecord(record, 'encode'), secrets))}\n`);
   return line.length > lineLimitBytes ? undefined : line;
 }
@@ -28,7 +30,7 @@ export function encodeLine(record: JournalRecord, secrets?: KnownSecrets): Buffe
 /** These properties hold words of the format, which stay readable even if somebody has chosen one as a password. */
 const formatProperties = new Set(['kind', 'type', 'code', 'to', 'verb', 'action', 'outcome', '$bytes']);
 
-function jsonOf(record: unknown, secrets: KnownSecrets | undefined): string {
+function jsonOf(record: unknown, secrets: Masking | undefined): string {
   if (secrets === undefined || secrets.isEmpty) return JSON.stringify(record, replaceForJson);
   let isMasked = false;
   const masked = (text: string): string => {

@@ -11,6 +11,7 @@
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Problem } from '../../../core/base/result.ts';
+import { maskData } from '../../../core/base/secret.ts';
 import { configuredProtection } from '../../../core/config/check/protection.ts';
 import { configuredFailoverMs } from '../../../core/config/check/witness-protection.ts';
 import type { Configuration } from '../../../core/config/configuration.ts';
@@ -20,6 +21,7 @@ import { findingText } from '../../../core/config/messages/finding-texts.ts';
 import { heartbeatVerdictOf, pairbeatFindings } from '../../../core/config/messages/heartbeat-verdict.ts';
 import { renderFinding } from '../../../core/config/messages/render-finding.ts';
 import { type LoadedConfiguration, loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
+import { shownDigest } from '../../../daemon/configuration/shown-digest.ts';
 import { loadWithSbdHeaders } from '../../../daemon/configuration/with-sbd-headers.ts';
 import type { WithLastCib } from '../../../daemon/crm/last-cib.ts';
 import { withInstalledWatchdog } from '../../../daemon/watchdog/installed-watchdog.ts';
@@ -166,14 +168,14 @@ function jsonAnswer(
             timing: configuration.timing,
             links: configuration.links,
             autoFailback: configuration.autoFailback,
-            groups: configuration.groups,
+            groups: maskData(configuration.groups),
             ...fencingAnswer(configuration.fencing),
             ...witnessAnswer(judged ?? configuration),
             // `tuning` has Pairbeat's own settings with their defaults, and `parameters` the single-valued directives
             // of ha.cf. `digest` is a hash of the settings that both nodes must share.
             tuning: effectiveTuning(configuration),
             parameters: configuration.parameters,
-            digest: configuration.digest,
+            digest: shownDigest(configuration),
           },
           weakAuthentication: configuration.authentication.weaknesses,
           protection: configuredProtection(judged ?? configuration, hasCib()),

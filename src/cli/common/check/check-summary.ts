@@ -9,6 +9,7 @@
  * A group is one line of haresources, and its `owner` is the preferred node that the line names.
  */
 
+import { maskEmbeddedSecrets } from '../../../core/base/secret.ts';
 import { type ConfiguredProtection, enabledFencing } from '../../../core/config/check/protection.ts';
 import {
   configuredEnforcement,
@@ -24,6 +25,7 @@ import { guardianMarginMs } from '../../../core/config/runtime/guardian-margin.t
 import type { WitnessConfiguration } from '../../../core/config/runtime/witness.ts';
 import type { Tuning } from '../../../core/config/tuning.ts';
 import { isEncryptionMethod } from '../../../core/transport/auth/mac.ts';
+import { shownDigest } from '../../../daemon/configuration/shown-digest.ts';
 import { wrap } from '../text.ts';
 
 export function summarize(configuration: Configuration, protection: ConfiguredProtection, columns = 80): string {
@@ -50,12 +52,14 @@ export function summarize(configuration: Configuration, protection: ConfiguredPr
   if (authentication.weaknesses.length > 0) rows.push(['WEAK AUTH', authentication.weaknesses.join('\n')]);
   const improvement = protection.advice === 'nothing' ? '' : `\nto improve: ${protection.advice}`;
   rows.push([protection.state, `${protection.reason}${improvement}`]);
-  rows.push(['digest', `${configuration.digest.slice(0, 16)} (must be the same on both nodes)`]);
+  rows.push(['digest', `${shownDigest(configuration).slice(0, 16)} (must be the same on both nodes)`]);
   const width = Math.max(...rows.map(([name]) => name.length)) + 2;
   const indent = ' '.repeat(width);
   return rows
     .flatMap(([name, text]) =>
-      text.split('\n').map((line, index) => wrap(line, columns, indent, index === 0 ? name.padEnd(width) : indent)),
+      maskEmbeddedSecrets(text)
+        .split('\n')
+        .map((line, index) => wrap(line, columns, indent, index === 0 ? name.padEnd(width) : indent)),
     )
     .join('');
 }

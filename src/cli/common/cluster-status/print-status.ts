@@ -13,6 +13,7 @@ import { ask } from '../../../client/connection.ts';
 import { statusInHaresourcesMode } from '../../../client/haresources-status.ts';
 import { parseMilliseconds } from '../../../core/base/duration.ts';
 import type { Result } from '../../../core/base/result.ts';
+import { maskValue } from '../../../core/base/secret.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { hasWitness } from '../../../core/scheduler/cluster-state/nodes.ts';
@@ -206,10 +207,12 @@ function jsonOf(call: Call, snapshot: Snapshot, shown: SelectedSections): string
   return `${JSON.stringify({ apiVersion: '1', request: call.request, ...Object.fromEntries(parts), status }, undefined, 2)}\n`;
 }
 
-function fieldsOf({ attributes, children }: RawElement): object {
+function fieldsOf({ name: kind, attributes, children }: RawElement): object {
   const fields: Record<string, unknown> = {};
   for (const [name, value] of Object.entries(attributes))
     fields[name] = value === 'true' || value === 'false' ? value === 'true' : value;
+  if (kind === 'attribute' && typeof fields['value'] === 'string')
+    fields['value'] = maskValue(attributes['name'], fields['value']);
   for (const child of children) fields[child.name] = [...((fields[child.name] as object[]) ?? []), fieldsOf(child)];
   return fields;
 }

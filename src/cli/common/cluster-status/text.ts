@@ -8,6 +8,7 @@
  */
 
 import { type NodeView, type PrimitiveView, primitivesIn, type ResourceView } from '../../../admin/status-view.ts';
+import { maskValue } from '../../../core/base/secret.ts';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
 import { witnessSummary } from '../../../protocol/witness-status.ts';
 import { fenceEventText } from '../pacemaker/fence-history.ts';
@@ -206,7 +207,9 @@ function writeAttributes(outline: Outline, { view, pings }: Snapshot): void {
     for (const { name, attributes } of withAttributes)
       outline.list(`Node: ${name}`, () => {
         for (const [key, value] of attributes)
-          outline.item(`${key.padEnd(32)}\t: ${value.padEnd(10)}${connectivityText(value, pings.get(key))}`);
+          outline.item(
+            `${key.padEnd(32)}\t: ${maskValue(key, value).padEnd(10)}${connectivityText(value, pings.get(key))}`,
+          );
       });
   });
 }

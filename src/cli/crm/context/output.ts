@@ -8,7 +8,7 @@ import { paint, type Tone, wrap } from '../../common/text.ts';
 import type { Remark } from '../configure/cursor.ts';
 import type { LineError } from '../configure/session.ts';
 import { logicalLines, splitCommand } from '../configure/tokenize.ts';
-import { type LineSource, lineErrorData, lineErrorText } from './line-error-text.ts';
+import { type LineSource, lineErrorData, lineErrorText, shownMessage } from './line-error-text.ts';
 import type { ShellContext } from './shell-context.ts';
 
 export const sourceOfLine = (line: string): LineSource => ({
@@ -56,7 +56,7 @@ const envelopeOf = (error: LineError, source: LineSource): object => ({
   apiVersion: '1',
   request: 'crm configure',
   error: lineErrorData(error, source),
-  status: { code: exitCodes.error, message: error.message },
+  status: { code: exitCodes.error, message: shownMessage(error.message, source.line) },
 });
 
 /**

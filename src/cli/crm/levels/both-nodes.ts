@@ -7,8 +7,10 @@
  */
 
 import { statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { basename, resolve } from 'node:path';
 import { readBounded } from '../../../client/bounded-input.ts';
+import { maskXmlText } from '../../../core/cib/secret.ts';
+import { maskFileLine } from '../../../core/config/unparsed-secrets.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
 import { splitWords } from '../configure/tokenize.ts';
@@ -123,5 +125,12 @@ async function diffFile(call: Call): Promise<number> {
   const { code, output } = await system.programOutput('diff', ['-u', ...labels, '--', '-', path], remoteCopy.output);
   // `diff` exits with 1 if the files differ, and with more if it has failed.
   if (code > 1) return code;
-  return call.answer({ node, path, isSame: code === 0, difference: output }, output, code);
+  // The first two lines name the files. Each line of their content follows a sign or a space.
+  const difference = output
+    .split('\n')
+    .map((line, at) =>
+      at < 2 || !/^[-+ ]/.test(line) ? line : line[0] + maskFileLine(basename(path), maskXmlText(line.slice(1))),
+    )
+    .join('\n');
+  return call.answer({ node, path, isSame: code === 0, difference }, difference, code);
 }

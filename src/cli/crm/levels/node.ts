@@ -8,11 +8,13 @@
  * `usage`, before it calls `run`. `call.answer` prints a result (its data with `--json`, otherwise its text), and
  * `call.refuse` prints a failure. Both return the exit code.
  */
+
 import { withAttributeChanges } from '../../../admin/attributes.ts';
 import { requireNode } from '../../../admin/nodes.ts';
 import { previewCluster } from '../../../admin/preview/preview.ts';
 import { ask } from '../../../client/connection.ts';
 import { type Result, success } from '../../../core/base/result.ts';
+import { maskValue } from '../../../core/base/secret.ts';
 import type { Cib, NodeDefinition } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { isForced } from '../context/check-call.ts';
@@ -98,7 +100,7 @@ function show(call: Call): Promise<number> {
       type: type ?? 'member',
       state: assumesNodesUp ? 'unknown' : (simulation.report.nodesBefore[uname] ?? 'offline'),
       attributes: Object.fromEntries(
-        attributes.flatMap(({ pairs }) => pairs.map(({ name = '', value = '' }) => [name, value])),
+        attributes.flatMap(({ pairs }) => pairs.map(({ name = '', value = '' }) => [name, maskValue(name, value)])),
       ),
     }));
     const lines = nodes.flatMap(({ name, id, type, state, attributes }) => {

@@ -7,8 +7,8 @@
 import { join } from 'node:path';
 import { readSettingsText } from '../../../admin/input-text.ts';
 import type { OptionAddress } from '../../../admin/resource-options.ts';
-import { success } from '../../../core/base/result.ts';
-import { isSecretName } from '../../../core/base/secret.ts';
+import { failure, success } from '../../../core/base/result.ts';
+import { holdsSecret, isSecretName } from '../../../core/base/secret.ts';
 import type { Call, Command } from '../context/command.ts';
 import { commitChange, withSnapshot } from './commit-change.ts';
 import { changeResourceValue, readResourceValue } from './resource-values.ts';
@@ -32,8 +32,8 @@ export const secret: Command = {
 };
 
 /**
- * Sets the parameter, or deletes it if `value` is undefined. `crm configure show` hides only parameters whose names
- * look like passwords (`isSecretName`), so any other name gets a hint.
+ * Sets the parameter, or deletes it if `value` is undefined. A secret is recognized by its name or its form, so
+ * any other value is stored only with `--force`.
  */
 function store(call: Call, address: OptionAddress, value: string | undefined): Promise<number> {
   const { owner, name } = address;
@@ -43,7 +43,9 @@ function store(call: Call, address: OptionAddress, value: string | undefined): P
     const changed = changeResourceValue(call, cib, address, value);
     if (!changed.ok) return changed;
     if (value === undefined) return success({ ...changed.value, message: `Deleted ${name} of ${owner}.\n` });
-    const hint = isSecretName(name) ? '' : `"show" does not hide ${name}; "show obscure:${name}" does.\n`;
+    if (!holdsSecret(name, value) && !call.context.options.force)
+      return failure('crm-secret-not-hidden', { resource: owner, name });
+    const hint = isSecretName(name) ? '' : `Note that ${readersOf(name, value)}.\n`;
     return success({ ...changed.value, message: `${owner} has a new ${name}, on both nodes.\n${hint}` });
   });
 }
@@ -58,9 +60,16 @@ function show(call: Call, address: OptionAddress, { printsValue }: { readonly pr
     if (value === pacemakerSecretMarker)
       return call.refuse({ code: 'crm-secret-elsewhere', fields: { resource: owner, name } });
     if (printsValue) return call.answer({ value }, `${value}\n`);
-    const text = `${name} of ${owner} is part of the configuration: only root can read it, and it is the same on both nodes.\n`;
+    const text = `${name} of ${owner} is part of the configuration: ${readersOf(name, value)}, and it is the same on both nodes.\n`;
     return call.answer({ isSame: true }, text);
   });
+}
+
+function readersOf(name: string, value: string): string {
+  if (isSecretName(name)) return 'only root can read it';
+  return holdsSecret(name, value)
+    ? 'members of haclient can read the part of it that "crm configure show" prints'
+    : 'members of haclient can read it, also in a support report';
 }
 
 const isSafeFileName = (text: string): boolean => /^[\w-][\w.-]*$/.test(text);

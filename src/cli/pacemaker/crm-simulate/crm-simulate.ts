@@ -198,7 +198,8 @@ function filesOf(options: CrmSimulateOptions, prepared: PreparedSimulation, text
 
 async function write(file: string, content: string): Promise<Result<void>> {
   try {
-    await writeFile(file, content);
+    // A saved CIB or graph has the parameters of the resources in clear text.
+    await writeFile(file, content, { mode: 0o600 });
     return success(undefined);
   } catch (error) {
     const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);

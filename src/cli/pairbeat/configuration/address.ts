@@ -15,6 +15,7 @@ import { replaceFile } from '../../../admin/replace-file.ts';
 import { reasonOf } from '../../../client/bounded-input.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { maskEmbeddedSecrets } from '../../../core/base/secret.ts';
 import { addAddress, type HaresourcesEdit, removeAddress } from '../../../core/config/edit-haresources.ts';
 import { reloadText } from '../../../protocol/reload-text.ts';
 import { fail, succeed } from '../../common/report.ts';
@@ -82,7 +83,7 @@ function addEditCommand(program: Command, session: Session, name: string, descri
 
 interface EditedFile {
   readonly group: string;
-  /** The changed line, after the change. */
+  /** The changed line, after the change and with its secrets masked. */
   readonly line: string;
   readonly backup: string;
 }
@@ -105,7 +106,7 @@ function editFile(path: string, edit: (text: string) => Result<HaresourcesEdit>,
       const replaced = replaceFile(path, text, statSync(path).mode & 0o777);
       if (!replaced.ok) return replaced;
     }
-    return success({ group, line, backup });
+    return success({ group: maskEmbeddedSecrets(group), line: maskEmbeddedSecrets(line), backup });
   } catch (error) {
     return failure('file-not-writable', { path, error: reasonOf(error) });
   }

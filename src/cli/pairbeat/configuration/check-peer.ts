@@ -3,8 +3,10 @@
  * with. It compares effective settings, not text. The local daemon has already received the peer's, so the command
  * itself does not use the network.
  */
+
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { maskData } from '../../../core/base/secret.ts';
 import { withOwnSecrets } from '../../../core/config/masked-lines.ts';
 import { differenceOf } from '../../../core/node/membership/configuration-difference.ts';
 import type { Directories } from '../../../protocol/directories.ts';
@@ -52,5 +54,5 @@ async function compare(services: PairbeatServices, { haDir, runDir }: Directorie
   const isHidden = visible.onlyHere.length + visible.onlyThere.length === 0 && !digest.startsWith(peer.digest);
   const { onlyHere, onlyThere } = isHidden ? differenceOf(digestLines, peer.meaning) : visible;
   // `omitted` counts differing lines that were left out of a shortened list. This list is complete.
-  return success({ node, peer: peer.node, difference: { onlyHere, onlyThere, omitted: 0 } });
+  return success({ node, peer: peer.node, difference: maskData({ onlyHere, onlyThere, omitted: 0 }) });
 }

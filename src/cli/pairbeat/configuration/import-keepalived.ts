@@ -3,12 +3,14 @@
  * pairbeat.conf and a new authkeys. It prints remarks with file and line, and the commands that switch the pair over. It
  * starts and stops nothing, and writes nothing if it refuses.
  */
-import { lstatSync, mkdirSync, statSync } from 'node:fs';
+
+import { lstatSync, mkdirSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { keepalivedDirectory, keepalivedFiles, machineFacts } from '../../../admin/keepalived-files.ts';
 import { authkeysText } from '../../../admin/keygen.ts';
 import { replaceFile } from '../../../admin/replace-file.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { maskData } from '../../../core/base/secret.ts';
 import {
   type ImportedKeepalived,
   importKeepalived,
@@ -64,8 +66,8 @@ function run(session: Session, paths: readonly string[], options: KeepalivedOpti
   const local = nodes[1] === machine.hostName ? 1 : 0;
 
   const directory = resolve(options.output ?? directoriesOf(session, options).haDir);
-  // A command may have a password among its arguments, so pairbeat.conf is as private as keepalived.conf was.
-  const isPrivate = [own, peer].some((source) => source !== undefined && (statSync(source.main).mode & 0o004) === 0);
+  // A command may have a password among its arguments, so pairbeat.conf is private if any input was.
+  const isPrivate = [own, peer].some((source) => source?.hasReadPrivateFile());
   const files = filesOf(imported, directory, local, isPrivate);
   const written = write(files, directory, options.replace === true);
   if (!written.ok) return fail(invocation, written.problem);
@@ -89,7 +91,7 @@ function run(session: Session, paths: readonly string[], options: KeepalivedOpti
       node: nodes[preferred],
       resources,
     })),
-    remarks: imported.remarks.map((remark) => ({ ...remark, ...describe(remark) })),
+    remarks: maskData(imported.remarks).map((remark) => ({ ...remark, ...describe(remark) })),
     steps: switchSteps(plan),
     wayBack: wayBack(plan),
   };

@@ -2,6 +2,7 @@
  * What `pairbeat import` needs to know about one kind of configuration that it converts (a source), and the text of a
  * remark, which all sources print. import.ts lists the sources.
  */
+import { maskData } from '../../../core/base/secret.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { wrap } from '../../common/text.ts';
@@ -26,7 +27,7 @@ export interface ImportSource {
 
 /** Formats a remark: a note on the conversion, given as a code of the message catalogue. */
 export function remarkText(terminal: Terminal, remark: Parameters<typeof describe>[0]): string {
-  const { what, meaning, advice } = describe(remark);
+  const { what, meaning, advice } = describe(maskData(remark));
   const parts = [wrap(`${what} ${meaning}`.trim(), terminal.columns, '  ', '')];
   if (advice !== '') parts.push(wrap(`-> ${advice}`, terminal.columns, '     ', '  '));
   return parts.join('');

@@ -3,7 +3,7 @@
  * uploaded as `FILE.new`, the old one is saved as `FILE.before`, and the new one is moved into place. The peer then
  * runs `pairbeat check` and reloads. If either fails, the old files are restored.
  *
- * Differences never show keys or fence passwords.
+ * Differences never show secrets.
  */
 
 import { statSync } from 'node:fs';
@@ -12,8 +12,7 @@ import { readSettingsText } from '../../../admin/input-text.ts';
 import { lastLines, ssh } from '../../../admin/ssh.ts';
 import { InputTooLarge } from '../../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { sourceOf } from '../../../core/config/syntax/lexer.ts';
-import { withoutSecrets } from '../../../core/config/syntax/mask-secrets.ts';
+import { maskFileLine, maskLikelySecrets } from '../../../core/config/unparsed-secrets.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
 
 export const pushedFiles = ['ha.cf', 'haresources', 'authkeys', 'pairbeat.conf'] as const;
@@ -90,7 +89,7 @@ export async function push(haDir: string, target: Target, names: readonly FileNa
       ? failure('push-check-failed', {
           host: target.host,
           code: checked.value.code,
-          output: lastLines(checked.value.output),
+          output: lastLines(maskLikelySecrets(checked.value.output)),
         })
       : checked;
   }
@@ -101,7 +100,7 @@ export async function push(haDir: string, target: Target, names: readonly FileNa
   return failure('push-reload-failed', {
     host: target.host,
     code: reloaded.value.code,
-    output: lastLines(reloaded.value.output),
+    output: lastLines(maskLikelySecrets(reloaded.value.output)),
   });
 }
 
@@ -135,13 +134,8 @@ async function readRemote(target: Target, name: string): Promise<Result<string |
   return success(read.value.code === 44 ? undefined : read.value.stdout);
 }
 
-/** Masks passwords, such as those of fence devices, as `pairbeat check` does. */
-function masked(name: FileName, line: string): string {
-  if (name !== 'ha.cf' && name !== 'pairbeat.conf') return line;
-  // The first two characters are the `+ ` or `- ` of the difference. `withoutSecrets` stores a masked copy in a line of
-  // the configuration parser, and `sourceOf` returns that copy. The line number does not matter here.
-  return line.slice(0, 2) + sourceOf(withoutSecrets({ file: name, number: 1, text: line.slice(2) }));
-}
+/** The first two characters are the `+ ` or `- ` of the difference. */
+const masked = (name: FileName, line: string): string => line.slice(0, 2) + maskFileLine(name, line.slice(2));
 
 /** Returns the lines that only one of the two texts has, in their original order. */
 function lineDifference(local: string, remote: string): string[] {

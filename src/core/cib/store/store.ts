@@ -286,7 +286,7 @@ function endUnacknowledged(step: StoreStep, { parent, settled }: VersionEntry): 
   const { requester, version, digest } = unacknowledged;
   if (parent === digest && settled === undefined)
     answer(step, requester, { ok: true, value: { version, digest, where: 'both' } });
-  else if (settled?.lost === digest) answer(step, requester, failure('configuration-superseded', { digest }));
+  else if (settled?.lost === digest) answer(step, requester, failure('configuration-superseded'));
   else
     answer(step, requester, {
       ok: true,

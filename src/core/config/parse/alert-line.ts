@@ -2,6 +2,7 @@
  * Parses the lines of pairbeat.conf that name recipients of alerts: `alert_mail`, `alert_webhook` and `alert_agent`. A
  * malformed recipient gets a warning and is left out. It also parses `alert_agent_user`.
  */
+import { maskRecipient } from '../../base/secret.ts';
 import type { AlertTarget } from '../configuration.ts';
 import type { Directive } from '../directives.ts';
 import type { Word } from '../syntax/lexer.ts';
@@ -37,7 +38,7 @@ function parseWebhook({ reporter, result }: ParserContext, [word, ...rest]: read
   if (word === undefined) return;
   if (rest[0] !== undefined)
     reporter.report('words-ignored', rest[0], {
-      words: rest.map(({ text }) => text).join(' '),
+      words: rest.map(({ text }) => maskRecipient(text)).join(' '),
       usage: 'alert_webhook url',
     });
   if (/^https?:\/\/[^/\s]+/i.test(word.text) && URL.canParse(word.text))
@@ -62,7 +63,7 @@ function parseAgent({ host, reporter }: ParserContext, [file, ...words]: readonl
     reporter.report('words-ignored', plain[1], {
       words: plain
         .slice(1)
-        .map(({ text }) => text)
+        .map(({ text }) => maskRecipient(text))
         .join(' '),
       usage: 'alert_agent file [recipient] [name=value ...]',
     });

@@ -4,6 +4,7 @@
  * link.
  */
 
+import { maskedValue } from '../../base/secret.ts';
 import { linkId, nodeName } from '../../base/types.ts';
 import type { LinkConfiguration } from '../configuration.ts';
 import { maxSerialLines } from '../directives/links.ts';
@@ -132,8 +133,10 @@ function parseSerial(context: ParserContext, word: Word): void {
 function parseEnvironment({ result, reporter }: ParserContext, word: Word): void {
   const equals = word.text.indexOf('=');
   const name = word.text.slice(0, equals);
-  if (equals < 0) reporter.report('env-without-value', word, { value: word.text });
-  else if (equals === 0) reporter.report('env-invalid', word, { value: word.text });
+  // A word that the quoted line hides may be a part of a password.
+  const value = word.source.includes(word.text) ? word.text : maskedValue;
+  if (equals < 0) reporter.report('env-without-value', word, { value });
+  else if (equals === 0) reporter.report('env-invalid', word, { value });
   else if (!/^[A-Za-z_][A-Za-z0-9_-]*$/.test(name)) reporter.report('env-name', word, { name });
   else result.environment.set(name, word.text.slice(equals + 1));
 }

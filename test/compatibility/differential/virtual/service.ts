@@ -257,7 +257,7 @@ export class Service {
       whenStatusIsCurrent: () => crm?.whenOutlookIsCurrent(),
       probeFence: () => prober.run(),
       membership: () => membershipReport(engine.node),
-      configuration: () => configurationReport(engine.node),
+      configuration: (_caller) => configurationReport(engine.node),
     } as ControlHandlerOptions);
     const model = () => (this.#hasEnded || configuration.alerting.targets.length === 0 ? undefined : status().cluster);
     watchVerdict({ activity, node: name, model, send, nowMs, disk: this.#disk('alerts') });

@@ -1,5 +1,5 @@
 /** `pairbeat import keepalived` on real files: includes, encodings, and what it writes. */
-import { existsSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync, statSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { beforeEach, expect, it } from 'vitest';
 import { runPairbeat } from '../../../../src/cli/pairbeat/pairbeat.ts';
@@ -38,6 +38,18 @@ it('follows includes with wildcards, relative to the including file and to a cop
   expect(out).toContain('a# systemctl enable --now heartbeat');
   expect(out + (await importing('--json', '--replace')).out).not.toContain('hunter22');
   expect(statSync(join(directory, 'out/authkeys')).mode & 0o777).toBe(0o600);
+});
+
+it.each([
+  ['d/1.conf', 0o640],
+  ['d', 0o750],
+])('writes a private pairbeat.conf if the included %s is private', async (name, mode) => {
+  write('keepalived.conf', 'include d/*\n');
+  write('d/1.conf', instance(1));
+  chmodSync(directory, 0o755);
+  chmodSync(join(directory, name), mode);
+  expect((await importing()).code).toBe(0);
+  expect(statSync(join(directory, 'out/pairbeat.conf')).mode & 0o777).toBe(0o600);
 });
 
 it.each([

@@ -72,6 +72,23 @@ describe('push-config', () => {
     expect(statSync(join(target.directory, 'ha.cf')).mode & 0o777).toBe(0o600);
   });
 
+  it.each([
+    ['ha.cf', 'env ANY-NAME=SECRET'],
+    ['ha.cf', 'env A=1 B=SECRET'],
+    ['ha.cf', 'stonith_host * external/ipmi b admin SECRET'],
+    ['ha.cf', 'respawn root /bin/agent --password SECRET'],
+    ['haresources', 'a Filesystem:://files/share::/srv::cifs::password=SECRET'],
+    ['pairbeat.conf', 'alert_webhook https://chat.invalid/SECRET'],
+    ['pairbeat.conf', 'alert_agent /bin/true https://chat.invalid/?a=SECRET api_token=a,SECRET'],
+    ['pairbeat.conf', 'check db /bin/mysql -pSECRET'],
+  ])('shows neither the old nor the new secret in %s: %s', async (name, line) => {
+    write(here, { [name]: `${line}1\n# ${line}1\n` });
+    write(target.directory, { [name]: `${line}2\r\n#${line}2\r\n` });
+    const compared = await comparePush(here, target);
+    expect(compared.ok && compared.value.find((file) => file.name === name)?.lines).toHaveLength(4);
+    expect(JSON.stringify(compared)).not.toContain('SECRET');
+  });
+
   it('copies the files, keeps the old ones, then checks and reloads', async () => {
     expect(await push(here, target, ['ha.cf', 'authkeys'])).toMatchObject({ ok: true });
     expect([there('ha.cf'), there('ha.cf.before')]).toEqual(['deadtime 20\nnode a b\n', 'deadtime 10\nnode a b\n']);

@@ -6,7 +6,7 @@ import { createLostCommits } from '../../../../src/daemon/state/lost-commits.ts'
 
 const diverged = (digest: string) => ({
   code: 'configuration-diverged',
-  fields: { lost: '0.3.0', winner: '0.4.0', digest },
+  fields: { lost: digest === 'a' ? '0.3.0' : '0.5.0', winner: '0.4.0', digest },
 });
 
 it('raises no alarm when the store reports an acknowledged version again, also during a start', async () => {
@@ -29,5 +29,5 @@ it('raises no alarm when the store reports an acknowledged version again, also d
   const second = createLostCommits(() => 0);
   for (const digest of ['a', 'b']) second.logged(diverged(digest));
   await second.open(disk, { write() {} });
-  expect(second.alarms()).toMatchObject([{ problem: { fields: { digest: 'b' } } }]);
+  expect(second.alarms().map(({ problem }) => problem.fields)).toEqual([{ lost: '0.5.0', winner: '0.4.0' }]);
 });

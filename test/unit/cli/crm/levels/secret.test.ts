@@ -23,8 +23,14 @@ it('sets, shows and deletes a password', async () => {
   expect((await crm('resource secret st delete password')).code).toBe(105);
 });
 
-it('warns if `configure show` would not hide a parameter of that name', async () => {
-  expect((await crm('resource secret st set login public')).out).toContain('"show obscure:login" does');
+it('sets a parameter that would not be hidden only with -F, and then says who can read it', async () => {
+  expect(await crm('resource secret st set login public')).toMatchObject({
+    code: 1,
+    error: expect.stringContaining('haclient'),
+  });
+  expect((await crm('configure show st')).out).not.toContain('public');
+  expect((await crm('-F resource secret st set login public')).out).toContain('haclient can read it');
+  expect((await crm('resource secret st check login')).out).toContain('haclient can read it');
   expect((await crm('configure show obscure:log*')).out).toMatch(/^node 1: alpha[\s\S]*login="\*{6}"/);
 });
 
@@ -33,4 +39,13 @@ it('commits a fence device whose password is in a secret file of Pacemaker, with
   const { code, out, error } = await crm('configure primitive bmc stonith:fence_ipmilan params password=lrm://');
   expect(code).toBe(0);
   expect(`${out}${error}`.replace(/\s+/g, ' ')).toContain('password of bmc refers to a secret file of Pacemaker');
+});
+
+it.each([
+  'primitive db Dummy params password=a-long-geheim op nonsense=',
+  'alert chat /bin/true to "https://chat.invalid/geheim" nonsense',
+])('quotes a wrong line without its secret: %s', async (line) => {
+  const { error } = await fixture.crm(['configure'], `${line}\n`);
+  expect(error).toContain('******');
+  expect(error).not.toContain('geheim');
 });

@@ -1,12 +1,12 @@
 /** Tests that the files of a support report get a warning at a start, and are refused by a running daemon. */
 import { expect, it } from 'vitest';
-import { maskLikelySecrets } from '../../../../../src/admin/local/report-secrets.ts';
 import { addsMasks } from '../../../../../src/core/config/check/masked-secrets.ts';
 import {
   type FenceDevice,
   missingSecretOf,
   readParameters,
 } from '../../../../../src/core/config/fencing/fence-device.ts';
+import { maskLikelySecrets } from '../../../../../src/core/config/unparsed-secrets.ts';
 import { parse } from '../parsing.ts';
 
 const masksIn = (file: string, text: string) =>

@@ -1,8 +1,8 @@
 /** Tests the `check`, `priority` and `notify` lines of pairbeat.conf. */
 
 import { expect, it } from 'vitest';
-import { maskLikelySecrets } from '../../../../../src/admin/local/report-secrets.ts';
 import { configurationChanges } from '../../../../../src/core/config/configuration-changes.ts';
+import { maskLikelySecrets } from '../../../../../src/core/config/unparsed-secrets.ts';
 import { parse } from '../parsing.ts';
 
 const haresources = 'node1 10.0.0.50/24 IPaddr2::10.0.0.51/24\n';
