@@ -5,14 +5,13 @@
  * `machine.note`, a text that is stored for each resource until the next reboot, records whether the agent added the
  * route or found it, so that it never deletes an administrator's route.
  */
-import type { Problem } from '../src/core/base/result.ts';
-import type { NetworkRoute, NetworkTools } from './context.ts';
-import { defineAgent, done, failed, notRunning, type ParameterValues } from './define-agent.ts';
+import type { Problem, Result } from '../src/core/base/result.ts';
+import { type RouteParameter as Name, routeParameters } from '../src/core/config/resources/route-arguments.ts';
+import type { BuiltInAgent, NetworkRoute, NetworkTools } from './context.ts';
+import { defineAgent, done, failed, isYes, notRunning, type ParameterValues } from './define-agent.ts';
 import { bytesOfAddress, networkOf } from './ipaddr/address-text.ts';
 
-type Name = 'destination' | 'device' | 'gateway' | 'source' | 'table' | 'family';
-
-export const Route = defineAgent<Name>({
+const agent = defineAgent<Name>({
   name: 'Route',
   summary: 'Network route that moves with the group',
   description:
@@ -23,13 +22,28 @@ export const Route = defineAgent<Name>({
     gateway: { description: 'The next hop.' },
     source: { description: 'The source address for connections on this route.' },
     table: { description: 'The number of the routing table. Default: the main table.' },
+    metric: {
+      description: 'Of several routes to one destination, the one with the lowest metric is used.',
+      type: 'integer',
+    },
+    onlink: {
+      description: 'Whether the gateway may be outside the networks of the device.',
+      type: 'boolean',
+      defaultValue: 'no',
+    },
+    prepend: {
+      description:
+        'Whether the route is added in front of another with the same destination and metric, which applies again after the stop. An IPv6 route then gets the next lower metric. Without this, such a start fails.',
+      type: 'boolean',
+      defaultValue: 'no',
+    },
     family: {
       description: 'ip4 or ip6. It is needed only if the destination does not show the IP version.',
       defaultValue: 'detect',
       oneOf: ['detect', 'ip4', 'ip6'],
     },
   },
-  argumentNames: ['destination', 'device', 'gateway', 'source'],
+  argumentNames: [],
   check(values) {
     if (values.device === '' && values.gateway === '') return 'A route needs a device or a gateway.';
     const route = parseRoute(values);
@@ -46,7 +60,7 @@ export const Route = defineAgent<Name>({
     }
     // The note is written first, so that a stop still deletes the route if this process dies right after adding it.
     note.write(addedNote);
-    const added = await net.addRoute(found.wanted);
+    const added = await add(found.wanted, isYes(values.prepend), net);
     if (added.ok && added.value === 'added') return done;
     note.erase();
     if (!added.ok) return failed(refusalOf(added.problem, values));
@@ -57,7 +71,7 @@ export const Route = defineAgent<Name>({
     const found = await findRoute(values, net);
     // A missing device is not a failure, because the kernel deleted its routes with it.
     if (typeof found === 'string' && found !== noDevice(values)) return failed(found);
-    const own = typeof found === 'string' || note.read() !== addedNote ? undefined : found.there;
+    const own = typeof found === 'string' || note.read() !== addedNote ? undefined : found.deletable;
     const deleted = own === undefined ? undefined : await net.deleteRoute(own);
     if (deleted?.ok === false) return failed(refusalOf(deleted.problem, values));
     note.erase();
@@ -72,6 +86,21 @@ export const Route = defineAgent<Name>({
   },
 });
 
+export const Route: BuiltInAgent = { ...agent, parametersFromArguments: routeParameters };
+
+async function add(route: NetworkRoute, isInFront: boolean, net: NetworkTools): Promise<Result<'added' | 'present'>> {
+  if (route.family === 'ipv4') return net.addRoute(route, isInFront);
+  const added = await net.addRoute(route);
+  // The kernel would merge two IPv6 routes with one metric into a single route with two next hops.
+  const isTaken = added.ok && added.value === 'present';
+  return isTaken && isInFront && metricOf(route) > 1 ? net.addRoute({ ...route, metric: metricOf(route) - 1 }) : added;
+}
+
+const metricOf = ({ family, metric }: NetworkRoute): number => metric || (family === 'ipv6' ? 1024 : 0);
+
+/** The origin that the kernel reports for the routes of this agent: RTPROT_BOOT. */
+const ownProtocol = 3;
+
 /** The state note of a route that the start added. A route that already existed is kept on stop. */
 const addedNote = 'added';
 
@@ -80,6 +109,8 @@ const noDevice = ({ device }: ParameterValues<Name>): string => `This node has n
 interface RouteLookup {
   readonly wanted: NetworkRoute;
   readonly there: NetworkRoute | undefined;
+  /** The matching route that a start can have added. Those of DHCP, or with another metric, are the host's. */
+  readonly deletable: NetworkRoute | undefined;
 }
 
 /** Returns the wanted route and the matching existing route, or an error message. */
@@ -92,7 +123,7 @@ async function findRoute(values: ParameterValues<Name>, net: NetworkTools): Prom
   if (!links.ok || !routes.ok) return 'The devices and routes of this node cannot be read.';
   // `index` is the kernel's number of the device. With 0, the kernel chooses the device.
   const wanted = { ...route, index: link?.index ?? 0 };
-  const there = routes.value.find(
+  const similar = routes.value.filter(
     (other) =>
       isSame(other.destination, wanted.destination) &&
       other.prefixLength === wanted.prefixLength &&
@@ -101,7 +132,15 @@ async function findRoute(values: ParameterValues<Name>, net: NetworkTools): Prom
       (wanted.gateway === undefined || isSame(other.gateway, wanted.gateway)) &&
       (wanted.source === undefined || isSame(other.source, wanted.source)),
   );
-  return { wanted, there };
+  const metrics = [
+    metricOf(wanted),
+    ...(wanted.family === 'ipv6' && isYes(values.prepend) ? [metricOf(wanted) - 1] : []),
+  ];
+  const exact = similar.filter((other) => metrics.includes(metricOf(other)));
+  const own = exact.find(({ protocol = ownProtocol }) => protocol === ownProtocol);
+  const [there] = values.metric !== '' || isYes(values.prepend) ? exact : similar;
+  // `ip` does not repeat the table in its listing.
+  return { wanted, there, deletable: own && { ...wanted, ...own } };
 }
 
 /** Parses the parameters into a route without a device index, or returns an error message. */
@@ -127,7 +166,8 @@ function parseRoute(values: ParameterValues<Name>): NetworkRoute | string {
     prefixLength,
     index: 0,
     viaGateway: gateway !== undefined,
-    metric: 0,
+    metric: Number(values.metric),
+    ...(isYes(values.onlink) ? { onlink: true } : {}),
     ...(gateway === undefined ? {} : { gateway }),
     ...(source === undefined ? {} : { source }),
     ...(['', 'main', mainTable].includes(values.table) ? {} : { table: Number(values.table) }),

@@ -91,9 +91,9 @@ export interface NetworkTools {
   deleteSourceRoute(route: NetworkRoute): Eventually<Result<'deleted' | 'absent'>>;
   /**
    * Adds an ordinary route and never changes an existing one. Index 0 lets the kernel choose the device, and metric 0
-   * is the default metric.
+   * is the default metric. With `isInFront`, an IPv4 route is added before others with its destination and metric.
    */
-  addRoute(route: NetworkRoute): Eventually<Result<'added' | 'present'>>;
+  addRoute(route: NetworkRoute, isInFront?: boolean): Eventually<Result<'added' | 'present'>>;
   deleteRoute(route: NetworkRoute): Eventually<Result<'deleted' | 'absent'>>;
   addAddress(address: NetworkAddress): Eventually<Result<'added' | 'present'>>;
   deleteAddress(address: NetworkAddress): Eventually<Result<'deleted' | 'absent'>>;

@@ -7,7 +7,7 @@
  */
 
 import { failure, type Result, success } from '../../src/core/base/result.ts';
-import { addressParts } from '../../src/core/config/parse/resource.ts';
+import { addressOptions, addressParts } from '../../src/core/config/parse/resource.ts';
 import type { AddressFamily } from '../context.ts';
 import { bytesOfAddress, prefixOfNetmask } from './address-text.ts';
 
@@ -52,7 +52,7 @@ export function parametersFromArguments(args: readonly string[]): Result<Paramet
   const thirdIsBroadcast = /^[0-9]/.test(third) && fourth === '';
   const [nic = '', label = ''] = thirdIsBroadcast ? [] : third.split(':');
   const broadcast = thirdIsBroadcast ? third : fourth;
-  const named = { ip, cidr_netmask: netmask, nic, iflabel: label, broadcast };
+  const named = { ip, cidr_netmask: netmask, nic, iflabel: label, broadcast, ...addressOptions(args.join('::')) };
   return success(Object.fromEntries(Object.entries(named).filter(([, value]) => value !== '')));
 }
 

@@ -7,6 +7,7 @@
 
 import type { CrmResource } from '../core/config/crm-configuration.ts';
 import { addressTypes } from '../core/config/resources/address-types.ts';
+import { watchedRouteOf } from '../core/network/network-resource.ts';
 import { type AgentName, agentText } from './agent-of.ts';
 import { clonedAddress } from './cloned-address.ts';
 import type { CloneInstance } from './resource-keys.ts';
@@ -26,8 +27,7 @@ export function addressFieldsOf(
   instance: CloneInstance | undefined,
 ): AddressFields {
   if (agent.class === 'ocf' && agent.type === 'Route') {
-    const { destination = '', device = '', gateway = '' } = parameters;
-    return { watchedRoute: { destination, device, gateway } };
+    return { watchedRoute: watchedRouteOf(parameters) };
   }
   // `clonedAddress` recognizes an instance of a globally unique clone, and gives it either an address of its own or a
   // share. If it gives no `address`, the resource is tried as a plain address, so a share may have both fields.

@@ -154,7 +154,7 @@ const isAddress = (resource: Resource): boolean =>
 function devicesOf({ resources }: GroupConfiguration): string[] {
   return resources.filter(isAddress).flatMap(({ args }) => {
     const parts = args.join('/').split('/').slice(1);
-    const device = parts.find((part) => /^[A-Za-z]/.test(part));
+    const device = parts.find((part) => /^[A-Za-z][^=]*$/.test(part));
     return device === undefined ? [] : [device.replace(/:.*$/, '')];
   });
 }

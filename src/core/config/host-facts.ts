@@ -3,6 +3,7 @@
  * performs no I/O, so the caller supplies them (`daemon/configuration/machine-facts.ts`).
  */
 
+import type { NetworkView } from '../network/view.ts';
 import type { ResourceConfiguration } from './configuration.ts';
 import type { FenceDevice } from './fencing/fence-device.ts';
 import type { SbdHeader, SbdSettings } from './fencing/sbd.ts';
@@ -27,6 +28,8 @@ export interface HostFacts {
   readonly addresses?: readonly string[];
   /** Returns the machine's permanent addresses, which are not cluster resources, each with its device. */
   readonly machineAddresses?: () => ReadonlyMap<string, string>;
+  /** Returns the devices, addresses and routes, unless the kernel cannot be queried. */
+  readonly network?: () => NetworkView | undefined;
   /** The port of the service ha-cluster/udp in /etc/services. */
   readonly servicePort?: number;
   /** Looks a name up in /etc/hosts. */

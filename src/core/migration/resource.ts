@@ -8,9 +8,10 @@
  */
 import type { Primitive } from '../cib/model.ts';
 import type { ResourceConfiguration } from '../config/configuration.ts';
-import { addressParts } from '../config/parse/resource.ts';
+import { addressOptions, addressParts } from '../config/parse/resource.ts';
 import { addressTypes } from '../config/resources/address-types.ts';
 import { fallbackAgentFor, type Installed, wrappedParameters } from '../config/resources/fallback-agent.ts';
+import { routeParameters } from '../config/resources/route-arguments.ts';
 
 export type Agent = Required<Pick<Primitive, 'class' | 'type'>> &
   Pick<Primitive, 'provider'> & { readonly parameters: Readonly<Record<string, string>> };
@@ -64,6 +65,9 @@ function translateScript(resource: ResourceConfiguration, installed: InstalledSc
   }
   const lost = args.length === 0 ? {} : ({ remark: 'import-arguments-lost' } as const);
   if (installed.initScript(type)) return { agent: { class: 'lsb', type, parameters: {} }, ...lost };
+  const route = type === 'Route' ? routeParameters(args) : undefined;
+  // The stock agent lacks some of the parameters.
+  if (route?.ok === true) return { agent: ocf(type, route.value, 'pairbeat') };
   const found = fallbackAgentFor(resource, installed);
   if (found?.kind === 'unit')
     return { agent: { class: 'systemd', type: found.unit.replace(/\.service$/, ''), parameters: {} } };
@@ -79,7 +83,7 @@ function addressParameters(argument: string): Record<string, string> {
   const isBroadcast = /^\d/.test(third);
   const [nic = '', iflabel = ''] = isBroadcast ? [] : third.split(':');
   const broadcast = isBroadcast ? third : fourth;
-  const given = { ip, cidr_netmask: prefixOf(cidr_netmask), nic, iflabel, broadcast };
+  const given = { ip, cidr_netmask: prefixOf(cidr_netmask), nic, iflabel, broadcast, ...addressOptions(argument) };
   return Object.fromEntries(Object.entries(given).filter(([, value]) => value !== ''));
 }
 

@@ -43,6 +43,7 @@ export function withConditions(
     if (subject?.kind === 'address') places.set(subject.text, placeOf(view, subject.text, usual));
   for (const text of usual.keys()) if (!places.has(text)) usual.delete(text);
 
+  const routes = all.flatMap(({ subject }) => (subject?.kind === 'route' ? [subject.route] : []));
   const resources: ResourceCondition[] = [];
   const lostDevices = new Map<string, string>();
   for (const { key, resource, subject } of all) {
@@ -50,7 +51,7 @@ export function withConditions(
       if (readiness !== 'ready' || isAbsent) resources.push({ key, resource: resource.written, readiness, isAbsent });
     };
     if (subject?.kind === 'route')
-      add(canAddRoute(view, subject.route, places) ? 'ready' : 'unusable', !hasRoute(view, subject.route));
+      add(canAddRoute(view, subject.route, places, routes) ? 'ready' : 'unusable', !hasRoute(view, subject.route));
     const place = subject?.kind === 'address' ? places.get(subject.text) : undefined;
     if (place === undefined) continue;
     add(place.readiness, !isAddressResource(resource) && holderOf(view, place.address) === undefined);
@@ -118,10 +119,16 @@ function canAddRoute(
   view: NetworkView,
   { device, gateway }: WatchedRoute,
   places: ReadonlyMap<string, Place>,
+  routes: readonly WatchedRoute[],
 ): boolean {
   const isUsable = ({ name, carrier }: NetworkDevice): boolean => carrier && (device === '' || name === device);
   if (!view.devices.some(isUsable)) return false;
   if (gateway === '' || devicesAttachedTo(view, gateway).some(isUsable)) return true;
+  const leadsToGateway = (other: WatchedRoute): boolean => {
+    const [network = '', prefix = 128] = other.destination.split('/');
+    return other.gateway === '' && isInSubnet(gateway, network, Number(prefix));
+  };
+  if (routes.some(leadsToGateway)) return true;
   // The gateway may be in the network of a service address that is started before the route.
   return [...places.values()].some(
     ({ address, prefixLength, readiness }) =>
@@ -138,6 +145,8 @@ function hasRoute(view: NetworkView, { destination, device, gateway }: WatchedRo
     (route) =>
       route.prefixLength === prefixLength &&
       (device === '' || deviceAt(view, route.index)?.name === device) &&
+      // The host may have its own route to the same destination.
+      (gateway === '' || isInSubnet(gateway, route.gateway ?? gateway, 128)) &&
       isInSubnet(network, route.destination, prefixLength),
   );
 }

@@ -3,6 +3,7 @@ import type { ResourceConfiguration } from '../config/configuration.ts';
 import { type CrmConfiguration, crmResource, type WatchedRoute } from '../config/crm-configuration.ts';
 import { addressTypes } from '../config/resources/address-types.ts';
 import { clusterAddressType } from '../config/resources/cluster-address.ts';
+import { isRouteFlagSet, type RouteParameters, routeParameters } from '../config/resources/route-arguments.ts';
 
 /** An address has the form `ADDRESS[/PREFIX[/DEVICE]]`. Only its agent knows what an `opaque` resource consists of. */
 export type NetworkResource =
@@ -24,7 +25,15 @@ export function networkResourceOf(
     return watchedRoute === undefined ? { kind: 'opaque' } : { kind: 'route', route: watchedRoute };
   }
   if (kind !== 'script' || type === 'IPsrcaddr') return { kind: 'opaque' };
-  const [first = '', device = '', gateway = ''] = args;
-  if (type === 'Route') return { kind: 'route', route: { destination: first, device, gateway } };
+  if (type === 'Route') {
+    const route = routeParameters(args);
+    return route.ok ? { kind: 'route', route: watchedRouteOf(route.value) } : { kind: 'opaque' };
+  }
+  const [first = ''] = args;
   return { kind: 'address', text: type === clusterAddressType ? first : args.join('::') };
+}
+
+/** With `onlink`, the route does not depend on a network that contains its gateway. */
+export function watchedRouteOf({ destination = '', device = '', gateway = '', onlink }: RouteParameters): WatchedRoute {
+  return { destination, device, gateway: isRouteFlagSet(onlink) ? '' : gateway };
 }

@@ -140,7 +140,7 @@ const deviceAt = (view: NetworkView, at: number | undefined): NetworkDevice | un
 export function deviceIn({ args }: ResourceConfiguration): string | undefined {
   // The arguments were split at `::`, which also cuts an IPv6 address apart, so they are joined again.
   const third = args.join('::').split('/')[2] ?? '';
-  return third === '' || /^\d/.test(third) ? undefined : third.split(':')[0];
+  return third === '' || /^\d|=/.test(third) ? undefined : third.split(':')[0];
 }
 
 /**

@@ -127,7 +127,10 @@ export class Notifier {
       this.#parts.log.write('warning', { code: 'hook-unsafe', fields: { hook: program.file, reason } });
       return ended({ kind: 'unstarted', how: `it was not run, because ${reason}` });
     }
-    const args = [...program.args, ...(hasArguments ? [type, name, state.toUpperCase(), String(priority)] : [])];
+    const args = [
+      ...program.args,
+      ...(hasArguments ? [type, name, state.toUpperCase(), String(line.priority ?? priority)] : []),
+    ];
     const call = callOf({ ...program, args }, `notify ${target.name}`, timeoutMs);
     // A `master` script that hangs must not keep the `backup` script waiting for a day.
     this.#parts.host.runHook(timeoutMs > hookTimeoutMs ? { ...call, holdsQueueMs: hookTimeoutMs } : call, ended);

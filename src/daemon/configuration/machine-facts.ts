@@ -16,7 +16,7 @@ import { installedFallbackFor, missingOcfAgent, parameterFaults } from '../../io
 import { explainShebangFault, shebangFault } from '../../io/agents/shebang.ts';
 import { missingFenceProgram } from '../../io/fencing/find-device.ts';
 import { readSbdSettings } from '../../io/fencing/sbd-settings.ts';
-import { machineAddresses } from '../../io/netlink/machine-addresses.ts';
+import { machineAddresses, machineNetwork } from '../../io/netlink/machine-addresses.ts';
 import { rebootWatchdog } from '../../io/system/watchdog-facts.ts';
 import { refusalOf } from '../checks/program-call.ts';
 import { readFenceFile } from './fence-file.ts';
@@ -43,6 +43,7 @@ type MachineFacts = Pick<
   | 'parameterFaults'
   | 'missingOcfAgent'
   | 'machineAddresses'
+  | 'network'
   | 'haCfMode'
   | 'haCfWritableByOthers'
   | 'fenceProgramMissing'
@@ -90,6 +91,7 @@ export function machineFacts(haDirectory: string): MachineFacts {
     addressRefusal,
     parameterFaults: (type, instance) => parameterFaults(haDirectory, type, instance),
     machineAddresses,
+    network: machineNetwork,
     missingOcfAgent,
   };
 }

@@ -88,8 +88,8 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools &
       return answer.ok ? success(undefined) : answer;
     },
     deleteSourceRoute: (route) => deleteRoute(markedRoute(route)),
-    async addRoute(route) {
-      const answer = await run('ip', await routeArguments('add', route));
+    async addRoute(route, isInFront) {
+      const answer = await run('ip', await routeArguments(isInFront ? 'prepend' : 'add', route));
       if (answer.ok) return success('added');
       return /File exists/.test(reasonOf(answer)) ? success('present') : answer;
     },
@@ -120,7 +120,10 @@ export function createCommandTools(run: RunCommand = runCommand): NetworkTools &
     return /No such process|Cannot find device/.test(reasonOf(answer)) ? success('absent') : answer;
   }
 
-  async function routeArguments(action: 'add' | 'replace' | 'delete', route: NetworkRoute): Promise<string[]> {
+  async function routeArguments(
+    action: 'add' | 'prepend' | 'replace' | 'delete',
+    route: NetworkRoute,
+  ): Promise<string[]> {
     const device = [...(await deviceIndexes())].find(([, index]) => index === route.index)?.[0] ?? '';
     const { gateway, via, source, table, metric, protocol } = route;
     return [

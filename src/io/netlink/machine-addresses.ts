@@ -9,6 +9,12 @@ import { retainedFlags } from './address-lifetimes.ts';
 import { readNetwork } from './network-watch.ts';
 import { openRouteSocket } from './route-socket.ts';
 
+export function machineNetwork(): NetworkView | undefined {
+  const system = libc();
+  const view = system === undefined ? undefined : readNetwork(system);
+  return view?.ok === true ? view.value : undefined;
+}
+
 /** Returns a map from address to device name. It is empty if the kernel cannot be queried. */
 export function machineAddresses(): ReadonlyMap<string, string> {
   // `libc()` gives direct calls into the C library, or undefined on a platform without them.

@@ -55,7 +55,7 @@ function nativeTools(
     sourceRoutes: (family) => routes.sourceRoutes(family),
     setSourceRoute: (route) => routes.setSourceRoute(route),
     deleteSourceRoute: (route) => routes.deleteSourceRoute(route),
-    addRoute: (route) => routes.addRoute(route),
+    addRoute: (route, isInFront) => routes.addRoute(route, isInFront),
     deleteRoute: (route) => routes.deleteRoute(route),
     addAddress: (address) => routes.addAddress(address),
     deleteAddress: (address) => routes.deleteAddress(address),

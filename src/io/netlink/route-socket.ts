@@ -44,7 +44,7 @@ export interface RouteSocket {
   sourceRoutes(family: AddressFamily): Result<readonly NetworkRoute[]>;
   setSourceRoute(route: NetworkRoute): Result<void>;
   deleteSourceRoute(route: NetworkRoute): Result<'deleted' | 'absent'>;
-  addRoute(route: NetworkRoute): Result<'added' | 'present'>;
+  addRoute(route: NetworkRoute, isInFront?: boolean): Result<'added' | 'present'>;
   deleteRoute(route: NetworkRoute): Result<'deleted' | 'absent'>;
   addAddress(address: NetworkAddress): Result<'added' | 'present'>;
   deleteAddress(address: NetworkAddress): Result<'deleted' | 'absent'>;
@@ -69,8 +69,8 @@ export function openRouteSocket(system: Libc): Result<RouteSocket> {
     fromSize: new Uint8Array(4),
   };
 
-  function add(type: number, body: Uint8Array, what: string): Result<'added' | 'present'> {
-    const error = requestWithAck(socket, type, requestFlag.create | requestFlag.exclusive, body);
+  function add(type: number, body: Uint8Array, what: string, isInFront = false): Result<'added' | 'present'> {
+    const error = requestWithAck(socket, type, requestFlag.create | (isInFront ? 0 : requestFlag.exclusive), body);
     if (error === 'EEXIST') return success('present');
     return error === undefined ? success('added') : refused(what, error);
   }
@@ -129,7 +129,7 @@ export function openRouteSocket(system: Libc): Result<RouteSocket> {
       return error === undefined ? success(undefined) : refused('set a source route', error);
     },
     deleteSourceRoute: (route) => deleteRoute(messages.encodeSourceRoute(route), 'delete a source route'),
-    addRoute: (route) => add(messageType.newRoute, messages.encodeRoute(route), 'add a route'),
+    addRoute: (route, isInFront) => add(messageType.newRoute, messages.encodeRoute(route), 'add a route', isInFront),
     deleteRoute: (route) => deleteRoute(messages.encodeRoute(route), 'delete a route'),
     addAddress: (address) => add(messageType.newAddress, messages.encodeAddress(address), 'add an address'),
     deleteAddress(address) {

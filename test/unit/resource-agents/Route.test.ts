@@ -43,6 +43,24 @@ it('does not change another route to the same network', async () => {
   expect(routes()).toEqual([ofOthers]);
 });
 
+it.each<Record<string, string>>([
+  { gateway: '10.0.0.1', prepend: 'yes' },
+  { gateway: '10.0.0.254', metric: '5' },
+])("adds %j beside the host's route, which survives the stop", async (more) => {
+  const parameters = { destination: '10.9.0.0/16', ...more };
+  expect([await run('start', parameters), await run('monitor', parameters), routes().length]).toEqual([0, 0, 2]);
+  expect([await run('stop', parameters), routes()]).toEqual([0, [ofOthers]]);
+});
+
+it('does not delete the route by which DHCP has replaced its own', async () => {
+  const parameters = { destination: '10.5.0.0/16', gateway: '10.0.0.254' };
+  await run('start', parameters);
+  const ofDhcp = { ...routes()[1]!, protocol: 16 };
+  network.net.deleteRoute(routes()[1]!);
+  network.net.addRoute(ofDhcp);
+  expect([await run('stop', parameters), routes()]).toEqual([0, [ofOthers, ofDhcp]]);
+});
+
 it('keeps a route that existed before its start', async () => {
   const added = network.net.addRoute({ ...ofOthers, destination: bytesOfAddress('10.5.0.0')! });
   expect(added).toMatchObject({ value: 'added' });

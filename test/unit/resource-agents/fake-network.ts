@@ -90,10 +90,14 @@ export function fakeNetwork(
       deeds.push(`unroute ${placeOf(route)} ${nameOf(route.index)}`);
       return success('deleted');
     },
-    addRoute(route) {
+    addRoute(route, isInFront = false) {
       const no = refused();
       if (no !== undefined) return no;
-      if ([...routes, ...added].some((other) => isSamePlace(other, route))) return success('present');
+      if (
+        !isInFront &&
+        [...routes, ...added].some((other) => isSamePlace(other, route) && other.metric === route.metric)
+      )
+        return success('present');
       added.push(route);
       return success('added');
     },

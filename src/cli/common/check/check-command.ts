@@ -13,6 +13,7 @@ import { join } from 'node:path';
 import type { Problem } from '../../../core/base/result.ts';
 import { maskData } from '../../../core/base/secret.ts';
 import { configuredProtection } from '../../../core/config/check/protection.ts';
+import { isStartObstacle } from '../../../core/config/check/start-obstacles.ts';
 import { configuredFailoverMs } from '../../../core/config/check/witness-protection.ts';
 import type { Configuration } from '../../../core/config/configuration.ts';
 import type { FencingConfiguration } from '../../../core/config/fencing/fence-device.ts';
@@ -56,7 +57,9 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
     options.node === undefined
       ? await loadWithSbdHeaders(haDir, runDir)
       : await loadConfiguration({ haDir }, { node: options.node });
-  const refused = options.asHeartbeat ? !heartbeatVerdictOf(loaded.findings).loads : hasErrors(loaded.findings);
+  const refused = options.asHeartbeat
+    ? !heartbeatVerdictOf(loaded.findings).loads
+    : hasErrors(loaded.findings) || failsStrictly(loaded);
   // Valid files also give 6 if the running daemon would refuse to reload them.
   const code = refused || options.refusal !== undefined ? lsb.notConfigured : lsb.ok;
   const cib = await activeCib(loaded, options);
@@ -74,6 +77,9 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
   }
   return code;
 }
+
+const failsStrictly = ({ configuration, findings }: LoadedConfiguration): boolean =>
+  configuration?.tuning.strictCheck === true && findings.some(isStartObstacle);
 
 /** In crm mode, the protection depends on the resources and fence devices of the CIB. */
 async function activeCib(
@@ -105,6 +111,12 @@ function pairbeatText(loaded: LoadedConfiguration, { node, refusal }: CheckOptio
   }
   if (findings.length > 0) parts.push('\n');
   parts.push(`${loaded.directory} is valid${counted === '' ? '' : ` (${counted})`}.\n`);
+  if (failsStrictly(loaded)) {
+    const lines = new Set(findings.filter(isStartObstacle).map(({ file, line }) => `${file}:${line}`));
+    parts.push(
+      `But these lines could not run on this machine, so the check fails (strict_check): ${[...lines].join(', ')}.\n`,
+    );
+  }
   if (refusal !== undefined) {
     const { what, meaning, advice } = describe(refusal);
     parts.push(`The running daemon would refuse to reload these files:\n  ${what}\n  ${meaning}\n  -> ${advice}\n`);

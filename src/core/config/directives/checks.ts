@@ -32,6 +32,6 @@ export const checkDirectives: readonly Directive[] = [
     name: 'notify',
     usage: 'states [option=value ...] program [argument ...]',
     summary:
-      "A program that runs when a group enters one of the states `master`, `backup`, `fault` and `stop` on this node, with keepalived's arguments. The options are `for`, `name`, `type`, `arguments`, `timeout`, `user` and `node`.",
+      "A program that runs when a group enters one of the states `master`, `backup`, `fault` and `stop` on this node, with keepalived's arguments. The options are `for`, `name`, `type`, `priority`, `arguments`, `timeout`, `user` and `node`.",
   },
 ];

@@ -151,6 +151,16 @@ export const tuningDirectives = [
   },
   {
     ...common,
+    name: 'strict_check',
+    setting: 'strictCheck',
+    shape: { kind: 'boolean' },
+    usage: 'on|off',
+    default: 'off',
+    summary:
+      'Whether `pairbeat check` and `heartbeat -t` exit with 6 if they warn that an address, route, agent, check or notify script could not run on this machine. The daemon starts in either case.',
+  },
+  {
+    ...common,
     name: 'conflict_check',
     setting: 'conflictCheck',
     passedTo: ['agentHost'],

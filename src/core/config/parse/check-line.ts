@@ -23,7 +23,7 @@ const checkOptions = [
   'interface',
   ...sharedOptions,
 ];
-const notifyOptions = ['name', 'type', 'arguments', 'timeout', ...sharedOptions];
+const notifyOptions = ['name', 'type', 'priority', 'arguments', 'timeout', ...sharedOptions];
 const defaultIntervalMs = 2000;
 const defaultHoldMs = 5000;
 /** A shell would interpret such a word, whereas the program gets it as it stands. */
@@ -93,11 +93,12 @@ function parseNotify(context: ParserContext, parts: Parts): void {
   const scope = scopeOf(parts.first, options);
   const name = options.text('name', /^.{1,128}$/, 'a name of at most 128 characters');
   const isGroup = options.text('type', /^(?:instance|group)$/i, 'INSTANCE or GROUP')?.toUpperCase() === 'GROUP';
+  const priority = options.integer('priority', 0, 255);
   const hasArguments = options.boolean('arguments') ?? true;
   const timeoutMs = options.timeMs('timeout', 100);
   const program = programOf(context, parts, options, notifyOptions);
   if (program === undefined) return;
-  const named = name === undefined ? {} : { name };
+  const named = { ...(name === undefined ? {} : { name }), ...(priority === undefined ? {} : { priority }) };
   const limited = timeoutMs === undefined ? {} : { timeoutMs };
   result.notifications.push({
     ...scope,

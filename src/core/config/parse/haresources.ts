@@ -22,6 +22,7 @@ import { nearestNode } from '../syntax/nearest-node.ts';
 import { addressOf, EarlierGroups, type ParsedGroup } from './earlier-groups.ts';
 import { isReadable } from './ha-cf.ts';
 import { parseResource } from './resource.ts';
+import { checkRoutes } from './route.ts';
 import { checkSourceAddresses } from './source-address.ts';
 
 export type { ParsedGroup };
@@ -138,6 +139,7 @@ function parseGroup(
     .filter((resource) => resource !== undefined);
   // The address of an `IPsrcaddr` resource must be valid, and an earlier resource of the group should configure it.
   checkSourceAddresses(words, resources, reporter);
+  checkRoutes(words, resources, host, reporter);
   if (!duplicate) checkShared(words, owner, groups, reporter);
   // Every resource of the line has been reported as an error.
   if (!isNonEmpty(resources)) return undefined;

@@ -154,12 +154,20 @@ function checkClusterAddress(word: Word, args: readonly string[], host: HostFact
   }
 }
 
+const addressOption = /^(preferred_lft=\d{1,9}|noprefixroute=yes)$/;
+
+/** Returns the parameters of the address agent that may end an address, as in `fd00::9/128/eth0/preferred_lft=0`. */
+export function addressOptions(argument: string): Record<string, string> {
+  const options = argument.split('/').filter((word) => addressOption.test(word));
+  return Object.fromEntries(options.map((word) => word.split('=')));
+}
+
 /**
  * Splits an address into IP address, prefix length, device and broadcast address. As in Heartbeat's scripts, repeated
  * slashes count as one, and a second part that does not begin with a digit is the device.
  */
 export function addressParts(argument: string): string[] {
-  const [address = '', ...words] = argument.split(/\/+/);
+  const [address = '', ...words] = argument.split(/\/+/).filter((word) => !addressOption.test(word));
   const second = words[0] ?? '';
   return second === '' || /^\d/.test(second) ? [address, ...words] : [address, '', ...words];
 }
@@ -171,6 +179,8 @@ export function addressParts(argument: string): string[] {
 export function addressFault(argument: string | undefined): string | undefined {
   if (argument === undefined) return 'the address is missing';
   const [address = '', prefix, third, fourth, ...rest] = addressParts(argument);
+  const unknown = [third, fourth, ...rest].find((part) => part?.includes('='));
+  if (unknown !== undefined) return `${unknown} is neither preferred_lft=SECONDS nor noprefixroute=yes`;
   const version6 = address.includes(':');
   if (!version6 && !isIPv4Address(address)) return `${address} is not an IP address`;
   if (version6 && !/^[0-9a-f:.]+$/i.test(address)) return `${address} is not an IP address`;

@@ -48,6 +48,8 @@ export interface NotifyConfiguration {
   /** Whether `TYPE NAME STATE PRIORITY` is appended to the arguments. */
   readonly hasArguments: boolean;
   readonly type: 'INSTANCE' | 'GROUP';
+  /** Absent for the node's priority with its weights. */
+  readonly priority?: number;
   /** Absent for the name of the group. */
   readonly name?: string;
   /** Absent for the timeout of a hook. */

@@ -205,3 +205,18 @@ test('fits 80 columns, apart from quoted source lines', async () => {
     [],
   );
 });
+
+test.each([
+  ['on', '/nonexistent', 6],
+  ['off', '/nonexistent', 0],
+  ['on', '/bin/true', 0],
+])('with strict_check %s and a check of %s, the exit code is %i', async (strict, program, code) => {
+  writeFiles({
+    nodeinfo: 'node1\n',
+    'ha.cf': 'node node1 node2\nucast lo 127.0.0.2\n',
+    haresources: 'node1 Dummy::web\n',
+    authkeys: 'auth 1\n1 sha1 secret\n',
+    'pairbeat.conf': `strict_check ${strict}\ncheck web ${program}\n`,
+  });
+  expect(await runCheck({ directory, runDir: directory, asHeartbeat: false, json: false }, () => {})).toBe(code);
+});

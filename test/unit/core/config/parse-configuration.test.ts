@@ -90,6 +90,7 @@ describe('the configuration from ha.cf', () => {
       fenceProbeIntervalMs: 3_600_000,
       conflictCheck: false,
       networkCheck: true,
+      strictCheck: false,
       detour: true,
       monitoring: { intervalMs: 10_000, intervalsMs: {}, failuresMax: 3, failureWindowMs: 600_000 },
     });

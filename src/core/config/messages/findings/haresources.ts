@@ -215,6 +215,12 @@ export const haresourcesTexts = {
     advice: () =>
       'The form is `address/prefix/device`; `ip link` lists the devices, `ip route` the connected networks.',
   },
+  'route-cannot-start': {
+    severity: 'warning',
+    heartbeat: 'accepts',
+    problem: ({ reason }) => `this route would keep the group from starting on this machine. ${reason}`,
+    advice: () => 'Correct or remove the route. `ip address` lists the devices and their networks.',
+  },
   'continuation-broken': {
     severity: 'warning',
     heartbeat: 'misreads',
