@@ -34,10 +34,9 @@ const refusals: MessageTable = {
         quote: 'A quote is not closed',
         control: 'The line has a control character',
         merge: 'The line is the marker of an unresolved merge conflict',
-        sequence: 'The import does not expand ~SEQ and ~LST, so their lines must be written out',
+        sequence: 'This ~SEQ or ~LST has no valid list of values',
         recursion: 'A definition in this line refers to itself',
         opening: 'This opening brace follows no keyword',
-        closing: 'This closing brace has no opening one',
         unclosed: 'The block that begins here is never closed',
         nested: 'This block is inside another one, whose closing brace is missing',
         list: 'The entries of this list must be in braces',
@@ -59,15 +58,10 @@ const refusals: MessageTable = {
     meaning,
     advice: 'Add it, or remove the block.',
   },
-  'keepalived-undefined': {
-    what: '{file}:{line}: {name} is tracked, but no {keyword} has that name.',
+  'keepalived-argument': {
+    what: '{file}:{line}: The command has a line break or another control character, which pairbeat.conf cannot hold.',
     meaning,
-    advice: 'Correct the name. If the check never ran, remove the line.',
-  },
-  'keepalived-member': {
-    what: '{file}:{line}: {name} is not a vrrp_instance, or is already in a sync group.',
-    meaning,
-    advice: 'Correct or remove the name.',
+    advice: 'In a copy of the file, remove the escape, such as \\n, or call a script that runs the command.',
   },
   'keepalived-twice': { what: '{file}:{line}: {name} is defined twice.', meaning, advice: 'Remove one of the two.' },
   'keepalived-no-instance': {
@@ -110,7 +104,7 @@ const refusals: MessageTable = {
     advice: 'Check that the files belong to one pair, and add or remove the entry.',
   },
   'keepalived-result-invalid': {
-    what: '{file}:{line}: Pairbeat would not accept the translation of the instances that begin here.',
+    what: '{file}:{line}: Pairbeat would not accept the translation of the part that begins here.',
     meaning: `${meaning} The error is: {finding}.`,
   },
 };
@@ -136,6 +130,104 @@ const remarks: MessageTable = {
   },
   'keepalived-needless': {
     what: '{file}: These lines concern only VRRP or keepalived itself, and are not needed: {keywords}.',
+  },
+  'keepalived-ignored': {
+    what: '{file}:{line}: This had no effect in keepalived, and was left out: {reason}.',
+    values: {
+      reason: {
+        repeated: 'it repeats an earlier entry, and only the first counts',
+        closing: 'the closing brace has no opening one',
+        'no-command': 'it names no command',
+        'no-member': 'the sync group has no member',
+        'track-option': 'a line tracks one name, which only "weight" may follow',
+        'own-device': "it tracks the instance's own interface",
+        owner: 'a check with a weight does not count at priority 255',
+        'sync-group': 'a check with a weight does not count in a member of a sync group',
+        family: 'an address of the other IP version belongs in virtual_ipaddress_excluded',
+        'two-devices': 'the address names two devices',
+        delay: 'preempt_delay does not apply with "state MASTER" or nopreempt',
+        nopreempt: 'nopreempt does not apply with "state MASTER" or priority 255',
+        'route-incomplete': 'a route needs a destination, and a gateway or a device',
+        'route-host-bits': 'the destination is not the first address of its network',
+      },
+    },
+  },
+  'keepalived-undefined': {
+    what: '{file}:{line}: {name} is tracked, but no {keyword} has that name.',
+    meaning: 'keepalived ran no such check, and it was left out.',
+    advice: 'If it should run, correct the name or copy the file that defines it, and repeat the import.',
+  },
+  'keepalived-member': {
+    what: '{file}:{line}: {name} is not a vrrp_instance, or is already in a sync group, so this group does not include it.',
+  },
+  'keepalived-now-tracked': {
+    what: '{file}:{line}: keepalived did not run this check, because {reason}. Pairbeat runs it.',
+    advice: 'Before you switch, make sure that it passes, or remove it from pairbeat.conf.',
+    values: { reason: { late: 'it is defined after its use', braces: 'its name is not in braces' } },
+  },
+  'keepalived-tracked-twice': {
+    what: '{file}:{line}: The sync group already tracks {name} with another weight, so this entry was left out.',
+  },
+  'keepalived-router-id': {
+    what: '{file}:{line}: {name} has another virtual_router_id than on the peer, so both nodes were its master.',
+    meaning: 'Pairbeat runs it on one node.',
+  },
+  'keepalived-read-as': { what: '{file}:{line}: {written} was read as {value}.' },
+  'keepalived-netmask': {
+    what: '{file}:{line}: keepalived does not read a dotted netmask, so {ip} was a /32 address, and remains one.',
+  },
+  'keepalived-typography': {
+    what: '{file}:{line}: Typographic quotes or spaces were read as plain ones. To keepalived they were part of a word.',
+  },
+  'keepalived-backslash': {
+    what: '{file}:{line}: The command has a backslash, which the releases of keepalived read in different ways.',
+    advice: 'Before you switch, verify its arguments in pairbeat.conf.',
+  },
+  'keepalived-no-shell': {
+    what: '{file}:{line}: The arguments look like shell syntax, but the program gets them as text, as with keepalived 2.2 and later.',
+    advice: "If a shell should read them, write /bin/sh -c 'COMMAND' in pairbeat.conf.",
+  },
+  'keepalived-program': {
+    what: '{file}:{line}: Pairbeat would not run {program} on this host: {reason}.',
+    meaning: 'A check that cannot run fails.',
+    advice:
+      'Before you switch, install the program or remove its line from pairbeat.conf. If it belongs to a user, run "chown root" on it, or add user=NAME to the line.',
+  },
+  'keepalived-user': {
+    what: '{file}:{line}: The script runs as {user}, who is not in /etc/passwd on this host.',
+    meaning: 'Without that user, keepalived skipped the script, whereas a check of Pairbeat fails.',
+  },
+  'keepalived-interpreter': {
+    what: '{file}:{line}: {program} does not begin with #!, so keepalived did not run it.',
+    advice: 'Before you switch, add such a line and test the script, or remove it from pairbeat.conf.',
+  },
+  'keepalived-script-security': {
+    what: '{file}:{line}: {keyword} has no exact equivalent.',
+    meaning:
+      'Pairbeat always refuses a script whose file another user can change. If only a folder on its path is writable, it warns and runs the script.',
+    advice: 'Before you switch, correct the folders that "pairbeat check" names.',
+  },
+  'keepalived-no-script-user': {
+    what: '{file}:{line}: Without script_user or a user keepalived_script, this kept keepalived from running the scripts that name no user.',
+    meaning: 'Pairbeat runs them as root.',
+    advice: 'Before you switch, test them, or remove them from pairbeat.conf.',
+  },
+  'keepalived-notify': {
+    what: '{file}:{line}: The notify scripts of {name} start one after the other, and those for a stop have 10 s.',
+    meaning: 'Those for MASTER run again at the switch, and after a possible split.',
+  },
+  'keepalived-balancer-script': {
+    what: '{file}:{line}: The script of {keyword} will no longer run.',
+    meaning: 'If it stopped keepalived to give up the addresses, a failure of that service now moves nothing.',
+    advice: 'Before you switch, add a check of the service to pairbeat.conf (docs/configure/checks.md).',
+  },
+  'keepalived-route-shared': {
+    what: '{file}:{line}: If the host has an IPv6 default route with the same metric, this one takes all its traffic.',
+    meaning: 'keepalived shared the traffic between the two.',
+  },
+  'keepalived-fails-back': {
+    what: '{file}:{line}: Unlike with keepalived, {name} fails back, because another group needs auto_failback.',
+    advice: 'To prevent that, add preempt=no to its priority line in pairbeat.conf. Its weights then move nothing.',
   },
   'keepalived-no-equivalent': { what: '{file}:{line}: {keyword} has no equivalent at this place, and was left out.' },
   'keepalived-surplus': { what: '{file}:{line}: {keyword} takes one value. The rest of the line was left out.' },
@@ -181,7 +273,8 @@ const remarks: MessageTable = {
   },
   'keepalived-route': {
     what: '{file}:{line}: This route was left out, because it has {option}.',
-    advice: 'Add it as OCF::Route::NAME (docs/reference/agents.md), or in a notify script.',
+    advice:
+      'Add and delete it in notify scripts. A killed keepalived leaves the route behind, so delete it on that node during the switch.',
   },
   'keepalived-no-address': {
     what: '{file}:{line}: {name} has no address.',
@@ -197,7 +290,8 @@ const remarks: MessageTable = {
   },
   'keepalived-fault': {
     what: '{file}:{line}: If this check fails on both nodes, {name} keeps running on one of them.',
-    meaning: 'keepalived removed the addresses from both.',
+    meaning:
+      'A node whose check fails also takes over from a silent peer, and runs its MASTER scripts. keepalived kept the addresses off such a node.',
   },
   'keepalived-state': { what: '{file}:{line}: The state "{value}" is unknown, and counts as BACKUP.' },
   'keepalived-tie': {
@@ -211,16 +305,17 @@ const remarks: MessageTable = {
     meaning: 'Their sync group uses the settings of {first}.',
   },
   'keepalived-nopreempt-master': {
-    what: '{file}:{line}: nopreempt has no effect with "state MASTER", so the group fails back.',
+    what: '{file}:{line}: nopreempt has no effect with "state MASTER" or priority 255, so the group fails back.',
     advice: 'To prevent that, add preempt=no to its priority line in pairbeat.conf.',
   },
   'keepalived-nopreempt-one': {
-    what: '{file}:{line}: Only the node with the lower priority has nopreempt for {name}.',
+    what: '{file}:{line}: Only this node has nopreempt for {name}.',
     meaning: 'Pairbeat has one setting for both, so this node takes the group when a weighted check fails on its peer.',
   },
   'keepalived-preempt-delay': {
     what: '{file}:{line}: The preempt_delay of {name} applies only after a check has recovered (hold=).',
-    meaning: 'After a restart of the preferred node, the group fails back without that delay.',
+    meaning:
+      'After a restart of the preferred node, the group fails back without that delay. A failure on the peer moves the group at once, but not to a node that is still within the delay.',
   },
   'keepalived-weight-idle': {
     what: '{file}:{line}: A failure of {name} does not move the group, as with keepalived: {reason}.',
@@ -237,7 +332,11 @@ const remarks: MessageTable = {
     meaning: 'A failure of this check can now move the group.',
   },
   'keepalived-process': { what: '{file}:{line}: The process is looked for with pgrep, once a second.' },
-  'keepalived-shell': { what: '{file}:{line}: The command uses the syntax of a shell, so it runs with {shell} -c.' },
+  'keepalived-shell': {
+    what: '{file}:{line}: The command begins with the syntax of a shell, so it runs with {shell} -c.',
+    meaning: 'keepalived 2.2 and later did not run it.',
+    advice: 'Before you switch, test it, or remove it from pairbeat.conf.',
+  },
   'keepalived-unquoted': {
     what: '{file}:{line}: The command is not in quotes. The words after the program were taken as its arguments.',
     meaning: 'keepalived did not pass them.',

@@ -39,10 +39,10 @@ export const keepalivedSource: ImportSource = {
   // A third file gets a better answer than "too many arguments".
   maxPaths: Number.POSITIVE_INFINITY,
   options: [['--nodes <first,second>', 'keepalived: the names of the nodes (uname -n), in the order of the files']],
-  run: async (session, paths, options) => run(session, paths, options),
+  run,
 };
 
-function run(session: Session, paths: readonly string[], options: KeepalivedOptions): number {
+async function run(session: Session, paths: readonly string[], options: KeepalivedOptions): Promise<number> {
   const invocation = invocationOf(session, 'import', options);
   const usage = (reason: string): number => fail(invocation, { code: 'usage', fields: { reason } });
   const names = options.nodes
@@ -57,7 +57,8 @@ function run(session: Session, paths: readonly string[], options: KeepalivedOpti
     return usage('The import writes four files, so --output must name a directory.');
 
   const own = keepalivedFiles(paths[0] ?? keepalivedDirectory);
-  const machine = machineFacts();
+  const { whyNotRun } = await import('../../../admin/local/program-refusal.ts');
+  const machine = { ...machineFacts(), whyNotRun };
   const peer = paths[1] === undefined ? undefined : keepalivedFiles(paths[1]);
   const result = importKeepalived(peer === undefined ? [own] : [own, peer], names && [names[0]!, names[1]!], machine);
   if (!result.ok) return fail(invocation, result.problem);

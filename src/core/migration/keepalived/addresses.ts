@@ -1,4 +1,4 @@
-/** Translates the entries of keepalived's `virtual_ipaddress` and `virtual_routes` into resources of haresources. */
+/** Translates the entries of keepalived's `virtual_ipaddress` into resources of haresources. */
 import { printIPv6, readIPv6 } from '../../config/syntax/ipv6.ts';
 import { isIPv4Address } from '../../config/syntax/values.ts';
 import type { Place, Report } from './report.ts';
@@ -12,12 +12,8 @@ export interface Address extends Place {
   /** The part of the label after the device's name and the colon. */
   readonly label: string;
   readonly broadcast: string;
-}
-
-export interface Route extends Place {
-  readonly resource: string;
-  /** The arguments that select this route for `ip route`. */
-  readonly selector: string;
+  /** Such as `preferred_lft=0`. */
+  readonly options: readonly string[];
 }
 
 /** Returns an IP address in its canonical form. */
@@ -28,6 +24,9 @@ export function ipOf(text: string, place: Place, report: Report): string {
   return text;
 }
 
+/** haresources separates arguments with `::`, so an IPv6 address must neither begin nor end with it. */
+export const asArgument = (ip: string): string => ip.replace(/^::/, '0::').replace(/::$/, '::0');
+
 const optionsWithValue = ['dev', 'label', 'brd', 'broadcast', 'scope', 'peer', 'preferred_lft', 'track_group'];
 
 export function addressOf(entry: Statement, instanceDevice: string, report: Report): Address {
@@ -35,15 +34,22 @@ export function addressOf(entry: Statement, instanceDevice: string, report: Repo
   const ip = ipOf(written, entry, report);
   // Without a prefix, keepalived adds a host address, whereas Pairbeat would take the prefix of the network.
   const bits = ip.includes(':') ? 128 : 32;
-  const prefix = mask.length === 0 ? bits : integerOf(mask.join('/'), [0, bits], entry, report);
+  const isDotted = isIPv4Address(mask.join('/'));
+  if (isDotted) report.remark('keepalived-netmask', entry, { ip });
+  const prefix = mask.length === 0 || isDotted ? bits : integerOf(mask.join('/'), [0, bits], entry, report);
   const address = { file: entry.file, line: entry.line, ip, prefix, device: instanceDevice, label: '', broadcast: '' };
   const leaveOut = (option: string): void => report.remark('keepalived-address-option', entry, { ip, option });
   let label: string | undefined;
+  // keepalived deprecates a /128, so that outgoing connections do not use it.
+  let lifetime = prefix === 128 ? '0' : 'forever';
+  const options = new Set<string>();
   for (let at = 0; at < entry.values.length; at++) {
     const option = entry.values[at]!;
     const value = optionsWithValue.includes(option) ? (entry.values[++at] ?? '') : '';
     if (option === 'dev') address.device = deviceOf(value, entry, report);
     else if (option === 'label') label = value;
+    else if (option === 'noprefixroute') options.add('noprefixroute=yes');
+    else if (option === 'preferred_lft' && bits === 128 && /^(\d{1,9}|forever)$/.test(value)) lifetime = value;
     else if (/^(brd|broadcast)$/.test(option) && isIPv4Address(value)) address.broadcast = value;
     // Both of these are what Pairbeat does anyway.
     else if (!/^(scope global|(brd|broadcast) \+)$/.test(`${option} ${value}`)) leaveOut(`${option} ${value}`.trim());
@@ -53,35 +59,13 @@ export function addressOf(entry: Statement, instanceDevice: string, report: Repo
     if (bits === 32 && /^[\w.-]+$/.test(suffix) && label.length <= 15) address.label = suffix;
     else leaveOut(`label ${label}`);
   }
-  return address;
+  if (lifetime !== 'forever') options.add(`preferred_lft=${lifetime}`);
+  return { ...address, options: [...options] };
 }
 
 /** Returns the address as haresources writes it. Without a device, Pairbeat finds it in the routing table. */
-export function addressResource({ ip, prefix, device, label, broadcast }: Address): string {
+export function addressResource({ ip, prefix, device, label, broadcast, options }: Address): string {
   const place = device !== '' && label !== '' ? `${device}:${label}` : device;
-  const text = [ip, prefix, place, broadcast].filter((part) => part !== '').join('/');
+  const text = [asArgument(ip), prefix, place, broadcast, ...options].filter((part) => part !== '').join('/');
   return ip.includes(':') ? `IPv6addr::${text}` : text;
-}
-
-/** Returns undefined for a route that the arguments of the agent `Route` cannot express. */
-export function routeOf(entry: Statement, report: Report): Route | undefined {
-  const words = [entry.keyword, ...entry.values];
-  const parts = { to: '', via: '', dev: '', src: '' };
-  const leaveOut = (option: string): undefined => void report.remark('keepalived-route', entry, { option });
-  for (let at = 0; at < words.length; at++) {
-    const word = words[at] === 'gw' ? 'via' : words[at]!;
-    if (word === 'to' || word === 'via' || word === 'dev' || word === 'src') parts[word] = words[++at] ?? '';
-    else if (parts.to === '' && /^(default$|\d|.*:)/.test(word)) parts.to = word;
-    else return leaveOut(word);
-  }
-  // `::` separates the arguments in haresources.
-  if (words.some((word) => word.includes(':'))) return leaveOut('an IPv6 address');
-  if (parts.via === '' && parts.dev === '') return leaveOut('neither a gateway nor a device');
-  const [network = '', prefix = '32'] = /^(default)?$/.test(parts.to) ? ['0.0.0.0', '0'] : parts.to.split('/');
-  const destination = `${ipOf(network, entry, report)}/${integerOf(prefix, [0, 32], entry, report)}`;
-  for (const ip of [parts.via, parts.src]) if (ip !== '') ipOf(ip, entry, report);
-  if (parts.dev !== '') deviceOf(parts.dev, entry, report);
-  const resource = ['Route', destination, parts.dev, parts.via, parts.src].join('::').replace(/(::)+$/, '');
-  const selector = [destination, parts.via && `via ${parts.via}`, parts.dev && `dev ${parts.dev}`];
-  return { file: entry.file, line: entry.line, resource, selector: selector.filter((part) => part !== '').join(' ') };
 }

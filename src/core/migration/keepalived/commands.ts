@@ -1,6 +1,7 @@
 /**
  * Translates the commands of keepalived's `script` and `notify` lines into a program with arguments, as the `check` and
- * `notify` lines of pairbeat.conf take them: with an absolute path, and with an explicit shell where one is needed.
+ * `notify` lines of pairbeat.conf take them: with an absolute path. keepalived runs a program without a shell, so `&`,
+ * `|` and `>` among its arguments are text.
  */
 import type { Place, Report } from './report.ts';
 import { refuseValue, type Statement } from './statements.ts';
@@ -14,6 +15,8 @@ export interface MachineFacts {
   findProgram(name: string): string | undefined;
   /** Returns the beginning of a script, or undefined if the file is missing or is not a script. */
   scriptText(path: string): string | undefined;
+  /** Returns why Pairbeat would not run the program as that user. */
+  whyNotRun?(path: string, user: string): string | undefined;
   addressesOf(device: string): readonly string[];
 }
 
@@ -37,18 +40,40 @@ export function commandOf(text: string, place: Place, { report, machine }: Conte
   if (/^[$<{%_@]|\{\{/.test(program) && isPlaceholder(program))
     return report.refuse('keepalived-placeholder', place) ?? [];
   // Docker's own formats, such as `{{.State}}` and `{{json .State}}`, are no placeholders.
-  if (/\{\{\s*[A-Za-z_][\w.]*\s*(\}\}|\|)|<%=/.test(text)) report.refuse('keepalived-placeholder', place);
+  if (/\{\{\s*(?!end\b|else\b)[A-Za-z_][\w.]*\s*(\}\}|\|)|<%=/.test(text))
+    report.refuse('keepalived-placeholder', place);
   if (controlsKeepalived.test(`${text}\n${machine.scriptText(program) ?? ''}`))
     report.remark('keepalived-script-controls', place);
-  if (shellBuiltIn.test(program) || words.some(({ bare }) => /[|&;<>`]|\$\(/.test(bare))) {
+  if (/\p{Cc}/u.test([text, program, ...rest].join('').replaceAll('\t', '')))
+    return report.refuse('keepalived-argument', place) ?? [];
+  if (shellBuiltIn.test(program) || /^(?!\/).*[|&;<>`(]/.test(program)) {
     const shell = /\/dev\/(tcp|udp)\/|&>|\[\[|^source /.test(text) ? '/bin/bash' : '/bin/sh';
     report.remark('keepalived-shell', place, { shell });
     return takesArguments ? [shell, '-c', `${text} "$@"`, shell] : [shell, '-c', text];
   }
+  if (words.some(({ bare }) => /^(\d?[<>]|[|&])|[;&]$|[|`]|&&|\$[({A-Za-z?]/.test(bare)))
+    report.remark('keepalived-no-shell', place);
   if (program.startsWith('/')) return [program, ...rest];
   if (program.includes('/')) return refuseValue(report, place, program, 'an absolute path') ?? [];
   const path = machine.findProgram(program);
+  if (path === undefined) report.remark('keepalived-program', place, { program, reason: 'it is not installed' });
   return path === undefined ? ['/usr/bin/env', program, ...rest] : [path, ...rest];
+}
+
+/** Remarks if the command would not run on this machine as it did under keepalived. `owner` is `USER[:GROUP]`. */
+export function verifyProgram(
+  [program]: readonly string[],
+  owner: string,
+  place: Place,
+  { report, machine }: Context,
+): void {
+  if (program === undefined) return;
+  const [user = ''] = owner.split(':');
+  const reason = machine.whyNotRun?.(program, user);
+  if (!machine.userExists(user)) report.remark('keepalived-user', place, { user });
+  else if (reason !== undefined) report.remark('keepalived-program', place, { program, reason });
+  else if (machine.scriptText(program)?.startsWith('#!') === false)
+    report.remark('keepalived-interpreter', place, { program });
 }
 
 export const isUserName = (text: string): boolean => /^[A-Za-z_][\w.-]{0,31}$/.test(text);

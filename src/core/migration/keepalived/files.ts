@@ -28,7 +28,7 @@ export function haCfText(
     `keepalive ${printTime(keepaliveMs)}`,
     `deadtime ${printTime(3 * keepaliveMs)}`,
     `initdead ${printTime(Math.max(30_000, 6 * keepaliveMs))}`,
-    `auto_failback ${groups.some(({ preempts }) => preempts) ? 'on' : 'off'}`,
+    `auto_failback ${groups.some(({ failsBack }) => failsBack) ? 'on' : 'off'}`,
   ]);
 }
 
@@ -52,6 +52,8 @@ export function pairbeatConfText(groups: readonly PairedGroup[], nodes: Both<Kee
     ...mergeNodes([checkLines(groups, 0), checkLines(groups, 1)], names),
     ...mergeNodes([notifyLines(groups, 0), notifyLines(groups, 1)], names),
     ...mailLines(nodes, report),
+    '# "pairbeat check" fails if an address, route or script could not run on this machine.',
+    'strict_check on',
   ]);
 }
 
@@ -74,8 +76,8 @@ function mergeNodes(lines: Both<readonly NodeLine[]>, nodes: Both<string>): stri
 function checkLines(groups: readonly PairedGroup[], side: 0 | 1): NodeLine[] {
   const variants = new Map<string, { name: string; options: string; command: string; keys: Set<string> }>();
   const names = new Set<string>();
-  for (const { sides, resources, preferred } of groups) {
-    const { preemptDelayMs } = sides[preferred];
+  for (const { sides, resources } of groups) {
+    const { preemptDelayMs } = sides[side];
     for (const check of sides[side].checks) {
       const options = [
         ...check.options,

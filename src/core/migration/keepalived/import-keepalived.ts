@@ -6,7 +6,7 @@
 import { failure, type Problem, type Result, success } from '../../base/result.ts';
 import { renderFinding } from '../../config/messages/render-finding.ts';
 import { parseConfiguration } from '../../config/parse-configuration.ts';
-import type { MachineFacts } from './commands.ts';
+import { type MachineFacts, printCommand } from './commands.ts';
 import { verifyFileOwners } from './file-owners.ts';
 import { haCfText, haresourcesText, pairbeatConfText } from './files.ts';
 import { isConditionFor, type KeepalivedFiles } from './lines.ts';
@@ -66,7 +66,11 @@ export function importKeepalived(
       ({ severity, code, file }) => (severity === 'error' || code === 'groups-too-many') && file !== 'authkeys',
     );
     if (error !== undefined) {
-      const { file, line } = first.groups[0]!;
+      const written = error.file === 'pairbeat.conf' ? texts.pairbeatConf.split('\n')[error.line - 1] : undefined;
+      const origin = nodes
+        .flatMap((node) => node.groups.flatMap(({ checks, notifications }) => [...checks, ...notifications]))
+        .find(({ command }) => command.length > 0 && written?.endsWith(printCommand(command)));
+      const { file, line } = origin ?? first.groups[0]!;
       return failure('keepalived-result-invalid', { file, line, finding: renderFinding(error).split('\n')[0]! });
     }
   }

@@ -4,6 +4,7 @@
  * `auth_pass` is removed here, so that no later step can print it.
  */
 import type { Result } from '../../base/result.ts';
+import { repetitionOf } from './repetitions.ts';
 import type { Place, Report } from './report.ts';
 import { splitWords, type Word } from './words.ts';
 
@@ -104,6 +105,7 @@ function readLine(
     reading.definitions.set(definition[1]!, value);
     return;
   }
+  if (/^~(SEQ|LST)/.test(text)) return repeat(reading, text, place, again);
   const include = /^include[rmwba]?\s+(?:"([^"]*)"|'([^']*)'|([^\s#!]+))/.exec(text);
   if (include !== null) return readIncluded(reading, include[1] ?? include[2] ?? include[3]!, place, parents);
 
@@ -111,6 +113,18 @@ function readLine(
   const substituted = substitute(reading, withoutComment(safe), place);
   if (substituted === undefined) return addLine(reading, safe, place);
   for (const line of substituted) again(line.trim());
+}
+
+function repeat(reading: Reading, text: string, place: Place, read: (line: string) => void): void {
+  const { report, definitions } = reading;
+  const repetition = repetitionOf(text, (list) => substitute(reading, list, place)?.[0] ?? list);
+  if (repetition === undefined) return report.refuse('keepalived-syntax', place, { reason: 'sequence' });
+  for (const values of repetition.rounds) {
+    if (report.refusal !== undefined) return;
+    reading.used.characters += repetition.names.length;
+    for (const [at, name] of repetition.names.entries()) definitions.set(name, [values[at] ?? '']);
+    read(repetition.rest);
+  }
 }
 
 function readIncluded(reading: Reading, pattern: string, place: Place, parents: readonly string[]): void {
@@ -148,12 +162,22 @@ function withoutComment(text: string): string {
 function addLine({ report, lines }: Reading, text: string, place: Place): void {
   const syntax = (reason: string): undefined => report.refuse('keepalived-syntax', place, { reason });
   if (/^(<{7}|={7}|>{7})/.test(text)) return syntax('merge');
-  if (/^~(SEQ|LST)/.test(text)) return syntax('sequence');
-  // Word processors and web pages replace straight quotes with curly ones.
-  const words = splitWords(text.replace(/[\u201c\u201d]/g, '"').replace(/[\u2018\u2019]/g, "'"), 'line');
+  // Word processors and web pages replace straight quotes with curly ones. Inside straight quotes, those are text.
+  const content = withoutComment(text);
+  const straight = /["']/.test(content)
+    ? content
+    : content.replace(/[\u201c\u201d]/g, '"').replace(/[\u2018\u2019]/g, "'");
+  const words = splitWords(straight, 'line')?.map((word) => ({
+    ...word,
+    text: word.text.replace(/\$\{_(HASH|BANG)\}/g, (_, name: string) => (name === 'HASH' ? '#' : '!')),
+  }));
   if (words === undefined) return syntax('quote');
-  if (words.some((word) => /\p{Cc}/u.test(word.text.replaceAll('\t', '')))) return syntax('control');
-  if (words.some(({ bare }) => /\{\{|\{%|<%/.test(bare))) return report.refuse('keepalived-placeholder', place);
+  const isCommand = words.some(({ bare }) => /^(script|notify\w*)$/.test(bare));
+  if (straight !== content || (isCommand && /[^\S \t]/.test(content))) report.remark('keepalived-typography', place);
+  if (isCommand && words.some(({ hasEscape }) => hasEscape)) report.remark('keepalived-backslash', place);
+  // The arguments of a command are judged when it is split.
+  if (!isCommand && words.some((word) => /\p{Cc}/u.test(word.text.replaceAll('\t', '')))) return syntax('control');
+  if (words.some(({ bare }) => /\{\{|\{%|<%|^\{\$/.test(bare))) return report.refuse('keepalived-placeholder', place);
   if (words.length > 0) lines.push({ ...place, words });
 }
 

@@ -29,6 +29,11 @@ export function readNode(files: KeepalivedFiles, name: string, machine: MachineF
   const globalStatements = blocks(/^global_defs$/).flatMap(({ block }) => block ?? []);
   const globals = readGlobals(globalStatements, { report, machine, untranslated });
 
+  const security = globalStatements.find(({ keyword }) => keyword === 'enable_script_security');
+  const hasUser = globals.scriptUser !== 'root' || globalStatements.some(({ keyword }) => keyword === 'script_user');
+  if (security !== undefined && !hasUser) report.remark('keepalived-no-script-user', security);
+
+  const positions = new Map(top.map((block, at) => [block, at]));
   const definitions = new Map<string, Statement>();
   const instances = new Map<string, Group>();
   const context: TrackerContext = {
@@ -38,22 +43,22 @@ export function readNode(files: KeepalivedFiles, name: string, machine: MachineF
     scriptUser: globals.scriptUser,
     definitions,
     usedDefinitions: new Set(),
+    precedes: (first, second) => (positions.get(first) ?? 0) < (positions.get(second) ?? 0),
   };
   for (const block of blocks(/^vrrp_(script|track_process)$/)) {
     const key = `${block.keyword} ${onlyValue(block, report)}`;
     if (block.values.length === 0)
       report.refuse('keepalived-missing', block, { block: block.keyword, keyword: 'name' });
-    if (definitions.has(key)) report.refuse('keepalived-twice', block, { name: key });
-    definitions.set(key, block);
+    if (definitions.has(key)) report.ignore(block, 'repeated');
+    else definitions.set(key, block);
   }
   for (const block of blocks(/^vrrp_instance$/)) {
     if (instances.size === maxInstances)
       report.refuse('keepalived-too-much', block, { limit: `${maxInstances} instances` });
     if (report.refusal !== undefined) break;
-    const instance = instanceOf(block, context);
-    if (instances.has(instance.name))
-      report.refuse('keepalived-twice', block, { name: `vrrp_instance ${instance.name}` });
-    instances.set(instance.name, instance);
+    const [instanceName = ''] = block.values;
+    if (instances.has(instanceName)) report.ignore(block, 'repeated');
+    else instances.set(instanceName, instanceOf(block, context));
   }
   const syncGroups = blocks(/^vrrp_sync_group$/).flatMap((block) => syncGroupOf(block, instances, context) ?? []);
   const groups = [...syncGroups, ...instances.values()];
@@ -82,9 +87,12 @@ export function readNode(files: KeepalivedFiles, name: string, machine: MachineF
     const wasSent = globals.sendsMail || groups.some(({ sendsMail }) => sendsMail);
     report.remark(wasSent ? 'keepalived-mail' : 'keepalived-mail-new', recipient);
   }
-  const needsCleanStop = inEffect.some(({ keyword }) =>
-    /^(use_(vmac|ipvlan)|vrrp_strict|strict_mode|no_accept|virtual_rules)/.test(keyword),
-  );
+  const hasVmacAddress = lines.some(({ words }) => words.some(({ bare }) => bare === 'use_vmac'));
+  const needsCleanStop =
+    hasVmacAddress ||
+    inEffect.some(({ keyword }) =>
+      /^(use_(vmac|ipvlan)|vrrp_strict|strict_mode|no_accept|virtual_rules)/.test(keyword),
+    );
   return { name, groups, mail: globals.mail, routerId: globals.routerId, conditions, needsCleanStop };
 }
 

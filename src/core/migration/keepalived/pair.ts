@@ -16,7 +16,10 @@ export interface PairedGroup {
   readonly resources: readonly string[];
   readonly priorities: Both<number>;
   readonly preferred: 0 | 1;
+  /** Whether weights may move the group. */
   readonly preempts: boolean;
+  /** Whether the group returned to its preferred node under keepalived. */
+  readonly failsBack: boolean;
 }
 
 /**
@@ -48,6 +51,12 @@ export function pairGroups([first, second]: Both<KeepalivedNode>, report: Report
     return [pairGroup([group, other], [first.name, second.name], report)];
   });
   for (const group of unmatched) report.refuse('keepalived-one-sided', group, { name: group.name, peer: first.name });
+  for (const group of paired)
+    remarkOnFailback(
+      group,
+      paired.some(({ failsBack }) => failsBack),
+      report,
+    );
   return paired;
 }
 
@@ -55,33 +64,61 @@ export function pairGroups([first, second]: Both<KeepalivedNode>, report: Report
 const weightsOf = ({ checks }: Group, sign: 1 | -1): number =>
   checks.reduce((sum, { weight }) => (Math.sign(weight) === sign ? sum + weight : sum), 0);
 
-/** 255 marks the owner of an address in VRRP. Effective priorities end at 254, and the owner's must stay the higher. */
-const cappedPriority = (own: Group, other: Group): number =>
-  Math.min(own.priority, other.priority === 255 && own.priority < 255 ? 253 : 254);
+/** The priority while all checks pass. Weights end at 254, because 255 marks the owner of an address in VRRP. */
+const bestPriority = (group: Group): number =>
+  Math.max(group.priority, Math.min(254, group.priority + weightsOf(group, 1)));
+
+const weightedChecks = ({ checks }: Group): Group['checks'] => checks.filter(({ weight }) => weight !== 0);
+
+/** `auto_failback` is one setting for all groups, and `preempt=no` exempts a group only together with its weights. */
+function remarkOnFailback(
+  { sides, preferred, preempts, failsBack }: PairedGroup,
+  isAutomatic: boolean,
+  report: Report,
+): void {
+  const high = sides[preferred];
+  if (isAutomatic && preempts && !failsBack) report.remark('keepalived-fails-back', high, { name: high.name });
+  for (const side of sides) {
+    if (side.idleNopreempt === undefined) continue;
+    if (side === high && failsBack) report.remark('keepalived-nopreempt-master', side.idleNopreempt);
+    else report.ignore(side.idleNopreempt, 'nopreempt');
+  }
+}
 
 function pairGroup(sides: Both<Group>, nodes: Both<string>, report: Report): PairedGroup {
   const [first, second] = sides;
-  const priorities: Both<number> = [cappedPriority(first, second), cappedPriority(second, first)];
-  // The preferred node is the one that is master while all checks pass.
-  const lead = priorities[0] + weightsOf(first, 1) - priorities[1] - weightsOf(second, 1);
+  const priorities: Both<number> = [first.priority, second.priority];
+  const lead = bestPriority(first) - bestPriority(second);
   const preferred = lead < 0 || (lead === 0 && second.startsAsMaster && !first.startsAsMaster) ? 1 : 0;
   const [high, low] = preferred === 0 ? [first, second] : [second, first];
-  const weighted = high.checks.filter(({ weight }) => weight !== 0);
-  const preempts = high.preempts && !(lead === 0 && weighted.length === 0);
+  const failsBack = high.preempts && lead !== 0;
+  // In VRRP the backup decides whether it takes over, so a weight moves the group only to a node that preempts.
+  const canFallBelow = (own: Group, other: Group): boolean =>
+    own.priority < 255 &&
+    weightedChecks(own).length > 0 &&
+    Math.max(1, own.priority + weightsOf(own, -1)) < bestPriority(other);
+  const preempts = failsBack || (low.preempts && canFallBelow(high, low)) || (high.preempts && canFallBelow(low, high));
   if (lead === 0) report.remark('keepalived-tie', high, { name: high.name, preferred: nodes[preferred] });
-  if (high.preempts && !low.preempts && weighted.length > 0)
-    report.remark('keepalived-nopreempt-one', low, { name: low.name });
-  const whileFailing = Math.max(1, priorities[preferred] + weightsOf(high, -1));
-  const peerAtBest = Math.min(254, priorities[1 - preferred]! + weightsOf(low, 1));
-  for (const check of weighted) {
-    if (!preempts || whileFailing >= peerAtBest)
-      report.remark('keepalived-weight-idle', check, { name: check.name, reason: preempts ? 'small' : 'nopreempt' });
-    else if (high.priority === 255) report.remark('keepalived-weight-ignored', check, { where: 'at priority 255' });
+  for (const [own, other] of [
+    [high, low],
+    [low, high],
+  ] as const) {
+    if (preempts && !own.preempts && canFallBelow(other, own))
+      report.remark('keepalived-nopreempt-one', own, { name: own.name });
+    if (own.preemptDelayMs > 0) report.remark('keepalived-preempt-delay', own, { name: own.name });
   }
-  const decisive = high.checks.find(({ weight }) => weight === 0);
+  for (const check of preempts && canFallBelow(high, low) ? [] : weightedChecks(high))
+    report.remark('keepalived-weight-idle', check, {
+      name: check.name,
+      reason: canFallBelow(high, low) ? 'nopreempt' : 'small',
+    });
+  const decisive = [...high.checks, ...low.checks].find(({ weight }) => weight === 0);
   if (decisive !== undefined) report.remark('keepalived-fault', decisive, { name: high.name });
-  if (high.preemptDelayMs > 0) report.remark('keepalived-preempt-delay', high, { name: high.name });
-  return { sides, resources: resourcesOf(sides, nodes, report), priorities, preferred, preempts };
+  const [notification] = [...high.notifications, ...low.notifications];
+  if (notification !== undefined) report.remark('keepalived-notify', notification, { name: high.name });
+  if (first.routerId !== second.routerId && first.links.length === 1)
+    report.remark('keepalived-router-id', second, { name: second.name });
+  return { sides, resources: resourcesOf(sides, nodes, report), priorities, preferred, preempts, failsBack };
 }
 
 function resourcesOf([first, second]: Both<Group>, nodes: Both<string>, report: Report): string[] {
@@ -104,7 +141,7 @@ function resourcesOf([first, second]: Both<Group>, nodes: Both<string>, report: 
   const routes = [...firstRoutes!].filter((resource) => secondRoutes!.has(resource));
   for (const route of [...first.routes, ...second.routes]) {
     if (!routes.includes(route.resource))
-      report.remark('keepalived-route', route, { option: 'no twin on the other node' });
+      report.remark('keepalived-route', route, { option: 'no identical route on the other node' });
   }
-  return [...(addresses.length > 0 ? addresses : [`Dummy::${first.name.replaceAll(':', '_')}`]), ...routes];
+  return [...(addresses.length > 0 ? addresses : [`Dummy::${first.name.replace(/[^\w.-]/g, '_')}`]), ...routes];
 }

@@ -26,6 +26,12 @@ export class Report {
     this.#remarks.set(JSON.stringify(remark), remark);
   }
 
+  /** Names a line that had no effect in keepalived, and is therefore left out. */
+  ignore(place: Place, reason: string): undefined {
+    this.remark('keepalived-ignored', place, { reason });
+    return undefined;
+  }
+
   get remarks(): readonly Problem[] {
     return [...this.#remarks.values()];
   }

@@ -26,7 +26,7 @@ export function statementsOf(lines: readonly Line[], report: Report): Statement[
         else open.push(Object.assign(owner, { block: [] }));
         current = undefined;
       } else if (bare === '}') {
-        if (open.pop() === undefined) report.refuse('keepalived-syntax', { file, line }, { reason: 'closing' });
+        if (open.pop() === undefined) report.ignore({ file, line }, 'closing');
         current = undefined;
       } else if (current === undefined) {
         current = { file, line, keyword: text, values: [] };
@@ -52,18 +52,26 @@ export function onlyValue(statement: Statement, report: Report): string {
   return statement.values[0] ?? '';
 }
 
+/** keepalived reads a number up to the first character that does not belong to it, as in `2s` or `100;`. */
+function withoutSuffix(text: string, place: Place, report: Report): string {
+  const value = /^([-+]?[\d.]+)(?:s|sec|[;,])$/.exec(text)?.[1];
+  if (value !== undefined) report.remark('keepalived-read-as', place, { written: text, value });
+  return value ?? text;
+}
+
 export function integerOf(
-  text: string,
+  written: string,
   [least, most]: readonly [number, number],
   place: Place,
   report: Report,
 ): number {
+  const text = withoutSuffix(written, place, report);
   if (/^[-+]?\d{1,9}$/.test(text) && Number(text) >= least && Number(text) <= most) return Number(text);
   return refuseValue(report, place, text, `a whole number from ${least} to ${most}`) ?? least;
 }
 
 export function millisecondsOf(statement: Statement, report: Report): number {
-  const text = onlyValue(statement, report);
+  const text = withoutSuffix(onlyValue(statement, report), statement, report);
   if (/^(\d{1,6}(\.\d*)?|\.\d+)$/.test(text)) return Math.round(Number(text) * 1000);
   return refuseValue(report, statement, text, 'a number of seconds') ?? 0;
 }

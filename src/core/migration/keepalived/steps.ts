@@ -83,7 +83,10 @@ function stopStep({ groups, needsCleanStop }: SwitchPlan, side: 0 | 1, active: s
   const routes = groups.flatMap(({ sides, resources }) =>
     sides[side].routes.filter(({ resource }) => resources.includes(resource)),
   );
-  const note = routes.length === 0 ? '' : ' The routes are missing until the next step is done.';
+  const note =
+    routes.length === 0
+      ? ''
+      : ' The routes are missing until the next step is done. If ip answers "No such process", that route is gone already, and you can go on.';
   return {
     text: `Kill keepalived on ${active}, so that the addresses stay. A service that one of its scripts has started without systemctl ends too.${note}`,
     commands: on(

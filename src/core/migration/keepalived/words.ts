@@ -7,11 +7,21 @@ export interface Word {
   readonly text: string;
   /** The word without its quoted and escaped parts. Only these characters can be braces, or syntax for a shell. */
   readonly bare: string;
+  readonly hasEscape?: true;
 }
 
-const escapes: Readonly<Record<string, string>> = { n: '\n', r: '\r', t: '\t' };
+const escapes: Readonly<Record<string, string>> = {
+  a: '\x07',
+  b: '\b',
+  E: '\x1b',
+  f: '\f',
+  n: '\n',
+  r: '\r',
+  t: '\t',
+  v: '\v',
+};
 const escapeSequence = /^\\(x[0-9a-fA-F]{1,2}|[0-7]{1,3}|.)/;
-const placeholder = /^(\$\{[^}]*\}|\{\{.*?\}\}|\{%.*?%\}|<%.*?%>)/;
+const placeholder = /^(\$\{[^}]*\}|\{\$\w+\}|\{\{.*?\}\}|\{%.*?%\}|<%.*?%>)/;
 
 /**
  * Returns the words, or undefined if a quote is not closed. In a `line`, `#` and `!` begin a comment, a brace is a word
@@ -19,7 +29,7 @@ const placeholder = /^(\$\{[^}]*\}|\{\{.*?\}\}|\{%.*?%\}|<%.*?%>)/;
  */
 export function splitWords(text: string, kind: 'line' | 'command'): Word[] | undefined {
   const words: Word[] = [];
-  let word: { text: string; bare: string } | undefined;
+  let word: { text: string; bare: string; hasEscape?: true } | undefined;
   let quote = '';
   const append = (part: string, isBare: boolean): void => {
     if (word === undefined) {
@@ -36,6 +46,7 @@ export function splitWords(text: string, kind: 'line' | 'command'): Word[] | und
       kind === 'line' && '${<'.includes(character) ? placeholder.exec(text.slice(at, at + 200))?.[0] : undefined;
     if (escaped !== undefined) {
       append(unescaped(escaped), false);
+      if (word !== undefined) word.hasEscape = true;
       at += escaped.length;
     } else if (quote !== '') {
       if (character === quote) quote = '';

@@ -1,62 +1,9 @@
 /** The translation of keepalived.conf, on files in memory. test/compatibility/move-in/keepalived.ts switches a real pair. */
 import { describe, expect, it } from 'vitest';
-import { success } from '../../../../src/core/base/result.ts';
-import { parseConfiguration } from '../../../../src/core/config/parse-configuration.ts';
-import type { MachineFacts } from '../../../../src/core/migration/keepalived/commands.ts';
-import {
-  type ImportedKeepalived,
-  importKeepalived,
-} from '../../../../src/core/migration/keepalived/import-keepalived.ts';
-import type { KeepalivedFiles } from '../../../../src/core/migration/keepalived/lines.ts';
+import { importKeepalived } from '../../../../src/core/migration/keepalived/import-keepalived.ts';
 import { switchSteps } from '../../../../src/core/migration/keepalived/steps.ts';
 import { describeLine } from '../../../../src/messages/catalogue.ts';
-
-const machine: MachineFacts = {
-  hostName: 'lb1',
-  userExists: (name) => name === 'root' || name === 'watch',
-  findProgram: (name) => (name === 'pidof' ? '/usr/bin/pidof' : undefined),
-  scriptText: (path) => (path === '/opt/give-up' ? '#!/bin/sh\npidof web || systemctl stop keepalived\n' : undefined),
-  addressesOf: (device) => (device === 'eth0' ? ['10.0.0.9', '10.0.0.1'] : []),
-};
-
-const filesOf = (main: string, text: string): KeepalivedFiles => ({
-  main,
-  read: () => success({ text, identity: main }),
-  match: () => success([]),
-});
-
-const convert = (first: string, second?: string): ReturnType<typeof importKeepalived> =>
-  importKeepalived(
-    second === undefined ? [filesOf('a', first)] : [filesOf('a', first), filesOf('b', second)],
-    ['lb1', 'lb2'],
-    machine,
-  );
-
-/** Imports the files, and makes sure that Pairbeat knows every line of the result. */
-function imported(first: string, second?: string): ImportedKeepalived & { readonly notes: string } {
-  const result = convert(first, second);
-  if (!result.ok) throw new Error(describeLine(result.problem));
-  const { haCf, haresources, pairbeatConf, remarks } = result.value;
-  const host = { nodeName: 'lb1', directory: '/etc/ha.d', sha256: () => '' };
-  const { findings } = parseConfiguration({ haCf: haCf[0], haresources, pairbeatConf }, host);
-  expect(findings.filter(({ file, severity }) => file === 'pairbeat.conf' && severity === 'error')).toEqual([]);
-  const notes = remarks.map(describeLine).join('\n');
-  expect(notes).not.toMatch(/not given|no text for/);
-  return { ...result.value, notes };
-}
-
-function refusal(first: string, second?: string): string {
-  const result = convert(first, second);
-  return result.ok ? 'imported' : describeLine(result.problem);
-}
-
-const lines = (text: string): string[] => text.split('\n').filter((line) => /^[^#]/.test(line));
-
-/** The lines of `body` begin at line 4. */
-const instance = (body = '', ip = '10.0.0.9/24', name = 'WEB'): string =>
-  `vrrp_instance ${name} {\n interface eth0\n virtual_ipaddress { ${ip} }\n${body}\n}\n`;
-const script = (body: string): string => `vrrp_script alive {\n${body}\n}\n`;
-const tracked = 'track_script { alive }';
+import { filesOf, imported, instance, lines, machine, refusal, script, tracked } from './keepalived-texts.ts';
 
 describe('addresses and priorities', () => {
   it('prefers the node with the higher priority, for each instance', () => {
@@ -82,7 +29,7 @@ describe('addresses and priorities', () => {
   it('keeps devices, labels, excluded addresses and routes, and names the options that it cannot keep', () => {
     const { groups, notes } = imported(
       instance(
-        'virtual_ipaddress_excluded {\nFD00:0::9/64\n10.1.0.9 label vip scope link\n}\nvirtual_routes {\n10.5.0.0/16 via 10.0.0.254\ndefault dev eth1 table 7\n}',
+        'virtual_ipaddress_excluded {\nFD00:0::9/64\n10.1.0.9 label vip scope link\n}\nvirtual_routes {\n10.5.0.0/16 via 10.0.0.254\ndefault dev eth1 mtu 1400\n}',
         '10.0.0.9/24 brd 10.0.0.255 dev eth1 label eth1:w',
       ),
     );
@@ -90,10 +37,10 @@ describe('addresses and priorities', () => {
       '10.0.0.9/24/eth1:w/10.0.0.255',
       'IPv6addr::fd00::9/64/eth0',
       '10.1.0.9/32/eth0',
-      'Route::10.5.0.0/16::::10.0.0.254',
+      'Route::10.5.0.0/16::gateway=10.0.0.254::prepend=yes',
     ]);
     expect(notes).toMatch(/a:6: "scope link" of 10.1.0.9.*a:6: "label vip"/s);
-    expect(notes).toContain('a:10: This route was left out, because it has table.');
+    expect(notes).toContain('a:10: This route was left out, because it has "mtu".');
   });
 
   it('makes one group of a sync group', () => {
@@ -101,7 +48,9 @@ describe('addresses and priorities', () => {
       `vrrp_sync_group BOTH {\ngroup {\nIN OUT\n}\nnotify /opt/n\n}\n${instance('priority 120', '10.0.0.9', 'IN')}${instance('priority 120', '10.2.0.9', 'OUT')}`,
     );
     expect(lines(haresources)).toEqual(['lb1 10.0.0.9/32/eth0 10.2.0.9/32/eth0']);
-    expect(pairbeatConf).toContain('notify all for=10.0.0.9/32/eth0 name=BOTH type=GROUP /opt/n\n');
+    expect(pairbeatConf).toContain(
+      'notify all for=10.0.0.9/32/eth0 name=BOTH type=GROUP priority=0 timeout=86400s /opt/n\n',
+    );
   });
 
   it.each([
@@ -200,7 +149,6 @@ describe('checks, notify scripts and mail', () => {
       'interval=1s timeout=500ms user=watch:adm /usr/bin/env probe -q',
     ],
     ['script "/opt/c \'a #b\' !" ! a comment\nweight 0 reverse', "interval=1s reverse=yes /opt/c 'a #b' '!'"],
-    ['script "ss -l | grep \':80 \'"', 'interval=1s /bin/sh -c "ss -l | grep \':80 \'"'],
     ['script "</dev/tcp/127.0.0.1/80"', "interval=1s /bin/bash -c '</dev/tcp/127.0.0.1/80'"],
   ])('translates the script %j', (body, expected) => {
     expect(checks(instance(tracked) + script(body))).toEqual([`check alive ${expected}`]);
@@ -238,8 +186,8 @@ describe('checks, notify scripts and mail', () => {
     const globals =
       'global_defs {\nnotification_email {\nops@example.com\n}\nsmtp_server 10.0.0.25 2525\nscript_user watch\n}';
     expect(checks(instance('notify /opt/n root\nnotify_fault "/opt/f now"') + globals)).toEqual([
-      'notify all name=WEB /opt/n',
-      'notify fault arguments=no user=watch /opt/f now',
+      'notify fault arguments=no timeout=86400s user=watch /opt/f now',
+      'notify all name=WEB timeout=86400s /opt/n',
       'alert_mail ops@example.com',
       'alert_smtp 10.0.0.25:2525',
     ]);
@@ -287,8 +235,7 @@ describe('syntax', () => {
     [instance('', '10.0.0.256'), 'a:3: 10.0.0.256 is not valid here'],
     [instance('notify "/opt/n'), 'a:4: A quote is not closed'],
     [instance('track_script {'), 'a:1: The block that begins here is never closed'],
-    [instance('}'), 'a:5: This closing brace'],
-    [instance(tracked), 'a:4: alive is tracked, but no vrrp_script'],
+    [instance('', '{$VIP}'), 'a:3: The line has a placeholder'],
     [instance('unicast_peer {\n10.0.0.2\n10.0.0.3\n}'), 'a:6: The instance has two peers'],
     [
       instance('unicast_src_ip 10.0.0.1\nunicast_peer {\n10.0.0.2\n10.0.0.3\n}'),
@@ -300,7 +247,8 @@ describe('syntax', () => {
     [instance() + instance('', '10.0.0.9', 'TWO'), 'a:8: 10.0.0.9 is defined twice'],
     [`$A=\${A}\${A}\n${instance('$A')}`, 'a:5: The configuration exceeds'],
     [`$A=$A\n${instance('$A')}`, 'a:5: A definition in this line refers to itself'],
-    ['~SEQ(N, 1, 3) x', 'a:1: The import does not expand ~SEQ'],
+    ['~SEQ(N, 1, 0, 3) x', 'a:1: This ~SEQ or ~LST has no valid list'],
+    ['~SEQ(N, 999999999) ~SEQ(M, 999999999)', 'a:1: The configuration exceeds'],
     ['\nvirtual_server 10.0.0.9 80 {\n}', 'a:2: The configuration has a virtual_server, but no vrrp_instance'],
   ])('refuses with line and cause: %#', (text, expected) => {
     expect(refusal(text)).toContain(expected);
