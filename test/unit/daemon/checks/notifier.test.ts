@@ -111,3 +111,9 @@ it('raises an alarm for a script that may not run, until a cleanup', () => {
   notifier.clearUnfinished();
   expect(notifier.alarms).toEqual([]);
 });
+
+it('passes the fixed priority of its line', () => {
+  const { calls, check } = watching({ type: 'GROUP', priority: 0 });
+  check('passing');
+  expect(calls).toEqual(['own GROUP vip MASTER 0']);
+});
