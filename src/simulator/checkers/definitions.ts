@@ -47,13 +47,15 @@ export function leaseLeftUs(machine: Machine): number {
   return Math.max(0, (lease?.untilUs ?? 0) - machine.clock());
 }
 
-/**
- * Returns whether the daemon claims that its peer's lease has ended, and that is true. A false confirmation gives the
- * peer a lease of which this node cannot know.
- */
-export function hasOutlastedPeerLease({ engine, machine: { world, other } }: Daemon): boolean {
-  if (world.witness === undefined || engine.node.fencing.proof?.by !== 'witness') return false;
+/** A false confirmation gives the peer a lease of which this node cannot know. */
+export function hasPeerLeaseEnded({ world, other }: Machine): boolean {
   return leaseLeftUs(other) === 0 || world.machines.some((each) => world.fences.isFalselyConfirmedOff(each));
+}
+
+/** Returns whether the daemon claims that its peer's lease has ended, and that is true. */
+export function hasOutlastedPeerLease({ engine, machine }: Daemon): boolean {
+  if (machine.world.witness === undefined || engine.node.fencing.proof?.by !== 'witness') return false;
+  return hasPeerLeaseEnded(machine);
 }
 
 /** Returns whether the daemon claims to hold its peer's vote, and the peer has really ceded it. */

@@ -97,7 +97,10 @@ export class ReferenceModel {
     const report = isForUs ? decodeReport(packet!.message) : undefined;
     if (report !== undefined) this.#keep(packet!.generation, report);
     // `shutdone` announces a completed shutdown, and a packet of type `status` is a keepalive.
-    if (isForUs && packet!.type === 'shutdone') this.#shutDown.add(packet!.generation);
+    if (isForUs && packet!.type === 'shutdone') {
+      this.#shutDown.add(packet!.generation);
+      this.#daemon.machine.history.peerShutdowns.add(packet!.generation);
+    }
     if (isForUs && packet!.type === guardianReportType) this.#recordGuardianReport(packet!);
     // `take` runs the daemon's step. A rise of the `accepted` counter across it shows that the packet was accepted.
     const before = transport.accounts.counters.accepted ?? 0;
@@ -127,7 +130,9 @@ export class ReferenceModel {
     if (what.type === 'boot' && what.fencedPeer !== undefined) this.#proven = this.#highestKnown();
     if (what.type === 'command' && (what.command.verb === 'cleanup' || what.command.verb === 'confirmOff'))
       this.#hasOperatorConfirmed = true;
-    if (what.type === 'boot' && what.departure !== undefined) this.#shutDown.add(what.departure.generation);
+    const departed = what.type === 'boot' ? what.departure?.generation : undefined;
+    if (departed !== undefined && this.#daemon.machine.history.peerShutdowns.has(departed))
+      this.#shutDown.add(departed);
     if (what.type === 'boot' && what.fencedPeer?.by === 'operator') this.#hasOperatorConfirmed = true;
     if (what.type === 'boot' && what.fencingRule?.needsProof === true) this.#pairIsFenced = true;
     if (what.type === 'fenceDeviceProbed' && what.power === 'off') this.#proven = this.#highestKnown();

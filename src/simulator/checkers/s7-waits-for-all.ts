@@ -116,6 +116,8 @@ export function createWaitForAllChecker(): Checker {
         released.add(daemon);
       const isLost = (presence === 'silent' || presence === 'never') && proof === undefined;
       if (isLost && released.has(daemon)) lostUs.set(daemon, daemon.machine.clock());
+      // Without a device, no fencing can be pending once the peer's lease has ended.
+      if (proof?.by === 'witness' && world.setup.fencing === undefined) lostUs.delete(daemon);
     },
   };
 }

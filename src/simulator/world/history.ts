@@ -25,6 +25,8 @@ export class MachineHistory {
   hasOperatorConfirmed = false;
   /** The last unmanaged resources that outlived a daemon here, with that daemon's generation. */
   leftRunning: { readonly groups: readonly string[]; readonly generation: number } | undefined;
+  /** The generations of the peer whose shutdown message a daemon here has received. The reference model records them. */
+  readonly peerShutdowns = new Set<number>();
   readonly #machine: Machine;
   #hasCededVote = false;
   /** The last boot in which a datagram arrived. */

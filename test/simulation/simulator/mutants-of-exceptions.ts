@@ -172,6 +172,39 @@ const entries: readonly Entry[] = [
     isInShortRun: true,
   },
   {
+    by: 'S6',
+    change: {
+      name: 'witness: a heard peer is fenced although its watchdog enforces its lease',
+      file: 'src/core/node/fencing/unenforced-peer.ts',
+      find: "lease?.isValid === true && lease.peerEndedBy === 'none'",
+      replace: 'lease?.hasVote === true',
+    },
+    situation: 'witness: the active node hears nothing and has a watchdog',
+    exceptions: ['S6: an outvoted peer without a watchdog does not respond'],
+  },
+  {
+    by: 'S7',
+    change: {
+      name: 'witness: a node that boots alone fences with the vote of qnetd',
+      file: 'src/core/lease/vote.ts',
+      find: '(facts.witness?.keepsState === true || !facts.waitsForAll)',
+      replace: 'true',
+    },
+    situation: 'witness: a node without a watchdog boots alone',
+    exceptions: ['S7: a witness with state has given its vote'],
+  },
+  {
+    by: 'S7',
+    change: {
+      name: 'witness: a daemon inherits the vote however late it follows a crash',
+      file: 'src/core/node/fencing/predecessor.ts',
+      find: 'Math.max(hello.lastBeatUs, end.aliveUs ?? beganUs)',
+      replace: 'followedUs',
+    },
+    situation: "witness: the daemon of qnetd's survivor restarts after a long pause",
+    exceptions: ['S7: the daemon follows one that was released'],
+  },
+  {
     by: 'S7',
     change: 'an unknown result of a fence device counts as confirmed',
     situation: 'fencing: wait_for_all is turned on during an attempt that fails',
@@ -387,6 +420,17 @@ const entries: readonly Entry[] = [
     change: 'witness: the winner does not wait for the end of the lease',
     situation: 'witness: the active node is cut off without a watchdog',
     exceptions: ['reference: an unenforced lease has ended'],
+  },
+  {
+    by: 'reference',
+    change: {
+      name: 'a daemon stores the shutdown of a peer that has returned',
+      file: 'src/core/node/fencing/departure.ts',
+      find: "peer.presence !== 'left' || peer.departedUs === undefined",
+      replace: 'peer.departedUs === undefined',
+    },
+    situation: 'fencing: a daemon restarts after its peer has shut down and returned',
+    exceptions: [],
   },
   {
     by: 'reference',

@@ -101,6 +101,11 @@ export const situations = {
     fencing,
     script: 'at 1s node2 stop; at 2s node1 stop; at 9s node1 start-daemon; until 12s',
   },
+  'fencing: a daemon restarts after its peer has shut down and returned': {
+    fencing,
+    script: `group web node2 service; at 1s node2 stop; at 2s node2 start-daemon; at 4s node2 loses-device
+      at 4s node1 loses-device; at 4s cut; at 4s node1 stop; at 8s node1 start-daemon; until 12s`,
+  },
   'fencing: wait_for_all is turned on during an attempt': {
     fencing: { ...fencing, waitForAll: false, delayMs: 0 },
     script: 'at 0s cut; at 1ms node2 kill-daemon; at 2.1s node1 waits-for-all; until 4s',
@@ -116,6 +121,20 @@ export const situations = {
     script: `${web}; at 3s node1 loses-witness; at 3s cut; until 10s`,
   },
   'witness: a partition with fence devices': { witness, fencing, script: 'at 3s cut; until 6s' },
+  'witness: the active node hears nothing and has a watchdog': {
+    witness,
+    fencing,
+    script: `${web}; at 3s node1 loses-witness; at 3s cut node2>node1; until 15s`,
+  },
+  'witness: a node without a watchdog boots alone': {
+    witness: { ...unenforced, kind: 'qnetd' },
+    fencing,
+    script: `${web}; at 3s node1 loses-witness; at 3s node2 off; at 3s cut; at 4s node2 on; until 12s`,
+  },
+  "witness: the daemon of qnetd's survivor restarts after a long pause": {
+    witness: { ...witness, kind: 'qnetd' },
+    script: `${web}; at 3s node2 off; at 12s node1 kill-daemon; at 20s node1 start-daemon; until 35s`,
+  },
   'witness: a resource of a hung node is moved': {
     witness,
     script: `${twoGroups}; at 3s node1 hang; at 3.3s node2 moves web mail; until 10s`,
