@@ -12,17 +12,19 @@ import type { Problem } from '../../core/base/result.ts';
 import { usPerMs } from '../../core/base/types.ts';
 import { isInternalCheckAttribute } from '../../core/checks/report.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
+import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { Engine } from '../../core/engine.ts';
 import { ownStatus, peerStatus } from '../../core/node/cluster-events.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import { runsUnconfirmed } from '../../core/node/groups/maintenance.ts';
 import { peerStatementOf } from '../../core/node/ownership/facts.ts';
-import type { OwnershipState } from '../../core/node/ownership/ownership-state.ts';
+import { isHeld, type OwnershipState } from '../../core/node/ownership/ownership-state.ts';
 import { unmanagedAtPeer } from '../../core/node/ownership/unmanaged-at-peer.ts';
 import { peerReach, reachReport } from '../../core/node/ping/reach.ts';
 import { resourceClass } from '../../core/node/publish.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { whyIdle } from '../../core/node/status/condition.ts';
+import { waitOf } from '../../core/node/status/waits.ts';
 import { transportView } from '../../core/transport/view.ts';
 import { describe } from '../../messages/catalogue.ts';
 import type { Outline, Outlook } from '../../ports/outlook.ts';
@@ -36,6 +38,7 @@ import type { MachineSupervision } from '../supervision/machine-supervision.ts';
 import { checkTroubles } from './check-report.ts';
 import { fencingReport } from './fencing-report.ts';
 import { modelReport } from './model-report.ts';
+import { wantedRoleOf } from './model-resources.ts';
 import { monitoringReport, unmanagedReport } from './monitoring-report.ts';
 import { peerWaitReport } from './peer-wait-report.ts';
 import { quorumReport } from './quorum-report.ts';
@@ -88,7 +91,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
   const groups = node.groups.map((group) => ({
     ...groupReport(node, group, nowUs),
     ...checksOf(group.key),
-    ...idleReport(node, group, outlook),
+    ...idleReport(node, group, outline, outlook),
     // Names a start or stop that is taking long, and the process group of its agent, which an operator could kill.
     ...slowOperationReport(group, nowUs, processGroupsIn(inputs.directories?.runDir)),
   }));
@@ -269,10 +272,20 @@ function peerGroupStatus(node: NodeState, group: GroupState): GroupReport['holdi
 }
 
 /** Returns why a resource is not running. The last plan also explains a missing clone instance and a wanted stop. */
-function idleReport(state: NodeState, { key }: GroupState, outlook: Outlook | undefined): Pick<GroupReport, 'idle'> {
+function idleReport(
+  state: NodeState,
+  group: GroupState,
+  outline?: Outline,
+  outlook?: Outlook,
+): Pick<GroupReport, 'idle'> {
+  const { key } = group;
   const obstacle = outlook?.idle[key];
   const why = obstacle === undefined ? whyIdle(state, key) : `${obstacle.text}.`;
-  return why === undefined ? {} : { idle: why };
+  if (why === undefined) return {};
+  // The scheduler knows neither the witness nor the state of the fencing.
+  const isMissing = !isHeld(group.ownership) && wantedRoleOf(state, outline, instanceOf(key)) !== 'stopped';
+  const wait = isMissing ? waitOf(state, group) : undefined;
+  return { idle: wait === undefined ? why : `${wait.reason}.` };
 }
 
 function pingNodeReports({ reach }: NodeState, nowUs: number): { readonly pingNodes?: readonly PingNodeReport[] } {

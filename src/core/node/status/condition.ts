@@ -21,6 +21,7 @@ import { runningUnderName } from '../groups/renaming/identity.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isHeld, type OwnershipState } from '../ownership/ownership-state.ts';
 import { mayRunUnmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
+import { serviceFacts } from '../service-facts.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { removedProblems } from './removed.ts';
@@ -150,7 +151,9 @@ function groupProblem(state: NodeState, group: GroupState, knowledge: GroupKnowl
   const next = traitsOf(state).explainsIdleResources
     ? { advice: knowledge.adviceFor(key) ?? '', toExplain: instanceOf(key) }
     : nextStep;
-  return problemOf('down', 'condition-nowhere', { reason: why.replace(/\.$/, ''), ...next });
+  const keepsVote = state.lease?.hasVote === true && state.peer.presence !== 'up' && !serviceFacts(state).isIdle;
+  const vote = keepsVote ? { outvoted: peer } : {};
+  return problemOf('down', 'condition-nowhere', { reason: why.replace(/\.$/, ''), ...next, ...vote });
 }
 
 /** Returns the problem code for a group that a node holds without running it. `unknown` is the state during a probe. */

@@ -98,6 +98,9 @@ describe.each(['etcd', 'qnetd'] as const)('with %s, a node that may not serve', 
     expect(serverAfter(30)).toBeUndefined();
     expect([...site.world.truth.all(node2.index)]).toHaveLength(1);
     expect(serverAfter(45)).toBe(server);
+    expect(statusOf(node2).includes("keeps the witness's vote, so node1 cannot start it")).toBe(server === undefined);
+    site.commit(node2, { banned: undefined });
+    expect(serverAfter(5)).toBe(server ?? 'node2');
   });
 
   it('runs its replica again if the peer is dead, and then keeps the vote for longer', () => {

@@ -191,6 +191,19 @@ describe('crm mode', { timeout }, () => {
       await expectVerdict(pair, 'degraded', false, /no fence device/);
     }));
 
+  it('gives one reason in the verdict and the table while a node waits for its peer', () =>
+    withCib([device, primitive('web'), primitive('spare', 'meta target-role=Stopped')], async (pair) => {
+      await pair.stop('node1');
+      await pair.stop('node2');
+      await pair.start('node1');
+      await pair.pass(15_000);
+      const { groups, condition } = await statusOn(pair, 'node1');
+      const reasonOf = (id: string) => groups.find(({ key }) => key === id)?.idle ?? '';
+      expect(JSON.stringify(condition)).toContain('has started alone');
+      expect(reasonOf('web')).toContain('has started alone');
+      expect(reasonOf('spare')).not.toContain('has started alone');
+    }));
+
   it('is not ok without resources', () =>
     withCib([device], async (pair) => void (await expectVerdict(pair, 'degraded', true, /No resource/))));
 });
