@@ -212,6 +212,15 @@ const remarks: MessageTable = {
     meaning: 'Pairbeat runs them as root.',
     advice: 'Before you switch, test them, or remove them from pairbeat.conf.',
   },
+  'keepalived-unclosed': {
+    what: '{file}:{line}: The block that begins here is never closed. As in keepalived, it ends with the file.',
+    advice: 'Make sure that the file is complete.',
+  },
+  'keepalived-advert-device': {
+    what: '{file}:{line}: {name} has no address on {device}, so a node that loses this link keeps the group.',
+    meaning: 'keepalived gave it up. If the nodes then cannot reach each other, both run it.',
+    advice: 'Add a second link to ha.cf. To move the group too, add "check link interface={device}" to pairbeat.conf.',
+  },
   'keepalived-notify': {
     what: '{file}:{line}: The notify scripts of {name} start one after the other, and those for a stop have 10 s.',
     meaning: 'Those for MASTER run again at the switch, and after a possible split.',
@@ -222,7 +231,7 @@ const remarks: MessageTable = {
     advice: 'Before you switch, add a check of the service to pairbeat.conf (docs/configure/checks.md).',
   },
   'keepalived-route-shared': {
-    what: '{file}:{line}: If the host has an IPv6 default route with the same metric, this one takes all its traffic.',
+    what: '{file}:{line}: If the host has its own IPv6 route with this destination and metric, this one takes all its traffic.',
     meaning: 'keepalived shared the traffic between the two.',
   },
   'keepalived-fails-back': {

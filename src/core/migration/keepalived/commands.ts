@@ -54,7 +54,12 @@ export function commandOf(text: string, place: Place, { report, machine }: Conte
   if (words.some(({ bare }) => /^(\d?[<>]|[|&])|[;&]$|[|`]|&&|\$[({A-Za-z?]/.test(bare)))
     report.remark('keepalived-no-shell', place);
   if (program.startsWith('/')) return [program, ...rest];
-  if (program.includes('/')) return refuseValue(report, place, program, 'an absolute path') ?? [];
+  if (program.includes('/')) {
+    // As a service, keepalived has the root as its working directory.
+    const value = `/${program.replace(/^\.\//, '')}`;
+    report.remark('keepalived-read-as', place, { written: program, value });
+    return [value, ...rest];
+  }
   const path = machine.findProgram(program);
   if (path === undefined) report.remark('keepalived-program', place, { program, reason: 'it is not installed' });
   return path === undefined ? ['/usr/bin/env', program, ...rest] : [path, ...rest];

@@ -104,7 +104,7 @@ export function instanceOf(block: Statement, context: TrackerContext): Group {
     const isList = /^(virtual_(ipaddress(_excluded)?|routes)|unicast_peer)$/.test(keyword);
     if (isList && statement.block === undefined) report.refuse('keepalived-syntax', statement, { reason: 'list' });
     else if (keyword === 'interface') device = deviceOf(value(), statement, report);
-    else if (keyword === 'priority') settings.priority = integerOf(value(), [1, 255], statement, report);
+    else if (keyword === 'priority') settings.priority = priorityOf(value(), statement, report);
     else if (keyword === 'advert_int') settings.advertMs = millisecondsOf(statement, report) || 1000;
     else if (keyword === 'preempt_delay') settings.preemptDelayMs = millisecondsOf(statement, report);
     else if (keyword === 'nopreempt') nopreempt = statement;
@@ -130,6 +130,11 @@ export function instanceOf(block: Statement, context: TrackerContext): Group {
   const find = (keyword: string): Statement | undefined => block.block?.findLast((one) => one.keyword === keyword);
   if (settings.preemptDelayMs > 0 && (settings.startsAsMaster || !preempts))
     settings.preemptDelayMs = report.ignore(find('preempt_delay') ?? block, 'delay') ?? 0;
+  const isWatched =
+    addresses.some((one) => one.device === linkDevice) ||
+    tracking.checks.some(({ subject, weight }) => subject === `track_interface ${device}` && weight === 0);
+  if (!isWatched && find('dont_track_primary') === undefined)
+    report.remark('keepalived-advert-device', find('interface') ?? block, { name, device });
   const isOwnDevice = ({ subject, weight, isReversed }: Check): boolean =>
     subject === `track_interface ${device}` && (weight !== 0 || isReversed) && find('dont_track_primary') === undefined;
   const checks = without(
@@ -139,6 +144,14 @@ export function instanceOf(block: Statement, context: TrackerContext): Group {
     report,
   );
   return { ...place, name, addresses, routes, links, preempts, idleNopreempt, ...settings, ...tracking, checks };
+}
+
+/** keepalived replaces a priority that is out of range with the default. */
+function priorityOf(written: string, place: Place, report: Report): number {
+  if (!/^\d+$/.test(written) || (Number(written) >= 1 && Number(written) <= 255))
+    return integerOf(written, [1, 255], place, report);
+  report.remark('keepalived-read-as', place, { written, value: 100 });
+  return 100;
 }
 
 function without(

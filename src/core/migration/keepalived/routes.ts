@@ -51,7 +51,7 @@ export function routeOf(entry: Statement, report: Report): Route | undefined {
     return leaveOut('addresses of both IP versions');
   if (!isIPv6 && hasHostBits(network, prefix)) return report.ignore(entry, 'route-host-bits');
   if (dev !== undefined) deviceOf(dev, entry, report);
-  if (isIPv6 && prefix === 0) report.remark('keepalived-route-shared', entry);
+  if (isIPv6) report.remark('keepalived-route-shared', entry);
   if (proto !== keepalivedProtocol)
     report.remark('keepalived-address-option', entry, { ip: to, option: `proto ${proto}` });
 

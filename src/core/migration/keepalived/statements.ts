@@ -34,7 +34,11 @@ export function statementsOf(lines: readonly Line[], report: Report): Statement[
       } else current.values.push(text);
     }
   }
-  if (open.length > 0) report.refuse('keepalived-syntax', open.at(-1)!, { reason: 'unclosed' });
+  const unclosed = open.at(-1);
+  if (unclosed === undefined) return top;
+  // keepalived runs a file that lacks its last brace. One that ends anywhere else has probably been cut off.
+  if (open.length === 1 && lines.at(-1)?.words.at(-1)?.bare === '}') report.remark('keepalived-unclosed', unclosed);
+  else report.refuse('keepalived-syntax', unclosed, { reason: 'unclosed' });
   return top;
 }
 

@@ -231,10 +231,10 @@ describe('syntax', () => {
     [instance('priority {{ prio }}'), 'a:4: The line has a placeholder'],
     [instance('', '<vip>/24'), 'a:3: The line has a placeholder of a template, "<vip>"'],
     [instance('priority $P'), 'a:4: The line has a placeholder'],
-    [instance('priority 300'), 'a:4: 300 is not valid here. Expected a whole number from 1 to 255'],
+    [instance('priority high'), 'a:4: high is not valid here. Expected a whole number from 1 to 255'],
     [instance('', '10.0.0.256'), 'a:3: 10.0.0.256 is not valid here'],
     [instance('notify "/opt/n'), 'a:4: A quote is not closed'],
-    [instance('track_script {'), 'a:1: The block that begins here is never closed'],
+    [instance('priority 10').slice(0, -2), 'a:1: The block that begins here is never closed'],
     [instance('', '{$VIP}'), 'a:3: The line has a placeholder'],
     [instance('unicast_peer {\n10.0.0.2\n10.0.0.3\n}'), 'a:6: The instance has two peers'],
     [
