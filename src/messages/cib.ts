@@ -44,6 +44,7 @@ export const cibMessages: MessageTable = {
       measure: {
         nesting: 'levels of nesting, because its references (id-ref) form a cycle or a long chain',
         instances: 'instances of resources and fence devices, as clone-max gives them',
+        copies: 'clone instances beyond one for each node, as clone-max gives them',
         elements: 'elements, once its references, templates, clones, tags, sets and patterns are expanded',
         added: 'elements that one commit of this user may add',
         pattern: 'parts of a pattern, or has a back-reference or look-around in a complex pattern',

@@ -156,6 +156,7 @@ export const limitCases: readonly LimitCase[] = [
   ['commit: added elements', '300,000', over('added'), commit(() => cibWith('<a/>'.repeat(3e6)))],
   ['commit: resources', '| 512 |', 'crm-configuration-too-many', commit(() => cibWith(primitives(5000)))],
   ['commit: instances', '4,096', over('instances'), commit(() => cloned(500, pair('clone-max', 1000)))],
+  ['commit: clone-max', 'each primitive | 512', over('copies'), commit(() => cloned(4, pair('clone-max', 1000)))],
   ['commit: references', '250,000', over('elements'), commit(() => cibWith(primitives(1), doublingRules(30)))],
   ['commit: chain of references', '| 128 |', over('nesting'), commit(() => cibWith(primitives(1), doublingRules(5000, 'r0', 1)))],
   ['commit: tags', '250,000', over('elements'), commit(() => cibWith(primitives(500), locations(5000, 'rsc="all"'), tagOf(500)))],

@@ -6,6 +6,7 @@ import { afterAll, describe, expect, it } from 'vitest';
 import { exceededLimit, statementLimits } from '../../../src/cli/crm/configure/text-limits.ts';
 import { InputTooLarge, inputBytesMax, readBounded } from '../../../src/client/bounded-input.ts';
 import { emptyPair } from '../../bench/size-shapes.ts';
+import { cibWith, doublingRules, primitives } from '../../support/limits/documents.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
 const folder = temporaryDirectory();
@@ -54,6 +55,14 @@ describe('a command names the limit and changes nothing', () => {
   it('CIB_file', async () => {
     expect(await refusalOf('crm configure show', large)).toContain('the limit of 64 MiB');
   });
+
+  it.each(['crm_verify -x rules', 'crm_simulate -x rules', 'crm_mon -1', 'crm verify'])(
+    '%s with references that multiply',
+    async (command) => {
+      writeFileSync(join(folder, 'rules'), cibWith(primitives(1), doublingRules(30)));
+      expect(await refusalOf(command, 'rules')).toContain('the limit of 2000000 elements');
+    },
+  );
 
   it('a text with too many lines', async () => {
     writeFileSync(join(folder, 'lines'), `primitive a Dummy${'\n'.repeat(statementLimits.lines + 1)}`);

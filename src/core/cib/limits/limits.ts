@@ -20,6 +20,8 @@ export const clusterLimits = {
   nesting: nestingMax,
   resources: groupsMax,
   instances: 4096,
+  /** The time for a plan grows with the square of the instances of a clone, and operators can set `clone-max`. */
+  copies: 512,
   elements: 250_000,
   pattern: patternPartsMax,
   id: 1024,
@@ -69,6 +71,8 @@ export function excessesOf(root: RawElement, limits: CibLimits): Excess[] {
   const primitives = demands.map(({ primitive }) => primitive);
   note('resources', sum('keys'));
   note('instances', sum('instances'));
+  const copies = sumOf(demands, ({ instances }) => Math.max(0, instances - 2));
+  note('copies', copies);
   const evaluated = sum('elements') + constraintElements(section, primitives, sizes);
   const resolved = sumOf(sections, (part) => sizes.of(part).elements);
   note('elements', Math.max(evaluated, resolved));

@@ -36,7 +36,7 @@ type Fields = Problem['fields'];
 export class Findings {
   readonly list: CibFinding[] = [];
   private readonly lines: (() => LineIndex) | undefined;
-  private readonly keepsWarnings: boolean;
+  readonly keepsWarnings: boolean;
 
   constructor(lines: (() => LineIndex) | undefined, keepsWarnings = true) {
     this.keepsWarnings = keepsWarnings;

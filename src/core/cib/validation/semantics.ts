@@ -55,7 +55,7 @@ function checkPair(element: RawElement, ancestors: readonly RawElement[], findin
   if (option === undefined) {
     // Agents store their own data in other property sets, so any name is valid there.
     if (scope === 'cluster' && set?.attributes['id'] !== 'cib-bootstrap-options' && !isAgainstSchema) return;
-    const nearest = nearestWord(name, knownNames[scope]);
+    const nearest = findings.keepsWarnings && !findings.full ? nearestWord(name, knownNames[scope]) : undefined;
     const fields = { option: name, ...ownerIn(subject), ...(nearest === undefined ? {} : { nearest }) };
     findings.warning('cib-option-unknown', { ...subject, attribute: 'name' }, fields, isAgainstSchema);
   } else if (option.status === 'gone' || isAgainstSchema) {
