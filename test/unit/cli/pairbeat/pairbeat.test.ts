@@ -87,6 +87,16 @@ describe('pairbeat status', () => {
   it('shows every kind of problem at once, and the age of outdated reports', async () =>
     golden('status-troubled', ['status'], await daemonWith({ status: success(troubled) })));
 
+  it.each([
+    ['omits the last failover if all its starts have failed', 'PROTECTED', false],
+    ['shows the last failover on the node that has only handed over', '', true],
+  ] as const)('%s', async (_, protection, isShown) => {
+    const lastFailover = { ...troubled.lastFailover!, kind: 'standby', groups: [], protection } as const;
+    const { out } = await pairbeat('status', await daemonWith({ status: success({ ...healthy, lastFailover }) }));
+    expect(out).toContain('node1');
+    expect(out.includes('Last failover')).toBe(isShown);
+  });
+
   it('shows the promoted instance of a clone in the same line', async () => {
     const common = { owner: 'node1', resources: ['db'] };
     const holdings = { node1: 'running', node2: 'running' };
