@@ -37,7 +37,7 @@ export interface CibSnapshot extends CibReading {
 }
 
 /** A CIB whose XML tree the caller may change in place before it calls `commitTree`. */
-export interface OpenTree extends Pick<CibReading, 'hasTemporaryChange'> {
+export interface OpenTree extends Pick<CibReading, 'temporary'> {
   readonly cib: Cib;
   readonly root: MutableElement;
   /** Identifies the version that was read, so that the commit can detect a change by someone else. */
@@ -78,8 +78,8 @@ export async function readTree(source: CibSource): Promise<Result<OpenTree>> {
   }
   const snapshot = await readSnapshot(source);
   if (!snapshot.ok) return snapshot;
-  const { cib, root, base, hasTemporaryChange } = snapshot.value;
-  return success({ cib, root: toMutableTree(root), base, source, ...(hasTemporaryChange && { hasTemporaryChange }) });
+  const { cib, root, base, temporary } = snapshot.value;
+  return success({ cib, root: toMutableTree(root), base, source, ...(temporary && { temporary }) });
 }
 
 /** Commits an XML tree under the next version number. A running cluster replaces that number with its own. */
@@ -119,10 +119,6 @@ export function replaceCib(source: CibSource, base: string, cib: Cib, tool: stri
 export const isUnchanged = (before: Cib, after: Cib): boolean =>
   before.configuration === after.configuration && before.status === after.status;
 
-/** For a command that finds its value set already, which may be the work of a temporary change. */
-export const temporaryValueWarning =
-  'Nothing was changed, because the configuration already says so. A restart, move or drill has not ended yet, and reverts its own settings. If it concerns the same resource or node, repeat this command afterwards.';
-
 /** How a front end reads and commits. */
 export interface CommitSteps<Committed> {
   read(): Promise<Result<CibSnapshot>>;
@@ -133,12 +129,12 @@ export interface CommitSteps<Committed> {
 export async function commitEdit<Committed>(
   steps: CommitSteps<Committed>,
   first: CibSnapshot,
-  edit: (cib: Cib) => Result<Cib>,
+  edit: (cib: Cib, reading: CibReading) => Result<Cib>,
 ): Promise<Result<Committed>> {
   const retries = new CommitRetries();
   for (let snapshot: Result<CibSnapshot> = success(first); ; snapshot = await steps.read()) {
     if (!snapshot.ok) return snapshot;
-    const changed = edit(snapshot.value.cib);
+    const changed = edit(snapshot.value.cib, snapshot.value);
     if (!changed.ok) return changed;
     const committed = await steps.commit(snapshot.value, changed.value);
     if (committed.ok || !(await retries.shouldRepeat(committed.problem))) return committed;

@@ -184,20 +184,25 @@ export function setMetaOnResources(
   return success(changed);
 }
 
+/** Returns the resources that `setMetaOnResources` affects. */
+export const withMembers = (cib: Cib, ids: readonly string[]): string[] =>
+  ids
+    .flatMap((id) => {
+      const resources = resourcesNamed(cib, id);
+      return resources.ok ? resources.value.flatMap((resource) => [resource, ...descendantsOf(resource)]) : [];
+    })
+    .map(({ id }) => id);
+
 /** Reverts `setMetaOnResources`. A value that another client has changed since then stays. */
-export function restoreMeta(cib: Cib, { before, after }: CibChange, ids: readonly string[], name: string): Cib {
+export function restoreMeta(cib: Cib, { before, after, kept }: CibChange, ids: readonly string[], name: string): Cib {
   let restored = cib;
-  for (const id of ids) {
-    const resources = resourcesNamed(before, id);
-    if (!resources.ok) continue;
-    for (const { id: owner } of resources.value.flatMap((resource) => [resource, ...descendantsOf(resource)])) {
-      const address = { owner, kind: 'meta', name } as const;
-      const [value, written, now] = [before, after, cib].map(
-        (version) => findOption(version, address).find(hasNoRule)?.pair.value,
-      );
-      if (now !== written || findDefinition(cib, owner) === undefined) continue;
-      restored = value === undefined ? deleteUnconditional(restored, address) : setOption(restored, address, value);
-    }
+  for (const owner of withMembers(before, ids)) {
+    const address = { owner, kind: 'meta', name } as const;
+    const [value, written, now] = [before, after, cib].map(
+      (version) => findOption(version, address).find(hasNoRule)?.pair.value,
+    );
+    if (now !== written || kept?.includes(owner) || findDefinition(cib, owner) === undefined) continue;
+    restored = value === undefined ? deleteUnconditional(restored, address) : setOption(restored, address, value);
   }
   return restored;
 }

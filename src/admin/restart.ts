@@ -2,7 +2,7 @@
  * Restarts resources, for `crm resource restart` and `crm_resource --restart`. It sets `target-role=Stopped`, waits for
  * the cluster, restores the former target roles, and waits again. The roles are restored even if the first wait fails
  * or is interrupted, so that a failed restart does not leave a resource disabled. If the command dies, the cluster
- * restores them.
+ * restores them. A role that another command has set meanwhile stays.
  */
 
 import type { CibCommitted, CibSource, CommitRequestOptions } from '../client/cib-source.ts';
@@ -11,7 +11,7 @@ import { failure, type Result, success } from '../core/base/result.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { type CibSnapshot, type CommitSteps, commitEdit } from './cib-session.ts';
 import { activeNodesOf } from './resource-locations.ts';
-import { restoreMeta, setMetaOnResources } from './resource-options.ts';
+import { restoreMeta, setMetaOnResources, withMembers } from './resource-options.ts';
 import { expandTags } from './resources.ts';
 import { type TemporaryCommits, temporaryChange } from './temporary-change.ts';
 
@@ -47,7 +47,7 @@ async function stopAndStart(
   steps: RestartSteps,
   before: CibSnapshot,
   ids: readonly string[],
-  { begin, end }: TemporaryCommits,
+  { begin, end, noteBegun, isOverruled }: TemporaryCommits,
 ): Promise<Result<number>> {
   const stepsWith = (options: CommitRequestOptions): CommitSteps<CibCommitted> => ({
     read: steps.read,
@@ -60,23 +60,32 @@ async function stopAndStart(
     return changed;
   });
   if (!stopping.ok) return stopping;
+  noteBegun(await steps.read());
   const stopCode = await steps.wait(stopping.value);
 
   const stopped = await steps.read();
   if (!stopped.ok) return stopped;
-  const starting = await commitEdit(stepsWith(end), stopped.value, (cib) =>
-    success(restoreMeta(cib, stop, ids, 'target-role')),
-  );
+  let kept: readonly string[] = [];
+  const starting = await commitEdit(stepsWith(end), stopped.value, (cib, reading) => {
+    kept = withMembers(stop.before, ids).filter((id) => isOverruled(reading, id));
+    return success(restoreMeta(cib, { ...stop, kept }, ids, 'target-role'));
+  });
   if (!starting.ok) return starting;
   if (stopCode !== 0) return success(stopCode);
   // The cluster also settles without a stop if the resource is unmanaged or blocked.
   const notStopped = ids.find((id) => activeNodesOf(stopped.value.cib, id).length > 0);
-  if (notStopped !== undefined) return failure('crm-restart-not-stopped', { resource: notStopped });
+  if (notStopped !== undefined)
+    return failure(kept.includes(notStopped) ? 'crm-restart-overruled' : 'crm-restart-not-stopped', {
+      resource: notStopped,
+    });
   const startCode = await steps.wait(starting.value);
   if (startCode !== 0) return success(startCode);
 
   const started = await steps.read();
   if (!started.ok) return started;
-  const notStarted = ids.find((id) => activeNodesOf(started.value.cib, id).length === 0);
+  const isDown = (id: string): boolean => activeNodesOf(started.value.cib, id).length === 0;
+  const keptDown = kept.find(isDown);
+  if (keptDown !== undefined) return failure('crm-restart-overruled', { resource: keptDown });
+  const notStarted = ids.find(isDown);
   return notStarted === undefined ? success(0) : failure('crm-restart-not-started', { resource: notStarted });
 }

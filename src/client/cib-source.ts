@@ -9,7 +9,7 @@
 import type { Result } from '../core/base/result.ts';
 import type { RawElement } from '../core/cib/model.ts';
 import type { TemporaryStep } from '../core/cib/store/version-file.ts';
-import type { CibVersions, PeerCopy, PendingCib } from '../protocol/cib-messages.ts';
+import type { CibVersions, OpenChange, PeerCopy, PendingCib } from '../protocol/cib-messages.ts';
 
 export interface CibReading {
   /** The whole document as XML, with its status section if there is one. */
@@ -18,8 +18,8 @@ export interface CibReading {
   readonly base: string;
   /** Present if this version is an unconfirmed commit, which is rolled back unless `crm confirm` is run in time. */
   readonly pending?: PendingCib;
-  /** This version has a change that a restart, move or drill is going to revert. */
-  readonly hasTemporaryChange?: true;
+  /** The changes that a restart, move or drill is going to revert, if there are any. */
+  readonly temporary?: readonly OpenChange[];
 }
 
 export interface CibCommitted {

@@ -32,6 +32,16 @@ export const configurationStoreMessages: MessageTable = {
     meaning: 'The command was killed, or its node has left the cluster. All other changes of the configuration stay.',
     advice: 'Check with "crm status" where the resources run.',
   },
+  'temporary-change-ignored': {
+    what: 'A restart, move or drill on {node} did not finish, and the revert of its temporary change cannot be stored.',
+    meaning: 'The cluster acts as if the change were reverted, and keeps trying to store that.',
+    advice: 'Free or repair the disks.',
+  },
+  'temporary-change-crowded': {
+    what: 'Too many resources were started or stopped while a restart, move or drill is running.',
+    meaning: 'Nothing was changed.',
+    advice: 'Try again when that command has ended.',
+  },
   'temporary-change-kept': {
     what: 'A restart, move or drill on {node} did not finish, and the cluster could not revert its temporary change.',
     meaning: 'A later commit has changed the same setting, or an earlier version is unusable.',

@@ -89,6 +89,12 @@ export const shellMessages: MessageTable = {
     meaning: 'It may be unmanaged, in maintenance or blocked. Its configuration is as it was.',
     advice: '"crm explain {resource}" shows the reason.',
   },
+  'crm-restart-overruled': {
+    what: '{resource} was not restarted, because another command has set its target-role meanwhile.',
+    meaning: 'The later command applies.',
+    advice:
+      '"pairbeat timeline" shows who it was. If the resource is stopped, "crm resource start {resource}" starts it.',
+  },
   'crm-restart-not-started': {
     what: '{resource} was stopped, but has not started again.',
     advice: '"crm explain {resource}" shows the reason.',

@@ -11,10 +11,13 @@ import { abandonedChangeTool } from '../core/cib/store/temporary.ts';
 import type { TemporaryChange } from '../core/cib/store/version-file.ts';
 import type { ConfigurationStore } from '../io/files/configuration-store.ts';
 import { temporaryLifetimeMs } from '../protocol/cib-messages.ts';
+import type { IgnoredChanges } from './ignored-changes.ts';
 import { withoutChanges } from './rollback-document.ts';
 
 export interface AbandonedChangesOptions {
   readonly store: Pick<ConfigurationStore, 'state' | 'read'>;
+  readonly open: () => readonly TemporaryChange[];
+  readonly ignored: Pick<IgnoredChanges, 'has' | 'add' | 'askPeer'>;
   readonly commit: (candidate: Candidate) => Promise<Result<Committed>>;
   readonly isPeerGone: () => Promise<boolean>;
   readonly problem: (problem: Problem) => void;
@@ -35,13 +38,13 @@ export class AbandonedChanges {
 
   constructor(options: AbandonedChangesOptions) {
     this.#options = options;
-    for (const { id } of activeVersion(options.store.state)?.entry.temporary ?? [])
+    for (const { id } of options.open())
       this.#silentChecks.set(id, (temporaryLifetimeMs - lifetimeAtStartMs) / checkMs);
   }
 
   /** Call this whenever another version becomes active. */
   update(delayMs = checkMs): void {
-    if (this.#isClosed || activeVersion(this.#options.store.state)?.entry.temporary === undefined) return;
+    if (this.#isClosed || this.#options.open().length === 0) return;
     this.#timer ??= setTimeout(async () => {
       const nextMs = await this.#check();
       this.#timer = undefined;
@@ -60,19 +63,24 @@ export class AbandonedChanges {
 
   /** Returns the time until the next check. */
   async #check(): Promise<number> {
-    const { store, isPeerGone } = this.#options;
+    const { store, isPeerGone, ignored } = this.#options;
     const isAlone = !store.state.peer.isMember && (await isPeerGone());
     const active = activeVersion(store.state);
-    const open = active?.entry.temporary ?? [];
+    const open = this.#options.open();
     const checksOf = (id: string): number => this.#silentChecks.get(id) ?? 0;
     this.#silentChecks = new Map(open.map(({ id }) => [id, checksOf(id) + 1]));
-    const abandoned = open.filter(({ id, node }) =>
-      node === store.state.options.node ? checksOf(id) * checkMs >= temporaryLifetimeMs : isAlone,
+    const abandoned = open.filter(
+      ({ id, node }) =>
+        ignored.has(id) ||
+        (node === store.state.options.node ? checksOf(id) * checkMs >= temporaryLifetimeMs : isAlone),
     );
     if (active === undefined || abandoned.length === 0) return checkMs;
     const reverted = await this.#revert(active, abandoned);
     if (reverted.ok || reverted.problem.code === 'configuration-stale') return checkMs;
     this.#options.problem(reverted.problem);
+    const ids = abandoned.map(({ id }) => id);
+    if (store.state.peer.isMember) ignored.askPeer(ids);
+    else if (isAlone) await ignored.add(ids);
     return retryMs;
   }
 

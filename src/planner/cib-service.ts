@@ -25,6 +25,7 @@ import { failedRollbackOf, rollbackTool } from '../core/cib/store/confirmation.t
 import type { LoadedVersion } from '../core/cib/store/load.ts';
 import { activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
 import { versionText } from '../core/cib/store/version.ts';
+import type { TemporaryChange } from '../core/cib/store/version-file.ts';
 import { checkUnsafeAdditions } from '../core/cib/unsupported-settings.ts';
 import { checkWatchdogOptions, reliesOnWatchdog } from '../core/cib/watchdog-options.ts';
 import { newElement } from '../core/cib/xml/tree.ts';
@@ -58,6 +59,9 @@ export interface CibServiceOptions {
   readonly confirmationLeftMs: () => number;
   /** Notes that the command which made a temporary change is still running. */
   readonly renew?: (id: string) => void;
+  readonly temporaryChanges?: () => readonly TemporaryChange[];
+  /** Removes the abandoned temporary changes whose revert is not stored yet. */
+  readonly inUse?: (stored: Cib) => Cib;
   /** Returns the daemon's current view of both nodes, or undefined if no daemon runs. */
   readonly situation: () => Promise<CrmQuestion | undefined>;
   /** Returns `cib` with the status section for that view. */
@@ -114,8 +118,12 @@ export class CibService {
   async read(user: CibUser): Promise<Result<CibRead>> {
     if (this.#isUnreadable) return failure('configuration-unreadable');
     const situation = await this.#options.situation();
-    const temporary = this.#active?.entry.temporary && { hasTemporaryChange: true as const };
-    const fields = { base: this.#baseFor(user), ...this.#pendingConfirmation(), ...temporary };
+    const temporary = (this.#options.temporaryChanges?.() ?? []).map(({ id, kept = [] }) => ({ id, kept }));
+    const fields = {
+      base: this.#baseFor(user),
+      ...this.#pendingConfirmation(),
+      ...(temporary.length > 0 && { temporary }),
+    };
     const shown = this.#shownCib(user.isRoot, situation);
     if (shown.ok) return success({ text: printCib(shown.value), ...fields });
     // Root gets an unparsable document as it is, in order to repair it.
@@ -142,7 +150,8 @@ export class CibService {
   #shownCib(isRoot: boolean, situation: CrmQuestion | undefined): Result<Cib> {
     const parsed = parseCib(this.#storedText());
     if (!parsed.ok) return parsed;
-    const named = withNodes(withSchemaNamed(parsed.value.cib), this.#options.nodes);
+    const used = this.#options.inUse?.(parsed.value.cib) ?? parsed.value.cib;
+    const named = withNodes(withSchemaNamed(used), this.#options.nodes);
     const cib = situation === undefined ? named : this.#options.withStatus(named, situation);
     const complete: Cib = { ...cib, attributes: { ...cib.attributes, ...this.#originAttributes() } };
     return success(isRoot ? complete : operatorView(complete));

@@ -23,12 +23,14 @@ import {
   type StoreState,
 } from '../core/cib/store/state.ts';
 import { versionText } from '../core/cib/store/version.ts';
-import { decodeVersionFile, hasEntry } from '../core/cib/store/version-file.ts';
+import { decodeVersionFile, hasEntry, type TemporaryChange } from '../core/cib/store/version-file.ts';
 import { type ConfigurationStore, nodeSha256, openConfigurationStore } from '../io/files/configuration-store.ts';
 import type { PlainFiles } from '../ports/plain-files.ts';
 import type { PairState } from '../ports/planner.ts';
 import { AbandonedChanges } from './abandoned-changes.ts';
 import { committedText, readDocument } from './configuration-file.ts';
+import { IgnoredChanges } from './ignored-changes.ts';
+import { OpenChanges } from './open-changes.ts';
 import { PeerStore } from './peer-store.ts';
 import { RollbackTimer } from './rollback-timer.ts';
 import { readPlacedFile } from './submitted-document.ts';
@@ -77,6 +79,8 @@ export class ConfigurationManager {
   #peer: PeerStore | undefined;
   #rollbackTimer: RollbackTimer | undefined;
   #abandonedChanges: AbandonedChanges | undefined;
+  #ignoredChanges: IgnoredChanges | undefined;
+  readonly #openChanges = new OpenChanges();
   /** Sends the store a `tick` at the time for which it has asked, because the store has no timers of its own. */
   #timer: NodeJS.Timeout | undefined;
   #names: NodeNames | undefined;
@@ -148,15 +152,33 @@ export class ConfigurationManager {
   }
 
   #watchTemporaryChanges(store: ConfigurationStore): void {
-    const { isPeerGone, problem } = this.#hooks;
+    const { isPeerGone, problem, send } = this.#hooks;
     if (isPeerGone === undefined) return;
+    const open = (): readonly TemporaryChange[] => this.temporaryChanges;
+    const added = ({ node }: TemporaryChange): void => {
+      const active = activeVersion(store.state);
+      if (active !== undefined) this.#activate(active.document);
+      problem({ code: 'temporary-change-ignored', fields: { node } });
+    };
+    this.#ignoredChanges = new IgnoredChanges({ store, open, send, added });
     this.#abandonedChanges = new AbandonedChanges({
       store,
+      open,
+      ignored: this.#ignoredChanges,
       commit: (candidate) => this.commit(candidate),
       isPeerGone: () => isPeerGone(store.state),
       problem,
     });
     this.#abandonedChanges.update();
+  }
+
+  get temporaryChanges(): readonly TemporaryChange[] {
+    return this.#store === undefined ? [] : this.#openChanges.list(this.#store.state);
+  }
+
+  /** Returns the active version, given as `stored`, as the cluster uses it. */
+  inUse(stored: Cib): Cib {
+    return this.#ignoredChanges?.apply(stored) ?? stored;
   }
 
   renewTemporaryChange(id: string): void {
@@ -199,6 +221,7 @@ export class ConfigurationManager {
 
   fromPeer(body: Uint8Array): void {
     this.#peer?.receive(body);
+    if (this.#store?.state.peer.isMember) void this.#ignoredChanges?.receive(body);
   }
 
   /**
@@ -219,6 +242,8 @@ export class ConfigurationManager {
     );
     const committed = await store.commit(candidate);
     if (committed.ok) {
+      this.#openChanges.noteCommit(store.state, candidate, committed.value);
+      this.#abandonedChanges?.update();
       const fields = { version: versionText(committed.value.version), who: candidate.who, tool: candidate.tool };
       this.#hooks.committed?.({ code: 'configuration-committed', fields });
     }
@@ -273,7 +298,7 @@ export class ConfigurationManager {
 
   #activate(document: Uint8Array): boolean {
     const read = readDocument(document);
-    if (read.ok) this.#hooks.changed(read.value);
+    if (read.ok) this.#hooks.changed(this.inUse(read.value));
     else this.#hooks.problem(read.problem);
     return read.ok;
   }

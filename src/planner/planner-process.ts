@@ -273,6 +273,8 @@ export class PlannerProcess {
     const service = new CibService({
       store,
       commit: (candidate) => this.#configuration.commit(candidate),
+      temporaryChanges: () => this.#configuration.temporaryChanges,
+      inUse: (stored) => this.#configuration.inUse(stored),
       renew: (id) => this.#configuration.renewTemporaryChange(id),
       confirmationLeftMs: () => this.#configuration.confirmationLeftMs,
       situation: async () => {

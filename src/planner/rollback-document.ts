@@ -28,26 +28,40 @@ export async function rollbackOf(
   return withoutChanges(store, active, recorded);
 }
 
+type Store = Pick<ConfigurationStore, 'state' | 'read'>;
+type RecordedChange = UnconfirmedChange & Pick<CibChange, 'kept'>;
+
+async function cibOf(store: Store, active: LoadedVersion, digest: Digest): Promise<Result<Cib>> {
+  // A node that cannot write has the peer's versions only in memory.
+  const held = [active, ...(store.state.unwritten?.versionsToKeep ?? [])].find(({ entry }) => entry.digest === digest);
+  const file = held === undefined ? await store.read(digest) : success(held);
+  const parsed = file.ok ? parseCib(new TextDecoder().decode(file.value.document)) : file;
+  return parsed.ok ? success(parsed.value.cib) : parsed;
+}
+
+export async function loadChange(
+  store: Store,
+  active: LoadedVersion,
+  { from, to, kept = [] }: RecordedChange,
+): Promise<Result<CibChange>> {
+  const [before, after] = [await cibOf(store, active, from), await cibOf(store, active, to)];
+  if (!before.ok) return before;
+  return after.ok ? success({ before: before.value, after: after.value, kept }) : after;
+}
+
 /** Reverts the recorded changes, which are oldest first, and keeps all others. */
 export async function withoutChanges(
-  store: Pick<ConfigurationStore, 'read'>,
+  store: Store,
   active: LoadedVersion,
-  recorded: readonly UnconfirmedChange[],
+  recorded: readonly RecordedChange[],
 ): Promise<Result<Rollback>> {
-  const { entry } = active;
-  const cibOf = async (digest: Digest): Promise<Result<Cib>> => {
-    const file = digest === entry.digest ? success(active) : await store.read(digest);
-    const parsed = file.ok ? parseCib(new TextDecoder().decode(file.value.document)) : file;
-    return parsed.ok ? success(parsed.value.cib) : parsed;
-  };
   const changes: CibChange[] = [];
-  for (const { from, to } of recorded) {
-    const [before, after] = [await cibOf(from), await cibOf(to)];
-    if (!before.ok) return before;
-    if (!after.ok) return after;
-    changes.push({ before: before.value, after: after.value });
+  for (const record of recorded) {
+    const change = await loadChange(store, active, record);
+    if (!change.ok) return change;
+    changes.push(change.value);
   }
-  const current = await cibOf(entry.digest);
+  const current = await cibOf(store, active, active.entry.digest);
   if (!current.ok) return current;
   const reverted = revertChanges(current.value, changes);
   if (!reverted.ok) return reverted;

@@ -6,7 +6,7 @@
 
 import { jsonParser } from '../core/base/json.ts';
 import type { Problem } from '../core/base/result.ts';
-import { type TemporaryStep, temporaryStepFrom } from '../core/cib/store/version-file.ts';
+import { type TemporaryChange, type TemporaryStep, temporaryStepFrom } from '../core/cib/store/version-file.ts';
 
 const parseJsonObject = jsonParser({ type: 'object' });
 
@@ -47,9 +47,11 @@ export interface CibRead {
   readonly text: string;
   readonly base: string;
   readonly pending?: PendingCib;
-  /** This version has a change that a restart, move or drill is going to revert. */
-  readonly hasTemporaryChange?: true;
+  /** The changes that a restart, move or drill is going to revert, if there are any. */
+  readonly temporary?: readonly OpenChange[];
 }
+
+export type OpenChange = Required<Pick<TemporaryChange, 'id' | 'kept'>>;
 
 /** An unconfirmed commit, which is rolled back in `leftMs` unless it is confirmed. */
 export interface PendingCib {

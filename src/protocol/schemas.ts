@@ -147,6 +147,8 @@ export const argumentSchemas = {
       keepsDelay: { type: 'boolean' },
       // The former value returns after this time, unless the request is repeated.
       lifetimeMs: { type: 'integer', minimum: 1, maximum: 86_400_000 },
+      // The change applies only if the present value still has a lifetime.
+      endsLifetime: { type: 'boolean' },
       // Makes the attribute private: it is returned only when queried by name.
       isHidden: { type: 'boolean' },
     },

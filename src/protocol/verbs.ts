@@ -54,7 +54,8 @@ export const verbs = {
   },
   attribute: {
     rights: 'operate',
-    summary: 'change a transient node attribute: {node?, name, value?, delayMs?, keepsDelay?, lifetimeMs?, isHidden?}',
+    summary:
+      'change a transient node attribute: {node?, name, value?, delayMs?, keepsDelay?, lifetimeMs?, endsLifetime?, isHidden?}',
   },
   unmanage: { rights: 'operate', summary: 'stop managing a group that runs on this node: {group: string}' },
   manage: { rights: 'operate', summary: 'manage an unmanaged group again: {group: string}' },

@@ -27,7 +27,7 @@ import type { RoundContext, Switchover } from './switchover.ts';
 
 export interface CrmAccess {
   readonly source: CibSource;
-  /** Sets the transient attribute `standby`, or deletes it. */
+  /** Sets the transient attribute `standby`. Without a lifetime, it sets or deletes only a value that still has one. */
   setStandby(node: string, value: string | undefined, lifetimeMs?: number): Promise<Result<unknown>>;
   readonly banLifetimeMs: number;
 }
@@ -145,8 +145,12 @@ function banLever({ source, banLifetimeMs }: CrmAccess, resources: readonly Clus
 
 /** Waits until no node is in standby and the scheduler has nothing left to do. */
 async function waitUntilSettled(source: CibSource, watch: ClusterWatch): Promise<Result<ClusterModel>> {
+  // The drill's own standby cannot last longer than this.
+  const expiryMs = performance.now() + temporaryLifetimeMs;
   const settled = await watch.until('the cluster to settle', async ({ nodes, resources }) => {
-    if (nodes.some(({ standby }) => standby) || resources.some(isChanging)) return undefined;
+    const node = nodes.find(({ standby }) => standby)?.name;
+    if (node !== undefined && performance.now() > expiryMs) return failure('drill-foreign-standby', { node });
+    if (node !== undefined || resources.some(isChanging)) return undefined;
     const snapshot = await readSnapshot(source);
     if (snapshot.ok && isSettled(snapshot.value.cib)) return success(undefined);
     await delay(100);

@@ -68,11 +68,15 @@ async function setStandby(
   value: string | undefined,
   lifetimeMs?: number,
 ): Promise<Result<unknown>> {
-  if (value !== undefined && lifetimeMs !== undefined) {
-    const set = await ask(runDir, 'attribute', { node, name: 'standby', value, lifetimeMs });
-    // A daemon of release 1.0.0 knows no lifetime.
-    if (set.ok || set.problem.code !== 'invalid-arguments') return set;
-  }
+  const lifetime = lifetimeMs === undefined ? { endsLifetime: true } : { lifetimeMs };
+  const set = await ask(runDir, 'attribute', {
+    node,
+    name: 'standby',
+    ...(value !== undefined && { value }),
+    ...lifetime,
+  });
+  // A daemon of release 1.0.0 knows no lifetime.
+  if (set.ok || set.problem.code !== 'invalid-arguments') return set;
   return setTransientAttribute(runDir, node, 'standby', value);
 }
 

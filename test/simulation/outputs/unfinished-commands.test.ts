@@ -2,6 +2,7 @@
 import '../../compatibility/differential/virtual/mocks.ts';
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { failure } from '../../../src/core/base/result.ts';
+import { AbandonedChanges } from '../../../src/planner/abandoned-changes.ts';
 import { CibService } from '../../../src/planner/cib-service.ts';
 import { crm, pacemakerCommand } from '../../compatibility/differential/virtual/commands.ts';
 import { nodeNames, type VirtualPair, withVirtualPair } from '../../compatibility/differential/virtual/pair.ts';
@@ -51,18 +52,6 @@ describe('a temporary change', { timeout: 120_000 }, () => {
       }),
   );
 
-  it('of a restart makes a stop warn that it may not last', () =>
-    withWeb(async (pair) => {
-      loseLastCommit();
-      await shell(pair, 'resource restart web');
-      const stop = '-r web -m -p target-role -v Stopped'.split(' ');
-      expect((await pacemakerCommand(pair, 'node2', 'crm_resource', ...stop)).error).toContain('repeat this command');
-      expect((await shell(pair, 'resource stop web')).error).toContain('repeat this command');
-      await pair.pass(18_000);
-      await shell(pair, 'resource stop web');
-      expect((await shell(pair, 'resource stop web')).error).toBe('');
-    }));
-
   it('of a move ends with its node, and does not bring back a ban from the survivor', () =>
     withWeb(async (pair) => {
       await shell(pair, 'resource ban web node2');
@@ -79,5 +68,126 @@ describe('a temporary change', { timeout: 120_000 }, () => {
       expect((await shell(pair, 'resource move web node2')).out).toContain('would move back');
       await pair.pass(18_000);
       expect(await configuration(pair)).toContain('cli-prefer-web');
+    }));
+});
+
+/** Runs `meanwhile` when a command sends its last commit, which waits for it. */
+function beforeLastCommit(meanwhile: () => Promise<unknown>): void {
+  const { answer } = CibService.prototype;
+  let done: Promise<unknown> | undefined;
+  vi.spyOn(CibService.prototype, 'answer').mockImplementation(async function (this: CibService, question, user) {
+    if (question.ask === 'commit' && 'ends' in (question.temporaryStep ?? {})) {
+      done ??= meanwhile();
+      await done;
+    }
+    return answer.call(this, question, user);
+  });
+}
+
+async function order(pair: VirtualPair, line: string, node: 'node1' | 'node2' = 'node2'): Promise<void> {
+  const [name = '', ...argv] = line.split(/ (?![^<]*>)/);
+  const run = name === 'crm' ? crm(pair, node, ['-F', ...argv]) : pacemakerCommand(pair, node, name, ...argv);
+  expect(await run).toMatchObject({ code: 0 });
+}
+
+const running = ({ machines }: VirtualPair): string[] =>
+  nodeNames.flatMap((name) => [...machines[name].running.keys()]).sort();
+
+describe('an order during a temporary change', { timeout: 120_000 }, () => {
+  it.each([
+    'crm resource stop web',
+    'crm resource meta web set target-role Stopped',
+    'crm_resource -r web -m -p target-role -v Stopped',
+    'cibadmin -M -X <nvpair id="web-meta_attributes-target-role" value="Stopped"/>',
+  ])('"%s" outlasts a restart, which says so', (line) =>
+    withWeb(async (pair) => {
+      beforeLastCommit(() => order(pair, line));
+      const restart = await shell(pair, 'resource restart web');
+      expect(restart).toMatchObject({ code: 1, error: expect.stringContaining('another command') });
+      await pair.pass(2000);
+      expect(running(pair)).toEqual([]);
+    }),
+  );
+
+  it('outlasts a restart that was suspended until the cluster had reverted it', () =>
+    withWeb(async (pair) => {
+      vi.spyOn(AbandonedChanges.prototype, 'renew').mockReturnValue();
+      beforeLastCommit(async () => {
+        await new Promise((resolve) => setTimeout(resolve, 18_000));
+        await order(pair, 'crm resource stop web');
+      });
+      await shell(pair, 'resource restart web');
+      expect(await configuration(pair)).toContain('Stopped');
+    }));
+
+  describe.each(['finishes', 'dies'])('whose command %s', (fate) => {
+    async function during(pair: VirtualPair, line: string, meanwhile: () => Promise<void>): Promise<void> {
+      if (fate === 'dies') loseLastCommit();
+      else beforeLastCommit(meanwhile);
+      await shell(pair, line);
+      if (fate === 'dies') await meanwhile();
+      await pair.pass(18_000);
+    }
+
+    it.each([
+      ['stop web', ['a', 'b']],
+      ['stop both', ['web']],
+      ['stop b', ['a', 'web']],
+      ['start web', ['a', 'b', 'web']],
+    ])('"%s" leaves the rest of a restart to be reverted', (line, expected) =>
+      withWeb(async (pair) => {
+        for (const id of ['a', 'b']) await order(pair, `crm configure primitive ${id} ocf:test:Recorder`);
+        await order(pair, 'crm configure group both a b');
+        await order(pair, 'crm -w resource start b');
+        await during(pair, 'resource restart web both', () => order(pair, `crm resource ${line}`, 'node1'));
+        expect(running(pair)).toEqual(expected);
+      }),
+    );
+
+    it.each(['crm node standby node1', 'crm node attribute node1 set standby on', 'crm_standby -N node1 -v on'])(
+      '"%s" outlasts a crash test',
+      (line) =>
+        withWeb(async (pair) => {
+          await during(pair, 'cluster crash_test', () => order(pair, line));
+          expect(await configuration(pair)).toContain('standby=on');
+        }),
+    );
+
+    it('a lasting move outlasts a plain one', () =>
+      withWeb(async (pair) => {
+        pair.fail('node2', 'web', 'start');
+        await during(pair, 'resource move web node2', () => order(pair, 'crm_resource -M -r web -N node2'));
+        expect(await configuration(pair)).toContain('cli-prefer-web');
+      }));
+  });
+});
+
+describe('a restart that has died while no disk can be written', { timeout: 120_000 }, () => {
+  it.each(nodeNames)('on %s ends, and the revert is stored later without another stop', (node) =>
+    withWeb(async (pair) => {
+      loseLastCommit();
+      await crm(pair, node, ['resource', 'restart', 'web']);
+      for (const name of nodeNames) pair.machines[name].isDiskFull = true;
+      await pair.pass(18_000);
+      expect(running(pair)).toEqual(['web']);
+      expect((await shell(pair, 'resource stop web')).code).not.toBe(0);
+      for (const name of nodeNames) pair.machines[name].isDiskFull = false;
+      await order(pair, 'crm configure property batch-limit=7');
+      expect(await pair.within(7000, () => running(pair).length === 0, 10)).toBe(false);
+      expect(pair.log).toContain('has reverted its temporary change');
+    }),
+  );
+
+  it('ends on a survivor that has stored none of the last versions', () =>
+    withWeb(async (pair) => {
+      pair.machines.node2.isDiskFull = true;
+      await shell(pair, 'configure property batch-limit=7');
+      loseLastCommit();
+      await shell(pair, 'resource restart web');
+      await shell(pair, 'configure property batch-limit=8');
+      expect(running(pair)).toEqual([]);
+      pair.cutPower('node1');
+      await pair.pass(8000);
+      expect(running(pair)).toEqual(['web']);
     }));
 });

@@ -1,22 +1,24 @@
 /** Two planners' stores, and the temporary changes of commands that do not finish. Only the timers are simulated. */
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
-import { success } from '../../../src/core/base/result.ts';
+import { failure, success } from '../../../src/core/base/result.ts';
 import { documentText } from '../../../src/core/cib/store/commit.ts';
 import type { TemporaryStep } from '../../../src/core/cib/store/version-file.ts';
 import { ConfigurationManager } from '../../../src/planner/configuration-manager.ts';
+import { IgnoredChanges } from '../../../src/planner/ignored-changes.ts';
 import type { PlainFiles } from '../../../src/ports/plain-files.ts';
 import { dummy } from './cluster.ts';
 
 beforeEach(() => void vi.useFakeTimers());
-afterEach(() => void vi.useRealTimers());
+afterEach(() => void vi.useRealTimers().restoreAllMocks());
 
 const pass = (seconds: number) => vi.advanceTimersByTimeAsync(seconds * 1000);
 
-function memoryFiles(): PlainFiles {
+function memoryFiles(isFull: () => boolean): PlainFiles {
   const files = new Map<string, Uint8Array>();
   return {
     read: async (name) => success(files.get(name)),
-    replace: async (name, bytes) => success(void files.set(name, bytes)),
+    replace: async (name, bytes) =>
+      isFull() ? failure('disk-full', { unchanged: true }) : success(void files.set(name, bytes)),
     remove: async (name) => success(void files.delete(name)),
     sync: async () => success(undefined),
   };
@@ -27,11 +29,16 @@ class Planner {
   peer: Planner | undefined;
   isPeerGone = false;
   readonly problems: string[] = [];
-  readonly #files = memoryFiles();
+  isDiskFull = false;
+  /** The constraints of the configuration that the daemon has got. */
+  inUse: string[] = [];
+  readonly #files = memoryFiles(() => this.isDiskFull);
 
   async start(node: string): Promise<this> {
     this.manager = new ConfigurationManager(this.#files, {
-      changed() {},
+      changed: ({ configuration }) => {
+        this.inUse = configuration.constraints.map(({ id }) => id);
+      },
       problem: ({ code }) => void this.problems.push(code),
       isPeerGone: async () => this.isPeerGone,
       send: (body) => void setTimeout(() => this.peer?.manager.fromPeer(body), 1),
@@ -51,7 +58,7 @@ class Planner {
   }
 
   /** Commits a configuration whose constraints are given as `ID=SCORE`. */
-  async commit(constraints: string[], temporaryStep?: TemporaryStep): Promise<void> {
+  async commit(constraints: string[], temporaryStep?: TemporaryStep, expected = { ok: true }): Promise<void> {
     const xml = constraints.map((one) =>
       one.replace(/(.*)=(.*)/, '<rsc_location id="$1" rsc="web" node="node1" score="$2"/>'),
     );
@@ -62,7 +69,7 @@ class Planner {
       ...(temporaryStep && { temporaryStep }),
     });
     await pass(0.1);
-    expect(await committed).toMatchObject({ ok: true });
+    expect(await committed).toMatchObject(expected);
   }
 
   get constraints(): string[] {
@@ -142,6 +149,42 @@ describe.each([
     await pass(60);
     expect(peer.constraints).toEqual(['move']);
     expect(here.problems.filter((code) => code === 'temporary-change-kept')).toHaveLength(1);
+  });
+
+  it('is ignored on full disks only once the peer does the same, and again after a restart', async () => {
+    const unknownRequest = vi.spyOn(IgnoredChanges.prototype, 'receive').mockResolvedValue();
+    for (const planner of [here, peer]) planner.isDiskFull = true;
+    await pass(30);
+    expect([here.inUse, peer.inUse]).toEqual([['move'], ['move']]);
+    unknownRequest.mockRestore();
+    await pass(6);
+    expect([here.inUse, peer.inUse]).toEqual([[], []]);
+    await link(false);
+    await peer.manager.close();
+    await peer.start(peerName);
+    await link(true);
+    await pass(6);
+    expect([here.inUse, peer.inUse]).toEqual([[], []]);
+  });
+
+  it('refuses more kept objects than a version file can list', async () => {
+    const keeps = (prefix: string) => ({ keeps: Array.from({ length: 1000 }, (_, index) => `${prefix}${index}`) });
+    await here.commit(['move=1'], keeps('first'));
+    await here.commit(['move=1'], keeps('second'), failure('temporary-change-crowded'));
+    await here.commit(['move=1'], keeps('long'.repeat(20)), failure('temporary-change-crowded'));
+  });
+
+  it('is reverted, except for kept objects, if the coordinator is too old to record it', async () => {
+    await here.commit([], { ends: ['a'] });
+    const store = here.manager.store!;
+    const { commit } = store;
+    vi.spyOn(store, 'commit').mockImplementation(({ temporaryStep: _, ...candidate }) => commit(candidate));
+    await here.commit(['ended=1'], { begins: 'b' });
+    await here.commit(['ended=1'], { ends: ['b'] });
+    await here.commit(['ended=1', 'move=1', 'kept=1'], { begins: 'c' });
+    await here.commit(['ended=1', 'move=1', 'kept=1'], { keeps: ['kept'] });
+    await pass(16);
+    expect(peer.constraints).toEqual(['ended', 'kept']);
   });
 
   it('costs no commit of the other side if it is reverted during a split', async () => {

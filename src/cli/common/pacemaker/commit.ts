@@ -3,17 +3,12 @@
  * stored on this node only or adds an unsupported option. The commit itself is made by `src/admin/cib-session.ts`.
  *
  * A `tree` is the CIB as it was read, with an XML tree that the command may edit. The `kind` of a change decides which
- * version number rises: `epoch` for `configuration`, and `num_updates` for `status`.
+ * version number rises: `epoch` for `configuration`, and `num_updates` for `status`. `keeps` lists the objects whose
+ * state the command sets, which the end of a restart, move or crash test must not revert.
  */
-import {
-  type ChangeKind,
-  commitCib,
-  commitTree,
-  isUnchanged,
-  type OpenTree,
-  temporaryValueWarning,
-} from '../../../admin/cib-session.ts';
+import { type ChangeKind, commitCib, commitTree, isUnchanged, type OpenTree } from '../../../admin/cib-session.ts';
 import { unsupportedOptionWarnings } from '../../../admin/option-warnings.ts';
+import { keeping } from '../../../admin/temporary-change.ts';
 import type { CibCommitted } from '../../../client/cib-source.ts';
 import { wasInterrupted } from '../../../client/interruption.ts';
 import type { Result } from '../../../core/base/result.ts';
@@ -27,10 +22,16 @@ export async function commitEditedTree(
   call: Call,
   tree: OpenTree,
   kind: ChangeKind = 'configuration',
+  keeps: readonly string[] = [],
 ): Promise<number> {
   if (await wasInterrupted(call.terminal.interrupted))
     return call.failWithProblem({ code: 'commit-interrupted', fields: {} });
-  return reportCommit(call, await commitTree(tree, { tool: call.name, kind }), cibToTree(tree.cib), tree.root);
+  return reportCommit(
+    call,
+    await commitTree(tree, { tool: call.name, kind, ...keeping(tree, keeps) }),
+    cibToTree(tree.cib),
+    tree.root,
+  );
 }
 
 /** Commits the result of an operation on `tree.cib`, unless nothing has changed, and returns the exit code. */
@@ -39,16 +40,13 @@ export async function commitEditedCib(
   tree: OpenTree,
   after: Cib,
   kind: ChangeKind = 'configuration',
+  keeps: readonly string[] = [],
 ): Promise<number> {
-  if (isUnchanged(tree.cib, after)) {
-    // Agents keep setting attributes to the same values, and their logs must not fill with this.
-    if (tree.hasTemporaryChange && call.name === 'crm_resource')
-      call.terminal.error(`${call.name}: warning: ${temporaryValueWarning}\n`);
-    return exitCodes.ok;
-  }
+  const options = keeping(tree, keeps);
+  if (isUnchanged(tree.cib, after) && options === undefined) return exitCodes.ok;
   if (await wasInterrupted(call.terminal.interrupted))
     return call.failWithProblem({ code: 'commit-interrupted', fields: {} });
-  const committed = await commitCib(tree.source, tree, after, { tool: call.name, kind });
+  const committed = await commitCib(tree.source, tree, after, { tool: call.name, kind, ...options });
   return reportCommit(call, committed, tree.root, cibToTree(after));
 }
 

@@ -252,12 +252,12 @@ export class ShellContext {
 export function commitShellEdit(
   context: ShellContext,
   before: CibSnapshot,
-  edit: (cib: Cib) => Cib,
+  edit: (cib: Cib, reading: CibReading) => Cib,
   tool: string,
   options?: CommitOptions,
 ): Promise<Result<CommitOutcome>> {
   const commit = (snapshot: CibSnapshot, after: Cib) => context.commit(snapshot, after, tool, options);
-  return commitEdit({ read: () => context.read(), commit }, before, (cib) => success(edit(cib)));
+  return commitEdit({ read: () => context.read(), commit }, before, (cib, reading) => success(edit(cib, reading)));
 }
 
 export const shadowPath = ({ directories, terminal }: SystemAccess, name: string): string =>

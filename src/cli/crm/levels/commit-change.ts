@@ -6,9 +6,10 @@
  * is the commit to wait for, or `{}` if nothing was committed.
  */
 
-import { type CibSnapshot, isUnchanged, temporaryValueWarning } from '../../../admin/cib-session.ts';
+import { type CibSnapshot, isUnchanged } from '../../../admin/cib-session.ts';
 import { CommitRetries } from '../../../admin/commit-retries.ts';
 import { unsupportedOptionWarnings } from '../../../admin/option-warnings.ts';
+import { keeping } from '../../../admin/temporary-change.ts';
 import type { CibSource } from '../../../client/cib-source.ts';
 import type { Result } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
@@ -38,6 +39,8 @@ export interface Outcome {
 
 export interface CibChange extends Outcome {
   readonly cib: Cib;
+  /** The objects whose state the command sets, which the end of a restart, move or crash test must not revert. */
+  readonly keeps?: readonly string[];
   readonly warnings?: readonly string[];
   /** What a dry run adds to the changes of the configuration, as lines of text. */
   readonly dryRunNote?: string;
@@ -56,14 +59,16 @@ function attemptChange(call: Call, edit: (cib: Cib) => Result<CibChange>, retrie
   return withSnapshot(call, async (snapshot, source) => {
     const change = edit(snapshot.cib);
     if (!change.ok) return call.refuse(change.problem);
-    const { cib, message, data = {}, warnings = [], dryRunNote = '' } = change.value;
-    const committed = isUnchanged(snapshot.cib, cib) ? undefined : await context.commit(snapshot, cib, request);
+    const { cib, message, data = {}, warnings = [], dryRunNote = '', keeps = [] } = change.value;
+    const isSame = isUnchanged(snapshot.cib, cib);
+    const options = context.options.dryRun ? undefined : keeping(snapshot, keeps);
+    const committed =
+      isSame && options === undefined ? undefined : await context.commit(snapshot, cib, request, options);
     if (committed?.ok === false && (await retries.shouldRepeat(committed.problem)))
       return attemptChange(call, edit, retries);
     for (const warning of warnings) printWarning(context, warning);
     const { dryRun } = context.options;
     if (committed === undefined) {
-      if (snapshot.hasTemporaryChange) printWarning(context, temporaryValueWarning);
       const text = dryRun ? 'Nothing would change: the configuration already says so.\n' : message;
       return answerAfterWaiting(call, {}, { ...data, changed: false }, text);
     }

@@ -13,7 +13,7 @@ import { requireNode } from '../../../admin/nodes.ts';
 import { actionText, previewCluster } from '../../../admin/preview/preview.ts';
 import { locationsOf } from '../../../admin/resource-locations.ts';
 import { temporaryChange } from '../../../admin/temporary-change.ts';
-import type { CibSource } from '../../../client/cib-source.ts';
+import type { CibReading, CibSource } from '../../../client/cib-source.ts';
 import { ask } from '../../../client/connection.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -117,17 +117,22 @@ function busyNode(cib: Cib, localNode: string): string {
 
 /** Puts the node in standby and back. Standby is ended even if the wait fails or is interrupted. */
 async function standbyAndBack(call: Call, source: CibSource, node: string): Promise<number> {
-  const { begin, end, stopRenewing } = temporaryChange(source);
+  const { begin, end, noteBegun, isOverruled, stopRenewing } = temporaryChange(source);
   let former: string | undefined;
   const left = await changeStandby(call, node, begin, (value) => {
     former = value;
     return 'on';
   });
+  noteBegun(await source.read());
   const emptied = left === exitCodes.ok ? await waitUntilSettled(call) : left;
   // A value that another client has set meanwhile stays.
-  const back = await changeStandby(call, node, { ...end, ignoresInterruption: true }, (value) =>
-    value === 'on' ? former : value,
-  );
+  let isLeft = false;
+  const back = await changeStandby(call, node, { ...end, ignoresInterruption: true }, (value, reading, nodeId) => {
+    isLeft = value === 'on' && isOverruled(reading, nodeId);
+    return value === 'on' && !isLeft ? former : value;
+  });
+  if (isLeft)
+    printWarning(call.context, `${node} stays in standby, because another command has ordered that meanwhile.`);
   await stopRenewing();
   const settled = back === exitCodes.ok ? await waitUntilSettled(call) : back;
   return emptied === exitCodes.ok ? settled : emptied;
@@ -138,7 +143,7 @@ async function changeStandby(
   { context, request, refuse }: Call,
   name: string,
   options: CommitOptions,
-  change: (value: string | undefined) => string | undefined,
+  change: (value: string | undefined, reading: CibReading, nodeId: string) => string | undefined,
 ): Promise<number> {
   const snapshot = await context.read();
   if (!snapshot.ok) return refuse(snapshot.problem);
@@ -146,8 +151,12 @@ async function changeStandby(
   const node = requireNode(cib, name);
   if (!node.ok) return refuse(node.problem);
   // `nodes` selects the permanent node attributes, as opposed to those in the status section. `undefined` removes one.
-  const edit = (current: Cib): Cib => {
-    const value = change(readAttribute(current, { scope: 'nodes', nodeId: node.value.id }, 'standby'));
+  const edit = (current: Cib, reading: CibReading): Cib => {
+    const value = change(
+      readAttribute(current, { scope: 'nodes', nodeId: node.value.id }, 'standby'),
+      reading,
+      node.value.id,
+    );
     return withAttributeChanges(current, attributeChanges([node.value], 'nodes', 'standby', value));
   };
   // The test reverts this commit itself, so it is not recorded for `crm undo`.

@@ -31,6 +31,7 @@ import { previewCluster } from '../../../admin/preview/preview.ts';
 import { locationsIn, movableRoleOf } from '../../../admin/resource-locations.ts';
 import { noSuchObject, resourcesNamed } from '../../../admin/resources.ts';
 import { type TemporaryCommits, temporaryChange } from '../../../admin/temporary-change.ts';
+import type { CibReading } from '../../../client/cib-source.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -128,7 +129,13 @@ function move(call: Call): Promise<number> {
     const message = `${resource} is kept on ${node} ${given.value.durationText} (constraint ${moveConstraintId(resource)}).\n`;
     const dryRunNote = source.isLive && !keepsConstraint ? temporaryConstraintNote : '';
     return commitChange(call, (cib) =>
-      success({ cib: moveResource(cib, request.value), message, dryRunNote, data: { resource, node } }),
+      success({
+        cib: moveResource(cib, request.value),
+        message,
+        dryRunNote,
+        data: { resource, node },
+        keeps: [moveConstraintId(resource)],
+      }),
     );
   });
 }
@@ -176,18 +183,24 @@ async function moveOnce(
   const committed = await beginMove(call, before, request, change);
   if (!committed.ok) return call.refuse(committed.problem);
   printWarning(context, committed.value.notice);
+  change.noteBegun(await context.read());
   // The constraint is also removed if the wait fails or is interrupted.
   // `isHeldUp` means that the peer lacks the commit. Nothing moves until it has it, so there is nothing to wait for.
   const waitCode = committed.value.isHeldUp === true ? exitCodes.ok : await waitUntilSettled(call);
   return withSnapshot(call, async (current) => {
-    const withoutConstraint = (cib: Cib): Cib => withoutMove(cib, request);
+    const constraint = moveConstraintId(resource);
+    let isLeft = false;
+    const withoutConstraint = (cib: Cib, reading: CibReading): Cib => {
+      const without = withoutMove(cib, request);
+      isLeft = without !== cib && change.isOverruled(reading, constraint);
+      return isLeft ? cib : without;
+    };
     const ending = { ...change.end, ignoresInterruption: true };
     const hasArrived = movableRoleOf(current.cib, resource).nodes.includes(node);
     const arrival = `${resource} ${role === 'Promoted' ? 'is promoted' : 'runs'} on ${node}`;
-    if (hasArrived && !wouldRunOn(withoutConstraint(current.cib), resource, node)) {
+    if (hasArrived && !wouldRunOn(withoutMove(current.cib, request), resource, node)) {
       const kept = await commitShellEdit(context, current, (cib) => cib, call.request, { ...ending, undo: 'skip' });
       if (!kept.ok) return call.refuse(kept.problem);
-      const constraint = moveConstraintId(resource);
       const text = `${arrival}, but would move back at once. So the constraint ${constraint} stays until "crm resource clear ${resource}".\n`;
       return call.answer({ resource, node, constraint }, text);
     }
@@ -196,6 +209,11 @@ async function moveOnce(
       undo: 'merge',
     });
     if (!cleared.ok) return call.refuse(cleared.problem);
+    if (hasArrived && isLeft)
+      return call.answer(
+        { resource, node, constraint },
+        `${arrival} now. The constraint ${constraint} stays, because another command has set it too.\n`,
+      );
     if (hasArrived) return call.answer({ resource, node }, `${arrival} now. No constraint was left behind.\n`);
     return waitCode === exitCodes.ok ? call.refuse({ code: 'crm-did-not-move', fields: { resource, node } }) : waitCode;
   });

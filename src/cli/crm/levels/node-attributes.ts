@@ -12,6 +12,7 @@ import {
   withAttributeChanges,
 } from '../../../admin/attributes.ts';
 import { requireNode } from '../../../admin/nodes.ts';
+import { keptByAttribute } from '../../../admin/temporary-change.ts';
 import { success } from '../../../core/base/result.ts';
 import type { PairLocation } from '../../../core/cib/nvpairs.ts';
 import type { Call, Command } from '../context/command.ts';
@@ -73,7 +74,9 @@ function runAttributeCommand(call: Call, kind: AttributeKind): Promise<number> {
     const checked = checkAttributeValue(change);
     if (!checked.ok && !call.context.options.force) return call.refuse(checked.problem);
     if (location.scope !== 'status' || !source.isLive)
-      return commitChange(call, (current) => success({ cib: withAttributeChanges(current, [change]), message: '' }));
+      return commitChange(call, (current) =>
+        success({ cib: withAttributeChanges(current, [change]), message: '', keeps: keptByAttribute(change) }),
+      );
     return requestFromDaemon(call, {
       intent: `${verb} the transient attribute ${name} of ${uname}`,
       send: (runDir) => setTransientAttribute(runDir, uname, name, value),

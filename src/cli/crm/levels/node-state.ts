@@ -19,6 +19,7 @@ import {
 } from '../../../admin/attributes.ts';
 import { type CibNode, findNode, pairNodesOf, requireNode } from '../../../admin/nodes.ts';
 import { previewCluster } from '../../../admin/preview/preview.ts';
+import { keptByAttribute } from '../../../admin/temporary-change.ts';
 import { type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
@@ -128,7 +129,13 @@ function standby(call: Call): number | Promise<number> {
     const dryRunNote = stopsAll ? `Nothing would run anywhere: ${reason}.\n` : obstacles;
     if (!isTransient) {
       return commitChange(call, (current) =>
-        success({ cib: withAttributeChanges(current, changes), message, dryRunNote, data }),
+        success({
+          cib: withAttributeChanges(current, changes),
+          message,
+          dryRunNote,
+          data,
+          keeps: changes.flatMap(keptByAttribute),
+        }),
       );
     }
     if (!source.isLive) return refuseWithoutCluster(call, source);

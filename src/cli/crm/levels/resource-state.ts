@@ -7,7 +7,13 @@
  * `data` holds the fields of the JSON output.
  */
 import { isPromotable } from '../../../admin/resource-locations.ts';
-import { setMaintenance, setManaged, setMetaOnResources, stillUnmanaged } from '../../../admin/resource-options.ts';
+import {
+  setMaintenance,
+  setManaged,
+  setMetaOnResources,
+  stillUnmanaged,
+  withMembers,
+} from '../../../admin/resource-options.ts';
 import { expandTags } from '../../../admin/resources.ts';
 import { failure, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
@@ -39,7 +45,7 @@ export function setTargetRole(call: Call, role: Role): Promise<number> {
     // `obstacleText` runs the scheduler on the new CIB. The text is empty if the resource would reach the role.
     const obstacles = ids.value.map((id) => obstacleText(changed.value, id, role));
     const message = `${words.join(', ')} ${roleMessages[role]}.\n${obstacles.join('')}`;
-    return success({ cib: changed.value, message, data: { resources: words } });
+    return success({ cib: changed.value, message, data: { resources: words }, keeps: withMembers(cib, ids.value) });
   });
 }
 

@@ -19,6 +19,7 @@ import {
   setOption,
 } from '../../../admin/resource-options.ts';
 import { findDefinition, noSuchObject, primitivesWithin } from '../../../admin/resources.ts';
+import { keptByOption } from '../../../admin/temporary-change.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
@@ -43,7 +44,12 @@ export function resourceValueCommand(keyword: string, kind: OptionKind, summary:
         if (!changed.ok) return changed;
         // These warn of an unknown meta attribute, and of members whose own value overrides the new one.
         const warnings = value === undefined ? [] : metaAttributeWarnings(cib, address, value);
-        return success({ cib: changed.value.cib, message: '', warnings: [...changed.value.warnings, ...warnings] });
+        return success({
+          cib: changed.value.cib,
+          message: '',
+          warnings: [...changed.value.warnings, ...warnings],
+          keeps: keptByOption(address),
+        });
       });
     },
   };

@@ -8,6 +8,7 @@ import { applyAttributeChange, checkAttributeValue, setTransientAttribute } from
 import { type OpenTree, readTree } from '../../../admin/cib-session.ts';
 import { type CibNode, findNode } from '../../../admin/nodes.ts';
 import { unknownOptionWarning } from '../../../admin/option-warnings.ts';
+import { keeping, keptByAttribute } from '../../../admin/temporary-change.ts';
 import type { Pattern } from '../../../core/base/posix-pattern.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { type PairLocation, pairsIn, type Scope } from '../../../core/cib/nvpairs.ts';
@@ -178,10 +179,11 @@ async function change(call: Call, request: AttributeRequest, { tree, location, n
 
   // `applyAttributeChange` edits the tree in place, and returns whether that changed anything.
   const applied = changes.filter((attributeChange) => applyAttributeChange(tree.root, attributeChange));
+  const keeps = changes.flatMap(keptByAttribute);
   // Agents set the same value in every monitor. That must not create a new version of the configuration each time.
-  if (applied.length === 0 && tree.source.isLive) return exitCodes.ok;
-  // The last argument selects the version number to raise: `num_updates` for the status, and otherwise `epoch`.
-  const code = await commitEditedTree(call, tree, scope === 'status' ? 'status' : 'configuration');
+  if (applied.length === 0 && tree.source.isLive && keeping(tree, keeps) === undefined) return exitCodes.ok;
+  // The third argument selects the version number to raise: `num_updates` for the status, and otherwise `epoch`.
+  const code = await commitEditedTree(call, tree, scope === 'status' ? 'status' : 'configuration', keeps);
   if (code === exitCodes.ok && value === undefined && !call.options.has('quiet')) {
     const noun = isNodeScope(scope) ? 'attribute' : 'option';
     for (const pair of pairs) call.print(`Deleted ${scope} ${noun}: id=${pair['id']} name=${pair['name']}`);

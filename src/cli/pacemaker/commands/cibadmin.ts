@@ -13,7 +13,9 @@ import {
   type OpenTree,
   readTree,
   toMutableTree,
+  walk,
 } from '../../../admin/cib-session.ts';
+import { keptByElements } from '../../../admin/temporary-change.ts';
 import { type Problem, type Result, success } from '../../../core/base/result.ts';
 import { canonicalText } from '../../../core/cib/digest.ts';
 import { emptyCib } from '../../../core/cib/empty.ts';
@@ -285,7 +287,18 @@ async function change(call: Call, tree: OpenTree): Promise<number> {
     if (refusal !== undefined) return refuse(call, refusal, element);
   }
   if (isOlder(root, tree.cib, ['admin_epoch', 'epoch'])) return failed(call, exitCodes.old);
-  return commitValidTree(call, tree);
+  return commitValidTree(call, tree, input.value && tree.temporary && keptByInput(call, root, input.value));
+}
+
+/** A replaced resource or section is usually an edited copy, which repeats temporary values without meaning them. */
+function keptByInput({ options }: Call, root: MutableElement, input: RawElement): string[] {
+  const isCopy = options.has('replace') && !['nvpair', 'rsc_location'].includes(input.name);
+  if (isCopy || !options.has('modify', 'replace')) return [];
+  const xpath = options.get('xpath');
+  const matches = xpath === undefined ? undefined : findByXpath(root, xpath);
+  const written = [...walk(toMutableTree(input)), ...(matches?.ok ? matches.value : [])];
+  const ids = new Set(written.map(({ at }) => at.attributes['id']));
+  return keptByElements(root, ({ attributes }) => ids.has(attributes['id']));
 }
 
 async function upgrade(call: Call, tree: OpenTree): Promise<number> {
@@ -326,7 +339,7 @@ function refuseInvalid(call: Call, reasons: readonly Problem[]): number {
 }
 
 /** Commits a tree that was edited in place, unless it is invalid. Returns the exit code. */
-export async function commitValidTree(call: Call, tree: OpenTree): Promise<number> {
+export async function commitValidTree(call: Call, tree: OpenTree, keeps?: readonly string[]): Promise<number> {
   const parsed = parseCib(writeXml(tree.root));
   if (!parsed.ok) return refuseInvalid(call, [parsed.problem]);
   // The reasons get no line numbers, because the user has never seen the edited text.
@@ -334,7 +347,7 @@ export async function commitValidTree(call: Call, tree: OpenTree): Promise<numbe
   const schema = tree.root.attributes['validate-with'] ?? '';
   if (schema !== tree.cib.attributes['validate-with'] && isUnknownSchema(schema)) return refuseInvalid(call, []);
   if (tree.source.isLive) {
-    const code = await commitEditedTree(call, tree);
+    const code = await commitEditedTree(call, tree, 'configuration', keeps);
     return code === exitCodes.ok ? waitForPromotionBan(call, tree) : code;
   }
   if (call.options.has('bump') || tree.source.isStored) return commitEditedTree(call, tree);

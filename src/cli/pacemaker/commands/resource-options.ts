@@ -24,6 +24,7 @@ import {
   setOption,
 } from '../../../admin/resource-options.ts';
 import { parentsOf, withoutInstanceNumber } from '../../../admin/resources.ts';
+import { keptByOption } from '../../../admin/temporary-change.ts';
 import { type DeclaredParameter, readMetadata } from '../../../core/agent-kit/read-metadata.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
@@ -121,7 +122,7 @@ export async function runSetParameter(call: Call, cluster: ClusterView, id: stri
       call.warn(`${other.owner} has its own ${name}=${former}, which is changed as well`);
   }
   for (const warning of metaAttributeWarnings(changed, addresses[0]!, value)) call.warn(warning);
-  const code = await commitEditedCib(call, cluster.tree, changed);
+  const code = await commitEditedCib(call, cluster.tree, changed, 'configuration', addresses.flatMap(keptByOption));
   if (code !== exitCodes.ok || call.options.has('quiet')) return code;
   for (const each of addresses) {
     const [stored] = findOption(changed, each);
@@ -187,7 +188,7 @@ export async function runDeleteParameter(call: Call, cluster: ClusterView, id: s
       call,
       `The agent of ${address.owner} requires the parameter "${name}". Nothing was changed. To delete it anyway, add --force.`,
     );
-  const code = await commitEditedCib(call, cluster.tree, changed);
+  const code = await commitEditedCib(call, cluster.tree, changed, 'configuration', addresses.flatMap(keptByOption));
   if (code === exitCodes.ok && !call.options.has('quiet'))
     for (const each of addresses)
       for (const { pair } of findOption(cib, each))

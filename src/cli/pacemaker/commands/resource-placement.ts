@@ -47,7 +47,7 @@ export async function runMove(call: Call, cluster: ClusterView, resource: string
   const ban =
     call.options.has('force') && formerNode !== undefined ? { ...request.value, node: formerNode } : undefined;
   const changed = ban === undefined ? moved : banResource(moved, ban);
-  const code = await commitEditedCib(call, cluster.tree, changed);
+  const code = await commitEditedCib(call, cluster.tree, changed, 'configuration', [moveConstraintId(resource)]);
   if (code !== exitCodes.ok) return code;
   // `isLive` means that the CIB comes from the running cluster, and not from a file.
   if (cluster.tree.source.isLive && !wouldBeActiveOn(changed, resource, node))

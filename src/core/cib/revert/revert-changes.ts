@@ -13,6 +13,8 @@ import { conflictAt, mergeTrees } from './merge-trees.ts';
 export interface CibChange {
   readonly before: Cib;
   readonly after: Cib;
+  /** The IDs of location constraints that stay, and of resources and nodes whose own attributes stay. */
+  readonly kept?: readonly string[];
 }
 
 /**
@@ -21,8 +23,9 @@ export interface CibChange {
  */
 export function revertChanges(current: Cib, changes: readonly CibChange[]): Result<Cib> {
   let configuration = configurationOf(current);
-  for (const { before, after } of changes.toReversed()) {
-    const merged = mergeConfigurations(configurationOf(after), configurationOf(before), configuration);
+  for (const { before, after, kept = [] } of changes.toReversed()) {
+    const side = (cib: Cib): RawElement => withoutKept(configurationOf(cib), kept);
+    const merged = mergeConfigurations(side(after), side(before), configuration);
     if (!merged.ok) return merged;
     configuration = merged.value;
   }
@@ -35,6 +38,18 @@ export function revertChanges(current: Cib, changes: readonly CibChange[]): Resu
   return added === undefined
     ? success(reverted)
     : failure('configuration-revert-conflict', { object: added.id ?? 'the configuration' });
+}
+
+/** A merge leaves alone the elements that neither side of a change has. */
+function withoutKept(element: RawElement, kept: readonly string[]): RawElement {
+  if (kept.length === 0) return element;
+  const isKept = ({ attributes }: RawElement): boolean => kept.includes(attributes['id'] ?? '');
+  const stays = (child: RawElement): boolean =>
+    child.name === 'rsc_location' ? isKept(child) : child.name.endsWith('_attributes') && isKept(element);
+  return {
+    ...element,
+    children: element.children.filter((child) => !stays(child)).map((child) => withoutKept(child, kept)),
+  };
 }
 
 /** Ignores the order of XML attributes, because the cluster stores a commit with its own order. */

@@ -39,9 +39,16 @@ import {
   send,
   waitingMax,
 } from './state.ts';
-import { isEndedBy, temporaryFields } from './temporary.ts';
+import { isAlteredBy, temporaryFields } from './temporary.ts';
 import { nextVersion, versionText } from './version.ts';
-import { type Digest, encodeVersionFile, type Sha256, sanitizeName, type VersionEntry } from './version-file.ts';
+import {
+  type Digest,
+  encodeVersionFile,
+  fitInEntry,
+  type Sha256,
+  sanitizeName,
+  type VersionEntry,
+} from './version-file.ts';
 import { beginWriteJob } from './write-job.ts';
 
 const encoder = new TextEncoder();
@@ -131,6 +138,9 @@ export function rejectionReason(state: StoreState, candidate: Candidate): Proble
   const bytes = encoder.encode(candidate.document).length;
   if (bytes > documentBytesMax) return { code: 'configuration-too-large', fields: { bytes, limit: documentBytesMax } };
   if (readRootVersion(candidate.document) === undefined) return { code: 'configuration-without-root', fields: {} };
+  const step = candidate.temporaryStep;
+  if (step !== undefined && 'keeps' in step && !fitInEntry(step.keeps))
+    return { code: 'temporary-change-crowded', fields: {} };
   const unmasked = checkNoNewMasks(candidate.document, () => decoder.decode(activeVersion(state)?.document));
   return unmasked.ok ? undefined : unmasked.problem;
 }
@@ -185,11 +195,11 @@ function versionFrom(state: StoreState, candidate: Candidate, requester: Request
 }
 
 /**
- * Returns whether the candidate equals the current version. Raising admin_epoch, or ending a pending confirmation
- * or a temporary change, counts as a change.
+ * Returns whether the candidate equals the current version. Raising admin_epoch, ending a pending confirmation,
+ * or altering the record of a temporary change counts as a change.
  */
 function changesNothing({ document, resolvesUnconfirmed, temporaryStep }: Candidate, current: LoadedVersion): boolean {
-  if (current.entry.temporary?.some((change) => isEndedBy(temporaryStep, change))) return false;
+  if (current.entry.temporary?.some((change) => isAlteredBy(temporaryStep, change))) return false;
   if (resolvesUnconfirmed === true && (current.entry.unconfirmed ?? failedRollbackOf(current.entry)) !== undefined)
     return false;
   if (readRootVersion(document)!.adminEpoch > current.entry.version.adminEpoch) return false;

@@ -5,6 +5,7 @@
 import { failure, type Result, success } from '../../base/result.ts';
 import {
   type Digest,
+  fitInEntry,
   type TemporaryChange,
   type TemporaryStep,
   temporaryChangesMax,
@@ -18,19 +19,31 @@ type TemporaryFields = Pick<VersionEntry, 'temporary'>;
 
 /** Returns the record for a new version. `digestOf` is called only if it begins a temporary change. */
 export function temporaryFields(
-  parent: VersionEntry | undefined,
+  parent: Pick<VersionEntry, 'digest' | 'temporary'> | undefined,
   step: TemporaryStep | undefined,
   node: string,
   digestOf: () => Digest,
 ): Result<TemporaryFields> {
-  const open = (parent?.temporary ?? []).filter((change) => !isEndedBy(step, change));
+  const open = (parent?.temporary ?? [])
+    .filter((change) => !isEndedBy(step, change))
+    .map((change) => withKept(step, change));
+  if (!fitInEntry(open.flatMap(({ kept = [] }) => kept))) return failure('temporary-change-crowded');
   if (parent !== undefined && step !== undefined && 'begins' in step)
     open.push({ id: step.begins, node, from: parent.digest, to: digestOf() });
   if (open.length > temporaryChangesMax) return failure('configuration-busy', { waiting: temporaryChangesMax });
   return success(open.length === 0 ? {} : { temporary: open });
 }
 
-export const isEndedBy = (step: TemporaryStep | undefined, { id }: TemporaryChange): boolean =>
+function withKept(step: TemporaryStep | undefined, change: TemporaryChange): TemporaryChange {
+  const { kept = [] } = change;
+  const added = step !== undefined && 'keeps' in step ? step.keeps.filter((id) => !kept.includes(id)) : [];
+  return added.length === 0 ? change : { ...change, kept: [...kept, ...new Set(added)] };
+}
+
+export const isAlteredBy = (step: TemporaryStep | undefined, change: TemporaryChange): boolean =>
+  isEndedBy(step, change) || withKept(step, change) !== change;
+
+const isEndedBy = (step: TemporaryStep | undefined, { id }: TemporaryChange): boolean =>
   step !== undefined && 'ends' in step && step.ends.includes(id);
 
 /** Returns the other versions that a node needs in order to revert the temporary changes in this one. */

@@ -77,13 +77,18 @@ export interface TemporaryChange extends UnconfirmedChange {
   readonly id: string;
   /** The node on which the command runs. */
   readonly node: string;
+  /** The IDs of the resources, nodes and constraints whose state another command has set since. They are not reverted. */
+  readonly kept?: readonly string[];
 }
 
 /** The ring of 64 files must have room for two versions of each, besides those of the unconfirmed changes. */
 export const temporaryChangesMax = 16;
 
-/** Whether a commit begins a temporary change or ends some. */
-export type TemporaryStep = { readonly begins: string } | { readonly ends: readonly string[] };
+/** Whether a commit begins a temporary change, ends some, or exempts objects from the revert of all open ones. */
+export type TemporaryStep =
+  | { readonly begins: string }
+  | { readonly ends: readonly string[] }
+  | { readonly keeps: readonly string[] };
 
 export interface VersionEntry {
   readonly version: Version;
@@ -270,15 +275,28 @@ function entryFromJson(json: string): VersionEntry | undefined {
 function areTemporaryChanges(value: unknown): value is readonly TemporaryChange[] {
   if (!Array.isArray(value) || value.length > temporaryChangesMax) return false;
   return value.every(
-    (change) => isDigest(change?.from) && isDigest(change.to) && isId(change.id) && isShort(change.node),
+    (change) =>
+      isDigest(change?.from) &&
+      isDigest(change.to) &&
+      isId(change.id) &&
+      isShort(change.node) &&
+      (change.kept === undefined || areTexts(change.kept)),
   );
 }
 
 export function temporaryStepFrom(value: unknown): TemporaryStep | undefined {
-  const { begins, ends } = (value ?? {}) as UnknownObject;
+  const { begins, ends, keeps } = (value ?? {}) as UnknownObject;
   if (isId(begins)) return { begins };
+  if (areTexts(keeps)) return { keeps };
   return Array.isArray(ends) && ends.length <= temporaryChangesMax && ends.every(isId) ? { ends } : undefined;
 }
+
+const areTexts = (value: unknown): value is string[] =>
+  Array.isArray(value) && value.every((item) => typeof item === 'string');
+
+/** The IDs of kept objects may take a quarter of an entry. A character that may need an escape counts as six. */
+export const fitInEntry = (ids: readonly string[]): boolean =>
+  ids.reduce((bytes, id) => bytes + id.replace(/\W/g, '______').length + 3, 0) <= entryBytesMax / 4;
 
 const isId = (value: unknown): value is string => isShort(value) && /^[\w-]+$/.test(value);
 

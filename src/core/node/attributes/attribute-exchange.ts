@@ -112,12 +112,13 @@ export function receiveChangeRequest(state: NodeState, message: Message): void {
   const change = parseChangeRequest(textOf(message, 'wish') ?? '');
   if (!change.ok) return;
   // `delayMs` is the dampening delay, and `keepsDelay` makes it the attribute's default.
-  const { name, value, delayMs, keepsDelay, lifetimeMs, isHidden } = change.value;
+  const { name, value, delayMs, keepsDelay, lifetimeMs, endsLifetime, isHidden } = change.value;
   changeAttribute(state, {
     name,
     ...(value === undefined ? {} : { value }),
     ...(typeof delayMs === 'number' && delayMs >= 0 ? { delayMs } : {}),
     ...(typeof lifetimeMs === 'number' && lifetimeMs > 0 ? { lifetimeMs } : {}),
+    ...(endsLifetime === true ? { endsLifetime } : {}),
     ...(keepsDelay === true ? { keepsDelay } : {}),
     ...(isHidden === true ? { isHidden } : {}),
   });

@@ -46,6 +46,8 @@ export interface AttributeChange {
   readonly keepsDelay?: boolean;
   /** The former value returns after this time, unless the change is repeated. A change without a lifetime stays. */
   readonly lifetimeMs?: number;
+  /** The change applies only if the present value still has a lifetime. */
+  readonly endsLifetime?: boolean;
   /** Makes the attribute private: it is returned only when queried by name. */
   readonly isHidden?: boolean;
 }

@@ -34,6 +34,7 @@ export function setDampenedAttribute(state: NodeState, name: string, value: stri
 export function changeAttribute(state: NodeState, change: AttributeChange): Result<void> {
   const { own, pending, hidden, delaysUs } = state.attributes;
   const { name } = change;
+  if (change.endsLifetime === true && !pending.has(name)) return success(undefined);
   const known = latestOwn(state, name);
   // A change without a value is a deletion. `applyIncrement` computes values such as `value++` from the latest one.
   const value = change.value === undefined ? undefined : applyIncrement(name, change.value, known);

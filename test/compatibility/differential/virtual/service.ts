@@ -5,7 +5,7 @@
 
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { type Result, success } from '../../../../src/core/base/result.ts';
+import { failure, type Result, success } from '../../../../src/core/base/result.ts';
 import type { DatagramLink } from '../../../../src/core/config/configuration.ts';
 import { type WatchdogView, watchdogTimeoutSeconds } from '../../../../src/core/config/runtime/watchdog.ts';
 import { tuningFor } from '../../../../src/core/config/tuning.ts';
@@ -69,6 +69,8 @@ export interface Machine extends HostSurroundings {
   /** The state directory. */
   readonly files: Map<string, Uint8Array>;
   generation: number;
+  /** No version of the CIB can be stored. */
+  isDiskFull?: boolean;
   /** If it is set before the start, the service keeps an event history in this directory. */
   journalDirectory?: string;
   writeLog(line: string): void;
@@ -115,7 +117,8 @@ export class Service {
     return {
       read: (name: string) => later(() => files.get(join(folder, name))),
       write,
-      replace: write,
+      replace: async (file, bytes) =>
+        this.#machine.isDiskFull ? failure('disk-full', { file, unchanged: true }) : write(file, bytes),
       remove: (name) => later(() => void files.delete(join(folder, name))),
       sync: () => later(() => undefined),
     };

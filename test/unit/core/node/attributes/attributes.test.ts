@@ -187,6 +187,12 @@ describe('an attribute with a lifetime', () => {
     expect(standbyOf(node.pass(1))).toBe('off');
   });
 
+  it('is ended early only if no other client has set it for good', () => {
+    const end = { verb: 'attribute', name: 'standby', endsLifetime: true } as const;
+    expect(standbyOf(LoneNode.settled().command(temporary).command(end))).toBeUndefined();
+    expect(standbyOf(LoneNode.settled().command(temporary).command(lasting).command(end))).toBe('on');
+  });
+
   it('stays if another client has set the same value for good', () => {
     expect(standbyOf(LoneNode.settled().command(temporary).command(lasting).command(temporary).pass(200))).toBe('on');
   });
