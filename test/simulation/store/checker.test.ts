@@ -1,4 +1,4 @@
-/** The checker's own verdict on a settlement, on hand-made disks. */
+/** The checker's own verdict on a settlement, on prepared disks. */
 import { describe, expect, it } from 'vitest';
 import type { StoreEffect } from '../../../src/core/cib/store/state.ts';
 import { StoreChecker } from './checker.ts';
@@ -28,7 +28,7 @@ function settlement(epoch: number, { entry: winner }: File, { entry: lost }: Fil
 
 function nodeWith(name: string, current: File, others: readonly File[]): StoreNode {
   const versions = () => new Map([current, ...others].map((each) => [each.entry.digest, each]));
-  return { name, state: { job: {}, current }, versions } as unknown as StoreNode;
+  return { name, state: { job: {}, current }, versions, file() {} } as unknown as StoreNode;
 }
 
 describe.each([

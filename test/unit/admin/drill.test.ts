@@ -1,10 +1,10 @@
 /** Tests the plan, the rounds and the measurements of `pairbeat drill`, on a cluster model that the tests change. */
 import { createServer } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, vi } from 'vitest';
 import { type Probe, tcpProbe, watchAddresses } from '../../../src/admin/drill/address-watch.ts';
 import { ClusterWatch } from '../../../src/admin/drill/cluster-watch.ts';
-import { crmSwitchover } from '../../../src/admin/drill/crm-switchover.ts';
+import { type CrmAccess, crmSwitchover } from '../../../src/admin/drill/crm-switchover.ts';
 import { planDrill, type Round } from '../../../src/admin/drill/plan.ts';
 import { type DrillParts, runDrill } from '../../../src/admin/drill/run-drill.ts';
 import { recordOf } from '../../../src/cli/pairbeat/drill/drill-text.ts';
@@ -199,6 +199,23 @@ describe('the way back in crm mode', () => {
   ])('is not needed if somebody else, such as a second drill, has just put %s in standby', async (node, cib) => {
     const left = failure('drill-foreign-standby', { node });
     expect(await goAndReturn([], true, cib)).toMatchObject({ left, back: { ok: true }, standbys: [], commits: [] });
+  });
+
+  it("ends with the reason if a standby outlasts the drill's own", async ({ onTestFinished }) => {
+    let nowMs = 0;
+    const clock = vi.spyOn(performance, 'now').mockImplementation(() => nowMs);
+    onTestFinished(() => clock.mockRestore());
+    const before = model(resource('web', ['b']));
+    const nodes = before.nodes.map((node) => ({ ...node, standby: node.name === 'a' }));
+    const watch = new ClusterWatch(async () => {
+      setImmediate(() => {
+        nowMs += 4000;
+      });
+      return success({ ...before, nodes });
+    }, 60_000);
+    const back = await crmSwitchover({} as CrmAccess, { round, before, watch }).comeBack();
+    watch.close();
+    expect(back).toEqual(failure('drill-foreign-standby', { node: 'a' }));
   });
 
   it('keeps the value that somebody else has given the standby meanwhile', async () => {
