@@ -55,6 +55,11 @@ export const reconfigurationMessages = {
     advice:
       'Check that the nodes are in contact ("pairbeat status"), or hand the resources over first ("hb_standby all").',
   },
+  'restart-leaves-crm-mode': {
+    what: 'The daemon was not restarted: ha.cf no longer selects crm mode, and resources of that mode run on this node.',
+    meaning: 'A daemon in haresources mode could not stop them. Nothing was changed.',
+    advice: 'Run "systemctl stop heartbeat" on both nodes, and then start both. Or put "crm respawn" back into ha.cf.',
+  },
   'restart-alone-too-short': {
     what: 'The daemon was not restarted: the peer is offline, and if it came back during the restart it would start all resources after {initdeadMs} ms.',
     meaning: 'Nothing was changed. The restart might take longer than that.',

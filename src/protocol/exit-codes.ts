@@ -233,6 +233,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'witness-still-bound': 'timeout',
   'restart-busy': 'try-again',
   'restart-not-covered': 'unsafe',
+  'restart-leaves-crm-mode': 'unsafe',
   'restart-alone-too-short': 'unsafe',
   'observe-configuration-invalid': 'not-configured',
   'gmetric-missing': 'not-installed',

@@ -13,6 +13,7 @@ import { failure, type Result, success } from '../../core/base/result.ts';
 import { addsMasks } from '../../core/config/check/masked-secrets.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import { hasErrors } from '../../core/config/findings.ts';
+import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import type { Journal } from '../../io/journal/journal.ts';
 import { setNormalPriority } from '../../io/system/realtime.ts';
 import { execAgain } from '../../io/system/replace-process.ts';
@@ -112,6 +113,10 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
     const errors = loaded.findings.filter(({ severity }) => severity === 'error').length;
     if (loaded.configuration === undefined || hasErrors(loaded.findings))
       return failure('reload-refused', { who, errors });
+    // Only a daemon in crm mode can stop the resources of the CIB.
+    const leavesCrmMode = configuration.resourceManager === 'crm' && loaded.configuration.resourceManager !== 'crm';
+    if (leavesCrmMode && parts.engine.node.groups.some(({ ownership }) => isHeld(ownership)))
+      return failure('restart-leaves-crm-mode');
     if (addsMasks(configuration, loaded.configuration)) return failure('reload-masked-secret', { who });
     if (dropsWitnessTooEarly(parts.engine.node, parts.engine.lease.record, configuration, loaded.configuration))
       return failure('reload-drops-witness', { who, peer: parts.engine.node.options.peer });
