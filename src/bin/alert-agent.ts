@@ -4,7 +4,8 @@
  * earlier release, which would ignore that request and run the agent as root. The agent stays in this process group, so
  * a timeout ends both.
  */
-import { once } from 'node:events';
+import { judgeProgram } from '../io/process/program-trust.ts';
+import { launchOptions } from '../io/process/script-launch.ts';
 import { spawnAs } from '../io/process/spawn-as-user.ts';
 import { findUser } from '../io/system/users.ts';
 import { restoreVariables } from '../protocol/alert-variables.ts';
@@ -20,12 +21,17 @@ const user = await findUser(name);
 if (user === undefined)
   fail(`the agent was not run, because the user ${name} does not exist; see docs/configure/alerts.md`);
 const env = restoreVariables({ ...process.env, HOME: user.home ?? '/', USER: name, LOGNAME: name });
+const cannotRun = (reason: string): never => fail(`the agent cannot be run as ${name}: ${reason}`);
 try {
-  // `process.setuid` is not used, because some releases of Node.js have disabled it.
-  const { child } = spawnAs(user, file, [], { env, stdio: 'inherit' });
-  const [exitCode, signal] = (await once(child, 'exit')) as [number | null, string | null];
-  if (exitCode === null) fail(`the agent was ended by ${signal}`);
-  process.exitCode = exitCode;
+  const verdict = judgeProgram({ file, args: [] }, { uid: user.uid, searchPath: env['PATH'] }, (launch) => {
+    // `process.setuid` is not used, because some releases of Node.js have disabled it.
+    const { child } = spawnAs(user, launch.file, launch.args, launchOptions(launch, env, [0, 1, 2]));
+    child.on('error', ({ message }) => cannotRun(message));
+    child.on('exit', (exitCode, signal) => {
+      process.exitCode = exitCode ?? fail(`the agent was ended by ${signal}`);
+    });
+  });
+  if (verdict.kind !== 'approved') cannotRun(verdict.reason);
 } catch (error) {
-  fail(`the agent cannot be run as ${name}: ${(error as Error).message}`);
+  cannotRun((error as Error).message);
 }

@@ -31,6 +31,11 @@ export const agentMessages: MessageTable = {
     meaning: 'A user who can change that file could become root through it.',
     advice: 'Run "chown root:root {hook}" and "chmod 755 {hook}", then "heartbeat -r".',
   },
+  'program-at-risk': {
+    what: 'Another user can influence what {file} runs: {reason}.',
+    meaning: 'The program still runs, and that user could gain its rights.',
+    advice: 'Move its files to a directory that only root can change, or run it as that user.',
+  },
   'address-conflict': {
     what: '{ip} on {nic} is used by two machines: {hardware} answers for it too.',
     meaning: 'Clients reach either machine at random.',

@@ -103,6 +103,8 @@ export interface HookCall {
   readonly isQuiet?: true;
   /** After this time the next hook of the queue starts, while this one continues. A host of an older release waits. */
   readonly holdsQueueMs?: number;
+  /** The files that no other user had an influence on when the daemon read its configuration. */
+  readonly soundFiles?: readonly string[];
 }
 
 export interface HookOutcome {
@@ -111,6 +113,8 @@ export interface HookOutcome {
   readonly how: string;
   /** The most relevant line of its output, without secrets. */
   readonly said?: string;
+  /** The host examines the program before each run. One of an older release does not. */
+  readonly isJudged?: true;
 }
 
 /** A request to run `drbdadm outdate RESOURCE` on behalf of the peer (Heartbeat's dopd). */

@@ -11,12 +11,13 @@ import type { Problem } from '../../core/base/result.ts';
 import { agentEnvironment } from '../../io/agents/agent-environment.ts';
 import type { HostSettings } from '../../io/agents/host-settings.ts';
 import { explainShebangFault } from '../../io/agents/shebang.ts';
-import { type ProcessResult, runAgentProcess } from '../../io/process/agent-process.ts';
+import type { ProcessResult } from '../../io/process/agent-process.ts';
 import { resetOutOfMemoryScore } from '../../io/process/oom-score.ts';
 import { summarizeOutput } from '../../io/process/output-summary.ts';
 import { findGroupId, findUser } from '../../io/system/users.ts';
 import type { HookCall, HookOutcome } from '../../ports/agents.ts';
 import type { LogLevel } from '../../ports/log.ts';
+import { HookStarter } from './hook-starter.ts';
 
 export interface HookRunner {
   /** Queues the hook in the queue that `call.queue` names. `ended` is also called if the hook is dropped. */
@@ -45,6 +46,7 @@ export function createHookRunner(
   /** The waiting hooks of each queue. A queue is in the map only while one of its hooks is running. */
   const queues = new Map<string, WaitingHook[]>();
 
+  const starter = new HookStarter((problem) => log('warning', problem));
   const overlapping = new Set<WaitingHook>();
 
   /** Resolves when the next hook of the queue may start. */
@@ -57,13 +59,13 @@ export function createHookRunner(
         release();
       };
       const timer = call.holdsQueueMs === undefined ? undefined : setTimeout(overlap, call.holdsQueueMs);
-      void runHook(call, settings()).then((result) => {
+      void runHook(call, settings(), starter).then((result) => {
         clearTimeout(timer);
         overlapping.delete(hook);
         const outcome = outcomeOf(call, result);
         if (call.isQuiet !== true) logOutcome(call, outcome, log);
         release();
-        ended?.(outcome);
+        ended?.({ ...outcome, isJudged: true });
       });
     });
 
@@ -95,7 +97,7 @@ export function createHookRunner(
   };
 }
 
-async function runHook(call: HookCall, settings: HostSettings): Promise<ProcessResult> {
+async function runHook(call: HookCall, settings: HostSettings, starter: HookStarter): Promise<ProcessResult> {
   const { runAs } = call;
   const found = runAs === undefined ? undefined : await findUser(runAs.user);
   const gid = runAs?.group === undefined ? found?.gid : findGroupId(runAs.group);
@@ -105,7 +107,7 @@ async function runHook(call: HookCall, settings: HostSettings): Promise<ProcessR
     return { kind: 'not-started', reason: `there is no ${missing}`, isTransient: false };
   }
   const userVariables = user && { USER: user.name, LOGNAME: user.name, HOME: user.home ?? '/' };
-  const result = await runAgentProcess({
+  const result = await starter.run(call, {
     file: call.file,
     args: call.args,
     // `hook` takes the place of the operation ID that marks an agent's processes.
@@ -114,7 +116,7 @@ async function runHook(call: HookCall, settings: HostSettings): Promise<ProcessR
     timeoutMs: call.timeoutMs,
     // The agent host may be protected from the OOM killer, and hooks must not inherit that protection.
     started: resetOutOfMemoryScore,
-  }).ended;
+  });
   if (result.kind !== 'not-started' || result.isTransient) return result;
   // The system reports "no such file" if the `#!` line names a missing interpreter or has a Windows line ending.
   return { ...result, reason: explainShebangFault(call.file) ?? result.reason };

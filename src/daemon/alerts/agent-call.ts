@@ -7,16 +7,16 @@ import { normalize } from 'node:path';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { AlertAgent, AlertingConfiguration } from '../../core/config/configuration.ts';
 import { describeAlertTarget } from '../../core/config/messages/effective-values.ts';
+import { judgeProgram } from '../../io/process/program-trust.ts';
 import { productFile } from '../../io/system/product-files.ts';
 import { findUserId } from '../../io/system/users.ts';
 import type { HookCall } from '../../ports/agents.ts';
 import { disarmVariables } from '../../protocol/alert-variables.ts';
-import { whyNotRun } from '../hooks/hook-list.ts';
 import { type AlertContext, agentVariables } from './alert-environment.ts';
 
 type AgentSettings = Pick<AlertingConfiguration, 'timeoutMs' | 'agentUsers'>;
 
-function userOf(agent: AlertAgent, { agentUsers = [] }: AgentSettings): string {
+export function alertUserOf(agent: AlertAgent, { agentUsers = [] }: AgentSettings): string {
   const setting =
     agentUsers.find(({ file }) => file !== undefined && normalize(file) === normalize(agent.file)) ??
     agentUsers.find(({ file }) => file === undefined);
@@ -26,15 +26,12 @@ function userOf(agent: AlertAgent, { agentUsers = [] }: AgentSettings): string {
 /** Problem codes: hook-failed, hook-unsafe. */
 export function agentCall(agent: AlertAgent, context: AlertContext, settings: AgentSettings): Result<HookCall> {
   const { file, timeoutMs = settings.timeoutMs } = agent;
-  const user = userOf(agent, settings);
+  const user = alertUserOf(agent, settings);
   // A daemon that is not root cannot change its user, and has no rights to give away.
   const isUnprivileged = user !== 'root' && process.geteuid?.() === 0;
-  let reason = whyNotRun(file);
-  // The user is looked up only now, because most agents belong to root.
-  if (reason !== undefined && isUnprivileged) reason = whyNotRun(file, findUserId(user));
-  // An empty reason means that the file is missing or not executable. Any other says why it is unsafe to run.
-  if (reason === '') return failure('hook-failed', { hook: file, how: 'there is no such executable' });
-  if (reason !== undefined) return failure('hook-unsafe', { hook: file, reason });
+  const verdict = judgeProgram({ file, args: [] }, { uid: isUnprivileged ? findUserId(user) : undefined });
+  if (verdict.kind === 'missing') return failure('hook-failed', { hook: file, how: verdict.reason });
+  if (verdict.kind === 'refused') return failure('hook-unsafe', { hook: file, reason: verdict.reason });
   // Programs in the same queue run one after another, so each recipient has its own.
   const common = { timeoutMs, name: describeAlertTarget(agent), queue: `alert ${JSON.stringify(agent)}` };
   const environment = agentVariables(context, agent);

@@ -7,7 +7,7 @@ import type { CheckEntry } from '../../core/checks/report.ts';
 import type { CheckConfiguration, Program } from '../../core/config/runtime/checks.ts';
 import type { NetworkView } from '../../core/network/view.ts';
 import type { AgentHost, HookOutcome } from '../../ports/agents.ts';
-import { callOf, refusalOf } from './program-call.ts';
+import { callOf, verdictOn } from './program-call.ts';
 
 export interface CheckLoopParts {
   readonly host: Pick<AgentHost, 'runHook'>;
@@ -30,7 +30,7 @@ export class CheckLoop {
   #progress: CheckProgress;
   #reason: string | undefined;
   #reasonMs = 0;
-  /** The file is examined until it may be run, and then again after a reload. */
+  /** Whether the daemon can skip its own examination: the agent host makes one, or no other user can change the file. */
   #isApproved = false;
   #isClosed = false;
   #nextRun: NodeJS.Timeout | undefined;
@@ -91,21 +91,24 @@ export class CheckLoop {
   }
 
   #runProgram(program: Program, ended: (outcome?: HookOutcome) => void): void {
-    const refusal = this.#isApproved ? undefined : refusalOf(program);
-    this.#isApproved = refusal === undefined;
-    if (refusal !== undefined)
-      return ended({ kind: 'unstarted', how: `${program.file} was not run, because ${refusal}` });
+    if (!this.#isApproved) {
+      const verdict = verdictOn({ ...program, args: [] });
+      if (verdict.kind !== 'approved')
+        return ended({ kind: 'unstarted', how: `${program.file} was not run, because ${verdict.reason}` });
+      this.#isApproved = verdict.risk === undefined;
+    }
     // The queue has the same name for every daemon, so a run also waits for one that the previous daemon began.
     const call = callOf(program, `check ${this.#check.name}`, this.#check.timeoutMs);
     this.#parts.host.runHook({ ...call, isQuiet: true }, ended);
   }
 
-  #count({ kind, how, said }: HookOutcome): void {
+  #count({ kind, how, said, isJudged }: HookOutcome): void {
     const nowMs = this.#parts.nowMs();
     const isOk = kind === (this.#check.isReversed ? 'failed' : 'succeeded');
     const before = { state: this.#progress.state, reason: this.#reason };
     this.#progress = afterRun(this.#progress, isOk, this.#check, nowMs);
     if (kind === 'unstarted') this.#isApproved = false;
+    else if (isJudged) this.#isApproved = true;
     if (this.#progress.state !== 'failing') this.#reason = undefined;
     else if (!isOk && (before.state !== 'failing' || nowMs >= this.#reasonMs + newReasonMs)) {
       this.#reason = said === undefined ? how : `${how}: ${said.replace(/\.$/, '')}`;

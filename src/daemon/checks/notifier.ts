@@ -4,7 +4,7 @@
  */
 import { readCheckReport } from '../../core/checks/report.ts';
 import { type Standing, standingOf } from '../../core/checks/standing.ts';
-import type { NotifyConfiguration, NotifyState } from '../../core/config/runtime/checks.ts';
+import type { NotifyConfiguration, NotifyState, Program } from '../../core/config/runtime/checks.ts';
 import { findGroup } from '../../core/node/groups/find-group.ts';
 import { isInTransition } from '../../core/node/ownership/ownership-state.ts';
 import { servedHere } from '../../core/node/ping/carrier-view.ts';
@@ -13,7 +13,7 @@ import type { AgentHost, HookOutcome } from '../../ports/agents.ts';
 import type { Log } from '../../ports/log.ts';
 import type { DaemonAlarm } from '../daemon-alarms.ts';
 import { hookTimeoutMs } from '../hooks/hooks.ts';
-import { callOf, refusalOf } from './program-call.ts';
+import { callOf, refusalOf, verdictOn } from './program-call.ts';
 import { type NotifiedTarget, notifiedTargets, type Target, type TargetSource, unknownNames } from './targets.ts';
 
 export interface NotifierParts {
@@ -36,6 +36,8 @@ export class Notifier {
   #alarms: readonly DaemonAlarm[] = [];
   /** The alarms about scripts whose last run was killed or did not begin, by `scriptKey`. */
   readonly #unfinished = new Map<string, DaemonAlarm>();
+  /** What was found when each program was configured. Its first run may be months later. */
+  #soundFiles = new Map<string, readonly string[]>();
   /** The groups that ran before this daemon did. Undefined while nothing is to be reported. */
   #adopted: Set<string> | undefined;
 
@@ -78,6 +80,12 @@ export class Notifier {
     const { tracking, groups, crm } = configuration;
     if (this.#source[0] === tracking && this.#source[1] === groups && this.#source[2] === crm) return;
     this.#source = [tracking, groups, crm];
+    this.#soundFiles = new Map(
+      tracking?.notifications.map(({ program }) => {
+        const key = JSON.stringify(program);
+        return [key, this.#soundFiles.get(key) ?? soundFilesOf(program)];
+      }),
+    );
     this.#watched = notifiedTargets(configuration);
     const names = new Set(this.#watched.map(({ target }) => target.name));
     for (const name of this.#states.keys()) if (!names.has(name)) this.#states.delete(name);
@@ -122,6 +130,7 @@ export class Notifier {
   #run(line: NotifyConfiguration, target: Target, state: NotifyState, priority: number): void {
     const { program, hasArguments, type, name = target.name, timeoutMs = hookTimeoutMs } = line;
     const ended = (outcome?: HookOutcome): void => outcome && this.#record(line, target, state, outcome);
+    // An agent host of an older release does not examine the file.
     const reason = refusalOf(program);
     if (reason !== undefined) {
       this.#parts.log.write('warning', { code: 'hook-unsafe', fields: { hook: program.file, reason } });
@@ -131,7 +140,8 @@ export class Notifier {
       ...program.args,
       ...(hasArguments ? [type, name, state.toUpperCase(), String(line.priority ?? priority)] : []),
     ];
-    const call = callOf({ ...program, args }, `notify ${target.name}`, timeoutMs);
+    const soundFiles = this.#soundFiles.get(JSON.stringify(program)) ?? [];
+    const call = { ...callOf({ ...program, args }, `notify ${target.name}`, timeoutMs), soundFiles };
     // A `master` script that hangs must not keep the `backup` script waiting for a day.
     this.#parts.host.runHook(timeoutMs > hookTimeoutMs ? { ...call, holdsQueueMs: hookTimeoutMs } : call, ended);
   }
@@ -147,6 +157,11 @@ export class Notifier {
     }
     this.#parts.changed?.();
   }
+}
+
+function soundFilesOf(program: Program): readonly string[] {
+  const verdict = verdictOn(program);
+  return verdict.kind === 'approved' ? verdict.soundFiles : [];
 }
 
 const scriptKey = ({ name }: Target, { states, program }: NotifyConfiguration): string =>

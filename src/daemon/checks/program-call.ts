@@ -1,15 +1,17 @@
 /** Builds the request with which the agent host runs the program of a `check` or `notify` line. */
-import { existsSync } from 'node:fs';
 import type { Program } from '../../core/config/runtime/checks.ts';
+import { type Approval, judgeProgram, type Refusal } from '../../io/process/program-trust.ts';
 import { findUserId } from '../../io/system/users.ts';
 import type { HookCall } from '../../ports/agents.ts';
-import { whyNotRun } from '../hooks/hook-list.ts';
 
-/** Returns why the program must not be run. The rules are those for hooks. */
-export function refusalOf({ file, user }: Pick<Program, 'file' | 'user'>): string | undefined {
-  const reason = whyNotRun(file, user === undefined ? undefined : findUserId(user));
-  if (reason !== '') return reason;
-  return existsSync(file) ? 'it is not an executable file' : 'there is no such executable';
+/** Judges the program for its user. Only local users are looked up, because the daemon must not wait for a server. */
+export const verdictOn = (program: Program): Approval | Refusal =>
+  judgeProgram(program, { uid: program.user === undefined ? undefined : findUserId(program.user) });
+
+/** Returns why the program's own file must not be run. */
+export function refusalOf(program: Pick<Program, 'file' | 'user'>): string | undefined {
+  const verdict = verdictOn({ ...program, args: [] });
+  return verdict.kind === 'approved' ? undefined : verdict.reason;
 }
 
 export function callOf({ file, args, user, group }: Program, queue: string, timeoutMs: number): HookCall {

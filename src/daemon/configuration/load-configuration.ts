@@ -21,6 +21,7 @@ import { decodeText } from '../../core/config/syntax/decode-text.ts';
 import { productFile } from '../../io/system/product-files.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import { machineFacts } from './machine-facts.ts';
+import { programFindings } from './program-findings.ts';
 
 export interface LoadOptions {
   /** Check the files for this node name. The devices, users and scripts of this machine are then not checked. */
@@ -65,7 +66,9 @@ export async function loadConfiguration(
     ...options.sbd,
     ...(options.node === undefined ? machineFacts(directory) : {}),
   });
-  return { ...parsed, directory, node };
+  const local = options.node === undefined ? parsed.configuration : undefined;
+  const findings = [...parsed.findings, ...(local === undefined ? [] : programFindings(local))];
+  return { ...parsed, findings, directory, node };
 }
 
 /** Loads only authkeys, with the same checks as at startup. */

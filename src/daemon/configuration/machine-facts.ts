@@ -16,6 +16,7 @@ import { installedFallbackFor, missingOcfAgent, parameterFaults } from '../../io
 import { explainShebangFault, shebangFault } from '../../io/agents/shebang.ts';
 import { missingFenceProgram } from '../../io/fencing/find-device.ts';
 import { readSbdSettings } from '../../io/fencing/sbd-settings.ts';
+import { otherWriter } from '../../io/files/path-writers.ts';
 import { machineAddresses, machineNetwork } from '../../io/netlink/machine-addresses.ts';
 import { rebootWatchdog } from '../../io/system/watchdog-facts.ts';
 import { refusalOf } from '../checks/program-call.ts';
@@ -129,11 +130,9 @@ function namesIn(directory: string): string[] {
 function haCfMode(haDirectory: string): Pick<HostFacts, 'haCfMode' | 'haCfWritableByOthers'> {
   const status = statusOf(join(haDirectory, 'ha.cf'));
   if (status === undefined) return {};
-  const { mode, uid, gid } = status;
+  const { mode, uid } = status;
   const isWorldWritable = (mode & 0o002) !== 0;
-  const trusted = (uid === 0 || uid === process.geteuid?.()) && !isWorldWritable;
-  const groupWrites = (mode & 0o020) !== 0 && gid !== 0 && gid !== process.getegid?.();
-  if (trusted && !groupWrites) return { haCfMode: mode };
+  if (otherWriter(status) === undefined) return { haCfMode: mode };
   return {
     haCfMode: mode,
     haCfWritableByOthers: { mode: (mode & 0o777).toString(8).padStart(4, '0'), owner: uid, isWorldWritable },

@@ -388,7 +388,7 @@ export class CrmMode {
 }
 
 /** Replaces the alert agents of the previous CIB (`isOfCluster`), and keeps the recipients from pairbeat.conf. */
-function withAlerts(configuration: Configuration, alerts: readonly AlertAgent[]): Configuration {
+export function withAlerts(configuration: Configuration, alerts: readonly AlertAgent[]): Configuration {
   const { alerting } = configuration;
   const others = alerting.targets.filter((target) => target.kind !== 'agent' || target.isOfCluster !== true);
   return { ...configuration, alerting: { ...alerting, targets: [...others, ...alerts] } };

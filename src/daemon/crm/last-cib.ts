@@ -1,11 +1,11 @@
 /**
- * Adds the resources and fence devices of the CIB to a configuration from the files, for `pairbeat check`. What a witness
+ * Adds the resources, fence devices and alert agents of the CIB to a configuration from the files, for `pairbeat check`. What a witness
  * protects depends on them. They come from the summary that the planner keeps in the run directory.
  */
 import type { Configuration } from '../../core/config/configuration.ts';
 import { lastConfigured } from '../../io/planner/last-configured.ts';
 import { withFencing } from './crm-fencing.ts';
-import { withResources } from './crm-mode.ts';
+import { withAlerts, withResources } from './crm-mode.ts';
 
 export interface WithLastCib {
   readonly configuration: Configuration;
@@ -17,9 +17,9 @@ export interface WithLastCib {
 export function withLastCib(files: Configuration, runDir: string): WithLastCib | undefined {
   const configured = lastConfigured(runDir);
   if (configured === undefined) return undefined;
-  const { configuration: crm, fencing } = configured;
+  const { configuration: crm, fencing, alerts = [] } = configured;
   return {
-    configuration: withResources(withFencing(files, fencing), crm),
+    configuration: withAlerts(withResources(withFencing(files, fencing), crm), alerts),
     hasFenceDelay: fencing.delayMs !== undefined || fencing.fixedDelayMs !== undefined,
   };
 }

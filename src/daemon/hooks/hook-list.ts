@@ -6,10 +6,11 @@
  * manager under them, which would start and stop resources on their own. An administrator's hooks for those types go
  * into `rc.d/status.d` and so on.
  */
-import { readdirSync, type Stats, statSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Problem } from '../../core/base/result.ts';
 import { builtInHooks, hookNamePattern } from '../../core/config/runtime/hook-names.ts';
+import { judgeProgram } from '../../io/process/program-trust.ts';
 
 export interface HookList {
   /** The files to run, in order, by message type in lower case. */
@@ -22,14 +23,22 @@ export interface HookList {
 const entriesMax = 256;
 
 export function readHookList(haDir: string): HookList {
-  const directory = join(haDir, 'rc.d');
   const files = new Map<string, string[]>();
   const problems: Problem[] = [];
-  const add = (type: string, file: string): void => {
-    const fault = whyNotRun(file);
-    if (fault === undefined) files.set(type, [...(files.get(type) ?? []), file]);
-    else if (fault !== '') problems.push({ code: 'hook-unsafe', fields: { hook: file, reason: fault } });
-  };
+  for (const { type, file } of hookCandidates(haDir)) {
+    const verdict = judgeProgram({ file, args: [] });
+    if (verdict.kind === 'approved') files.set(type, [...(files.get(type) ?? []), file]);
+    else if (verdict.kind === 'refused')
+      problems.push({ code: 'hook-unsafe', fields: { hook: file, reason: verdict.reason } });
+  }
+  return { files, problems };
+}
+
+/** Returns the paths that are hooks if they are executable, in order. */
+export function hookCandidates(haDir: string): { type: string; file: string }[] {
+  const directory = join(haDir, 'rc.d');
+  const candidates: { type: string; file: string }[] = [];
+  const add = (type: string, file: string): void => void candidates.push({ type, file });
   for (const name of entriesOf(directory)) {
     if (name.endsWith('.d')) continue;
     // `local_giveip` is skipped here only because it is added last, below.
@@ -44,7 +53,7 @@ export function readHookList(haDir: string): HookList {
   // This hook runs before a group is stopped for a handover. It comes after any files in `local_giveip.d`.
   const giveIp = join(directory, 'local_giveip');
   add('local_giveip', giveIp);
-  return { files, problems };
+  return candidates;
 }
 
 /** Returns the valid hook names in a directory, sorted. Editors' backup files are left out. */
@@ -57,22 +66,4 @@ function entriesOf(directory: string): string[] {
   } catch {
     return [];
   }
-}
-
-/**
- * Returns undefined if the file may be run, `''` if it is missing or not executable, and otherwise the reason why
- * running it would be unsafe. A file that runs as another user than root (`runsAsUid`) may also belong to that user.
- */
-export function whyNotRun(file: string, runsAsUid?: number): string | undefined {
-  let status: Stats | undefined;
-  try {
-    status = statSync(file, { throwIfNoEntry: false });
-  } catch (error) {
-    return `it cannot be accessed (${(error as NodeJS.ErrnoException).code})`;
-  }
-  if (status === undefined || !status.isFile() || (status.mode & 0o111) === 0) return '';
-  if (![0, process.geteuid?.(), runsAsUid].includes(status.uid)) return `it belongs to uid ${status.uid}`;
-  if ((status.mode & 0o002) !== 0) return 'every user may write to it';
-  const foreignGroup = status.gid !== 0 && status.gid !== process.getegid?.();
-  return (status.mode & 0o020) !== 0 && foreignGroup ? `group ${status.gid} may write to it` : undefined;
 }

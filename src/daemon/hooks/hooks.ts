@@ -9,6 +9,7 @@
 
 import type { Configuration } from '../../core/config/configuration.ts';
 import type { ClusterEvent } from '../../core/node/effects.ts';
+import { judgeProgram } from '../../io/process/program-trust.ts';
 import type { AgentHost } from '../../ports/agents.ts';
 import type { Log } from '../../ports/log.ts';
 import { hookEnvironment } from './hook-environment.ts';
@@ -57,7 +58,7 @@ export function createHooks(options: HookOptions): Hooks {
       const environment = hookEnvironment(hookEvent, { configuration, alone: options.alone() });
       // Heartbeat's `harc` passes the message type as the argument. It ran `local_giveip` from its `ip-request` script,
       // so that hook gets this type.
-      for (const file of files)
+      for (const file of files.filter((each) => mayRunHook(each, options.log)))
         options.host.runHook({ file, args: [isGiveIp ? 'ip-request' : type], environment, timeoutMs: hookTimeoutMs });
     },
     reload() {
@@ -65,6 +66,14 @@ export function createHooks(options: HookOptions): Hooks {
       logProblems();
     },
   };
+}
+
+/** Logs a refusal. The agent host decides again when the hook's turn comes, unless it is of an older release. */
+export function mayRunHook(file: string, log: Log): boolean {
+  const verdict = judgeProgram({ file, args: [] });
+  if (verdict.kind === 'refused')
+    log.write('warning', { code: 'hook-unsafe', fields: { hook: file, reason: verdict.reason } });
+  return verdict.kind === 'approved';
 }
 
 /** Replaces the link ID in an event by the link's device, which is how Heartbeat names links. */

@@ -8,8 +8,7 @@
 import { join } from 'node:path';
 import type { AgentHost } from '../../ports/agents.ts';
 import type { Log } from '../../ports/log.ts';
-import { whyNotRun } from './hook-list.ts';
-import { hookTimeoutMs } from './hooks.ts';
+import { hookTimeoutMs, mayRunHook } from './hooks.ts';
 
 export type StartStopPhase = 'pre-start' | 'post-start' | 'pre-stop' | 'post-stop';
 
@@ -25,13 +24,7 @@ export function createStartStop(directory: string, host: Pick<AgentHost, 'runHoo
   const file = join(directory, 'resource.d', 'startstop');
   return {
     run(phase, code) {
-      // `whyNotRun` returns undefined for an executable that is safe to run as root, and otherwise a reason.
-      const fault = whyNotRun(file);
-      if (fault !== undefined) {
-        // An empty reason means that there is no such executable, which is normal.
-        if (fault !== '') log.write('warning', { code: 'hook-unsafe', fields: { hook: file, reason: fault } });
-        return Promise.resolve();
-      }
+      if (!mayRunHook(file, log)) return Promise.resolve();
       const args = code === undefined ? [phase] : [phase, String(code)];
       return new Promise((resolve) =>
         host.runHook({ file, args, environment: {}, timeoutMs: hookTimeoutMs }, () => resolve()),

@@ -13,6 +13,7 @@ import { failure, type Result, success } from '../../core/base/result.ts';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import { fallbackAgentFor } from '../../core/config/resources/fallback-agent.ts';
 import type { AgentCall } from '../../ports/planner.ts';
+import { otherWriter } from '../files/path-writers.ts';
 import { installedSoftware } from './installed-software.ts';
 import { unitName } from './systemctl.ts';
 
@@ -116,10 +117,7 @@ function unitOf(resource: ResourceConfiguration): Result<AgentFile> {
 function checkFile(resource: ResourceConfiguration, found: AgentFile): Result<AgentFile> | undefined {
   const status = statSync(found.file, { throwIfNoEntry: false });
   if (status === undefined || !status.isFile() || (status.mode & 0o111) === 0) return undefined;
-  const ownerTrusted = status.uid === 0 || status.uid === process.geteuid?.();
-  const groupWrites = (status.mode & 0o020) !== 0 && status.gid !== 0 && status.gid !== process.getegid?.();
-  const othersWrite = (status.mode & 0o002) !== 0;
-  if (ownerTrusted && !groupWrites && !othersWrite) return success(found);
+  if (otherWriter(status) === undefined) return success(found);
   return failure('agent-file-unsafe', { resource: resource.written, file: found.file });
 }
 

@@ -6,6 +6,7 @@
 import { type Stats, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { type FenceDeviceKind, fenceKindOf, fenceProgramOf } from '../../core/config/fencing/fence-device.ts';
+import { otherWriter } from '../files/path-writers.ts';
 
 const agentDirectories = ['/usr/sbin', '/sbin', '/usr/local/sbin'];
 const pluginDirectories = ['/usr/lib/stonith/plugins', '/usr/lib64/stonith/plugins', '/usr/local/lib/stonith/plugins'];
@@ -63,9 +64,7 @@ function isExecutable(file: string): boolean {
 function isTrusted(file: string): boolean {
   const status = statusOf(file);
   if (status === undefined || !status.isFile()) return false;
-  const ownerTrusted = status.uid === 0 || status.uid === process.geteuid?.();
-  const groupWrites = (status.mode & 0o020) !== 0 && status.gid !== 0 && status.gid !== process.getegid?.();
-  return ownerTrusted && !groupWrites && (status.mode & 0o002) === 0;
+  return otherWriter(status) === undefined;
 }
 
 function statusOf(file: string): Stats | undefined {

@@ -19,11 +19,10 @@ import type { User } from '../system/users.ts';
 import { afterIterations } from './after-iterations.ts';
 import { allProcesses, signal } from './process-identity.ts';
 import { collectOutput, type ProcessOutput } from './process-output.ts';
+import { type Launch, launchOptions } from './script-launch.ts';
 import { spawnAs } from './spawn-as-user.ts';
 
-export interface AgentCommand {
-  readonly file: string;
-  readonly args: readonly string[];
+export interface AgentCommand extends Launch {
   readonly environment: Readonly<Record<string, string>>;
   readonly timeoutMs: number;
   /** Absent for the user of this process. */
@@ -80,7 +79,7 @@ export function runAgentProcess(command: AgentCommand): AgentProcess {
       'pipe',
     ];
     const { file, args, user } = command;
-    const options = { cwd: '/', env: { ...command.environment }, detached: true, stdio };
+    const options = { cwd: '/', detached: true, ...launchOptions(command, command.environment, stdio) };
     child = user === undefined ? spawn(file, args, options) : spawnAs(user, file, args, options).child;
   } catch (error) {
     return { ended: Promise.resolve(notStarted(error)), kill: () => undefined };

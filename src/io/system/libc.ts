@@ -42,6 +42,8 @@ export interface Libc {
   /** dup3(2): makes `to` refer to the same file as `from`. */
   dup3(from: number, to: number, flags: number): number;
   mkfifo(path: string, mode: number): number;
+  /** Returns the size of the extended attribute, or -1. */
+  getxattr(path: string, name: string, value: null, size: 0): number;
   /** The termios(3) functions. The buffer must be large enough for `struct termios`. */
   tcgetattr(fd: number, termios: Uint8Array): number;
   tcsetattr(fd: number, actions: number, termios: Uint8Array): number;
@@ -129,6 +131,7 @@ function declare(koffi: Koffi): Libc {
     ioctl: library.func('int ioctl(int fd, unsigned long request, void *argument)'),
     close: library.func('int close(int fd)'),
     dup3: library.func('int dup3(int from, int to, int flags)'),
+    getxattr: library.func('long getxattr(const char *path, const char *name, void *value, size_t size)'),
     mkfifo: library.func('int mkfifo(const char *path, uint32_t mode)'),
     tcgetattr: library.func('int tcgetattr(int fd, void *termios)'),
     tcsetattr: library.func('int tcsetattr(int fd, int actions, const void *termios)'),

@@ -55,6 +55,9 @@ const otherHyphenatedWords = new Set(
     not-found
     no-slot
     other-disks
+    program-exposed
+    program-refused
+    env-reaches-user
     msgwait-short
     timeout-short
     aes-256-gcm

@@ -133,9 +133,12 @@ const notRunning: Finding = {
 /** Checks the CIB for risky settings. On a running cluster, it adds findings from the daemon's status. */
 async function doctor(call: Call): Promise<number> {
   const { context } = call;
-  // Haresources mode has no CIB, so only the status is judged.
+  // This loads the daemon's parsers, which the other commands do not need.
+  const programs = async (): Promise<Finding[]> =>
+    (await import('../doctor/programs.ts')).localProgramFindings(context.system.directories);
+  // Haresources mode has no CIB to judge.
   const withoutCib = await haresourcesStatus(context);
-  if (withoutCib !== undefined) return printFindings(call, clusterFindings(withoutCib));
+  if (withoutCib !== undefined) return printFindings(call, [...clusterFindings(withoutCib), ...(await programs())]);
   const snapshot = await context.read();
   if (!snapshot.ok) return call.refuse(snapshot.problem);
   // `prepareCheck` collects what the rules examine. `askAgent` reads the meta-data of an installed agent.
@@ -146,6 +149,7 @@ async function doctor(call: Call): Promise<number> {
   if (source.ok && source.value.isLive) {
     const pair = await ask(context.system.directories.runDir, 'status', {});
     findings = pair.ok ? withClusterFindings(findings, pair.value) : [...findings, statusUnknown(pair.problem)];
+    findings = [...findings, ...(await programs())];
   }
   return printFindings(call, findings);
 }

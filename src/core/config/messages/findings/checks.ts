@@ -42,8 +42,28 @@ export const checkTexts = {
   },
   'check-program-unusable': {
     ...warning,
-    problem: ({ file, reason }) => `${file} cannot be run: ${reason}. A check of it fails on this node`,
-    advice: () => 'It must be executable, belong to root or to the user of user=, and be writable by nobody else.',
+    problem: ({ file, reason }) =>
+      `${file} cannot be run: ${reason}. A check of it always fails on this node, and a notify script is skipped`,
+    advice: () =>
+      'It must be executable, belong to root or to the user of user=, and be writable by nobody else. For the script of another user, add user=NAME to the line, or give the script to root.',
+  },
+  'program-exposed': {
+    ...warning,
+    problem: ({ file, user, reason }) =>
+      `${file} runs as ${user}, but another user can influence what it runs: ${reason}`,
+    advice: () =>
+      'That user could gain its rights. Move its files to a directory that only root can change, or run it as that user.',
+  },
+  'program-refused': {
+    ...warning,
+    problem: ({ file, user, reason }) => `${file} is not run as ${user}, because ${reason}`,
+    advice: ({ file }) => `Check its content, then run: chown root ${file} && chmod go-w ${file}`,
+  },
+  'env-reaches-user': {
+    ...warning,
+    problem: ({ names, users }) =>
+      `env passes ${names} to programs that run as ${users}, although ha.cf is not readable by everyone`,
+    advice: () => 'If those users must not know a value, move it to a file that only its own script can read.',
   },
   'check-program-interpreter': {
     ...warning,
