@@ -10,6 +10,7 @@
  */
 
 import { closeSync, openSync, renameSync, statSync, writeSync } from 'node:fs';
+import { escapeControls } from '../core/base/control-characters.ts';
 import type { Problem } from '../core/base/result.ts';
 import { appendingFlags } from '../io/files/plain-file.ts';
 import { maskMessage } from '../io/log/masked-message.ts';
@@ -33,7 +34,7 @@ export function createHostLog(path: string): HostLog {
       // These flags create or append, and neither follow a symbolic link nor block on a FIFO at the path.
       const file = openSync(path, appendingFlags, 0o600);
       try {
-        writeSync(file, `${line}\n`);
+        writeSync(file, `${escapeControls(line)}\n`);
       } finally {
         closeSync(file);
       }

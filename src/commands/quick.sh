@@ -186,6 +186,11 @@ read_active() {
 $line"; done; } 2>/dev/null <"$file"
 }
 
+is_plain() {
+  read_value
+  case $found in *[!\ -~]*) return 1 ;; esac
+}
+
 print_value() {
   if [ "$name" = attrd_updater ]; then printf 'name="%s" host="%s" value="%s"\n' "$attribute" "$1" "$found"
   elif [ -n "$quiet" ]; then printf '%s\n' "$found"
@@ -217,6 +222,13 @@ case $task in
     done
     exit 0 ;;
   query)
+    # The full program escapes control characters. A script gets a value alone exactly as it is.
+    if [ -n "$all" ]; then
+      for folder in "$known"/reboot/*; do
+        file=$folder/$attribute
+        is_plain || run_full "$@"
+      done
+    elif [ "$name" = attrd_updater ] || [ -z "$quiet" ] || [ -t 1 ]; then is_plain || run_full "$@"; fi
     if [ -n "$all" ]; then
       some=''
       for folder in "$known"/reboot/*; do
@@ -230,6 +242,9 @@ case $task in
     else echo 'crm_attribute: Error performing operation: No such device or address' >&2; fi
     exit 105 ;;
 esac
+
+# The daemon refuses to change the attributes that it maintains, which only the full program reports.
+case $attribute in '#health'*) ;; '#'* | check-* | fail-count-* | last-failure-*) run_full "$@" ;; esac
 
 # Most monitors set the same value every time, so exit early if nothing would change.
 if [ -e "$pending" ]; then :

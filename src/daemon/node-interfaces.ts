@@ -3,6 +3,7 @@
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Result } from '../core/base/result.ts';
+import { attributeRefusal } from '../core/node/attributes/reserved-attributes.ts';
 import { hasClient } from '../core/node/clients/client-queries.ts';
 import { peerCredentials } from '../io/system/peer-credentials.ts';
 import { cibSocket } from '../protocol/cib-messages.ts';
@@ -41,6 +42,7 @@ export function openControlSockets(
     administration: components.administration,
     self: engine.node.options.self,
     peer: engine.node.options.peer,
+    attributeRefusal: (change, isRoot) => attributeRefusal(engine.node, change, isRoot),
     hasClient: (name) => hasClient(engine.node, name),
     retryRespawnPrograms: () => {
       components.supervision.retry();
@@ -87,6 +89,7 @@ export function openFifo(parts: NodeParts, components: NodeComponents): () => vo
     file: join(directories.stateDir, 'fifo'),
     driver: components.driver,
     administration: components.administration,
+    attributeRefusal: (change) => attributeRefusal(parts.engine.node, change, true),
     // Queues a permanent attribute from an agent, to be committed to the CIB.
     keepPermanent: crm === undefined ? undefined : (request) => crm.keepPermanent(request),
     received: parts.attributeReceived,

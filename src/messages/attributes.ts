@@ -14,6 +14,19 @@ export const attributeMessages: MessageTable = {
     values: { reason: { name: 'name', value: 'value' } },
     advice: 'A name has up to 128 printable characters without spaces or quotes. A value has up to 8192 characters.',
   },
+  'attribute-reserved': {
+    what: 'The attribute {name} was not changed: the cluster derives it from {source}.',
+    values: {
+      source: {
+        check: 'a check',
+        failures: 'the failures of a resource',
+        pingd: 'the ping nodes',
+        cluster: 'its own state',
+      },
+    },
+    advice:
+      'Use another name for your own attribute. To change a fail count, use "crm resource failcount" or "crm resource cleanup".',
+  },
   'attributes-full': {
     what: 'The attribute {name} was not set: this node has reached the limit of 4096 attributes or one megabyte of values.',
     advice:

@@ -38,6 +38,7 @@ import { committedText } from './configuration-file.ts';
 import { hasFenceDevices } from './fence-devices.ts';
 import { operatorView } from './operator-view.ts';
 import { peerCopyOf } from './peer-copy.ts';
+import { addedReservedAttribute, mayHaveReservedAttribute } from './reserved-attributes.ts';
 import { rollbackOf } from './rollback-document.ts';
 import { readFromOperator, readFromRoot, readPlacedFile } from './submitted-document.ts';
 import { type VersionStore, versionHistory } from './version-history.ts';
@@ -234,13 +235,16 @@ export class CibService {
     // An operator's outdated document seems to undo what root has committed since, which the operator did not ask for.
     if (!permitted.ok)
       return isBasedOnActive || permitted.problem.code !== 'cib-root-needed' ? permitted : this.#staleProblem();
-    const situation = reliesOnWatchdog(permitted.value) ? await this.#options.situation() : undefined;
+    const needsSituation = reliesOnWatchdog(permitted.value) || mayHaveReservedAttribute(permitted.value);
+    const situation = needsSituation ? await this.#options.situation() : undefined;
     // The active version may have changed while the daemon was asked.
     if (this.#baseFor(user) !== checkedBase) return this.#staleProblem();
     const safe = checkUnsafeAdditions(() => this.#storedTree(), cibToTree(permitted.value));
     if (!safe.ok) return safe;
     const watchdog = this.#checkWatchdogOptions(permitted.value, situation);
     if (!watchdog.ok) return watchdog;
+    const reserved = addedReservedAttribute(() => this.#storedTree(), permitted.value, situation);
+    if (reserved !== undefined) return { ok: false, problem: reserved };
     // A commit that needs confirmation also needs a version to roll back to, and an empty store has none yet.
     const isFirst = isBasedOnActive && question.confirmWithinMs !== undefined && this.#active === undefined;
     const before = isFirst ? await this.#commitBaseline(question, user) : undefined;

@@ -120,6 +120,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'web-user-unknown': 'no-user',
   'web-password-unusable': 'bad-data',
   'cib-file-missing': 'no-such-object',
+  'attribute-reserved': 'insufficient-privilege',
   'cib-root-needed': 'insufficient-privilege',
   'cib-read-only': 'insufficient-privilege',
   'cib-directory-unusable': 'insufficient-privilege',

@@ -4,12 +4,19 @@
  * create the real one with `processTerminal`.
  */
 import type { CibSource } from '../../client/cib-source.ts';
+import { escapeControls } from '../../core/base/control-characters.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import { withReachableCommands } from './crm-command-path.ts';
 
+/**
+ * Control characters are escaped in all output, with two exceptions. A `value` stays exact in a pipe or file, where a
+ * script reads it. A `redraw` may begin by clearing the screen or the line.
+ */
+export type OutputForm = 'value' | 'redraw';
+
 export interface Terminal {
-  out(text: string): void;
-  error(text: string): void;
+  out(text: string, form?: OutputForm): void;
+  error(text: string, form?: OutputForm): void;
   /** Standard output is a terminal that allows colour and redrawing. */
   readonly interactive: boolean;
   readonly columns: number;
@@ -47,7 +54,7 @@ export interface InstalledAgents {
 
 /**
  * Returns the terminal of this process. Errors name `crm` by a path that works. So does the standard output if it is
- * `'prose'`; as `'data'`, such as a configuration, it is never altered.
+ * `'prose'`; as `'data'`, such as a configuration, it keeps its words.
  */
 export function processTerminal(output: 'prose' | 'data' = 'data'): Terminal {
   const reachable = (text: string): string =>
@@ -55,14 +62,28 @@ export function processTerminal(output: 'prose' | 'data' = 'data'): Terminal {
   const interruption = new AbortController();
   process.once('SIGINT', () => interruption.abort());
   const plain = (process.env['NO_COLOR'] ?? '') !== '' || process.env['TERM'] === 'dumb';
+  const interactive = process.stdout.isTTY === true && !plain;
+  const write = (stream: NodeJS.WriteStream, text: string, form?: OutputForm): void =>
+    void stream.write(form === 'value' && !stream.isTTY ? text : printable(text, interactive, form));
   return {
-    out: (text) => void process.stdout.write(output === 'prose' ? reachable(text) : text),
-    error: (text) => void process.stderr.write(reachable(text)),
-    interactive: process.stdout.isTTY === true && !plain,
+    out: (text, form) => write(process.stdout, output === 'prose' ? reachable(text) : text, form),
+    error: (text, form) => write(process.stderr, reachable(text), form),
+    interactive,
     columns: process.stdout.columns || parseColumns(process.env['COLUMNS']),
     environment: process.env,
     interrupted: interruption.signal,
   };
+}
+
+/** The colours of `paint` (text.ts). None of them can hide text. */
+const colours = /(\u001b\[(?:1|22|31|32|33|39|90)m)/;
+const clearing = /^(?:\u001b\[H\u001b\[2J|\r\u001b\[K)/;
+
+function printable(text: string, hasColours: boolean, form?: OutputForm): string {
+  const start = form === 'redraw' ? (clearing.exec(text)?.[0] ?? '') : '';
+  const rest = text.slice(start.length);
+  const parts = hasColours && form !== 'value' ? rest.split(colours) : [rest];
+  return start + parts.map((part, index) => (index % 2 === 0 ? escapeControls(part) : part)).join('');
 }
 
 /** Returns the width for a pipe or file from `$COLUMNS`. A script that wants unwrapped lines sets it high. */

@@ -11,6 +11,7 @@
 import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createInterface, type Interface } from 'node:readline';
+import { escapeLine } from '../../core/base/control-characters.ts';
 import { holdsSecret } from '../../core/base/secret.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import { completionsFor } from './complete.ts';
@@ -32,11 +33,13 @@ export async function runInteractive(shell: Shell): Promise<number> {
     completer: (line: string, done: (error: Error | null, result: [string[], string]) => void) => {
       const partial = /(\S*)$/.exec(line)?.[1] ?? '';
       // A unique completion gets a trailing space, unless it ends with `=` or `:` and more must follow.
-      completionsFor(context, shell.level, line).then(
-        (words) =>
-          done(null, [words.length === 1 && !/[=:]$/.test(words[0]!) ? [`${words[0]} `] : [...words], partial]),
-        () => done(null, [[], partial]),
-      );
+      completionsFor(context, shell.level, line)
+        .then((words) => words.map(escapeLine))
+        .then(
+          (words) =>
+            done(null, [words.length === 1 && !/[=:]$/.test(words[0]!) ? [`${words[0]} `] : [...words], partial]),
+          () => done(null, [[], partial]),
+        );
     },
   });
   /** Set while a question is open. It answers with an empty string, which every question treats as "change nothing". */

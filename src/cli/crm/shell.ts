@@ -164,6 +164,11 @@ export class Shell {
       line,
       request,
       answer: (data, text, code = exitCodes.ok) => succeed(invocation, data, () => text, code),
+      answerValue(value) {
+        if (invocation.json) return call.answer({ value }, '');
+        invocation.terminal.out(`${value}\n`, 'value');
+        return exitCodes.ok;
+      },
       refuse: (problem, code) => this.#refuse(request, problem, code),
       misuse: (reason) =>
         this.#refuse(request, { code: 'crm-misuse', fields: { reason, usage: `${command.keyword} ${command.usage}` } }),

@@ -6,6 +6,7 @@
  * The planner is the process in crm mode that stores the CIB and runs the scheduler.
  */
 import type { CibSource } from '../../client/cib-source.ts';
+import { hasControls } from '../../core/base/control-characters.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { checkCharacters } from '../../core/cib/characters.ts';
 import { parseLimitedCib } from '../../core/cib/limits/limits.ts';
@@ -119,6 +120,8 @@ export async function runInProcess(query: Query, context: QueryContext): Promise
   // Other failures may be due to this process, or may have to name `CIB_file`.
   const otherAnswer = parsed.value.has('simple-status') ? monitoringWarning : exitCodes['no-such-object'];
   if (isDeclined || (code !== exitCodes.ok && code !== otherAnswer)) return undefined;
+  // Only the full program knows whether it writes to a terminal.
+  if (hasControls(printed.out + printed.error)) return undefined;
   if (printed.error === '') return { code, stream: 'out', text: printed.out };
   // A reply has one stream, and the full program completes the name of a command according to the caller's PATH.
   if (printed.out !== '' || query.file !== undefined || mentionsCommand(printed.error)) return undefined;

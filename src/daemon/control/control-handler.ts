@@ -10,6 +10,7 @@
 import { setTimeout as pause } from 'node:timers/promises';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
 import { maskData } from '../../core/base/secret.ts';
+import type { RequestedChange } from '../../core/node/attributes/reserved-attributes.ts';
 import type { NodeCommand } from '../../core/node/events.ts';
 import type { FenceProbeReport } from '../../protocol/fence-probe.ts';
 import type { LinkTestReport } from '../../protocol/link-test.ts';
@@ -38,6 +39,7 @@ import { watchPromptly } from './prompt-watch.ts';
 export interface ControlHandlerOptions {
   readonly driver: Driver;
   readonly administration: Administration;
+  readonly attributeRefusal: (change: RequestedChange, isRoot: boolean) => Problem | undefined;
   readonly status: () => StatusReport;
   readonly membership: () => MembershipReport;
   readonly configuration: (caller: Caller) => ConfigurationReport;
@@ -149,8 +151,10 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
         }
         return runCommand({ verb, ...target, ...(reprobe === undefined ? {} : { reprobe }) }, caller);
       }
-      case 'attribute':
-        return runCommand({ verb, ...args }, caller);
+      case 'attribute': {
+        const problem = options.attributeRefusal(args, caller.isRoot === true);
+        return problem === undefined ? runCommand({ verb, ...args }, caller) : Promise.resolve({ ok: false, problem });
+      }
       // Sets the fail count of a resource, in crm mode.
       case 'failures':
         return runCommand({ verb, ...args }, caller);

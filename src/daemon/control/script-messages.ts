@@ -7,6 +7,7 @@
  * `pbattribute`, and permanent ones with `pbpermanent`. A `receipt` is an ID whose confirmation the script waits for.
  */
 import type { Problem, Result } from '../../core/base/result.ts';
+import type { RequestedChange } from '../../core/node/attributes/reserved-attributes.ts';
 import {
   type PermanentChange,
   readScriptMessage,
@@ -31,6 +32,7 @@ export interface ScriptMessagesOptions {
   readonly file: string;
   readonly driver: Pick<Driver, 'command'>;
   readonly administration: Administration;
+  readonly attributeRefusal: (change: RequestedChange) => Problem | undefined;
   /** Queues a permanent attribute for the CIB, and returns whether it was accepted. Undefined in haresources mode. */
   readonly keepPermanent: ((request: PermanentChange) => boolean) | undefined;
   /** Called when a command that carried a `receipt` has been accepted. */
@@ -94,10 +96,21 @@ export function createScriptMessages(options: ScriptMessagesOptions): ScriptMess
     }
     if (!withinLimit(isAttribute(textOf(item.message, 't')) ? attributeShare : 1)) return;
     const request = readScriptMessage(item.message);
+    const refusal = request.ok ? refusalOf(request.value) : undefined;
     if (!request.ok) log.write('warning', request.problem);
+    else if (refusal !== undefined) log.write('warning', refusal);
     // The result is ignored: a script whose attribute was not queued notices that, and commits the change itself.
     else if (request.value.kind === 'permanent') options.keepPermanent?.(request.value.change);
     else void execute(request.value, textOf(item.message, 'receipt'));
+  }
+
+  function refusalOf(request: ScriptRequest): Problem | undefined {
+    // Without a node, a permanent change is a cluster option.
+    if (request.kind === 'permanent' && request.change.node !== undefined)
+      return options.attributeRefusal(request.change);
+    if (request.kind === 'command' && request.command.verb === 'attribute')
+      return options.attributeRefusal(request.command);
+    return undefined;
   }
 
   function withinLimit(share: number): boolean {

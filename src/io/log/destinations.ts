@@ -4,6 +4,8 @@
  * line that is logged. Standard error is left out if it leads to journald and syslog is in use, because each line would
  * appear there twice.
  */
+
+import { escapeControls } from '../../core/base/control-characters.ts';
 import type { LoggingConfiguration } from '../../core/config/configuration.ts';
 import type { LogLevel } from '../../ports/log.ts';
 import { createDescriptorSink, isJournalStream, type Sink } from './descriptor-sink.ts';
@@ -53,9 +55,9 @@ export function chooseDestinations(
   return destinations;
 }
 
-/** With `log_format json`, pino's JSON is written as it is. Otherwise `textFormat` applies. */
+/** With `log_format json`, pino's JSON is written. Otherwise `textFormat` applies. */
 function formatOf(configuration: LoggingConfiguration, origin: LineOrigin, textFormat: typeof fileLine): Format {
-  return configuration.json ? (_line, json) => json : (line) => textFormat(line, origin);
+  return configuration.json ? (_line, json) => escapeControls(json) : (line) => textFormat(line, origin);
 }
 
 function queuedDestination(target: string | number, level: LogLevel, format: Format): LogDestination {

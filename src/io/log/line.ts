@@ -5,6 +5,8 @@
  *
  * The file also has `singleLine`, which makes untrusted text safe to log.
  */
+
+import { escapeControls } from '../../core/base/control-characters.ts';
 import type { LogLevel } from '../../ports/log.ts';
 
 export interface LogLine {
@@ -66,7 +68,7 @@ export function syslogDatagram(line: LogLine, { identifier, pid }: LineOrigin, f
 
 /** Reduces a text to one printable line of limited length, so that a packet or an agent cannot forge a log line. */
 export function singleLine(text: string): string {
-  const printable = text.replace(/\s*\n\s*/g, ' | ').replace(/\p{Cc}/gu, '?');
+  const printable = escapeControls(text.replace(/\s*\n\s*/g, ' | ').replace(/\p{Cc}/gu, '?'));
   return printable.length > textLimit ? `${printable.slice(0, textLimit)} ...` : printable;
 }
 

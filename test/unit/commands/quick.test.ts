@@ -293,3 +293,16 @@ describe('a monitor of a stock agent', () => {
     expect(requests).toEqual([]);
   });
 });
+
+it.each(['check-db', '#quorum', 'fail-count-db'])('leaves a change of %s to the full program', async (name) => {
+  for (const action of ['-U 1', '-D']) expect(await call(`attrd_updater -n ${name} ${action}`)).toMatch(/^whole/);
+  expect(requests).toEqual([]);
+});
+
+it.each(['a\rb', 'a\u009bb', 'a\nb'])('prints %j itself only as a value for a script', async (value) => {
+  files.write({ node: 'node1', name: 'note', value: 'plain' });
+  files.write({ node: 'node2', name: 'note', value });
+  for (const line of ['attrd_updater -A', 'attrd_updater -N node2', 'crm_attribute -l reboot -N node2'])
+    expect(await call(`${line} -n note`)).toMatch(/^whole/);
+  expect(await call('crm_attribute -l reboot -N node2 -n note -q')).toBe(`${value}\n0`);
+});

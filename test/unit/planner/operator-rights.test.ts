@@ -48,7 +48,7 @@ function valueIn<Value>(result: Result<Value>): Value {
   return result.value;
 }
 
-async function cluster(text = configuration('s3cret')) {
+async function cluster(text = configuration('s3cret'), attributes: Record<string, string> = {}) {
   const folder = temporaryDirectory();
   const log: Problem[] = [];
   const write = (line: Problem): void => void log.push(line);
@@ -63,7 +63,8 @@ async function cluster(text = configuration('s3cret')) {
     store: manager.store!,
     commit: (candidate) => manager.commit(candidate),
     confirmationLeftMs: () => 0,
-    situation: () => Promise.resolve(ask(node('node1', { db: 'running' }), node('node2', { db: 'stopped' }))),
+    situation: () =>
+      Promise.resolve(ask(node('node1', { db: 'running' }, { attributes }), node('node2', { db: 'stopped' }))),
     withStatus: (cib, situation) => new PlanService(cib, environment).withStatus(cib, situation, nowS),
     nodes: ['node1', 'node2'],
     now: () => '2026-01-01T00:00:00Z',
@@ -85,6 +86,30 @@ async function cluster(text = configuration('s3cret')) {
 
 const onNode2 = (content: string) => ['uname="node2"/>', `uname="node2">${content}</node>`] as const;
 const constraint = (content: string) => ['</constraints>', `${content}</constraints>`] as const;
+
+describe('a permanent attribute that the cluster maintains', () => {
+  it.each([
+    [pair('s', 'check-db', 'passing'), alice],
+    [pair('s', 'fail-count-db#stop_0', 'INFINITY'), alice],
+    [pair('s', '#kept-off-db', 'x'), root],
+    ['<nvpair id-ref="shared" name="check-db"/>', root],
+  ])('cannot be added as %s', async (content, user) => {
+    const { read, commit } = await cluster(undefined, { '#checks': '[db]' });
+    const { text, base } = await read(user);
+    const answer = await commit(text.replace(...onNode2(set('instance', 'n2', content))), base, user);
+    expect(answer).toMatchObject({ problem: { code: 'attribute-reserved' } });
+  });
+
+  it('may stay or be deleted if it is older than the check', async () => {
+    const transient: Record<string, string> = {};
+    const { edit } = await cluster(undefined, transient);
+    expect(await edit(...onNode2(set('instance', 'n2', pair('s', 'check-db', 'mine'))))).toBe('ok');
+    transient['#checks'] = '[db]';
+    expect(await edit('value="Started"', 'value="Stopped"')).toBe('ok');
+    expect(await edit('"mine"', '"passing"')).toBe('attribute-reserved');
+    expect(await edit(pair('s', 'check-db', 'mine'), '')).toBe('ok');
+  });
+});
 
 describe('an operator', () => {
   it.each<readonly [string, string | RegExp, string]>([

@@ -51,6 +51,7 @@ const otherHyphenatedWords = new Set(
     a-z
     acknowledge-split
     pairbeat-serve
+    resource-agent
     no-watchdog
     not-found
     no-slot

@@ -234,7 +234,7 @@ export function writeStatusOutput(call: Call, text: string): boolean {
   if (call.options.get('output-as') === 'none') return true;
   const file = outputFile(call);
   if (file === undefined) {
-    call.terminal.out(text);
+    call.terminal.out(text, 'redraw');
     return true;
   }
   return writeOutputFile('crm_mon', call.terminal, () => {

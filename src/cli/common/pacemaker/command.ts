@@ -119,6 +119,12 @@ export class Call {
     else this.terminal.out(`${text}\n`);
   }
 
+  /** Like `print`, for a value alone, which a script must get exactly. */
+  printValue(value: string, xml: RawElement): void {
+    if (this.isXml) this.#elements.push(xml);
+    else this.terminal.out(`${value}\n`, 'value');
+  }
+
   printError(text: string): void {
     if (this.isXml) this.#errors.push(text);
     else this.terminal.error(`${text}\n`);

@@ -2,6 +2,7 @@
  * Builds the nested `  * item` lists of Pacemaker's text output. The terse form, which `crm_simulate` uses when it
  * prints scores, has no headings and no bullets.
  */
+import { escapeLine } from '../../../core/base/control-characters.ts';
 export class Outline {
   readonly #terse: boolean;
   #depth = 0;
@@ -26,7 +27,7 @@ export class Outline {
 
   item(text: string): void {
     const bullet = this.#depth === 0 || this.#terse ? '' : `${'  '.repeat(this.#depth)}* `;
-    this.#text += `${bullet}${text}\n`;
+    this.#text += `${bullet}${escapeLine(text)}\n`;
   }
 
   /** Writes a line such as `Online: [ node1 node2 ]`, unless there are no names. */

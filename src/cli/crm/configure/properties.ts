@@ -9,10 +9,12 @@
  * and `failAtPrevious`, only record acceptable words for error hints and tab completion.
  */
 
+import { hasControls } from '../../../core/base/control-characters.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { canonicalName, type OptionScope, optionNamed } from '../../../core/cib/options.ts';
 import { maskTree } from '../../../core/cib/secret.ts';
 import { lineBreak, type PrintOptions, pairOrRule, readSet } from './attribute-sets.ts';
+import { commentLines } from './comments.ts';
 import { type Cursor, type Expected, StatementError } from './cursor.ts';
 import type { Draft, Section } from './draft.ts';
 import { element, idOf } from './elements.ts';
@@ -104,14 +106,15 @@ export function propertiesText(
 ): readonly string[] {
   const sets = draft.childrenOf(sectionsByKeyword[keyword]!.section).filter((set) => selected?.includes(set) ?? true);
   return [...sets].sort(byId).map((set) => {
-    const comments = set.children.filter(({ name }) => name === '#comment').map(({ text = '' }) => `${text}\n`);
+    const comments = commentLines(set);
     const entries = set.children.filter(({ name }) => name !== '#comment');
     const parts = entries.map((child) => lineBreak + pairOrRule(child, printOptions));
-    const isPrintable = entries.every(hasStatementSyntax) && set.attributes['score'] === undefined;
+    const isPrintable =
+      entries.every(hasStatementSyntax) && set.attributes['score'] === undefined && !parts.some(hasControls);
     const { section } = sectionsByKeyword[keyword]!;
     // A set that the statement cannot express is printed as an `xml` statement, so that nothing is lost.
     return isPrintable
-      ? `${comments.join('')}${keyword} ${idOf(set)}:${parts.join('')}`
+      ? `${comments}${keyword} ${idOf(set)}:${parts.join('')}`
       : xmlText(element(section, {}, [printOptions.reveal ? set : maskTree(set)]));
   });
 }

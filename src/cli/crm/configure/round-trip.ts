@@ -4,6 +4,8 @@
  * The statement is parsed again and compared with the object. A CIB from another tool can contain things that no
  * statement can express. show.ts prints such objects as XML, so that `show` followed by `load replace` loses nothing.
  */
+
+import { hasControls } from '../../../core/base/control-characters.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { Cursor, StatementError } from './cursor.ts';
 import { defaultAttributes } from './default-attributes.ts';
@@ -13,6 +15,8 @@ import { logicalLines, splitWords } from './tokenize.ts';
 
 /** @param text - the statement after its keyword, with passwords unmasked. */
 export function survivesRoundTrip(statement: Statement, object: RawElement, text: string): boolean {
+  // Only XML can escape them.
+  if (hasControls(text)) return false;
   const [line, ...more] = logicalLines(`${statement.keyword} ${text}`);
   const words = line === undefined || more.length > 0 ? undefined : splitWords(line.text);
   if (words === undefined) return false;

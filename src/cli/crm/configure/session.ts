@@ -187,7 +187,12 @@ export class ConfigureSession {
     const object = readXmlStatement(line, this.#options.previous);
     // The XML is a whole section, such as `<rsc_defaults>`. Its children are added to that section of the draft.
     if (isSection(object.name)) {
-      for (const set of object.children) this.draft.add(set, object.name);
+      for (const set of object.children) {
+        const replaces =
+          this.#options.replacesExisting === true && this.draft.findIn(object.name, idOf(set)) !== undefined;
+        if (replaces) this.draft.put(set, object.name);
+        else this.draft.add(set, object.name);
+      }
       return undefined;
     }
     const known = this.draft.find(idOf(object));

@@ -17,6 +17,7 @@ import { maskTree } from '../../../core/cib/secret.ts';
 import { schema } from '../../../core/cib/validation/schema.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import type { PrintOptions } from './attribute-sets.ts';
+import { commentLines } from './comments.ts';
 import { type Cursor, StatementError } from './cursor.ts';
 import type { Draft } from './draft.ts';
 import { containsElement, idOf } from './elements.ts';
@@ -168,7 +169,7 @@ export function configurationText(
 
 /** Prints one object, with its comments on the lines above it. */
 function objectText(statement: Statement, object: RawElement, printOptions: PrintOptions): string {
-  const comments = object.children.filter(({ name }) => name === '#comment').map(({ text = '' }) => `${text}\n`);
+  const comments = commentLines(object);
   const children = object.children.filter(({ name }) => name !== '#comment');
   const bare = { ...object, children };
   const whole = statement.text(bare, { ...printOptions, reveal: true, hides: [] });
@@ -177,7 +178,7 @@ function objectText(statement: Statement, object: RawElement, printOptions: Prin
   const hasStatementSyntax = whole !== undefined && survivesRoundTrip(statement, bare, whole);
   const shown = printOptions.reveal ? bare : maskTree(bare);
   const text = hasStatementSyntax ? `${statement.keyword} ${statement.text(shown, printOptions)}` : xmlText(shown);
-  return `${comments.join('')}${text}`;
+  return `${comments}${text}`;
 }
 
 const sortKey = ({ name, attributes }: RawElement): string =>

@@ -4,6 +4,8 @@
  * `show` uses it for objects that no other statement can express. To validate the element, the parser wraps it in an
  * otherwise empty CIB.
  */
+
+import { escapeLine, escapeXmlControls } from '../../../core/base/control-characters.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { validateCib } from '../../../core/cib/validate.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
@@ -61,7 +63,7 @@ export function xmlText(element: RawElement): string {
     const given = Object.entries(attributes).map(([key, value]) => ` ${key}="${escaped(value)}"`);
     const pad = '  '.repeat(depth);
     if (name === '#comment') {
-      lines.push(`${pad}<!--${text}-->`);
+      lines.push(`${pad}<!--${escapeLine(text)}-->`);
       return;
     }
     if (children.length === 0) {
@@ -85,4 +87,5 @@ const entities: Readonly<Record<string, string>> = {
   '\t': '&#9;',
   '\r': '&#13;',
 };
-const escaped = (text: string): string => text.replace(/[&<>"\n\t\r]/g, (character) => entities[character]!);
+const escaped = (text: string): string =>
+  escapeXmlControls(text.replace(/[&<>"\n\t\r]/g, (character) => entities[character]!));

@@ -40,6 +40,8 @@ export interface Call {
   readonly request: string;
   /** Reports a result. A `code` other than 0 is a negative answer, such as "the files differ", and not a failure. */
   answer(data: object, text: string, code?: number): number;
+  /** Answers with a value alone, which a script must get exactly. */
+  answerValue(value: string): number;
   /** Reports that the command has failed. */
   refuse(problem: Problem, code?: number): number;
   /** Reports a wrong argument, followed by the command's usage. */

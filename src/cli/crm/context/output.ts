@@ -3,6 +3,8 @@
  * `ERROR:` and `WARNING:` prefixes. With `--json`, an error in a `configure` line is printed as a JSON document
  * instead.
  */
+
+import { escapeControls } from '../../../core/base/control-characters.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { paint, type Tone, wrap } from '../../common/text.ts';
 import type { Remark } from '../configure/cursor.ts';
@@ -49,7 +51,7 @@ export async function printPaged({ system, options, prompt }: ShellContext, text
   const [program, ...argv] = splitCommand(options.preferences.pager);
   const { rows = Number.POSITIVE_INFINITY } = system.output as { readonly rows?: number };
   if (prompt === undefined || program === undefined || text.split('\n').length <= rows) system.terminal.out(text);
-  else await system.runProgram(program, argv, text);
+  else await system.runProgram(program, argv, escapeControls(text));
 }
 
 const envelopeOf = (error: LineError, source: LineSource): object => ({

@@ -13,6 +13,7 @@ import {
 } from '../../../admin/attributes.ts';
 import { requireNode } from '../../../admin/nodes.ts';
 import { keptByAttribute } from '../../../admin/temporary-change.ts';
+import { escapeLine } from '../../../core/base/control-characters.ts';
 import { success } from '../../../core/base/result.ts';
 import type { PairLocation } from '../../../core/cib/nvpairs.ts';
 import type { Call, Command } from '../context/command.ts';
@@ -67,7 +68,7 @@ function runAttributeCommand(call: Call, kind: AttributeKind): Promise<number> {
     if (verb === 'show') {
       const stored = readAttribute(cib, location, name);
       if (stored === undefined) return call.refuse({ code: 'crm-no-such-value', fields: { owner: nodeName, name } });
-      return call.answer({ value: stored }, `${kind.format(name, stored)}\n`);
+      return call.answer({ value: stored }, `${escapeLine(kind.format(name, stored))}\n`);
     }
     const change = { location, name, value };
     // `crm --force` stores a value even if it fails this check.

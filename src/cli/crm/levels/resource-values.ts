@@ -59,7 +59,7 @@ export function resourceValueCommand(keyword: string, kind: OptionKind, summary:
 function show(call: Call, address: OptionAddress): Promise<number> {
   return withSnapshot(call, ({ cib }) => {
     const value = readResourceValue(cib, address);
-    return value.ok ? call.answer({ value: value.value }, `${value.value}\n`) : call.refuse(value.problem);
+    return value.ok ? call.answerValue(value.value) : call.refuse(value.problem);
   });
 }
 

@@ -59,7 +59,7 @@ function show(call: Call, address: OptionAddress, { printsValue }: { readonly pr
     const { value } = stored;
     if (value === pacemakerSecretMarker)
       return call.refuse({ code: 'crm-secret-elsewhere', fields: { resource: owner, name } });
-    if (printsValue) return call.answer({ value }, `${value}\n`);
+    if (printsValue) return call.answerValue(value);
     const text = `${name} of ${owner} is part of the configuration: ${readersOf(name, value)}, and it is the same on both nodes.\n`;
     return call.answer({ isSame: true }, text);
   });

@@ -5,6 +5,7 @@
 // The daemon needs its own session and must outlive this command, so execa is not used.
 import { spawn } from 'node:child_process';
 import { setTimeout as pause } from 'node:timers/promises';
+import { escapeControls } from '../../../core/base/control-characters.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import type { Configuration } from '../../../core/config/configuration.ts';
 import { directives } from '../../../core/config/directives.ts';
@@ -63,7 +64,7 @@ export function heartbeatServices(script: string, daemon: DaemonRequests): Heart
       const shown = loaded.findings.filter(
         (finding) => finding.severity === 'error' || (purpose !== 'print' && finding.severity === 'warning'),
       );
-      for (const finding of shown) process.stderr.write(`${renderFinding(finding)}\n`);
+      for (const finding of shown) process.stderr.write(`${escapeControls(renderFinding(finding))}\n`);
       warnings = loaded.findings.filter((finding) => finding.severity === 'warning').map(asProblem);
       return loadResult(loaded.configuration, loaded.findings);
     },
@@ -71,7 +72,7 @@ export function heartbeatServices(script: string, daemon: DaemonRequests): Heart
     version: productVersion,
     environment: process.env,
     out: write,
-    error: (text) => void process.stderr.write(text),
+    error: (text) => void process.stderr.write(escapeControls(text)),
     kill: (pid, signal) => void process.kill(pid, signal),
     pause: async (milliseconds) => void (await pause(milliseconds)),
   };
@@ -159,4 +160,4 @@ function directoryArguments({ haDir, stateDir, runDir }: Directories): string[] 
   return ['--ha-dir', haDir, '--state-dir', stateDir, '--run-dir', runDir];
 }
 
-const write = (text: string): void => void process.stdout.write(text);
+const write = (text: string): void => void process.stdout.write(escapeControls(text));

@@ -6,6 +6,7 @@
 
 import { ask } from '../../../client/connection.ts';
 import { readPublishedAttributes } from '../../../client/published-attributes.ts';
+import { escapeLine } from '../../../core/base/control-characters.ts';
 import { parseMilliseconds } from '../../../core/base/duration.ts';
 import { checkAttributeCharacters } from '../../../core/cib/characters.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -147,6 +148,9 @@ async function query(call: Call, name: string): Promise<number> {
     return exitCodes['no-such-object'];
   }
   for (const { node, value } of found)
-    call.print(`name="${name}" host="${node}" value="${value}"`, element('attribute', { name, value, host: node }));
+    call.print(
+      `name="${name}" host="${node}" value="${escapeLine(value)}"`,
+      element('attribute', { name, value, host: node }),
+    );
   return exitCodes.ok;
 }

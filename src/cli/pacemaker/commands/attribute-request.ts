@@ -9,6 +9,7 @@ import { type OpenTree, readTree } from '../../../admin/cib-session.ts';
 import { type CibNode, findNode } from '../../../admin/nodes.ts';
 import { unknownOptionWarning } from '../../../admin/option-warnings.ts';
 import { keeping, keptByAttribute } from '../../../admin/temporary-change.ts';
+import { escapeLine } from '../../../core/base/control-characters.ts';
 import type { Pattern } from '../../../core/base/posix-pattern.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { type PairLocation, pairsIn, type Scope } from '../../../core/cib/nvpairs.ts';
@@ -128,11 +129,11 @@ function printPairs(
   const { scope } = request;
   if (pairs.length === 0 && defaultValue === undefined) return failNotFound(call);
   const shown = pairs.length > 0 ? pairs : [{ name: request.name ?? '', value: defaultValue }];
-  for (const { name = '', value = '' } of shown)
-    call.print(
-      call.options.has('quiet') ? value : `scope=${scope}  name=${name} value=${value}`,
-      element('attribute', { name, value, scope }),
-    );
+  for (const { name = '', value = '' } of shown) {
+    const xml = element('attribute', { name, value, scope });
+    if (call.options.has('quiet')) call.printValue(value, xml);
+    else call.print(escapeLine(`scope=${scope}  name=${name} value=${value}`), xml);
+  }
   return exitCodes.ok;
 }
 
@@ -172,7 +173,10 @@ async function change(call: Call, request: AttributeRequest, { tree, location, n
   if (tree.source.isLive && scope === 'status' && node !== undefined) {
     for (const attribute of names) {
       const done = await setTransientAttribute(call.runDir, node.uname, attribute, value);
-      if (!done.ok) return call.failWithProblem(done.problem);
+      if (done.ok) continue;
+      if (pattern === undefined || done.problem.code !== 'attribute-reserved')
+        return call.failWithProblem(done.problem);
+      call.warn(`${attribute} was skipped, because the cluster maintains it`);
     }
     return exitCodes.ok;
   }

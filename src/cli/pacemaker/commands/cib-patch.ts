@@ -42,8 +42,11 @@ export function applyCheckedPatch(
 
 const md5 = (text: string): string => createHash('md5').update(text).digest('hex');
 
-/** Serializes without indentation, which must not affect the digest. */
-const inOneLine = (root: RawElement): string => writeXml(root).replace(/\n */g, '');
+/** Serializes without indentation and without references beyond U+007E, which must not affect the digest. */
+const inOneLine = (root: RawElement): string =>
+  writeXml(root)
+    .replace(/\n */g, '')
+    .replace(/&#(\d{3,4});/g, (_, code: string) => String.fromCharCode(Number(code)));
 
 /** The digest of `cibadmin -5`. It hashes the XML with a leading space and a final newline. */
 export const diskDigest = (root: RawElement): string => md5(` ${inOneLine(root)}\n`);

@@ -55,7 +55,7 @@ export function runGetParameter(call: Call, cluster: ClusterView, id: string, na
   if (value === undefined) call.terminal.error(`Attribute '${name}' not found for '${id}'\n`);
   else {
     const item = { name: 'item', attributes: { name }, children: [], text: value };
-    call.print(value, element('list', { name: 'attributes', count: 1 }, [item]));
+    call.printValue(value, element('list', { name: 'attributes', count: 1 }, [item]));
   }
   return exitCodes.ok;
 }

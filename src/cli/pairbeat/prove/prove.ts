@@ -58,11 +58,11 @@ export function addProve(program: Command, session: Session): void {
         ...(options.seeds === undefined ? {} : { seeds: options.seeds }),
         ...(options.seed === undefined ? {} : { story: options.seed }),
         signal: terminal.interrupted,
-        onProgress: watched ? progressLine(terminal.error) : () => {},
+        onProgress: watched ? progressLine((text) => terminal.error(text, 'redraw')) : () => {},
       },
       { files: options.cib, environment: terminal.environment, directories: directoriesOf(session, options) },
     );
-    if (watched) terminal.error(clearLine);
+    if (watched) terminal.error(clearLine, 'redraw');
     if (!answer.ok) {
       // The findings are the errors in the configuration files, worded as by `pairbeat check`.
       if (!invocation.json) for (const finding of answer.findings) terminal.error(`${finding}\n`);

@@ -66,6 +66,7 @@ async function watch(invocation: Invocation, runDir: string): Promise<number> {
     const { what, meaning } = describe(problem);
     terminal.out(
       clearScreen + wrap(`${what} ${meaning} Retrying every second; press Ctrl-C to quit.`, terminal.columns, ''),
+      'redraw',
     );
     await pause(1000, interrupted);
     if (interrupted.aborted) return exitCodes.ok;
@@ -91,7 +92,7 @@ async function follow(invocation: Invocation, runDir: string): Promise<Problem |
         ? `${JSON.stringify({ request: invocation.request, ...item.value })}\n`
         : draw(invocation, item.value);
       // A new status may differ only in fields that the text does not show.
-      if (shown !== last) terminal.out(terminal.interactive && !json ? clearScreen + shown : shown);
+      if (shown !== last) terminal.out(terminal.interactive && !json ? clearScreen + shown : shown, 'redraw');
       last = shown;
     }
     return undefined;

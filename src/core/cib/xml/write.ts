@@ -5,6 +5,8 @@
  * The result can always be parsed again. For that, characters that XML cannot hold are replaced with U+FFFD; commands
  * that change a CIB refuse them beforehand (../characters.ts).
  */
+
+import { escapeXmlControls } from '../../base/control-characters.ts';
 import type { RawElement } from '../model.ts';
 import { commentName } from './tree.ts';
 
@@ -38,11 +40,13 @@ function writeElement(element: RawElement, indent: string, lines: string[]): voi
   lines.push(`${indent}</${element.name}>`);
 }
 
-const needsEscaping = /[&<>"\u0000-\u001f\ud800-\udfff\ufffe\uffff]/;
+const needsEscaping = /[&<>"\u0000-\u001f\u007f-\uffff]/;
 
 function escaped(value: string): string {
   if (!needsEscaping.test(value)) return value;
-  return replaceIllegalCharacters(value).replace(/[&<>"\t\n\r]/g, (character) => references[character] ?? character);
+  return escapeXmlControls(
+    replaceIllegalCharacters(value).replace(/[&<>"\t\n\r]/g, (character) => references[character] ?? character),
+  );
 }
 
 const references: Readonly<Record<string, string>> = {

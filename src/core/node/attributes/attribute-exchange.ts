@@ -24,6 +24,7 @@ import { quorumOf } from '../quorum.ts';
 import { isHeartbeat3Peer, type NodeState } from '../state.ts';
 import { applyOwnPending, changeAttribute, isAttributeName } from './attributes.ts';
 import type { AttributeChange, AttributeStore } from './attributes-state.ts';
+import { attributeRefusal } from './reserved-attributes.ts';
 
 /**
  * Checks the `wish` of a `pbattrset` message. `receiveChangeRequest` checks the optional fields that are not listed.
@@ -113,6 +114,12 @@ export function receiveChangeRequest(state: NodeState, message: Message): void {
   if (!change.ok) return;
   // `delayMs` is the dampening delay, and `keepsDelay` makes it the attribute's default.
   const { name, value, delayMs, keepsDelay, lifetimeMs, endsLifetime, isHidden } = change.value;
+  // The peer has checked the user's rights, but an older release reserves no names.
+  const refusal = attributeRefusal(state, { name, ...(value === undefined ? {} : { value }) }, true);
+  if (refusal !== undefined) {
+    state.effects.push({ type: 'log', level: 'warning', message: refusal });
+    return;
+  }
   changeAttribute(state, {
     name,
     ...(value === undefined ? {} : { value }),

@@ -40,6 +40,8 @@ export function changeAttribute(state: NodeState, change: AttributeChange): Resu
   const value = change.value === undefined ? undefined : applyIncrement(name, change.value, known);
   const problem = checkAttribute(state, name, value);
   if (problem !== undefined) return { ok: false, problem };
+  // `#check-NAME` is published just before `check-NAME`, which anyone could set until the check was configured.
+  if (name.startsWith('#check-')) forgetSettings(state, name.slice(1));
   const givenUs = change.delayMs === undefined ? undefined : change.delayMs * usPerMs;
   if (change.keepsDelay === true) delaysUs.set(name, givenUs ?? 0);
   const dampenUs = givenUs ?? delaysUs.get(name) ?? 0;
@@ -61,6 +63,13 @@ export function changeAttribute(state: NodeState, change: AttributeChange): Resu
     noteChange(state, name);
   }
   return success(undefined);
+}
+
+/** Drops all that could hide, delay or later overwrite the next value of an attribute. */
+function forgetSettings(state: NodeState, name: string): void {
+  state.attributes.delaysUs.delete(name);
+  applyHidden(state, name, undefined);
+  cancelPending(state, name);
 }
 
 /** Applies the value at once, and makes the return to the former value a pending change. */

@@ -9,6 +9,7 @@ import { failure, type Result, success } from '../../../../src/core/base/result.
 import type { DatagramLink } from '../../../../src/core/config/configuration.ts';
 import { type WatchdogView, watchdogTimeoutSeconds } from '../../../../src/core/config/runtime/watchdog.ts';
 import { tuningFor } from '../../../../src/core/config/tuning.ts';
+import { attributeRefusal } from '../../../../src/core/node/attributes/reserved-attributes.ts';
 import type { NodeEvent } from '../../../../src/core/node/events.ts';
 import { Activity } from '../../../../src/daemon/activity.ts';
 import { watchVerdict } from '../../../../src/daemon/alerts/verdict-watcher.ts';
@@ -258,6 +259,7 @@ export class Service {
     const handle = createControlHandler({
       ...{ driver, nowMs, self: name, peer, status },
       whenStatusIsCurrent: () => crm?.whenOutlookIsCurrent(),
+      attributeRefusal: (change) => attributeRefusal(engine.node, change, true),
       probeFence: () => prober.run(),
       membership: () => membershipReport(engine.node),
       configuration: (_caller) => configurationReport(engine.node),
@@ -271,6 +273,7 @@ export class Service {
     const fifo = createScriptMessages({
       ...{ file: 'fifo', driver, administration, log, nowMs },
       keepPermanent: crm === undefined ? undefined : (request) => crm.keepPermanent(request),
+      attributeRefusal: (change) => attributeRefusal(engine.node, change, true),
       received: (receipt) => receipts[Number(receipt)]!(),
     });
     const setAttribute = (attribute: string, value: number): Promise<void> =>

@@ -1,5 +1,6 @@
 import { afterEach, describe, expect, it, vi } from 'vitest';
 import { failure, type Problem, success } from '../../../../src/core/base/result.ts';
+import { reservationOf } from '../../../../src/core/node/attributes/reserved-attributes.ts';
 import { createControlHandler } from '../../../../src/daemon/control/control-handler.ts';
 import type { Caller, VerbCall } from '../../../../src/daemon/control/control-server.ts';
 import type { Driver } from '../../../../src/daemon/driver/driver.ts';
@@ -25,6 +26,7 @@ function handlerWith(progress: CommandProgress = done()) {
     status,
     configuration: () => ({ node: 'node1', digest: 'ab', meaning: ['keepalive 1'] }),
     probeFence: () => Promise.resolve(failure('fencing-not-configured')),
+    attributeRefusal: ({ name }) => reservationOf(name, [new Map([['#checks', '[db]']])]),
     switchOnPeer: vi.fn(),
     membership: vi.fn(),
     linkQuality: () => [],
@@ -146,4 +148,11 @@ describe('the verbs of the control sockets', () => {
     const unanswered = { accepted: never, finished: never };
     expect(await asked('node2', 'ipfail', unanswered)).toMatchObject({ problem: { code: 'client-unanswered' } });
   });
+});
+
+it('refuses to set the attribute of a check', async () => {
+  const { handle, driver } = handlerWith();
+  const answer = await handle(...call('attribute', { name: 'check-db', value: 'passing' }));
+  expect(answer).toMatchObject({ problem: { code: 'attribute-reserved' } });
+  expect(driver.command).not.toHaveBeenCalled();
 });

@@ -1,5 +1,6 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { failure, type Problem, success } from '../../../../src/core/base/result.ts';
+import { reservationOf } from '../../../../src/core/node/attributes/reserved-attributes.ts';
 import type { PermanentChange } from '../../../../src/core/node/clients/script-messages.ts';
 import type { NodeCommand } from '../../../../src/core/node/events.ts';
 import { createScriptMessages } from '../../../../src/daemon/control/script-messages.ts';
@@ -27,6 +28,7 @@ function messages(problem?: Problem) {
       },
     },
     administration,
+    attributeRefusal: ({ name }) => reservationOf(name, []),
     keepPermanent: (request) => kept.push(request) > 0,
     received: (receipt) => void receipts.push(receipt),
     log: { write: (_level, message) => void logged.push(message) },
@@ -119,4 +121,11 @@ describe('a message in the FIFO', () => {
     expect(commands).toHaveLength(51);
     expect(logged).toMatchObject([{ code: 'fifo-flood', fields: { dropped: 20 } }]);
   });
+});
+
+it.each(['pbattribute', 'pbpermanent'])('refuses a reserved attribute in a %s message', async (type) => {
+  const { say, commands, kept, logged, receipts } = messages();
+  await say(`>>>\nt=${type}\nnode=node1\nname=#checks\nvalue=1\nreceipt=1\n<<<\n`);
+  expect([commands, kept, receipts]).toEqual([[], [], []]);
+  expect(logged).toMatchObject([{ code: 'attribute-reserved' }]);
 });

@@ -42,6 +42,13 @@ describe('logger', () => {
     expect(readFileSync(path('ha-log'), 'utf8')).toMatch(/^[^\n]*CRIT: own-pause of undefined\n$/);
   });
 
+  it.each([true, false])('writes no control character (json: %s)', async (json) => {
+    const log = logger({ logfile: path('ha-log'), json });
+    log.write('warning', { code: 'late-heartbeat', fields: { node: 'a\r\u009b\u007f\u202eb', intervalMs: 1200 } });
+    log.flushSync();
+    expect(await lines('ha-log')).toEqual([expect.stringMatching(/^[ -~]+$/)]);
+  });
+
   it('writes one JSON object per line with log_format json, whatever the text contains', async () => {
     const log = logger({ logfile: path('ha-log'), json: true });
     log.write('warning', { code: 'late-heartbeat', fields: { node: 'node2\n"}', intervalMs: 1200 } });

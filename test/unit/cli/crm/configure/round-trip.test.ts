@@ -175,6 +175,32 @@ it('prints as XML what no statement can express', () => {
   expect(canonical(session.draft.root)).toEqual(canonical(before));
 });
 
+function sessionWith(inNode: string, inProperties: string): ConfigureSession {
+  const parsed = parseCib(`<cib><configuration>
+    <crm_config><cluster_property_set id="p">${inProperties}</cluster_property_set></crm_config>
+    <nodes><node id="1" uname="a">${inNode}</node></nodes><resources/><constraints/></configuration></cib>`);
+  if (!parsed.ok) throw new Error(parsed.problem.code);
+  return new ConfigureSession(parsed.value.positions.root.children[0]!);
+}
+
+it.each([10, 13, 0x7f, 0x85, 0x9b, 0x2028, 0x202e])('escapes the character %i, and reads it back', (code) => {
+  const pair = (id: string): string => `<nvpair id="${id}" name="note" value="a&#${code};b"/>`;
+  const session = sessionWith(`<instance_attributes id="s">${pair('x')}</instance_attributes>`, pair('y'));
+  const before = session.draft.root;
+  const text = configurationText(session.draft);
+  expect(text.split(`a&#${code};b`)).toHaveLength(3);
+  for (const how of ['replace', 'update'] as const) {
+    expect(load(session, how, text).faults).toEqual([]);
+    expect(canonical(session.draft.root)).toEqual(canonical(before));
+  }
+});
+
+it.each(['# a\nprimitive added Dummy', 'primitive added Dummy', '# a \\'])('keeps %j a comment', (text) => {
+  const session = sessionWith(`<!--${text}-->`, `<!--${text}--><nvpair id="y" name="note" value="1"/>`);
+  expect(load(session, 'replace', configurationText(session.draft)).faults).toEqual([]);
+  expect(session.draft.objects().map(({ name }) => name)).toEqual(['node']);
+});
+
 /** Returns the tree with sibling objects sorted, because `show` does not keep their order. */
 function canonical({ name, attributes, children }: RawElement, depth = 0): unknown {
   const inside = children.map((child) => canonical(child, depth + 1));

@@ -5,6 +5,7 @@ import {
   readAttributes,
   setDampenedAttribute,
 } from '../../../../../src/core/node/attributes/attributes.ts';
+import { attributeRefusal } from '../../../../../src/core/node/attributes/reserved-attributes.ts';
 import type { PingNodeOptions } from '../../../../../src/core/node/ping/ping-nodes.ts';
 import type { ReachOptions } from '../../../../../src/core/node/ping/reach-state.ts';
 import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
@@ -41,6 +42,12 @@ const own = (pair: TwoNodes, name: 'node1' | 'node2' = 'node1') =>
 const told = (pair: TwoNodes) => Object.fromEntries(pair.members.node2.engine.node.attributes.peer);
 
 describe('pingd', () => {
+  it('reserves its attribute for root', () => {
+    const { node } = TwoNodes.settled({ reach }).members.node1.engine;
+    const refusals = [false, true].map((isRoot) => attributeRefusal(node, { name: 'uplink' }, isRoot)?.code);
+    expect(refusals).toEqual(['attribute-reserved', undefined]);
+  });
+
   it('keeps the multiplier times the ping nodes that answer, after the dampening, and tells the peer', () => {
     const pair = TwoNodes.settled({ reach });
     expect(own(pair)).toEqual({ uplink: '1' });
