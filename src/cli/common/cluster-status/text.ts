@@ -125,11 +125,11 @@ function writeSummary(
   if (options.maintenance) {
     outline.blank();
     outline.item('              *** Resource management is DISABLED ***');
-    outline.item('  The cluster will not attempt to start, stop or recover services');
+    outline.item('  No resource is started, stopped or recovered in maintenance mode');
   } else if (options.stopAll) {
     outline.blank();
     outline.item('    *** Resource management is DISABLED ***');
-    outline.item('  The cluster will keep all resources stopped');
+    outline.item('  No resource runs while stop-all-resources is set');
   }
 }
 

@@ -317,7 +317,10 @@ function withOperation(
   const isOneOfSeveral =
     interval === undefined &&
     (operations?.children ?? []).filter(({ attributes }) => attributes['name'] === operation).length > 1;
-  if (isOneOfSeveral) throw new StatementError(`configure.set: Should specify interval of ${operation}`);
+  if (isOneOfSeveral)
+    throw new StatementError(
+      `configure.set: There are several ${operation} operations. Add the interval to select one`,
+    );
   if (operations === undefined || found === undefined || place === undefined) {
     const which = interval === undefined ? '' : ` interval "${interval}"`;
     throw new StatementError(`configure.set: Operation "${operation}"${which} not found for resource ${idOf(object)}`);

@@ -127,7 +127,10 @@ export class ConfigureSession {
       if (statement.keyword !== typed && statementNamed(typed) !== undefined)
         remarks.push({ level: 'WARNING', text: `'${typed}' is an old name of '${statement.keyword}'` });
       if (statement.keyword === 'ms')
-        remarks.push({ level: 'WARNING', text: `"ms" is deprecated. Please use "clone ... meta promotable=true"` });
+        remarks.push({
+          level: 'WARNING',
+          text: `"ms" is deprecated: its current form is "clone ... meta promotable=true"`,
+        });
       return undefined;
     }, line);
   }

@@ -78,7 +78,7 @@ export async function validateNamedAgent(call: Call): Promise<number> {
     standard === 'ocf'
       ? installed.command(provider ?? '', type) !== undefined
       : provider === undefined && installed.metadata(standard, '', type) !== undefined;
-  if (!isKnown) return usageError(call, `${agent} is not a known resource`);
+  if (!isKnown) return usageError(call, `There is no agent ${agent} on this machine`);
   return runAgent(call, { standard, provider, type, parameters: pairsOf(options.all('option')), meta: [] }, 'validate');
 }
 

@@ -92,7 +92,7 @@ export async function resolveNode(call: Call, cib: Cib, name: string | undefined
   const wanted = name ?? (await localNode(call));
   const node = findNode(cib, wanted);
   if (node !== undefined) return node;
-  call.printError(`${call.name}: Could not map name=${wanted} to a UUID`);
+  call.printError(`${call.name}: The configuration has no node named ${wanted}`);
   return exitCodes['no-such-object'];
 }
 
@@ -148,7 +148,7 @@ interface Target {
 async function change(call: Call, request: AttributeRequest, { tree, location, node, pairs }: Target): Promise<number> {
   const { action, scope, name, pattern, pairId } = request;
   if (!name && pattern === undefined && pairId === undefined)
-    return usageError(call, `must specify attribute name or pattern to ${action.kind}`);
+    return usageError(call, `--${action.kind} needs --name or --pattern`);
   // From here on, an undefined value means a deletion.
   const value = action.kind === 'update' ? action.value : undefined;
   const existingNames = [...new Set(pairs.map((pair) => pair['name'] ?? ''))];

@@ -8,6 +8,7 @@ import type { MutableElement } from '../../../core/cib/mutable-tree.ts';
 import { applyPatch, compareSourceVersion } from '../../../core/cib/patch/apply-patch.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { exitCodeText } from '../../common/pacemaker/exit-code-texts.ts';
 
 export interface PatchFailure {
   readonly code: number;
@@ -30,7 +31,7 @@ export function applyCheckedPatch(
     checks === 'digest'
       ? 0
       : compareSourceVersion(patch, root, checks === 'epoch' ? ['admin_epoch', 'epoch'] : undefined);
-  if (order < 0) return { code: exitCodes.old, reason: 'Update was older than existing configuration' };
+  if (order < 0) return { code: exitCodes.old, reason: exitCodeText(exitCodes.old) };
   if (order > 0)
     return { code: exitCodes.error, reason: 'The patch was made from a later version of the configuration' };
   const refusal = applyPatch(root, patch);

@@ -141,9 +141,7 @@ export const cibadmin: CrmCommand = {
     if (options.has('md5-sum', 'md5-sum-versioned')) return printDigest(call);
     const dangerous = options.has('erase', 'upgrade', 'delete-all');
     if (dangerous && !options.has('force')) {
-      call.printError(
-        'The supplied command is considered dangerous.  To prevent accidental destruction of the cluster, the --force flag is required in order to proceed.',
-      );
+      call.printError('Nothing was changed, because this command is hard to undo. To confirm it, add --force.');
       return exitCodes.unsafe;
     }
     if (!options.has(...changes, 'query')) {
@@ -184,7 +182,7 @@ function findUsageConflict(options: ParsedOptions): string | undefined {
 async function printDigest(call: Call): Promise<number> {
   const input = await readInputElement(call);
   if (!input.ok || input.value === undefined) {
-    call.printError('Please supply XML to process with -X, -x, or -p');
+    call.printError('This action needs XML. Give it as text (-X), in a file (-x) or on standard input (-p).');
     return exitCodes.usage;
   }
   const isVersioned = call.options.has('md5-sum-versioned');

@@ -103,10 +103,7 @@ export const crmAttribute: CrmCommand = {
     // `-p` without a value gives an empty text. An agent has the ID of its resource in OCF_RESOURCE_INSTANCE.
     const resource = options.get('promotion') || call.terminal.environment['OCF_RESOURCE_INSTANCE'];
     if (options.has('promotion') && !resource)
-      return usageError(
-        call,
-        '-p/--promotion must be called from an OCF resource agent or with a resource ID specified',
-      );
+      return usageError(call, '--promotion needs the ID of a resource, because OCF_RESOURCE_INSTANCE is not set');
     const patternText = options.get('pattern');
     const pattern = patternText === undefined ? undefined : compilePosixPattern(patternText);
     if (patternText !== undefined && pattern === undefined)

@@ -77,7 +77,7 @@ function mistakeIn(call: Call): string | undefined {
   const { options } = call;
   const [count, interval] = [options.get('update'), options.get('interval')];
   if (!options.has('resource')) return 'resource name required';
-  if (!options.has('query', 'update', 'delete')) return 'must specify a command';
+  if (!options.has('query', 'update', 'delete')) return 'Choose one of --query, --update and --delete';
   if (count !== undefined && parseFailCount(count) === undefined)
     return `"${count}" is not a fail count. Give a number or INFINITY`;
   if (interval !== undefined && selectedIntervalMs(interval) === undefined)

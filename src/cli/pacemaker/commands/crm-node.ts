@@ -107,9 +107,7 @@ export const crmNode: CrmCommand = {
 
 async function removeNode(call: Call): Promise<number> {
   if (!call.options.has('force')) {
-    call.printError(
-      'The supplied command is considered dangerous.  To prevent accidental destruction of the cluster, the --force flag is required in order to proceed.',
-    );
+    call.printError('Nothing was changed, because this command is hard to undo. To confirm it, add --force.');
     return exitCodes.usage;
   }
   const name = call.options.get('remove') ?? '';

@@ -207,7 +207,7 @@ function mistakeIn(call: Call, taskName: string, task: Task): string | undefined
 
 async function runTask(call: Call, task: Task, value: string): Promise<number> {
   const id = call.options.get('resource');
-  if (id === undefined && task.forAll === undefined) return usageError(call, 'Must supply a resource id with -r');
+  if (id === undefined && task.forAll === undefined) return usageError(call, 'Name the resource with -r');
   // The tasks need the status section, so the stored CIB of a stopped node is not used.
   const source = await call.openRunning();
   const cluster = source.ok ? await readCluster(source.value) : source;

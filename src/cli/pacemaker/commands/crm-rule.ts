@@ -49,7 +49,7 @@ export const crmRule: CrmCommand = {
       const result = element('rule-check', { 'rule-id': id, rc: code });
       const isJudged = code !== exitCodes.unimplemented && code !== exitCodes['no-such-object'];
       if (isJudged || call.isXml) call.print(`Rule ${id} ${text}`, result);
-      if (!isJudged) call.printError(`Could not determine whether rule ${id} is in effect: ${text}`);
+      if (!isJudged) call.printError(`Rule ${id} cannot be checked: ${text}`);
       return code;
     });
     // As in Pacemaker, the last rule decides the exit code.
@@ -89,11 +89,10 @@ const datesIn = ({ expressions }: Rule): DateExpression[] =>
 function judge(rule: Rule | undefined, nowS: number): Verdict {
   if (rule?.kind !== 'rule') return { code: exitCodes['no-such-object'], text: 'Rule not found' };
   const [date, ...others] = datesIn(rule);
-  if (date === undefined) return undecidable('Rule does not have a date expression');
-  if (others.length > 0) return undecidable('Rule has more than one date expression');
+  if (date === undefined) return undecidable('it tests no date');
+  if (others.length > 0) return undecidable('it tests several dates');
   const { dateSpec } = date;
-  if (dateSpec !== undefined && dateSpec['years'] === undefined)
-    return undecidable('Rule must either not use date_spec, or use date_spec with years=');
+  if (dateSpec !== undefined && dateSpec['years'] === undefined) return undecidable('its date_spec names no years');
   const context = { nowS, utcOffsetS, ruleById: new Map<string, Rule>() };
   if (ruleHolds({ kind: 'rule', expressions: [date] }, context))
     return { code: exitCodes.ok, text: dateSpec === undefined ? 'is still in effect' : 'satisfies conditions' };

@@ -65,11 +65,12 @@ export const crmShadow: CrmCommand = {
   async run(call) {
     const { options, terminal } = call;
     const chosen = Object.keys(actions).find((name) => options.has(name));
-    if (chosen === undefined) return refuse(call, exitCodes.usage, 'Must specify a query or command option');
+    if (chosen === undefined) return refuse(call, exitCodes.usage, 'No action was given. See crm_shadow --help.');
     const inUse = terminal.environment['CIB_shadow'] || undefined;
     const takesName = crmShadow.optionTable.some(({ long, value }) => long === chosen && value !== undefined);
     const name = takesName ? options.get(chosen) : inUse;
-    if (name === undefined) return refuse(call, exitCodes['no-such-object'], 'No active shadow configuration defined');
+    if (name === undefined)
+      return refuse(call, exitCodes['no-such-object'], 'No shadow is in use: CIB_shadow is not set');
     if (!isShadowName(name)) return refuse(call, exitCodes.usage, invalidShadowNameReason);
     if (['commit', 'reset', 'delete'].includes(chosen) && !options.has('force'))
       return refuse(call, exitCodes.usage, `--${chosen} cannot be undone, so it needs --force`);
@@ -78,7 +79,7 @@ export const crmShadow: CrmCommand = {
       return refuse(
         call,
         exitCodes['no-such-object'],
-        `Could not access shadow instance '${name}': No such file or directory`,
+        `The shadow '${name}' cannot be read: No such file or directory`,
       );
     if (chosen.startsWith('create') && existsSync(path) && !options.has('force'))
       return refuse(
@@ -191,11 +192,7 @@ function remove(call: Call, { name, path }: Shadow): number {
   try {
     rmSync(path, { force: true });
   } catch (error) {
-    return refuse(
-      call,
-      exitCodes['io-error'],
-      `Could not remove shadow instance '${name}': ${(error as Error).message}`,
-    );
+    return refuse(call, exitCodes['io-error'], `The shadow '${name}' was not deleted: ${(error as Error).message}`);
   }
   return call.terminal.environment['CIB_shadow'] === name
     ? instruct(call, 'To work on the cluster again, enter this in your shell:\n\tunset CIB_shadow')

@@ -50,9 +50,10 @@ export const crmTicket: CrmCommand = {
     const { options } = call;
     const unsupported = refusedOptions.find(({ long }) => options.has(long));
     if (unsupported !== undefined) return refuse(call, unsupported.long);
-    if (!options.has('info', 'details', 'raw', 'get-attr')) return usageError(call, 'Must supply a command');
+    if (!options.has('info', 'details', 'raw', 'get-attr'))
+      return usageError(call, 'No action was given. See crm_ticket --help.');
     const [id, attribute] = [options.get('ticket'), options.get('get-attr')];
-    if (attribute !== undefined && id === undefined) return usageError(call, 'Must supply ticket ID with -t');
+    if (attribute !== undefined && id === undefined) return usageError(call, 'Name the ticket with -t');
     const source = await call.open(options.get('xml-file'));
     const tree = source.ok ? await readTree(source.value) : source;
     if (!tree.ok) return call.failWithProblem(tree.problem);

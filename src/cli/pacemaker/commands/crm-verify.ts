@@ -76,6 +76,7 @@ async function verify(call: Call): Promise<number> {
   }
   if (call.options.has('verbose')) for (const problem of problems) call.printError(`  error: ${problem}`);
   call.printError(`${call.name}: Errors found during check: config not valid`);
+  // pcs looks for `-V` and `more detail`, to offer its own option instead.
   if (!call.options.has('verbose')) call.printError('-V may provide more details');
   return exitCodes.configuration;
 }
@@ -113,7 +114,7 @@ async function readInput(call: Call): Promise<string | number> {
     }
   }
   if (!options.has('live-check')) {
-    call.printError(`${call.name}: No configuration source specified.  Use --help for usage information.`);
+    call.printError(`${call.name}: Name the configuration to check, such as -L for the cluster or -x FILE.`);
     return exitCodes.error;
   }
   const source = await call.open();

@@ -49,7 +49,7 @@ export const crmadmin: CrmCommand = {
     const { options } = call;
     if (options.has('nodes')) return listNodes(call);
     if (!options.has('dc_lookup', 'status', 'pacemakerd')) {
-      call.printError('error: Must specify a command option');
+      call.printError('error: No action was given. See crmadmin --help.');
       return exitCodes.usage;
     }
     // The second argument is the Pacemaker component that the error message names.

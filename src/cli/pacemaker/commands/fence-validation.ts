@@ -21,7 +21,7 @@ const actionParameter = /^(action|option|operation)$/i;
 
 export async function validateFenceAgent(call: Call, timeoutMs: number): Promise<number> {
   const agent = call.options.get('agent');
-  if (!agent) return usageError(call, 'Please specify an agent to validate using -a,--agent [value]');
+  if (!agent) return usageError(call, 'Name the fence agent with --agent');
   const pairs = pairsOf(call.options.all('option'));
   // The agent reads one parameter from each line.
   const hasLineBreak = pairs.flat().some((text) => /[\r\n]/.test(text));

@@ -15,7 +15,7 @@ import { requestedNode } from './resource-placement.ts';
 export function printDigests(call: Call, cluster: ClusterView, id: string): number {
   const node = requestedNode(call, cluster);
   if (node === undefined) {
-    call.printError(`${call.name}: Must supply a node name with -N`);
+    call.printError(`${call.name}: Name the node with -N`);
     return exitCodes.usage;
   }
   const where = cluster.clusterState.nodes.find(({ name }) => name === node);

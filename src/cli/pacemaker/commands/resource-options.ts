@@ -90,12 +90,9 @@ function effectiveValue(
 
 export async function runSetParameter(call: Call, cluster: ClusterView, id: string, name: string): Promise<number> {
   const value = call.options.get('parameter-value');
-  if (value === undefined) return usageError(call, 'You need to supply a value with the -v option');
+  if (value === undefined) return usageError(call, 'Give the new value with -v');
   if (value === '' && !call.options.has('force'))
-    return usageError(
-      call,
-      'You need to supply a value with the -v option. To remove one, use -d. To store an empty one, add --force.',
-    );
+    return usageError(call, 'Give the new value with -v. To remove one, use -d. To store an empty one, add --force.');
   if (name === '') return usageError(call, 'The name of the parameter is empty');
   // The value has a typographic quote or a carriage return, of which `runCrmCommand` has already warned. A wrong
   // parameter would restart the resource, so it is refused.

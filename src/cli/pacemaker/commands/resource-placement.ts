@@ -1,6 +1,7 @@
 /**
- * `crm_resource --move`, `--ban` and `--clear`. This file reads their options and prints Pacemaker's messages.
- * `src/admin/placement.ts` builds the constraints.
+ * `crm_resource --move`, `--ban` and `--clear`. This file reads their options and prints their results.
+ * `src/admin/placement.ts` builds the constraints. The lines that report an expiry or a removal are results that
+ * scripts read, and so have Pacemaker's form.
  */
 
 import type { ClusterView } from '../../../admin/cluster-view.ts';
@@ -72,8 +73,9 @@ export async function runBan(call: Call, cluster: ClusterView, resource: string)
   // By default the ban is for the only node that runs the resource, or else for the only promoted one.
   const node = requestedNode(call, cluster) ?? defaultBanNode(locations);
   if (node === undefined) {
+    // pcs matches this line.
     call.printError(`${call.name}: Resource '${resource}' not moved: active in ${locations.length} locations.`);
-    call.printError(`To prevent '${resource}' from running on a specific location, specify a node.`);
+    call.printError(`Use --node to name the node that ${resource} must avoid.`);
     return exitCodes.usage;
   }
   const ban = { ...request.value, node };
@@ -142,12 +144,13 @@ function printExpiry(call: Call, expiresAt: Date | undefined): void {
 
 function printBanWarning(call: Call, { resource, node, role }: PlacementRequest): void {
   if (call.options.has('quiet')) return;
-  const activity = role === 'Promoted' ? 'being promoted' : 'running';
+  const activity = role === 'Promoted' ? 'be promoted' : 'run';
   call.print(
     [
-      `WARNING: Creating rsc_location constraint '${banConstraintId(resource, node)}' with a score of -INFINITY for resource ${resource} on ${node}.`,
-      `\tThis will prevent ${resource} from ${activity} on ${node} until the constraint is removed using the clear option or by editing the CIB with an appropriate tool`,
-      `\tThis will be the case even if ${node} is the last node in the cluster`,
+      // pcs matches the words before the ID.
+      `WARNING: Creating rsc_location constraint '${banConstraintId(resource, node)}'.`,
+      `\t${resource} cannot ${activity} on ${node} while this ban lasts, even if the other node fails.`,
+      `\tUse crm_resource --clear to allow ${node} again.`,
     ].join('\n'),
   );
 }

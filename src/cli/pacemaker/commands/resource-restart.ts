@@ -55,7 +55,7 @@ export async function runRestart(call: Call, cluster: ClusterView, id: string): 
   const activeNodes = locationsOf(cluster.clusterState, resource).map((location) => location.node);
   if (activeNodes.length === 0 || (node !== undefined && !activeNodes.includes(node))) {
     const where = node === undefined ? '' : ` on ${node}`;
-    call.printError(`${call.name}: ${id} is not running${where} and so cannot be restarted`);
+    call.printError(`${call.name}: ${id} is not running${where}, so nothing was restarted`);
     return exitCodes.error;
   }
   // A restart changes the `target-role` of the whole clone, so it cannot be limited to one node or instance.

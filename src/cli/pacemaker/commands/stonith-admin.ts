@@ -283,7 +283,7 @@ async function query(call: Call, device: string): Promise<number> {
 async function printMetadata(call: Call): Promise<number> {
   const agent = call.options.get('agent');
   if (agent === undefined || !/^fence_[a-z0-9_]+$/.test(agent)) {
-    call.printError('Please specify an agent to query using -a,--agent [value]');
+    call.printError('Name the fence agent with --agent');
     return exitCodes.usage;
   }
   const text = (await localAgents(call)).metadata('stonith', '', agent);

@@ -95,7 +95,7 @@ async function printResult(
   const cycles = orderCyclesIn(prepared.simulation.decision);
   const isInvalid = options.task === 'simulate' && cycles.length > 0;
   const code = isInvalid ? exitCodes.error : exitCodes.ok;
-  const errors = isInvalid ? ['Transition failed: terminated', 'An invalid transition was produced'] : [];
+  const errors = isInvalid ? ['Transition failed: terminated', 'Some of the planned actions can never run'] : [];
   const result = resultOf(options, prepared, [...errors, ...(isInvalid ? cycles.map(cycleText) : [])]);
   const text = options.xml ? xmlOf(options, result, requestLine(argv), code) : textOf(options, result);
   for (const [file, content] of filesOf(options, prepared, text)) {

@@ -10,6 +10,7 @@ import { agentsOfThisMachine } from '../../../../../src/bin/installed-agents.ts'
 import { runCrmCommand } from '../../../../../src/cli/common/pacemaker/command.ts';
 import { crmCommands } from '../../../../../src/cli/pacemaker/all-crm-commands.ts';
 import { run } from '../../run-command.ts';
+import { inOwnWords } from './own-words.ts';
 
 export interface Recorded {
   readonly line: string;
@@ -23,7 +24,11 @@ export function recordedIn(name: string): Recorded[] {
   const parts = readFileSync(join(folder, name), 'utf8').split(/^\$ /m).slice(1);
   return parts.map((part) => {
     const [line = '', ...output] = part.trimEnd().split('\n');
-    return { line: line.replace(/^\+/, ''), isContinued: line.startsWith('+'), output: normalize(output) };
+    return {
+      line: line.replace(/^\+/, ''),
+      isContinued: line.startsWith('+'),
+      output: normalize(output.map(inOwnWords)),
+    };
   });
 }
 
