@@ -9,11 +9,14 @@
  * if it fits. `end` throws a syntax error if a word is left. `expect`, and the trailing arguments of `take`, `match`
  * and `failAtPrevious`, only record acceptable words for error hints and tab completion.
  */
+
+import { hasControls } from '../../../core/base/control-characters.ts';
 import type { Attributes, RawElement } from '../../../core/cib/model.ts';
 import { lineBreak, type PrintOptions } from './attribute-sets.ts';
 import { type Cursor, type Remark, StatementError } from './cursor.ts';
 import type { Draft } from './draft.ts';
 import { element } from './elements.ts';
+import { xmlText } from './xml-statement.ts';
 
 /**
  * Applies the statement to the draft, the uncommitted configuration. An unknown device, or one that is no stonith
@@ -88,6 +91,8 @@ export function fencingTopologyText(
 ): readonly string[] {
   const levels = draft.childrenOf('fencing-topology').filter(({ name }) => name === 'fencing-level');
   if (levels.length === 0 || (selected !== undefined && !levels.some((level) => selected.includes(level)))) return [];
+  if (levels.some(({ attributes }) => Object.values(attributes).some(hasControls)))
+    return [xmlText(element('fencing-topology', {}, levels))];
   const byTarget = new Map<string, string[]>();
   for (const { attributes } of levels) {
     const target = targetText(attributes);

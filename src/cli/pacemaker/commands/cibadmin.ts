@@ -304,6 +304,7 @@ async function upgrade(call: Call, tree: OpenTree): Promise<number> {
   if (upgraded !== undefined)
     return commitEditedCib(call, tree, { ...upgraded, configuration: { ...upgraded.configuration } });
   // pcs looks for this sentence. Pacemaker prints it only for a cluster.
+  // pcs compares this whole line.
   if (tree.source.isLive) call.print('Upgrade unnecessary: Schema is already the latest available');
   return exitCodes.ok;
 }

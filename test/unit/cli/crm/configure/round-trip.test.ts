@@ -201,6 +201,15 @@ it.each(['# a\nprimitive added Dummy', 'primitive added Dummy', '# a \\'])('keep
   expect(session.draft.objects().map(({ name }) => name)).toEqual(['node']);
 });
 
+it('escapes a control character in a fencing level', () => {
+  const session = sessionWith('', '<nvpair id="y" name="note" value="1"/>');
+  for (const line of ['primitive f stonith:fence_x', 'fencing_topology attr:rack=a\u009bb f']) session.run(line);
+  const text = configurationText(session.draft);
+  expect(text).toContain('a&#155;b');
+  expect(load(session, 'replace', text).faults).toEqual([]);
+  expect(configurationText(session.draft)).toBe(text);
+});
+
 /** Returns the tree with sibling objects sorted, because `show` does not keep their order. */
 function canonical({ name, attributes, children }: RawElement, depth = 0): unknown {
   const inside = children.map((child) => canonical(child, depth + 1));
