@@ -4,10 +4,7 @@
  */
 import { existsSync } from 'node:fs';
 import { readStart } from '../files/file-start.ts';
-
-/** The number of bytes of the first line that Linux reads. */
-export const firstLineBytes = 256;
-export const commandDirectories = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
+import { commandDirectories, firstLineBytes } from '../process/command-forms.ts';
 
 export type ShebangFault =
   /** The file has CRLF line endings, so the kernel takes the CR as part of the interpreter's name. */

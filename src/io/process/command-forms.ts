@@ -1,6 +1,10 @@
 /** Recognizes the commands whose arguments name further code to run, such as `/bin/sh script` and `timeout 5 program`. */
 import { basename } from 'node:path';
 
+/** The number of bytes of the first line that Linux reads. */
+export const firstLineBytes = 256;
+export const commandDirectories = ['/usr/local/sbin', '/usr/local/bin', '/usr/sbin', '/usr/bin', '/sbin', '/bin'];
+
 export interface Command {
   readonly file: string;
   readonly args: readonly string[];

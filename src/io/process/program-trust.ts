@@ -6,10 +6,17 @@
  * descriptor, so that it cannot be exchanged in between.
  */
 import { closeSync, constants, existsSync, openSync, readlinkSync } from 'node:fs';
-import { commandDirectories, firstLineBytes } from '../agents/shebang.ts';
 import { readStart } from '../files/file-start.ts';
 import { descriptorPath, type OpenedPath, openPath, otherWriter } from '../files/path-writers.ts';
-import { type Command, innerCommands, interpreterCommand, scriptOf, searchedCommand } from './command-forms.ts';
+import {
+  type Command,
+  commandDirectories,
+  firstLineBytes,
+  innerCommands,
+  interpreterCommand,
+  scriptOf,
+  searchedCommand,
+} from './command-forms.ts';
 import { type Launch, readingDescriptor } from './script-launch.ts';
 
 export interface Refusal {
