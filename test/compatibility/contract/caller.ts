@@ -8,14 +8,17 @@ import { type Fact, factsOf, fieldFacts, metricFacts } from './facts.ts';
 
 export const webPassword = 'a password of the contract';
 
-const origin = 'http://127.0.0.1:9664';
+const firstPort = 9664;
 
 /** Runs on the host, whose loopback the lab cannot reach. Of an event stream it reads only the head. */
-const httpClient = `const { path, ...request } = JSON.parse(process.argv[1]);
-const answer = await fetch('${origin}' + path, request);
+const httpClient = `const { url, ...request } = JSON.parse(process.argv[1]);
+const answer = await fetch(url, request);
 const [type, cookie] = ['content-type', 'set-cookie'].map((name) => answer.headers.get(name)?.split(';')[0]);
 const body = type === 'text/event-stream' ? '' : await answer.text();
 process.stdout.write(JSON.stringify({ status: answer.status, type, cookie, body }), () => process.exit());`;
+
+/** A story sends many plain requests, and this starts much faster than Node.js. */
+const plainClient = `exec 3<>"/dev/tcp/$1/$2" && printf '%s HTTP/1.0\\r\\n\\r\\n' "$3" >&3 && cat <&3`;
 
 interface HttpAnswer {
   readonly status: number;
@@ -24,11 +27,18 @@ interface HttpAnswer {
   readonly body: string;
 }
 
+export interface Answer {
+  /** The exit code or the HTTP status. */
+  readonly outcome: number;
+  readonly body: string;
+}
+
 export class Caller {
   readonly facts = new Set<Fact>();
   readonly #host: Host;
   readonly #bin: string;
-  #isServing = false;
+  /** The address of each running `pairbeat serve`, by its further arguments. */
+  readonly #servers = new Map<string, string>();
   #session: Readonly<Record<string, string>> = {};
 
   constructor(host: Host, bin: string) {
@@ -59,6 +69,19 @@ export class Caller {
     }
   }
 
+  /** Returns the whole answer to a command line or to `GET PATH`. */
+  async answer(request: string, serveOptions: readonly string[] = []): Promise<Answer> {
+    if (request.startsWith('GET ')) {
+      const address = await this.#serve(serveOptions);
+      const send = () => this.#host.exec(['bash', '-c', plainClient, 'get', ...address.split(':'), request]);
+      const isAnswer = ({ stdout }: ExecResult): boolean => stdout.startsWith('HTTP/');
+      const { stdout } = await eventually(`${request} is answered`, send, isAnswer, undefined, 300);
+      return { outcome: Number(stdout.split(' ')[1]), body: stdout.slice(stdout.indexOf('\r\n\r\n') + 4) };
+    }
+    const { code, stdout } = await this.#run(request);
+    return { outcome: code ?? -1, body: stdout };
+  }
+
   /** Runs a command of the story itself. */
   async must(line: string): Promise<void> {
     const { code, stdout, stderr } = await this.#run(line);
@@ -74,13 +97,12 @@ export class Caller {
 
   /** `POST /api/session` signs in, and later requests belong to that session. Other requests have an empty body. */
   async #request(method: string, path: string): Promise<HttpAnswer> {
-    if (!this.#isServing) await this.#host.spawn(this.#argv('pairbeat', 'serve', '--listen', '127.0.0.1:9664'));
-    this.#isServing = true;
+    const origin = `http://${await this.#serve([])}`;
     const signsIn = method === 'POST' && path === '/api/session';
     const body = method === 'GET' ? undefined : JSON.stringify(signsIn ? { user: 'ada', password: webPassword } : {});
     const request = JSON.stringify({
       method,
-      path,
+      url: origin + path,
       body,
       headers: { 'content-type': 'application/json', origin, ...this.#session },
     });
@@ -89,6 +111,15 @@ export class Caller {
     if (signsIn)
       this.#session = { cookie: answer.cookie ?? '', 'x-pairbeat-token': JSON.parse(answer.body).user?.token };
     return answer;
+  }
+
+  async #serve(options: readonly string[]): Promise<string> {
+    const known = this.#servers.get(options.join(' '));
+    if (known !== undefined) return known;
+    const address = `127.0.0.1:${firstPort + this.#servers.size}`;
+    this.#servers.set(options.join(' '), address);
+    await this.#host.spawn(this.#argv('pairbeat', 'serve', '--listen', address, ...options));
+    return address;
   }
 
   #argv(program: string, ...words: string[]): string[] {

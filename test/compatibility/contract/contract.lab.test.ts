@@ -1,4 +1,5 @@
 /** The parts of the contract that need a running pair: the answers of commands and routes, and a start on stored files. */
+
 import { cpSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
@@ -10,6 +11,7 @@ import { type LabTest, labTest } from '../../system/lab/runner.ts';
 import { missingServer } from '../../system/lab/witness/server.ts';
 import { missingFrom } from './facts.ts';
 import { frozenFacts, type Release, releases, unpackStoredFiles } from './releases.ts';
+import { replayTests } from './replay/replay.lab.test.ts';
 import { commonOptions, play, releasesWith, type Scenario, scenarios } from './scenarios.ts';
 
 /** A field that depends on timing may be absent from one run. A field that was removed is absent from all. */
@@ -61,6 +63,7 @@ const startTest = ({ name }: Scenario, release: Release): LabTest =>
 
 export const contractTests: readonly LabTest[] = [
   ...scenarios.map(answersTest),
+  ...replayTests,
   // The recording of the witness pair has no credentials.
   ...scenarios
     .filter(({ name }) => name !== 'witness')

@@ -3,10 +3,12 @@
  * FOLDER is a built copy of the release, such as one from `git archive`, and this checkout by default. It needs the lab
  * and etcd. Record a release once, when it is made; recording it again would drop what has been removed since.
  */
+
 import { execFileSync } from 'node:child_process';
 import { cpSync, lstatSync, mkdirSync, mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, resolve } from 'node:path';
+import { setTimeout as delay } from 'node:timers/promises';
 import { Argument, Command, Option } from 'commander';
 import { enterLab } from '../../../src/demo/lab/enter.ts';
 import type { Host } from '../../../src/demo/lab/host.ts';
@@ -14,14 +16,25 @@ import { createLab, type Lab, type LabOptions } from '../../../src/demo/lab/lab.
 import { productFile } from '../../../src/io/system/product-files.ts';
 import { wholeNumber } from '../../system/week/run.ts';
 import { type Fact, formatFacts, missingFrom } from './facts.ts';
-import { factsFile, frozenFacts, type Release, recordedFacts, releases, storedFilesArchive } from './releases.ts';
+import {
+  factsFile,
+  frozenFacts,
+  isAtLeast,
+  type Release,
+  recordedFacts,
+  releases,
+  storedFilesArchive,
+} from './releases.ts';
+import { playStory, storyLab } from './replay/player.ts';
+import { type Recording, writeRecording } from './replay/recordings.ts';
+import { type Story, stories } from './replay/stories.ts';
 import { play, releasesWith, type Scenario, scenarios } from './scenarios.ts';
 import { readTables } from './tables.ts';
 
 /** The lab's own files, the private keys for the witness, the file that reserves disk space, and a cache for completion. */
 const leftOut = ['power', 'stonith', 'resource.d', 'first.crm', 'witness', 'reserve', 'crm-names'];
 
-const parts = ['tables', ...scenarios.map(({ name }) => name)];
+const parts = ['tables', ...scenarios.map(({ name }) => name), ...stories.map(({ mode }) => `${mode}-answers`)];
 const command = new Command('npm run contract:record --')
   .addArgument(new Argument('<release>').choices(releases))
   .argument('[folder]', 'a built copy of the release', (folder) => resolve(folder), productFile('.'))
@@ -82,6 +95,26 @@ async function playOnce(scenario: Scenario): Promise<Set<Fact>> {
   }).finally(() => lab?.close());
 }
 
+/** A recording has no expected answer to wait for, so the verdict and the fence devices' tests get this time. */
+const settleMs = 8000;
+
+async function recordAnswers(story: Story): Promise<void> {
+  const lab = await createLab(storyLab);
+  const recording: Recording = {};
+  await playStory(story, lab, join(root, 'dist/bin'), {
+    async command(key, answer) {
+      console.log(`${key}: exit code ${answer.outcome}`);
+      recording[key] = answer;
+    },
+    reached: () => delay(settleMs),
+    async query(key, ask) {
+      if (isAtLeast(release, '0373321f') || !/GET |check-health/.test(key)) recording[key] = await ask({});
+    },
+  }).finally(() => lab.close());
+  writeRecording(release, story, recording);
+  console.log(`${release}, ${story.mode}: ${Object.keys(recording).length} answers`);
+}
+
 await enterLab(import.meta.url, async () => {
   mkdirSync(dirname(factsFile(release, 'tables')), { recursive: true });
   const checkout = { root, fileOf: (module: string) => join(root, `dist/src/${module}.js`) };
@@ -90,5 +123,7 @@ await enterLab(import.meta.url, async () => {
     const results = await Promise.all(Array.from({ length: runs }, () => playOnce(scenario)));
     lost.push(...writeFacts(scenario.name, results, releasesWith(scenario)));
   }
+  for (const story of stories)
+    if (only.includes(`${story.mode}-answers`) && isAtLeast(release, story.since)) await recordAnswers(story);
   return lost.length === 0 ? 0 : 1;
 });

@@ -29,7 +29,8 @@ export const scenarios: readonly Scenario[] = [
   { name: 'witness', since: '1.0.0', stages: witnessStages },
 ];
 
-export const releasesWith = ({ since }: Scenario): Release[] => releases.filter((release) => isAtLeast(release, since));
+export const releasesWith = ({ since }: Pick<Scenario, 'since'>): Release[] =>
+  releases.filter((release) => isAtLeast(release, since));
 
 export const commonOptions: SeedOptions = {
   keepaliveMs: 200,
@@ -124,7 +125,7 @@ async function playOn(pair: Pair, { name, stages }: Scenario, subject: Subject):
   return caller.facts;
 }
 
-const withoutPingNodes = (host: Host): string =>
+export const withoutPingNodes = (host: Host): string =>
   readFileSync(join(host.configurationDirectory, 'ha.cf'), 'utf8').replaceAll(/^ping.*\n/gm, '');
 
 async function untilServing(pair: Pair, host: Host): Promise<void> {

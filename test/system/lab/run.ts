@@ -7,6 +7,7 @@ import { addressTests } from './agents/address.lab.test.ts';
 import { clusterAddressTests } from './agents/clusterip.lab.test.ts';
 import { sourceAddressTests } from './agents/source-address.lab.test.ts';
 import { agentTests } from './agents.lab.test.ts';
+import { alertTests } from './alerts.lab.test.ts';
 import { attributeTests } from './attributes.lab.test.ts';
 import { chaosTests } from './chaos.lab.test.ts';
 import { checkTests } from './checks.lab.test.ts';
@@ -62,6 +63,7 @@ const sliceTests = [
   ...cloneTests,
   ...configurationTests,
   ...agentTests,
+  ...alertTests,
   ...secretTests,
 ];
 const allTests = [
