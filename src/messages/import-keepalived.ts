@@ -148,6 +148,7 @@ const remarks: MessageTable = {
         delay: 'preempt_delay does not apply with "state MASTER" or nopreempt',
         nopreempt: 'nopreempt does not apply with "state MASTER" or priority 255',
         'route-incomplete': 'a route needs a destination, and a gateway or a device',
+        'route-default-late': 'the word "default" must come before the addresses of its route',
         'route-host-bits': 'the destination is not the first address of its network',
       },
     },
@@ -232,7 +233,7 @@ const remarks: MessageTable = {
   },
   'keepalived-route-shared': {
     what: '{file}:{line}: If the host has its own IPv6 route with this destination and metric, this one takes all its traffic.',
-    meaning: 'keepalived shared the traffic between the two.',
+    meaning: 'Under keepalived, the route of the host kept all or part of it.',
   },
   'keepalived-fails-back': {
     what: '{file}:{line}: Unlike with keepalived, {name} fails back, because another group needs auto_failback.',
@@ -348,7 +349,8 @@ const remarks: MessageTable = {
   },
   'keepalived-unquoted': {
     what: '{file}:{line}: The command is not in quotes. The words after the program were taken as its arguments.',
-    meaning: 'keepalived did not pass them.',
+    meaning:
+      'keepalived did not pass them. It took them for the user of a notify script, and did not run that script without such a user.',
   },
   'keepalived-script-controls': {
     what: '{file}:{line}: This script seems to stop or start keepalived.',

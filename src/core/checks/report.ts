@@ -33,7 +33,9 @@ export interface CheckReport {
 export const checkListAttribute = '#checks';
 export const checkAttribute = (name: string): string => `#check-${name}`;
 export const stateAttribute = (name: string): string => `check-${name}`;
-export const priorityAttribute = (group: string): string => `#check:${group}`.slice(0, 128);
+/** The key of a group may contain characters that the name of an attribute cannot, such as `=`. */
+export const priorityAttribute = (group: string): string =>
+  `#check:${group.replace(/[^!#-&(-;>-~]/g, (character) => `%${character.charCodeAt(0).toString(16)}`)}`.slice(0, 128);
 
 /** Returns whether the attribute is one of those above that are not meant for people. */
 export const isInternalCheckAttribute = (name: string): boolean => /^#check(?:s$|[-:])/.test(name);

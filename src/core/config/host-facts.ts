@@ -3,7 +3,6 @@
  * performs no I/O, so the caller supplies them (`daemon/configuration/machine-facts.ts`).
  */
 
-import type { NetworkView } from '../network/view.ts';
 import type { ResourceConfiguration } from './configuration.ts';
 import type { FenceDevice } from './fencing/fence-device.ts';
 import type { SbdHeader, SbdSettings } from './fencing/sbd.ts';
@@ -28,8 +27,8 @@ export interface HostFacts {
   readonly addresses?: readonly string[];
   /** Returns the machine's permanent addresses, which are not cluster resources, each with its device. */
   readonly machineAddresses?: () => ReadonlyMap<string, string>;
-  /** Returns the devices, addresses and routes, unless the kernel cannot be queried. */
-  readonly network?: () => NetworkView | undefined;
+  /** Returns the routes among the resources of one group that the kernel would refuse, each with the reason. */
+  readonly routeRefusals?: (resources: readonly ResourceConfiguration[]) => ReadonlyMap<ResourceConfiguration, string>;
   /** The port of the service ha-cluster/udp in /etc/services. */
   readonly servicePort?: number;
   /** Looks a name up in /etc/hosts. */

@@ -11,6 +11,7 @@ import { join } from 'node:path';
 import type { FileKind, HostFacts, ScriptFault } from '../../core/config/host-facts.ts';
 import { builtInAgentTypes } from '../../core/config/parse/resource.ts';
 import { printIPv6, readIPv6 } from '../../core/config/syntax/ipv6.ts';
+import { routeRefusals } from '../../core/network/route-refusals.ts';
 import { addressRefusal } from '../../io/agents/address-check.ts';
 import { installedFallbackFor, missingOcfAgent, parameterFaults } from '../../io/agents/parameter-check.ts';
 import { explainShebangFault, shebangFault } from '../../io/agents/shebang.ts';
@@ -44,7 +45,7 @@ type MachineFacts = Pick<
   | 'parameterFaults'
   | 'missingOcfAgent'
   | 'machineAddresses'
-  | 'network'
+  | 'routeRefusals'
   | 'haCfMode'
   | 'haCfWritableByOthers'
   | 'fenceProgramMissing'
@@ -92,7 +93,7 @@ export function machineFacts(haDirectory: string): MachineFacts {
     addressRefusal,
     parameterFaults: (type, instance) => parameterFaults(haDirectory, type, instance),
     machineAddresses,
-    network: machineNetwork,
+    routeRefusals: (resources) => routeRefusals(resources, machineNetwork),
     missingOcfAgent,
   };
 }

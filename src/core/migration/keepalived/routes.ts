@@ -1,4 +1,5 @@
 /** Translates the entries of keepalived's `virtual_routes` into `Route` resources of haresources. */
+import { isIPv4Address } from '../../config/syntax/values.ts';
 import { asArgument, ipOf } from './addresses.ts';
 import type { Place, Report } from './report.ts';
 import { deviceOf, integerOf, refuseValue, type Statement } from './statements.ts';
@@ -50,6 +51,9 @@ export function routeOf(entry: Statement, report: Report): Route | undefined {
   if ([network, gateway, source].some((ip) => ip?.includes(':') === !isIPv6))
     return leaveOut('addresses of both IP versions');
   if (!isIPv6 && hasHostBits(network, prefix)) return report.ignore(entry, 'route-host-bits');
+  const words = [entry.keyword, ...entry.values];
+  if (to === 'default' && words.slice(0, words.indexOf(to)).some(isIPv4Address))
+    return report.ignore(entry, 'route-default-late');
   if (dev !== undefined) deviceOf(dev, entry, report);
   if (isIPv6) report.remark('keepalived-route-shared', entry);
   if (proto !== keepalivedProtocol)

@@ -2,6 +2,7 @@
 import { expect, it } from 'vitest';
 import { parseConfiguration } from '../../../../src/core/config/parse-configuration.ts';
 import { translateResource } from '../../../../src/core/migration/resource.ts';
+import { routeRefusals } from '../../../../src/core/network/route-refusals.ts';
 import type { NetworkDevice, NetworkView } from '../../../../src/core/network/view.ts';
 
 const view: NetworkView = {
@@ -16,7 +17,13 @@ const view: NetworkView = {
 const parse = (resources: string): ReturnType<typeof parseConfiguration> =>
   parseConfiguration(
     { haCf: 'node a b\nbcast eth0\n', haresources: `a ${resources}\n`, authkeys: 'auth 1\n1 sha1 secret\n' },
-    { nodeName: 'a', directory: '/etc/ha.d', sha256: () => '', network: () => view, scriptExists: () => false },
+    {
+      nodeName: 'a',
+      directory: '/etc/ha.d',
+      sha256: () => '',
+      routeRefusals: (group) => routeRefusals(group, () => view),
+      scriptExists: () => false,
+    },
   );
 const reasons = (resources: string): unknown[] =>
   parse(resources).findings.flatMap(({ code, fields }) => (code === 'route-cannot-start' ? [fields['reason']] : []));

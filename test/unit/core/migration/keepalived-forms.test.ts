@@ -2,9 +2,11 @@
 import { describe, expect, it } from 'vitest';
 import { parametersFromArguments } from '../../../../resource-agents/ipaddr/parameters.ts';
 import { Route } from '../../../../resource-agents/Route.ts';
+import { priorityAttribute } from '../../../../src/core/checks/report.ts';
 import type { Configuration } from '../../../../src/core/config/configuration.ts';
 import { parseConfiguration } from '../../../../src/core/config/parse-configuration.ts';
 import { switchSteps } from '../../../../src/core/migration/keepalived/steps.ts';
+import { isAttributeName } from '../../../../src/core/node/attributes/attributes.ts';
 import { imported, instance, lines, refusal, script, tracked } from './keepalived-texts.ts';
 
 /** Returns what the daemon of the first node reads from the imported files. */
@@ -139,6 +141,11 @@ describe('addresses and routes', () => {
     });
   });
 
+  it('can publish the priority of a group whose first address has an option', () => {
+    const { group } = loaded(instance('', 'fd00::9')).tracking!.priorities[0]!;
+    expect([group.includes('='), isAttributeName(priorityAttribute(group))]).toEqual([true, true]);
+  });
+
   it('expands sequences and lists', () => {
     const { haresources } = imported(
       instance('', `\n~LST({A, B}, {1,2}, {3,4}) ~SEQ(C, 8, -2, 5) 10.\${A}.\${B}.$C\n`),
@@ -161,6 +168,7 @@ it.each([
   ['a:2: opt/c was read as /opt/c', checked('script opt/c')],
   ['a:1: The block that begins here is never closed', instance().slice(0, -2)],
   ['a:2: WEB has no address on eth0', instance('', '10.0.0.9 dev eth1')],
+  ['a:5: This had no effect', routed('src 10.0.0.9 default via 10.0.0.2')],
   ['a:3: 2s was read as 2', checked('script /opt/c\ninterval 2s')],
   ['a:4: keepalived did not run this check', instance(tracked) + script('script /opt/c')],
   ['a:4: alive is tracked, but no vrrp_script', instance(tracked)],
