@@ -46,6 +46,7 @@ export const suites: readonly Suite[] = [
       'compatibility/scheduler/',
       'compatibility/contract/',
       'compatibility/differential/',
+      'compatibility/keepalived/',
     ),
     someNeed: ['utilities'],
     load: 'computes',
@@ -355,6 +356,14 @@ export const suites: readonly Suite[] = [
     tier: 'release',
     program: resumable('system/lab/witness/run.ts'),
     needs: ['namespaces', 'witnesses'],
+    load: 'alone',
+  },
+  {
+    name: 'keepalived',
+    purpose: 'Generated keepalived files behave the same after the import',
+    tier: 'release',
+    program: program('compatibility/keepalived/run.ts'),
+    needs: ['root', 'namespaces', 'keepalived'],
     load: 'alone',
   },
   {

@@ -92,7 +92,7 @@ export class Machine {
   macAddress(device: string): string {
     const hex = (number: number) => number.toString(16).padStart(2, '0');
     const deviceIndex = this.devices.indexOf(device);
-    return `02:50:62:${hex(this.place.labNumber)}:${hex(this.place.index)}:${hex(deviceIndex)}`;
+    return `02:50:62:${hex(this.place.labNumber % 256)}:${hex(this.place.index)}:${hex(deviceIndex)}`;
   }
 
   async boot(): Promise<void> {
