@@ -70,8 +70,7 @@ const kinds: Readonly<Record<string, (socket: string) => void>> = {
   },
   large: (socket) =>
     connect(socket).write(`${JSON.stringify({ v: 1, id: 1, verb: 'status', args: { x: 'y'.repeat(1100_000) } })}\n`),
-  deep: (socket) =>
-    connect(socket).write(`${'['.repeat(8000)}${']'.repeat(8000)}\n${'{"a":'.repeat(3000)}1${'}'.repeat(3000)}\n`),
+  deep: (socket) => connect(socket).write(`[[]]\n${'['.repeat(8000)}${']'.repeat(8000)}\n`),
   noise: (socket) => connect(socket).write(Buffer.from(Array.from({ length: 70_000 }, (_, at) => (at * 131) & 255))),
   pipelined: (socket) => Array.from({ length: 10 }, () => pour(connect(socket), request(7).repeat(500))),
   unread: (socket) => Array.from({ length: 10 }, () => pour(connect(socket, false), request(7).repeat(500))),

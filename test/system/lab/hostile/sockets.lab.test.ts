@@ -33,7 +33,7 @@ const crowd: Greed = { kinds: ['silent', 'churn'], seconds: 1, told: ['too-many-
 const greed: Greed = {
   kinds: ['half', 'slow', 'large', 'deep', 'noise', 'pipelined', 'unread', 'refused', 'fifo'],
   seconds: 2,
-  told: ['frame-oversized', 'frame-malformed', 'request-malformed', 'unknown-verb'],
+  told: ['frame-oversized', 'frame-malformed', 'frame-too-complex', 'request-malformed', 'unknown-verb'],
 };
 
 async function serveOthers(context: LabTestContext, cases: readonly Greed[]): Promise<void> {
