@@ -9,7 +9,6 @@
 
 import { parseMilliseconds } from '../../base/duration.ts';
 import type { BuiltInProgramConfiguration, PingdConfiguration } from '../configuration.ts';
-import { maxTimeMs } from '../syntax/values.ts';
 
 const builtIn: ReadonlySet<string> = new Set(['ipfail', 'pingd', 'dopd']);
 
@@ -138,5 +137,6 @@ function withOption(program: PingdConfiguration, option: string, value: string):
 /** Parses a time in Pacemaker's syntax (`5`, `5s`, `500ms`, `2min`), which differs from that of ha.cf. */
 function readInterval(text: string): number | undefined {
   const ms = parseMilliseconds(text);
-  return ms === undefined ? undefined : Math.min(ms, maxTimeMs);
+  // The limit is the longest delay that a Node.js timer accepts.
+  return ms === undefined ? undefined : Math.min(ms, 2_147_483_647);
 }
