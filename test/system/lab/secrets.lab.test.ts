@@ -50,7 +50,12 @@ const shared = {
     '',
   ].join('\n'),
 };
-const haCfLines = ['debug 2', `env DB_TOKEN=${planted('env')}`, `# env FORMER=${planted('comment')}`];
+const haCfLines = [
+  'debug 2',
+  `env DB_URL=pg://app:${planted('variable')}@db`,
+  `env DB_TOKEN=${planted('env')}`,
+  `# env FORMER=${planted('comment')}`,
+];
 
 const pairs = (id: string, values: Readonly<Record<string, string>>): string =>
   Object.entries(values)
@@ -217,7 +222,7 @@ async function leaksInCommands(host: Host, mode: Mode): Promise<readonly string[
       readFileSync(host.path(`/etc/ha.d/${name}`), 'utf8').replace(/((?:env|url)-x9Kv)/g, '$1-new'),
       0o600,
     );
-  host.writeFile('shadow.other', plantedCib, 0o600);
+  host.writeFile('other.xml', plantedCib, 0o600);
   const env = {
     NODE_COMPILE_CACHE: '/etc/ha.d/cache',
     CIB_shadow_dir: '/etc/ha.d',

@@ -4,11 +4,15 @@
  * `--provider` and `--agent` name. pcs validates parameters in that way, and reads the XML output.
  */
 // This runs a resource agent, whose service must outlive the command, so execa is not used.
+
 import { spawnSync } from 'node:child_process';
 import type { ClusterView } from '../../../admin/cluster-view.ts';
 import { withoutInstanceNumber } from '../../../admin/resources.ts';
 import { parseMilliseconds } from '../../../core/base/duration.ts';
+import { maskText, secretsInValue } from '../../../core/base/secret.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
+import { secretsInTree } from '../../../core/cib/secret.ts';
+import { cibToTree } from '../../../core/cib/xml.ts';
 import { type Clone, type Primitive, promoted, type Resource } from '../../../core/scheduler/model.ts';
 import { ocfExitText } from '../../../core/scheduler/ocf-exit-text.ts';
 import { directoriesFrom } from '../../../protocol/directories.ts';
@@ -41,6 +45,8 @@ interface Target {
   readonly type: string;
   readonly parameters: Pairs;
   readonly meta: Pairs;
+  /** The secrets of the whole CIB, any of which the agent may print. */
+  readonly secrets?: readonly string[];
 }
 
 interface Outcome {
@@ -106,7 +112,8 @@ export async function callAgent(call: Call, cluster: ClusterView, id: string, op
   const clone = cloneOf(primitive);
   const meta = [...primitive.options.meta, ...cloneMeta(clone), ['on-node', thisNode] as const];
   const name = clone?.unique ? primitive.id : withoutInstanceNumber(primitive.id);
-  return runAgent(call, { id: name, standard, provider, type, parameters, meta }, option);
+  const secrets = secretsInTree(cibToTree(cluster.tree.cib));
+  return runAgent(call, { id: name, standard, provider, type, parameters, meta, secrets }, option);
 }
 
 const isCloneOf = ({ parent }: Primitive, id: string): boolean => parent?.kind === 'clone' && parent.id === id;
@@ -169,7 +176,9 @@ async function runAgent(call: Call, target: Target, option: AgentOption): Promis
   const { id, standard, provider, type } = target;
   const agent = [standard, provider, type].filter((part) => part !== undefined).join(':');
   const code = outcome?.code ?? exitCodes['not-installed'];
-  const { stdout = '', stderr = '' } = outcome ?? {};
+  const given = [...target.parameters, ...overridesOf(call, option)].flatMap((pair) => secretsInValue(...pair));
+  const masked = (text = ''): string => maskText(text, [...given, ...(target.secrets ?? [])]);
+  const [stdout, stderr] = [masked(outcome?.stdout), masked(outcome?.stderr)];
   const reason = [...stderr.matchAll(/^ocf-exit-reason:(.*)$/gm)].at(-1)?.[1];
   const result = `${code} (${ocfExitText(code)}${reason === undefined ? '' : `: ${reason}`})`;
   const overrides = overridesOf(call, option).map(([name, value]) => element('override', { rsc: id, name, value }));

@@ -13,6 +13,7 @@ import { replaceCib } from '../../../admin/cib-session.ts';
 import { openCib } from '../../../admin/open-cib.ts';
 import type { CibCommitted, CibSource } from '../../../client/cib-source.ts';
 import { failure, type Result } from '../../../core/base/result.ts';
+import { maskData } from '../../../core/base/secret.ts';
 import { checkLimits, clusterLimits } from '../../../core/cib/limits/limits.ts';
 import type { Cib, Primitive, ResourceDefinition } from '../../../core/cib/model.ts';
 import { cibToTree, parseCib, printCib } from '../../../core/cib/xml.ts';
@@ -67,7 +68,7 @@ async function runImport(session: Session, directory: string | undefined, option
     version: written.value.version,
     ...(notice === undefined ? {} : { notice }),
     resources: imported.cib.configuration.resources.map(({ id }) => id),
-    remarks: remarks.map((remark) => ({ ...remark, ...describe(remark) })),
+    remarks: maskData(remarks).map((remark) => ({ ...remark, ...describe(remark) })),
   };
   return succeed(invocation, data, () => {
     const remarksText = remarks.map((remark) => remarkText(session.terminal, remark)).join('');

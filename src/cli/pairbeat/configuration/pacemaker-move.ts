@@ -3,6 +3,7 @@
  * directory and print the remarks. With `--switch` they then hand the running resources to the other cluster manager.
  * src/admin/local/switch does the work. This file is loaded only when one of the two commands runs.
  */
+
 import { renameSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import {
@@ -26,6 +27,7 @@ import {
   stepNames,
 } from '../../../admin/local/switch/switch-state.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
+import { maskData } from '../../../core/base/secret.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
 import { fail, type Invocation, printProblem, succeed } from '../../common/report.ts';
@@ -81,7 +83,7 @@ export async function runMove(move: Move): Promise<number> {
 }
 
 const described = (remarks: readonly Problem[]): object[] =>
-  remarks.map((remark) => ({ ...remark, ...describe(remark) }));
+  maskData(remarks).map((remark) => ({ ...remark, ...describe(remark) }));
 
 const reportOf = ({ nodes, remarks }: Conversion): object => ({ nodes, remarks: described(remarks) });
 

@@ -1,9 +1,9 @@
 /**
  * Prints the effective configuration for `heartbeat -v`. The output is a valid ha.cf, followed by a section that is a
- * valid pairbeat.conf. Fence parameters and webhook URLs are left out, because they may contain secrets.
+ * valid pairbeat.conf. Fence parameters and webhook URLs are left out, and other secrets are masked.
  */
 
-import { maskRecipient } from '../../base/secret.ts';
+import { maskEmbeddedSecrets, maskRecipient, maskValue } from '../../base/secret.ts';
 import type { AlertTarget, Configuration, LinkConfiguration } from '../configuration.ts';
 import type { Directive } from '../directives.ts';
 import { directives, isScalar } from '../directives.ts';
@@ -24,7 +24,8 @@ export function effectiveValuesText(configuration: Configuration): string {
     lines.push(valueLine(directive, value));
   }
   lines.push(`node ${configuration.nodes.join(' ')}`, ...linkLines(configuration));
-  for (const [name, value] of Object.entries(configuration.environment)) lines.push(`env ${name}=${value}`);
+  for (const [name, value] of Object.entries(configuration.environment))
+    lines.push(`env ${name}=${maskValue(name, value)}`);
   lines.push(...pingLines(configuration), ...programLines(configuration), ...fenceLines(configuration));
   lines.push('', '# pairbeat.conf', ...tuningLines(configuration));
   return `${lines.join('\n')}\n`;
@@ -51,7 +52,7 @@ function programLines({ respawnPrograms, clients, watchdog }: Configuration): st
   const list = (name: string, values: readonly string[]): string => (values.length === 0 ? '' : ` ${name}=${values}`);
   return [
     ...clients.map(({ client, users, groups }) => `apiauth ${client}${list('uid', users)}${list('gid', groups)}`),
-    ...respawnPrograms.map(({ kind, user, file, args }) => [kind, user, file, ...args].join(' ')),
+    ...respawnPrograms.map(({ kind, user, file, args }) => maskEmbeddedSecrets([kind, user, file, ...args].join(' '))),
     ...(watchdog === undefined ? [] : [`watchdog ${watchdog}`]),
   ];
 }
