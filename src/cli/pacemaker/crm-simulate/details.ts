@@ -8,6 +8,7 @@
  */
 
 import type { StatusView } from '../../../admin/status-view.ts';
+import { maskValue } from '../../../core/base/secret.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { printScore } from '../../../core/cib/values.ts';
 import type { Decision, Node, Placement, Primitive, Resource } from '../../../core/scheduler/model.ts';
@@ -31,7 +32,8 @@ export function writeDetails(
       for (const { name, attributes } of view.nodes) {
         if (attributes.length === 0) continue;
         outline.list(`Node: ${name}`, () => {
-          for (const [key, value] of attributes) outline.item(`${key.padEnd(32)}\t: ${value.padEnd(10)}`);
+          for (const [key, value] of attributes)
+            outline.item(`${key.padEnd(32)}\t: ${maskValue(key, value).padEnd(10)}`);
         });
       }
     });
