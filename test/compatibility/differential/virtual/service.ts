@@ -259,7 +259,7 @@ export class Service {
     const handle = createControlHandler({
       ...{ driver, nowMs, self: name, peer, status },
       whenStatusIsCurrent: () => crm?.whenOutlookIsCurrent(),
-      attributeRefusal: (change) => attributeRefusal(engine.node, change, true),
+      attributeRefusal: (change, isRoot) => attributeRefusal(engine.node, change, isRoot),
       probeFence: () => prober.run(),
       membership: () => membershipReport(engine.node),
       configuration: (_caller) => configurationReport(engine.node),

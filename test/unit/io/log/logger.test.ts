@@ -43,7 +43,7 @@ describe('logger', () => {
   });
 
   it.each([true, false])('writes no control character (json: %s)', async (json) => {
-    const log = logger({ logfile: path('ha-log'), json });
+    const log = logger({ logfile: path('ha-log'), ...(json ? { json } : {}) });
     log.write('warning', { code: 'late-heartbeat', fields: { node: 'a\r\u009b\u007f\u202eb', intervalMs: 1200 } });
     log.flushSync();
     expect(await lines('ha-log')).toEqual([expect.stringMatching(/^[ -~]+$/)]);
