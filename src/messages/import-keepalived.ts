@@ -222,6 +222,10 @@ const remarks: MessageTable = {
     meaning: 'keepalived gave it up. If the nodes then cannot reach each other, both run it.',
     advice: 'Add a second link to ha.cf. To move the group too, add "check link interface={device}" to pairbeat.conf.',
   },
+  'keepalived-path-search': {
+    what: '{file}:{line}: The program has no path, so keepalived may have refused to run it as {user}. Pairbeat runs it.',
+    advice: 'Before you switch, test it as that user, or remove it from pairbeat.conf.',
+  },
   'keepalived-notify': {
     what: '{file}:{line}: The notify scripts of {name} start one after the other, and those for a stop have 10 s.',
     meaning: 'Those for MASTER run again at the switch, and after a possible split.',

@@ -69,11 +69,13 @@ export function commandOf(text: string, place: Place, { report, machine }: Conte
 export function verifyProgram(
   [program]: readonly string[],
   owner: string,
-  place: Place,
+  place: Statement,
   { report, machine }: Context,
 ): void {
   if (program === undefined) return;
   const [user = ''] = owner.split(':');
+  if (user !== 'root' && /^\s*[^\s/]+(\s|$)/.test(place.values[0] ?? ''))
+    report.remark('keepalived-path-search', place, { user });
   const reason = machine.whyNotRun?.(program, user);
   if (!machine.userExists(user)) report.remark('keepalived-user', place, { user });
   else if (reason !== undefined) report.remark('keepalived-program', place, { program, reason });

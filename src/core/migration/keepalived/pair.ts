@@ -112,8 +112,8 @@ function pairGroup(sides: Both<Group>, nodes: Both<string>, report: Report): Pai
       name: check.name,
       reason: canFallBelow(high, low) ? 'nopreempt' : 'small',
     });
-  const decisive = [...high.checks, ...low.checks].find(({ weight }) => weight === 0);
-  if (decisive !== undefined) report.remark('keepalived-fault', decisive, { name: high.name });
+  for (const check of [...high.checks, ...low.checks])
+    if (check.weight === 0) report.remark('keepalived-fault', check, { name: high.name });
   const [notification] = [...high.notifications, ...low.notifications];
   if (notification !== undefined) report.remark('keepalived-notify', notification, { name: high.name });
   if (first.routerId !== second.routerId && first.links.length === 1)

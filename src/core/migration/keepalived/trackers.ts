@@ -103,7 +103,7 @@ function scriptCheck(base: Check, definition: Statement, context: TrackerContext
   const { report } = context;
   let check = base;
   let user = context.scriptUser;
-  let place: Place = definition;
+  let place = definition;
   const options = new Map([['interval', '1s']]);
   for (const statement of definition.block ?? []) {
     const { keyword, values } = statement;

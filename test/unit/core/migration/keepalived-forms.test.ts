@@ -169,6 +169,8 @@ it.each([
   ['a:1: The block that begins here is never closed', instance().slice(0, -2)],
   ['a:2: WEB has no address on eth0', instance('', '10.0.0.9 dev eth1')],
   ['a:5: This had no effect', routed('src 10.0.0.9 default via 10.0.0.2')],
+  ['a:2: The program has no path', checked('script "pidof web"\nuser watch')],
+  ['a:6: If this check fails on both', instance('track_interface {\neth1\neth2\n}')],
   ['a:3: 2s was read as 2', checked('script /opt/c\ninterval 2s')],
   ['a:4: keepalived did not run this check', instance(tracked) + script('script /opt/c')],
   ['a:4: alive is tracked, but no vrrp_script', instance(tracked)],
