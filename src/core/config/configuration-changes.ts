@@ -9,6 +9,7 @@
 import { maskEmbeddedSecrets } from '../base/secret.ts';
 import type { BuiltInProgramConfiguration, ClientRule, Configuration, LinkConfiguration } from './configuration.ts';
 import { directives } from './directives.ts';
+import { alertLines } from './messages/effective-values.ts';
 import { trackingArguments, trackingLines } from './runtime/checks.ts';
 import { restartOnlySettings, settingDirectives } from './tuning.ts';
 
@@ -111,11 +112,18 @@ function linesOf(configuration: Configuration): string[] {
     ...(watchdog === undefined ? [] : [`watchdog ${watchdog}`]),
     ...respawnPrograms.map(({ kind, user, file, args }) => [kind, user, file, ...args].join(' ')),
     ...clients.map(clientLine),
+    ...alertLines(alertingOfFiles(configuration)),
     ...trackingLines(configuration.tracking, configuration.localNode),
     ...Object.entries(tuning)
       .map(([setting, value]) => `${directiveNameOf(setting)} ${textOf(value)}`)
       .filter((line) => !named.has(nameOf(line))),
   ];
+}
+
+/** A reload does not change the alert agents of the CIB. */
+function alertingOfFiles({ alerting }: Configuration): Configuration['alerting'] {
+  const targets = alerting.targets.filter((target) => target.kind !== 'agent' || target.isOfCluster !== true);
+  return { ...alerting, targets };
 }
 
 const restartNames: ReadonlySet<string> = new Set(

@@ -111,6 +111,13 @@ function tuningLines({ tuning, alerting, witness, tracking, localNode }: Configu
     ...Object.entries(tuning.monitoring.intervalsMs).map(([of, ms]) => `monitor_interval_of ${of} ${printTime(ms)}`),
     `monitor_failures ${tuning.monitoring.failuresMax}`,
     `monitor_failure_window ${printTime(tuning.monitoring.failureWindowMs)}`,
+    ...alertLines(alerting),
+    ...trackingLines(tracking, localNode),
+  ];
+}
+
+export function alertLines(alerting: Configuration['alerting']): string[] {
+  return [
     `alert_smtp ${alerting.smtp}`,
     `alert_smtp_tls ${alerting.smtpTls}`,
     ...(alerting.caFile === undefined ? [] : [`alert_ca_file ${alerting.caFile}`]),
@@ -118,7 +125,6 @@ function tuningLines({ tuning, alerting, witness, tracking, localNode }: Configu
     `alert_timeout ${printTime(alerting.timeoutMs)}`,
     ...alerting.targets.map(describeAlertTarget),
     ...(alerting.agentUsers ?? []).map(({ user, file = '' }) => `alert_agent_user ${user} ${file}`.trimEnd()),
-    ...trackingLines(tracking, localNode),
   ];
 }
 

@@ -7,10 +7,11 @@ import { parseConfiguration } from '../../../../src/core/config/parse-configurat
 
 const base = 'keepalive 1\ndeadtime 10\nbcast eth0\nbcast eth1\nnode node1 node2\nauto_failback on\n';
 
-function load(line: string): Configuration {
+function load(line: string, pairbeatConf = ''): Configuration {
   const { configuration, findings } = parseConfiguration(
     {
       haCf: `${base}${line}\n`,
+      pairbeatConf,
       haresources: 'node1 10.0.0.1/24/eth0 web\n',
       authkeys: 'auth 1\n1 sha256 known-only-to-this-pair-8d1c\n',
     },
@@ -49,4 +50,11 @@ describe('a line that is added to ha.cf', () => {
     expect(reloadableConfiguration(before, after)).toMatchObject({ builtInPrograms: [] });
     expect(reloadableConfiguration(before, after).watchdog).toBeUndefined();
   });
+});
+
+it.each([
+  ['alert_agent_user root /bin/true', 'alert_agent_user root /bin/true'],
+  ['alert_webhook https://chat.example.com/T0KEN', 'alert_webhook chat.example.com'],
+])('a reload reports the new line %s', (written, line) => {
+  expect(configurationChanges(load(''), load('', `${written}\n`))).toEqual([{ sign: '+', line, effect: 'now' }]);
 });
