@@ -263,7 +263,7 @@ export class Service {
       probeFence: () => prober.run(),
       membership: () => membershipReport(engine.node),
       configuration: (_caller) => configurationReport(engine.node),
-    } as ControlHandlerOptions);
+    } as Partial<ControlHandlerOptions> as ControlHandlerOptions);
     const model = () => (this.#hasEnded || configuration.alerting.targets.length === 0 ? undefined : status().cluster);
     watchVerdict({ activity, node: name, model, send, nowMs, disk: this.#disk('alerts') });
     const caller = { rights: 'admin', isOperator: true, who: 'root', gone: new AbortController().signal };
