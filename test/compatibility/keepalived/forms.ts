@@ -116,13 +116,14 @@ export function command(draw: Draw, program: string): string {
   const withPlain = [program, ...plain].join(' ');
   const withOdd = [program, ...odd].join(' ');
   if (draw.chance(0.75)) return draw.pick([program, `"${program}"`, `"${withPlain}"`, `"${withOdd}"`, `"${withOdd}"`]);
+  // keepalived 2.3.3 refuses /bin/sh where /bin is a symbolic link.
   return draw.pick([
     withPlain,
     `'${withPlain}'`,
     `'${program} "two words"'`,
     `" ${withPlain} "`,
-    `"${draw.pick(['/bin/sh', 'bash', '/usr/bin/env A=1'])} ${withOdd}"`,
-    `"/bin/sh -c '${withPlain} ${draw.pick(['>/dev/null 2>&1', '|| exit 1', '$0'])}'"`,
+    `"${draw.pick(['/usr/bin/dash', 'bash', '/usr/bin/env A=1'])} ${withOdd}"`,
+    `"/usr/bin/dash -c '${withPlain} ${draw.pick(['>/dev/null 2>&1', '|| exit 1', '$0'])}'"`,
     `"${withPlain} ${draw.pick(shellEndings)}"`,
   ]);
 }

@@ -19,7 +19,7 @@ const sample = {
     {
       name: 'VI',
       address: '10.0.0.1',
-      subjects: ['address 10.0.0.1', 'route default', 'script down'],
+      subjects: ['address 10.0.0.1', 'route default', 'route fd00::/8', 'script down'],
       trackers: ['web', 'db'],
     },
   ],
@@ -74,6 +74,13 @@ describe('the comparison with keepalived', () => {
     const leftOut = remark('route', 'route');
     expect(silent(round(onNode1(route), onNode1()), leftOut)).toEqual([]);
     expect(silent(round(onNode1(route), onNode1(route, route)), leftOut)).toEqual(['route default: presence']);
+  });
+
+  it('ignores an IPv6 route only if keepalived has left it on the backup', () => {
+    const ipv6: NodeFacts = { 'route fd00::/8': { routes: 'dev eth0' } };
+    expect(silent(round(onNode1(ipv6, ipv6), onNode1(ipv6)))).toEqual([]);
+    expect(silent(round(onNode1(ipv6), onNode1(ipv6, ipv6)))).toEqual(['route fd00::/8: presence']);
+    expect(silent(round(onNode1(ipv6), onNode1()))).toEqual(['route fd00::/8: presence']);
   });
 
   it("finds a difference in a script's arguments", () => {

@@ -64,7 +64,10 @@ function differencesOf(sample: Judged, rounds: readonly Round[]): Difference[] {
   const onNodes = nodeNames.flatMap((node) => differencesOn(node, round));
   return [
     ...differences,
-    ...onNodes.filter((one) => !consequences.has(one.subject) && !isTransient(one, sample, round)),
+    ...onNodes.filter(
+      (one) =>
+        !consequences.has(one.subject) && !isTransient(one, sample, round) && !isLeftByKeepalived(one, sample, round),
+    ),
   ];
 }
 
@@ -80,6 +83,12 @@ function differencesOn(node: NodeName, round: Round): Difference[] {
       .filter((aspect) => theirs[aspect] !== ours[aspect])
       .map((aspect) => ({ ...place, aspect, keepalived: theirs[aspect], pairbeat: ours[aspect] }));
   });
+}
+
+/** keepalived 2.3.3 fails to delete an IPv6 route that has no metric. Pairbeat must not copy that. */
+function isLeftByKeepalived({ subject, node, pairbeat }: Difference, sample: Judged, round: Round): boolean {
+  if (!/^route .*:/.test(subject) || pairbeat !== undefined) return false;
+  return sample.instances.some((one) => one.subjects.includes(subject) && ownerOf(one, round.keepalived) !== node);
 }
 
 /** Whether a notification depends on timing: on the states that a node passes through, or on the order of the starts. */

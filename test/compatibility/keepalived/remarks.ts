@@ -50,6 +50,7 @@ const rules: Readonly<Record<Cause, Readonly<Record<string, Rule>>>> = {
     'keepalived-route': isLeftOut,
     'keepalived-no-equivalent': isLeftOut,
     'keepalived-now-tracked': isAdded,
+    'keepalived-path-search': isAdded,
     'keepalived-no-script-user': isAdded,
     'keepalived-backslash': hasOtherArguments,
     'keepalived-unquoted': (difference, fields) =>
@@ -68,6 +69,7 @@ const rules: Readonly<Record<Cause, Readonly<Record<string, Rule>>>> = {
       difference.keepalived === undefined && hasOtherOwner(difference, fields),
     'keepalived-now-tracked': hasOtherState,
     'keepalived-no-script-user': hasOtherState,
+    'keepalived-path-search': hasOtherState,
     'keepalived-track-file': hasOtherState,
     'keepalived-weight-ignored': hasOtherState,
   },
