@@ -66,8 +66,8 @@ function readTracking(tracking: Tracking, statement: Statement, owner: Statement
   } else if (/^notify(_(master|master_rx_lower_pri|backup|fault|stop))?$/.test(keyword)) {
     if (statement.values.join('').trim() === '') return report.ignore(statement, 'no-command');
     const notification = notificationOf(statement, owner, context);
-    if (tracking.notifications.some(({ states }) => states === notification.states))
-      report.ignore(statement, 'repeated');
+    const earlier = tracking.notifications.filter(({ states }) => states === notification.states);
+    if (earlier.some(({ wasSkipped }) => !wasSkipped || notification.wasSkipped)) report.ignore(statement, 'repeated');
     else tracking.notifications.push(notification);
     // keepalived starts `notify` after the script of the state.
     tracking.notifications.sort((left, right) => Number(left.states === 'all') - Number(right.states === 'all'));

@@ -31,7 +31,8 @@ export function readNode(files: KeepalivedFiles, name: string, machine: MachineF
 
   const security = globalStatements.find(({ keyword }) => keyword === 'enable_script_security');
   const hasUser = globals.scriptUser !== 'root' || globalStatements.some(({ keyword }) => keyword === 'script_user');
-  if (security !== undefined && !hasUser) report.remark('keepalived-no-script-user', security);
+  const requiresUser = security !== undefined && !hasUser;
+  if (requiresUser) report.remark('keepalived-no-script-user', security);
 
   const positions = new Map(top.map((block, at) => [block, at]));
   const definitions = new Map<string, Statement>();
@@ -41,6 +42,7 @@ export function readNode(files: KeepalivedFiles, name: string, machine: MachineF
     machine,
     untranslated,
     scriptUser: globals.scriptUser,
+    requiresUser,
     definitions,
     usedDefinitions: new Set(),
     precedes: (first, second) => (positions.get(first) ?? 0) < (positions.get(second) ?? 0),

@@ -21,6 +21,8 @@ export interface Check extends Place {
 
 export interface Notification extends Place {
   readonly states: string;
+  /** Whether keepalived skipped the line for lack of a user, so that a later line for the same state counted. */
+  readonly wasSkipped: boolean;
   readonly options: readonly string[];
   readonly command: readonly string[];
 }
@@ -28,6 +30,8 @@ export interface Notification extends Place {
 export interface TrackerContext extends Context {
   /** The user of scripts that name none. */
   readonly scriptUser: string;
+  /** Whether keepalived ran only the scripts that name a user. */
+  readonly requiresUser: boolean;
   /** The `vrrp_script` and `vrrp_track_process` blocks, by keyword and name: `vrrp_script chk_web`. */
   readonly definitions: ReadonlyMap<string, Statement>;
   readonly usedDefinitions: Set<Statement>;
@@ -191,6 +195,7 @@ export function notificationOf(statement: Statement, owner: Statement, context: 
     file: statement.file,
     line: statement.line,
     states,
+    wasSkipped: !isUser && (rest.length > 0 || context.requiresUser),
     options: [...options, ...timeout, ...userOption(user)],
     command,
   };

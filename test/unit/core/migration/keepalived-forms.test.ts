@@ -49,6 +49,15 @@ describe('commands', () => {
     expect(imported(text).notes).toContain('a:5: This had no effect');
   });
 
+  it.each([
+    ['an unknown user', '', '/opt/one -q'],
+    ['no user', 'global_defs {\nenable_script_security\n}\n', '/opt/one'],
+  ])('keeps a repeated notify script that ran because the first had %s', (_what, globals, first) => {
+    const commands = [first, '"/opt/two x" root', '"/opt/three x" root'];
+    const text = globals + instance(commands.map((command) => `notify_master ${command}`).join('\n'));
+    expect(loaded(text).tracking!.notifications.map(({ program }) => program.file)).toEqual(['/opt/one', '/opt/two']);
+  });
+
   it('keeps an unusual name of an instance', () => {
     expect(loaded(instance('notify /opt/n', '10.0.0.9', '"web/1 a"')).tracking!.notifications[0]!.name).toBe('web/1 a');
   });
