@@ -83,6 +83,12 @@ describe('the comparison with keepalived', () => {
     expect(silent(round(onNode1(ipv6), onNode1()))).toEqual(['route fd00::/8: presence']);
   });
 
+  it('ignores a failed duplicate address detection only under keepalived', () => {
+    const failed = onNode1({ 'address 10.0.0.1': { ...address['address 10.0.0.1'], dadfailed: 'true' } });
+    expect(silent(round(failed, onNode1()))).toEqual([]);
+    expect(silent(round(onNode1(), failed))).toEqual(['address 10.0.0.1: dadfailed']);
+  });
+
   it("finds a difference in a script's arguments", () => {
     const calledWith = (text: string): PairFacts => onNode1({ 'script web': { arguments: text } });
     expect(silent(round(calledWith('a=1&b=2'), calledWith('a=1')))).toEqual(['script web: arguments']);

@@ -66,7 +66,7 @@ function differencesOf(sample: Judged, rounds: readonly Round[]): Difference[] {
     ...differences,
     ...onNodes.filter(
       (one) =>
-        !consequences.has(one.subject) && !isTransient(one, sample, round) && !isLeftByKeepalived(one, sample, round),
+        !consequences.has(one.subject) && !isTransient(one, sample, round) && !isFaultOfKeepalived(one, sample, round),
     ),
   ];
 }
@@ -85,8 +85,11 @@ function differencesOn(node: NodeName, round: Round): Difference[] {
   });
 }
 
-/** keepalived 2.3.3 fails to delete an IPv6 route that has no metric. Pairbeat must not copy that. */
-function isLeftByKeepalived({ subject, node, pairbeat }: Difference, sample: Judged, round: Round): boolean {
+/** Whether only keepalived shows one of two faults, which Pairbeat must not copy. */
+function isFaultOfKeepalived({ subject, node, aspect, pairbeat }: Difference, sample: Judged, round: Round): boolean {
+  // With `-nodad`, a new master can find its address still on the old one.
+  if (aspect === 'dadfailed') return pairbeat === undefined;
+  // Release 2.3.3 does not delete an IPv6 route that has no metric.
   if (!/^route .*:/.test(subject) || pairbeat !== undefined) return false;
   return sample.instances.some((one) => one.subjects.includes(subject) && ownerOf(one, round.keepalived) !== node);
 }
