@@ -3,8 +3,8 @@
  * Checking the socket for change notifications takes about a microsecond, while fetching and decoding a list takes up
  * to a few hundred.
  *
- * The cache is never stale: the kernel queues its notification before the call that made the change returns, and every
- * lookup reads the pending notifications first.
+ * The kernel queues its notification before the call that made the change returns, and every lookup reads the pending
+ * notifications first. The exception is a new IPv6 address, which a kernel thread announces later: see `forgetAddresses`.
  *
  * The agent host is the separate process that runs resource agents, including the built-in ones that move addresses.
  */
@@ -16,7 +16,10 @@ import { decodeMessages, messageType } from './messages.ts';
 import { openNotificationSocket, subscribeToNetwork } from './notifications.ts';
 import type { RouteSocket } from './route-socket.ts';
 
-export type Tables = Pick<RouteSocket, 'links' | 'addresses' | 'routes'>;
+export interface Tables extends Pick<RouteSocket, 'links' | 'addresses' | 'routes'> {
+  /** Must follow the addition of an IPv6 address. Otherwise a stop could miss the address, and leave it in place. */
+  readonly forgetAddresses?: () => void;
+}
 
 /**
  * The lists that each type of notification invalidates. Any other type invalidates all. An address change includes the
@@ -108,6 +111,7 @@ export function cacheTables(
   // If this subscription fails, a list is simply read on its next use after a change.
   listen(system, true, refreshLater);
   return {
+    forgetAddresses: () => invalidate(['addresses', 'routes']),
     links: () => cached('links', tables.links),
     addresses: () => cached('addresses', tables.addresses),
     routes: (family, limit, table) =>

@@ -57,7 +57,11 @@ function nativeTools(
     deleteSourceRoute: (route) => routes.deleteSourceRoute(route),
     addRoute: (route, isInFront) => routes.addRoute(route, isInFront),
     deleteRoute: (route) => routes.deleteRoute(route),
-    addAddress: (address) => routes.addAddress(address),
+    addAddress(address) {
+      const added = routes.addAddress(address);
+      if (address.family === 'ipv6') tables.forgetAddresses?.();
+      return added;
+    },
     deleteAddress: (address) => routes.deleteAddress(address),
     setLinkUp: (link) => routes.setLinkUp(link.index),
     // Sends a gratuitous ARP or a neighbour advertisement.

@@ -6,6 +6,7 @@ import type { NetworkAddress } from '../../../../resource-agents/context.ts';
 import { applyAddressNotification } from '../../../../src/io/netlink/address-notification.ts';
 import { cacheTables } from '../../../../src/io/netlink/cached-tables.ts';
 import { encodeAddress, messageType } from '../../../../src/io/netlink/messages.ts';
+import { createNetworkTools } from '../../../../src/io/netlink/network-tools.ts';
 import { openRouteSocket } from '../../../../src/io/netlink/route-socket.ts';
 import { libc } from '../../../../src/io/system/libc.ts';
 import { needs } from '../../../support/needs.ts';
@@ -75,4 +76,17 @@ it('a notification that may have had side effects causes the list to be read aga
   expect(applyAddressNotification(held, newAddress, encodeAddress(one(2)))).toBeUndefined();
   expect(applyAddressNotification([], newAddress, encodeAddress(one(2)))).toBeUndefined();
   expect(applyAddressNotification(held, messageType.newRoute, encodeAddress(one(1)))).toBeUndefined();
+});
+
+it('lists an added IPv6 address before the kernel announces it, so that a stop finds it', async () => {
+  needs(...ownNetwork);
+  execFileSync('ip', ['link', 'add', 'eth6', 'index', '66', 'up', 'type', 'bridge']);
+  const net = createNetworkTools({ cached: true });
+  for (let host = 1; host <= 100; host++) {
+    const address = Uint8Array.of(0xfd, 6, ...new Uint8Array(13), host);
+    await net.addresses();
+    await net.addAddress({ index: 66, family: 'ipv6', address, prefixLength: 64, secondary: false });
+    const listed = await net.addresses();
+    expect(listed.ok && listed.value.filter((held) => held.index === 66 && held.address[0] === 0xfd).length).toBe(host);
+  }
 });
