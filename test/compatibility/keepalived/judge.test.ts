@@ -104,6 +104,12 @@ describe('the comparison with keepalived', () => {
     expect(silent(round(nowhere, onNode1()), remark('fault', 'db'))).toEqual(['owner VI: node']);
   });
 
+  it('accepts another priority, but no other state, from a healthy check that only Pairbeat runs', () => {
+    const told = (state: string, priority: string): PairFacts => onNode1({}, { 'script down': { state, priority } });
+    const differing = round(told('BACKUP', '100'), told('FAULT', '102'));
+    expect(silent(differing, remark('now-tracked', 'db'))).toEqual(['script down: state']);
+  });
+
   it.each([nowhere, onNode1({}, address)])('never accepts an address on both nodes or on none', (pairbeat) => {
     const rounds = [round(onNode2, onNode1()), round(onNode2, pairbeat)];
     expect(silent(rounds, remark('track-file', 'web'))).toEqual(['owner VI: node']);

@@ -112,8 +112,9 @@ function isTransient({ subject, node, aspect, step, pairbeat }: Difference, samp
 /**
  * Returns the trackers that can be the cause of a different owner or notification. When a node starts or stops, these are
  * all of the instance. Otherwise they are the one that the step changes, and those that have not recovered yet.
+ * The priority depends on all of them, because a healthy tracker can add its weight.
  */
-function trackersBehind({ subject, step }: Difference, sample: Judged, rounds: readonly Round[]): Topic[] {
+function trackersBehind({ subject, aspect, step }: Difference, sample: Judged, rounds: readonly Round[]): Topic[] {
   const changed = new Map<string, string>();
   for (const { step: earlier } of rounds) {
     if (!('tracker' in earlier)) continue;
@@ -127,6 +128,6 @@ function trackersBehind({ subject, step }: Difference, sample: Judged, rounds: r
         subject === `owner ${name}` || (subject.startsWith('script ') && subjects.includes(subject)),
     )
     .flatMap(({ trackers }) => trackers)
-    .filter((name) => !('tracker' in step) || [...changed.values()].includes(name))
+    .filter((name) => aspect === 'priority' || !('tracker' in step) || [...changed.values()].includes(name))
     .map((name): Topic => `tracker ${name}`);
 }
