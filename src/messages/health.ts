@@ -10,7 +10,7 @@ export const healthMessages = {
     what: '{group} is not running on any node, as far as this node knows[: {reason}].',
     // The caller sets the fields of exactly one alternative. The scheduler's `advice` goes with `toExplain`.
     advice:
-      '[{remedy}][{advice} ]["crm explain {toExplain}" shows the reason][The log of {node} or {other} has the reason][Fix the cause, then run "pairbeat cleanup {toCleanUp}"].[ This node runs other resources and keeps the witness\'s vote, so {outvoted} cannot start it until the nodes have contact again.]',
+      '[{remedy}][{advice} ]["crm explain {toExplain}" shows the reason][The log of {node} or {other} has the reason][Fix the cause, then run "pairbeat cleanup {toCleanUp}"][. This node runs other resources and keeps the witness\'s vote, so {outvoted} cannot start it until the nodes have contact again].',
   },
   'condition-other-name': {
     what: '{group} is running under the name {former}, because the first resource of its haresources line differs between the nodes.',
