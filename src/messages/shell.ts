@@ -43,10 +43,9 @@ export const shellMessages: MessageTable = {
       'On the machine that has the file, "crm resource secret {resource} unstash {name}" imports the value. Or set a new value with "set".',
   },
   'crm-secret-not-hidden': {
-    what: '{name} of {resource} was not set, because a parameter of this name is not kept secret.',
-    meaning: 'Members of haclient could read the value, and a support report would contain it.',
+    what: '{name} of {resource} is not kept secret by its name, so {readers}.',
     advice:
-      'Use a parameter whose name contains "pass", "secret", "token" or "key", or let the agent read the value from a file. "crm -F" sets it regardless.',
+      'Use a parameter whose name contains "pass", "secret", "token" or "key", or let the agent read the value from a file.',
   },
   'crm-no-such-operation': {
     what: '{resource} has no operation {operation} in the configuration.',

@@ -157,7 +157,7 @@ describe('meta attributes and parameters', () => {
       [
         [
           'crm resource param vip set nic eth1',
-          'crm -F resource secret vip set nic eth1',
+          'crm resource secret vip set nic eth1',
           'crm_resource -r vip -p nic -v eth1',
         ],
         ['- vip instance_attributes nic=eth0', '+ vip instance_attributes nic=eth1'],

@@ -7,8 +7,9 @@
 import { join } from 'node:path';
 import { readSettingsText } from '../../../admin/input-text.ts';
 import type { OptionAddress } from '../../../admin/resource-options.ts';
-import { failure, success } from '../../../core/base/result.ts';
+import { success } from '../../../core/base/result.ts';
 import { holdsSecret, isSecretName } from '../../../core/base/secret.ts';
+import { describeWithAdvice } from '../../../messages/catalogue.ts';
 import type { Call, Command } from '../context/command.ts';
 import { commitChange, withSnapshot } from './commit-change.ts';
 import { changeResourceValue, readResourceValue } from './resource-values.ts';
@@ -33,7 +34,7 @@ export const secret: Command = {
 
 /**
  * Sets the parameter, or deletes it if `value` is undefined. A secret is recognized by its name or its form, so
- * any other value is stored only with `--force`.
+ * any other value gets a warning. A refusal would break the scripts of earlier releases.
  */
 function store(call: Call, address: OptionAddress, value: string | undefined): Promise<number> {
   const { owner, name } = address;
@@ -43,10 +44,12 @@ function store(call: Call, address: OptionAddress, value: string | undefined): P
     const changed = changeResourceValue(call, cib, address, value);
     if (!changed.ok) return changed;
     if (value === undefined) return success({ ...changed.value, message: `Deleted ${name} of ${owner}.\n` });
-    if (!holdsSecret(name, value) && !call.context.options.force)
-      return failure('crm-secret-not-hidden', { resource: owner, name });
-    const hint = isSecretName(name) ? '' : `Note that ${readersOf(name, value)}.\n`;
-    return success({ ...changed.value, message: `${owner} has a new ${name}, on both nodes.\n${hint}` });
+    const notHidden = {
+      code: 'crm-secret-not-hidden',
+      fields: { resource: owner, name, readers: readersOf(name, value) },
+    };
+    const warnings = [...changed.value.warnings, ...(isSecretName(name) ? [] : [describeWithAdvice(notHidden)])];
+    return success({ ...changed.value, warnings, message: `${owner} has a new ${name}, on both nodes.\n` });
   });
 }
 

@@ -23,13 +23,11 @@ it('sets, shows and deletes a password', async () => {
   expect((await crm('resource secret st delete password')).code).toBe(105);
 });
 
-it('sets a parameter that would not be hidden only with -F, and then says who can read it', async () => {
+it('sets a parameter that would not be hidden as earlier releases did, and warns who can read it', async () => {
   expect(await crm('resource secret st set login public')).toMatchObject({
-    code: 1,
+    code: 0,
     error: expect.stringContaining('haclient'),
   });
-  expect((await crm('configure show st')).out).not.toContain('public');
-  expect((await crm('-F resource secret st set login public')).out).toContain('haclient can read it');
   expect((await crm('resource secret st check login')).out).toContain('haclient can read it');
   expect((await crm('configure show obscure:log*')).out).toMatch(/^node 1: alpha[\s\S]*login="\*{6}"/);
 });
