@@ -115,7 +115,7 @@ export function propertiesText(
     // A set that the statement cannot express is printed as an `xml` statement, so that nothing is lost.
     return isPrintable
       ? `${comments}${keyword} ${idOf(set)}:${parts.join('')}`
-      : xmlText(element(section, {}, [printOptions.reveal ? set : maskTree(set)]));
+      : xmlText(element(section, {}, [printOptions.reveal ? set : maskTree(set)]), printOptions.hides);
   });
 }
 

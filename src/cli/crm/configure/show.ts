@@ -177,7 +177,9 @@ function objectText(statement: Statement, object: RawElement, printOptions: Prin
   // something.
   const hasStatementSyntax = whole !== undefined && survivesRoundTrip(statement, bare, whole);
   const shown = printOptions.reveal ? bare : maskTree(bare);
-  const text = hasStatementSyntax ? `${statement.keyword} ${statement.text(shown, printOptions)}` : xmlText(shown);
+  const text = hasStatementSyntax
+    ? `${statement.keyword} ${statement.text(shown, printOptions)}`
+    : xmlText(shown, printOptions.hides);
   return `${comments}${text}`;
 }
 

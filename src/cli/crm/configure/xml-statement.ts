@@ -6,6 +6,7 @@
  */
 
 import { escapeLine, escapeXmlControls } from '../../../core/base/control-characters.ts';
+import { maskedValue } from '../../../core/base/secret.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { validateCib } from '../../../core/cib/validate.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
@@ -56,11 +57,13 @@ export function readXmlStatement(line: string, former?: RawElement): RawElement 
  */
 const referenceFindingCode = /reference|no-such/;
 
-/** Prints an element as an `xml` statement with continuation lines. */
-export function xmlText(element: RawElement): string {
+/** Prints an element as an `xml` statement with continuation lines. It masks the pairs whose names match `hides`. */
+export function xmlText(element: RawElement, hides: readonly RegExp[] = []): string {
   const lines: string[] = [];
   const add = ({ name, attributes, children, text = '' }: RawElement, depth: number): void => {
-    const given = Object.entries(attributes).map(([key, value]) => ` ${key}="${escaped(value)}"`);
+    const isHidden = name === 'nvpair' && hides.some((pattern) => pattern.test(attributes['name'] ?? ''));
+    const shown = isHidden && 'value' in attributes ? { ...attributes, value: maskedValue } : attributes;
+    const given = Object.entries(shown).map(([key, value]) => ` ${key}="${escaped(value)}"`);
     const pad = '  '.repeat(depth);
     if (name === '#comment') {
       lines.push(`${pad}<!--${escapeLine(text)}-->`);

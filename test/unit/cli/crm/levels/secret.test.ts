@@ -32,6 +32,20 @@ it('sets a parameter that would not be hidden as earlier releases did, and warns
   expect((await crm('configure show obscure:log*')).out).toMatch(/^node 1: alpha[\s\S]*login="\*{6}"/);
 });
 
+const pairs = '<nvpair id="a" name="login" value="hidden-name"/><nvpair id="b" name="note" value="x&#155;"/>';
+it.each([
+  `<primitive id="p" class="ocf" provider="heartbeat" type="Dummy"><meta_attributes id="s">${pairs}</meta_attributes></primitive>`,
+  `<rsc_defaults><meta_attributes id="s">${pairs}</meta_attributes></rsc_defaults>`,
+])('obscures a value in an object that is printed as XML: %s', async (xml) => {
+  await fixture.crm(['-F', 'configure'], `xml ${xml}\n`);
+  expect((await crm('configure show')).out).toContain('name="login" value="hidden-name"');
+  for (const line of ['configure show obscure:log*', 'configure show --reveal obscure:log*']) {
+    const { out } = await crm(line);
+    expect(out).toContain('name="login" value="******"');
+    expect(out).toContain('name="note" value="x&#155;"');
+  }
+});
+
 // A refusal would break the migration, because `secret unstash` needs the committed resource.
 it('commits a fence device whose password is in a secret file of Pacemaker, with a warning', async () => {
   const { code, out, error } = await crm('configure primitive bmc stonith:fence_ipmilan params password=lrm://');
