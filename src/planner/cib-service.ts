@@ -243,7 +243,7 @@ export class CibService {
     if (!safe.ok) return safe;
     const watchdog = this.#checkWatchdogOptions(permitted.value, situation);
     if (!watchdog.ok) return watchdog;
-    const reserved = addedReservedAttribute(() => this.#storedTree(), permitted.value, situation);
+    const reserved = addedReservedAttribute(() => this.#storedTree(), permitted.value, situation, user.isRoot);
     if (reserved !== undefined) return { ok: false, problem: reserved };
     // A commit that needs confirmation also needs a version to roll back to, and an empty store has none yet.
     const isFirst = isBasedOnActive && question.confirmWithinMs !== undefined && this.#active === undefined;

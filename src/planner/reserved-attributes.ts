@@ -24,13 +24,14 @@ export function addedReservedAttribute(
   stored: () => RawElement | undefined,
   submitted: Cib,
   situation: CrmQuestion | undefined,
+  isRoot: boolean,
 ): Problem | undefined {
   if (!mayHaveReservedAttribute(submitted)) return undefined;
   const transient = situation?.nodes.map(({ attributes }) => new Map(Object.entries(attributes))) ?? [];
   const before = stored();
   const known = before && permanentAttributes(before);
   for (const [key, name] of permanentAttributes(cibToTree(submitted))) {
-    const problem = known?.has(key) ? undefined : reservationOf(name, transient);
+    const problem = known?.has(key) ? undefined : reservationOf(name, transient, isRoot);
     if (problem !== undefined) return problem;
   }
   return undefined;

@@ -100,6 +100,13 @@ describe('a permanent attribute that the cluster maintains', () => {
     expect(answer).toMatchObject({ problem: { code: 'attribute-reserved' } });
   });
 
+  it('can be added by root if it is a fail count, as in release 1.0.0', async () => {
+    const { read, commit } = await cluster();
+    const { text, base } = await read(root);
+    const added = onNode2(set('instance', 'n2', pair('s', 'fail-count-db#start_0', '1')));
+    expect(await commit(text.replace(...added), base, root)).toMatchObject({ ok: true });
+  });
+
   it('may stay or be deleted if it is older than the check', async () => {
     const transient: Record<string, string> = {};
     const { edit } = await cluster(undefined, transient);

@@ -1,6 +1,7 @@
 /**
  * Names the node attributes that the cluster derives from what it observes. Not even root may change them, because the
- * false value would stay, and placement and the status would rely on it.
+ * false value would stay, and placement and the status would rely on it. Root may write fail counts, because scripts
+ * for Pacemaker and for release 1.0.0 do.
  */
 import { failure, type Problem } from '../../base/result.ts';
 import { isInternalCheckAttribute, readCheckReport, stateAttribute } from '../../checks/report.ts';
@@ -15,12 +16,16 @@ const reserved = (name: string, source: 'check' | 'failures' | 'pingd' | 'cluste
   failure('attribute-reserved', { name, source }).problem;
 
 /** `nodes` has the transient attributes of each node. `check-NAME` is reserved only while a node has that check. */
-export function reservationOf(name: string, nodes: readonly ReadonlyMap<string, string>[]): Problem | undefined {
+export function reservationOf(
+  name: string,
+  nodes: readonly ReadonlyMap<string, string>[],
+  isRoot = false,
+): Problem | undefined {
   const hasCheck = (attributes: ReadonlyMap<string, string>): boolean =>
     [...(readCheckReport(attributes)?.checks.keys() ?? [])].some((check) => stateAttribute(check) === name);
   if (isInternalCheckAttribute(name) || (mayBelongToCheck(name) && nodes.some(hasCheck)))
     return reserved(name, 'check');
-  if (/^(fail-count|last-failure)-/.test(name)) return reserved(name, 'failures');
+  if (/^(fail-count|last-failure)-/.test(name)) return isRoot ? undefined : reserved(name, 'failures');
   return internalNames.test(name) || internalPrefixes.test(name) ? reserved(name, 'cluster') : undefined;
 }
 
@@ -40,5 +45,5 @@ export function attributeRefusal(
   // Only checks store reserved names here. Any other was set before it was reserved, and must remain deletable.
   const isLeftover =
     (shown.has(name) || unlisted.has(name)) && reservationOf(name, [shown])?.fields['source'] !== 'check';
-  return value === undefined && isLeftover ? undefined : reservationOf(name, [own, peer]);
+  return value === undefined && isLeftover ? undefined : reservationOf(name, [own, peer], isRoot);
 }

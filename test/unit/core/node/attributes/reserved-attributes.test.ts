@@ -21,7 +21,7 @@ const stateOf = (pair: TwoNodes) => pair.members.node1.engine.node;
 
 it.each([
   ...Object.keys(published),
-  ...['#check:web', '#quorum', '#member', 'fail-count-web#monitor_10000', 'last-failure-web#start_0'],
+  ...['#check:web', '#quorum', '#member'],
   ...[formerNodeAttribute, haCfDeviceAttribute, passiveDevicesAttribute, witnessAttribute],
   ...[noCarrierAttribute, checkBanAttribute, checkStayAttribute, pinAttribute].map((nameOf) => nameOf('web')),
 ])('lets not even root set or delete %s, from either node', (name) => {
@@ -32,6 +32,16 @@ it.each([
 
 it.each(['check-interval', '#health-cpu', 'standby', 'terminate', 'master-db', 'pingd'])('leaves %s free', (name) => {
   expect(attributeRefusal(stateOf(withFailingCheck()), { name, value: '1' }, true)).toBeUndefined();
+});
+
+it.each(['fail-count-web#monitor_10000', 'last-failure-web#start_0'])('lets only root change %s', (name) => {
+  const pair = TwoNodes.settled();
+  for (const change of [{ name }, { name, value: '1' }]) {
+    expect(attributeRefusal(stateOf(pair), change, true)).toBeUndefined();
+    expect(attributeRefusal(stateOf(pair), change, false)?.code).toBe('attribute-reserved');
+  }
+  pair.command('node2', { verb: 'attribute', node: 'node1', name, value: '1' }).run(100);
+  expect(stateOf(pair).attributes.own.get(name)).toBe('1');
 });
 
 it('permits deleting a value that an earlier release has accepted', () => {
