@@ -14,8 +14,8 @@ export interface Launch extends Command {
 
 /** The descriptor is closed first, because a service that the script starts would keep its file system busy. */
 const shellLoader = 'eval "exec 3<&-; $(/bin/cat <&3 || echo exit 126)"';
-/** Bash ignores assignments to BASH_SOURCE, but accepts it from the environment. */
-const bashLoader = `declare -a +x BASH_SOURCE; ${shellLoader}`;
+/** With -c, the call stack lacks the script's own frame. Bash accepts that only from the environment. */
+const bashLoader = `declare -a +x BASH_SOURCE BASH_LINENO FUNCNAME; ${shellLoader}`;
 const pythonLoader = `def _load():
  import os, sys
  del sys.argv[0], globals()['_load']
@@ -35,7 +35,7 @@ export function readingDescriptor(
   // Perl takes what follows the descriptor as the script's name.
   if (language === 'perl') return { args: [...options, `/dev/fd/3/${name}`, ...rest] };
   const loader = { sh: shellLoader, bash: bashLoader, python: pythonLoader }[language];
-  const variables = language === 'bash' ? { BASH_SOURCE: name } : {};
+  const variables = language === 'bash' ? { BASH_SOURCE: name, BASH_LINENO: '0', FUNCNAME: 'main' } : {};
   return { args: [...options, '-c', loader, name, ...rest], variables };
 }
 

@@ -107,6 +107,7 @@ describe("a program in another user's directory", () => {
     ['#!/bin/sh -e\necho "$0|$1"; (exit 3); exit 0', ['@']],
     ['echo "$0|$1"; test -e /proc/$$/fd/3 || exit 3', ['@']],
     ['#!/usr/bin/env bash\nmain() { echo "$BASH_SOURCE|$1"; exit 3; }\n[[ $BASH_SOURCE == $0 ]] && main "$@"', ['@']],
+    [`#!/bin/bash -eu\nlog() { [ \${FUNCNAME[1]} = main ]; caller 0 >/dev/null; }\nlog; echo "$0|$1"; exit 3`, ['@']],
     ['echo "$0|$1"; exit 3', ['/bin/sh', '@']],
     ['echo "$0|$1"; (exit 3) | true', ['/bin/bash', '-euo', 'pipefail', '--', '@']],
     ['#!/usr/bin/perl -w\nprint "$0|$ARGV[0]"; exit <DATA>;\n__END__\n3', ['@']],
