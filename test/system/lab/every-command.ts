@@ -4,10 +4,12 @@
  * usage. Any other new command fails `commandLines` until it has a row here.
  */
 import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
 import { edits } from '../../../src/cli/crm/configure/edits.ts';
 import { levels, root } from '../../../src/cli/crm/levels.ts';
 import { clSubcommandNames } from '../../../src/cli/heartbeat/cl-status-text.ts';
 import { subcommandNames } from '../../../src/cli/pairbeat/pairbeat.ts';
+import { projectRoot } from '../../support/project-root.ts';
 
 /** The arguments of each run, separated by ` | `. `--help` stands for a command that would end the test or its machine. */
 const argumentsOf: Readonly<Record<string, string>> = {
@@ -129,7 +131,7 @@ export interface CommandLine {
 }
 
 export function commandLines(mode: 'haresources' | 'crm'): readonly CommandLine[] {
-  const { bin } = JSON.parse(readFileSync(new URL('../../../package.json', import.meta.url), 'utf8'));
+  const { bin } = JSON.parse(readFileSync(join(projectRoot, 'package.json'), 'utf8'));
   const programs = Object.keys(bin).filter((name) => !['pairbeat', 'crm', 'cl_status'].includes(name));
   const commands = new Map<string, string | undefined>();
   for (const name of [...programs, ...subcommandNames.map((word) => `pairbeat ${word}`)]) commands.set(name, undefined);
