@@ -36,8 +36,9 @@ describe('a configuration full of mistakes', () => {
   it('triggers every kind of finding, except the one about too many', () => {
     const met = new Set(findingsOf(broken).map(({ code }) => code));
     // The two warnings about ACLs exclude each other, and unsupported-settings.test.ts triggers them.
+    // The limits are checked before the validation, and submitted-document.test.ts exceeds them.
     const known = Object.keys(cibMessages).filter(
-      (code) => !/^cib-(xml|not-a|file|illegal|acls)-/.test(code) && code !== 'cib-too-many-findings',
+      (code) => !/^cib-(xml|not-a|file|illegal|acls|over)-/.test(code) && code !== 'cib-too-many-findings',
     );
     expect(known.filter((code) => !met.has(code))).toEqual([]);
   });
