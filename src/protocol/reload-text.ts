@@ -8,7 +8,7 @@ import type { GroupPlanReport, ReloadReport } from './schemas.ts';
 export function reloadText(report: ReloadReport): string {
   const { changes, groups, starts = [], keysChanged, dryRun } = report;
   if (changes.length === 0 && !keysChanged)
-    return 'Nothing differs: the running daemon already has this configuration.\n';
+    return `Nothing differs: the running daemon already has this configuration.\n${warningsText(report)}`;
   // `effect` says when a changed line applies: `now`, or only after a `restart` of the daemon.
   const now = changes.filter(({ effect }) => effect === 'now');
   const later = changes.filter(({ effect }) => effect === 'restart');

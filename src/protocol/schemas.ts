@@ -332,7 +332,7 @@ export interface ReloadReport {
   /** The groups that the reload would start on this node. Only a dry run reports them. */
   readonly starts?: readonly ReloadStartReport[];
   readonly keysChanged: boolean;
-  /** Present if the changes lower the protection of the pair. */
+  /** Present if the changes lower the protection of the pair, or if the reloaded files have warnings. */
   readonly warnings?: readonly string[];
 }
 

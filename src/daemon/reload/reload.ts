@@ -27,6 +27,7 @@ import type { LoadedConfiguration } from '../configuration/load-configuration.ts
 import type { Driver } from '../driver/driver.ts';
 import { nodeSettings, transportSettings } from '../engine-factory.ts';
 import type { ChangeKeysOptions } from './change-keys.ts';
+import { fileWarnings } from './file-warnings.ts';
 import { groupPlan } from './group-plan.ts';
 import { dropsWitnessTooEarly, findObstacle, type StartCheck } from './obstacles.ts';
 import { previewStarts } from './preview-starts.ts';
@@ -88,13 +89,15 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
   const keys = await parts.reloadKeys({ ...options, dryRun: true });
   if (!keys.ok) return keys;
   const changes = configurationChanges(before, after);
+  const protection = warnOfLowerProtection(parts, options.dryRun === true ? 'dryRun' : 'reload', before, after);
+  const warnings = [...fileWarnings(loaded.findings), ...(protection.warnings ?? [])];
   const report: ReloadReport = {
     changes,
     // For the user: which resources of each group the reload stops, restarts or starts.
     groups: groupPlan(parts.engine, after.groups),
     keysChanged: keys.value.changed,
     dryRun: options.dryRun === true,
-    ...warnOfLowerProtection(parts, options.dryRun === true ? 'dryRun' : 'reload', before, after),
+    ...(warnings.length === 0 ? {} : { warnings }),
   };
   if (options.dryRun === true) {
     const settings = nodeSettings(reloadableConfiguration(before, after), before.fencing?.devices ?? []);

@@ -4,15 +4,17 @@
  * itself does not use the network.
  */
 
+import { existsSync } from 'node:fs';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { maskData } from '../../../core/base/secret.ts';
 import { withOwnSecrets } from '../../../core/config/masked-lines.ts';
 import { differenceOf } from '../../../core/node/membership/configuration-difference.ts';
 import type { Directories } from '../../../protocol/directories.ts';
-import { exitCodes } from '../../../protocol/exit-codes.ts';
+import { exitCodeOf, exitCodes } from '../../../protocol/exit-codes.ts';
 import type { ConfigurationDifferenceReport } from '../../../protocol/status.ts';
 import { fail, type Invocation, succeed } from '../../common/report.ts';
+import { wrap } from '../../common/text.ts';
 import type { PairbeatServices } from '../session.ts';
 import { differenceText } from './difference-text.ts';
 
@@ -22,20 +24,30 @@ interface Comparison {
   readonly difference: ConfigurationDifferenceReport;
 }
 
+const notCompared =
+  'Settings that may differ between the nodes, such as links, checks, hooks and alerts, were not compared. "pairbeat push-config --dry-run" compares the whole files.';
+
 export async function checkPeer(
   invocation: Invocation,
   services: PairbeatServices,
   directories: Directories,
 ): Promise<number> {
   const compared = await compare(services, directories);
-  if (!compared.ok) return fail(invocation, compared.problem);
+  if (!compared.ok) {
+    const { problem } = compared;
+    if (problem.code !== 'observe-configuration-invalid' || existsSync(directories.haDir))
+      return fail(invocation, problem);
+    const reason = `There is no directory ${directories.haDir}. --peer takes no node name: "pairbeat check --peer" always compares with the other node.`;
+    return fail(invocation, { code: 'usage', fields: { reason } }, exitCodeOf(problem));
+  }
   const { node, peer, difference } = compared.value;
   // `exitCodes.digest` (104), used below, means that a difference was found.
   const isSame = difference.onlyHere.length + difference.onlyThere.length === 0;
   const text = () =>
-    isSame
-      ? `The files in ${directories.haDir} match the active settings of ${peer}.\n`
-      : `The files in ${directories.haDir} differ from the active settings of ${peer}:\n${differenceText(invocation.terminal, { here: node, there: peer }, difference)}`;
+    (isSame
+      ? `The shared settings in ${directories.haDir} match the active settings of ${peer}.\n`
+      : `The files in ${directories.haDir} differ from the active settings of ${peer}:\n${differenceText(invocation.terminal, { here: node, there: peer }, difference)}`) +
+    wrap(notCompared, invocation.terminal.columns, '');
   return succeed(invocation, { node, peer, isSame, difference }, text, isSame ? exitCodes.ok : exitCodes.digest);
 }
 
