@@ -11,7 +11,7 @@ import { failure, type Result, success } from '../core/base/result.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { type CibSnapshot, type CommitSteps, commitEdit } from './cib-session.ts';
 import { activeNodesOf } from './resource-locations.ts';
-import { restoreMeta, setMetaOnResources, withMembers } from './resource-options.ts';
+import { readOption, restoreMeta, setMetaOnResources, withMembers } from './resource-options.ts';
 import { expandTags } from './resources.ts';
 import { type TemporaryCommits, temporaryChange } from './temporary-change.ts';
 
@@ -84,8 +84,15 @@ async function stopAndStart(
   const started = await steps.read();
   if (!started.ok) return started;
   const isDown = (id: string): boolean => activeNodesOf(started.value.cib, id).length === 0;
-  const keptDown = kept.find(isDown);
+  // The temporary change has ended, so a stop during the start shows only in the configuration.
+  const stoppedSince = withMembers(stop.before, ids).filter(
+    (id) => isDisabled(started.value.cib, id) && !isDisabled(stop.before, id),
+  );
+  const keptDown = [...kept, ...(ids.some(isDown) ? stoppedSince : [])].find(isDown);
   if (keptDown !== undefined) return failure('crm-restart-overruled', { resource: keptDown });
   const notStarted = ids.find(isDown);
   return notStarted === undefined ? success(0) : failure('crm-restart-not-started', { resource: notStarted });
 }
+
+const isDisabled = (cib: Cib, owner: string): boolean =>
+  readOption(cib, { owner, kind: 'meta', name: 'target-role' })?.toLowerCase() === 'stopped';

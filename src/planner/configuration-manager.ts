@@ -116,6 +116,7 @@ export class ConfigurationManager {
         nowUs,
         send: (message) => this.#peer?.send(message),
         onChanged: ({ document }) => {
+          if (this.#store !== undefined) this.#openChanges.noteVersion(this.#store.state);
           this.#activate(document);
           this.#rollbackTimer?.update();
           this.#abandonedChanges?.update();
@@ -127,6 +128,7 @@ export class ConfigurationManager {
     );
     if (!opened.ok) return this.#hooks.problem(opened.problem);
     this.#store = opened.value;
+    this.#openChanges.noteVersion(opened.value.state);
     this.#peer = new PeerStore(opened.value, leads, this.#hooks.send);
     this.#rollbackTimer = new RollbackTimer({
       store: opened.value,

@@ -109,6 +109,19 @@ describe('an order during a temporary change', { timeout: 120_000 }, () => {
     }),
   );
 
+  it('is named as the cause if it stops the resource in the start phase of a restart', () =>
+    withWeb(async (pair) => {
+      const { answer } = CibService.prototype;
+      vi.spyOn(CibService.prototype, 'answer').mockImplementation(async function (this: CibService, question, user) {
+        const reply = await answer.call(this, question, user);
+        if (question.ask === 'commit' && 'ends' in (question.temporaryStep ?? {}))
+          await order(pair, 'crm -w resource stop web');
+        return reply;
+      });
+      const restart = await shell(pair, 'resource restart web');
+      expect(restart).toMatchObject({ code: 1, error: expect.stringContaining('another command') });
+    }));
+
   it('outlasts a restart that was suspended until the cluster had reverted it', () =>
     withWeb(async (pair) => {
       vi.spyOn(AbandonedChanges.prototype, 'renew').mockReturnValue();

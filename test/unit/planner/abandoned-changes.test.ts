@@ -187,6 +187,21 @@ describe.each([
     expect(peer.constraints).toEqual(['ended', 'kept']);
   });
 
+  it('stays open if a later version drops its record, as those of an old coordinator do', async () => {
+    await peer.commit(['move=1', 'other=1'], { ends: ['a'] });
+    await peer.commit(['move=1', 'other=2']);
+    expect(here.manager.temporaryChanges).toMatchObject([{ id: 'a' }]);
+    await pass(16);
+    expect([peer.constraints, here.manager.temporaryChanges]).toEqual([['other'], []]);
+  });
+
+  it('does not stay open once the peer has reverted it', async () => {
+    peer.isPeerGone = true;
+    await link(false);
+    await link(true);
+    expect([here.constraints, here.manager.temporaryChanges]).toEqual([[], []]);
+  });
+
   it('costs no commit of the other side if it is reverted during a split', async () => {
     peer.isPeerGone = true;
     await link(false);
