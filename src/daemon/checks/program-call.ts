@@ -5,8 +5,12 @@ import { findUserId } from '../../io/system/users.ts';
 import type { HookCall } from '../../ports/agents.ts';
 
 /** Judges the program for its user. Only local users are looked up, because the daemon must not wait for a server. */
-export const verdictOn = (program: Program): Approval | Refusal =>
-  judgeProgram(program, { uid: program.user === undefined ? undefined : findUserId(program.user) });
+export function verdictOn(program: Program): Approval | Refusal {
+  const uid = program.user === undefined ? undefined : findUserId(program.user);
+  const verdict = judgeProgram(program, { uid });
+  if (verdict.kind !== 'refused' || program.user === undefined || uid !== undefined) return verdict;
+  return { ...verdict, reason: `there is no local user ${program.user}, and ${verdict.reason}` };
+}
 
 /** Returns why the program's own file must not be run. */
 export function refusalOf(program: Pick<Program, 'file' | 'user'>): string | undefined {

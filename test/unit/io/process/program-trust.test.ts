@@ -15,6 +15,7 @@ import { dirname, join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { createHookRunner } from '../../../../src/agent-host/runners/hook-runner.ts';
 import { localProgramFindings } from '../../../../src/cli/crm/doctor/programs.ts';
+import { refusalOf } from '../../../../src/daemon/checks/program-call.ts';
 import { loadConfiguration } from '../../../../src/daemon/configuration/load-configuration.ts';
 import { initialHostSettings } from '../../../../src/io/agents/host-settings.ts';
 import type { Command } from '../../../../src/io/process/command-forms.ts';
@@ -93,6 +94,11 @@ describe("a program in another user's directory", () => {
     const risk = text && expect.stringContaining(text);
     for (const file of [health, join(top, 'link')])
       expect(judgeProgram({ file, args: [] })).toMatchObject({ kind: 'approved', risk });
+  });
+
+  it('is refused with the missing user as the cause, if its line names one', () => {
+    expect(refusalOf({ file: deploy(), user: 'no-such-user' })).toMatch(/^there is no local user no-such-user/);
+    expect(refusalOf({ file: health, user: 'nobody' })).toBe('it belongs to uid 4711');
   });
 
   it('is not at risk if it runs as that user', () => {
