@@ -42,6 +42,8 @@ export interface ReportArchive {
   readonly bytes: Buffer;
   readonly folder: string;
   readonly files: readonly string[];
+  /** Says why the daemon's log is missing, and how to get it. */
+  readonly warning: string | undefined;
 }
 
 /** Only this many bytes from the end of each file are included. */
@@ -96,7 +98,9 @@ export async function collectReport({
     // guardian.log is written by the process that stops the resources if the daemon dies or hangs.
     const { logfile, debugfile } = configuration?.logging ?? {};
     for (const path of new Set([logfile, debugfile, join(directories.runDir, 'guardian.log')]))
-      if (path !== undefined) put(`${path.slice(path.lastIndexOf('/') + 1)}.txt`, readTail(path));
+      if (path !== undefined) put(logName(path), readTail(path));
+    const warning = missingLogWarning(configuration, files);
+    put('missing-log.txt', warning && `${warning}\n`);
     put('history.txt', await historyText(directories.stateDir));
     // The journal is the daemon's record of events. Its last `hours` are exported as one JSON object per line.
     const journal = join(inside, 'journal.ndjson');
@@ -124,12 +128,25 @@ export async function collectReport({
           packed.shortMessage ||
           'tar failed',
       });
-    return success({ bytes: Buffer.from(packed.stdout), folder, files });
+    return success({ bytes: Buffer.from(packed.stdout), folder, files, warning });
   } catch (error) {
     return failure('report-failed', { reason: error instanceof Error ? error.message : String(error) });
   } finally {
     rmSync(scratch, { recursive: true, force: true });
   }
+}
+
+const logName = (path: string): string => `${path.slice(path.lastIndexOf('/') + 1)}.txt`;
+
+function missingLogWarning(configuration: Configuration | undefined, files: readonly string[]): string | undefined {
+  const paths = [configuration?.logging.logfile, configuration?.logging.debugfile].filter((path) => path !== undefined);
+  if (paths.some((path) => files.includes(logName(path)))) return undefined;
+  const start = 'the archive has no daemon log, because';
+  const byHand =
+    '"journalctl -u heartbeat" or the system log may have it; check that text for secrets before you send it.';
+  if (configuration === undefined)
+    return `${start} the configuration has errors. Correct what "pairbeat check" lists and repeat the report, or copy the logfile that ha.cf names. Otherwise ${byHand}`;
+  return `${start} ${paths.length === 0 ? 'ha.cf names no logfile' : `${paths.join(' and ')} cannot be read`}. ${byHand}`;
 }
 
 function secretsInFiles(configuration: Configuration | undefined, directories: Directories): string[] {

@@ -84,7 +84,9 @@ export interface PairbeatServices {
     readonly status: string;
     readonly check: string;
     readonly peer?: Buffer | undefined;
-  }): Promise<Result<{ readonly bytes: Buffer; readonly files: readonly string[] }>>;
+  }): Promise<
+    Result<{ readonly bytes: Buffer; readonly files: readonly string[]; readonly warning: string | undefined }>
+  >;
   /** For `unit`: returns the systemd unit with the paths of this installation. */
   unitFile(name: 'heartbeat' | 'pairbeat-serve' | 'pairbeat-web'): Promise<string>;
   /** For `web-user` and `unit`: returns the ID of a local group, if it exists. */

@@ -50,7 +50,8 @@ export function addReport(program: Command, session: Session): void {
       peer: theirs?.archive,
     });
     if (!report.ok) return session.finish(fail(invocation, report.problem));
-    const { bytes, files } = report.value;
+    const { bytes, files, warning } = report.value;
+    if (warning !== undefined) warn(invocation, warning);
     // Without the peer's part the archive is still written, but it is not what was asked for.
     const code = theirs?.reason === undefined ? exitCodes.ok : exitCodes.error;
     if (theirs?.reason !== undefined) warn(invocation, `the archive lacks the peer's report: ${theirs.reason}`);

@@ -51,6 +51,29 @@ test.each([
   expect(text).not.toContain('t0ken');
 });
 
+test.each([
+  ['logfile @/ha-log', undefined],
+  ['debugfile @/ha-log', undefined],
+  ['logfile @/ha-log\nnonsense', 'the configuration has errors'],
+  ['logfile @/absent', 'absent cannot be read'],
+  ['logfacility daemon', 'ha.cf names no logfile'],
+])('with %j, the reason for a missing daemon log is: %s', async (lines, reason) => {
+  const root = temporaryDirectory(0o755);
+  const files = {
+    'ha.cf': `bcast lo\nnode a b\n${lines.replace('@', root)}\n`,
+    haresources: '',
+    authkeys: `auth 1\n1 sha256 ${secrets[0]}\n`,
+    nodeinfo: 'a\n',
+    'ha-log': 'a line\n',
+  };
+  for (const [name, text] of Object.entries(files)) writeFileSync(join(root, name), text, { mode: 0o600 });
+  const directories = { haDir: root, stateDir: root, runDir: root, logDir: root };
+  const report = await collectReport({ check: '', directories, hours: 1, status: '{}' });
+  if (!report.ok) throw new Error(JSON.stringify(report.problem));
+  expect(report.value.warning).toEqual(reason && expect.stringContaining(reason));
+  expect(report.value.files.includes('missing-log.txt')).toBe(reason !== undefined);
+});
+
 test('without a daemon it has the CIB and its commits, and no secret of any version', async () => {
   const root = temporaryDirectory(0o755);
   const [haDir, stateDir, runDir] = ['ha', 'state', 'run'].map((name) => join(root, name)) as [string, string, string];
