@@ -35,7 +35,8 @@ export async function checkPeer(
   const compared = await compare(services, directories);
   if (!compared.ok) {
     const { problem } = compared;
-    if (problem.code !== 'observe-configuration-invalid' || existsSync(directories.haDir))
+    // Scripts keep the problem code of earlier releases.
+    if (invocation.json || problem.code !== 'observe-configuration-invalid' || existsSync(directories.haDir))
       return fail(invocation, problem);
     const reason = `There is no directory ${directories.haDir}. --peer takes no node name: "pairbeat check --peer" always compares with the other node.`;
     return fail(invocation, { code: 'usage', fields: { reason } }, exitCodeOf(problem));
