@@ -10,12 +10,14 @@ import { currentLabMode, enterLab, findCommand, labAvailability } from '../../..
 import { previousRelease, whyNoRelease } from '../../support/release-sources.ts';
 import { exitCode, report } from '../../support/results.ts';
 import { script } from './commands.ts';
-import { ensureImage, hasBaseImage } from './image.ts';
+import { ensureImage, hasBaseImage, type System } from './image.ts';
 import { currentPackage, previousPackage } from './packages.ts';
 import { Site, type SitePlan } from './site.ts';
 
 export interface HostsOptions {
-  /** Debian packages that the hosts need in addition to systemd and Node.js. Their services are not enabled. */
+  /** Default: Debian 13 with Node.js. */
+  readonly system?: System;
+  /** Debian packages that the hosts need in addition to the base image. Their services are not enabled. */
   readonly packages?: readonly string[];
   /** The package `pairbeat` for `site.install()`, with `pairbeat-crm` beside it. Default: `currentPackage()`. */
   readonly packageFile?: string | undefined;
@@ -24,12 +26,12 @@ export interface HostsOptions {
 const planVariable = 'PAIRBEAT_HOSTS_PLAN';
 
 /** Returns the reason why this machine cannot have whole hosts, if there is one. */
-export function whyNoHosts(): string | undefined {
+export function whyNoHosts(system: System = 'debian13'): string | undefined {
   if (process.getuid?.() !== 0) return 'hosts with systemd need root, for control groups and overlay mounts';
   const lab = labAvailability();
   if (!lab.available) return lab.reason;
   if (lab.mode !== 'root') return 'hosts with systemd do not run in a user namespace';
-  if (!hasBaseImage() && findCommand('debootstrap') === undefined)
+  if (!hasBaseImage(system) && findCommand('debootstrap') === undefined)
     return 'debootstrap is missing (apt-get install debootstrap)';
   return removeCgroups() ? undefined : 'the kernel refuses to mount cgroup2 here';
 }
@@ -44,10 +46,10 @@ export async function enterHosts(
   main: (site: Site) => Promise<number>,
 ): Promise<never> {
   if (currentLabMode() === undefined) {
-    skipIf(whyNoHosts());
+    skipIf(whyNoHosts(options.system));
     const plan: SitePlan = {
       packageFile: testedPackage(options.packageFile),
-      image: ensureImage(options.packages ?? []),
+      image: ensureImage(options.packages ?? [], options.system),
       cgroup: `pairbeat-hosts-${process.pid}`,
     };
     process.env[planVariable] = JSON.stringify(plan);

@@ -1,4 +1,4 @@
-/** The disk image of the test hosts: Debian 13 from debootstrap, and layers with more packages. Both are built once and cached. */
+/** The disk image of the test hosts: Debian from debootstrap, and layers with more packages. Both are built once and cached. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { existsSync } from 'node:fs';
@@ -6,23 +6,31 @@ import { join } from 'node:path';
 import { cache, createOnce } from './cache.ts';
 import { script } from './commands.ts';
 
-const basePackages = ['systemd', 'systemd-sysv', 'dbus', 'iproute2', 'procps', 'nodejs'];
+/** Debian 13 has its Node.js. Debian 12 has none, so it needs a package with a private runtime. */
+export type System = 'debian12' | 'debian13';
 
-/** The folder of the base image. `PAIRBEAT_HOSTS_IMAGE` names another one. Nothing writes to an image that exists. */
-export function baseImage(): string {
-  return process.env['PAIRBEAT_HOSTS_IMAGE'] || join(cache, 'debian13');
+const basePackages: readonly string[] = ['systemd', 'systemd-sysv', 'dbus', 'iproute2', 'procps'];
+const systems: Readonly<Record<System, { title: string; suite: string; included: readonly string[] }>> = {
+  debian12: { title: 'Debian 12', suite: 'bookworm', included: basePackages },
+  debian13: { title: 'Debian 13', suite: 'trixie', included: [...basePackages, 'nodejs'] },
+};
+
+/** The folder of the base image. `PAIRBEAT_HOSTS_IMAGE` names another one for Debian 13. Nothing writes to an image that exists. */
+export function baseImage(system: System): string {
+  return (system === 'debian13' && process.env['PAIRBEAT_HOSTS_IMAGE']) || join(cache, system);
 }
 
-export function hasBaseImage(): boolean {
-  return existsSync(join(baseImage(), 'usr/lib/systemd/systemd'));
+export function hasBaseImage(system: System): boolean {
+  return existsSync(join(baseImage(system), 'usr/lib/systemd/systemd'));
 }
 
 /** Builds what is missing, and returns the folders of the image, the uppermost first. It needs the machine's network. */
-export function ensureImage(packages: readonly string[]): string[] {
-  const base = baseImage();
-  if (!hasBaseImage()) {
-    const include = `--include=${basePackages.join(',')}`;
-    build(base, 'Debian 13', (folder) => ['debootstrap', '--variant=minbase', include, 'trixie', folder, ...mirror()]);
+export function ensureImage(packages: readonly string[], system: System = 'debian13'): string[] {
+  const base = baseImage(system);
+  if (!hasBaseImage(system)) {
+    const { title, suite, included } = systems[system];
+    const include = `--include=${included.join(',')}`;
+    build(base, title, (folder) => ['debootstrap', '--variant=minbase', include, suite, folder, ...mirror()]);
   }
   if (packages.length === 0) return [base];
   const key = createHash('sha256').update([base, ...packages.toSorted()].join(' '));
