@@ -21,7 +21,15 @@ import {
 import { tmpdir } from 'node:os';
 import { basename, dirname, join, relative, resolve } from 'node:path';
 import { copyrightFile } from './copyright.ts';
-import { crmPathOf, foldersOf, privateBinFolder, productFolder, queryCommands, queryScript } from './layout.ts';
+import {
+  crmPathOf,
+  firewallFiles,
+  foldersOf,
+  privateBinFolder,
+  productFolder,
+  queryCommands,
+  queryScript,
+} from './layout.ts';
 
 interface Manifest {
   readonly version: string;
@@ -98,6 +106,7 @@ function arrangeProduct(): void {
     if (name !== `koffi-linux-${process.arch}`) rmSync(join(natives, name), { recursive: true });
   rmSync(join(natives, `koffi-linux-${process.arch}`, `musl_${process.arch}`), { recursive: true, force: true });
   mkdirSync(join(tree, 'etc/ha.d/resource.d'), { recursive: true });
+  for (const [file, path] of Object.entries(firewallFiles)) cpSync(join(product, file), join(tree, path));
 }
 
 function addPrograms({ bin }: Manifest): void {

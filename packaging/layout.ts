@@ -69,3 +69,9 @@ export function crmPathOf(name: string): string | undefined {
   const isOnlyPrivate = foldersOf[name]?.every((folder) => folder === privateBinFolder) ?? false;
   return isOnlyPrivate ? `${otherCrmFolders[name] ?? '/usr/sbin'}/${name}` : undefined;
 }
+
+/** The firewalld service and the ufw profile: the path in the npm package, and the path at which the firewall reads it. */
+export const firewallFiles: Readonly<Record<string, string>> = {
+  'firewall/pairbeat.xml': '/usr/lib/firewalld/services/pairbeat.xml',
+  'firewall/pairbeat.ufw': '/etc/ufw/applications.d/pairbeat',
+};
