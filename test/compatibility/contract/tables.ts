@@ -98,7 +98,7 @@ async function pairbeatCommands(checkout: Checkout): Promise<Fact[]> {
       ],
     );
   const overview = await help();
-  const names = captures(overview, /^ {2}([a-z][a-z-]+) \[options\]/gm);
+  const names = captures(overview, /^ {2}([a-z][a-z-]+) (?:\[options\]| )/gm);
   const facts = factsOf('command pairbeat', [...names, ...flagsIn(overview)]);
   for (const name of names) facts.push(...factsOf(`command pairbeat ${name}`, flagsIn(await help(name))));
   return facts;
