@@ -1,5 +1,6 @@
 /** The second reason to fence a live peer, beside failed-stop.ts. */
 import { usPerMs } from '../core/base/types.ts';
+import { leaseFacts } from '../core/node/lease-facts.ts';
 import { hasPeerLeaseEnded, holdsCededVote } from './checkers/definitions.ts';
 import type { Daemon } from './world/daemon.ts';
 
@@ -7,8 +8,10 @@ import type { Daemon } from './world/daemon.ts';
 export function mayFenceOneWayPeer(daemon: Daemon): boolean {
   const { engine, machine } = daemon;
   if (!machine.history.ofDaemon.hasVote && !holdsCededVote(daemon)) return false;
-  const hasAnnouncedWatchdog = engine.lease.record.peerTerms?.enforcement.kind === 'watchdog';
-  if (hasAnnouncedWatchdog || !hasPeerLeaseEnded(machine)) return false;
+  const announced = engine.lease.record.peerTerms?.enforcement.kind;
+  const hasOnlyAddresses = leaseFacts(engine.node, true).resources?.areAllAddresses === true;
+  const isEnforced = announced === 'watchdog' || (announced === 'lifetime' && hasOnlyAddresses);
+  if (isEnforced || !hasPeerLeaseEnded(machine)) return false;
   const { peer } = engine.node;
   return peer.notReceivingSinceUs !== undefined || machine.clock() - peer.lastHeardUs > peer.deadtimeMs * usPerMs;
 }

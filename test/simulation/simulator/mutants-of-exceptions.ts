@@ -183,6 +183,17 @@ const entries: readonly Entry[] = [
     exceptions: ['S6: an outvoted peer without a watchdog does not respond'],
   },
   {
+    by: 'S6',
+    change: {
+      name: 'witness: a heard peer is fenced although its addresses have expired',
+      file: 'src/core/lease/takeover.ts',
+      find: "kind === 'lifetime' && facts.resources?.areAllAddresses !== true",
+      replace: "kind === 'lifetime'",
+    },
+    situation: 'witness: the active node hears nothing and has only an address',
+    exceptions: ['S6: an outvoted peer without a watchdog does not respond'],
+  },
+  {
     by: 'S7',
     change: {
       name: 'witness: a node that boots alone fences with the vote of qnetd',

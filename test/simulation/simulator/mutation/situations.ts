@@ -126,6 +126,11 @@ export const situations = {
     fencing,
     script: `${web}; at 3s node1 loses-witness; at 3s cut node2>node1; until 15s`,
   },
+  'witness: the active node hears nothing and has only an address': {
+    witness: unenforced,
+    fencing,
+    script: 'group web node1 address; at 3s node1 loses-witness; at 3s cut node2>node1; until 15s',
+  },
   'witness: a node without a watchdog boots alone': {
     witness: { ...unenforced, kind: 'qnetd' },
     fencing,
