@@ -20,12 +20,15 @@ export interface TemporaryCommits {
 export function temporaryChange(source: Pick<CibSource, 'renew'>): TemporaryCommits & Renewal {
   const id = randomUUID();
   const recordIn = ({ temporary }: CibReading): OpenChange | undefined => temporary?.find((change) => change.id === id);
-  let wasListed = false;
+  let begun: CibReading | undefined;
+  // A missing record alone proves nothing, because a coordinator of release 1.0.0 drops it.
+  const wasReverted = ({ lastRevert }: CibReading): boolean =>
+    begun !== undefined && lastRevert !== undefined && lastRevert !== begun.lastRevert;
   return {
     noteBegun(reading) {
-      wasListed = reading.ok && recordIn(reading.value) !== undefined;
+      if (reading.ok && recordIn(reading.value) !== undefined) begun = reading.value;
     },
-    isOverruled: (reading, objectId) => recordIn(reading)?.kept.includes(objectId) ?? wasListed,
+    isOverruled: (reading, objectId) => recordIn(reading)?.kept.includes(objectId) ?? wasReverted(reading),
     begin: { temporaryStep: { begins: id } },
     end: { temporaryStep: { ends: [id] } },
     ...keepRenewing(async () => source.renew?.(id)),

@@ -20,6 +20,8 @@ export interface CibReading {
   readonly pending?: PendingCib;
   /** The changes that a restart, move or drill is going to revert, if there are any. */
   readonly temporary?: readonly OpenChange[];
+  /** The newest stored version in which the cluster has reverted such changes. */
+  readonly lastRevert?: string;
 }
 
 export interface CibCommitted {

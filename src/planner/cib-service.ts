@@ -24,6 +24,7 @@ import { documentText } from '../core/cib/store/commit.ts';
 import { failedRollbackOf, rollbackTool } from '../core/cib/store/confirmation.ts';
 import type { LoadedVersion } from '../core/cib/store/load.ts';
 import { activeVersion, type Candidate, type Committed } from '../core/cib/store/state.ts';
+import { abandonedChangeTool } from '../core/cib/store/temporary.ts';
 import { versionText } from '../core/cib/store/version.ts';
 import type { TemporaryChange } from '../core/cib/store/version-file.ts';
 import { checkUnsafeAdditions } from '../core/cib/unsupported-settings.ts';
@@ -120,10 +121,12 @@ export class CibService {
     if (this.#isUnreadable) return failure('configuration-unreadable');
     const situation = await this.#options.situation();
     const temporary = (this.#options.temporaryChanges?.() ?? []).map(({ id, kept = [] }) => ({ id, kept }));
+    const revert = this.#options.store.versions().find(({ entry }) => entry.tool === abandonedChangeTool)?.entry;
     const fields = {
       base: this.#baseFor(user),
       ...this.#pendingConfirmation(),
       ...(temporary.length > 0 && { temporary }),
+      ...(revert && { lastRevert: versionText(revert.version) }),
     };
     const shown = this.#shownCib(user.isRoot, situation);
     if (shown.ok) return success({ text: printCib(shown.value), ...fields });

@@ -49,6 +49,8 @@ export interface CibRead {
   readonly pending?: PendingCib;
   /** The changes that a restart, move or drill is going to revert, if there are any. */
   readonly temporary?: readonly OpenChange[];
+  /** The newest stored version in which the cluster has reverted such changes. */
+  readonly lastRevert?: string;
 }
 
 export type OpenChange = Required<Pick<TemporaryChange, 'id' | 'kept'>>;

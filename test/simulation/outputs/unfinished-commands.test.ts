@@ -4,6 +4,7 @@ import { afterEach, describe, expect, it, vi } from 'vitest';
 import { failure } from '../../../src/core/base/result.ts';
 import { AbandonedChanges } from '../../../src/planner/abandoned-changes.ts';
 import { CibService } from '../../../src/planner/cib-service.ts';
+import { OpenChanges } from '../../../src/planner/open-changes.ts';
 import { crm, pacemakerCommand } from '../../compatibility/differential/virtual/commands.ts';
 import { nodeNames, type VirtualPair, withVirtualPair } from '../../compatibility/differential/virtual/pair.ts';
 
@@ -203,4 +204,23 @@ describe('a restart that has died while no disk can be written', { timeout: 120_
       await pair.pass(8000);
       expect(running(pair)).toEqual(['web']);
     }));
+});
+
+describe('a temporary change whose record a coordinator of release 1.0.0 has dropped', () => {
+  it.each([
+    ['resource restart web', 'Stopped'],
+    ['resource move web node2', 'cli-prefer'],
+    ['cluster crash_test', 'standby'],
+  ])('is still ended by "%s"', (line, leftOver) =>
+    withWeb(async (pair) => {
+      // A move keeps its constraint if the resource would move back.
+      await order(pair, 'crm configure rsc_defaults resource-stickiness=1000');
+      beforeLastCommit(async () => {
+        vi.spyOn(OpenChanges.prototype, 'list').mockReturnValue([]);
+        await order(pair, 'crm configure property batch-limit=7');
+      });
+      await shell(pair, line);
+      expect(await configuration(pair)).not.toContain(leftOver);
+    }),
+  );
 });
