@@ -5,8 +5,11 @@
  * A program whose name another Debian package also owns is installed only in a folder of its own, so that both packages
  * can be installed. The second package, `pairbeat-crm`, links Pacemaker's commands to their usual places (`crmPathOf`).
  */
+import { privateNodeFile } from '../src/io/system/installed-node.ts';
+
 export const productFolder = '/usr/lib/pairbeat';
 export const privateBinFolder = `${productFolder}/bin`;
+export const privateNode: string = `${productFolder}/${privateNodeFile}`;
 
 /** The folders of Heartbeat's scripts, which differed by release and distribution. */
 const shared = ['/usr/share/heartbeat', '/usr/lib/heartbeat'];

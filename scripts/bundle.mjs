@@ -6,38 +6,16 @@
  * The crm shell, the Pacemaker commands and the simulators are also built as single files, each with a V8 code cache
  * from a warm-up run (`src/bin/cached-bundle.ts`).
  */
-import { spawnSync } from 'node:child_process';
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
 import { bundlePage } from './bundle-page.mjs';
 import { precompiledSchemasPlugin } from './precompile-schemas.mjs';
+import { single, warmUp } from './warm-up.mjs';
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 const sources = here('../src/bin/');
 const output = here('../dist/bin/');
-const sample = here('warm-up.cib.xml');
-/**
- * The single-file programs, each with the command lines of its warm-up run. The code that these execute is in the
- * cache.
- */
-const single = {
-  'simulate-process': [['simulate', '--cib', sample, '--steps', '--json']],
-  'crm-simulate-process': [['-x', sample, '-S']],
-  'crm-command-process': [
-    ['crm_resource', '--list'],
-    ['crm_diff', '--original', sample, '--new', sample],
-  ],
-  'crm-query-process': [
-    ['crm_mon', '-1'],
-    ['crm_mon', '-1', '--output-as=xml'],
-    ['cibadmin', '-Q'],
-  ],
-  'crm-process': [
-    ['-c', sample, 'configure', 'show'],
-    ['-c', sample, 'status'],
-  ],
-};
 const manifest = JSON.parse(readFileSync(here('../package.json'), 'utf8'));
 const common = {
   bundle: true,
@@ -85,7 +63,7 @@ const precompiledSchemas = await precompiledSchemasPlugin();
 await bundlePrograms();
 await bundleLibraries();
 writeFileSync(here('../dist/web/LICENSES.txt'), licensesOf(await bundlePage()));
-for (const [name, runs] of Object.entries(single)) await bundleSingle(name, runs);
+for (const name of Object.keys(single)) await bundleSingle(name);
 writeAgentCommands();
 
 /**
@@ -204,7 +182,7 @@ async function bundleLibraries() {
   writeFileSync(`${native}LICENSES.txt`, licensesOf(Object.keys({ ...metafile.inputs, ...logging.metafile.inputs })));
 }
 
-async function bundleSingle(name, runs) {
+async function bundleSingle(name) {
   await build({
     ...common,
     entryPoints: [`${sources}${name}.ts`],
@@ -216,12 +194,7 @@ async function bundleSingle(name, runs) {
     banner: { js: "const bundleUrl = require('node:url').pathToFileURL(__filename).href;" },
     plugins: [lazyBuiltIns, lazyExeca, precompiledSchemas],
   });
-  const { status } = spawnSync(process.execPath, [here('warm-bundle.mjs'), name, JSON.stringify(runs)], {
-    stdio: ['ignore', 'ignore', 'inherit'],
-    env: { ...process.env, CIB_file: sample },
-  });
-  // A missing code cache would only slow the start, but a bundle that cannot run must fail the build.
-  if (status !== 0) process.exit(status ?? 1);
+  warmUp(output, name);
 }
 
 /**

@@ -7,6 +7,7 @@
  * would block the main thread for up to 17 ms per function (docs/internals/real-time.md).
  */
 import { noOptimizerFlags } from './compiler-flags.ts';
+import { installedNode } from './installed-node.ts';
 import { loadKoffi } from './koffi.ts';
 import { allocatorEnvironment } from './process-environment.ts';
 
@@ -30,15 +31,20 @@ export const realtimeNodeFlags: readonly string[] = [
 /** F_SETFD of fcntl(2). */
 const setDescriptorFlags = 2;
 
-/** This environment variable is set for the new program, so that it does not re-execute itself in an endless loop. */
+/**
+ * This environment variable is set for the new program, so that it does not re-execute itself in an endless loop. It
+ * names the Node.js that chose the flags, because an upgrade may have installed one that needs others.
+ */
 const marker = 'PAIRBEAT_REPLACED';
+const thisNode = `${process.execPath} ${process.version}`;
 
 /**
- * Re-executes with the flags, and does not return on success. It returns if the flags are already set, if it was tried
- * before, or if koffi is missing.
+ * Re-executes with the flags and the installation's Node.js, and does not return on success. It returns if both are
+ * already in use, if it was tried before, or if koffi is missing.
  */
 export function replaceProcess(script: string, args: readonly string[]): void {
-  if (process.env[marker] !== undefined || realtimeNodeFlags.every((flag) => process.execArgv.includes(flag))) return;
+  const hasFlags = realtimeNodeFlags.every((flag) => process.execArgv.includes(flag));
+  if (process.env[marker] === thisNode || (hasFlags && installedNode() === process.execPath)) return;
   execAgain(script, args);
 }
 
@@ -54,10 +60,11 @@ export function execAgain(script: string, args: readonly string[]): void {
     const fcntl = library.func('int fcntl(int fd, int command, int argument)');
     for (const descriptor of [0, 1, 2]) fcntl(descriptor, setDescriptorFlags, 0);
     const execve = library.func('int execve(const char *path, const char **argv, const char **envp)');
-    const environment = Object.entries({ ...allocatorEnvironment, ...process.env, [marker]: '1' }).map(
+    const environment = Object.entries({ ...allocatorEnvironment, ...process.env, [marker]: thisNode }).map(
       ([name, value]) => `${name}=${value ?? ''}`,
     );
-    execve(process.execPath, [process.execPath, ...realtimeNodeFlags, script, ...args, null], [...environment, null]);
+    const node = installedNode();
+    execve(node, [node, ...realtimeNodeFlags, script, ...args, null], [...environment, null]);
   } catch {
     // The process continues as it is, only with less predictable timing under load.
   }

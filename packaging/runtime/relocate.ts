@@ -1,0 +1,58 @@
+/** Copies a runtime into the staged files, and corrects the absolute paths that were compiled into it. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { privateNode } from '../layout.ts';
+import { BuildError, write } from '../tools.ts';
+import { inheritSearchPath } from './elf.ts';
+import type { Binary, Runtime } from './runtime.ts';
+
+const runtimeFolder: string = join(privateNode, '../..');
+
+export function copyRuntime(runtime: Runtime, tree: string): void {
+  const paths: [from: string, to: string][] = condaPaths(runtime);
+  for (const [index, [path, file]] of [...runtime.modules].entries()) {
+    const name = `/js/${index}.js`;
+    write(join(tree, runtimeFolder, name), readFileSync(file));
+    // The program may have the length of the path as a constant, so slashes fill it up.
+    paths.push([path, runtimeFolder.padEnd(path.length - name.length, '/') + name]);
+  }
+  const program = relocated(runtime.program, paths);
+  inheritSearchPath(program, runtime.program.elf);
+  write(join(tree, privateNode), program, 0o755);
+  for (const [name, library] of runtime.libraries)
+    write(join(tree, runtimeFolder, 'lib', name), relocated(library, paths), 0o755);
+}
+
+/**
+ * conda writes the environment's path into OpenSSL, which loads its configuration and modules from there. On a node, any
+ * user might create that path, and so run code as root. The path is read from the library, because the environment may
+ * have been moved.
+ */
+function condaPaths({ prefix, libraries }: Runtime): [string, string][] {
+  if (!existsSync(join(prefix, 'conda-meta'))) return [];
+  const crypto = [...libraries].find(([name]) => name.startsWith('libcrypto.'))?.[1];
+  const original = /OPENSSLDIR: "([^"]+)\/ssl"/.exec(crypto?.bytes.toString('latin1') ?? '')?.[1];
+  if (original === undefined) return [];
+  return [
+    [`${original}/ssl`, '/etc/ssl'],
+    [`${original}/lib/`, '/usr/lib/'],
+  ];
+}
+
+/** Replaces text within the C strings of a file. The rest of a string moves up, and nothing else changes its position. */
+function relocated({ file, bytes: original }: Binary, paths: readonly (readonly [string, string])[]): Buffer {
+  const bytes = Buffer.from(original);
+  for (const [from, to] of paths) {
+    const spare = from.length - to.length;
+    for (let at = bytes.indexOf(from, 0, 'latin1'); at >= 0; at = bytes.indexOf(from, at + to.length, 'latin1')) {
+      if (spare < 0)
+        throw new BuildError(
+          `The path ${from} in ${file} is too short to be replaced. Name another Node.js with --node DIR.`,
+        );
+      const end = bytes.indexOf(0, at);
+      bytes.copyWithin(at + to.length, at + from.length, end).fill(0, end - spare, end);
+      bytes.write(to, at, 'latin1');
+    }
+  }
+  return bytes;
+}
