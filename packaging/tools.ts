@@ -12,15 +12,21 @@ export function hasProgram(name: string): boolean {
   return spawnSync(name, ['--version']).error === undefined;
 }
 
-export function run(command: string, args: readonly string[], cwd = root): string {
-  const { status, stdout, error } = spawnSync(command, args, {
+/** With `errors: 'pipe'`, the standard error is shown only after a failure. */
+export function run(
+  command: string,
+  args: readonly string[],
+  cwd = root,
+  errors: 'inherit' | 'pipe' = 'inherit',
+): string {
+  const { status, stdout, stderr, error } = spawnSync(command, args, {
     cwd,
     encoding: 'utf8',
-    stdio: ['ignore', 'pipe', 'inherit'],
+    stdio: ['ignore', 'pipe', errors],
   });
   if (status === 0) return stdout.trim();
   throw new BuildError(
-    `${command} ${args.join(' ')} failed${error === undefined ? '' : `: ${error.message}`}\n${stdout}`,
+    `${command} ${args.join(' ')} failed${error === undefined ? '' : `: ${error.message}`}\n${stdout}${stderr ?? ''}`,
   );
 }
 

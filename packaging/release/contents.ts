@@ -1,6 +1,6 @@
 /** Stages the files of a release: Pairbeat with a private Node.js, on which all of its programs run. */
 import { spawnSync } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { chmodSync, existsSync, readdirSync, readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import type { BundledLicenses } from '../copyright.ts';
 import { privateNode } from '../layout.ts';
@@ -69,8 +69,12 @@ function usePrivateNode(product: string): void {
   for (const name of readdirSync(join(product, 'dist/commands')).filter((file) => !file.endsWith('.pl')))
     edit(join(product, 'dist/commands', name), (text) => text.replace(/^(#.*\n)*/, `$&PAIRBEAT_NODE=${privateNode}\n`));
   // The commands already name the private Node.js. The other files are only imported, or passed to it.
-  for (const name of readdirSync(join(product, 'dist/bin')).filter((file) => file.endsWith('.js')))
-    edit(join(product, 'dist/bin', name), (text) => text.replace(/^#!\/usr\/bin\/env node/, ''));
+  const anyNode = '#!/usr/bin/env node';
+  for (const file of filesBelow(join(product, 'dist')).map((name) => join(product, 'dist', name))) {
+    if (!readFileSync(file, 'latin1').startsWith(anyNode)) continue;
+    edit(file, (text) => text.slice(anyNode.length));
+    chmodSync(file, 0o644);
+  }
 }
 
 /** A code cache fits only the build that made it, but V8 checks neither the architecture nor the patches of Node.js. */

@@ -40,12 +40,11 @@ export function buildDeb({ staging, runtime, needs, licenses, version, revision 
   const crmFiles = filesBelow(staging.crmTree).map((file) => join(staging.crmTree, file));
   for (const file of [join(debian, 'pairbeat-crm.postinst'), ...crmFiles])
     if (lstatSync(file).isFile()) edit(file, (text) => text.replaceAll('/usr/bin/node', privateNode));
-  const [main, crm] = buildDebianPackages(staging, [
-    '--no-check-builddeps',
-    '--no-pre-clean',
-    '--host-arch',
-    runtime.architecture.debian,
-  ]);
+  const [main, crm] = buildDebianPackages(
+    staging,
+    ['--no-check-builddeps', '--no-pre-clean', '--host-arch', runtime.architecture.debian],
+    'pipe',
+  );
   // pairbeat-crm removes Corosync, so "apt install ./*.deb" must not include it.
   return { [basename(main)]: main, [`optional/${basename(crm)}`]: crm };
 }

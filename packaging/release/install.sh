@@ -16,7 +16,7 @@ programs() { grep -v '^/etc/' "$here/files"; }
 delete() {
 	while read -r file; do
 		rm -f "$file" "$file.pairbeat-new"
-		while file=${file%/*} && case $file in */pairbeat* | */heartbeat) rmdir "$file" 2>/dev/null ;; *) false ;; esac; do :; done
+		while file=${file%/*} && case $file in /usr/*/pairbeat* | /usr/*/heartbeat) rmdir "$file" 2>/dev/null ;; *) false ;; esac; do :; done
 	done
 }
 

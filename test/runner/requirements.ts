@@ -1,5 +1,7 @@
 /** What suites and benchmarks need of the machine, and how the runner finds out whether it is there. */
 
+import { spawnSync } from 'node:child_process';
+import { findCommand } from '../../src/demo/lab/enter.ts';
 import { oldestRelease, previousRelease, whyNoRelease } from '../support/release-sources.ts';
 import { whyNoHosts } from '../system/hosts/enter.ts';
 import { whyNoLab } from '../system/lab/program.ts';
@@ -33,6 +35,18 @@ const table = {
     purpose: "Root and a Debian mirror, for hosts with systemd and Pairbeat's package",
     files: { ...labFiles, debootstrap: 'debootstrap', 'dpkg-buildpackage': 'dpkg-dev', dh: 'debhelper' },
     whyNot: whyNoHosts,
+  },
+  rpm: { purpose: 'The tools that build and check an RPM', files: { rpmbuild: 'rpm', rpmlint: 'rpmlint' } },
+  conda: {
+    purpose: 'micromamba, which fetches a second version of Node.js',
+    whyNot: () => (findCommand('micromamba') === undefined ? 'micromamba is missing' : undefined),
+  },
+  binfmt: {
+    purpose: 'Linux 6.7 or newer, where a user namespace can have its own emulators',
+    whyNot: () =>
+      spawnSync('unshare', ['--map-root-user', '--mount', 'mount', '-t', 'binfmt_misc', 'none', '/mnt']).status === 0
+        ? undefined
+        : 'a user namespace cannot mount binfmt_misc here',
   },
   history: {
     purpose: 'A git clone that has the earlier releases',

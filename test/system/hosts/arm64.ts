@@ -1,0 +1,39 @@
+/** `npm test -- package-arm64`: builds the tarball with Debian's Node.js for arm64, and runs a pair under QEMU (arm64.sh). */
+import { execFileSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { exitCode, reportCheck } from '../../support/results.ts';
+import { cache, createOnce } from './cache.ts';
+import { must, run, script } from './commands.ts';
+import { baseImage, ensureImage } from './image.ts';
+import { releaseIn } from './release.ts';
+
+ensureImage([], 'debian12');
+ensureImage([], 'debian13');
+const emulation: string = join(cache, 'arm64');
+if (!existsSync(emulation))
+  createOnce(emulation, (folder) => execFileSync(script('unpack-arm64.sh'), [baseImage('debian13'), folder]));
+const { deb, tar } = releaseIn('PAIRBEAT_TEST_ARM64_RELEASE', () => [
+  '--format',
+  'deb,tar',
+  '--node',
+  join(emulation, 'root'),
+]);
+
+const fields: string = await must(['dpkg-deb', '--field', deb, 'Architecture', 'Pre-Depends']);
+reportCheck(
+  "the Debian package is for arm64, and needs a glibc newer than Debian 12's",
+  /: arm64\n.*libc6 \(>= 2\.(3[7-9]|4\d)\)\n$/.test(fields),
+  fields,
+);
+
+const argv: string[] = ['setpriv', '--pdeathsig', 'KILL', script('arm64.sh'), baseImage('debian12'), emulation, tar];
+const { stdout, stderr } = await run(argv, { timeoutMs: 1_800_000 });
+for (const [name, line] of [
+  ['the tarball installs, and its Node.js is for arm64', 'architecture arm64'],
+  ['node1 answers for the address', 'before 02:00:00:00:00:01'],
+  ['after hb_standby, node2 answers', 'after 02:00:00:00:00:02'],
+  ['node1 has released the address', 'released yes'],
+] as const)
+  reportCheck(name, stdout.split('\n').includes(line), `${stdout}${stderr}`);
+process.exitCode = exitCode();
