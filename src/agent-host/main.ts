@@ -57,6 +57,7 @@ import { createInventory } from './inventory/inventory.ts';
 import { type InheritedInventory, takeOverFromPredecessor } from './inventory/predecessor.ts';
 import { AddressLimiter } from './lease/address-limiter.ts';
 import { createHeldAddresses } from './lease/held-addresses.ts';
+import { KeepaliveLease } from './lease/keepalive-lease.ts';
 import { LeaseEnforcer } from './lease/lease-enforcer.ts';
 import { createLeaseRecord, readLeaseRecord } from './lease/lease-record.ts';
 import { createFailfast } from './respawn/failfast.ts';
@@ -173,18 +174,26 @@ function serve(
     timers: eventLoopTimers,
     nowUs: clock.nowUs,
     held: createHeldAddresses(inventory.entries, () => settings ?? initialHostSettings),
-    hasServed: () => enforcer.hasServed,
+    hasServed: () => enforcer.hasServed || keepaliveLease.isInForce,
+    awaitRenewal: () => keepaliveLease.awaitRenewal(),
     exclusive: builtIn.exclusive,
     promoteSecondaries,
     log,
     passed: () => enforcer.reportChanges(),
+  });
+  const keepaliveLease: KeepaliveLease = new KeepaliveLease({
+    limiter,
+    nowUs: clock.nowUs,
+    guardianDeadlineUs: () => guardian.deadlineUs(),
+    exemptGroups: () => [...groupsLeftRunning(inventory.entries(), settings?.stopOrder)],
+    pause: delay,
   });
   const enforcer: LeaseEnforcer = new LeaseEnforcer(
     {
       clock,
       timers: eventLoopTimers,
       watchdog,
-      addresses: limiter,
+      addresses: keepaliveLease,
       activeGroups: () => [...inventory.entries().map(({ group }) => group), ...executor.changingGroups()],
       report: (enforcement) => sessions.current()?.send({ type: 'enforcement', enforcement }),
     },
@@ -334,7 +343,9 @@ function serve(
         answerHello(session, message.guardianSettings, message.settings.stopOrder, message.leaseOrder ?? enforcer);
         session.send({ type: 'services', services: respawnRunner.views() });
         watchdog.configureFromNextKeepalive(settings.watchdog);
+        if (message.guardianSettings.limitsAddresses === true) keepaliveLease.enable();
         if (message.leaseOrder !== undefined) orderLease(message.leaseOrder.lease);
+        keepaliveLease.renew();
         session.send(watchdogMessage(watchdog.view()));
         break;
       case 'testWatchdog':
@@ -350,6 +361,7 @@ function serve(
       case 'settings':
         settings = withFormerCalls(message.settings);
         guardian.setDeadtime(message.guardianSettings.deadtimeMs, message.guardianSettings.marginMs);
+        keepaliveLease.renew();
         break;
       case 'credentials':
         sender.setCredentials(message.credentials);
@@ -406,6 +418,7 @@ function serve(
       case 'beat':
         guardian.keepaliveSent(message.sentUs);
         enforcer.keepaliveSent();
+        keepaliveLease.renew();
         break;
       // The daemon checks that this process still responds. This has nothing to do with ping nodes.
       case 'ping':
@@ -425,6 +438,7 @@ function serve(
         // With `keep`, the daemon restarts in place, and the resources keep running.
         if (message.keep) {
           enforcer.restartBegins(plannedRestartSeconds);
+          keepaliveLease.renew();
           break;
         }
         // While a managed resource is held, the guardian and the watchdog must stay.

@@ -10,7 +10,11 @@ export const leaseEnforcementMessages = {
     meaning: 'The address may expire early, or stay after the lease of this node has ended. The call is repeated.',
     advice: 'Check with "ip address" whether the address exists, and whether another program changes it.',
   },
-  'address-ended-with-lease': { what: '{ip} was removed, because it would have outlasted the lease of this node.' },
+  'address-ended-with-lease': {
+    what: '{ip} was removed, because it would have outlasted the lease of this node.',
+    advice:
+      'In a container without a witness, each keepalive renews the lease. Look for a stall there, or raise the deadtime.',
+  },
   'lease-ended-for-address': { what: '{ip} was not added, because the lease of this node ends within a second.' },
   'secondaries-unprotected': {
     what: 'promote_secondaries could not be set for {device}: {reason}.',

@@ -55,6 +55,8 @@ export interface GuardianSettings {
   /** `realtime` and `rtprio` of ha.cf, from which the host derives its own scheduling priority. */
   readonly realtime: boolean;
   readonly realtimePriority: number;
+  /** In a container: addresses get a lifetime, so that the kernel has removed them by the guardian's deadline. */
+  readonly limitsAddresses?: boolean;
 }
 
 /**

@@ -31,7 +31,14 @@ import type { Executor } from '../runners/executor.ts';
 import type { GuardianSender } from './guardian-sender.ts';
 import { stopInOrder } from './guardian-stop-order.ts';
 import type { GuardianTimers } from './guardian-timers.ts';
-import { acceptKeepalive, type GuardianTiming, isDue, waitUs, withNewDeadtime } from './guardian-timing.ts';
+import {
+  acceptKeepalive,
+  type GuardianTiming,
+  guardianDeadlineUs,
+  isDue,
+  waitUs,
+  withNewDeadtime,
+} from './guardian-timing.ts';
 import { isLeftRunning, markLeftRunning } from './left-running.ts';
 
 export interface GuardianSystem {
@@ -92,6 +99,7 @@ export interface Guardian {
   /** Called when the daemon's connection has closed. Before the deadline this changes nothing. */
   disconnected(): void;
   lastKeepaliveUs(): number;
+  deadlineUs(): number;
   /** Returns true from the moment the guardian begins to stop the resources until a daemon knows of that. */
   hasActed(): boolean;
   /**
@@ -330,6 +338,10 @@ export function createGuardian(system: GuardianSystem): Guardian {
     lastKeepaliveUs() {
       readSharedTimestamp();
       return reportedKeepaliveUs;
+    },
+    deadlineUs() {
+      readSharedTimestamp();
+      return guardianDeadlineUs(timing);
     },
     hasActed: () => acted,
     hasActedSinceKeepalive: () => acted || actedPastDeadline,

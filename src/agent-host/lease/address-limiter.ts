@@ -28,6 +28,8 @@ export interface AddressLimiterSystem {
   held(): HeldAddresses;
   /** See `LeaseEnforcer.hasServed`. */
   hasServed(): boolean;
+  /** Called when the lease is too short to add an address. Resolves with whether it has been renewed. */
+  awaitRenewal?(): Promise<boolean>;
   exclusive<Value>(work: () => Promise<Value>): Promise<Value>;
   /** Makes the device keep the other addresses of an IPv4 subnet when the first one expires. */
   promoteSecondaries(device: string): Result<void>;
@@ -100,9 +102,12 @@ export class AddressLimiter {
     if (!others.ok) return others;
     const flagged = await this.#sparingRoute(address, hasLastingNeighbour(address, others.value, isLimited), true);
     if (!flagged.ok) return flagged;
+    const ended = failure('lease-ended-for-address', { ip: textOfAddress(address.address) });
+    const isTooShort = this.#lease !== undefined && lifetimeSeconds(this.#lease.untilUs, nowUs()) < 1;
+    if (isTooShort && (await this.#system.awaitRenewal?.()) !== true) return ended;
     if (this.#lease === undefined) return net.addAddress(address);
     const validSeconds = lifetimeSeconds(this.#lease.untilUs, nowUs());
-    if (validSeconds < 1) return failure('lease-ended-for-address', { ip: textOfAddress(address.address) });
+    if (validSeconds < 1) return ended;
     const added = await net.addAddress({ ...flagged.value, validSeconds });
     if (added.ok && added.value === 'added') this.#endsUs.set(keyOf(address), nowUs() + validSeconds * 1e6);
     // The address may end before the lease does, so the timer must be set for it.

@@ -14,6 +14,8 @@ import type { CredentialName } from './runtime/witness.ts';
  * are then skipped.
  */
 export interface HostFacts {
+  /** The node runs in the container image, where addresses have a lifetime. */
+  readonly isInContainer?: boolean;
   /** The node to check for, in lower case: from `uname -n`, nodeinfo or `--node`. */
   readonly nodeName: string;
   readonly directory: string;

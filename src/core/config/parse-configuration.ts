@@ -21,7 +21,7 @@ import { checkRebootWatchdog } from './check/reboot-watchdog.ts';
 import { resourceManagerOf } from './check/resource-manager.ts';
 import { checkSerial } from './check/serial-speed.ts';
 import { checkServiceAddresses } from './check/service-addresses.ts';
-import { checkGuardianStopTime } from './check/timing.ts';
+import { checkContainerTiming, checkGuardianStopTime } from './check/timing.ts';
 import { trackingOf } from './check/tracking.ts';
 import { checkWitness } from './check/witness.ts';
 import type { Authentication, Configuration } from './configuration.ts';
@@ -134,6 +134,7 @@ function parseTexts(texts: ConfigurationTexts, host: HostFacts, reporter: Report
   // The guardian is the process that stops the resources if the daemon hangs or dies. It must finish before the peer
   // takes over, which may leave too little time for scripts.
   if (haCfText !== undefined) checkGuardianStopTime(haCf, tuning, scripts, reporter);
+  if (host.isInContainer === true) checkContainerTiming(haCf, tuning, reporter);
   const groupConfigurations = groups.map(({ group }) => group);
   // A link or ping node must not use an address that moves between the nodes as a resource.
   checkServiceAddresses(haCf, groupConfigurations, reporter);

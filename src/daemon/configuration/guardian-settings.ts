@@ -6,6 +6,7 @@ import type { Configuration } from '../../core/config/configuration.ts';
 import { guardianMarginMs } from '../../core/config/runtime/guardian-margin.ts';
 import type { Engine } from '../../core/engine.ts';
 import type { GuardianIdentity } from '../../core/transport/liveness/guardian-state.ts';
+import { isInContainer } from '../../messages/in-container.ts';
 import type { GuardianCredentials, GuardianSettings } from '../../ports/agents.ts';
 
 /**
@@ -23,6 +24,7 @@ export function guardianSettingsOf(
     marginMs: configured > 0 ? configured : guardianMarginMs(deadtimeMs),
     realtime: configuration.realtime.enabled,
     realtimePriority: configuration.realtime.priority,
+    ...(isInContainer() ? { limitsAddresses: true } : {}),
   };
 }
 

@@ -19,6 +19,7 @@ import type {
 import { maxFileBytes, parseAuthkeysFile, parseConfiguration } from '../../core/config/parse-configuration.ts';
 import { decodeText } from '../../core/config/syntax/decode-text.ts';
 import { productFile } from '../../io/system/product-files.ts';
+import { isInContainer } from '../../messages/in-container.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import { machineFacts } from './machine-facts.ts';
 import { programFindings } from './program-findings.ts';
@@ -63,6 +64,7 @@ export async function loadConfiguration(
     awaitedDevices: options.awaitedDevices ?? [],
     sha256: (text) => createHash('sha256').update(text).digest('hex'),
     ...(authkeys.file === undefined || options.isCopy === true ? {} : { authkeysFile: authkeys.file }),
+    isInContainer: isInContainer(),
     ...options.sbd,
     ...(options.node === undefined ? machineFacts(directory) : {}),
   });

@@ -12,6 +12,7 @@ import type { Place, Reporter } from '../findings.ts';
 import { wholeFile } from '../findings.ts';
 import { booleanValue, numberValue } from '../parse/directive-value.ts';
 import type { ParsedDirectives } from '../parse/parsed-directives.ts';
+import { leavesTimeForLifetimes } from '../runtime/container-timing.ts';
 import { guardianMarginMs } from '../runtime/guardian-margin.ts';
 import { fallsBackAtSilence, shortestDeadtimeForFallbackMs } from '../runtime/small-packets.ts';
 import { printTime } from '../syntax/values.ts';
@@ -141,4 +142,19 @@ function checkGuardian(
       deadtime: printTime(deadtimeMs),
     });
   }
+}
+
+export function checkContainerTiming(haCf: ParsedDirectives, tuning: ParsedDirectives, reporter: Reporter): void {
+  if (timeDirectives.some((name) => haCf.invalid.has(name)) || tuning.invalid.has('guardian_margin')) return;
+  const { keepaliveMs, deadtimeMs } = effectiveTiming(haCf);
+  const isEnough = (ms: number): boolean =>
+    leavesTimeForLifetimes(keepaliveMs, ms, numberValue(tuning, 'guardian_margin') || guardianMarginMs(ms));
+  if (isEnough(deadtimeMs)) return;
+  let seconds = Math.ceil(deadtimeMs / 1000);
+  while (!isEnough(seconds * 1000)) seconds += 1;
+  reporter.report('deadtime-too-small-for-container', haCf.scalars.get('deadtime')?.place ?? wholeFile('ha.cf'), {
+    deadtime: printTime(deadtimeMs),
+    keepalive: printTime(keepaliveMs),
+    smallest: String(seconds),
+  });
 }

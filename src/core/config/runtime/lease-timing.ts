@@ -72,6 +72,10 @@ export function enforcementMs(enforcement: Enforcement, leaseMs: number): number
   }
 }
 
+/** Returns the longest lease whose addresses the kernel has surely removed within this time. It may be negative. */
+export const longestLifetimeMs = (withinMs: number): number =>
+  Math.floor((withinMs - kernelCheckMs) / (1 + kernelTimerError)) - lifetimeToleranceMs;
+
 /** Returns the timeout of a single countdown that lasts as long as all the countdowns of this watchdog. */
 export const asOneCountdownMs = (timeoutMs: number): number =>
   watchdogCountdowns * timeoutMs + (watchdogCountdowns - 1) * watchdogError.ms;

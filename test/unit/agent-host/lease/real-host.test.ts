@@ -29,13 +29,13 @@ describe('an agent host under a lease order', () => {
     ip('link delete eth0');
   });
 
-  async function connect(overrides: Parameters<RealHarness['createHost']>[0] = {}) {
+  async function connect(overrides: Parameters<RealHarness['createHost']>[0] = {}, limitsAddresses = false) {
     const host = harness.createHost(overrides);
     const results = new Map<number, OperationResult>();
     const reports: HostEnforcement[] = [];
     const successors: HostHello[] = [];
     const hello = await host.connect(
-      { deadtimeMs: 600_000, marginMs: 100, realtime: false, realtimePriority: 1 },
+      { deadtimeMs: 600_000, marginMs: 100, realtime: false, realtimePriority: 1, limitsAddresses },
       {
         result: (result) => void results.set(result.id, result),
         enforcement: (enforcement) => void reports.push(enforcement),
@@ -84,6 +84,22 @@ describe('an agent host under a lease order', () => {
       expect(shown('10.3.0.9')?.valid_life_time).toBe(forever);
       expect(ip('-6 route show fd00::/64')).toMatch(/^fd00::\/64 dev eth0 (?!.*expires)/);
       expect(reports).toEqual([{ limitsAddresses: true }]);
+    },
+  );
+
+  it.each([true, false])(
+    'without an order, addresses end within the deadtime only in a container: %s',
+    async (isLimited) => {
+      const { host, run } = await connect({}, isLimited);
+      host.keepaliveSent(harness.nowUs());
+      for (const text of ['10.3.0.5/24/eth0', 'fd00::5/64/eth0']) await run('start', addressResource(text));
+      expect(lifetimes().map((seconds) => Number(seconds) < 600)).toEqual([isLimited, isLimited]);
+      if (!isLimited) return;
+      ip('address change 10.3.0.5/24 dev eth0 valid_lft forever preferred_lft forever');
+      await until(() => {
+        host.keepaliveSent(harness.nowUs());
+        return Number(lifetimes()[0]) < 600;
+      });
     },
   );
 

@@ -190,6 +190,13 @@ export const haCfTexts = {
     advice: ({ deadtime }) =>
       `Set guardian_margin in pairbeat.conf to the time that the slowest stop takes (deadtime is ${deadtime}), or use a longer deadtime.`,
   },
+  'deadtime-too-small-for-container': {
+    severity: 'error',
+    heartbeat: 'ignores',
+    problem: ({ deadtime, keepalive }) =>
+      `with deadtime ${deadtime} and keepalive ${keepalive}, the kernel cannot remove the addresses of a killed container before the peer takes them`,
+    advice: ({ smallest }) => `Use a deadtime of at least ${smallest}.`,
+  },
   'guardian-no-room': {
     severity: 'error',
     heartbeat: 'ignores',
