@@ -19,6 +19,7 @@ import { cibMessages } from './cib.ts';
 import { commandMessages } from './commands.ts';
 import { configurationMessages } from './configuration.ts';
 import { configurationStoreMessages } from './configuration-store.ts';
+import { containerMessages } from './container.ts';
 import { controlMessages } from './control.ts';
 import { crmMessages } from './crm.ts';
 import { demoMessages } from './demo.ts';
@@ -28,6 +29,7 @@ import { fencingMessages } from './fencing.ts';
 import { healthMessages } from './health.ts';
 import { importMessages } from './import.ts';
 import { keepalivedImportMessages } from './import-keepalived.ts';
+import { withLocalCommands } from './in-container.ts';
 import { journalMessages } from './journal.ts';
 import { keyMessages } from './keys.ts';
 import { leaseEnforcementMessages } from './lease-enforcement.ts';
@@ -109,6 +111,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Placement and transitions': schedulerMessages,
   Simulation: simulateMessages,
   'Proving a configuration': proveMessages,
+  'The container image': containerMessages,
   'The demo': demoMessages,
   'Configuration versions': configurationStoreMessages,
   'Daemon and commands': controlMessages,
@@ -122,7 +125,8 @@ export function describe(problem: Problem): Description {
   const entry = templateOf(problem.code);
   if (entry === undefined) return describeUnknown(problem);
   const fields = withDisplayValues(problem.fields, entry.values ?? {});
-  const fill = (template = '') => withRoleNames(fillTemplate(withoutRepeatedName(template, fields), fields));
+  const fill = (template = '') =>
+    withLocalCommands(withRoleNames(fillTemplate(withoutRepeatedName(template, fields), fields)));
   const isRole = String(fields['group']).endsWith(promotedSuffix);
   const what =
     isRole && entry.whatOfRole !== undefined

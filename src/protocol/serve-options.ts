@@ -22,3 +22,10 @@ export interface WebSettings {
   /** Takes each line of the log of sign-ins and actions. */
   readonly log?: (line: string) => void;
 }
+
+export function parseListenAddress(text: string): { readonly address: string; readonly port: number } | undefined {
+  const [, bracketed, plain, digits] = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\]]*)):(\d{1,5})$/.exec(text) ?? [];
+  const port = Number(digits ?? Number.NaN);
+  if (!(port <= 65_535)) return undefined;
+  return { address: bracketed ?? (plain === '' || plain === undefined ? '0.0.0.0' : plain), port };
+}

@@ -52,6 +52,7 @@ export interface Libc {
   /** syscall(2) with three arguments, for calls that the C library lacks or wraps with extra behaviour. */
   syscall(number: number, first: bigint, second: bigint, third: bigint): bigint | number;
   reboot(command: number): number;
+  waitpid(pid: number, status: null, options: number): number;
   /** _exit(2): ends the process at once, without running any exit handler. */
   exitNow(code: number): void;
   /** flock(2): a lock that the kernel releases when its holder ends. */
@@ -139,6 +140,7 @@ function declare(koffi: Koffi): Libc {
     cfsetspeed: library.func('int cfsetspeed(_Inout_ void *termios, unsigned int speed)'),
     syscall: library.func('long syscall(long number, long first, long second, long third)'),
     reboot: library.func('int reboot(int command)'),
+    waitpid: library.func('int waitpid(int pid, void *status, int options)'),
     exitNow: library.func('void _exit(int code)'),
     flock: library.func('int flock(int fd, int operation)'),
     schedSetscheduler: library.func('int sched_setscheduler(int pid, int policy, const void *parameter)'),

@@ -48,7 +48,17 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
   'src/serve': ['src/io', 'src/client', 'src/protocol', 'src/messages', 'src/core'],
   // `pairbeat demo` runs the real programs in namespaces, and the page's server beside them.
   'src/demo': ['src/serve', 'src/client', 'src/io', 'src/protocol', 'src/messages', 'src/core'],
+  'src/container': [
+    'src/daemon',
+    'src/client',
+    'src/io',
+    'src/protocol',
+    'src/messages',
+    'src/core',
+    'resource-agents',
+  ],
   'src/bin': [
+    'src/container',
     'src/demo',
     'src/agent-host',
     'src/daemon',

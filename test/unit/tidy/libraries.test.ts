@@ -75,6 +75,7 @@ const childProcessUsers: Readonly<Record<string, string>> = {
   'src/cli/pacemaker/crm-mon/crm-mon.ts': 'a background process that outlives the command',
   'src/cli/pacemaker/crm-mon/external-agent.ts': 'an agent in its own session',
   'src/client/cluster-cib.ts': 'the planner as a co-process',
+  'src/container/supervisor.ts': 'supervised programs',
   'src/daemon/reload/start-check.ts': 'the real-time daemon must not stall to load a library',
   'src/demo/lab/enter.ts': 'the first process of the namespaces, tied to its caller by a pipe',
   'src/demo/lab/machine.ts': 'the first process of a machine',

@@ -14,6 +14,7 @@ import { ask } from '../../../client/connection.ts';
 import { checkLimits, fileLimits } from '../../../core/cib/limits/limits.ts';
 import { validateCib } from '../../../core/cib/validate.ts';
 import { describe } from '../../../messages/catalogue.ts';
+import { withLocalCommands } from '../../../messages/in-container.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call, Level } from '../context/command.ts';
 import { fitToTerminal } from '../context/output.ts';
@@ -127,7 +128,7 @@ const notRunning: Finding = {
   severity: 'warning',
   about: 'cluster',
   reason: 'The cluster is not running on this node. The other findings are about its stored configuration.',
-  fix: 'systemctl start heartbeat',
+  fix: withLocalCommands('systemctl start heartbeat'),
 };
 
 /** Checks the CIB for risky settings. On a running cluster, it adds findings from the daemon's status. */

@@ -10,6 +10,7 @@ import { readBounded } from '../../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { maxAuthkeysBytes } from '../../../core/config/parse/authkeys.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
+import { generatedMark } from '../../../messages/in-container.ts';
 
 export interface AuthkeysOnDisk {
   readonly path: string;
@@ -37,6 +38,7 @@ export const backupOf = (path: string): string => `${path}.backup`;
 
 /** Saves the previous text as `authkeys.backup`, and then replaces the file. Both are created with mode 0600. */
 export function replaceAuthkeys({ path, text: before }: AuthkeysOnDisk, text: string): Result<void> {
+  if (before.includes(generatedMark)) return failure('container-key-generated', { path });
   if (Buffer.byteLength(text) > maxAuthkeysBytes) {
     return failure('file-not-writable', { path, error: `more than ${maxAuthkeysBytes} bytes` });
   }

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import type { MetricSettings, WebSettings } from '../../../protocol/serve-options.ts';
+import { type MetricSettings, parseListenAddress, type WebSettings } from '../../../protocol/serve-options.ts';
 import { accountsFileName } from '../../../protocol/web-accounts.ts';
 import { fail, warn } from '../../common/report.ts';
 import { metricLabelsOption } from '../metric-labels-option.ts';
@@ -100,11 +100,4 @@ function parsePeer(text: string): URL | undefined {
   return url !== undefined && /^https?:$/.test(url.protocol) && url.href === url.origin + url.pathname
     ? url
     : undefined;
-}
-
-export function parseListenAddress(text: string): { readonly address: string; readonly port: number } | undefined {
-  const [, bracketed, plain, digits] = /^(?:\[([0-9a-fA-F:.]+)\]|([^:[\]]*)):(\d{1,5})$/.exec(text) ?? [];
-  const port = Number(digits ?? Number.NaN);
-  if (!(port <= 65_535)) return undefined;
-  return { address: bracketed ?? (plain === '' || plain === undefined ? '0.0.0.0' : plain), port };
 }

@@ -2,8 +2,8 @@
 import { type Command, Option } from 'commander';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { DemoMode, DemoRequest, DemoStart, DemoTimers } from '../../../protocol/demo.ts';
+import { parseListenAddress } from '../../../protocol/serve-options.ts';
 import { fail, succeed, warn } from '../../common/report.ts';
-import { parseListenAddress } from '../monitoring/serve.ts';
 import { type CommonOptions, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
 interface Options extends CommonOptions {
