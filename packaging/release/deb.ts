@@ -1,6 +1,6 @@
 /** Builds the Debian packages of a release. They are those of `npm run deb`, changed to use the private Node.js. */
 import { lstatSync } from 'node:fs';
-import { basename, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 import { addDebianFolder, buildDebianPackages } from '../debian.ts';
 import { privateNode } from '../layout.ts';
 import { compilerLibraries } from '../runtime/runtime.ts';
@@ -15,6 +15,16 @@ override_dh_builddeb:
 \tdh_builddeb -- -Zgzip -z4
 `;
 
+const addTemporaryLink: string = `# dpkg installs the commands before their Node.js, and agents call them meanwhile. If the previous
+# package used the system's Node.js, a link to it serves until dpkg replaces the link.
+if [ "$1" = upgrade ] && [ -z "\${DPKG_ROOT:-}" ] && [ ! -e ${privateNode} ]; then
+\tmkdir -p ${dirname(privateNode)}
+\tln -sf /usr/bin/node ${privateNode}
+fi
+
+`;
+const removeTemporaryLink: string = `[ "$1" != abort-upgrade ] || [ ! -L ${privateNode} ] || rm ${privateNode}\n\n`;
+
 export function buildDeb({ staging, runtime, needs, licenses, version, revision }: Release): Artifacts {
   const debian = addDebianFolder(staging, `${version}-${revision}`, licenses);
   const change = (name: string, pattern: RegExp, replacement: string): void =>
@@ -25,8 +35,8 @@ export function buildDeb({ staging, runtime, needs, licenses, version, revision 
   const depends = [`libc6 (>= ${needs.glibc})`, ...needs.libraries.map((name) => compilerLibraries[name])].join(', ');
   // With Depends, "dpkg -i" would replace the files of a running daemon before it noticed that glibc is too old.
   change('control', /^Depends: nodejs .*$/m, `Pre-Depends: ${depends}\nDepends: \${misc:Depends}`);
-  change('pairbeat.preinst', /^# "dpkg -i" unpacks.*?^fi\n\n/ms, '');
-  change('pairbeat.lintian-overrides', /^.*\/usr\/bin\/node.*\n/m, '');
+  change('pairbeat.preinst', /^# "dpkg -i" unpacks.*?^fi\n\n/ms, addTemporaryLink);
+  change('pairbeat.postrm', /^(?=#DEBHELPER#)/m, removeTemporaryLink);
   const links = (when: string, action: string): string =>
     `[ "$1" ${when} ] || [ -n "\${DPKG_ROOT:-}" ] || /usr/lib/pairbeat/crm-links ${action}\n`;
   // The trigger removes the links when Pacemaker or crmsh is installed later.
