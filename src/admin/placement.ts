@@ -34,10 +34,14 @@ export const banConstraintId = (resource: string, node: string): string => `cli-
 /** Ties a resource to a node. This replaces an earlier move, and lifts a ban from that node. Other bans stay. */
 export function moveResource(cib: Cib, request: PlacementRequest): Cib {
   const { resource, node } = request;
+  return withPreference(clearResource(cib, { resource, node }).cib, request, 'INFINITY');
+}
+
+/** Replaces the resource's move constraint, and leaves its bans. */
+export function withPreference(cib: Cib, request: PlacementRequest, score: string): Cib {
+  const { resource } = request;
   const id = moveConstraintId(resource);
-  const cleared = removeById(clearResource(cib, { resource, node }).cib, id);
-  // `clearResource` has removed the constraints for this node, and `removeById` a move to any other node.
-  return withLocation(cleared, request, 'INFINITY', {
+  return withLocation(removeById(cib, id), request, score, {
     constraint: id,
     rule: `cli-prefer-rule-${resource}`,
     nodeExpression: `cli-prefer-expr-${resource}`,

@@ -39,7 +39,7 @@ export function locationsOf(cluster: ClusterState, id: string): readonly Resourc
   return [...locations.values()];
 }
 
-function clusterStateOf(cib: Cib): ClusterState | undefined {
+export function clusterStateOf(cib: Cib): ClusterState | undefined {
   const preview = previewCluster(cib);
   return preview.ok ? preview.value.simulation.decision.cluster : undefined;
 }

@@ -30,7 +30,7 @@ export const administrationMessages = {
   'node-is-self': {
     what: '{node} is this node. A node cannot remove itself.',
     meaning: 'Nothing was changed.',
-    advice: 'To take it out of service, hand its resources over ("hb_standby") and stop it ("heartbeat -k").',
+    advice: 'To take it out of service, hand its resources over ("pairbeat standby") and stop it ("heartbeat -k").',
   },
   'node-is-alive': {
     what: '{node} is alive ({status}).',

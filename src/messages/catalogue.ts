@@ -25,6 +25,7 @@ import { crmMessages } from './crm.ts';
 import { demoMessages } from './demo.ts';
 import { diskFencingMessages } from './disk-fencing.ts';
 import { drillMessages } from './drill.ts';
+import { everydayMessages } from './everyday.ts';
 import { fencingMessages } from './fencing.ts';
 import { healthMessages } from './health.ts';
 import { importMessages } from './import.ts';
@@ -97,6 +98,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'The web server and its accounts': webServerMessages,
   Alerts: alertMessages,
   Maintenance: maintenanceMessages,
+  'Move and standby': everydayMessages,
   Drills: drillMessages,
   'Files and clock': storageMessages,
   Configuration: configurationMessages,

@@ -36,7 +36,7 @@ export const crmMessages: MessageTable = {
   'crm-whole-node': {
     what: 'In crm mode, a handover always moves all resources of a node.',
     meaning: 'Nothing was changed.',
-    advice: 'Use the scope "all". To move a single resource, use "crm resource move".',
+    advice: 'Use the scope "all". To move a single resource, use "pairbeat move".',
   },
   'crm-configurations-differ': {
     what: 'This node and {peer} have different cluster configurations.',

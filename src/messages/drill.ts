@@ -55,7 +55,7 @@ export const drillMessages: Readonly<Record<string, MessageTemplate>> = {
   },
   'drill-standby-left': {
     what: 'The drill could not end the standby of {node}.',
-    advice: 'Run "crm node online {node}".',
+    advice: 'Run "pairbeat online {node}".',
   },
   'drill-bans-left': {
     what: 'The drill could not remove its constraints, whose IDs begin with {prefix}.',

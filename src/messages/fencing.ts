@@ -144,7 +144,7 @@ export const fencingMessages: MessageTable = {
   'confirm-off-peer-is-there': {
     what: '{peer} is not off: it is in contact with this node.',
     meaning: 'Nothing was changed.',
-    advice: 'To move its resources, run "hb_takeover" on this node.',
+    advice: 'To move its resources, run "pairbeat move".',
   },
   'confirm-off-needs-yes': {
     what: 'Nothing was changed: first make sure that {node} is really off.',

@@ -138,7 +138,7 @@ export const protectionMessages: MessageTable = {
   },
   'survival-unmanaged': {
     what: '{resource} is unmanaged, so it is not monitored, and its failure would not move it to {survivor}.',
-    advice: 'When you are done: "pairbeat manage {resource}".',
+    advice: 'When you are done: "pairbeat maintenance off", or "pairbeat manage {resource}".',
   },
   'survival-not-managed': {
     what: '{resource} is unmanaged or in maintenance, so {survivor} does not take it over if {lost} fails.',
@@ -150,7 +150,7 @@ export const protectionMessages: MessageTable = {
   },
   'survival-standby': {
     what: 'If {lost} fails, {survivor} does not serve {resources}: {survivor} is in standby.',
-    advice: 'Run "crm node online {survivor}" to use it again.',
+    advice: 'Run "pairbeat online {survivor}" to use it again.',
   },
   'survival-no-agent-host': { what: '{node} cannot start or stop resources: its agent host is not running.' },
   'survival-no-planner': { what: '{node} cannot plan a takeover: its planner does not answer.' },

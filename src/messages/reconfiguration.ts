@@ -53,7 +53,7 @@ export const reconfigurationMessages = {
     what: 'The daemon was not restarted: the peer has not acknowledged that it should wait longer than {deadtimeMs} ms.',
     meaning: 'Nothing was changed. The peer might take over during the restart.',
     advice:
-      'Check that the nodes are in contact ("pairbeat status"), or hand the resources over first ("hb_standby all").',
+      'Check that the nodes are in contact ("pairbeat status"), or hand the resources over first ("pairbeat standby").',
   },
   'restart-leaves-crm-mode': {
     what: 'The daemon was not restarted: ha.cf no longer selects crm mode, and resources of that mode run on this node.',

@@ -232,6 +232,6 @@ export const shellMessages: MessageTable = {
   'crm-haresources-mode': {
     what: 'This pair runs in haresources mode, and "{command}" needs crm mode.',
     meaning: 'Nothing was changed.',
-    advice: 'In haresources mode, edit haresources and use "pairbeat status", hb_standby and hb_takeover.',
+    advice: 'In haresources mode, edit haresources and use "pairbeat status", "move", "standby" and "maintenance".',
   },
 };

@@ -25,7 +25,7 @@ export const watchdogTestMessages = {
   },
   'watchdog-test-node-busy': {
     what: 'The test would reset {node}, where {group} may be running.',
-    advice: 'Move all resources to the peer first, with "hb_standby all" or "crm node standby".',
+    advice: 'Move all resources to the peer first, with "pairbeat standby".',
   },
   'watchdog-test-no-peer': {
     what: '{peer} cannot measure the test: it is offline, or runs an earlier release.',

@@ -18,7 +18,7 @@ const nothing = { type: 'object', properties: {}, additionalProperties: false } 
 
 const oneGroup = {
   type: 'object',
-  properties: { group: { type: 'string', minLength: 1, maxLength: 256 } },
+  properties: { onPeer: { type: 'boolean' }, group: { type: 'string', minLength: 1, maxLength: 256 } },
   required: ['group'],
   additionalProperties: false,
 } as const;
@@ -168,6 +168,12 @@ export const argumentSchemas = {
   },
   unmanage: oneGroup,
   manage: oneGroup,
+  setStandby: {
+    type: 'object',
+    properties: { isOn: { type: 'boolean' }, onPeer: { type: 'boolean' } },
+    required: ['isOn'],
+    additionalProperties: false,
+  },
   probeFence: nothing,
   // An administrator states that the peer is powered off, which replaces fencing.
   confirmOff: {
@@ -227,6 +233,7 @@ export interface VerbArguments {
   readonly failures: FromSchema<Schemas['failures']>;
   readonly unmanage: FromSchema<Schemas['unmanage']>;
   readonly manage: FromSchema<Schemas['manage']>;
+  readonly setStandby: FromSchema<Schemas['setStandby']>;
   readonly probeFence: FromSchema<Schemas['probeFence']>;
   readonly confirmOff: FromSchema<Schemas['confirmOff']>;
   readonly fence: FromSchema<Schemas['fence']>;
@@ -265,6 +272,7 @@ export interface VerbResults {
   readonly failures: CommandReport;
   readonly unmanage: CommandReport;
   readonly manage: CommandReport;
+  readonly setStandby: CommandReport;
   readonly probeFence: FenceProbeReport;
   readonly confirmOff: CommandReport;
   readonly fence: CommandReport;

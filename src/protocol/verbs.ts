@@ -40,6 +40,7 @@ export const verbs = {
   recordDrill: { rights: 'operate', summary: 'record the beginning or the result of a drill: {outcome, text}' },
   standby: { rights: 'operate', summary: 'hand resources over to the peer: {scope, groups?, wait?}' },
   takeover: { rights: 'operate', summary: 'take resources over from the peer: {scope, groups?, wait?}' },
+  setStandby: { rights: 'operate', summary: 'begin or end the lasting standby of haresources mode: {isOn, onPeer?}' },
   setNode: { rights: 'operate', summary: 'set the weight or site of a node: {node, weight?, site?}' },
   addNode: { rights: 'admin', summary: 'add nodes to the cluster (always refused, with the reason): {nodes}' },
   deleteNode: { rights: 'admin', summary: 'remove a dead node: {nodes}' },
@@ -57,8 +58,11 @@ export const verbs = {
     summary:
       'change a transient node attribute: {node?, name, value?, delayMs?, keepsDelay?, lifetimeMs?, endsLifetime?, isHidden?}',
   },
-  unmanage: { rights: 'operate', summary: 'stop managing a group that runs on this node: {group: string}' },
-  manage: { rights: 'operate', summary: 'manage an unmanaged group again: {group: string}' },
+  unmanage: {
+    rights: 'operate',
+    summary: 'stop managing a group that runs on this node, or on the peer: {group, onPeer?}',
+  },
+  manage: { rights: 'operate', summary: 'manage an unmanaged group again: {group, onPeer?}' },
   probeFence: { rights: 'operate', summary: 'test each fence device of this node' },
   confirmOff: {
     rights: 'admin',

@@ -32,10 +32,13 @@ export interface CompletedCommand extends Choices {
   readonly valued?: readonly { readonly options: readonly string[]; readonly names: NameKind }[];
 }
 
+/** Returns the words of a subcommand's actions, such as `add` and `remove`. */
+type ActionWords = (command: Command) => readonly string[];
+
 const plain = (text: string): Choice[] => text.split(' ').map((word) => ({ word }));
 
 /** `program` is the commander definition of `pairbeat`, from which its subcommands and options are read. */
-export function completedCommands(program: Command): readonly CompletedCommand[] {
+export function completedCommands(program: Command, actionsOf: ActionWords): readonly CompletedCommand[] {
   const simple = (command: string, words: string, ...names: NameKind[]): CompletedCommand => ({
     command,
     words: words === '' ? [] : plain(words),
@@ -43,7 +46,7 @@ export function completedCommands(program: Command): readonly CompletedCommand[]
     subcommands: [],
   });
   return [
-    pairbeatCompletion(program),
+    pairbeatCompletion(program, actionsOf),
     {
       ...simple('cl_status', '-m', 'nodes'),
       subcommands: clSubcommandNames.map((word) => ({ word, ...clStatusChoices(word) })),
@@ -83,19 +86,19 @@ const valuedIn = (optionTable: OptionTable): NonNullable<CompletedCommand['value
     return options.length === 0 ? [] : [{ options, names }];
   });
 
-/** The subcommands of `pairbeat` whose argument is a resource group. */
-const takesGroup: readonly string[] = ['cleanup', 'manage', 'unmanage'];
+/** The kind of name to offer after a subcommand of `pairbeat`, by the name of its argument. */
+const argumentNames: Readonly<Record<string, NameKind>> = { group: 'groups', resource: 'resources', node: 'nodes' };
 
-function pairbeatCompletion(program: Command): CompletedCommand {
+function pairbeatCompletion(program: Command, actionsOf: ActionWords): CompletedCommand {
   const names = program.commands.map((command) => ({ word: command.name(), meaning: command.description() }));
   const subcommands = program.commands.map((command, index) => ({
     ...names[index]!,
     words: [
-      ...(command.name() === 'witness' ? plain('add status remove qnetd etcd') : []),
+      ...actionsOf(command).map((word) => ({ word })),
       ...command.options.flatMap(({ long, description }) => (long ? [{ word: long, meaning: description }] : [])),
       { word: '--help' },
     ],
-    names: takesGroup.includes(command.name()) ? (['groups'] as const) : [],
+    names: command.registeredArguments.flatMap((argument) => argumentNames[argument.name()] ?? []),
   }));
   return {
     command: 'pairbeat',

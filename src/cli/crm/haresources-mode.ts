@@ -95,6 +95,8 @@ export async function runInHaresourcesMode(level: Level, keyword: string, call: 
     const node = status.nodes.find((known) => (name === undefined ? known.self : known.name === name.toLowerCase()));
     if (node === undefined)
       return call.refuse({ code: 'crm-no-such-object', fields: { id: name ?? '', kind: 'node' } });
+    const isInStandby = status.cluster?.nodes.some((known) => known.name === node.name && known.standby) === true;
+    if (command === 'node online' && isInStandby) return runProgram(call, status, ['pairbeat', 'online', node.name]);
     const programCall = node.self ? translation.local : translation.peer;
     const waitsForHandover = call.context.options.wait && programCall !== showStatus;
     return runProgram(call, status, waitsForHandover ? [...programCall, '--wait'] : programCall);

@@ -14,7 +14,7 @@ Examples:
     pairbeat move node2        # move all resources to node2
     pairbeat standby           # keep all resources off this node
     pairbeat online            # end the standby
-    pairbeat maintenance on    # work on the services without a failover
+    pairbeat maintenance on    # work on the services by hand
     pairbeat drill             # test a failover, and measure the outage
 `;
 

@@ -59,6 +59,26 @@ const tasks: Readonly<Record<string, readonly Subcommand[]>> = {
       load: async () => (await import('./status/status.ts')).addStatus,
     },
     {
+      name: 'move',
+      summary: 'move resources to the other node',
+      load: async () => (await import('./operate/move.ts')).addMove,
+    },
+    {
+      name: 'standby',
+      summary: 'move all resources off a node, and keep them off',
+      load: async () => (await import('./operate/standby.ts')).addStandby,
+    },
+    {
+      name: 'online',
+      summary: 'end the standby of a node',
+      load: async () => (await import('./operate/standby.ts')).addOnline,
+    },
+    {
+      name: 'maintenance',
+      summary: 'stop managing the resources while you work on them',
+      load: async () => (await import('./operate/maintenance.ts')).addMaintenance,
+    },
+    {
       name: 'cleanup',
       summary: 'clear failed starts and stops',
       load: async () => (await import('./operate/cleanup.ts')).addCleanup,
@@ -233,6 +253,9 @@ export async function runPairbeat(
   terminal: Terminal,
   services: PairbeatServices,
 ): Promise<number> {
+  // commander would drop the action from `help COMMAND ACTION`.
+  if (argv[0] === 'help' && argv.length > 2 && subcommandNames.includes(argv[1] ?? ''))
+    return runPairbeat([...argv.slice(1), '--help'], terminal, services);
   const adders = new Set(await Promise.all(neededFor(argv).map(({ load }) => load())));
   return runProgram(argv, terminal, (program, finish) => {
     const session: Session = { terminal, services, finish };

@@ -24,6 +24,7 @@ import type { NodeCommand, NodeEvent } from './events.ts';
 import { trustDevicesAgain } from './fencing/devices.ts';
 import { orderFencing } from './fencing/order.ts';
 import { confirmPeerOff } from './fencing/workflow.ts';
+import { runOrForward } from './forwarded-commands.ts';
 import { endBackOff } from './groups/back-off.ts';
 import { clearLeftOut } from './groups/change.ts';
 import { persistFailedStops, sendToGroup } from './groups/group-driver.ts';
@@ -32,7 +33,6 @@ import { clearMonitorFailures } from './groups/monitor.ts';
 import { noSuchGroup } from './groups/no-such-group.ts';
 import { probeAfterFailedStop } from './groups/probe.ts';
 import { probeAfterCleanup } from './groups/reprobe.ts';
-import { manage, unmanage } from './groups/unmanage.ts';
 import { type Manager, replyToCommand } from './manager.ts';
 import { type NodeState, stageOf } from './state.ts';
 import { traitsOf } from './traits.ts';
@@ -56,9 +56,9 @@ export function runCommand(state: NodeState, event: CommandEvent, manager: Manag
       // Sets a fail count, in crm mode.
       return replyToCommand(state, requestId, setFailures(state, command));
     case 'unmanage':
-      return replyToCommand(state, requestId, unmanage(state, command.group, { who, at: command.at }));
+    case 'setStandby':
     case 'manage':
-      return replyToCommand(state, requestId, manage(state, command.group, who));
+      return replyToCommand(state, requestId, runOrForward(state, command, who));
     case 'confirmOff':
       return confirmPeerOff(state, command, requestId, who);
     case 'fence':

@@ -54,6 +54,8 @@ export type NodeEvent =
       readonly splitGroups?: readonly string[];
       /** The groups that waited for their failback under a previous daemon of this boot. */
       readonly awaitingFailback?: readonly string[];
+      /** The node was left in lasting standby. */
+      readonly standby?: true;
       /** The groups that were unmanaged under a previous daemon of this boot. */
       readonly unmanaged?: readonly UnmanagedGroup[];
       /** The unmanaged resources that the peer last held, in this boot or an earlier one. */
@@ -215,8 +217,10 @@ export type NodeCommand =
   /** Crm mode: sets a resource's fail count on the named node, by default on this one. */
   | { readonly verb: 'failures'; readonly resource: string; readonly node?: string; readonly count: number }
   /** Makes a group that runs here unmanaged until `manage`. `at` is the formatted wall-clock time, for display. */
-  | { readonly verb: 'unmanage'; readonly group: string; readonly at: string }
-  | { readonly verb: 'manage'; readonly group: string }
+  | { readonly verb: 'unmanage'; readonly group: string; readonly at: string; readonly onPeer?: boolean }
+  | { readonly verb: 'manage'; readonly group: string; readonly onPeer?: boolean }
+  /** Begins or ends the lasting standby of haresources mode. `onPeer` forwards a command to the peer. */
+  | { readonly verb: 'setStandby'; readonly isOn: boolean; readonly onPeer?: boolean }
   /** An administrator confirms that the peer is off. */
   | {
       readonly verb: 'confirmOff';

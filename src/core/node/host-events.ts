@@ -60,6 +60,7 @@ import { isHeld } from './ownership/ownership-state.ts';
 import { adoptUnmanagedAtPeer } from './ownership/unmanaged-at-peer.ts';
 import { type NodeState, stageOf } from './state.ts';
 import { ownStorageDevices } from './storage-access.ts';
+import { traitsOf } from './traits.ts';
 
 type EventOf<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }>;
 
@@ -112,6 +113,10 @@ export function boot(state: NodeState, booted: EventOf<'boot'>): void {
   // Unless the node has left the cluster in order, its resources may still run, even if the agent host has died too.
   const isContinued = event.hello.adopted || (event.predecessor !== undefined && event.predecessor.end.kind !== 'stop');
   inheritFailback(state, event, isContinued, wasGuarded(state, event.hello));
+  if (event.standby === true) {
+    state.persisted.standby = true;
+    state.standby = traitsOf(state).storesOwnStandby;
+  }
   // Agents set promotion scores when they start a resource, and an adopted one is not started again.
   if (isContinued || inventory.some(({ group, isLeftRunning }) => isLeftRunning ?? isUnmanaged(state, { key: group })))
     adoptAttributes(state, event.attributes ?? []);

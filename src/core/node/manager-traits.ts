@@ -65,6 +65,8 @@ export interface ManagerTraits {
   readonly skipsReportOfAddressRelease: boolean;
   /** `crm explain` can say why a resource runs nowhere, so the status refers to it. */
   readonly explainsIdleResources: boolean;
+  /** Whether a node keeps its lasting standby in its state directory, and not in the CIB. */
+  readonly storesOwnStandby: boolean;
 
   /** Returns whether the node knows an order for the stops of different groups (groups/stop-order.ts). */
   readonly hasStopOrder: (state: NodeState) => boolean;

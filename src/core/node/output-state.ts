@@ -54,6 +54,8 @@ export interface LastPersisted {
   stopFailedAtPeer: string | undefined;
   /** The keys of the groups that wait for their failback, joined by spaces. It is absent if there have been none. */
   awaitingFailback?: string;
+  /** `unknown` follows a failed write. */
+  standby?: boolean | 'unknown';
   /** The JSON record of the unmanaged groups. */
   unmanaged: string;
 }

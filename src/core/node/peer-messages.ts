@@ -24,6 +24,7 @@ import { receiveFenceRequest } from './fencing/order.ts';
 import { readFencingReport } from './fencing/pair-rule.ts';
 import { heardFencedPeer, isOfFencedIncarnation, namesUsAsFenced } from './fencing/proof.ts';
 import { receiveResetRequest } from './fencing/self-reset.ts';
+import { receiveCommand } from './forwarded-commands.ts';
 import { handlePeerGone } from './groups/settle.ts';
 import { handoverMessage, readHeartbeat3Message, receiveTakeoverRequest } from './heartbeat-protocol.ts';
 import { fencedAlive } from './host-events.ts';
@@ -68,6 +69,7 @@ const handlers = new Map<string, MessageHandler>([
   ['pbfence', receiveFenceRequest],
   // The peer has no fence device, and asks this node to reset itself.
   ['pbreset', receiveResetRequest],
+  ['pbcommand', receiveCommand],
 ]);
 
 /**
@@ -82,6 +84,7 @@ const privateTypes: ReadonlySet<string> = new Set([
   'pbattrset',
   'pbfence',
   'pbreset',
+  'pbcommand',
   'pbfailures',
   'pbcleanup',
 ]);

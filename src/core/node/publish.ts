@@ -38,6 +38,7 @@ import { type CrmReport, type GroupStatement, isFoundRunning, type Report } from
 import { servedHere } from './ping/carrier-view.ts';
 import { reachReport } from './ping/reach.ts';
 import { networkReport } from './ping/service-network.ts';
+import { isInStandby } from './standby-state.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from './state.ts';
 import { traitsOf } from './traits.ts';
 
@@ -110,6 +111,7 @@ function isReportCurrent(state: NodeState, crmReport: CrmReport | undefined): bo
     return false;
   if (published.groups.length !== groups.length || !isSameReach(published.pings, reachReport(state))) return false;
   if (encodeNetworks(published.networks) !== encodeNetworks(networkReport(state))) return false;
+  if ((published.standby === true) !== isInStandby(state)) return false;
   if ((published.fenced ?? 0) !== fencedGeneration(state)) return false;
   // `lists` names the resources of each group. It is absent if their digest is enough for the peer.
   const { digest, lists } = reportedLists(state);
@@ -226,6 +228,7 @@ function buildReport(state: NodeState, crmReport: CrmReport | undefined): Report
     ...(pings === undefined ? {} : { pings }),
     ...(networks.length === 0 ? {} : { networks }),
     ...(fenced === 0 ? {} : { fenced }),
+    ...(isInStandby(state) && { standby: true }),
     version: 0,
     ack: 0,
     ackGeneration: state.peer.generation,

@@ -87,6 +87,8 @@ export interface NodeState {
   handover: Handover | undefined;
   /** An `hb_takeover` command that waits for the peer to hand the groups over. */
   pendingTakeover: PendingTakeover | undefined;
+  /** The lasting standby of haresources mode (standby-state.ts). */
+  standby?: boolean;
   /** A handover request that waits for a Heartbeat 3 peer (haresources/heartbeat3/deferred-standby.ts). */
   deferredStandby?: { readonly request: StandbyRequest; readonly untilUs: Microseconds } | undefined;
   /** The `cl_status clientstatus` queries that await the peer's reply. */

@@ -89,6 +89,7 @@ import { settlePingd } from './ping/pingd.ts';
 import { askPingNodes, beginReach, pingNodeAnswered } from './ping/reach.ts';
 import { noteLinkState, settleServiceNetworks } from './ping/service-network.ts';
 import { publish } from './publish.ts';
+import { recordStandby } from './standby-state.ts';
 import { type NodeState, stageOf } from './state.ts';
 import { settleUnresponsiveFencing } from './unresponsive-fencing.ts';
 
@@ -136,6 +137,7 @@ export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   // under `pairbeat unmanage`, and the unmanaged resources that the peer may have left running.
   persistGroupFlags(state);
   recordUnmanaged(state);
+  recordStandby(state);
   recordUnmanagedAtPeer(state);
   manager.persist(state);
   // Three files for the next daemon: that the peer is off, whether fencing is required, and the last contact with the

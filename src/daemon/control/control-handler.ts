@@ -162,10 +162,12 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
       // clock.
       case 'unmanage': {
         const at = `${new Date().toISOString().slice(0, 19)}Z`;
-        return runCommand({ verb, group: args.group, at }, caller);
+        return runCommand({ verb, ...args, at }, caller);
       }
       case 'manage':
-        return runCommand({ verb, group: args.group }, caller);
+        return runCommand({ verb, ...args }, caller);
+      case 'setStandby':
+        return runCommand({ verb, ...args }, caller);
       case 'watchdogTest':
         return (
           options.watchdogTest?.run(args.dryRun === true, caller.who, caller.gone) ??

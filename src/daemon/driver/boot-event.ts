@@ -33,6 +33,7 @@ export interface PersistedState {
   readonly splitGroups: readonly string[];
   /** The groups that wait for their failback. */
   readonly awaitingFailback?: readonly string[];
+  readonly standby?: true;
   /** The groups whose stop failed on the peer, and which may therefore still run there. */
   readonly stopFailedAtPeer: readonly string[];
   /** The groups that an operator has set unmanaged on this node. `unmanagedAtPeer` has those of the peer. */
@@ -84,6 +85,7 @@ export function bootEvent({ nowUs, generation, hello, persisted, network }: Boot
     unmanaged,
     ...(persisted.unmanagedAtPeer === undefined ? {} : { unmanagedAtPeer: persisted.unmanagedAtPeer }),
     ...(persisted.awaitingFailback === undefined ? {} : { awaitingFailback: persisted.awaitingFailback }),
+    ...(persisted.standby && { standby: true }),
     ...(persisted.crmFailures === undefined ? {} : { crmFailures: persisted.crmFailures }),
     ...(fencedPeer === undefined ? {} : { fencedPeer }),
     ...(persisted.fencingRule === undefined ? {} : { fencingRule: persisted.fencingRule }),

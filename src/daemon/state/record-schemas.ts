@@ -59,6 +59,12 @@ export const parseGroups: JsonParser<GroupsRecord> = jsonParser({
   required: ['groups'],
 });
 
+export const parseStandby: JsonParser<{ readonly standby: boolean }> = jsonParser({
+  type: 'object',
+  properties: { standby: { type: 'boolean' } },
+  required: ['standby'],
+});
+
 /** Parses the groups that an operator has set unmanaged here, with `who` did it and `at` what time. */
 export const parseUnmanaged: JsonParser<WrittenInBoot & { readonly unmanaged: readonly UnmanagedGroup[] }> = jsonParser(
   {

@@ -27,6 +27,7 @@ import type { UnmanagedGroup } from '../../core/node/groups/command-types.ts';
 import { failbackFile } from '../../core/node/haresources/failback-due.ts';
 import type { UnmanagedAtPeer } from '../../core/node/ownership/report-state.ts';
 import { unmanagedAtPeerFile } from '../../core/node/ownership/unmanaged-at-peer.ts';
+import { standbyFile } from '../../core/node/standby-state.ts';
 import type { PersistedPeer } from '../../core/transport/settings.ts';
 import type { Disk } from '../../ports/disk.ts';
 import type { DurableRecords } from '../driver/driver-ports.ts';
@@ -42,6 +43,7 @@ import {
   parseLease,
   parseObject,
   parsePeers,
+  parseStandby,
   parseUnmanaged,
   parseUnmanagedAtPeer,
 } from './record-schemas.ts';
@@ -67,6 +69,7 @@ const peersMax = 32;
  *  - `splitGroups`: the groups of a split brain that no operator has acknowledged.
  *  - `unmanaged`, `unmanagedAtPeer`: the unmanaged groups here (in this boot) and on the peer.
  *  - `awaitingFailback`: the groups that wait for their failback in this boot.
+ *  - `standby`: the lasting standby of haresources mode, from any boot.
  *  - `crmFailures`: the resource failures of crm mode in this boot.
  *  - `fencedPeer`: the confirmation, from this boot, that the peer is off.
  *  - `fencingRule`: whether a takeover requires fencing.
@@ -80,6 +83,7 @@ export interface StoredRecords {
   readonly takenUnfenced: readonly string[];
   readonly splitGroups: readonly string[];
   readonly awaitingFailback?: readonly string[];
+  readonly standby?: true;
   readonly stopFailedAtPeer: readonly string[];
   readonly unmanaged: readonly UnmanagedGroup[];
   readonly unmanagedAtPeer?: UnmanagedAtPeer;
@@ -165,6 +169,8 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
   // Without this record a group only stays where it is, so a damaged one does not prevent the start.
   const failback = parseRecord(failbackFile, yield failbackFile, parseGroups);
   const awaitingFailback = failback.ok ? ofThisBoot(failback.value) : [];
+  // A node that is online is safe, so a damaged record does not prevent the start either.
+  const standby = parseRecord(standbyFile, yield standbyFile, parseStandby);
   // The incarnation ID is a random name of the peer's run. It tells apart two runs that have the same generation.
   const persistedPeers = (persisted.value ?? []).map(
     ({ node, uuid, generation, life: incarnationId }): PersistedPeer => ({
@@ -184,6 +190,7 @@ export function* readRecords(bootId: string): Generator<string, Result<StoredRec
     takenUnfenced: ofThisBoot(taken.value),
     splitGroups: split.value?.groups ?? [],
     ...(awaitingFailback.length === 0 ? {} : { awaitingFailback }),
+    ...(standby.ok && standby.value?.standby === true && { standby: true as const }),
     stopFailedAtPeer: failedAtPeer.value?.groups ?? [],
     unmanaged: unmanaged.value?.bootId === bootId ? unmanaged.value.unmanaged : [],
     // `groups` are the unmanaged groups that the peer last held, and `others` are the rest of those that it listed.

@@ -9,6 +9,7 @@ import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import { type CrmResource, crmResource, instanceOf, promotedSuffix } from '../../core/config/crm-configuration.ts';
 import { situationNow } from '../../core/node/crm/question.ts';
 import type { CrmNode } from '../../core/node/crm-plan.ts';
+import { isInStandby, isPeerInStandby } from '../../core/node/standby-state.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import type { Outline, Outlook, ResourceOutline } from '../../ports/outlook.ts';
 import type { ClusterNode, ClusterResource, ResourceOnNode } from '../../protocol/cluster-model.ts';
@@ -28,13 +29,11 @@ export function modelNodes(node: NodeState, outline: Outline | undefined, outloo
 }
 
 /** The transient attribute overrides the permanent one. Haresources mode has no lasting standby. */
-export function isSetToStandby(
-  { options, attributes, crm }: NodeState,
-  outline: Outline | undefined,
-  name: string,
-): boolean {
+export function isSetToStandby(node: NodeState, outline: Outline | undefined, name: string): boolean {
+  const { options, attributes, crm } = node;
+  if (crm === undefined) return name === options.self ? isInStandby(node) : isPeerInStandby(node);
   const transient = (name === options.self ? attributes.own : attributes.peer).get('standby');
-  return crm !== undefined && (parseBoolean(transient) ?? outline?.standby.includes(name) === true);
+  return parseBoolean(transient) ?? outline?.standby.includes(name) === true;
 }
 
 /** Without an outline, as in haresources mode, only the resource's own `target-role` is known. */

@@ -19,7 +19,7 @@ import { deadtimes, type FaultKind, toUs } from './fault.ts';
 
 interface Command {
   /** `acknowledgeSplit` dismisses the alarm that a split brain leaves behind. */
-  readonly verb: 'standby' | 'takeover' | 'cleanup' | 'acknowledgeSplit';
+  readonly verb: 'standby' | 'takeover' | 'cleanup' | 'acknowledgeSplit' | 'beginStandby' | 'endStandby';
   readonly nodes: readonly string[];
   /**
    * As in `hb_standby`: all groups, those that prefer this node (`local`), or those that prefer the peer (`foreign`).
@@ -57,6 +57,8 @@ export const operator: FaultKind<Command> = {
 
 function carryOut(world: World, machine: Machine, { verb, scope = 'all', group, whereNeeded }: Command): void {
   if (verb === 'standby' || verb === 'takeover') machine.daemon?.command({ verb, scope });
+  else if (verb === 'beginStandby' || verb === 'endStandby')
+    machine.daemon?.command({ verb: 'setStandby', isOn: verb === 'beginStandby' });
   else if (verb === 'acknowledgeSplit') machine.daemon?.command({ verb });
   else {
     const waits = ({ daemon }: Machine) =>

@@ -38,6 +38,7 @@ export function bootEvent({ machine, engine, written }: Daemon, hello: HostHello
     takenUnfenced: written.takenUnfenced,
     stopFailedAtPeer: written.stopFailedAtPeer,
     splitGroups: written.splitGroups,
+    ...(written.standby && { standby: true }),
     ...(written.awaitingFailback === undefined ? {} : { awaitingFailback: written.awaitingFailback }),
     // The groups that were unmanaged here and on the peer, and the resource failures of crm mode.
     unmanaged: written.unmanaged,

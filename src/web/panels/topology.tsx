@@ -94,7 +94,7 @@ function NodeCard({ node, status, model }: Props & { readonly node: ClusterNode 
             action={{ kind: 'standby', node: name, isOn: true }}
           />
         )}
-        {/* Haresources mode has no lasting standby, so a node can take its groups back at any time. */}
+        {/* In haresources mode the Standby button is a single handover, which this one reverses. */}
         {(standby || status.resourceManager === 'haresources') && (
           <ActionButton
             label="Online"

@@ -112,7 +112,7 @@ describe('in crm mode', () => {
       const { out } = await crm(site.pair, 'node1', ['doctor']);
       expect(out).toMatch(/\[no-failover\]\n +If node1 fails, node2 does not serve data, web: /);
       expect(out.match(/\[no-failover\]/g)).toHaveLength(1);
-      expect(out).toContain('crm node online node2');
+      expect(out).toContain('pairbeat online node2');
       expect(
         site.pair.services
           .get('node1')!

@@ -164,6 +164,7 @@ function converge(world: World, exceptFailed: boolean): void {
       if (isLeaving(machine)) cleanUp(world, machine, undefined);
       machine.startDaemon();
       if (isInStandby(machine)) machine.daemon?.command({ verb: 'takeover', scope: 'all' });
+      if (machine.daemon?.engine.node.standby === true) machine.daemon.command({ verb: 'setStandby', isOn: false });
       for (const { unmanaged, configuration } of machine.daemon?.engine.node.groups ?? [])
         if (unmanaged !== undefined) machine.daemon?.command({ verb: 'manage', group: configuration.key });
     }

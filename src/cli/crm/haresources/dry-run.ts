@@ -12,6 +12,7 @@ export function dryRunLines(
   [program, verb = '', name]: readonly string[],
 ): Result<readonly string[]> {
   if (program !== 'pairbeat') return handoverLines(status, program === 'hb_standby', verb);
+  if (verb === 'online') return success([`The standby of ${name} would end.`]);
   const named = name === undefined ? undefined : requireGroup(status, name);
   if (named?.ok === false) return named;
   if (verb !== 'cleanup' && named !== undefined) return managementLines(status, named.value, verb === 'manage');
@@ -25,6 +26,8 @@ function handoverLines(status: StatusReport, gives: boolean, scope: string): Res
   const peer = otherNode(status, status.node);
   if (isOffline(status, peer)) return failure('peer-not-there', { peer });
   const [from, to] = gives ? [status.node, peer] : [peer, status.node];
+  if (status.cluster?.nodes.some(({ name, standby }) => name === to && standby))
+    return failure('node-in-standby', { node: to });
   const groups = status.groups.filter(
     ({ owner, holdings }) =>
       holdings[from] === 'running' && (scope === 'all' || (scope === 'local') === (owner === status.node)),

@@ -5,6 +5,7 @@
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { fail } from '../../common/report.ts';
+import { describeActions } from '../actions.ts';
 import { directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { type MoveOptions, moveOptions } from './pacemaker-move-options.ts';
 
@@ -16,6 +17,7 @@ export function addExport(program: Command, session: Session): void {
     .option('--output <dir>', 'write to this directory (default: to-pacemaker in the configuration directory)')
     .option('--replace', 'overwrite the files of an earlier export');
   for (const [flags, description] of moveOptions) command.option(flags, description.replace('pacemaker: ', ''));
+  describeActions(command, [{ name: 'pacemaker', summary: command.description(), example: '--dry-run' }]);
   withCommonOptions(command).action(async (what: string, options: MoveOptions) => {
     if (what !== 'pacemaker') {
       const reason = `The only format is pacemaker, not '${what}'.`;

@@ -27,6 +27,7 @@ const standardOutput = '-';
 
 export const haresourcesSource: ImportSource = {
   name: 'haresources',
+  help: { operands: '[dir]', summary: 'convert haresources to a configuration for crm mode', example: '--output -' },
   maxPaths: 1,
   options: [],
   run: (session, [directory], options) => runImport(session, directory, options),

@@ -36,6 +36,11 @@ interface NewFile {
 
 export const keepalivedSource: ImportSource = {
   name: 'keepalived',
+  help: {
+    operands: '<file> [peer-file]',
+    summary: 'convert the keepalived.conf of one node or of both',
+    example: 'a.conf b.conf --nodes node1,node2 --output draft',
+  },
   // A third file gets a better answer than "too many arguments".
   maxPaths: Number.POSITIVE_INFINITY,
   options: [['--nodes <first,second>', 'keepalived: the names of the nodes (uname -n), in the order of the files']],

@@ -15,6 +15,11 @@ interface PacemakerOptions extends MoveOptions {
 
 export const pacemakerSource: ImportSource = {
   name: 'pacemaker',
+  help: {
+    operands: '[corosync.conf] [cib]',
+    summary: 'convert a Pacemaker cluster, and with --switch take its running resources over',
+    example: '--dry-run',
+  },
   maxPaths: 2,
   options: [
     ...moveOptions,

@@ -6,6 +6,7 @@ import { maskData } from '../../../core/base/secret.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { wrap } from '../../common/text.ts';
+import type { Action } from '../actions.ts';
 import type { CommonOptions, Session } from '../session.ts';
 
 /** The options of every source. A source extends them with optional fields for its own. */
@@ -17,6 +18,7 @@ export interface ImportOptions extends CommonOptions {
 export interface ImportSource {
   /** The word after `import`. */
   readonly name: string;
+  readonly help: Pick<Action, 'operands' | 'summary' | 'example'>;
   /** How many files or directories may follow the name. */
   readonly maxPaths: number;
   /** Further options, as commander takes them. Sources that name the same flags share the first description. */

@@ -4,6 +4,7 @@
  */
 import { type Command, Option } from 'commander';
 import { fail } from '../../common/report.ts';
+import { describeActions } from '../actions.ts';
 import { invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { haresourcesSource } from './import-haresources.ts';
 import { keepalivedSource } from './import-keepalived.ts';
@@ -26,6 +27,14 @@ export function addImport(program: Command, session: Session): void {
     if (!ownOptions.has(flags)) ownOptions.set(flags, new Option(flags, description));
   }
   for (const option of ownOptions.values()) command.addOption(option);
+  describeActions(
+    command,
+    sources.map(({ name, help, options }) => ({
+      name,
+      ...help,
+      options: options.map(([flags]) => flags.replace(/ .*/, '')),
+    })),
+  );
 
   withCommonOptions(command).action(async (what: string, paths: string[], options: ImportOptions) => {
     const refuse = (reason: string): void =>

@@ -23,6 +23,7 @@ import {
 import { fail, succeed, warn } from '../../common/report.ts';
 import { askSecret } from '../../common/secret-prompt.ts';
 import type { Terminal } from '../../common/terminal.ts';
+import { type Action, describeActions } from '../actions.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session } from '../session.ts';
 
 interface Options extends CommonOptions {
@@ -37,8 +38,20 @@ interface Outcome {
   readonly text: string;
 }
 
+const actions: readonly Action[] = [
+  {
+    name: 'add',
+    operands: '<name>',
+    summary: 'add or replace an account; the password comes from a prompt or standard input',
+    options: ['--role'],
+    example: 'alice --role operator',
+  },
+  { name: 'remove', operands: '<name>', summary: 'remove an account from this node', example: 'alice' },
+  { name: 'list', summary: 'list the accounts of this node, with their roles' },
+];
+
 export function addWebUser(program: Command, session: Session): void {
-  program
+  const command = program
     .command('web-user')
     .argument('[action...]', '"add NAME", "remove NAME" or "list" (the default); add asks for the password or reads it')
     .description("add, remove or list the accounts of this node's web page")
@@ -63,6 +76,7 @@ export function addWebUser(program: Command, session: Session): void {
       const users = accounts.map(({ name, role }) => ({ name, role }));
       session.finish(succeed(invocation, { path, users }, () => text));
     });
+  describeActions(command, actions);
 }
 
 async function perform(

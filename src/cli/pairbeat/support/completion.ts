@@ -16,6 +16,7 @@ import { bashCompletion } from '../../completion/bash.ts';
 import { completedCommands, type NameKind, nameKinds } from '../../completion/commands.ts';
 import { fishCompletion } from '../../completion/fish.ts';
 import { zshCompletion } from '../../completion/zsh.ts';
+import { actionWordsOf } from '../actions.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 
 const shells = { bash: bashCompletion, zsh: zshCompletion, fish: fishCompletion };
@@ -37,7 +38,7 @@ export function addCompletion(program: Command, session: Session): void {
     const invocation = invocationOf(session, 'completion', options);
     if (options.names === undefined) {
       // `completedCommands` lists each command with its words, its options and the kinds of names that it takes.
-      const script = shells[shell](completedCommands(program));
+      const script = shells[shell](completedCommands(program, actionWordsOf));
       return session.finish(succeed(invocation, { script }, () => script));
     }
     if (command.args.length > 0) warn(invocation, `'${shell}' has no effect with --names`);

@@ -15,6 +15,7 @@ import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { paint, table, wrap } from '../../common/text.ts';
+import { type Action, describeActions } from '../actions.ts';
 import type { Session } from '../session.ts';
 
 interface RaOptions {
@@ -22,8 +23,26 @@ interface RaOptions {
   readonly dir: string;
 }
 
+const actions: readonly Action[] = [
+  { name: 'list', operands: '[text]', summary: 'list the installed agents, or those whose name contains the text' },
+  { name: 'info', operands: '<agent>', summary: "show an agent's parameters and actions", example: 'IPaddr2' },
+  {
+    name: 'test',
+    operands: '<agent> [name=value...]',
+    summary: 'check that an agent follows the OCF rules; this starts and stops the resource unless it is running',
+    example: 'IPaddr2 ip=192.0.2.10',
+  },
+  {
+    name: 'new',
+    operands: '<name>',
+    summary: 'write the files of a new agent',
+    options: ['--dir'],
+    example: 'MyService',
+  },
+];
+
 export function addRa(program: Command, session: Session): void {
-  program
+  const command = program
     .command('ra')
     .argument('<what>', 'list, info, test or new')
     .argument(
@@ -42,6 +61,7 @@ export function addRa(program: Command, session: Session): void {
       };
       session.finish(await run(action, agent, parameters, options, session, invocation));
     });
+  describeActions(command, actions);
 }
 
 async function run(

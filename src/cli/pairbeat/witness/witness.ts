@@ -15,6 +15,7 @@ import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
+import { type Action, describeActions } from '../actions.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { type CredentialFlags, readCredentialOptions } from './credential-options.ts';
 import { protectionText, witnessStatusText } from './witness-text.ts';
@@ -44,6 +45,26 @@ const flagsOf: Readonly<Record<string, readonly string[]>> = {
   step: [],
 };
 
+const optionsOf = (form: string): string[] =>
+  (flagsOf[form] ?? []).map((flag) => `--${flag.replace(/[A-Z]/, '-$&').toLowerCase()}`);
+
+const actions: readonly Action[] = [
+  {
+    name: 'add qnetd',
+    operands: '<host[:port]>',
+    summary: 'make a corosync-qnetd server the witness of both nodes',
+    example: '192.0.2.9',
+  },
+  {
+    name: 'add etcd',
+    operands: '<url...>',
+    summary: 'make an etcd cluster the witness of both nodes',
+    example: 'https://192.0.2.9 --ca ca.pem',
+  },
+  { name: 'status', summary: 'show the witness, and whether the nodes reach it' },
+  { name: 'remove', summary: 'remove the witness from both nodes; no resource stops' },
+].map((action) => ({ ...action, options: optionsOf(action.name) }));
+
 export function addWitnessCommand(program: Command, session: Session): void {
   const command = program
     .command('witness')
@@ -59,6 +80,7 @@ export function addWitnessCommand(program: Command, session: Session): void {
     .option('--ssh <login>', "qnetd: USER@HOST for ssh to the server's machine (default: its host)")
     .option('--peer <host>', "the peer's host name for ssh (default: its node name)")
     .option('--local', 'change only this node, and print the command for the peer');
+  describeActions(command, actions);
   withCommonOptions(command).action(async ([action = 'status', ...server]: string[], flags: WitnessFlags) => {
     const invocation = invocationOf(session, `witness ${action}`, flags);
     const [kind = '', ...addresses] = server;

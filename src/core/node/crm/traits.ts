@@ -46,6 +46,7 @@ export const crmTraits: ManagerTraits = {
   skipsReportOfAddressRelease: false,
   // The status refers to `crm explain` for a resource that runs nowhere.
   explainsIdleResources: true,
+  storesOwnStandby: false,
   // The CIB's constraints determine in which order different resources stop.
   hasStopOrder: (state) => hasConfiguration(state) || knownStopOrder(state) !== undefined,
   // A cleanup probes a resource whose stop failed instead of stopping it again, and is also sent to the peer.

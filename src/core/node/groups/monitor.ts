@@ -40,6 +40,7 @@ import type { Manager } from '../manager.ts';
 import { mayRunAtPeer, peerStatementOf } from '../ownership/facts.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import { isMissing } from '../ping/carrier-view.ts';
+import { isPeerInStandby } from '../standby-state.ts';
 import type { NodeState } from '../state.ts';
 import { changeGroup, stopGroup } from './group-driver.ts';
 import type { GroupState } from './group-state.ts';
@@ -403,6 +404,7 @@ export function peerCanTake(state: NodeState, group: GroupState): boolean {
   const { peer } = state;
   // `notReceivingSinceUs` is set while the peer reports that it does not receive our packets.
   if (peer.presence !== 'up' || !peer.fresh || peer.notReceivingSinceUs !== undefined) return false;
+  if (isPeerInStandby(state)) return false;
   // `offered` means that the group is stopped on the peer, which also permits this node to start it.
   const ownership = peerStatementOf(state, group)?.ownership;
   return peer.report?.stage === 'member' && (ownership === 'stopped' || ownership === 'offered');

@@ -62,6 +62,7 @@ export function writeRecordsAgain(state: NodeState): void {
   state.persisted.takenUnfenced = undefined;
   state.persisted.stopFailedAtPeer = undefined;
   state.persisted.unmanaged = '';
+  if (state.persisted.standby !== undefined) state.persisted.standby = 'unknown';
   traitsOf(state).invalidatePersisted(state);
   state.fencing.recorded = '';
   state.fencing.ruleRecorded = '';

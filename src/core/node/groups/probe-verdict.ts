@@ -23,6 +23,7 @@ import { factsFor } from '../ownership/facts.ts';
 import { effectiveOwner, evidenceForFound } from '../ownership/gate.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
 import { copyRanks, type GroupStatement } from '../ownership/report-state.ts';
+import { isInStandby } from '../standby-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { yieldsToExclusiveRole } from './exclusive-roles.ts';
@@ -38,6 +39,7 @@ type Verdict = 'wait' | 'keep' | 'release';
 export function decideVerdict(state: NodeState, group: GroupState, probe: Probe): Verdict {
   const { peer } = state;
   if (stageOf(state) === 'leaving') return staysRunning(state, group) ? 'wait' : 'release';
+  if (isInStandby(state)) return 'release';
   if (probe.conflict && !mayOutlastConflict(state, probe)) return 'release';
   if (mustStopBothCopies(state, group)) return 'release';
   if (yieldsToExclusiveRole(state, group)) return 'release';

@@ -14,6 +14,7 @@ import { carrierStableUs, failbackDelayUs } from '../ping/delays.ts';
 import { livePingNodes } from '../ping/ping-nodes.ts';
 import { peerReach } from '../ping/reach.ts';
 import { lacksReply } from '../ping/service-network.ts';
+import { isPeerInStandby } from '../standby-state.ts';
 import { isHeartbeat3Peer, isOwnerOf, type NodeState } from '../state.ts';
 import { isPeerAwaitingUnfencing } from '../storage-access.ts';
 
@@ -23,6 +24,7 @@ import { isPeerAwaitingUnfencing } from '../storage-access.ts';
  */
 export function mayFailBack(state: NodeState): boolean {
   const { reach, options } = state;
+  if (isPeerInStandby(state)) return false;
   if (!carrierAllowsFailback(state) || isStillStoppedThere(state) || isPeerAwaitingUnfencing(state)) return false;
   if (!options.reach.ipfail) return true;
   const theirs = peerReach(state);

@@ -30,6 +30,7 @@ import { isHandingOver, isInHandover } from '../groups/handover-phase.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
 import { isInTransition, isOffered, type OwnershipState } from '../ownership/ownership-state.ts';
 import { isStepFull } from '../pace.ts';
+import { isInStandby, isPeerInStandby } from '../standby-state.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { withoutHeldBack } from './check-verdicts.ts';
 import { mayFailBack, noteFetched } from './failback.ts';
@@ -185,6 +186,7 @@ function cannotHandOver(state: NodeState, scope: StandbyScope, only?: readonly s
   if (isHandingOver(state)) return { code: 'handover-in-progress', fields };
   if (state.peer.presence !== 'up') return { code: 'peer-not-there', fields };
   if (!state.peer.fresh || state.peer.report?.stage !== 'member') return { code: 'peer-not-ready', fields };
+  if (isPeerInStandby(state)) return { code: 'node-in-standby', fields: { node: state.options.peer } };
   if (state.groups.some((group) => isInTransition(group.ownership))) return { code: 'transition-in-progress', fields };
   if (isHeartbeat3Peer(state)) return cannotGive(state, scope);
   const held = groupsInScope(state, scope, only).filter((group) => group.ownership === 'running');
@@ -220,7 +222,7 @@ function peerAsks(state: NodeState, event: MessageEvent, named: readonly string[
   if (crossing) finish(state, { type: 'refused' }, { code: 'peer-asked-first', fields: { peer: state.options.peer } });
   if (state.handoverPhase.value === 'asking' || state.handoverPhase.value === 'releasing') return;
   const hasWork = keys.length > 0 || isHeartbeat3Peer(state);
-  const willing = isAcceptable && stageOf(state) === 'member' && state.hostReady && hasWork;
+  const willing = isAcceptable && stageOf(state) === 'member' && state.hostReady && hasWork && !isInStandby(state);
   if (willing && state.handoverPhase.value === 'idle') {
     state.handover = { reason: 'peer', scope, keys, requestId: undefined, startedUs: state.nowUs, moving: false };
     step(state, { type: 'asked' });

@@ -13,6 +13,7 @@ import { isHandingOver } from '../groups/handover-phase.ts';
 import { delayUs } from '../ping/delays.ts';
 import { livePingNodes } from '../ping/ping-nodes.ts';
 import { peerReach } from '../ping/reach.ts';
+import { isPeerInStandby } from '../standby-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { askStandby } from './handover.ts';
 
@@ -34,7 +35,7 @@ export function settleIpfail(state: NodeState): void {
     return;
   }
   const holds = state.groups.some((group) => group.ownership === 'running');
-  if (!holds || isHandingOver(state)) return;
+  if (!holds || isHandingOver(state) || isPeerInStandby(state)) return;
   reach.askAgainUs = state.nowUs + askAgainUs;
   const fields = { ours: livePingNodes(reach.nodes), theirs: peerReach(state) ?? 0, peer: options.peer };
   state.effects.push({ type: 'log', level: 'warning', message: { code: 'ipfail-gives', fields } });

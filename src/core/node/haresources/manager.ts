@@ -22,6 +22,7 @@ import { factsFor, peerStatementOf } from '../ownership/facts.ts';
 import { evidenceFor, permitStart } from '../ownership/gate.ts';
 import { isOffered } from '../ownership/ownership-state.ts';
 import { isStepFull } from '../pace.ts';
+import { isInStandby, isPeerInStandby } from '../standby-state.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { settleCarrier } from './carrier.ts';
 import { settleChecks } from './checks.ts';
@@ -33,6 +34,7 @@ import { settleOrphanedClass } from './heartbeat3/orphaned-class.ts';
 import { settleIpfail } from './ipfail.ts';
 import { settleRefusedAddress } from './refused-address.ts';
 import { settleFailedGroup } from './retry-failed.ts';
+import { needsStandingOffer, settleInStandby } from './standby.ts';
 import { askTakeover, settleTakeoverRequest } from './takeover.ts';
 import { haresourcesTraits } from './traits.ts';
 
@@ -41,6 +43,8 @@ export const haresources: Manager = {
   ...haresourcesTraits,
   settle(state) {
     settleHandover(state);
+    // The end of the peer's standby counts as its return.
+    if (isPeerInStandby(state)) state.peer.failbackDue = true;
     settleFailback(state);
     // For a Heartbeat 3 peer: hands over the groups of one owner after a failed start.
     settleFailedClass(state);
@@ -57,10 +61,11 @@ export const haresources: Manager = {
   },
   settleGroup(state, group) {
     settleFailedGroup(state, group);
-    if (group.ownership === 'offered') settleOffer(state, group);
+    if (group.ownership === 'offered' && !needsStandingOffer(state, group)) settleOffer(state, group);
     if (group.isNew === true && isReadyToProbe(state, group)) probeIfNew(state, group);
     settleAddedServices(state, group);
     settleRefusedAddress(state, group);
+    if (isInStandby(state)) return settleInStandby(state, group);
     if (group.ownership !== 'stopped') return;
     const permit = permitStart(startFactsFor(state, group));
     if (!permit.ok) return;

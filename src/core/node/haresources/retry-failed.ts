@@ -12,6 +12,7 @@ import { clearMonitorFailures } from '../groups/monitor.ts';
 import { hasDeviceReturned } from '../groups/network-loss.ts';
 import { failedGroupDelays } from '../groups/retry-delay.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
+import { isPeerInStandby } from '../standby-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
 
 export function settleFailedGroup(state: NodeState, group: GroupState): void {
@@ -26,7 +27,7 @@ export function settleFailedGroup(state: NodeState, group: GroupState): void {
   if (atPeer === 'running') recordTakeover(state, retry);
   const failedAt = group.configuration.resources.findIndex(({ written }) => written === group.failedResource);
   if (hasDeviceReturned(state, group, failedAt)) return forgetFailure(state, group, retry, 'device-returned');
-  if (peer.presence === 'up' && atPeer !== 'startFailed') return;
+  if (peer.presence === 'up' && atPeer !== 'startFailed' && !isPeerInStandby(state)) return;
   const dueUs = retry.failedUs + pauseAfter(retry.failures, failedGroupDelays);
   if (state.nowUs >= dueUs) forgetFailure(state, group, retry, 'group-retried');
   else arm(state.timers, `failed group ${group.key}`, dueUs);

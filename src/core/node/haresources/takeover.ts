@@ -16,6 +16,7 @@ import type { PendingTakeover } from '../groups/group-state.ts';
 import { isHandingOver } from '../groups/handover-phase.ts';
 import { replyToCommand } from '../manager.ts';
 import { peerStatementOf } from '../ownership/facts.ts';
+import { isInStandby } from '../standby-state.ts';
 import { isHeartbeat3Peer, type NodeState, stageOf } from '../state.ts';
 import { cannotNarrow, groupsInScope } from './handover-scope.ts';
 /** The limit for the whole takeover. `askedForUs` below is the shorter limit for the peer to begin it. */
@@ -82,7 +83,10 @@ export function askTakeover(
   const wanted = runningAtPeer.filter((group) => peerStatementOf(state, group)?.unmanaged !== true);
   const code = refusalOfTakeover(state, runningAtPeer.length, wanted.length);
   if (code !== undefined) {
-    replyToCommand(state, requestId, { code, fields });
+    replyToCommand(state, requestId, {
+      code,
+      fields: code === 'node-in-standby' ? { node: state.options.self } : fields,
+    });
     return;
   }
   const keys = wanted.map((group) => group.configuration.key);
@@ -103,6 +107,7 @@ export function askTakeover(
  */
 function refusalOfTakeover(state: NodeState, runningCount: number, managedCount: number): string | undefined {
   if (stageOf(state) !== 'member') return 'not-a-member';
+  if (isInStandby(state)) return 'node-in-standby';
   if (isHandingOver(state) || state.pendingTakeover !== undefined) return 'handover-in-progress';
   if (state.peer.presence !== 'up') return 'peer-not-there';
   // The peer has not sent its current group states yet.

@@ -4,6 +4,7 @@
  * independent of each other, and no resource outlives its daemon.
  */
 import type { ManagerTraits } from '../manager-traits.ts';
+import { isInStandby } from '../standby-state.ts';
 
 export const haresourcesTraits: ManagerTraits = {
   /** Unlike in crm mode, a running resource does not simply continue under a new name. */
@@ -27,6 +28,7 @@ export const haresourcesTraits: ManagerTraits = {
   skipsReportOfAddressRelease: true,
   /** There is no scheduler that could say why a resource runs nowhere. */
   explainsIdleResources: false,
+  storesOwnStandby: true,
   hasStopOrder: () => false,
   /** A cleanup repeats a failed stop without a probe, and applies to this node only. */
   probesOnCleanup: () => false,
@@ -40,9 +42,11 @@ export const haresourcesTraits: ManagerTraits = {
   /** A failed monitor is acted on at once. */
   awaitsRecovery: () => false,
   idleReason: () => undefined,
-  obstacleToServing: ({ groups }) =>
-    groups.every(({ ownership }) => ownership === 'startFailed') ? { reason: 'failures' } : undefined,
-  placementInput: () => '',
+  obstacleToServing(state) {
+    if (isInStandby(state)) return { reason: 'placement' };
+    return state.groups.every(({ ownership }) => ownership === 'startFailed') ? { reason: 'failures' } : undefined;
+  },
+  placementInput: (state) => (isInStandby(state) ? 'standby' : ''),
   /** Reloaded settings are used as they are. The next two callbacks maintain records that only crm mode has. */
   completeSettings: (_state, settings) => settings,
   stopOrderAdopted: () => {},

@@ -98,6 +98,8 @@ export interface Report {
   readonly fenced?: number;
   /** The digest of the resource lists of all groups. An older release does not send it. */
   readonly lists?: string;
+  /** The sender is in the lasting standby of haresources mode. Releases up to 1.0.0 ignore it. */
+  readonly standby?: true;
   /** Present only in crm mode. */
   readonly crm?: CrmReport;
 }

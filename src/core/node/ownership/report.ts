@@ -74,6 +74,7 @@ function encodeBody(report: Report): Field[] {
     ...(report.pings === undefined ? [] : [{ name: 'pbping', value: pingText(report.pings) }]),
   ];
   if (report.networks !== undefined) fields.push({ name: 'pbnet', value: encodeNetworks(report.networks) });
+  if (report.standby === true) fields.push({ name: 'pbsby', value: '1' });
   // `decodeReport` does not read `pbfen`. fencing/proof.ts takes it directly from the message.
   if (report.fenced !== undefined) fields.push({ name: 'pbfen', value: report.fenced.toString(16) });
   if (report.groups.some(({ probeResult }) => probeResult !== undefined))
@@ -127,6 +128,7 @@ export function decodeReport(message: Message): Report | undefined {
     ...(lists === undefined ? {} : { lists }),
     ...(crmReport === undefined ? {} : { crm: crmReport }),
     ...decodePings(message),
+    ...(textOf(message, 'pbsby') === '1' && { standby: true }),
     ...decodeNetworks(textOf(message, 'pbnet')),
   };
 }

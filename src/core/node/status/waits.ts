@@ -14,6 +14,7 @@ import { isUnmanaged } from '../groups/maintenance.ts';
 import { isLinkOneWay } from '../membership/one-way-link.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
+import { isInStandby, isPeerInStandby } from '../standby-state.ts';
 import { type NodeState, needsProof, waitsUntilUs } from '../state.ts';
 import { traitsOf } from '../traits.ts';
 import { waitForWitness } from './witness-protection.ts';
@@ -28,6 +29,11 @@ export function waitOf(state: NodeState, group: GroupState): Wait | undefined {
   const { peer, crm } = state.options;
   if (crm?.maintenance?.isClusterWide === true && crm.maintenance.nodes.length > 1)
     return { reason: 'nothing is started in maintenance mode', remedy: 'When you are done, run "crm maintenance off"' };
+  if (isInStandby(state) && (state.peer.presence !== 'up' || isPeerInStandby(state))) {
+    const { self } = state.options;
+    const reason = isPeerInStandby(state) ? 'both nodes are in standby' : `${self} is in standby`;
+    return { reason, remedy: `Run "pairbeat online ${self}"` };
+  }
   const forPeer = waitForPeer(state);
   if (forPeer !== undefined || !group.stopFailedAtPeer || state.peer.presence === 'up') return forPeer;
   return {

@@ -1,0 +1,41 @@
+/** The reasons, common to both modes, why units cannot go to a node. They are checked before anything stops. */
+import type { ClusterModel } from '../../protocol/cluster-model.ts';
+import { isManaged, namesOf, peerOf, type Unit } from './units.ts';
+
+/** The fields of `move-refused` and `standby-refused`. */
+export interface Obstacle {
+  readonly resources: string;
+  readonly reason: string;
+  readonly remedy: string;
+}
+
+/** Other reasons against a failover, such as a broken fence device, do not affect a planned move. */
+const unfitNodeCodes: readonly string[] = ['survival-node-trouble', 'survival-no-carrier'];
+
+export function obstacleToMove(cluster: ClusterModel, units: readonly Unit[], to: string): Obstacle | undefined {
+  if (units.length === 0) return undefined;
+  const because = (affected: readonly Unit[], reason: string, remedy: string): Obstacle => ({
+    resources: namesOf(affected),
+    reason,
+    remedy,
+  });
+  const target = cluster.nodes.find(({ name }) => name === to);
+  if (target?.online !== true) return because(units, `${to} is offline`, `Start ${to}, or repair the links to it`);
+  if (target.standby) return because(units, `${to} is in standby`, `Run "pairbeat online ${to}" first`);
+  const unmanaged = units.filter((unit) => !isManaged(unit));
+  if (unmanaged.length > 0)
+    return because(
+      unmanaged,
+      'A resource in maintenance stays where it is',
+      'End it with "pairbeat maintenance off" or "pairbeat manage RESOURCE"',
+    );
+  for (const unit of units) {
+    const survivals = unit.members.map(({ survivesLossOf }) => survivesLossOf[peerOf(cluster, to)]);
+    const unfit = cluster.verdict.reasons.find(
+      ({ code, text }) =>
+        unfitNodeCodes.includes(code) && survivals.some((one) => one?.answer === 'no' && one.reason === text),
+    );
+    if (unfit !== undefined) return because([unit], unfit.text, `Repair ${to} first`);
+  }
+  return undefined;
+}

@@ -1,0 +1,59 @@
+/** What `pairbeat move`, `standby`, `online` and `maintenance` share: their options, and the form of their result. */
+import type { Command } from 'commander';
+import type { Pair } from '../../../admin/everyday/mode.ts';
+import { openPair } from '../../../admin/everyday/open-pair.ts';
+import type { Outcome } from '../../../admin/everyday/operations.ts';
+import { isManaged, unitsOf } from '../../../admin/everyday/units.ts';
+import { type Result, success } from '../../../core/base/result.ts';
+import { fail, succeed } from '../../common/report.ts';
+import { wrap } from '../../common/text.ts';
+import { wholeNumber } from '../option-values.ts';
+import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
+
+export interface EverydayOptions extends CommonOptions {
+  readonly timeout: number;
+}
+
+export interface Answer extends Outcome {
+  readonly headline: string;
+}
+
+export const withEverydayOptions = (command: Command): Command =>
+  withCommonOptions(
+    command.option('--timeout <seconds>', 'wait at most this long for the result', wholeNumber(1, 86_400), 300),
+  );
+
+export const answerOf = (outcome: Result<Outcome>, ifChanged: string, ifUnchanged: string): Result<Answer> =>
+  outcome.ok ? success({ ...outcome.value, headline: outcome.value.changed ? ifChanged : ifUnchanged }) : outcome;
+
+export async function runEveryday(
+  session: Session,
+  name: string,
+  options: EverydayOptions,
+  operate: (pair: Pair) => Promise<Result<Answer>>,
+): Promise<void> {
+  const invocation = invocationOf(session, name, options);
+  const { interrupted, columns } = session.terminal;
+  const notes: string[] = [];
+  const pair = await openPair({
+    runDir: directoriesOf(session, options).runDir,
+    tool: invocation.request,
+    timeoutMs: options.timeout * 1000,
+    interrupted,
+    note: (text) => void notes.push(text),
+  });
+  const answer = pair.ok ? await operate(pair.value) : pair;
+  if (!answer.ok) return session.finish(fail(invocation, answer.problem));
+  const { headline, changed, cluster } = answer.value;
+  const { nodes, verdict } = cluster;
+  const resources = unitsOf(cluster).map((unit) => ({ name: unit.name, nodes: unit.nodes, managed: isManaged(unit) }));
+  const places = resources.map(
+    (unit) =>
+      `  ${unit.name}: ${unit.nodes.length === 0 ? 'not running' : `on ${unit.nodes.join(' and ')}`}${unit.managed ? '' : ', not managed'}\n`,
+  );
+  // A node whose disk fails forgets its standby at the next start.
+  const reasons = verdict.reasons.filter(({ code }, at) => at === 0 || code === 'disk-failed').map(({ text }) => text);
+  const paragraph = (text: string): string => wrap(text, columns, '');
+  const text = (): string => [paragraph(headline), ...places, ...[...reasons, ...notes].map(paragraph)].join('');
+  session.finish(succeed(invocation, { changed, nodes, resources, verdict, notes }, text));
+}
