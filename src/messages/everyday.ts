@@ -50,11 +50,11 @@ export const everydayMessages: Readonly<Record<string, MessageTemplate>> = {
     advice: '{remedy}. With --force, the standby begins anyway, and stops all managed resources of {node}.',
   },
   'move-failed': {
-    what: '{resources} did not move to {node}.[ {reason}]',
+    what: '{resources} did not move to {node}[. {reason}].',
     advice: '"pairbeat status" shows what runs where, and "pairbeat timeline" what happened.',
   },
   'standby-move-failed': {
-    what: '{node} is in standby, but {resources} did not move to its peer.[ {reason}]',
+    what: '{node} is in standby, but {resources} did not move to its peer[. {reason}].',
     advice: 'See "pairbeat status" before you shut {node} down. To use it again, run "pairbeat online {node}".',
   },
   'still-in-standby': {
