@@ -14,7 +14,7 @@ import { nodeHashes } from '../io/system/hashes.ts';
 import { handleOutputErrors } from './output-errors.ts';
 
 // Exit if the output cannot be written, as after a closed pipe. A drill must first bring the resources back.
-handleOutputErrors(process.argv[2] === 'drill' ? 'go on' : 'end');
+handleOutputErrors(['drill', 'init'].includes(process.argv[2] ?? '') ? 'go on' : 'end');
 const printsData =
   process.argv.includes('--json') || ['completion', 'import', 'export'].includes(process.argv[2] ?? '');
 const run = (argv: readonly string[], terminal: Terminal): Promise<number> =>

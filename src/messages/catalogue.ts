@@ -31,6 +31,7 @@ import { healthMessages } from './health.ts';
 import { importMessages } from './import.ts';
 import { keepalivedImportMessages } from './import-keepalived.ts';
 import { withLocalCommands } from './in-container.ts';
+import { initMessages } from './init.ts';
 import { journalMessages } from './journal.ts';
 import { keyMessages } from './keys.ts';
 import { leaseEnforcementMessages } from './lease-enforcement.ts';
@@ -99,6 +100,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   Alerts: alertMessages,
   Maintenance: maintenanceMessages,
   'Move and standby': everydayMessages,
+  'Setting up a pair': initMessages,
   Drills: drillMessages,
   'Files and clock': storageMessages,
   Configuration: configurationMessages,

@@ -74,6 +74,8 @@ export interface Configured {
   readonly alerts: readonly AlertAgent[];
   /** Set with `enable-acl=true`: the control sockets then let only root change anything. */
   readonly areOperatorsReadOnly?: boolean;
+  /** The daemon sets `stonith-enabled=true` once fence devices or a witness work. */
+  readonly enablesFencingWhenReady?: boolean;
   /** It is missing from a configuration that an earlier release has stored. */
   readonly outline?: Outline;
 }

@@ -81,6 +81,8 @@ export class Shell {
     const navigated = await this.#navigate(level, first, rest);
     if (navigated !== undefined) return navigated;
     const command = commandIn(level, first);
+    const asksForHelp = command !== undefined && rest.length === 1 && ['--help', '-h'].includes(rest[0] ?? '');
+    if (asksForHelp && level.name === 'cluster') return this.#runIn(level, ['help', command.keyword], line);
     if (command !== undefined) return this.#call(level, command, rest, line);
     // Known commands that Pairbeat does not offer get an explanation instead of "no such command".
     const missing = unsupportedCommandProblem(level.name, first);

@@ -17,6 +17,11 @@ interface Subcommand extends ListedCommand {
 const tasks: Readonly<Record<string, readonly Subcommand[]>> = {
   'Set up': [
     {
+      name: 'init',
+      summary: 'make two hosts a pair, and test a switchover',
+      load: async () => (await import('./init/init.ts')).addInit,
+    },
+    {
       name: 'demo',
       summary: 'run a pair on this machine and watch it fail over',
       load: async () => (await import('./support/demo.ts')).addDemo,

@@ -48,6 +48,7 @@ import type { Driver } from '../driver/driver.ts';
 import { nodeSettings } from '../engine-factory.ts';
 import { withFencing } from './crm-fencing.ts';
 import { FailoverPlanCache } from './failover-plan-cache.ts';
+import { fencingChanges, shouldEnableFencing } from './fencing-when-ready.ts';
 import { keptCalls } from './kept-calls.ts';
 import { OutlookCache } from './outlook-cache.ts';
 import { StoreLink } from './store-link.ts';
@@ -108,6 +109,8 @@ export class CrmMode {
   #alarms: readonly DaemonAlarm[] = [];
   /** The stop order that the agent host has, and the managed resources that it flags as unmanaged. */
   #sentOrder: { readonly table: StopOrderTable | undefined; readonly kept: string } | undefined;
+  /** The configuration in which this daemon has asked for `stonith-enabled=true`. */
+  #fencingEnabledIn: Configured | undefined;
   #onFirstAnswer = (): void => undefined;
   #stopRefreshing = (): void => undefined;
   readonly #failoverPlans: FailoverPlanCache;
@@ -265,6 +268,18 @@ export class CrmMode {
   afterStep(): void {
     this.#link?.reportPairState();
     this.#updateGuardian();
+    this.#enableFencingWhenReady();
+  }
+
+  #enableFencingWhenReady(): void {
+    const [configured, node] = [this.#configured, this.#running?.engine.node];
+    if (configured?.enablesFencingWhenReady !== true || configured === this.#fencingEnabledIn) return;
+    if (node?.options.crm?.digest !== configured.configuration.digest || !shouldEnableFencing(node)) return;
+    const { pendingAttributes, planner, log } = this.#parts;
+    this.#fencingEnabledIn = configured;
+    if (!fencingChanges.every((change) => pendingAttributes.add(change))) return;
+    planner.setPendingAttributes(pendingAttributes.list);
+    log.write('notice', { code: 'init-fencing-enabled', fields: {} });
   }
 
   /**

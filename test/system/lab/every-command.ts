@@ -30,6 +30,7 @@ const argumentsOf: Readonly<Record<string, string>> = {
   'pairbeat standby': 'absent',
   'pairbeat online': '',
   'pairbeat maintenance': 'status | status --json',
+  'pairbeat init': '--help',
   'pairbeat drill': '--dry-run',
   'pairbeat quorum': '',
   'pairbeat fence-status': '--json',

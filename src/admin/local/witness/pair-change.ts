@@ -18,6 +18,8 @@ export interface PairOptions {
   readonly isLocal: boolean;
   /** The peer's host for ssh. Default: its node name. */
   readonly peerHost?: string | undefined;
+  /** An open connection to the peer, to use instead of ssh. */
+  readonly peerSteps?: PairNode;
   /** Replaces the program ssh, for tests. */
   readonly ssh?: typeof ssh;
   readonly interrupted: AbortSignal;
@@ -53,7 +55,7 @@ export async function surveyPeer(
 ): Promise<PairResult<SurveyedNode>> {
   const { name: peer = '', uuid } = peerOf(here.status) ?? {};
   const host = options.peerHost ?? peer;
-  const there = await survey(remoteNode(host, options.ssh));
+  const there = await survey(options.peerSteps ?? remoteNode(host, options.ssh));
   if (!there.ok && there.problem.code === 'ssh-failed')
     return failure('witness-no-ssh', { ...there.problem.fields, command: localCommand });
   if (!there.ok) return onNode({ name: peer }, there);

@@ -11,10 +11,13 @@ import { join } from 'node:path';
 import { withAttributeChanges } from '../../../admin/attributes.ts';
 import { authkeysText } from '../../../admin/keygen.ts';
 import { nodesInHaCf } from '../../../admin/nodes.ts';
-import type { Result } from '../../../core/base/result.ts';
+import { haCfText, type Timers } from '../../../admin/setup-files.ts';
+import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
+import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { isForced } from '../context/check-call.ts';
 import type { Call, Command } from '../context/command.ts';
+import { printWarning } from '../context/output.ts';
 import { commitShellEdit } from '../context/shell-context.ts';
 import { flagsWithoutEffect, forceOption, type OptionSyntax } from '../context/syntax.ts';
 import { localNodeOf } from './pair-nodes.ts';
@@ -25,24 +28,30 @@ import { localNodeOf } from './pair-nodes.ts';
  */
 const commonOptions: readonly OptionSyntax[] = [forceOption, { names: ['-y'] }, ...flagsWithoutEffect('-q', '--quiet')];
 
+const unicastOption: OptionSyntax = { names: ['--unicast', '-u'] };
+
+/** These commands test no link, so their timers are more cautious than those of `pairbeat init`. */
+const timers: Timers = { keepaliveMs: 500, warntimeMs: 3000, deadtimeMs: 10_000 };
+
 /** `forms: ['']` declares that a command takes only options, and no other arguments. */
 export const setupCommands: readonly Command[] = [
   {
     keyword: 'init',
-    usage: '-N PEER [-i INTERFACE ...] [--name NAME] [--force]',
+    usage: '-N PEER [-i INTERFACE ...] [--unicast] [--name NAME] [--force]',
     syntax: {
       forms: [''],
       options: [
         { names: ['--node', '-N', '--nodes'], takesValue: true, isRepeatable: true },
         { names: ['--interface', '-i'], takesValue: true, isRepeatable: true },
         { names: ['--name', '-n'], takesValue: true },
+        unicastOption,
         // These select Corosync's transport.
-        ...flagsWithoutEffect('-u', '--unicast', '-U', '--multicast', '-M', '--multi-heartbeats', '-I', '--ipv6'),
+        ...flagsWithoutEffect('-U', '--multicast', '-M', '--multi-heartbeats', '-I', '--ipv6'),
         ...commonOptions,
       ],
     },
     summary: 'make this machine the first node of a pair: write ha.cf and create a key',
-    examples: ['init -N beta', 'init -N beta -i eth0 -i eth1'],
+    examples: ['init -N beta', 'init -N beta --unicast', 'init -N beta -i eth0 -i eth1'],
     run: initCluster,
   },
   {
@@ -54,6 +63,7 @@ export const setupCommands: readonly Command[] = [
         { names: ['--cluster-node', '-c'], takesValue: true },
         // The interfaces are those in the ha.cf of the first node.
         { names: ['--interface', '-i'], takesValue: true, isRepeatable: true, hasNoEffect: true },
+        unicastOption,
         ...commonOptions,
       ],
     },
@@ -81,8 +91,9 @@ async function initCluster(call: Call): Promise<number> {
   if (peer === undefined) return call.misuse('The peer is missing. Name it with -N');
   if (thirdNode !== undefined)
     return call.misuse(`A pair has two nodes, but ${localNode}, ${peer} and ${thirdNode} were named`);
-  const devices = options.get('--interface') ?? system.interfaces();
-  if (devices.length === 0)
+  const isUnicast = options.has('--unicast');
+  const devices = options.get('--interface') ?? (isUnicast ? [] : system.interfaces());
+  if (devices.length === 0 && !isUnicast)
     return call.misuse('No interface of this machine has an address. Name one, such as -i eth0');
   const invalidName = [peer, ...devices].find((name) => !isPlainName(name));
   if (invalidName !== undefined) return call.misuse(`"${invalidName}" is not a valid name for a node or interface`);
@@ -90,7 +101,13 @@ async function initCluster(call: Call): Promise<number> {
   const { haDir } = system.directories;
   const path = join(haDir, 'ha.cf');
   if (existsSync(path) && !isForced(call)) return call.refuse({ code: 'crm-pair-there', fields: { path } });
-  const text = haCfText([localNode, peer], devices);
+  const login = nodes.find((name) => name.endsWith(`@${peer}`)) ?? peer;
+  const lines = isUnicast ? await unicastLines(call, login) : success(devices.map((device) => `bcast ${device}`));
+  if (!lines.ok) return call.refuse(lines.problem);
+  const linkLines = lines.value;
+  // A unicast link has two lines, of which the second names this machine's device.
+  const used = linkLines.filter((_line, at) => !isUnicast || at % 2 === 1).map((line) => line.split(' ')[1]);
+  const text = haCfText({ command: 'crm cluster init', nodes: [localNode, peer], linkLines, timers, mode: 'crm' });
   if (context.options.dryRun) return call.answer({ haCf: text }, text);
   const [clusterName] = options.get('--name') ?? [];
   const named = clusterName === undefined ? undefined : await storeClusterName(call, clusterName);
@@ -105,10 +122,11 @@ async function initCluster(call: Call): Promise<number> {
     if (!created.ok) return call.refuse(created.problem);
   }
   const singleLinkWarning = 'A single link is a single point of failure. Name a second interface with another -i.\n';
-  const nextSteps = `${path} and ${keys} are written. The nodes communicate over ${devices.join(' and ')}. Next:
+  const broadcastWarning = 'The links use broadcasts. On a cloud network, repeat this with --unicast --force.\n';
+  const nextSteps = `${path} and ${keys} are written. The nodes communicate over ${used.join(' and ')}. Next:
   crm cluster join -c ${localNode}     on ${peer}
   crm cluster start                 on both
-${devices.length === 1 ? singleLinkWarning : ''}`;
+${used.length === 1 ? singleLinkWarning : ''}${isUnicast ? '' : broadcastWarning}`;
   return call.answer({ path, keys }, nextSteps);
 }
 
@@ -136,17 +154,27 @@ function replaceWithBackup({ context: { system } }: Call, path: string, text: st
   return system.replaceFile(path, text);
 }
 
-/** The log file and the timings are those of the example in the README. */
-const haCfText = (nodes: readonly string[], devices: readonly string[]): string => `# Written by "crm cluster init".
-node ${nodes.join(' ')}
-${devices.map((device) => `bcast ${device}\n`).join('')}logfile /var/log/ha-log
-keepalive 500ms
-warntime 3
-deadtime 10
-initdead 30
-auto_failback off
-crm respawn
-`;
+const parseLinks: JsonParser<{ readonly lines: string[] } | { readonly problem: Problem }> = jsonParser({
+  type: 'object',
+  properties: { lines: { type: 'array', items: { type: 'string' } }, problem: { type: 'object' } },
+  anyOf: [{ required: ['lines'] }, { required: ['problem'] }],
+});
+
+/** `pairbeat init` finds the networks that this machine shares with the peer. */
+async function unicastLines({ context, options }: Call, login: string): Promise<Result<string[]>> {
+  const devices = (options.get('--interface') ?? []).flatMap((device) => ['--interface', device]);
+  const { output } = await context.system.programOutput('pairbeat', [
+    'init',
+    '--print-links',
+    '--json',
+    ...devices,
+    '--',
+    login,
+  ]);
+  const answer = parseLinks(output);
+  if (!answer.ok) return failure('init-peer-address-unknown', { host: login });
+  return 'lines' in answer.value ? success(answer.value.lines) : { ok: false, problem: answer.value.problem };
+}
 
 async function joinCluster(call: Call): Promise<number> {
   const { system, options } = call.context;
@@ -165,6 +193,8 @@ async function joinCluster(call: Call): Promise<number> {
   }
   if (!nodesInHaCf(contents.get(haCfPath) ?? '').includes(localNodeOf(call)))
     return call.refuse({ code: 'crm-join-not-named', fields: { host, node: system.localNode } });
+  if (call.options.has('--unicast') && !/^\s*ucast/m.test(contents.get(haCfPath) ?? ''))
+    printWarning(call.context, `The ha.cf of ${host} has no unicast link. Give --unicast to "crm cluster init" there.`);
   const files = [...contents.keys()];
   if (options.dryRun) return call.answer({ files }, 'The files can be fetched. Nothing was written.\n');
   for (const [path, text] of contents) {

@@ -44,7 +44,7 @@ function parseUnicast(context: ParserContext, words: readonly Word[]): void {
     return;
   }
   // For `ucast`, a missing device is only a warning: the link is down until the device appears.
-  checkDevice(context, device, 'device-missing-later');
+  if (!isForPeer(context, address)) checkDevice(context, device, 'device-missing-later');
   addUnicast(context, 'ucast', device, target, address);
 }
 
@@ -55,10 +55,14 @@ function parseUnicast6(context: ParserContext, words: readonly Word[]): void {
   // This excludes multicast groups, and addresses such as `::` and `::1`, whose first seven groups are zero.
   const isHost = address !== undefined && !isMulticast6(address) && !address.slice(0, 7).every((group) => group === 0);
   if (address !== undefined && !isHost) reporter.report('link6-address', target, { address: target.text });
-  const validDevice = checkDevice(context, device, 'device-missing');
+  const validDevice =
+    (isHost && isForPeer(context, printIPv6(address))) || checkDevice(context, device, 'device-missing');
   if (isHost && validDevice) addUnicast(context, 'ucast6', device, target, printIPv6(address));
   else if (validDevice) result.linkErrors += 1;
 }
+
+/** Both nodes may use the same ha.cf. The line with this node's address is for the peer, and names the peer's device. */
+const isForPeer = ({ host }: ParserContext, address: string): boolean => host.addresses?.includes(address) === true;
 
 function addUnicast(
   context: ParserContext,
@@ -67,8 +71,7 @@ function addUnicast(
   target: Word,
   address: string,
 ): void {
-  // Both nodes may use the same ha.cf, with one line for each. The line with this node's address is for the peer.
-  if (context.host.addresses?.includes(address)) {
+  if (isForPeer(context, address)) {
     context.reporter.report('link-own-address', target, { address });
     context.result.ownAddressLinks += 1;
     return;

@@ -1,0 +1,205 @@
+/** The steps of `pairbeat init` that change this host, and their undo. Each change is recorded before it is made. */
+import { existsSync, lstatSync, mkdirSync, readdirSync, realpathSync, rmdirSync, rmSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { Directories } from '../../../protocol/directories.ts';
+import type { Argv, FirewallBlock } from '../../firewall.ts';
+import { replaceFile } from '../../replace-file.ts';
+import { unitFile } from '../unit-file.ts';
+import type { Host, NewFiles, UnitFacts } from './host.ts';
+import { type InitRecord, readRecord, recordPath, textAt, writeRecord } from './record.ts';
+import { daemonUnit, type RunProgram, readUnit, readUnits, runEach } from './systemd.ts';
+
+export interface HostPlaces extends Omit<Directories, 'logDir'> {
+  readonly unitDir: string;
+}
+
+const done = success(undefined);
+const isThere = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
+const entriesOf = (folder: string): string[] =>
+  existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : [];
+const systemctl = (verb: string, unit: string): Argv => ['systemctl', verb, '--', unit];
+
+export class HostChanges {
+  readonly #places: HostPlaces;
+  readonly #run: RunProgram;
+  readonly #cibDir: string;
+  #record: InitRecord | undefined;
+
+  constructor(places: HostPlaces, run: RunProgram) {
+    this.#places = places;
+    this.#run = run;
+    this.#cibDir = join(places.stateDir, 'crm');
+  }
+
+  get record(): InitRecord | undefined {
+    return this.#record;
+  }
+
+  existing(): string[] {
+    const files = ['ha.cf', 'haresources', 'pairbeat.conf', 'nodeinfo'].map((name) => join(this.#places.haDir, name));
+    const hasCib = entriesOf(this.#cibDir).some((path) => path.endsWith('.xml'));
+    return [...files.filter(isThere), ...(hasCib ? [this.#cibDir] : [])];
+  }
+
+  /** Reads the record of an earlier run. If the administrator has built on an unfinished one, it is never undone. */
+  load(daemon: UnitFacts): void {
+    const record = readRecord(this.#places.stateDir);
+    const hasHaCf = isThere(join(this.#places.haDir, 'ha.cf'));
+    const isInUse = record?.stage === 'begun' && hasHaCf && daemon.isEnabled;
+    const applies = record?.stage === 'done' ? hasHaCf : record !== undefined && !isInUse && !this.#isEdited(record);
+    this.#record = applies ? record : undefined;
+  }
+
+  #isEdited({ written, newPaths, purpose }: InitRecord): boolean {
+    // Adding the witness sets the watchdog, and commits one version that enables fencing.
+    const core = (text: string): string => text.replace(/^watchdog .*$/m, '').trim();
+    const epoch = Number(/\sepoch="(\d+)"/.exec(textAt(join(this.#cibDir, 'cib.xml')) ?? '')?.[1] ?? 0);
+    return (
+      epoch > (purpose.witness === '' ? 1 : 2) ||
+      this.existing().some((path) => !newPaths.includes(path)) ||
+      Object.entries(written).some(([path, text]) => core(textAt(path) ?? text) !== core(text))
+    );
+  }
+
+  #save(record: InitRecord): Result<void> {
+    const saved = writeRecord(this.#places.stateDir, record);
+    if (saved.ok) this.#record = record;
+    return saved;
+  }
+
+  async #change(note: Partial<InitRecord>, commands: readonly Argv[]): Promise<Result<void>> {
+    if (this.#record === undefined) return failure('init-step-failed', { reason: 'No run has begun' });
+    const saved = this.#save({ ...this.#record, ...note });
+    return saved.ok ? runEach(this.#run, commands) : saved;
+  }
+
+  async begin(run: Parameters<Host['begin']>[0]): Promise<Result<void>> {
+    const { haDir, stateDir, runDir } = this.#places;
+    const daemon = await readUnit(this.#run, daemonUnit);
+    if (!daemon.ok) return daemon;
+    return this.#save({
+      ...run,
+      stage: 'begun',
+      wasDaemonEnabled: daemon.value.isEnabled,
+      formerPaths: [haDir, stateDir, runDir].filter(isThere).concat(entriesOf(stateDir), entriesOf(runDir)),
+      newPaths: [],
+      written: {},
+      closeFirewall: [],
+      units: [],
+      hasStarted: false,
+    });
+  }
+
+  openFirewall(blocks: readonly FirewallBlock[]): Promise<Result<void>> {
+    return this.#change(
+      { closeFirewall: blocks.flatMap(({ undo }) => undo) },
+      blocks.flatMap(({ open }) => open),
+    );
+  }
+
+  async writeFiles(files: NewFiles): Promise<Result<void>> {
+    const { haDir, unitDir } = this.#places;
+    const daemon = await readUnit(this.#run, daemonUnit);
+    if (!daemon.ok) return daemon;
+    // The plan may have waited long for its confirmation.
+    if (this.existing().length > 0)
+      return failure('init-configured', { node: 'This host', paths: this.existing().join(', ') });
+    const unit = daemon.value.load === 'not-found' ? unitFile('heartbeat') : undefined;
+    const file = (folder: string, name: string, text: string | undefined, mode = 0o644) =>
+      text === undefined || isThere(join(folder, name)) ? [] : [{ path: join(folder, name), text, mode }];
+    const settings = [...file(haDir, 'haresources', files.haresources), ...file(haDir, 'ha.cf', files['ha.cf'])];
+    const all = [
+      ...file(unitDir, daemonUnit, unit),
+      ...file(haDir, 'authkeys', files.authkeys, 0o600),
+      ...file(this.#cibDir, 'cib.xml', files['cib.xml'], 0o600),
+      ...settings,
+    ];
+    const ofWitness = this.#record?.purpose.witness ? [join(haDir, 'pairbeat.conf'), join(haDir, 'witness')] : [];
+    const noted = await this.#change(
+      {
+        newPaths: [this.#cibDir, ...ofWitness.filter((path) => !isThere(path)), ...all.map(({ path }) => path)],
+        written: Object.fromEntries(settings.map(({ path, text }) => [path, text])),
+      },
+      // After a power cut, half a pair must not start by itself.
+      daemon.value.isEnabled ? [systemctl('disable', daemonUnit)] : [],
+    );
+    if (!noted.ok) return noted;
+    for (const { path, text, mode } of all) {
+      mkdirSync(dirname(path), { recursive: true, mode: dirname(path) === this.#cibDir ? 0o700 : 0o755 });
+      const written = replaceFile(path, text, mode);
+      if (!written.ok) return written;
+    }
+    return runEach(this.#run, unit === undefined ? [] : [['systemctl', 'daemon-reload']]);
+  }
+
+  async releaseUnits(): Promise<Result<void>> {
+    const units = await readUnits(this.#run, this.#record?.purpose.units ?? []);
+    if (!units.ok) return units;
+    const commands = units.value.toReversed().flatMap(({ id, isEnabled }) => {
+      // Disabling also removes the link to a unit file that lies outside systemd's directories.
+      const link = join(this.#places.unitDir, id);
+      const isLinked = existsSync(link) && lstatSync(link).isSymbolicLink();
+      const relink = isLinked ? [systemctl('link', realpathSync(link))] : [];
+      return [systemctl('stop', id), ...(isEnabled ? [systemctl('disable', id), ...relink] : [])];
+    });
+    const released = await this.#change({ units: units.value }, commands);
+    for (const { id } of units.value) await this.#run(systemctl('reset-failed', id));
+    return released;
+  }
+
+  start(): Promise<Result<void>> {
+    return this.#change({ hasStarted: true }, [systemctl('start', daemonUnit)]);
+  }
+
+  async keep(stage: 'tested' | 'done'): Promise<Result<void>> {
+    if (this.#record?.stage === 'done') return done;
+    if (stage === 'done') return this.#change({ stage }, []);
+    const enabled = await this.#change({ stage }, [systemctl('enable', daemonUnit), systemctl('start', daemonUnit)]);
+    // Many users cut the power next.
+    await this.#run(['sync', join(this.#places.unitDir, 'multi-user.target.wants')]);
+    return enabled;
+  }
+
+  async stop(): Promise<Result<void>> {
+    if (this.#record?.hasStarted !== true || this.#record.stage === 'done') return done;
+    const daemon = await readUnit(this.#run, daemonUnit);
+    // An interrupted undo may have removed the unit already.
+    if (daemon.ok && daemon.value.load === 'not-found') return done;
+    const disable = this.#record.stage === 'tested' ? [systemctl('disable', daemonUnit)] : [];
+    const stopped = await runEach(this.#run, [...disable, systemctl('stop', daemonUnit)]);
+    await this.#run(systemctl('reset-failed', daemonUnit));
+    // A full disk must not prevent the undo, so the result is ignored.
+    this.#save({ ...this.#record, stage: 'begun' });
+    return stopped;
+  }
+
+  /** It can be repeated. The record is removed last, and only if the host boots as it did before. */
+  async restore(): Promise<Result<void>> {
+    const record = this.#record;
+    if (record === undefined || record.stage === 'done') return done;
+    const { haDir, stateDir, runDir, unitDir } = this.#places;
+    const isNew = (path: string): boolean => !record.formerPaths.includes(path) && path !== recordPath(stateDir);
+    const ofDaemon = record.hasStarted ? [...entriesOf(stateDir), ...entriesOf(runDir)].filter(isNew) : [];
+    for (const path of [...record.newPaths.toReversed(), ...ofDaemon]) rmSync(path, { recursive: true, force: true });
+    const commands: Argv[] = [
+      ...(record.newPaths.includes(join(unitDir, daemonUnit)) ? [['systemctl', 'daemon-reload'] as const] : []),
+      ...(record.wasDaemonEnabled && record.newPaths.length > 0 ? [systemctl('enable', daemonUnit)] : []),
+      ...record.units.filter(({ isEnabled }) => isEnabled).map(({ id }) => systemctl('enable', id)),
+    ];
+    const enabled = await runEach(this.#run, commands);
+    // A unit that no longer starts, or a firewall that has been stopped since, must not block every later run.
+    const results = [enabled];
+    for (const { id, isActive } of record.units) {
+      await this.#run(systemctl('reset-failed', id));
+      results.push(await runEach(this.#run, [systemctl(isActive ? 'start' : 'stop', id)]));
+    }
+    for (const argv of record.closeFirewall) results.push(await runEach(this.#run, [argv]));
+    if (!enabled.ok) return enabled;
+    rmSync(recordPath(stateDir), { force: true });
+    this.#record = undefined;
+    for (const folder of [haDir, stateDir, runDir])
+      if (isNew(folder) && existsSync(folder) && entriesOf(folder).length === 0) rmdirSync(folder);
+    return results.find(({ ok }) => !ok) ?? done;
+  }
+}

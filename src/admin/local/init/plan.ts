@@ -1,0 +1,125 @@
+/** Decides from the facts of both hosts what `pairbeat init` will do, or why it must not begin. It is pure. */
+import { isDeepStrictEqual } from 'node:util';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { cibText, haCfText, haresourcesText, type Mode, type ServiceAddress, type Timers } from '../../setup-files.ts';
+import type { Both, HostFacts, HostNetworks, NewFiles, Purpose, UnitFacts } from './host.ts';
+import { timersFor } from './link-choice.ts';
+import { findLinks, type Link, linkLines, type Placement, placeAddress } from './networks.ts';
+
+export interface InitRequest {
+  readonly address: ServiceAddress;
+  readonly units: readonly string[];
+  readonly mode: Mode;
+  readonly devices: readonly string[];
+  readonly deadtimeMs?: number | undefined;
+  /** The kind and the addresses, or empty. */
+  readonly witness: string;
+  readonly watchdog?: string | undefined;
+}
+
+export interface InitPlan extends Placement {
+  readonly nodes: Both<string>;
+  readonly firstNode: string;
+  readonly purpose: Purpose;
+  readonly links: readonly Link[];
+  readonly timers: Timers;
+  readonly watchdog: string | undefined;
+  readonly keepsKey: boolean;
+  readonly installsUnit: boolean;
+  readonly warnings: readonly string[];
+}
+
+export function checkNames(hosts: Both<HostNetworks>): Result<void> {
+  const [here, there] = hosts;
+  if (isDeepStrictEqual(here, there)) return failure('init-peer-is-self', { node: here.name });
+  if (here.name === there.name) return failure('init-same-name', { node: here.name });
+  const odd = hosts.find(({ name }) => !/^[a-z0-9][\w.-]*$/.test(name) || /^localhost(\.|$)/.test(name));
+  return odd === undefined ? success(undefined) : failure('init-bad-name', { node: odd.name });
+}
+
+/** A name such as `php8.2-fpm` is still a service, but `backup.timer.service` needs its suffix. */
+const shortName = ({ id }: UnitFacts): string => id.replace(/(?<!\.[a-z]+)\.service$/, '');
+
+export const purposeOf = ({ address, mode, witness }: InitRequest, { units }: HostFacts): Purpose => ({
+  ip: address.ip,
+  units: [...new Set(units.map(shortName))],
+  mode,
+  witness,
+});
+
+/** Returns whether one run has passed all its tests on both hosts. */
+export const isPair = (hosts: Both<HostFacts>): boolean =>
+  hosts.every(({ run }) => run !== undefined && run.stage !== 'begun' && run.id === hosts[0].run?.id);
+
+export const isUnfinished = ({ run }: HostFacts): boolean => run !== undefined && run.stage !== 'done';
+
+const neededOnBoth =
+  /^(heartbeat|pacemaker|corosync|sshd?|dbus|networking|NetworkManager|systemd-(networkd|journald))\./;
+
+function unitObstacle({ id, load, endsAtOnce }: UnitFacts): string | undefined {
+  if (neededOnBoth.test(id)) return 'both nodes need it all the time';
+  if (load === 'masked') return `it is masked, which "systemctl unmask ${id}" ends`;
+  if (load !== 'loaded') return `systemd cannot load it (${load})`;
+  return endsAtOnce ? 'it has Type=oneshot without RemainAfterExit=yes, so it would never count as running' : undefined;
+}
+
+function checkHost({ name: node, existing, daemon, units }: HostFacts, first: HostFacts): Result<void> {
+  if (existing.length > 0) return failure('init-configured', { node, paths: existing.join(', ') });
+  if (daemon.isActive || daemon.load === 'masked')
+    return failure('init-daemon-unavailable', { node, state: daemon.isActive ? 'already running' : 'masked' });
+  for (const [at, unit] of units.entries()) {
+    if (unit.load === 'not-found') return failure('init-unit-missing', { node, unit: unit.id });
+    const isSame = unit.id === first.units[at]?.id;
+    const reason = isSame ? unitObstacle(unit) : `it has another name on ${first.name}`;
+    if (reason !== undefined) return failure('init-unit-unusable', { node, unit: unit.id, reason });
+  }
+  return success(undefined);
+}
+
+export function planInit(request: InitRequest, hosts: Both<HostFacts>): Result<InitPlan> {
+  const [here, there] = hosts;
+  const refused = hosts.map((host) => checkHost(host, here)).find((checked) => !checked.ok);
+  if (refused !== undefined) return refused;
+  const keys = new Set(hosts.flatMap(({ authkeys }) => authkeys ?? []));
+  if (keys.size > 1) return failure('init-keys-differ');
+  const links = findLinks(hosts, request.devices);
+  if (!links.ok) return links;
+  const placement = placeAddress(hosts, request.address);
+  if (!placement.ok) return placement;
+  const needsWatchdog = request.witness !== '' && here.units.length > 0;
+  const watchdog =
+    request.watchdog ?? (needsWatchdog && here.hasWatchdog && there.hasWatchdog ? '/dev/watchdog' : undefined);
+  const warnings = hosts
+    .flatMap(({ units }) => units.filter(({ triggeredBy }) => triggeredBy !== ''))
+    .map(({ id, triggeredBy }) => `${triggeredBy} can start ${id} on the standby. Disable it on both hosts.`);
+  if (needsWatchdog && watchdog === undefined)
+    warnings.push(
+      'The pair will be UNPROTECTED, because a witness needs /dev/watchdog on both hosts to protect a service. Without such hardware, load the module softdog at boot.',
+    );
+  if (placement.value.isRouted)
+    warnings.push(
+      `${request.address.ip} is in no network of the hosts. Clients reach it only if your router or provider sends it to the active node, and init neither arranges nor tests that.`,
+    );
+  return success({
+    ...placement.value,
+    nodes: [here.name, there.name],
+    // A service that runs on one host only may have its data there.
+    firstNode: (hosts.find(({ units }) => units.some(({ isActive }) => isActive)) ?? here).name,
+    purpose: purposeOf(request, here),
+    links: links.value,
+    timers: timersFor(request.deadtimeMs),
+    watchdog,
+    keepsKey: keys.size > 0,
+    installsUnit: hosts.some(({ daemon }) => daemon.load === 'not-found'),
+    warnings: [...new Set(warnings)],
+  });
+}
+
+export function filesOf({ nodes, firstNode, links, timers, address, purpose }: InitPlan): Omit<NewFiles, 'authkeys'> {
+  const { mode, units } = purpose;
+  const service = { firstNode, address, units };
+  return {
+    'ha.cf': haCfText({ command: 'pairbeat init', nodes, linkLines: linkLines(links), timers, mode }),
+    ...(mode === 'crm' ? { 'cib.xml': cibText(nodes, service) } : { haresources: haresourcesText(service) }),
+  };
+}

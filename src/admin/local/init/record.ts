@@ -1,0 +1,51 @@
+/** The file in which a host notes each change of `pairbeat init` before making it, so that it can be undone after a crash. */
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
+import type { Result } from '../../../core/base/result.ts';
+import type { Argv } from '../../firewall.ts';
+import { replaceFile } from '../../replace-file.ts';
+import type { Run, UnitFacts } from './host.ts';
+
+export interface InitRecord extends Run {
+  /** The device of the service address. */
+  readonly device: string;
+  readonly wasDaemonEnabled: boolean;
+  /** The entries of the state and run directories before the run, and those of Pairbeat's directories that existed. */
+  readonly formerPaths: readonly string[];
+  readonly newPaths: readonly string[];
+  /** The texts of ha.cf and haresources by path, from which a later edit is recognized. */
+  readonly written: Readonly<Record<string, string>>;
+  readonly closeFirewall: readonly Argv[];
+  /** The former state of the units that have been stopped and disabled. */
+  readonly units: readonly UnitFacts[];
+  readonly hasStarted: boolean;
+}
+
+const texts = { type: 'array', items: { type: 'string' } } as const;
+const parseRecord: JsonParser<InitRecord> = jsonParser({
+  type: 'object',
+  required: ['id', 'stage', 'purpose', 'formerPaths', 'newPaths', 'written', 'closeFirewall', 'units'],
+  properties: {
+    stage: { enum: ['begun', 'tested', 'done'] },
+    purpose: { type: 'object' },
+    formerPaths: texts,
+    newPaths: texts,
+    written: { type: 'object', additionalProperties: { type: 'string' } },
+    closeFirewall: { type: 'array', items: texts },
+    units: { type: 'array', items: { type: 'object' } },
+  },
+});
+
+export const recordPath = (stateDir: string): string => join(stateDir, 'init.json');
+export const textAt = (path: string): string | undefined => (existsSync(path) ? readFileSync(path, 'utf8') : undefined);
+
+export function readRecord(stateDir: string): InitRecord | undefined {
+  const parsed = parseRecord(textAt(recordPath(stateDir)) ?? '');
+  return parsed.ok ? parsed.value : undefined;
+}
+
+export function writeRecord(stateDir: string, record: InitRecord): Result<void> {
+  mkdirSync(stateDir, { recursive: true, mode: 0o755 });
+  return replaceFile(recordPath(stateDir), `${JSON.stringify(record)}\n`, 0o600);
+}

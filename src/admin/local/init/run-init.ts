@@ -1,0 +1,217 @@
+/** The course of `pairbeat init`: examine both hosts, show the plan, perform its steps, and undo them if one fails. */
+import { randomUUID } from 'node:crypto';
+import { isDeepStrictEqual } from 'node:util';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { FirewallBlock } from '../../firewall.ts';
+import type { NodeProblem, PairResult } from '../witness/pair-change.ts';
+import { type Both, clusterPort, type Host, type HostFacts } from './host.ts';
+import type { JudgeLinks } from './link-choice.ts';
+import { newKey, onBoth, otherSide, type Pair, surveyBoth, testLinks, undoBoth } from './pair.ts';
+import {
+  checkNames,
+  filesOf,
+  type InitPlan,
+  type InitRequest,
+  isPair,
+  isUnfinished,
+  planInit,
+  purposeOf,
+} from './plan.ts';
+
+export interface InitParts {
+  readonly hosts: Both<Host>;
+  readonly isDryRun: boolean;
+  readonly interrupted: AbortSignal;
+  readonly judge: JudgeLinks;
+  progress(line: string): void;
+  /** Receives a failure of the undo. */
+  warn(problem: NodeProblem): void;
+  showPlan(plan: InitPlan, steps: readonly string[]): void;
+  confirm(question: string): Promise<boolean>;
+  awaitService(): Promise<Result<unknown>>;
+  readonly drill?: (() => Promise<Result<unknown>>) | undefined;
+  readonly addWitness?: ((plan: InitPlan) => Promise<PairResult<unknown>>) | undefined;
+}
+
+export type InitOutcome =
+  | { readonly outcome: 'set-up' | 'dry-run'; readonly plan: InitPlan; readonly steps: readonly string[] }
+  | { readonly outcome: 'already-set-up' | 'unfinished'; readonly nodes: readonly string[] };
+
+type Step = readonly [title: string, perform: () => Promise<PairResult<unknown>>];
+
+/** Behind a firewall, the links are tested only in a step, which then replaces the plan. */
+interface Setup {
+  readonly pair: Pair;
+  readonly request: InitRequest;
+  readonly authkeys: string;
+  readonly blocks: Both<readonly FirewallBlock[]>;
+  plan: InitPlan;
+}
+
+/** A host that has lost an earlier command needs up to this long to notice it and to undo that run. */
+export const lockWaitSeconds = 120;
+
+export async function runInit(request: InitRequest, parts: InitParts): Promise<PairResult<InitOutcome>> {
+  const opened = await openPair(parts);
+  if (!opened.ok) return opened;
+  const pair = opened.value;
+  let facts = await surveyBoth(pair, request.units);
+  if (!facts.ok) return facts;
+  const unfinished = facts.value.filter(isUnfinished).map(({ name }) => name);
+  if (unfinished.length > 0) {
+    if (parts.isDryRun) return success({ outcome: 'unfinished', nodes: unfinished });
+    const ended = await endEarlierRun(pair, isPair(facts.value), parts);
+    facts = ended.ok ? await surveyBoth(pair, request.units) : ended;
+    if (!facts.ok) return facts;
+  }
+  const [here] = facts.value;
+  if (isPair(facts.value) && isDeepStrictEqual(here.run?.purpose, purposeOf(request, here)))
+    return success({ outcome: 'already-set-up', nodes: pair.names });
+
+  const setup = await prepare(pair, request, facts.value, parts);
+  if (parts.interrupted.aborted) return failure('init-interrupted');
+  if (!setup.ok) return setup;
+  const steps = stepsOf(setup.value, parts);
+  const titles = steps.map(([title]) => title);
+  parts.showPlan(setup.value.plan, titles);
+  if (parts.isDryRun) return success({ outcome: 'dry-run', plan: setup.value.plan, steps: titles });
+  if (!(await parts.confirm('Set up the pair?'))) return failure('init-not-confirmed');
+  const performed = await perform(setup.value, steps, parts);
+  if (!performed.ok) return rollBack(setup.value, performed.problem, parts);
+  // Both hosts keep the pair now, so a failure only leaves this note to the next run.
+  await onBoth(pair, (host) => host.keep('done'));
+  return success({ outcome: 'set-up', plan: setup.value.plan, steps: titles });
+}
+
+async function openPair({ hosts, progress, interrupted }: InitParts): Promise<PairResult<Pair>> {
+  const networks = await onBoth({ hosts, names: ['this host', 'the peer'] }, (host) => host.networks());
+  if (!networks.ok) return networks;
+  const named = checkNames(networks.value);
+  if (!named.ok) return named;
+  const names = [networks.value[0].name, networks.value[1].name] as const;
+  progress(`Checking ${names.join(' and ')} ...`);
+  // Commands that run on both hosts at once ask for the same lock first.
+  for (const side of names[0] < names[1] ? ([0, 1] as const) : otherSide)
+    for (let second = 0; ; second += 1) {
+      const locked = await hosts[side].lock({ waitMs: 1000 });
+      if (locked.ok) break;
+      if (interrupted.aborted) return failure('init-interrupted');
+      if (locked.problem.code !== 'init-busy' || second === lockWaitSeconds)
+        return { ok: false, problem: { ...locked.problem, node: names[side] } };
+      if (second === 0) progress(`Waiting for another "pairbeat init" on ${names[side]} to end ...`);
+    }
+  return success({ hosts, names });
+}
+
+async function endEarlierRun(pair: Pair, isTested: boolean, parts: InitParts): Promise<PairResult<unknown>> {
+  if (!(await parts.confirm(`An earlier run was interrupted. ${isTested ? 'Complete it' : 'Undo it first'}?`)))
+    return failure('init-not-confirmed');
+  parts.progress(`${isTested ? 'Completing' : 'Undoing'} an interrupted run ...`);
+  const ended = await (isTested ? onBoth(pair, (host) => host.keep('tested')) : undoBoth(pair));
+  if (!ended.ok) return { ok: false, problem: { ...ended.problem, rollback: 'incomplete' } };
+  return isTested ? onBoth(pair, (host) => host.keep('done')) : ended;
+}
+
+async function prepare(
+  pair: Pair,
+  request: InitRequest,
+  facts: Both<HostFacts>,
+  parts: InitParts,
+): Promise<PairResult<Setup>> {
+  const planned = planInit(request, facts);
+  if (!planned.ok) return planned;
+  const plan = planned.value;
+  const { ip } = plan.address;
+  parts.progress(`Checking that ${ip} is free ...`);
+  const free = await onBoth(pair, (host, side) => host.checkAddress({ ip, device: plan.devices[side] }));
+  if (!free.ok) return free;
+  const blocks = await onBoth(pair, (host, side) =>
+    host.findBlocks(plan.links.map((link) => ({ device: link[side].device, from: link[otherSide[side]].ip }))),
+  );
+  if (!blocks.ok) return blocks;
+  const authkeys = facts[0].authkeys ?? facts[1].authkeys ?? newKey();
+  const setup: Setup = { pair, request, plan, authkeys, blocks: blocks.value };
+  if (blocks.value.flat().length > 0 || parts.interrupted.aborted) return success(setup);
+  parts.progress('Testing the links ...');
+  const tested = await applyLinkTest(setup, parts);
+  return tested.ok ? success(setup) : tested;
+}
+
+async function applyLinkTest(setup: Setup, { judge, progress }: InitParts): Promise<PairResult<unknown>> {
+  const choice = await testLinks(setup.pair, setup.plan.links, judge, setup.request.deadtimeMs);
+  if (!choice.ok) return choice;
+  const { links, timers, results } = choice.value;
+  for (const result of results) progress(`  ${result}`);
+  if (timers.deadtimeMs > setup.plan.timers.deadtimeMs)
+    progress(`  These links need a deadtime of ${timers.deadtimeMs / 1000} s.`);
+  setup.plan = { ...setup.plan, links, timers };
+  return choice;
+}
+
+function stepsOf(setup: Setup, parts: InitParts): Step[] {
+  const { pair, blocks, authkeys } = setup;
+  const { purpose, keepsKey, installsUnit, watchdog } = setup.plan;
+  const { drill, addWitness } = parts;
+  const steps: Step[] = [];
+  const firewalls = blocks.flatMap((own, side) =>
+    own.map((block) => `${block.firewall}${'zone' in block ? ` (zone ${block.zone})` : ''} on ${pair.names[side]}`),
+  );
+  if (firewalls.length > 0)
+    steps.push(
+      [
+        `Open UDP port ${clusterPort} in ${firewalls.join(', ')}`,
+        () => onBoth(pair, (host, side) => host.openFirewall(blocks[side])),
+      ],
+      ['Test the links, and keep those that work', () => applyLinkTest(setup, parts)],
+    );
+  const files = [
+    '/etc/ha.d/ha.cf',
+    keepsKey ? 'the existing key' : 'a new key',
+    ...(installsUnit ? ['heartbeat.service'] : []),
+  ];
+  steps.push([
+    `Write ${files.join(', ')} and ${purpose.mode === 'crm' ? 'the resources' : 'haresources'} on both hosts`,
+    () => onBoth(pair, (host) => host.writeFiles({ ...filesOf(setup.plan), authkeys })),
+  ]);
+  if (purpose.units.length > 0)
+    steps.push([
+      `Stop and disable ${purpose.units.join(', ')} on both hosts, so that the cluster has control`,
+      () => onBoth(pair, (host) => host.releaseUnits()),
+    ]);
+  steps.push([
+    'Start both nodes, and wait for the service',
+    async () => {
+      const started = await onBoth(pair, (host) => host.start());
+      return started.ok ? parts.awaitService() : started;
+    },
+  ]);
+  if (drill !== undefined) steps.push(['Run a drill: move the service to the other node and back', drill]);
+  const armed = watchdog === undefined ? '' : `, and ${watchdog}, which resets a host that hangs`;
+  if (addWitness !== undefined)
+    steps.push([`Add the witness ${purpose.witness}${armed}`, () => addWitness(setup.plan)]);
+  steps.push(['Enable the start of both nodes at boot', () => onBoth(pair, (host) => host.keep('tested'))]);
+  return steps;
+}
+
+async function perform({ pair, plan }: Setup, steps: readonly Step[], parts: InitParts): Promise<PairResult<unknown>> {
+  const run = { id: randomUUID(), purpose: plan.purpose };
+  let result: PairResult<unknown> = await onBoth(pair, (host, side) =>
+    host.begin({ ...run, device: plan.devices[side] }),
+  );
+  for (const [at, [title, step]] of steps.entries()) {
+    if (!result.ok || parts.interrupted.aborted) break;
+    parts.progress(`[${at + 1}/${steps.length}] ${title} ...`);
+    result = await step();
+  }
+  return parts.interrupted.aborted ? failure('init-interrupted') : result;
+}
+
+async function rollBack({ pair, plan }: Setup, problem: NodeProblem, parts: InitParts): Promise<PairResult<never>> {
+  parts.progress('Undoing the changes on both hosts. Please wait ...');
+  // The log of a failed unit, or the loss of a host, explains more than its effect on the cluster.
+  const units = problem.code === 'init-interrupted' ? undefined : await onBoth(pair, (host) => host.checkUnits());
+  const cause = units?.ok === false ? units.problem : problem;
+  const undone = await undoBoth(pair, plan.firstNode);
+  if (!undone.ok && !isDeepStrictEqual(undone.problem, cause)) parts.warn(undone.problem);
+  return { ok: false, problem: { ...cause, rollback: undone.ok ? 'complete' : 'incomplete' } };
+}

@@ -1,0 +1,63 @@
+/** Runs the programs with which `pairbeat init` reads and changes the units of a host. */
+import { execa } from 'execa';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { Argv } from '../../firewall.ts';
+import { lastLines } from '../../ssh.ts';
+import type { UnitFacts } from './host.ts';
+
+/** Returns the standard output of a program that exits with 0. */
+export type RunProgram = (argv: Argv) => Promise<Result<string>>;
+
+export const daemonUnit = 'heartbeat.service';
+const programTimeoutMs = 300_000;
+
+export const runProgram: RunProgram = async ([program, ...args]) => {
+  const { exitCode, stdout, stderr, shortMessage } = await execa(program, args, {
+    env: { LC_ALL: 'C' },
+    stdin: 'ignore',
+    timeout: programTimeoutMs,
+    reject: false,
+    // Ctrl-C must not end a change halfway.
+    detached: true,
+  });
+  if (exitCode === 0) return success(stdout);
+  const reason = lastLines(stderr || stdout || shortMessage || '');
+  return failure('init-command-failed', { command: [program, ...args].join(' '), reason });
+};
+
+export async function runEach(run: RunProgram, commands: readonly Argv[]): Promise<Result<void>> {
+  for (const argv of commands) {
+    const ran = await run(argv);
+    if (!ran.ok) return ran;
+  }
+  return success(undefined);
+}
+
+export async function readUnit(run: RunProgram, name: string): Promise<Result<UnitFacts>> {
+  const properties = 'Id,LoadState,ActiveState,Type,RemainAfterExit,TriggeredBy';
+  const shown = await run(['systemctl', 'show', `--property=${properties}`, '--', name]);
+  if (!shown.ok) return shown;
+  const value = (property: string): string => new RegExp(`^${property}=(.*)$`, 'm').exec(shown.value)?.[1] ?? '';
+  // Unlike UnitFileState, this also covers init scripts.
+  const enabled = await run(['systemctl', 'is-enabled', '--', value('Id')]);
+  return success({
+    id: value('Id'),
+    load: value('LoadState'),
+    isEnabled: enabled.ok && enabled.value.trim() === 'enabled',
+    isActive: !['inactive', 'failed'].includes(value('ActiveState')),
+    endsAtOnce: value('Type') === 'oneshot' && value('RemainAfterExit') !== 'yes',
+    triggeredBy: value('TriggeredBy'),
+  });
+}
+
+export async function readUnits(run: RunProgram, names: readonly string[]): Promise<Result<UnitFacts[]>> {
+  const units = await Promise.all(names.map((name) => readUnit(run, name)));
+  return units.find((unit) => !unit.ok) ?? success(units.flatMap((unit) => (unit.ok ? unit.value : [])));
+}
+
+/** Returns the last lines of a unit's log if the unit has failed. */
+export async function failureLog(run: RunProgram, unit: string): Promise<string | undefined> {
+  if (!(await run(['systemctl', 'is-failed', '--', unit])).ok) return undefined;
+  const log = await run(['journalctl', '--quiet', '--output=cat', '--lines=6', `--unit=${unit}`]);
+  return (log.ok && log.value.trim().replaceAll('\n', ' / ').slice(0, 1000)) || 'nothing';
+}

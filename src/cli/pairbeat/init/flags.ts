@@ -1,0 +1,24 @@
+/** The options of `pairbeat init`. */
+import type { Mode } from '../../../admin/setup-files.ts';
+import type { CredentialFlags } from '../witness/credential-options.ts';
+
+export interface InitFlags extends CredentialFlags {
+  readonly address?: string;
+  readonly service?: readonly string[];
+  readonly interface?: readonly string[];
+  readonly witness?: readonly string[];
+  readonly watchdog?: string;
+  readonly mode: Mode;
+  readonly deadtime?: string;
+  readonly drill: boolean;
+  readonly ssh: boolean;
+  readonly dryRun?: boolean;
+  readonly yes?: boolean;
+  readonly json?: boolean;
+  readonly join?: string;
+  readonly undo?: boolean;
+  /** Performs the steps that another `pairbeat init` sends to standard input. */
+  readonly serve?: boolean;
+  /** Prints the link lines for `crm cluster init --unicast`. */
+  readonly printLinks?: boolean;
+}

@@ -1,0 +1,182 @@
+/** Connects `pairbeat init` to both hosts, supplies it with the drill and the witness, and prints its result. */
+import { openDrill } from '../../../admin/drill/open-drill.ts';
+import { type Move, runDrill } from '../../../admin/drill/run-drill.ts';
+import { echoProbe } from '../../../admin/local/echo-probe.ts';
+import { awaitService } from '../../../admin/local/init/await-service.ts';
+import { openHost, type RemoteHost } from '../../../admin/local/init/channel.ts';
+import { connectHere, connectOverSsh } from '../../../admin/local/init/connect.ts';
+import { type Both, clusterPort, type Host } from '../../../admin/local/init/host.ts';
+import { awaitJoin } from '../../../admin/local/init/pairing.ts';
+import { filesOf } from '../../../admin/local/init/plan.ts';
+import { type InitOutcome, type InitParts, runInit } from '../../../admin/local/init/run-init.ts';
+import { unicastLines } from '../../../admin/local/init/unicast-lines.ts';
+import { type AddOptions, addWitness } from '../../../admin/local/witness/add.ts';
+import type { NodeProblem, PairResult } from '../../../admin/local/witness/pair-change.ts';
+import { remoteNode } from '../../../admin/local/witness/remote-node.ts';
+import { ask } from '../../../client/connection.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { describe } from '../../../messages/catalogue.ts';
+import { defaultDirectories, directoriesFrom } from '../../../protocol/directories.ts';
+import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
+import { askSecret } from '../../common/secret-prompt.ts';
+import { wrap } from '../../common/text.ts';
+import { recordOf } from '../drill/drill-text.ts';
+import { judgeLinks } from '../link-test/link-test-text.ts';
+import { readCredentialOptions } from '../witness/credential-options.ts';
+import type { InitFlags } from './flags.ts';
+import { joinText, outcomeText, planText, rollbackTexts } from './init-text.ts';
+import { type Arguments, type Ask, askLine, readArguments } from './request.ts';
+
+interface Call {
+  readonly invocation: Invocation;
+  readonly flags: InitFlags;
+  readonly request: Arguments;
+  readonly given: AddOptions['given'];
+  readonly question: Ask | undefined;
+  readonly progress: (line: string) => void;
+  /** Receives the measurements of the drill. */
+  readonly moves: Move[];
+}
+
+const { runDir } = defaultDirectories;
+const drillTimeoutMs = 300_000;
+
+export async function setUp(invocation: Invocation, peer: string | undefined, flags: InitFlags): Promise<number> {
+  const { terminal, json } = invocation;
+  if (flags.printLinks) {
+    const lines = await unicastLines({ ...terminal, host: peer ?? '' }, flags.interface ?? []);
+    return lines.ok
+      ? succeed(invocation, { lines: lines.value }, () => `${lines.value.join('\n')}\n`)
+      : fail(invocation, lines.problem);
+  }
+  const isRoot = process.getuid?.() === 0;
+  const mayAsk = process.stdin.isTTY && isRoot && !json && !flags.yes;
+  const question = mayAsk ? (text: string) => askLine(text, terminal.interrupted) : undefined;
+  const request = await readArguments(peer, flags, question);
+  if (!request.ok) return fail(invocation, request.problem);
+  if (!isRoot) return fail(invocation, { code: 'init-needs-root', fields: {} });
+  if (JSON.stringify(directoriesFrom({}, terminal.environment)) !== JSON.stringify(defaultDirectories))
+    return fail(invocation, { code: 'init-other-directories', fields: {} });
+  const given = await readCredentialOptions(flags, terminal);
+  if (!given.ok) return fail(invocation, given.problem);
+  const progress = (line: string): void => {
+    if (!json) terminal.out(wrap(line.trim(), terminal.columns, '      ', line.startsWith(' ') ? '  ' : ''));
+  };
+  const call: Call = { invocation, flags, request: request.value, given: given.value, question, progress, moves: [] };
+  const result = await connectAndRun(call);
+  return result.ok ? report(call, result.value) : reportFailure(invocation, result.problem);
+}
+
+async function connectAndRun(call: Call): Promise<PairResult<InitOutcome>> {
+  const here = await connectHere(call.invocation.terminal.environment['PATH']);
+  if (!here.ok) return here;
+  const opened = [here.value];
+  try {
+    const there = await connectPeer(call, here.value.steps);
+    if (!there.ok) return there;
+    opened.push(there.value);
+    if (there.value.version !== here.value.version)
+      return failure('init-peer-version', { host: call.request.peer, version: `version ${there.value.version}` });
+    return await runInit(call.request, partsOf(call, [here.value.steps, there.value.steps]));
+  } finally {
+    await Promise.all(opened.map((host) => host.close()));
+  }
+}
+
+async function connectPeer({ invocation, flags, request, progress }: Call, here: Host): Promise<Result<RemoteHost>> {
+  const { terminal, json } = invocation;
+  if (flags.ssh) {
+    progress(`Connecting to ${request.peer} with ssh ...`);
+    const askPassword = process.stdin.isTTY ? (text: string) => askSecret(text, terminal) : undefined;
+    return connectOverSsh({ ...terminal, host: request.peer, askPassword });
+  }
+  const networks = await here.networks();
+  if (!networks.ok) return networks;
+  const socket = await awaitJoin({ port: clusterPort }, terminal.interrupted, (code) =>
+    terminal[json ? 'error' : 'out'](joinText(request, networks.value, code)),
+  );
+  if (!socket.ok) return socket;
+  const host = await openHost({ input: socket.value, output: socket.value });
+  return host === undefined ? failure('init-connection-lost') : success(host);
+}
+
+function partsOf({ invocation, flags, request, given, question, progress, moves }: Call, hosts: Both<Host>): InitParts {
+  const { terminal, json } = invocation;
+  const { interrupted } = terminal;
+  const { server } = request;
+  const peerSteps = remoteNode(request.peer, async (_host, _command, input = '') => {
+    const answer = await hosts[1].witness(input);
+    return answer.ok ? success({ code: 0, stdout: answer.value, stderr: '', output: '' }) : answer;
+  });
+  return {
+    hosts,
+    interrupted,
+    progress,
+    isDryRun: flags.dryRun === true,
+    judge: judgeLinks,
+    warn: (problem) => warn(invocation, `the undo on ${problem.node} is incomplete. ${describe(problem).what}`),
+    showPlan: (plan, steps) => (json ? undefined : terminal.out(planText(terminal.columns, plan, steps))),
+    confirm: async (text) => flags.yes === true || /^y(es)?$/i.test((await question?.(`${text} [y/N] `)) ?? ''),
+    awaitService: () => awaitService(runDir, interrupted),
+    drill: flags.drill ? () => drill(interrupted, progress, moves) : undefined,
+    addWitness:
+      server &&
+      (({ watchdog }) =>
+        addWitness({
+          ...server,
+          runDir,
+          given,
+          watchdog,
+          peerSteps,
+          interrupted,
+          isLocal: false,
+          localCommand: () => '',
+          progress: (line) => progress(`  ${line}`),
+          warn: (line) => warn(invocation, line),
+        })),
+  };
+}
+
+async function drill(interrupted: AbortSignal, progress: Call['progress'], moves: Move[]): Promise<Result<unknown>> {
+  const opened = await openDrill(runDir, undefined, drillTimeoutMs);
+  if (!opened.ok) return opened;
+  const { plan } = opened.value;
+  const onMove = (from: string, to: string): void => progress(`  Moving from ${from} to ${to} ...`);
+  const result = await runDrill(
+    { ...opened.value, probe: echoProbe, timeoutMs: drillTimeoutMs, interrupted, onMove },
+    plan.rounds,
+  );
+  const [problem] = result.problems;
+  if (problem !== undefined) return failure('init-drill-failed', { reason: describe(problem).what });
+  moves.push(...result.moves);
+  const recorded = await ask(runDir, 'recordDrill', recordOf(plan, echoProbe, result));
+  return recorded.ok ? awaitService(runDir, interrupted) : recorded;
+}
+
+async function report({ invocation, moves }: Call, result: InitOutcome): Promise<number> {
+  const answer = result.outcome.endsWith('set-up') ? await ask(runDir, 'status', {}) : undefined;
+  const status = answer?.ok ? answer.value : undefined;
+  const data = {
+    ...result,
+    changed: result.outcome === 'set-up',
+    ...('plan' in result && { files: filesOf(result.plan) }),
+    ...(moves.length > 0 && { drill: { moves } }),
+    ...(status && { protection: status.protection, verdict: status.cluster?.verdict }),
+  };
+  return succeed(invocation, data, () => outcomeText(invocation.terminal.columns, result, moves, status));
+}
+
+function reportFailure(invocation: Invocation, { code, fields, node, rollback }: NodeProblem): number {
+  const { terminal, json, request } = invocation;
+  if (json)
+    return fail(invocation, {
+      code,
+      fields: { ...fields, ...(node && { onNode: node }), rollback: rollback ?? 'none' },
+    });
+  const exitCode = fail(
+    { ...invocation, request: node === undefined ? request : `${request}, on ${node}` },
+    { code, fields },
+  );
+  terminal.error(wrap(rollbackTexts[rollback ?? 'none'], terminal.columns, ''));
+  return exitCode;
+}
