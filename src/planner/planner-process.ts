@@ -23,7 +23,6 @@ import { checkLimits, clusterLimits } from '../core/cib/limits/limits.ts';
 import type { Cib } from '../core/cib/model.ts';
 import { secretsInTree } from '../core/cib/secret.ts';
 import { activeVersion } from '../core/cib/store/state.ts';
-import { parseBoolean } from '../core/cib/values.ts';
 import { cibFromTree, cibToTree } from '../core/cib/xml.ts';
 import type { CrmQuestion } from '../core/node/crm-plan.ts';
 import { lockDirectory } from '../io/files/directory-lock.ts';
@@ -35,7 +34,6 @@ import { encodePlannerLine, type FromPlanner, type ToPlanner } from '../io/plann
 import { shrinkWhenIdle } from '../io/system/heap.ts';
 import type { PlainFiles } from '../ports/plain-files.ts';
 import type { Configured } from '../ports/planner.ts';
-import { fencingWhenReady } from '../protocol/fencing-when-ready.ts';
 import { prepareAlerts } from './alerts.ts';
 import { AttributeWriter } from './attribute-writer.ts';
 import { CallNames } from './call-name.ts';
@@ -44,6 +42,7 @@ import { serveCib, userNameOf } from './cib-server.ts';
 import { CibService } from './cib-service.ts';
 import { ConfigurationManager, type NodeNames } from './configuration-manager.ts';
 import { ExitReasonExchange } from './exit-reasons.ts';
+import { fencingWhenReadyOf } from './fencing-when-ready.ts';
 import { outlookSteps } from './outlook.ts';
 import { isPeerGone } from './peer-copy.ts';
 import { writePermanentFiles } from './permanent-files.ts';
@@ -60,11 +59,6 @@ const nowS = (): number => Math.floor(Date.now() / 1000);
 const situationTimeoutMs = 3000;
 /** Long enough for the event loop to read the daemon's messages. */
 const outlookPauseMs = 2;
-
-const enablesFencingWhenReady = ({ configuration }: Cib): boolean =>
-  configuration.properties
-    .flatMap(({ id, pairs }) => (id === fencingWhenReady.set ? pairs : []))
-    .some(({ name, value }) => name === fencingWhenReady.name && parseBoolean(value) === true);
 
 export class PlannerProcess {
   readonly #names: NodeNames;
@@ -166,7 +160,7 @@ export class PlannerProcess {
       fencing,
       alerts: prepareAlerts(cib),
       outline,
-      ...(enablesFencingWhenReady(cib) ? { enablesFencingWhenReady: true } : {}),
+      ...fencingWhenReadyOf(cib),
       ...(secrets.length === 0 ? {} : { secrets }),
       ...(pairEnablingAcls(cibToTree(cib)) === undefined ? {} : { areOperatorsReadOnly: true }),
     };

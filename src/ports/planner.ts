@@ -75,7 +75,7 @@ export interface Configured {
   /** Set with `enable-acl=true`: the control sockets then let only root change anything. */
   readonly areOperatorsReadOnly?: boolean;
   /** The daemon sets `stonith-enabled=true` once fence devices or a witness work. */
-  readonly enablesFencingWhenReady?: boolean;
+  readonly fencingWhenReady?: { readonly firstDeviceWorks: boolean };
   /** It is missing from a configuration that an earlier release has stored. */
   readonly outline?: Outline;
 }

@@ -1,2 +1,9 @@
-/** The cluster property with which `pairbeat init` marks its `stonith-enabled=false` as provisional. */
-export const fencingWhenReady = { set: 'pairbeat-init', name: 'enable-fencing-when-ready' } as const;
+/**
+ * The cluster property with which `pairbeat init` marks its `stonith-enabled=false` as provisional. `firstDevice` is set
+ * while the node whose name sorts first has a working fence device.
+ */
+export const fencingWhenReady = {
+  set: 'pairbeat-init',
+  name: 'enable-fencing-when-ready',
+  firstDevice: 'first-device-works',
+} as const;

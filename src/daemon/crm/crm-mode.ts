@@ -48,7 +48,7 @@ import type { Driver } from '../driver/driver.ts';
 import { nodeSettings } from '../engine-factory.ts';
 import { withFencing } from './crm-fencing.ts';
 import { FailoverPlanCache } from './failover-plan-cache.ts';
-import { fencingChanges, shouldEnableFencing } from './fencing-when-ready.ts';
+import { changesTowardsFencing, enablingChanges } from './fencing-when-ready.ts';
 import { keptCalls } from './kept-calls.ts';
 import { OutlookCache } from './outlook-cache.ts';
 import { StoreLink } from './store-link.ts';
@@ -109,8 +109,8 @@ export class CrmMode {
   #alarms: readonly DaemonAlarm[] = [];
   /** The stop order that the agent host has, and the managed resources that it flags as unmanaged. */
   #sentOrder: { readonly table: StopOrderTable | undefined; readonly kept: string } | undefined;
-  /** The configuration in which this daemon has asked for `stonith-enabled=true`. */
-  #fencingEnabledIn: Configured | undefined;
+  /** The configuration in which this daemon has last asked for a step towards `stonith-enabled=true`. */
+  #fencingStepIn: Configured | undefined;
   #onFirstAnswer = (): void => undefined;
   #stopRefreshing = (): void => undefined;
   readonly #failoverPlans: FailoverPlanCache;
@@ -273,13 +273,15 @@ export class CrmMode {
 
   #enableFencingWhenReady(): void {
     const [configured, node] = [this.#configured, this.#running?.engine.node];
-    if (configured?.enablesFencingWhenReady !== true || configured === this.#fencingEnabledIn) return;
-    if (node?.options.crm?.digest !== configured.configuration.digest || !shouldEnableFencing(node)) return;
+    if (configured?.fencingWhenReady === undefined || configured === this.#fencingStepIn) return;
+    if (node?.options.crm?.digest !== configured.configuration.digest) return;
+const changes = changesTowardsFencing(node, configured.fencingWhenReady.firstDeviceWorks);
+if (changes.length === 0) return;
     const { pendingAttributes, planner, log } = this.#parts;
-    this.#fencingEnabledIn = configured;
-    if (!fencingChanges.every((change) => pendingAttributes.add(change))) return;
+    this.#fencingStepIn = configured;
+    if (!changes.every((change) => pendingAttributes.add(change))) return;
     planner.setPendingAttributes(pendingAttributes.list);
-    log.write('notice', { code: 'init-fencing-enabled', fields: {} });
+    if (changes === enablingChanges) log.write('notice', { code: 'init-fencing-enabled', fields: {} });
   }
 
   /**

@@ -1,4 +1,7 @@
-/** Decides when a pair from `pairbeat init` turns `stonith-enabled` on: as soon as it can then still fail over. */
+/**
+ * Decides when a pair from `pairbeat init` turns `stonith-enabled` on: as soon as it can then still fail over. While
+ * fencing is off, keepalives say nothing about devices. So the first node notes its own in the CIB, and the second decides.
+ */
 import type { PermanentChange } from '../../core/node/clients/script-messages.ts';
 import { ownFencingReport } from '../../core/node/fencing/pair-rule.ts';
 import { wrongOutletOfPair } from '../../core/node/fencing/wrong-outlet.ts';
@@ -6,16 +9,27 @@ import type { NodeState } from '../../core/node/state.ts';
 import { protectionOf } from '../../core/node/status/protection.ts';
 import { fencingWhenReady } from '../../protocol/fencing-when-ready.ts';
 
+const { set, name, firstDevice } = fencingWhenReady;
+
 /** The second change makes a later `stonith-enabled=false` last. */
-export const fencingChanges: readonly PermanentChange[] = [
+export const enablingChanges: readonly PermanentChange[] = [
   { name: 'stonith-enabled', value: 'true' },
-  { ...fencingWhenReady, value: 'false' },
+  { set, name, value: 'false' },
 ];
 
-/** Only the node whose name sorts first commits the change. */
-export function shouldEnableFencing(node: NodeState): boolean {
-  const { options, peer, fencing } = node;
-  if (options.fencing === undefined || options.self > options.peer || peer.presence !== 'up') return false;
-  const haveDevices = ownFencingReport(node).ability === 'works' && fencing.peerReport?.ability === 'works';
-  return (haveDevices && wrongOutletOfPair(node) === undefined) || protectionOf(node, []).state === 'PROTECTED';
+function hasWorkingDevice(node: NodeState): boolean {
+  const { crm, fencing } = node.options;
+  if (crm === undefined || fencing === undefined || wrongOutletOfPair(node) !== undefined) return false;
+  const options = { ...node.options, crm: { ...crm, requiresFencing: true } };
+  return ownFencingReport({ ...node, options }).ability === 'works';
+}
+
+/** Returns the cluster properties that this node should commit now. */
+export function changesTowardsFencing(node: NodeState, firstDeviceWorks: boolean): readonly PermanentChange[] {
+  const { options, peer } = node;
+  if (peer.presence !== 'up') return [];
+  const works = hasWorkingDevice(node);
+  if (options.self < options.peer) return works === firstDeviceWorks ? [] : [{ set, name: firstDevice, value: String(works) }];
+  const hasWitness = options.witness !== undefined && protectionOf(node, []).state === 'PROTECTED';
+  return hasWitness || (works && firstDeviceWorks) ? enablingChanges : [];
 }

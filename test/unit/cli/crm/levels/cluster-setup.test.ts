@@ -12,13 +12,6 @@ afterEach(() => cluster.close());
 
 const haCf = (): string => readFileSync(join(cluster.shell.folder, 'home', 'ha.d', 'ha.cf'), 'utf8');
 
-it('init writes the log file and timings of the README', async () => {
-  expect((await cluster.run('crm cluster init -N beta')).code).toBe(0);
-  const readme = readFileSync(join(import.meta.dirname, '../../../../../README.md'), 'utf8');
-  const lines = haCf().match(/^(logfile|keepalive|warntime|deadtime|initdead) .*$/gm) ?? [];
-  expect(lines).toHaveLength(5);
-  for (const line of lines) expect(readme).toContain(`${line}\n`);
-});
 
 it('init stores the cluster name, and recognizes the local node in any case', async () => {
   expect((await cluster.run('crm cluster init --name=web -N ALPHA -N root@Beta')).code).toBe(0);
@@ -30,4 +23,31 @@ it('join finds the local node in an ha.cf that spells it in capitals', async () 
   cluster.shell.programOutput = async () => ({ code: 0, output: 'node BETA ALPHA\r\n' });
   expect((await cluster.run('crm cluster join -c beta')).code).toBe(0);
   expect(haCf()).toContain('node BETA ALPHA');
+});
+
+it('init keeps its broadcasts and its deadtime, and names the option for a cloud network', async () => {
+  expect((await cluster.run('crm cluster init -N beta')).out).toContain('--unicast');
+  expect(haCf()).toMatch(/^bcast eth0$[\s\S]*^deadtime 10$/m);
+});
+
+it('init --unicast writes the links that pairbeat init finds', async () => {
+  const calls: string[] = [];
+  cluster.shell.programOutput = async (_program, argv) => {
+    calls.push(argv.join(' '));
+    return { code: 0, output: JSON.stringify({ lines: ['ucast ens3 192.0.2.1', 'ucast eth1 192.0.2.2'] }) };
+  };
+  expect((await cluster.run('crm cluster init -N admin@beta -u -i eth1')).out).toContain('communicate over eth1.');
+  expect(calls).toEqual(['init --print-links --json --interface eth1 -- admin@beta']);
+  expect(haCf().match(/^.cast .*/gm)).toEqual(['ucast ens3 192.0.2.1', 'ucast eth1 192.0.2.2']);
+});
+
+it('init --unicast writes nothing without an address of the peer', async () => {
+  const problem = { code: 'init-peer-address-unknown', fields: { host: 'beta' } };
+  cluster.shell.programOutput = async () => ({ code: 68, output: JSON.stringify({ problem }) });
+  expect((await cluster.run('crm cluster init -N beta --unicast')).code).toBe(68);
+  expect(haCf).toThrow('ENOENT');
+});
+
+it.each(['init', 'join'])('%s --help prints the help', async (verb) => {
+  expect(await cluster.run(`crm cluster ${verb} --help`)).toMatchObject({ code: 0, out: expect.stringContaining('[--force]') });
 });

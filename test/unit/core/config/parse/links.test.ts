@@ -33,6 +33,15 @@ describe('IPv6', () => {
     ]);
   });
 
+  test.each([
+    ['ucast', '192.168.1.6', '192.168.1.8'],
+    ['ucast6', 'fd00:1::6', 'fd00:1::8'],
+  ])('the %s line for the peer may name a device that this node lacks', (kind, own, peer) => {
+    const haCf = `auto_failback on\nnode node1 node2\n${kind} ens9 ${own}\n${kind} eth0 ${peer}\n`;
+    expect(spots(parse({ haCf }, { addresses: [own] })).join()).not.toContain('device-missing');
+    expect(spots(parse({ haCf }, { addresses: [peer] })).join()).toContain('device-missing');
+  });
+
   test('a line with an address of this node is skipped', () => {
     const parsed = parse(
       { haCf: 'auto_failback on\nnode node1 node2\nucast6 eth0 fd00:1::6\nucast6 eth0 fd00:1::8\n' },
