@@ -58,7 +58,9 @@ export async function runInit(request: InitRequest, parts: InitParts): Promise<P
   let facts = await surveyBoth(pair, request.units);
   if (!facts.ok) return facts;
   const unfinished = facts.value.filter(isUnfinished).map(({ name }) => name);
-  if (unfinished.length > 0) {
+  // If the administrator has built on an interrupted run on one host, the other may be serving with it.
+  const isAdopted = facts.value.some(({ run, existing }) => run === undefined && existing.length > 0);
+  if (unfinished.length > 0 && !isAdopted) {
     if (parts.isDryRun) return success({ outcome: 'unfinished', nodes: unfinished });
     const ended = await endEarlierRun(pair, isPair(facts.value), parts);
     facts = ended.ok ? await surveyBoth(pair, request.units) : ended;

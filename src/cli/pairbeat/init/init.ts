@@ -1,18 +1,14 @@
 /** `pairbeat init`: the command line. The work is imported only when it runs, because it loads the daemon's parsers. */
 import { type Command, Option } from 'commander';
 import { fail } from '../../common/report.ts';
+import { examplesText } from '../actions.ts';
 import { invocationOf, type Session } from '../session.ts';
 import type { InitFlags } from './flags.ts';
 
 const collect = (value: string, earlier: readonly string[] = []): string[] => [...earlier, ...value.split(',')];
 const endingSignals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const;
 
-const examples = `
-Examples:
-  pairbeat init node2 --address 192.168.1.100 --service nginx
-  sudo pairbeat init admin@node2 --address fd00:1::100 --dry-run
-  pairbeat init node2 --address 192.168.1.100 --witness qnetd arbiter
-`;
+const examples = examplesText(['init node2 --address 192.168.1.100 --service nginx', 'init admin@node2 --address fd00:1::100 --dry-run', 'init node2 --address 192.168.1.100 --witness qnetd arbiter']);
 
 export function addInit(program: Command, session: Session): void {
   const command = program

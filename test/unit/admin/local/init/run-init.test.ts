@@ -1,0 +1,178 @@
+/** The whole course of `pairbeat init`, with failures and interruptions at each step. */
+import { statSync } from 'node:fs';
+import { join } from 'node:path';
+import { beforeEach, describe, expect, it } from 'vitest';
+import type { Host } from '../../../../../src/admin/local/init/host.ts';
+import type { InitRequest } from '../../../../../src/admin/local/init/plan.ts';
+import { type InitParts, runInit } from '../../../../../src/admin/local/init/run-init.ts';
+import { judgeLinks } from '../../../../../src/cli/pairbeat/link-test/link-test-text.ts';
+import { failure, success } from '../../../../../src/core/base/result.ts';
+import { readDocument } from '../../../../../src/planner/configuration-file.ts';
+import { fencingWhenReadyOf } from '../../../../../src/planner/fencing-when-ready.ts';
+import { FakeMachine } from './fake-hosts.ts';
+
+const request: InitRequest = { address: { ip: '192.0.2.100' }, units: ['nginx'], mode: 'crm', devices: [], witness: '' };
+const steps = [1, 2, 3, 4, 5, 6, 7];
+let alpha: FakeMachine;
+let beta: FakeMachine;
+const states = (): unknown[] => [alpha.state(), beta.state()];
+
+beforeEach(() => {
+  [alpha, beta] = [new FakeMachine('alpha', '192.0.2.1'), new FakeMachine('beta', '192.0.2.2')];
+});
+
+const partsOf = (hosts: InitParts['hosts']): InitParts => ({
+  hosts,
+  isDryRun: false,
+  interrupted: new AbortController().signal,
+  judge: judgeLinks,
+  progress() {},
+  warn() {},
+  showPlan() {},
+  confirm: async () => true,
+  awaitService: async () => success(undefined),
+  drill: async () => success(undefined),
+});
+
+/** Returns the outcome, or the problem with its node and the result of the undo. */
+async function init(changes: Partial<InitRequest> = {}, parts: Partial<InitParts> = {}): Promise<string> {
+  const [here, there] = [alpha.open(), beta.open()];
+  const result = await runInit({ ...request, ...changes }, { ...partsOf([here.steps, there.steps]), ...parts });
+  await Promise.all([here.close(), there.close()]);
+  return result.ok ? result.value.outcome : [result.problem.code, result.problem.node, result.problem.rollback].filter(Boolean).join(' ');
+}
+
+/** Ends the command before a step, and returns the hosts unclosed. They take no lock, as a power cut would free it. */
+async function killedBefore(step: number) {
+  const hosts = [alpha.open(), beta.open()] as const;
+  const cut = (): never => {
+    throw new Error('killed');
+  };
+  const stepsOf = (own: Host): Host => ({
+    ...own,
+    lock: async () => success(undefined),
+    keep: (stage) => (stage === 'done' ? cut() : own.keep(stage)),
+  });
+  const progress = (line: string): void => (line.startsWith(`[${step}/7]`) ? cut() : undefined);
+  await expect(runInit(request, { ...partsOf([stepsOf(hosts[0].steps), stepsOf(hosts[1].steps)]), progress })).rejects.toThrow('killed');
+  return hosts;
+}
+
+it('gives both hosts the same files, a private key, and control of the unit', async () => {
+  expect(await init()).toBe('set-up');
+  for (const path of ['ha.d/ha.cf', 'ha.d/authkeys', 'state/crm/cib.xml']) expect(beta.read(path)).toBe(alpha.read(path));
+  expect(beta.read('ha.d/ha.cf')).toMatch(/^ucast eth0 192.0.2.1\nucast eth0 192.0.2.2$[\s\S]*^deadtime 2$/m);
+  expect(statSync(join(beta.root, 'ha.d/authkeys')).mode & 0o777).toBe(0o600);
+  expect(beta.units).toEqual({
+    'heartbeat.service': { isEnabled: true, isActive: true },
+    'nginx.service': { isEnabled: false, isActive: false },
+  });
+});
+
+it('writes a valid CIB for units whose names are not valid or free as IDs', async () => {
+  const units = ['postgresql@15-main', 'address', 'service', '3proxy', 'php8.2-fpm'];
+  for (const host of [alpha, beta]) for (const unit of units) host.units[`${unit}.service`] = { isEnabled: false, isActive: false };
+  expect(await init({ units })).toBe('set-up');
+  const cib = readDocument(alpha.read('state/crm/cib.xml'));
+  expect(cib.ok ? fencingWhenReadyOf(cib.value) : cib).toEqual({ fencingWhenReady: { firstDeviceWorks: false } });
+});
+
+it('starts the service on the only host that ran it, and keeps an existing key', async () => {
+  const key = `auth 1\n1 sha256 ${'0123456789abcdef'.repeat(4)}\n`;
+  beta.write('ha.d/authkeys', key);
+  alpha.units['nginx.service']!.isActive = false;
+  expect(await init({ mode: 'haresources' })).toBe('set-up');
+  expect(alpha.read('ha.d/haresources')).toContain('\nbeta 192.0.2.100/24/eth0 systemd::nginx\n');
+  expect(alpha.read('ha.d/authkeys')).toBe(key);
+});
+
+describe('nothing changes', () => {
+  it.each<[string, () => unknown, Partial<InitRequest>?, Partial<InitParts>?]>([
+    ['dry-run', () => {}, {}, { isDryRun: true }],
+    ['init-not-confirmed', () => {}, {}, { confirm: async () => false }],
+    ['already-set-up', init, { units: ['nginx.service'] }],
+    ['init-configured', init, { address: { ip: '192.0.2.101' } }],
+    ['init-configured', () => beta.write('ha.d/ha.cf', '')],
+    ['init-configured', () => beta.write('state/crm/cib.xml', '<cib/>')],
+    ['init-keys-differ', () => [alpha, beta].map((host) => host.write('ha.d/authkeys', host.root))],
+    ['init-unit-missing', () => delete beta.units['nginx.service']],
+    ['init-unit-unusable', () => {}, { units: ['heartbeat'] }],
+    ['init-address-in-use beta', () => Object.assign(beta, { isAddressInUse: () => true })],
+    ['init-peer-is-self', () => Object.assign(beta, { networks: alpha.networks })],
+    ['init-same-name', () => Object.assign(beta.networks, { name: 'alpha' })],
+    ['init-drill-failed complete', () => {}, {}, { drill: async () => failure('init-drill-failed') }],
+  ])('with the result %s (%#)', async (expected, prepare, changes = {}, parts = {}) => {
+    await prepare();
+    const before = states();
+    expect(await init(changes, parts)).toBe(expected);
+    expect(states()).toEqual(before);
+  });
+
+  it.each(['ufw allow', 'disable -- heartbeat', 'stop -- nginx', 'disable -- nginx', 'start -- heartbeat', 'enable -- heartbeat'])(
+    'if "%s" fails on the peer',
+    async (failing) => {
+      const before = states();
+      let count = 0;
+      beta.refuses = (command) => command.includes(failing) && ++count === 1;
+      expect(await init()).toBe('init-command-failed beta complete');
+      expect(states()).toEqual(before);
+    },
+  );
+
+  it.each(steps)('after Ctrl-C in step %i', async (step) => {
+    const [before, control] = [states(), new AbortController()];
+    const progress = (line: string): void => (line.startsWith(`[${step}/7]`) ? control.abort() : undefined);
+    expect(await init({}, { progress, interrupted: control.signal })).toBe('init-interrupted complete');
+    expect(states()).toEqual(before);
+  });
+
+  it.each(steps)('if the command is killed before step %i', async (step) => {
+    const before = states();
+    await Promise.all((await killedBefore(step)).map((host) => host.close()));
+    expect(states()).toEqual(before);
+  });
+});
+
+it('keeps a file that appears while the plan awaits its confirmation', async () => {
+  const confirm = async (): Promise<boolean> => {
+    beta.write('ha.d/ha.cf', 'mine');
+    return true;
+  };
+  expect(await init({}, { confirm })).toBe('init-configured beta complete');
+  expect(beta.read('ha.d/ha.cf')).toBe('mine');
+});
+
+it('does not restart a unit while the peer may still run it', async () => {
+  const [here] = await killedBefore(6);
+  const seen: boolean[] = [];
+  alpha.isAddressInUse = () => seen.push(alpha.units['nginx.service']!.isActive) === 1;
+  await here.close();
+  expect([...seen, alpha.units['nginx.service']!.isActive]).toEqual([false, false, true]);
+});
+
+it.each(steps)('starts no node after a power cut before step %i, and succeeds in the next run', async (step) => {
+  await killedBefore(step);
+  for (const host of [alpha, beta]) host.reboot();
+  expect(beta.units['heartbeat.service']!.isActive).toBe(false);
+  const before = states();
+  expect(await init({}, { isDryRun: true })).toBe('unfinished');
+  expect(states()).toEqual(before);
+  expect(await init()).toBe('set-up');
+});
+
+it('completes a run that both hosts had tested', async () => {
+  await Promise.all((await killedBefore(8)).map((host) => host.close()));
+  expect(await init()).toBe('already-set-up');
+});
+
+it.each<[string, (host: FakeMachine) => unknown]>([
+  ['edited ha.cf', (host) => host.write('ha.d/ha.cf', 'node a b\n')],
+  ['committed a CIB', (host) => host.write('state/crm/cib.xml', '<cib admin_epoch="0" epoch="2"/>')],
+  ['enabled the service', (host) => Object.assign(host.units['heartbeat.service']!, { isEnabled: true })],
+])('undoes no interrupted run after the administrator has %s on one host', async (_what, adopt) => {
+  await killedBefore(6);
+  adopt(beta);
+  const before = states();
+  expect(await init()).toBe('init-configured');
+  expect(states()).toEqual(before);
+});
