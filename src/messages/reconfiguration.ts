@@ -19,7 +19,7 @@ export const reconfigurationMessages = {
   'reload-cuts-links': {
     what: 'The reload requested by {who} was refused: the new configuration keeps none of the links that work now.',
     meaning: 'The peer would receive no keepalives from this node until it was reloaded too, and would take over.',
-    advice: 'Keep one link unchanged and reload both nodes. Then change that link and reload both nodes again.',
+    advice: 'Keep one working link unchanged and reload both nodes. Then change that link and reload both nodes again.',
   },
   'reload-masked-secret': {
     what: 'The reload requested by {who} was refused: the files have new stars in the place of a secret.',

@@ -89,12 +89,12 @@ export function reloadableConfiguration(before: Configuration, after: Configurat
 }
 
 /**
- * Returns true if the two configurations have a link in common. Without one, the peer would receive nothing until it is
+ * Returns true if the two lists have a link in common. Without one, the peer would receive nothing until it is
  * reloaded too.
  */
-export function keepsALink(before: Configuration, after: Configuration): boolean {
-  const known = new Set(before.links.map(linkLine));
-  return after.links.some((link) => known.has(linkLine(link)));
+export function keepsALink(before: readonly LinkConfiguration[], after: readonly LinkConfiguration[]): boolean {
+  const known = new Set(before.map(linkLine));
+  return after.some((link) => known.has(linkLine(link)));
 }
 
 function linesOf(configuration: Configuration): string[] {

@@ -12,7 +12,7 @@
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { addsMasks } from '../../core/config/check/masked-secrets.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
-import { configurationChanges, keepsALink, reloadableConfiguration } from '../../core/config/configuration-changes.ts';
+import { configurationChanges, reloadableConfiguration } from '../../core/config/configuration-changes.ts';
 import { hasErrors } from '../../core/config/findings.ts';
 import { renderFinding } from '../../core/config/messages/render-finding.ts';
 import { tuningFor } from '../../core/config/tuning.ts';
@@ -29,6 +29,7 @@ import { nodeSettings, transportSettings } from '../engine-factory.ts';
 import type { ChangeKeysOptions } from './change-keys.ts';
 import { fileWarnings } from './file-warnings.ts';
 import { groupPlan } from './group-plan.ts';
+import { cutsContact } from './link-change.ts';
 import { dropsWitnessTooEarly, findObstacle, type StartCheck } from './obstacles.ts';
 import { previewStarts } from './preview-starts.ts';
 import { warnOfLowerProtection } from './protection-warnings.ts';
@@ -69,8 +70,8 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
   }
   const before = live.configuration;
   const after = loaded.configuration;
-  // Without a link in common, the peer would hear nothing from this node until it is reloaded too.
-  if (!keepsALink(before, after)) return refuse(parts, options, failure('reload-cuts-links', { who: options.who }));
+  if (cutsContact(parts.engine, before.links, after.links, parts.nowUs()))
+    return refuse(parts, options, failure('reload-cuts-links', { who: options.who }));
   // This is probably a truncated file, and would stop all resources without the peer taking them over.
   if (before.groups.length > 0 && after.groups.length === 0)
     return refuse(parts, options, failure('reload-empties', { who: options.who, groups: before.groups.length }));
