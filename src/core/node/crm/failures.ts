@@ -20,6 +20,7 @@ import { skipDelay } from '../groups/back-off.ts';
 import { findGroup } from '../groups/find-group.ts';
 import type { GroupState } from '../groups/group-state.ts';
 import { hasDeviceReturned } from '../groups/network-loss.ts';
+import { settleRefusedAddress } from '../groups/refused-address.ts';
 import { isSameList } from '../groups/resource-lists.ts';
 import { failuresMax, failureText } from '../ownership/crm-report.ts';
 import { isHeld } from '../ownership/ownership-state.ts';
@@ -199,8 +200,14 @@ export function dropExpired({ options, nowUs, timers, groups }: NodeState, crm: 
   else disarm(timers, expiryTimer);
 }
 
-/** Drops the failed start of an address or route once the device that it lacked has returned. */
+/**
+ * Drops the failed start of an address or route once the device that it lacked has returned, or once the machine that
+ * used the address has turned out to be the peer.
+ */
 export function dropFailuresOfNetwork(state: NodeState, crm: CrmState): void {
+  for (const group of state.groups)
+    if (settleRefusedAddress(state, group))
+      crm.failures = crm.failures.filter(({ resource, task }) => resource !== group.key || task !== 'start');
   for (const failure of crm.failures) {
     const group = failure.task === 'start' ? findGroup(state, failure.resource) : undefined;
     if (group === undefined || isHeld(group.ownership) || !hasDeviceReturned(state, group, 0)) continue;

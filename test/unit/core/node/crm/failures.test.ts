@@ -43,3 +43,20 @@ it('drops those of a removed resource, so that a later one with that name begins
   pair.reload('node1', both).reload('node2', both).rounds(12);
   expect([...pair.held.node1, ...pair.held.node2].toSorted()).toEqual(['beside', 'web']);
 });
+
+it.each([
+  [true, 0],
+  [false, 1],
+])(
+  'a failed start of what the peer runs, refused as in use before the nodes met: %s, leaves %i failures',
+  (wasRefusedAlone, left) => {
+    const pair = new Pair(cibOf(dummy('web'))).rounds(12);
+    const idle = [...pair.held.node1].includes('web') ? 'node2' : 'node1';
+    const { state } = pair.nodes[idle];
+    countFailure(state, state.crm!, { group: groupKey('web'), action: 'start' }, { exitCode: 1 });
+    state.groups[0]!.wasRefusedAlone = wasRefusedAlone;
+    state.idle = undefined;
+    pair.rounds(12);
+    expect(state.crm!.failures).toHaveLength(left);
+  },
+);
