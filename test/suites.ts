@@ -327,6 +327,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'contact',
+    purpose: 'Nodes that cannot meet, also behind firewalld and ufw',
+    tier: 'release',
+    program: program('system/hosts/contact.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'apt',
     purpose: "The packages beside Pacemaker's, and in their place",
     tier: 'release',

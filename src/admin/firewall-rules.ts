@@ -94,7 +94,7 @@ export function listsPort(entry: string, port: number): boolean {
 }
 
 /** Returns whether a network contains an address, or undefined if either is not an IP address. */
-function contains(network: string, address = ''): boolean | undefined {
+export function contains(network: string, address = ''): boolean | undefined {
   const [base = '', length] = network.split('/');
   if (isIP(base) === 0 || isIP(address) === 0) return undefined;
   if (isIP(base) !== isIP(address)) return false;

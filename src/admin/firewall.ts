@@ -3,6 +3,8 @@
  * nothing. Rules that were written directly with nft or iptables are not examined, so an empty result is no proof that
  * packets pass.
  */
+
+import { existsSync } from 'node:fs';
 import { execa } from 'execa';
 import { type Incoming, listsPort, ufwVerdict, type Zone, zoneAccepts, zoneFor, zonesOf } from './firewall-rules.ts';
 
@@ -100,4 +102,25 @@ async function ufwBlock(link: Incoming, ask: RunQuery): Promise<FirewallBlock | 
       ? [['prepend'], ['allow', 'in', 'on', device, 'to', 'any', 'port', String(port), 'proto', 'udp']]
       : [[], ['allow', hasProfile ? 'Pairbeat' : `${port}/udp`]];
   return { firewall: 'ufw', port, open: [['ufw', ...position, ...rule]], undo: [['ufw', 'delete', ...rule]] };
+}
+
+/** Returns the fields of the message `contact-firewall` if a firewall of this machine blocks a link. Only root can ask. */
+export async function firewallHere(
+  links: readonly { readonly device: string; readonly port: number; readonly peerAddress?: string }[],
+): Promise<{ firewall: string; zone: string; port: number; command: string } | undefined> {
+  if (process.getuid?.() !== 0 || !['/run/firewalld', '/etc/ufw/ufw.conf'].some(existsSync)) return undefined;
+  const incoming = links
+    .filter(({ device }) => device !== 'lo')
+    .map(({ device, port, peerAddress }) => ({ device, port, ...(peerAddress && { from: peerAddress }) }));
+  const blocks = await findFirewallBlocks(incoming);
+  const [first] = blocks;
+  if (first === undefined) return undefined;
+  // A message has room for the commands of two zones.
+  const alike = blocks.filter(({ firewall, port }) => firewall === first.firewall && port === first.port).slice(0, 2);
+  return {
+    firewall: first.firewall,
+    zone: alike.flatMap((block) => ('zone' in block ? [block.zone] : [])).join(' and '),
+    port: first.port,
+    command: alike.flatMap(({ open }) => open.map((argv) => argv.join(' '))).join(' && '),
+  };
 }

@@ -22,6 +22,8 @@ import { AlertWatcher } from './alerts/watcher.ts';
 import { Checks } from './checks/checks.ts';
 import { Notifier } from './checks/notifier.ts';
 import { guardianCredentialsOf, guardianSettingsOf } from './configuration/guardian-settings.ts';
+import { ContactWatch } from './contact/contact-watch.ts';
+import { runContactProbe } from './contact/run-probe.ts';
 import { type Administration, createAdministration } from './control/cluster-administration.ts';
 import type { ControlServer } from './control/control-server.ts';
 import { createFenceProber, type FenceProber } from './control/fence-probe.ts';
@@ -205,6 +207,12 @@ export class NodeComponents {
           ...this.notifier.alarms,
           ...this.alerts.alarms(),
         ].map(({ problem }) => problem),
+      contact: new ContactWatch({
+        ...parts,
+        activity,
+        probe: (peer) => runContactProbe(parts, peer),
+        nowUs: () => parts.clock.nowUs(),
+      }),
       witness: () => parts.configuration.witness,
       watchdog: () => this.supervision.report().watchdog,
       crm: parts.crm,

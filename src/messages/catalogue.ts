@@ -19,6 +19,7 @@ import { cibMessages } from './cib.ts';
 import { commandMessages } from './commands.ts';
 import { configurationMessages } from './configuration.ts';
 import { configurationStoreMessages } from './configuration-store.ts';
+import { contactMessages } from './contact.ts';
 import { containerMessages } from './container.ts';
 import { controlMessages } from './control.ts';
 import { crmMessages } from './crm.ts';
@@ -74,6 +75,7 @@ export interface Description {
 /** All message tables by area. The areas are the headings of docs/reference/problems.md, in this order. */
 export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageTemplate>>>> = {
   'Cluster health': healthMessages,
+  'Nodes that have not met': contactMessages,
   'Nodes and failover': nodeMessages,
   'Protection states': protectionMessages,
   Fencing: fencingMessages,

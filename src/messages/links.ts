@@ -64,7 +64,7 @@ const links: MessageTable = {
     what: 'No packet from {peer} arrived on any link, on UDP port {port}.',
     meaning: 'Without a daemon, the test must run on both nodes at the same time.',
     advice:
-      'Start "pairbeat link-test" on {peer} too, within a minute. If it is running there, then no link works or a firewall blocks that port (--port selects another).',
+      'Start "pairbeat link-test" on {peer} too, within a minute. If it is running there, then a firewall blocks that port (--port selects another), the nodes have different authkeys or links, or the network carries no broadcasts or multicast and needs ucast lines.',
   },
   'serial-open-failed': {
     what: 'The serial line {device} cannot be opened: {error}.',

@@ -85,6 +85,9 @@ export interface HostChanges extends Partial<TuningFor<'agentHost'>> {
   readonly stopOrder?: StopOrderTable;
 }
 
+/** The queue of the program `contact-probe`. Nothing waits for it to become empty. */
+export const contactProbeQueue: string = 'contact probe';
+
 /** A request to run a hook: an rc.d script or an alert program. */
 export interface HookCall {
   readonly file: string;

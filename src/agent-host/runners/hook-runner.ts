@@ -15,7 +15,7 @@ import type { ProcessResult } from '../../io/process/agent-process.ts';
 import { resetOutOfMemoryScore } from '../../io/process/oom-score.ts';
 import { summarizeOutput } from '../../io/process/output-summary.ts';
 import { findGroupId, findUser } from '../../io/system/users.ts';
-import type { HookCall, HookOutcome } from '../../ports/agents.ts';
+import { contactProbeQueue, type HookCall, type HookOutcome } from '../../ports/agents.ts';
 import type { LogLevel } from '../../ports/log.ts';
 import { HookStarter } from './hook-starter.ts';
 
@@ -91,8 +91,8 @@ export function createHookRunner(
       }
     },
     async idleWithin(milliseconds) {
-      for (let waitedMs = 0; queues.size > 0 && waitedMs < milliseconds; waitedMs += idlePollMs)
-        await delay(idlePollMs);
+      const isBusy = (): boolean => [...queues.keys()].some((name) => name !== contactProbeQueue);
+      for (let waitedMs = 0; isBusy() && waitedMs < milliseconds; waitedMs += idlePollMs) await delay(idlePollMs);
     },
   };
 }

@@ -5,7 +5,7 @@ import { afterIterations } from '../../io/process/after-iterations.ts';
 import { type AgentCommand, type ProcessResult, runAgentProcess } from '../../io/process/agent-process.ts';
 import { type Command, innerCommands, scriptOf } from '../../io/process/command-forms.ts';
 import { judgeProgram } from '../../io/process/program-trust.ts';
-import type { HookCall } from '../../ports/agents.ts';
+import { contactProbeQueue, type HookCall } from '../../ports/agents.ts';
 
 /** The limit on remembered files and warnings, far above the number of programs that can be configured. */
 const rememberedMax = 4096;
@@ -59,9 +59,10 @@ export class HookStarter {
   }
 }
 
-/** Pairbeat's programs for alerts are as trustworthy as this process, whoever owns the installation or Node.js. */
+/** Pairbeat's own programs are as trustworthy as this process, whoever owns the installation or Node.js. */
 const isOwnProgram = ({ queue, args }: HookCall): boolean =>
-  queue?.startsWith('alert ') === true && /\/dist\/bin\/alert-\w+\.js$/.test(args[0] ?? '');
+  (queue === contactProbeQueue && args[0]?.endsWith('/dist/bin/contact-probe.js') === true) ||
+  (queue?.startsWith('alert ') === true && /\/dist\/bin\/alert-\w+\.js$/.test(args[0] ?? ''));
 
 const pathsOf = (command: Command): string[] =>
   [command.file, command.args[scriptOf(command)?.at ?? -1] ?? '', ...innerCommands(command).flatMap(pathsOf)].filter(

@@ -51,6 +51,7 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     node.split === undefined ? [] : [{ code: 'split-record', fields: { groups: node.split.groups.join(' ') } }];
   const found = [
     ...presentTroubles({ ...inputs, resources: listed }).map(({ state, problem }) => reasonOf(state, problem)),
+    ...(troubles?.contact === undefined ? [] : [reasonOf('degraded', troubles.contact)]),
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),
     ...(blockers.length > 0 ? [] : unmanagedOf(listed)).map((problem) => reasonOf('degraded', problem)),
     ...uncheckedOf(listed).map((problem) => reasonOf('degraded', problem)),

@@ -12,6 +12,7 @@ import type { AgentDirectories } from '../../io/agents/script-lookup.ts';
 import type { Log } from '../../ports/log.ts';
 import type { Outlook } from '../../ports/outlook.ts';
 import type { Activity } from '../activity.ts';
+import type { ContactWatch } from '../contact/contact-watch.ts';
 import type { Driver } from '../driver/driver.ts';
 import { findMissingScripts } from './missing-scripts.ts';
 import { ownTroubles } from './own-troubles.ts';
@@ -23,6 +24,7 @@ export interface TroubleWatchParts extends WitnessWatchParts {
   readonly driver: Pick<Driver, 'feed'>;
   readonly alarms: () => readonly Problem[];
   readonly crm: { readonly outlook: Outlook | undefined } | undefined;
+  readonly contact?: ContactWatch;
   readonly activity: Activity;
   readonly places: AgentDirectories;
   readonly nowUs: () => number;
@@ -33,6 +35,8 @@ export interface Troubles {
   readonly own: readonly NodeTrouble[];
   readonly peer: readonly NodeTrouble[];
   readonly witness?: WitnessTroubles;
+  /** The likely reason why the nodes have not met. */
+  readonly contact?: Problem | undefined;
 }
 
 const scriptCheckIntervalMs = 10_000;
@@ -58,6 +62,7 @@ export class TroubleWatch {
   begin(): void {
     this.#peer.begin();
     this.#witness.begin();
+    this.#parts.contact?.begin();
     if (this.#parts.crm === undefined) void this.#checkScripts();
   }
 
@@ -66,6 +71,7 @@ export class TroubleWatch {
     clearTimeout(this.#timer);
     this.#peer.close();
     this.#witness.close();
+    this.#parts.contact?.close();
   }
 
   /** Returns false if the peer's message is meant for the configuration store. */
@@ -74,7 +80,12 @@ export class TroubleWatch {
   }
 
   get troubles(): Troubles {
-    return { own: this.#own(), peer: this.#peer.list, witness: this.#witness.troubles() };
+    return {
+      own: this.#own(),
+      peer: this.#peer.list,
+      witness: this.#witness.troubles(),
+      contact: this.#parts.contact?.cause,
+    };
   }
 
   #own(): NodeTrouble[] {

@@ -13,7 +13,7 @@ import { attachProgram } from '../udp/bpf.ts';
 import { lookUpDevice } from '../udp/device.ts';
 import { options, setOption } from '../udp/socket-options.ts';
 import { type CapturedDatagram, readDatagram } from './datagram.ts';
-import { udpFilter } from './udp-filter.ts';
+import { type PortOrStarts, udpFilter } from './udp-filter.ts';
 
 export type { CapturedDatagram } from './datagram.ts';
 
@@ -36,7 +36,7 @@ const largestDatagram = 65_536;
 /** Fails with the problem code `capture-unavailable` or `device-missing`. */
 export function openCapture(
   device: string,
-  port: number,
+  wanted: PortOrStarts,
   onDatagram: (datagram: CapturedDatagram) => void,
 ): Result<Capture> {
   const native = libc();
@@ -54,7 +54,7 @@ export function openCapture(
     return failure('capture-unavailable', { reason });
   };
   setOption(native, fd, options.receiveBuffer(receiveBufferBytes));
-  if (!attachProgram(native, fd, udpFilter(port))) return refuse();
+  if (!attachProgram(native, fd, udpFilter(wanted))) return refuse();
   const address = linkLayerAddress(found.value.index);
   if (native.bind(fd, address, address.length) !== 0) return refuse();
 

@@ -8,6 +8,8 @@ export interface CapturedDatagram {
   readonly device: string;
   readonly source: string;
   readonly destination: string;
+  /** The destination port. */
+  readonly port: number;
   readonly bytes: Uint8Array;
 }
 
@@ -24,6 +26,7 @@ export function readDatagram(packet: Uint8Array, device: string, atUs: number): 
     device,
     source: packet.subarray(12, 16).join('.'),
     destination: packet.subarray(16, 20).join('.'),
+    port: view.getUint16(headerBytes + 2, false),
     bytes: packet.slice(headerBytes + udpHeaderBytes, headerBytes + length),
   };
 }

@@ -2,6 +2,7 @@
 import type { JSX } from 'preact';
 import { useEffect, useState } from 'preact/hooks';
 import type { VerdictReason } from '../../protocol/cluster-model.ts';
+import { shownAndHidden } from '../../protocol/contact.ts';
 import { modelOf } from '../../protocol/model-of-status.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import { type Label, verdictLabel } from '../data/cluster.ts';
@@ -16,6 +17,7 @@ export function VerdictPanel({ live }: { readonly live: LiveView }): JSX.Element
   const { tone, text } = headline(live);
   const isCurrent = !live.isStale && problem === undefined;
   const reasons = status !== undefined && isCurrent ? modelOf(status).verdict.reasons : [];
+  const [shown, hidden] = shownAndHidden(reasons, reasonsShown);
   const title = `${text} ${status?.node ?? ''} – Pairbeat`;
   useEffect(() => {
     document.title = title;
@@ -35,11 +37,11 @@ export function VerdictPanel({ live }: { readonly live: LiveView }): JSX.Element
           </p>
         )}
         {!live.isStale && problem && <Reason text={problem.text} advice={problem.advice} />}
-        {reasons.slice(0, reasonsShown).map(reasonOf)}
-        {reasons.length > reasonsShown && (
+        {shown.map(reasonOf)}
+        {hidden.length > 0 && (
           <details>
-            <summary>{countText(reasons.length - reasonsShown, 'more reason')}</summary>
-            {reasons.slice(reasonsShown).map(reasonOf)}
+            <summary>{countText(hidden.length, 'more reason')}</summary>
+            {hidden.map(reasonOf)}
           </details>
         )}
         {status && isCurrent && <Facts status={status} nowMs={live.view!.nowMs} />}

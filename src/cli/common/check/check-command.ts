@@ -10,6 +10,7 @@
 
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
+import { firewallHere } from '../../../admin/firewall.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { maskData } from '../../../core/base/secret.ts';
 import { configuredProtection } from '../../../core/config/check/protection.ts';
@@ -27,8 +28,10 @@ import { loadWithSbdHeaders } from '../../../daemon/configuration/with-sbd-heade
 import type { WithLastCib } from '../../../daemon/crm/last-cib.ts';
 import { withInstalledWatchdog } from '../../../daemon/watchdog/installed-watchdog.ts';
 import { describe } from '../../../messages/catalogue.ts';
+import type { ContactCause } from '../../../protocol/contact.ts';
 import { directoriesFrom } from '../../../protocol/directories.ts';
 import { lsb } from '../../../protocol/exit-codes.ts';
+import { contactCauseText } from '../contact-cause.ts';
 import { wrap } from '../text.ts';
 import { effectiveTuning, summarize } from './check-summary.ts';
 
@@ -46,6 +49,10 @@ export interface CheckOptions {
   readonly node?: string;
   /** The reason why the daemon that runs with this directory would refuse to reload it. */
   readonly refusal?: Problem;
+  /** The reason why that daemon has not met its peer. Like a blocked port, it does not change the exit code. */
+  readonly noContact?: ContactCause;
+  /** Asks firewalld and ufw whether they block a link. */
+  readonly asksFirewall?: boolean;
 }
 
 export async function runCheck(options: CheckOptions, write: (text: string) => void): Promise<number> {
@@ -66,7 +73,9 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
   const known = cib?.configuration ?? loaded.configuration;
   const judged =
     known === undefined || options.node !== undefined ? known : await withInstalledWatchdog(known, stateDir);
-  if (options.json) write(`${JSON.stringify(jsonAnswer(options, loaded, judged, code), undefined, 2)}\n`);
+  const noContact = (options.asksFirewall ? await blockedPort(loaded) : undefined) ?? options.noContact;
+  if (options.json)
+    write(`${JSON.stringify({ ...jsonAnswer(options, loaded, judged, code), noContact }, undefined, 2)}\n`);
   else {
     const columns = options.columns ?? 80;
     write(wrapLines(options.asHeartbeat ? heartbeatText(loaded) : pairbeatText(loaded, options), columns));
@@ -74,8 +83,18 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
       if (cib?.hasFenceDelay && judged.witness !== undefined) write(wrapLines(idleDelayNote, columns));
       write(`\n${summarize(judged, configuredProtection(judged, hasCib()), columns)}`);
     }
+    if (noContact !== undefined) write(contactCauseText(noContact, columns));
   }
   return code;
+}
+
+async function blockedPort({ configuration, node }: LoadedConfiguration): Promise<ContactCause | undefined> {
+  const block = configuration && (await firewallHere(configuration.links.filter((link) => link.kind !== 'serial')));
+  const peer = configuration?.nodes.find((name) => name !== node);
+  if (block === undefined || peer === undefined) return undefined;
+  const code = 'contact-firewall';
+  const { what, advice } = describe({ code, fields: { ...block, node, peer } });
+  return { code, text: what, advice };
 }
 
 const failsStrictly = ({ configuration, findings }: LoadedConfiguration): boolean =>
@@ -110,13 +129,12 @@ function pairbeatText(loaded: LoadedConfiguration, { node, refusal }: CheckOptio
     return parts.join('');
   }
   if (findings.length > 0) parts.push('\n');
-  parts.push(`${loaded.directory} is valid${counted === '' ? '' : ` (${counted})`}.\n`);
   if (failsStrictly(loaded)) {
     const lines = new Set(findings.filter(isStartObstacle).map(({ file, line }) => `${file}:${line}`));
     parts.push(
-      `But these lines could not run on this machine, so the check fails (strict_check): ${[...lines].join(', ')}.\n`,
+      `${loaded.directory} fails the check (strict_check), because these lines could not run on this machine: ${[...lines].join(', ')}.\n`,
     );
-  }
+  } else parts.push(`${loaded.directory} is valid${counted === '' ? '' : ` (${counted})`}.\n`);
   if (refusal !== undefined) {
     const { what, meaning, advice } = describe(refusal);
     parts.push(`The running daemon would refuse to reload these files:\n  ${what}\n  ${meaning}\n  -> ${advice}\n`);

@@ -19,6 +19,7 @@ import { writeXml } from '../../../core/cib/xml/write.ts';
 import { hasWitness } from '../../../core/scheduler/cluster-state/nodes.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodeOf, exitCodes } from '../../../protocol/exit-codes.ts';
+import { askContactCause, contactCauseText } from '../contact-cause.ts';
 import type { OptionTable } from '../options.ts';
 import { oneOf, wholeNumberBetween } from '../options.ts';
 import {
@@ -115,9 +116,12 @@ export const statusCommand: CrmCommand = {
     const snapshot = await readSnapshot(call);
     if (!snapshot.ok) return notConnected(call, format, snapshot);
     warnOfUnknownNames(call, snapshot.value);
-    return writeStatusOutput(call, renderStatus(call, format, snapshot.value, shown.value))
-      ? exitCodes.ok
-      : cannotCreateExitCode;
+    const isWritten = writeStatusOutput(call, renderStatus(call, format, snapshot.value, shown.value));
+    // Scripts parse the standard output, so they get the diagnosis on standard error.
+    const { noContact } = snapshot.value;
+    if (noContact !== undefined && !call.terminal.interactive)
+      call.terminal.error(contactCauseText(noContact, call.terminal.columns));
+    return isWritten ? exitCodes.ok : cannotCreateExitCode;
   },
 };
 
@@ -166,7 +170,10 @@ export async function readSnapshot(call: Call): Promise<Result<Snapshot>> {
     call.options.has('fence-history') || call.options.all('include').some((list) => /fencing|all/.test(list));
   const answer = isLive && (hasWitness(cib) || wantsFencing) ? await ask(call.runDir, 'status', {}) : undefined;
   const status = answer?.ok === true ? answer.value : undefined;
+  const wantsCause =
+    isLive && formatOf(call) === 'text' && cluster.value.view.nodes.filter(({ online }) => online).length < 2;
   const snapshot = {
+    ...(wantsCause && { noContact: await askContactCause(call.runDir) }),
     ...snapshotOf(cluster.value),
     ...(status?.witness && { witness: status.witness }),
     ...(status && wantsFencing && { fenceEvents: fenceEventsOf(call.runDir, status) }),
@@ -189,7 +196,11 @@ export function renderStatus(call: Call, format: Format, snapshot: Snapshot, sho
   };
   // The time after which a browser reloads the HTML page. A one-shot page has none, except with `--as-html`.
   const refreshS = options.has('one-shot') && !options.has('as-html') ? undefined : intervalMs(call) / 1000;
-  if (format === 'text') return textOfStatus(snapshot, show);
+  if (format === 'text')
+    return (
+      textOfStatus(snapshot, show) +
+      (call.terminal.interactive ? contactCauseText(snapshot.noContact, call.terminal.columns) : '')
+    );
   if (format === 'json') return jsonOf(call, snapshot, shown);
   if (format !== 'html') return xmlOf(call, format, snapshot, shown);
   const value = htmlOfStatus(snapshot, show, refreshS);

@@ -10,6 +10,7 @@ import type { Cib } from '../../../core/cib/model.ts';
 import { infinity } from '../../../core/cib/values.ts';
 import { CibReader } from '../../../core/scheduler/cluster-state/cib-reader.ts';
 import type { ClusterState } from '../../../core/scheduler/model.ts';
+import type { ContactCause } from '../../../protocol/contact.ts';
 import type { WitnessReport } from '../../../protocol/witness-status.ts';
 import { pacemakerVersion } from '../pacemaker/command.ts';
 import type { FenceEvent } from '../pacemaker/fence-history.ts';
@@ -27,6 +28,8 @@ export interface Snapshot {
   readonly quorum: boolean;
   /** Present if the running pair has a witness. */
   readonly witness?: WitnessReport;
+  /** The likely reason why the nodes have not met. */
+  readonly noContact?: ContactCause | undefined;
   /** The attempts of this node to fence its peer, newest first. Present if the command line asks for them. */
   readonly fenceEvents?: readonly FenceEvent[];
   /** The time at which this snapshot was made, formatted for output. */

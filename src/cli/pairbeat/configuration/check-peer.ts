@@ -13,6 +13,7 @@ import { differenceOf } from '../../../core/node/membership/configuration-differ
 import type { Directories } from '../../../protocol/directories.ts';
 import { exitCodeOf, exitCodes } from '../../../protocol/exit-codes.ts';
 import type { ConfigurationDifferenceReport } from '../../../protocol/status.ts';
+import { askContactCause, contactCauseText } from '../../common/contact-cause.ts';
 import { fail, type Invocation, succeed } from '../../common/report.ts';
 import { wrap } from '../../common/text.ts';
 import type { PairbeatServices } from '../session.ts';
@@ -35,6 +36,13 @@ export async function checkPeer(
   const compared = await compare(services, directories);
   if (!compared.ok) {
     const { problem } = compared;
+    if (problem.code === 'peer-configuration-unknown' && !invocation.json) {
+      const code = fail(invocation, problem);
+      invocation.terminal.error(
+        contactCauseText(await askContactCause(directories.runDir), invocation.terminal.columns),
+      );
+      return code;
+    }
     // Scripts keep the problem code of earlier releases.
     if (invocation.json || problem.code !== 'observe-configuration-invalid' || existsSync(directories.haDir))
       return fail(invocation, problem);
@@ -44,11 +52,13 @@ export async function checkPeer(
   const { node, peer, difference } = compared.value;
   // `exitCodes.digest` (104), used below, means that a difference was found.
   const isSame = difference.onlyHere.length + difference.onlyThere.length === 0;
+  const noContact = await askContactCause(directories.runDir);
   const text = () =>
     (isSame
       ? `The shared settings in ${directories.haDir} match the active settings of ${peer}.\n`
       : `The files in ${directories.haDir} differ from the active settings of ${peer}:\n${differenceText(invocation.terminal, { here: node, there: peer }, difference)}`) +
-    wrap(notCompared, invocation.terminal.columns, '');
+    wrap(notCompared, invocation.terminal.columns, '') +
+    contactCauseText(noContact, invocation.terminal.columns);
   return succeed(invocation, { node, peer, isSame, difference }, text, isSame ? exitCodes.ok : exitCodes.digest);
 }
 

@@ -8,6 +8,7 @@ import { resolve } from 'node:path';
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import type { Problem } from '../../../core/base/result.ts';
+import { contactCauseOf } from '../../../protocol/contact.ts';
 import { warn } from '../../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { checkPeer } from './check-peer.ts';
@@ -49,7 +50,12 @@ export function addCheck(program: Command, session: Session): void {
       ...options,
       ...(directory === undefined ? {} : { haDir: directory }),
     });
-    const refusal = plain ? await refusedReload(haDir, runDir) : undefined;
+    const status = plain ? await ask(runDir, 'status', {}, { timeoutMs: answerTimeoutMs }) : undefined;
+    const isActive = status?.ok === true && resolve(status.value.configuration.directory) === resolve(haDir);
+    const refusal = isActive ? await refusedReload(runDir) : undefined;
+    const noContact = isActive ? contactCauseOf(status.value) : undefined;
+    const hasPeer =
+      status?.ok === true && status.value.nodes.some(({ self, links }) => !self && links.some(({ up }) => up));
     const wanted = {
       asHeartbeat: options.asHeartbeat === true,
       json: options.json === true,
@@ -58,18 +64,18 @@ export function addCheck(program: Command, session: Session): void {
       ...(options.node === undefined ? {} : { node: options.node }),
       ...(options.runDir === undefined ? {} : { runDir }),
       ...(refusal === undefined ? {} : { refusal }),
+      ...(noContact === undefined ? {} : { noContact }),
+      ...(plain && !hasPeer ? { asksFirewall: true } : {}),
     };
     session.finish(await session.services.check(wanted, (text) => session.terminal.out(text)));
   });
 }
 
 /**
- * Returns the problem if the daemon that runs with this directory would refuse a reload because a resource cannot
+ * Returns the problem if the daemon would refuse a reload because a resource cannot
  * start, the witness must stay, or a secret is masked. Only root may ask that.
  */
-async function refusedReload(haDir: string, runDir: string): Promise<Problem | undefined> {
-  const status = await ask(runDir, 'status', {}, { timeoutMs: answerTimeoutMs });
-  if (!status.ok || resolve(status.value.configuration.directory) !== resolve(haDir)) return undefined;
+async function refusedReload(runDir: string): Promise<Problem | undefined> {
   const answer = await ask(runDir, 'reload', { dryRun: true }, { timeoutMs: answerTimeoutMs });
   return !answer.ok &&
     ['reload-cannot-start', 'reload-drops-witness', 'reload-masked-secret'].includes(answer.problem.code)

@@ -161,11 +161,11 @@ function dead(link: LinkTestLink, report: LinkTestReport): Judgement {
   const [kind] = link.link.split('/');
   const common = `Is the cable connected, and is this link in the ha.cf of ${report.peer}? Does a firewall on either node block ${portText(link, report)}?`;
   const special: Readonly<Record<string, string>> = {
-    bcast: ` Do both devices have the same network and broadcast address ("ip address show ${link.device}")?`,
+    bcast: ` Do both devices have the same network and broadcast address ("ip address show ${link.device}")? A network without broadcasts needs ucast lines.`,
     mcast:
-      ' Does the switch pass multicast (IGMP snooping without a querier blocks it)? Are group, port and ttl the same on both nodes?',
+      ' Does the switch pass multicast (IGMP snooping without a querier blocks it)? Are group, port and ttl the same on both nodes? A network without multicast needs ucast lines.',
     mcast6:
-      ' Does the switch pass multicast (MLD snooping without a querier blocks it)? Are group and port the same on both nodes?',
+      ' Does the switch pass multicast (MLD snooping without a querier blocks it)? Are group and port the same on both nodes? A network without multicast needs ucast6 lines.',
     ucast: ` Is the address that of ${report.peer} on that network?`,
     ucast6: ` Is the address that of ${report.peer} on that network, and present there ("ip -6 address")?`,
     serial: ' Is it a null-modem cable with RTS and CTS crossed, and `baud` the same on both nodes?',

@@ -9,6 +9,7 @@ import { ask } from '../../../client/connection.ts';
 import type { Result } from '../../../core/base/result.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { LinkTestReport } from '../../../protocol/link-test.ts';
+import { askContactCause, contactCauseText } from '../../common/contact-cause.ts';
 import { fail, type Invocation, succeed } from '../../common/report.ts';
 import { wholeNumber } from '../option-values.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
@@ -40,8 +41,11 @@ export function addLinkTest(program: Command, session: Session): void {
     const verdicts = judgeLinks(report.value);
     // `carries` means that the link alone is reliable enough to keep the pair connected.
     const code = verdicts.length > 0 && verdicts.every(({ carries }) => carries) ? exitCodes.ok : exitCodes.error;
-    const text = (): string => linkTestText(session.terminal, report.value);
-    session.finish(succeed(invocation, { linkTest: report.value, verdicts }, text, code));
+    const hasDaemonFailed = code !== exitCodes.ok && report.value.sidePort === undefined;
+    const noContact = hasDaemonFailed ? await askContactCause(directoriesOf(session, options).runDir) : undefined;
+    const text = (): string =>
+      linkTestText(session.terminal, report.value) + contactCauseText(noContact, session.terminal.columns);
+    session.finish(succeed(invocation, { linkTest: report.value, verdicts, noContact }, text, code));
   });
 }
 

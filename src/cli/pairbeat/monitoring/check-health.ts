@@ -5,6 +5,7 @@
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import { describe } from '../../../messages/catalogue.ts';
+import { contactCauseOf } from '../../../protocol/contact.ts';
 import { type Health, healthOf } from '../../../protocol/health.ts';
 import { modelOf } from '../../../protocol/model-of-status.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
@@ -59,8 +60,9 @@ function resultOfStatus(status: StatusReport): [line: string, code: number] {
   const here = new Set(resources.filter(({ on }) => on[status.node]?.state === 'running').map(({ key }) => key)).size;
   const noun = status.resourceManager === 'crm' ? 'resources' : 'groups';
   const summary = `${online} of ${nodes.length} nodes online, ${here} of ${all} ${noun} here, ${status.protection.state}`;
-  const message =
-    health.reasons.length === 0 ? summary : health.reasons.map(oneLine).join('; ').replaceAll('.; ', '; ');
+  const cause = contactCauseOf(status);
+  const reasons = health.reasons.flatMap((reason) => (reason === cause?.text ? [reason, cause.advice] : [reason]));
+  const message = reasons.length === 0 ? summary : reasons.map(oneLine).join('; ').replaceAll('.; ', '; ');
   // Performance data has the format 'label'=value;warning;critical;minimum;maximum.
   const data = [
     ['nodes_online', online, status.nodes.length],

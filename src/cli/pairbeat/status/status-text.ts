@@ -8,6 +8,7 @@
 
 import { instanceOf } from '../../../core/config/crm-configuration.ts';
 import type { ClusterNode, Verdict } from '../../../protocol/cluster-model.ts';
+import { shownAndHidden } from '../../../protocol/contact.ts';
 import type { NodeReport, Protection, StatusReport } from '../../../protocol/status.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { age, type Cell, paint, span, type Tone, table, wrap } from '../../common/text.ts';
@@ -50,9 +51,9 @@ function conditionText(terminal: Terminal, status: StatusReport): string {
   // The first line must give the state of the pair, even if its only reason is shown further down.
   if (troubles.length === 0 && status.cluster?.verdict.state === 'degraded')
     return `${paint(terminal, 'doubtful', `DEGRADED: ${degradedSummary(status.cluster.verdict)}`)}\n`;
-  const more = troubles.length - conditionsShown;
+  const [shown, { length: more }] = shownAndHidden(troubles, conditionsShown);
   return [
-    ...troubles.slice(0, conditionsShown).map(({ state, text, advice }) => {
+    ...shown.map(({ state, text, advice }) => {
       const [label, tone] = state === 'down' ? (['DOWN', 'bad'] as const) : (['DEGRADED', 'doubtful'] as const);
       const head = paint(terminal, tone, wrap(`${label}: ${text}`, terminal.columns, '  ', ''));
       return head + (advice === '' ? '' : wrap(advice, terminal.columns, '     ', '  -> '));

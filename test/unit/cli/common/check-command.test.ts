@@ -218,5 +218,8 @@ test.each([
     authkeys: 'auth 1\n1 sha1 secret\n',
     'pairbeat.conf': `strict_check ${strict}\ncheck web ${program}\n`,
   });
-  expect(await runCheck({ directory, runDir: directory, asHeartbeat: false, json: false }, () => {})).toBe(code);
+  const printed: string[] = [];
+  const options = { directory, runDir: directory, asHeartbeat: false, json: false, columns: 500 };
+  expect(await runCheck(options, (text) => printed.push(text))).toBe(code);
+  expect(printed.join('').includes('is valid')).toBe(code === 0);
 });
