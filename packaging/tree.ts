@@ -59,7 +59,7 @@ export function stage(archive: string, work: string, arch: string, node: string)
 function arrangeProduct({ tree, product, documentation }: Staging, arch: string): void {
   mkdirSync(documentation, { recursive: true });
   // The layout is that of the repository, so that the links between the pages work.
-  for (const name of ['docs', 'README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md'])
+  for (const name of ['ansible', 'docs', 'README.md', 'CHANGELOG.md', 'CONTRIBUTING.md', 'SECURITY.md'])
     renameSync(join(product, name), join(documentation, name));
   renameSync(join(product, 'ha.d'), join(documentation, 'examples'));
   rmSync(join(product, 'LICENSE'));

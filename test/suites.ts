@@ -351,6 +351,22 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'ansible',
+    purpose: 'The Ansible role sets up, changes and upgrades a pair',
+    tier: 'release',
+    program: program('system/ansible/run.ts'),
+    needs: ['hosts', 'history'],
+    load: 'waits',
+  },
+  {
+    name: 'host-recipes',
+    purpose: 'A container as a resource, and the notify script for clouds',
+    tier: 'release',
+    program: program('system/recipes/run.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'pcs',
     purpose: 'The commands of pcs, Ansible and Checkmk',
     tier: 'release',

@@ -26,3 +26,12 @@ export async function reportSteps(steps: readonly Step[]): Promise<boolean> {
   }
   return havePassed;
 }
+
+/** Steps by their names, in the order in which they run. */
+export type Story = Readonly<Record<string, () => Promise<unknown>>>;
+
+export function reportStory(title: string, story: Story): Promise<boolean> {
+  return reportSteps(
+    Object.entries(story).map(([name, run]): Step => [`${title}: ${name}`, () => run().then(() => undefined)]),
+  );
+}

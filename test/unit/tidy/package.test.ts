@@ -28,7 +28,7 @@ describe('the published package', () => {
   it('contains every command, the agent host, the built-in agents, the examples and the units', () => {
     const needed = [...Object.values(manifest.bin), 'dist/bin/agent-host.js', 'dist/bin/agent-face.js'];
     expect(needed.filter((path) => !paths.includes(path))).toEqual([]);
-    for (const directory of ['firewall/', 'ha.d/', 'systemd/', 'docs/'])
+    for (const directory of ['ansible/', 'firewall/', 'ha.d/', 'systemd/', 'docs/'])
       expect(paths.some((path) => path.startsWith(directory))).toBe(true);
   });
 

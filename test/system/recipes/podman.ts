@@ -1,0 +1,76 @@
+/** docs/recipes/podman, with real podman and the stock agent. */
+import assert from 'node:assert/strict';
+import { waitUntil } from '../hosts/commands.ts';
+import type { Host } from '../hosts/host.ts';
+import type { Site } from '../hosts/site.ts';
+import type { Story } from '../hosts/steps.ts';
+import { address, handOver, healthy, type Mode, recipeFile, startPair, timeoutMs } from './pair.ts';
+
+/** Makes the image of a web server whose page names the host. */
+async function importImage(host: Host): Promise<void> {
+  // The test hosts may not raise their limits, and have no pids controller.
+  host.write(
+    '/etc/containers/containers.conf',
+    '[containers]\ndefault_ulimits=["nofile=1024:1024","nproc=4096:4096"]\npids_limit=0\n',
+  );
+  // Their disk is an overlay, which cannot carry another.
+  host.write(
+    '/etc/containers/storage.conf',
+    '[storage]\ndriver="vfs"\nrunroot="/run/containers/storage"\ngraphroot="/var/lib/containers/vfs"\n',
+  );
+  host.write('/root/image/index.html', host.name);
+  host.write('/root/image/serve', "#!/bin/sh\ntrap 'exit 0' TERM\n/bin/httpd -f -h / &\nwait\n", 0o755);
+  for (const name of ['sh', 'true', 'httpd'])
+    await host.must(['install', '-D', '/usr/bin/busybox', `/root/image/bin/${name}`]);
+  await host.must(['tar', '-C', '/root/image', '-cf', '/root/image.tar', '.']);
+  await host.must(['podman', 'import', '--change', 'CMD ["/serve"]', '/root/image.tar', 'localhost/shop:1']);
+}
+
+const containersOn = (host: Host): Promise<string> => host.must(['podman', 'ps', '--quiet']);
+
+function served(host: Host): Promise<void> {
+  const answers = async (): Promise<boolean> => {
+    const response = fetch(`http://${address}/`, { signal: AbortSignal.timeout(3000) });
+    return (await response.then((page) => page.text()).catch(() => '')) === host.name;
+  };
+  return waitUntil(`the container on ${host.name} answers`, timeoutMs, answers);
+}
+
+export function podmanSteps(site: Site, mode: Mode): Story {
+  const [node1, node2] = site.hosts;
+  return {
+    'the container runs on one node': async () => {
+      await site.both(importImage);
+      const parameters = '/etc/ha.d/conf/OCF/podman/shop';
+      await site.both((host) => host.write(parameters, recipeFile(`podman${parameters}`)));
+      await startPair(site, mode, recipeFile(mode === 'crm' ? 'podman/cluster.crm' : 'podman/haresources'));
+      await served(node1);
+      await healthy(node1);
+      assert.equal(await containersOn(node2), '');
+    },
+    'a killed container is replaced': async () => {
+      const killed = await containersOn(node1);
+      await node1.must(['podman', 'kill', 'shop']);
+      await waitUntil(
+        'a new container runs',
+        timeoutMs,
+        async () => !['', killed].includes(await containersOn(node1)),
+        1000,
+      );
+      await served(node1);
+      assert.equal(await containersOn(node2), '');
+    },
+    'the peer serves after a power cut': async () => {
+      await node1.powerOff();
+      await served(node2);
+    },
+    'the node returns without its container, and can take it back': async () => {
+      await node1.powerOn();
+      await healthy(node1);
+      assert.equal(await containersOn(node1), '');
+      await handOver(node2);
+      await served(node1);
+      assert.equal(await containersOn(node2), '');
+    },
+  };
+}
