@@ -172,8 +172,8 @@ export function handleGroupResult(state: NodeState, result: OperationResult): Op
     };
     state.effects.push({ type: 'log', level: 'critical', message: { code: 'address-in-use', fields } });
     raiseAlarm(state, { code: 'address-in-use', fields }, group.configuration.key);
-    group.wasRefusedAlone = state.peer.presence !== 'up';
-  }
+    group.wasRefusedAlone = state.peer.presence !== 'up' || !state.peer.fresh;
+  } else if (operation.action === 'start' && group.wasRefusedAlone === true) group.wasRefusedAlone = false;
   if (result.outcome === 'done') sendToGroup(state, group, { type: 'done' });
   else if (result.outcome === 'unknown') sendToGroup(state, group, { type: 'lost' });
   // `failed` would stop the group at once, but its dependents have to stop first. `suspect` leaves the order to

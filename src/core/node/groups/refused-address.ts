@@ -10,8 +10,9 @@ import type { GroupState } from './group-state.ts';
 export function settleRefusedAddress(state: NodeState, group: GroupState): boolean {
   if (group.wasRefusedAlone !== true || state.peer.presence !== 'up' || !state.peer.fresh) return false;
   if (group.ownership === 'stopping') return false;
-  group.wasRefusedAlone = false;
+  // A peer that heard this node first may have released the address, and start it again only now.
   if (peerStatementOf(state, group)?.ownership !== 'running') return false;
+  group.wasRefusedAlone = false;
   endBackOff(state, group, 'start');
   group.lastFailure = undefined;
   if (group.ownership === 'startFailed') sendToGroup(state, group, { type: 'cleanup' });
