@@ -121,7 +121,7 @@ export function cibText(nodes: readonly string[], service: Service): string {
     attributes: { admin_epoch: '0', epoch: '1', num_updates: '0', 'validate-with': 'pacemaker-3.9' },
     configuration: {
       properties: [
-        ...toNvSets({ 'stonith-enabled': 'false' }),
+        ...toNvSets({ [fencingWhenReady.option]: 'false' }),
         { id: fencingWhenReady.set, pairs: [{ name: fencingWhenReady.name, value: 'true' }] },
       ],
       nodes: nodes.map((uname, at) => ({ id: String(at + 1), uname, attributes: [], utilization: [] })),

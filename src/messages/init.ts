@@ -143,15 +143,15 @@ export const initMessages: MessageTable = {
   },
   'init-unit-failed': {
     what: 'The unit {unit} has failed.',
-    meaning: 'Its log ends with: {log}',
+    meaning: 'Its log ends with: {log}.',
     advice: 'See "journalctl -u {unit}" on that host, remove the cause, and repeat the command.',
   },
   'init-not-serving': {
-    what: 'The new pair did not become ready. {reason}',
+    what: 'The new pair did not become ready. {reason}.',
     advice: '/var/log/ha-log on each host has the details.',
   },
   'init-drill-failed': {
-    what: 'The drill failed. {reason}',
+    what: 'The drill failed. {reason}.',
     meaning: 'The pair might not have survived the loss of a node.',
     advice: '/var/log/ha-log on each host has the details.',
   },

@@ -7,5 +7,7 @@ import { fencingWhenReady } from '../protocol/fencing-when-ready.ts';
 export function fencingWhenReadyOf({ configuration }: Cib): Pick<Configured, 'fencingWhenReady'> {
   const pairs = configuration.properties.find(({ id }) => id === fencingWhenReady.set)?.pairs ?? [];
   const isOn = (wanted: string): boolean => pairs.some(({ name, value }) => name === wanted && parseBoolean(value));
-  return isOn(fencingWhenReady.name) ? { fencingWhenReady: { firstDeviceWorks: isOn(fencingWhenReady.firstDevice) } } : {};
+  return isOn(fencingWhenReady.name)
+    ? { fencingWhenReady: { firstDeviceWorks: isOn(fencingWhenReady.firstDevice) } }
+    : {};
 }

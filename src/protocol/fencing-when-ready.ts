@@ -3,6 +3,7 @@
  * while the node whose name sorts first has a working fence device.
  */
 export const fencingWhenReady = {
+  option: 'stonith-enabled',
   set: 'pairbeat-init',
   name: 'enable-fencing-when-ready',
   firstDevice: 'first-device-works',

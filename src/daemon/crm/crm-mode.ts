@@ -275,8 +275,8 @@ export class CrmMode {
     const [configured, node] = [this.#configured, this.#running?.engine.node];
     if (configured?.fencingWhenReady === undefined || configured === this.#fencingStepIn) return;
     if (node?.options.crm?.digest !== configured.configuration.digest) return;
-const changes = changesTowardsFencing(node, configured.fencingWhenReady.firstDeviceWorks);
-if (changes.length === 0) return;
+    const changes = changesTowardsFencing(node, configured.fencingWhenReady.firstDeviceWorks);
+    if (changes.length === 0) return;
     const { pendingAttributes, planner, log } = this.#parts;
     this.#fencingStepIn = configured;
     if (!changes.every((change) => pendingAttributes.add(change))) return;

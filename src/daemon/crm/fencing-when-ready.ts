@@ -9,11 +9,11 @@ import type { NodeState } from '../../core/node/state.ts';
 import { protectionOf } from '../../core/node/status/protection.ts';
 import { fencingWhenReady } from '../../protocol/fencing-when-ready.ts';
 
-const { set, name, firstDevice } = fencingWhenReady;
+const { option, set, name, firstDevice } = fencingWhenReady;
 
 /** The second change makes a later `stonith-enabled=false` last. */
 export const enablingChanges: readonly PermanentChange[] = [
-  { name: 'stonith-enabled', value: 'true' },
+  { name: option, value: 'true' },
   { set, name, value: 'false' },
 ];
 
@@ -29,7 +29,8 @@ export function changesTowardsFencing(node: NodeState, firstDeviceWorks: boolean
   const { options, peer } = node;
   if (peer.presence !== 'up') return [];
   const works = hasWorkingDevice(node);
-  if (options.self < options.peer) return works === firstDeviceWorks ? [] : [{ set, name: firstDevice, value: String(works) }];
+  if (options.self < options.peer)
+    return works === firstDeviceWorks ? [] : [{ set, name: firstDevice, value: String(works) }];
   const hasWitness = options.witness !== undefined && protectionOf(node, []).state === 'PROTECTED';
   return hasWitness || (works && firstDeviceWorks) ? enablingChanges : [];
 }

@@ -146,6 +146,9 @@ async function applyLinkTest(setup: Setup, { judge, progress }: InitParts): Prom
   for (const result of results) progress(`  ${result}`);
   if (timers.deadtimeMs > setup.plan.timers.deadtimeMs)
     progress(`  These links need a deadtime of ${timers.deadtimeMs / 1000} s.`);
+  const [device] = setup.plan.devices;
+  if (setup.plan.links.some((link) => link[0].device === device && !links.includes(link)))
+    progress(`  Warning: the service address is on ${device}, so check that clients reach both hosts there.`);
   setup.plan = { ...setup.plan, links, timers };
   return choice;
 }

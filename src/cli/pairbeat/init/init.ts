@@ -8,7 +8,11 @@ import type { InitFlags } from './flags.ts';
 const collect = (value: string, earlier: readonly string[] = []): string[] => [...earlier, ...value.split(',')];
 const endingSignals = ['SIGINT', 'SIGTERM', 'SIGHUP', 'SIGQUIT'] as const;
 
-const examples = examplesText(['init node2 --address 192.168.1.100 --service nginx', 'init admin@node2 --address fd00:1::100 --dry-run', 'init node2 --address 192.168.1.100 --witness qnetd arbiter']);
+const examples = examplesText([
+  'init node2 --address 192.168.1.100 --service nginx',
+  'init admin@node2 --address fd00:1::100 --dry-run',
+  'init node2 --address 192.168.1.100 --witness qnetd arbiter',
+]);
 
 export function addInit(program: Command, session: Session): void {
   const command = program

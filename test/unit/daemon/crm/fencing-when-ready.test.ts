@@ -13,10 +13,19 @@ it.each([
   ['node2', 'failing', true, 'up', ''],
   ['node2', 'ok', true, 'silent', ''],
   ['node2', 'ok', true, 'up', 'stonith-enabled=true enable-fencing-when-ready=false'],
-] as const)('%s with a device that is %s (first device works: %s, peer %s) commits "%s"', (nodeName, state, isNoted, presence, expected) => {
-  const configuration = parseAdded('crm on\nstonith_host * fence_apc ip=strip\n', { nodeName }).configuration!;
-  const { node } = engineOf(withResources(configuration, { digest: 'd', resources: [], requiresFencing: false, isStartFailureFatal: true }));
-  Object.assign(node.peer, { presence });
-  node.fencing.devices.set(configuration.fencing!.devices[0]!.name, { state, repliedUs: 1, detail: '' });
-  expect(changesTowardsFencing(node, isNoted).map(({ name, value }) => `${name}=${value}`).join(' ')).toBe(expected);
-});
+] as const)(
+  '%s with a device that is %s (first device works: %s, peer %s) commits "%s"',
+  (nodeName, state, isNoted, presence, expected) => {
+    const configuration = parseAdded('crm on\nstonith_host * fence_apc ip=strip\n', { nodeName }).configuration!;
+    const { node } = engineOf(
+      withResources(configuration, { digest: 'd', resources: [], requiresFencing: false, isStartFailureFatal: true }),
+    );
+    Object.assign(node.peer, { presence });
+    node.fencing.devices.set(configuration.fencing!.devices[0]!.name, { state, repliedUs: 1, detail: '' });
+    expect(
+      changesTowardsFencing(node, isNoted)
+        .map(({ name, value }) => `${name}=${value}`)
+        .join(' '),
+    ).toBe(expected);
+  },
+);

@@ -19,13 +19,31 @@ export function networksOf(name: string, ...entries: string[]): HostNetworks {
     const network = ipaddr[ip.includes(':') ? 'IPv6' : 'IPv4'].networkAddressFromCIDR(`${ip}/${prefix}`);
     return { device, ip: network.toString(), prefix, viaGateway: false };
   });
-  return { name, addresses, routes: [...routes, { device: addresses[0]!.device, ip: '0.0.0.0', prefix: 0, viaGateway: true }] };
+  return {
+    name,
+    addresses,
+    routes: [...routes, { device: addresses[0]!.device, ip: '0.0.0.0', prefix: 0, viaGateway: true }],
+  };
 }
 
 export function reportOf(changes: Partial<LinkTestLink> = {}): LinkTestReport {
   const counts = { sent: 30, reached: 30, answered: 30, late: 0, heard: 15, expected: 15 };
-  const link = { link: 'ucast/eth0/x', device: 'eth0', ...counts, roundTripMs: { least: 1, median: 1, most: 1 }, ...changes };
-  return { node: 'alpha', peer: 'beta', product: 'pairbeat', durationMs: 3000, keepaliveMs: 200, deadtimeMs: 2000, links: [link] };
+  const link = {
+    link: 'ucast/eth0/x',
+    device: 'eth0',
+    ...counts,
+    roundTripMs: { least: 1, median: 1, most: 1 },
+    ...changes,
+  };
+  return {
+    node: 'alpha',
+    peer: 'beta',
+    product: 'pairbeat',
+    durationMs: 3000,
+    keepaliveMs: 200,
+    deadtimeMs: 2000,
+    links: [link],
+  };
 }
 
 export class FakeMachine {
@@ -61,7 +79,8 @@ export class FakeMachine {
 
   reboot(): void {
     for (const unit of Object.values(this.units)) unit.isActive = unit.isEnabled;
-    if (!readdirSync(this.root, { recursive: true }).includes('ha.d/ha.cf')) this.units['heartbeat.service']!.isActive = false;
+    if (!readdirSync(this.root, { recursive: true }).includes('ha.d/ha.cf'))
+      this.units['heartbeat.service']!.isActive = false;
   }
 
   open(): LocalHost {
@@ -83,15 +102,19 @@ export class FakeMachine {
 
   #run(argv: Argv): Result<string> {
     const [program, verb] = argv;
-    if (this.refuses(argv.join(' ')) || verb === 'is-failed') return failure('init-command-failed', { command: argv.join(' ') });
+    if (this.refuses(argv.join(' ')) || verb === 'is-failed')
+      return failure('init-command-failed', { command: argv.join(' ') });
     if (program === 'ufw') this.isPortOpen = verb === 'allow';
     const id = argv.at(-1)!.replace(/(\.service)?$/, '.service');
     const unit = this.units[id];
     if (verb === 'show')
-      return success(`Id=${id}\nLoadState=${unit ? 'loaded' : 'not-found'}\nActiveState=${unit?.isActive ? 'active' : 'inactive'}`);
+      return success(
+        `Id=${id}\nLoadState=${unit ? 'loaded' : 'not-found'}\nActiveState=${unit?.isActive ? 'active' : 'inactive'}`,
+      );
     if (unit && (verb === 'enable' || verb === 'disable')) unit.isEnabled = verb === 'enable';
     if (unit && (verb === 'start' || verb === 'stop')) unit.isActive = verb === 'start';
-    if (verb === 'start' && id === 'heartbeat.service') for (const path of ['state/hb_uuid', 'run/pid']) this.write(path, '1');
+    if (verb === 'start' && id === 'heartbeat.service')
+      for (const path of ['state/hb_uuid', 'run/pid']) this.write(path, '1');
     return success(unit?.isEnabled ? 'enabled' : '');
   }
 }

@@ -1,11 +1,18 @@
 /** The links, the timers and the place of the address that `pairbeat init` chooses. */
 import { expect, it } from 'vitest';
 import { chooseLinks } from '../../../../../src/admin/local/init/link-choice.ts';
-import { findLinks, type Link, linkLines, placeAddress, readAddress } from '../../../../../src/admin/local/init/networks.ts';
+import {
+  findLinks,
+  type Link,
+  linkLines,
+  placeAddress,
+  readAddress,
+} from '../../../../../src/admin/local/init/networks.ts';
 import { judgeLinks } from '../../../../../src/cli/pairbeat/link-test/link-test-text.ts';
 import { networksOf, reportOf } from './fake-hosts.ts';
 
-const hostsOf = (here: string, there: string) => [networksOf('a', ...here.split(', ')), networksOf('b', ...there.split(', '))] as const;
+const hostsOf = (here: string, there: string) =>
+  [networksOf('a', ...here.split(', ')), networksOf('b', ...there.split(', '))] as const;
 const ipv4 = 'ucast eth0 10.0.0.1, ucast eth0 10.0.0.2';
 
 it.each([
@@ -31,16 +38,25 @@ it.each([
   ['10.0.0.255', 'init-address-reserved'],
   ['10.0.0.9/8', 'init-address-prefix'],
 ])('places %s', (text, expected) => {
-  const hosts = hostsOf('eth0 10.0.0.1/24, eth1 fd00::1/64, br9 10.7.0.1/16', 'eth0 10.0.0.2/24, ens4 fd00::2/64, br9 10.7.0.1/16');
+  const hosts = hostsOf(
+    'eth0 10.0.0.1/24, eth1 fd00::1/64, br9 10.7.0.1/16',
+    'eth0 10.0.0.2/24, ens4 fd00::2/64, br9 10.7.0.1/16',
+  );
   const placed = placeAddress(hosts, readAddress(text)!);
   expect(placed.ok ? placed.value.address : placed.problem.code).toEqual(expected);
 });
 
-it.each(['10.1', '10.0.0.9/33', '10.0.0.9/', '127.0.0.2', '224.0.0.1', 'fe80::9', '::', 'www'])('refuses the address %s', (text) => {
-  expect(readAddress(text)).toBeUndefined();
-});
+it.each(['10.1', '10.0.0.9/33', '10.0.0.9/', '127.0.0.2', '224.0.0.1', 'fe80::9', '::', 'www'])(
+  'refuses the address %s',
+  (text) => {
+    expect(readAddress(text)).toBeUndefined();
+  },
+);
 
-const linkOn = (device: string): Link => [{ device, ip: '10.0.0.1', prefix: 24 }, { device, ip: '10.0.0.2', prefix: 24 }];
+const linkOn = (device: string): Link => [
+  { device, ip: '10.0.0.1', prefix: 24 },
+  { device, ip: '10.0.0.2', prefix: 24 },
+];
 
 it.each([
   ['good', reportOf(), 'eth0 500 2000'],

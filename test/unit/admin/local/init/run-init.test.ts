@@ -11,7 +11,13 @@ import { readDocument } from '../../../../../src/planner/configuration-file.ts';
 import { fencingWhenReadyOf } from '../../../../../src/planner/fencing-when-ready.ts';
 import { FakeMachine } from './fake-hosts.ts';
 
-const request: InitRequest = { address: { ip: '192.0.2.100' }, units: ['nginx'], mode: 'crm', devices: [], witness: '' };
+const request: InitRequest = {
+  address: { ip: '192.0.2.100' },
+  units: ['nginx'],
+  mode: 'crm',
+  devices: [],
+  witness: '',
+};
 const steps = [1, 2, 3, 4, 5, 6, 7];
 let alpha: FakeMachine;
 let beta: FakeMachine;
@@ -39,7 +45,9 @@ async function init(changes: Partial<InitRequest> = {}, parts: Partial<InitParts
   const [here, there] = [alpha.open(), beta.open()];
   const result = await runInit({ ...request, ...changes }, { ...partsOf([here.steps, there.steps]), ...parts });
   await Promise.all([here.close(), there.close()]);
-  return result.ok ? result.value.outcome : [result.problem.code, result.problem.node, result.problem.rollback].filter(Boolean).join(' ');
+  return result.ok
+    ? result.value.outcome
+    : [result.problem.code, result.problem.node, result.problem.rollback].filter(Boolean).join(' ');
 }
 
 /** Ends the command before a step, and returns the hosts unclosed. They take no lock, as a power cut would free it. */
@@ -54,13 +62,16 @@ async function killedBefore(step: number) {
     keep: (stage) => (stage === 'done' ? cut() : own.keep(stage)),
   });
   const progress = (line: string): void => (line.startsWith(`[${step}/7]`) ? cut() : undefined);
-  await expect(runInit(request, { ...partsOf([stepsOf(hosts[0].steps), stepsOf(hosts[1].steps)]), progress })).rejects.toThrow('killed');
+  await expect(
+    runInit(request, { ...partsOf([stepsOf(hosts[0].steps), stepsOf(hosts[1].steps)]), progress }),
+  ).rejects.toThrow('killed');
   return hosts;
 }
 
 it('gives both hosts the same files, a private key, and control of the unit', async () => {
   expect(await init()).toBe('set-up');
-  for (const path of ['ha.d/ha.cf', 'ha.d/authkeys', 'state/crm/cib.xml']) expect(beta.read(path)).toBe(alpha.read(path));
+  for (const path of ['ha.d/ha.cf', 'ha.d/authkeys', 'state/crm/cib.xml'])
+    expect(beta.read(path)).toBe(alpha.read(path));
   expect(beta.read('ha.d/ha.cf')).toMatch(/^ucast eth0 192.0.2.1\nucast eth0 192.0.2.2$[\s\S]*^deadtime 2$/m);
   expect(statSync(join(beta.root, 'ha.d/authkeys')).mode & 0o777).toBe(0o600);
   expect(beta.units).toEqual({
@@ -71,7 +82,8 @@ it('gives both hosts the same files, a private key, and control of the unit', as
 
 it('writes a valid CIB for units whose names are not valid or free as IDs', async () => {
   const units = ['postgresql@15-main', 'address', 'service', '3proxy', 'php8.2-fpm'];
-  for (const host of [alpha, beta]) for (const unit of units) host.units[`${unit}.service`] = { isEnabled: false, isActive: false };
+  for (const host of [alpha, beta])
+    for (const unit of units) host.units[`${unit}.service`] = { isEnabled: false, isActive: false };
   expect(await init({ units })).toBe('set-up');
   const cib = readDocument(alpha.read('state/crm/cib.xml'));
   expect(cib.ok ? fencingWhenReadyOf(cib.value) : cib).toEqual({ fencingWhenReady: { firstDeviceWorks: false } });
@@ -108,16 +120,20 @@ describe('nothing changes', () => {
     expect(states()).toEqual(before);
   });
 
-  it.each(['ufw allow', 'disable -- heartbeat', 'stop -- nginx', 'disable -- nginx', 'start -- heartbeat', 'enable -- heartbeat'])(
-    'if "%s" fails on the peer',
-    async (failing) => {
-      const before = states();
-      let count = 0;
-      beta.refuses = (command) => command.includes(failing) && ++count === 1;
-      expect(await init()).toBe('init-command-failed beta complete');
-      expect(states()).toEqual(before);
-    },
-  );
+  it.each([
+    'ufw allow',
+    'disable -- heartbeat',
+    'stop -- nginx',
+    'disable -- nginx',
+    'start -- heartbeat',
+    'enable -- heartbeat',
+  ])('if "%s" fails on the peer', async (failing) => {
+    const before = states();
+    let count = 0;
+    beta.refuses = (command) => command.includes(failing) && ++count === 1;
+    expect(await init()).toBe('init-command-failed beta complete');
+    expect(states()).toEqual(before);
+  });
 
   it.each(steps)('after Ctrl-C in step %i', async (step) => {
     const [before, control] = [states(), new AbortController()];

@@ -12,7 +12,6 @@ afterEach(() => cluster.close());
 
 const haCf = (): string => readFileSync(join(cluster.shell.folder, 'home', 'ha.d', 'ha.cf'), 'utf8');
 
-
 it('init stores the cluster name, and recognizes the local node in any case', async () => {
   expect((await cluster.run('crm cluster init --name=web -N ALPHA -N root@Beta')).code).toBe(0);
   expect(haCf()).toMatch(/^node alpha beta$/m);
@@ -49,5 +48,8 @@ it('init --unicast writes nothing without an address of the peer', async () => {
 });
 
 it.each(['init', 'join'])('%s --help prints the help', async (verb) => {
-  expect(await cluster.run(`crm cluster ${verb} --help`)).toMatchObject({ code: 0, out: expect.stringContaining('[--force]') });
+  expect(await cluster.run(`crm cluster ${verb} --help`)).toMatchObject({
+    code: 0,
+    out: expect.stringContaining('[--force]'),
+  });
 });
