@@ -7,6 +7,7 @@ import { failure, success } from '../../../core/base/result.ts';
 import { findingSentence } from '../../../core/config/messages/render-finding.ts';
 import { parseConfiguration } from '../../../core/config/parse-configuration.ts';
 import { createNetworkTools } from '../../../io/netlink/network-tools.ts';
+import { setNormalPriority } from '../../../io/system/realtime.ts';
 import { watchAddresses } from '../../drill/address-watch.ts';
 import { findFirewallBlocks } from '../../firewall.ts';
 import { echoProbe } from '../echo-probe.ts';
@@ -86,14 +87,21 @@ export function hostNetwork(): HostNetwork {
     // The test uses the daemon's own port, because a firewall may treat any other differently.
     async testLinks({ haCf, authkeys }) {
       const { configuration, findings } = parseConfiguration(
-        // The programs of the later steps must not inherit a real-time priority.
-        { haCf: `${haCf}realtime off\n`, authkeys },
+        { haCf, authkeys },
         { nodeName: nodeName(), directory: '', sha256: (text) => createHash('sha256').update(text).digest('hex') },
       );
       if (configuration === undefined)
         return failure('init-files-invalid', { findings: findings.map(findingSentence).join(' ') });
       const { signal } = new AbortController();
-      return testLinksAlone(configuration, { durationMs: 3000, port: clusterPort, peerWaitMs: 8000, signal });
+      const report = await testLinksAlone(configuration, {
+        durationMs: 3000,
+        port: clusterPort,
+        peerWaitMs: 8000,
+        signal,
+      });
+      // The test has taken the daemon's priority.
+      setNormalPriority('for its children too');
+      return report;
     },
   };
 }

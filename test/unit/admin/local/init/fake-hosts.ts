@@ -1,5 +1,5 @@
 /** Two machines for `pairbeat init`, with real directories, and with systemd, the firewall and the network in memory. */
-import { mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import ipaddr from 'ipaddr.js';
 import type { Argv } from '../../../../../src/admin/firewall.ts';
@@ -79,8 +79,7 @@ export class FakeMachine {
 
   reboot(): void {
     for (const unit of Object.values(this.units)) unit.isActive = unit.isEnabled;
-    if (!readdirSync(this.root, { recursive: true }).includes('ha.d/ha.cf'))
-      this.units['heartbeat.service']!.isActive = false;
+    if (!existsSync(join(this.root, 'ha.d/ha.cf'))) this.units['heartbeat.service']!.isActive = false;
   }
 
   open(): LocalHost {
