@@ -177,6 +177,9 @@ async function checkRpm(): Promise<undefined> {
   const requirements = await must(['rpm', '-qp', '--requires', own]);
   assert.match(requirements, /^glibc >= 2\.\d+$/m);
   assert.doesNotMatch(requirements, /node/);
+  const files = await must(['rpm', '-qpl', own]);
+  for (const [, name] of files.matchAll(/^\/usr\/s?bin\/(.+)$/gm))
+    assert.match(files, new RegExp(`^/usr/share/man/man./${name}\\.`, 'm'));
 }
 
 const hosts: HostsOptions = format === 'deb' ? {} : { system: 'debian12', packages: ['rpm', 'nodejs'] };
