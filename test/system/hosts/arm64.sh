@@ -15,7 +15,9 @@ mount -t binfmt_misc binfmt /mnt/binfmt
 echo ":arm64:M:18:\\xb7\\x00\\x01\\x00\\x00\\x00::$emulation/qemu/usr/bin/qemu-aarch64:F" >/mnt/binfmt/register
 trap '[ $? -eq 0 ] || tail -n 40 /mnt/node?/log /mnt/node?/root/var/log/ha-log >&2' EXIT
 
-on() { nsenter --net="/run/netns/$1" --uts="/mnt/$1/uts" chroot "/mnt/$1/root" env -i PATH=/usr/sbin:/usr/bin "${@:2}"; }
+# This processor has no pointer authentication, which is slow to emulate.
+environment=(PATH=/usr/sbin:/usr/bin QEMU_CPU=cortex-a72)
+on() { nsenter --net="/run/netns/$1" --uts="/mnt/$1/uts" chroot "/mnt/$1/root" env -i "${environment[@]}" setsid --wait "${@:2}"; }
 has_address() { [ -n "$(ip -n "$1" -o address show to $address)" ]; }
 await() {
 	local end=$((SECONDS + 600))

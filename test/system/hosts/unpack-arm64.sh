@@ -15,5 +15,5 @@ apt-get "$@" install --download-only -y --no-install-recommends nodejs
 for file in apt/archives/*.deb; do dpkg-deb -x "$file" root; done
 dpkg-deb -x apt/archives/libc6_*.deb glibc
 (cd apt && apt-get "$@" download "qemu-user:$own")
-dpkg-deb --fsys-tarfile apt/qemu-user_*.deb | tar -x -C qemu --occurrence ./usr/bin/qemu-aarch64
+dpkg-deb --fsys-tarfile apt/qemu-user_*.deb | tar -x -C qemu ./usr/bin/qemu-aarch64
 rm -r apt
