@@ -463,6 +463,7 @@ describe('pairbeat check', () => {
     expect(JSON.parse(out)).toEqual({ asHeartbeat: true, json: true, columns: 80, directory: '/tmp/x', node: 'node2' });
     expect(JSON.parse((await pairbeat('check --ha-dir /tmp/y')).out)).toEqual({
       asHeartbeat: false,
+      asksFirewall: true,
       json: false,
       columns: 80,
       directory: '/tmp/y',
