@@ -5,6 +5,7 @@ import { runPairbeat } from '../../../src/cli/pairbeat/pairbeat.ts';
 import { success } from '../../../src/core/base/result.ts';
 import { program } from '../../support/abilities.ts';
 import { needs } from '../../support/needs.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { type FakeDaemon, startFakeDaemon } from './fake-daemon.ts';
 import { healthy, parameters } from './fixtures.ts';
 import { run } from './run-command.ts';
@@ -39,7 +40,9 @@ printf '%s\\n' "\${COMPREPLY[@]}"
 
 describe('completion in bash', () => {
   it.each<[string, string[]]>([
-    ['pairbeat st', ['status']],
+    ['pairbeat st', ['status', 'standby']],
+    ['pairbeat maintenance of', ['off']],
+    ['pairbeat web-user rem', ['remove']],
     ['pairbeat status --w', ['--watch']],
     ['pairbeat cleanup s', ['second']],
     ['pairbeat help time', ['timeline']],
@@ -75,7 +78,9 @@ describe('completion in bash', () => {
 describe('completion in fish', () => {
   needs(program('fish'));
   it.each<[string, string[]]>([
-    ['pairbeat st', ['status']],
+    ['pairbeat st', ['status', 'standby']],
+    ['pairbeat maintenance of', ['off']],
+    ['pairbeat web-user rem', ['remove']],
     ['pairbeat status --w', ['--watch']],
     ['pairbeat cleanup s', ['second']],
     ['cl_status nodestatus n', ['node1', 'node2']],
@@ -98,7 +103,8 @@ function pairbeat
 end
 complete -C '${line}'`;
     const asked = test.replaceAll('command pairbeat', 'pairbeat');
-    const done = spawnSync('fish', ['--no-config', '-c', asked], { encoding: 'utf8' });
+    // fish also offers the files of its working directory.
+    const done = spawnSync('fish', ['--no-config', '-c', asked], { encoding: 'utf8', cwd: temporaryDirectory() });
     expect(done.stderr).toBe('');
     const offers = done.stdout.split('\n').map((text) => text.split('\t')[0]);
     expect(offers.filter((word) => word !== '').sort()).toEqual([...words].sort());
