@@ -8,6 +8,7 @@ function bench(name: string, purpose: string, ...needs: readonly RequirementName
 
 export const benchmarks: readonly Benchmark[] = [
   bench('failover', "A client's outage after a crash, a handover and a failback", 'namespaces'),
+  bench('first-pair', "The time of init, its pair's outage beside keepalived's, and false failovers", 'hosts'),
   bench('addresses', 'The takeover of many addresses', 'namespaces'),
   bench('load', 'False failovers with short timers, beside busy loops', 'namespaces'),
   bench('databases', "PostgreSQL's outage under Pairbeat, Pacemaker and Patroni", 'hosts'),

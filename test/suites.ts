@@ -367,6 +367,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'first-pair',
+    purpose: 'pairbeat init on Debian 12 hosts without Node.js',
+    tier: 'release',
+    program: resumable('system/first-pair/run.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'pcs',
     purpose: 'The commands of pcs, Ansible and Checkmk',
     tier: 'release',

@@ -75,6 +75,16 @@ export class Network {
     return filter('fragments', isDropping ? { forward: 'ip frag-off & 0x3fff != 0' } : {});
   }
 
+  /** Makes the switches drop broadcasts and multicasts between the hosts, including ARP requests, or pass them again. */
+  dropBroadcasts(isDropping: boolean): Promise<void> {
+    return filter('broadcasts', isDropping ? { forward: 'meta pkttype { broadcast, multicast }' } : {});
+  }
+
+  /** Drops the UDP packets that the host's peer sends to it, as a provider's firewall does. Without a host, they pass again. */
+  dropUdpTowards(host: Numbered | undefined): Promise<void> {
+    return filter('no_udp', host === undefined ? {} : { forward: `oifname ${portsOf(host)} meta l4proto udp` });
+  }
+
   /** Drops the packets that the host's peer sends to it, on both links. Without a host, they pass again. */
   dropTowards(host: Numbered | undefined): Promise<void> {
     return filter('one_way', host === undefined ? {} : { forward: `oifname ${portsOf(host)} ether type != arp` });

@@ -4,15 +4,14 @@
  */
 import { readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
-import { firstMissingLine, type Instruction, instructionsOf } from '../../compatibility/peers/guide.ts';
+import { type Instruction, instructionsOf } from '../../compatibility/peers/guide.ts';
 import { projectRoot } from '../../support/project-root.ts';
 import { exitCode } from '../../support/results.ts';
-import { type Outcome, within } from '../hosts/commands.ts';
 import { enterHosts } from '../hosts/enter.ts';
-import type { Host } from '../hosts/host.ts';
 import { packageFilesOf } from '../hosts/packages.ts';
 import type { Site } from '../hosts/site.ts';
 import { reportSteps, type Step } from '../hosts/steps.ts';
+import { follow } from './follow.ts';
 
 /** Each story begins and ends with empty hosts. Its later pages continue with the cluster of its tutorial. */
 const stories: readonly (readonly string[])[] = [
@@ -21,10 +20,6 @@ const stories: readonly (readonly string[])[] = [
 ];
 const undoSection = 'Undo the tutorial';
 const siteAddress = '192.168.122.120';
-const timeoutMs = 120_000;
-/** The pages tell the reader to repeat these until they show the expected output. All other commands run once. */
-const query = /^(curl |crm status|crm resource locate |pairbeat (status|timeline|fence-status))/;
-const endsTheBoot = /^systemctl (reboot|poweroff)/;
 
 const packages = ['nginx-light', 'curl', 'openssh-server', 'openssh-client'];
 await enterHosts(import.meta.url, { packageFile: process.argv[2], packages }, async (site) => {
@@ -75,33 +70,4 @@ async function provideThePrerequisites(site: Site): Promise<void> {
   await node1.must(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', '/root/.ssh/id_ed25519']);
   node2.write('/root/.ssh/authorized_keys', node1.read('/root/.ssh/id_ed25519.pub'), 0o600);
   await node2.must(['systemctl', 'enable', '--now', 'ssh']);
-}
-
-async function follow(host: Host, { command, prints }: Instruction): Promise<void> {
-  // A page that goes on with a node without power has told the reader to power it on.
-  if (!host.isUp) await host.powerOn();
-  const type = (): Promise<Outcome> => host.run(['bash', '-lc', `cd && { ${command}\n} 2>&1`], { timeoutMs });
-  if (endsTheBoot.test(command)) return endTheBoot(host, type, command.includes('reboot'));
-
-  let outcome: Outcome = { code: 0, stdout: '', stderr: '' };
-  const succeeds = async (): Promise<boolean> => {
-    outcome = await type();
-    return outcome.code === 0 && firstMissingLine(prints, outcome.stdout) === undefined;
-  };
-  const isRight = query.test(command) ? await within(timeoutMs, succeeds, 1000) : await succeeds();
-  if (process.env['MANUAL_TRANSCRIPT'] === '1' || !isRight) process.stdout.write(outcome.stdout + outcome.stderr);
-  if (isRight) return;
-  const missing = firstMissingLine(prints, outcome.stdout);
-  throw new Error(`The command exited with ${outcome.code}${missing === undefined ? '' : `, without "${missing}"`}.`);
-}
-
-/** The command may be killed with its host, so its exit code means nothing. */
-async function endTheBoot(host: Host, type: () => Promise<Outcome>, comesBack: boolean): Promise<void> {
-  let wentDown = false;
-  host.once('down', () => {
-    wentDown = true;
-  });
-  const { stdout } = await type();
-  if (!(await within(timeoutMs, () => wentDown && (host.isUp || !comesBack))))
-    throw new Error(`${host.name} did not ${comesBack ? 'reboot' : 'go down'}. ${stdout}`);
 }

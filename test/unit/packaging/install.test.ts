@@ -1,5 +1,5 @@
 /**
- * Runs the installation commands of README.md and docs/start/install.md without a network. It relies on the installed
+ * Runs the installation commands of docs/start/install.md without a network. It relies on the installed
  * node_modules, and on dist (`npm run build`).
  */
 import { spawnSync } from 'node:child_process';
@@ -39,8 +39,7 @@ function type(command: string) {
 }
 
 it('installs, runs and uninstalls', () => {
-  const line = /^npm ci && (npm pack && npm install -g .*)$/m.exec(read('README.md'))?.[1] ?? '';
-  expect(read('docs/start/install.md')).toContain(line);
+  const line = /`npm ci && (npm pack && npm install -g [^`]*)`/.exec(read('docs/start/install.md'))?.[1] ?? '';
   expect(type(line)).toMatchObject({ code: 0 });
   for (const name of Object.keys(bin)) expect(existsSync(join(prefix, 'bin', name)), name).toBe(true);
   expect(type('heartbeat -V')).toMatchObject({ code: 0, out: `${version} (pairbeat)\n`, error: '' });
