@@ -3,7 +3,7 @@
  * program. It is plain JavaScript because it runs in a fresh clone, with only Node.js and npm.
  */
 import { spawnSync } from 'node:child_process';
-import { existsSync, lstatSync, statSync } from 'node:fs';
+import { existsSync, lstatSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { fileURLToPath, pathToFileURL } from 'node:url';
 
@@ -26,6 +26,14 @@ export function ensureBuild() {
   run('npm', ['run', '--silent', 'build']);
 }
 
+/** The build tools would otherwise fail with an obscure error. */
+function requireNewNode() {
+  const needed = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')).engines.node.replace('>=', '');
+  if (process.versions.node.localeCompare(needed, 'en', { numeric: true }) >= 0) return;
+  say(`Node.js ${process.versions.node} is too old; ${needed} or newer is needed. See docs/start/install.md.`);
+  process.exit(1);
+}
+
 function say(text) {
   process.stderr.write(`pairbeat: ${text}\n`);
 }
@@ -39,6 +47,7 @@ function run(command, args) {
 }
 
 if (process.argv[1] === fileURLToPath(import.meta.url)) {
+  requireNewNode();
   ensureDependencies();
   const [file] = process.argv.splice(2, 1);
   if (file !== undefined) {
