@@ -355,7 +355,7 @@ export const suites: readonly Suite[] = [
     purpose: 'The Ansible role sets up, changes and upgrades a pair',
     tier: 'release',
     program: program('system/ansible/run.ts'),
-    needs: ['hosts', 'history'],
+    needs: ['hosts', 'history', 'rpm'],
     load: 'waits',
   },
   {

@@ -73,12 +73,19 @@ function change(scene: Scene, mode: Mode): Story {
     'new timings, a new link and a new service move nothing': () =>
       undisturbed(site, async (active) => {
         await ansible.apply(changed);
-        await active.must(['systemctl', 'is-active', 'idle@a']);
+        await waitUntil(
+          'the new service runs',
+          120_000,
+          async () => (await active.run(['systemctl', 'is-active', 'idle@a'])).code === 0,
+        );
         for (const host of site.hosts)
           assert.match((await host.run(['pairbeat', 'status', '--json'])).stdout, /"deadtimeMs": 12000.*ucast\/eth1/s);
       }),
     'a permitted outage changes the address': async () => {
       await ansible.apply({ ...changed, pairbeat_address: '192.168.122.99/24', pairbeat_allow_outage: true });
+      await waitUntil('the new address is up', 120_000, () =>
+        site.hosts.some((host) => host.hasAddress('192.168.122.99')),
+      );
       assert.equal(site.hosts.filter((host) => host.hasAddress('192.168.122.99')).length, 1);
       assert.ok(!site.hosts.some((host) => host.hasAddress(address)));
     },

@@ -5,6 +5,9 @@
     enabled: false
     state: "{{ omit if pairbeat_node.configured else 'stopped' }}"
   loop: "{{ pairbeat_services }}"
+  register: pairbeat_unit
+  # The module reports a change in every run for a unit that cannot be disabled.
+  changed_when: pairbeat_unit is changed and pairbeat_unit.status.UnitFileState | default('') not in ['static', 'generated']
   when: pairbeat_node.installed or not ansible_check_mode
 
 # A new node gets its resources only after it has met its peer. Otherwise a blocked port would let both nodes start them.
