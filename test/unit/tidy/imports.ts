@@ -83,6 +83,7 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
  */
 const alsoAllowed: Readonly<Record<string, readonly string[]>> = {
   'src/admin/local': ['src/daemon', 'src/io', 'src/ports'],
+  'src/admin/local/init': ['src/daemon', 'src/io'],
   'src/admin/local/switch': ['src/io'],
   'src/admin/local/witness': ['src/daemon', 'src/io', 'src/ports'],
   'src/cli/common/check': ['src/daemon'],
