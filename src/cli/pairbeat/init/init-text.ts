@@ -77,7 +77,7 @@ export function outcomeText(
     paragraph(
       moves.length === 0
         ? 'No switchover was tested. "pairbeat drill" does that.'
-        : `The drill passed. It measured planned moves, as seen from ${plan.nodes[0]}. After a crash or a power cut, the other node first waits for ${wait}.`,
+        : `The drill passed. It measured planned moves on ${plan.nodes[0]}, from the first stop to the end of the last start, so clients may see less. After a crash or a power cut, the other node first waits for ${wait}.`,
     ),
     ...(plan.links.length === 1
       ? [paragraph('The nodes have only one link, so one network fault can separate them.')]
