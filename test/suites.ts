@@ -208,6 +208,14 @@ export const suites: readonly Suite[] = [
     load: 'alone',
   },
   {
+    name: 'container',
+    purpose: 'The container image under podman: stop, kill, pause, recreate and the Compose file',
+    tier: 'release',
+    program: program('system/container/main.ts'),
+    needs: ['hosts'],
+    load: 'alone',
+  },
+  {
     name: 'package-arm64',
     purpose: 'The arm64 tarball moves an address under emulation',
     tier: 'release',
