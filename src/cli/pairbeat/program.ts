@@ -74,7 +74,7 @@ function warnOfRepeatedOptions(command: Command, terminal: Terminal): void {
   )) {
     const values = new Set<string>();
     command.on(`option:${option.name()}`, (value: string) => {
-      if (values.add(value).size === 2)
+      if (values.add(value).size === 2 && !Array.isArray(command.getOptionValue(option.attributeName())))
         warn(
           { terminal, request: `pairbeat ${command.name()}` },
           `${option.long} is given more than once; only the last value is used`,

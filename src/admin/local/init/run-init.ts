@@ -125,8 +125,11 @@ async function prepare(
   const plan = planned.value;
   const { ip } = plan.address;
   parts.progress(`Checking that ${ip} is free ...`);
-  const free = await onBoth(pair, (host, side) => host.checkAddress({ ip, device: plan.devices[side] }));
-  if (!free.ok) return free;
+  // The hosts take turns, because a simultaneous probe of the other would count as a claim to the address.
+  for (const side of [0, 1] as const) {
+    const free = await pair.hosts[side].checkAddress({ ip, device: plan.devices[side] });
+    if (!free.ok) return { ok: false, problem: { ...free.problem, node: pair.names[side] } };
+  }
   const blocks = await onBoth(pair, (host, side) =>
     host.findBlocks(plan.links.map((link) => ({ device: link[side].device, from: link[otherSide[side]].ip }))),
   );

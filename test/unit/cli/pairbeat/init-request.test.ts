@@ -1,7 +1,10 @@
 /** The arguments and questions of `pairbeat init`. */
 import { expect, it } from 'vitest';
 import type { InitFlags } from '../../../../src/cli/pairbeat/init/flags.ts';
+import { addInit } from '../../../../src/cli/pairbeat/init/init.ts';
 import { readArguments } from '../../../../src/cli/pairbeat/init/request.ts';
+import { runProgram } from '../../../../src/cli/pairbeat/program.ts';
+import type { Session } from '../../../../src/cli/pairbeat/session.ts';
 
 const defaults: InitFlags = { mode: 'crm', drill: true, ssh: true };
 const complete: InitFlags = { ...defaults, address: '192.0.2.9' };
@@ -30,4 +33,25 @@ it.each([
   [['etcd', 'https://a'], { kind: 'etcd', addresses: ['https://a'] }],
 ])('reads the witness %j', async (witness, server) => {
   expect(await readArguments('beta', { ...complete, witness })).toMatchObject({ value: { server } });
+});
+
+it('warns of a repeated option only if it takes one value', async () => {
+  let errors = '';
+  const error = (text: string): void => {
+    errors += text;
+  };
+  const terminal = {
+    out() {},
+    error,
+    interactive: false,
+    columns: 200,
+    environment: {},
+    interrupted: new AbortController().signal,
+  };
+  // Together with other options, --undo ends the command before it does anything.
+  const line = 'init --undo --service a --service b --witness qnetd c --deadtime 2 --deadtime 3';
+  await runProgram(line.split(' '), terminal, (program, finish) =>
+    addInit(program, { terminal, finish, services: {} as Session['services'] }),
+  );
+  expect(errors.match(/--\w+(?= is given more)/g)).toEqual(['--deadtime']);
 });

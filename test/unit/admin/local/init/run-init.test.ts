@@ -192,3 +192,18 @@ it.each<[string, (host: FakeMachine) => unknown]>([
   expect(await init()).toBe('init-configured');
   expect(states()).toEqual(before);
 });
+
+it("does not take one host's probe for an owner of the address", async () => {
+  let probing = 0;
+  const checkAddress: Host['checkAddress'] = async () => {
+    probing += 1;
+    await Promise.resolve();
+    return probing-- > 1 ? failure('init-address-in-use') : success(undefined);
+  };
+  const stepsOf = (host: FakeMachine): Host => ({
+    ...host.open().steps,
+    checkAddress,
+    lock: async () => success(undefined),
+  });
+  expect(await init({}, { hosts: [stepsOf(alpha), stepsOf(beta)], isDryRun: true })).toBe('dry-run');
+});
