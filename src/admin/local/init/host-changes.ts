@@ -54,12 +54,17 @@ export class HostChanges {
   #isEdited({ written, newPaths, purpose }: InitRecord): boolean {
     // Adding the witness sets the watchdog, and commits one version that enables fencing.
     const core = (text: string): string => text.replace(/^watchdog .*$/m, '').trim();
-    const epoch = Number(/\sepoch="(\d+)"/.exec(textAt(join(this.#cibDir, 'cib.xml')) ?? '')?.[1] ?? 0);
+    const cib = join(this.#cibDir, 'cib.xml');
+    const epoch = Number(/\sepoch="(\d+)"/.exec(textAt(cib) ?? '')?.[1] ?? 0);
     return (
       epoch > (purpose.witness === '' ? 1 : 2) ||
-      this.existing().some((path) => !newPaths.includes(path)) ||
+      this.existing().some((path) => !newPaths.includes(path === this.#cibDir ? cib : path)) ||
       Object.entries(written).some(([path, text]) => core(textAt(path) ?? text) !== core(text))
     );
+  }
+
+  #daemonPaths(): string[] {
+    return [this.#cibDir, this.#places.stateDir, this.#places.runDir].flatMap(entriesOf);
   }
 
   #save(record: InitRecord): Result<void> {
@@ -82,7 +87,7 @@ export class HostChanges {
       ...run,
       stage: 'begun',
       wasDaemonEnabled: daemon.value.isEnabled,
-      formerPaths: [haDir, stateDir, runDir].filter(isThere).concat(entriesOf(stateDir), entriesOf(runDir)),
+      formerPaths: [haDir, stateDir, runDir].filter(isThere).concat(this.#daemonPaths()),
       newPaths: [],
       written: {},
       closeFirewall: [],
@@ -118,7 +123,7 @@ export class HostChanges {
     const ofWitness = this.#record?.purpose.witness ? [join(haDir, 'pairbeat.conf'), join(haDir, 'witness')] : [];
     const noted = await this.#change(
       {
-        newPaths: [this.#cibDir, ...ofWitness.filter((path) => !isThere(path)), ...all.map(({ path }) => path)],
+        newPaths: [...ofWitness.filter((path) => !isThere(path)), ...all.map(({ path }) => path)],
         written: Object.fromEntries(settings.map(({ path, text }) => [path, text])),
       },
       // After a power cut, half a pair must not start by itself.
@@ -180,7 +185,7 @@ export class HostChanges {
     if (record === undefined || record.stage === 'done') return done;
     const { haDir, stateDir, runDir, unitDir } = this.#places;
     const isNew = (path: string): boolean => !record.formerPaths.includes(path) && path !== recordPath(stateDir);
-    const ofDaemon = record.hasStarted ? [...entriesOf(stateDir), ...entriesOf(runDir)].filter(isNew) : [];
+    const ofDaemon = record.hasStarted ? this.#daemonPaths().filter(isNew) : [];
     for (const path of [...record.newPaths.toReversed(), ...ofDaemon]) rmSync(path, { recursive: true, force: true });
     const commands: Argv[] = [
       ...(record.newPaths.includes(join(unitDir, daemonUnit)) ? [['systemctl', 'daemon-reload'] as const] : []),
@@ -198,7 +203,7 @@ export class HostChanges {
     if (!enabled.ok) return enabled;
     rmSync(recordPath(stateDir), { force: true });
     this.#record = undefined;
-    for (const folder of [haDir, stateDir, runDir])
+    for (const folder of [this.#cibDir, haDir, stateDir, runDir])
       if (isNew(folder) && existsSync(folder) && entriesOf(folder).length === 0) rmdirSync(folder);
     return results.find(({ ok }) => !ok) ?? done;
   }

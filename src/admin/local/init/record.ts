@@ -11,7 +11,7 @@ export interface InitRecord extends Run {
   /** The device of the service address. */
   readonly device: string;
   readonly wasDaemonEnabled: boolean;
-  /** The entries of the state and run directories before the run, and those of Pairbeat's directories that existed. */
+  /** The entries of the state, CIB and run directories before the run, and the directories that existed. */
   readonly formerPaths: readonly string[];
   readonly newPaths: readonly string[];
   /** The texts of ha.cf and haresources by path, from which a later edit is recognized. */

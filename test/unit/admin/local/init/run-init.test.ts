@@ -51,7 +51,7 @@ async function init(changes: Partial<InitRequest> = {}, parts: Partial<InitParts
 }
 
 /** Ends the command before a step, and returns the hosts unclosed. They take no lock, as a power cut would free it. */
-async function killedBefore(step: number) {
+async function killedBefore(step: number, mode = request.mode) {
   const hosts = [alpha.open(), beta.open()] as const;
   const cut = (): never => {
     throw new Error('killed');
@@ -63,7 +63,7 @@ async function killedBefore(step: number) {
   });
   const progress = (line: string): void => (line.startsWith(`[${step}/7]`) ? cut() : undefined);
   await expect(
-    runInit(request, { ...partsOf([stepsOf(hosts[0].steps), stepsOf(hosts[1].steps)]), progress }),
+    runInit({ ...request, mode }, { ...partsOf([stepsOf(hosts[0].steps), stepsOf(hosts[1].steps)]), progress }),
   ).rejects.toThrow('killed');
   return hosts;
 }
@@ -156,6 +156,28 @@ it('keeps a file that appears while the plan awaits its confirmation', async () 
   };
   expect(await init({}, { confirm })).toBe('init-configured beta complete');
   expect(beta.read('ha.d/ha.cf')).toBe('mine');
+});
+
+it.each(['crm', 'haresources'] as const)(
+  'keeps the backup of an old CIB when it undoes a run in %s mode',
+  async (mode) => {
+    beta.write('state/crm/cib.xml.old', '<cib/>');
+    const before = states();
+    const drill: InitParts['drill'] = async () => {
+      if (mode === 'crm') for (const host of [alpha, beta]) host.write('state/crm/cib-00.xml', '<cib/>');
+      return failure('init-drill-failed');
+    };
+    expect(await init({ mode }, { drill })).toBe('init-drill-failed complete');
+    expect(states()).toEqual(before);
+  },
+);
+
+it('keeps a CIB that was imported after an interrupted run in haresources mode', async () => {
+  await killedBefore(6, 'haresources');
+  beta.write('state/crm/cib.xml', '<cib admin_epoch="0" epoch="1"/>');
+  const before = states();
+  expect(await init()).toBe('init-configured');
+  expect(states()).toEqual(before);
 });
 
 it('does not restart a unit while the peer may still run it', async () => {
