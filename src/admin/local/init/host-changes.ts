@@ -46,7 +46,8 @@ export class HostChanges {
   load(daemon: UnitFacts): void {
     const record = readRecord(this.#places.stateDir);
     const hasHaCf = isThere(join(this.#places.haDir, 'ha.cf'));
-    const isInUse = record?.stage === 'begun' && hasHaCf && daemon.isEnabled;
+    const isInUse =
+      record?.stage === 'begun' && hasHaCf && (daemon.isEnabled || (daemon.isActive && !record.hasStarted));
     const applies = record?.stage === 'done' ? hasHaCf : record !== undefined && !isInUse && !this.#isEdited(record);
     this.#record = applies ? record : undefined;
   }

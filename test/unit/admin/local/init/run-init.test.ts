@@ -229,3 +229,11 @@ it("does not take one host's probe for an owner of the address", async () => {
   });
   expect(await init({}, { hosts: [stepsOf(alpha), stepsOf(beta)], isDryRun: true })).toBe('dry-run');
 });
+
+it('restarts no unit beside a daemon that the administrator has started after an interrupted run', async () => {
+  await killedBefore(5);
+  for (const host of [alpha, beta]) host.units['heartbeat.service']!.isActive = true;
+  const before = states();
+  expect(await init()).toBe('init-configured');
+  expect(states()).toEqual(before);
+});
