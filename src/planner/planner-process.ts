@@ -119,7 +119,11 @@ export class PlannerProcess {
   #configure(cib: Cib): void {
     // The digest is sent in every keepalive, so it must reveal no secret.
     const digest = configurationDigest(cibFromTree(this.#callNames.withoutSecrets(cibToTree(cib))), sha256);
-    if (digest === this.#digest) return;
+    if (digest === this.#digest) {
+      // A confirmation does not change the digest.
+      if (fencingWhenReadyOf(cib).fencingWhenReady !== undefined) this.#prepare(cib, digest, nowS());
+      return;
+    }
     const leftOut = this.#prepare(cib, digest, nowS());
     // `leftOut` lists the configured resources and fence devices that Pairbeat cannot use, such as bundles.
     for (const { resource, why } of leftOut)
@@ -153,6 +157,8 @@ export class PlannerProcess {
     this.#recheckTimer =
       recheckInMs === undefined ? undefined : setTimeout(() => this.#prepare(cib, digest, nowS()), recheckInMs).unref();
     const secrets = secretsInTree(cibToTree(cib));
+    const { store } = this.#configuration;
+    const mayRollBack = store !== undefined && activeVersion(store.state)?.entry.unconfirmed !== undefined;
     // `calls` has the agent and the parameters of each resource.
     const configured = {
       configuration,
@@ -160,7 +166,8 @@ export class PlannerProcess {
       fencing,
       alerts: prepareAlerts(cib),
       outline,
-      ...fencingWhenReadyOf(cib),
+      // A rollback would remove the devices and leave fencing on, so that nothing could start.
+      ...(mayRollBack ? {} : fencingWhenReadyOf(cib)),
       ...(secrets.length === 0 ? {} : { secrets }),
       ...(pairEnablingAcls(cibToTree(cib)) === undefined ? {} : { areOperatorsReadOnly: true }),
     };

@@ -1,9 +1,11 @@
 import { mkdirSync, readdirSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it, onTestFinished, vi } from 'vitest';
+import { cibText } from '../../../src/admin/setup-files.ts';
 import { createPlainFiles } from '../../../src/io/files/plain-files.ts';
 import { lastConfigured, saveLastConfigured } from '../../../src/io/planner/last-configured.ts';
 import type { FromPlanner } from '../../../src/io/planner/messages.ts';
+import { ConfigurationManager } from '../../../src/planner/configuration-manager.ts';
 import { PlanService } from '../../../src/planner/plan-service.ts';
 import { PlannerProcess } from '../../../src/planner/planner-process.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
@@ -136,4 +138,25 @@ it('notices within cluster-recheck-interval that the clock was set', async () =>
   vi.setSystemTime(new Date('2031-06-01T00:00:00Z'));
   vi.advanceTimersByTime(15 * 60_000);
   expect(configured()).toHaveLength(2);
+});
+
+it('lets a new pair turn fencing on only when the commit of its device can no longer be rolled back', async () => {
+  const folder = temporaryDirectory();
+  const first = cibText(['node1', 'node2'], { firstNode: 'node1', address: { ip: '192.0.2.100' }, units: [] });
+  writeFileSync(join(folder, 'cib.xml'), first);
+  const opened = vi.spyOn(ConfigurationManager.prototype, 'open');
+  onTestFinished(() => opened.mockRestore());
+  const mayEnable: boolean[] = [];
+  await new PlannerProcess(createPlainFiles(folder), { node: 'node1' }, (message) => {
+    if (message.type === 'configured') mayEnable.push(message.configured.fencingWhenReady !== undefined);
+  }).open();
+  const manager = opened.mock.contexts[0] as ConfigurationManager;
+  const document = first.replace('</resources>', '<primitive id="pdu" class="stonith" type="fence_apc"/>$&');
+  for (const options of [{ confirmWithinMs: 600_000 }, { resolvesUnconfirmed: true }]) {
+    const parent = manager.store!.state.current!.entry.digest;
+    const committed = await manager.commit({ document, parent, who: 'root', when: '', tool: 'crm', ...options });
+    expect(committed).toMatchObject({ ok: true });
+  }
+  await manager.close();
+  expect(mayEnable).toEqual([true, false, true]);
 });
