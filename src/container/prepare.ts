@@ -1,16 +1,16 @@
 /** Writes the configuration of a container that starts, and removes what its last run has left. */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
-import { join } from 'node:path';
+import { join, relative } from 'node:path';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import { addressIn, isAddressResource, type NetworkView } from '../core/network/view.ts';
 import { loadConfiguration } from '../daemon/configuration/load-configuration.ts';
 import { pidFilesOf, removePidFiles } from '../daemon/pid-files.ts';
 import { replacePlainFile } from '../io/files/plain-file.ts';
 import { generatedMark } from '../messages/in-container.ts';
-import { directoriesFrom } from '../protocol/directories.ts';
+import { defaultDirectories, directoriesFrom } from '../protocol/directories.ts';
 import { type ContainerFacts, generateFiles, unusedVariables } from './generated-files.ts';
 import { isOnLink } from './network-settings.ts';
-import { type Environment, unknownVariables } from './variables.ts';
+import { type Environment, settingOf, unknownVariables, variables } from './variables.ts';
 
 const fileBytesMax = 1 << 20;
 
@@ -19,7 +19,14 @@ export async function prepare(
   network: NetworkView,
   warn: (problem: Problem) => void,
 ): Promise<Result<void>> {
-  const { haDir, runDir } = directoriesFrom({}, environment);
+  const { haDir, stateDir, logDir, runDir } = directoriesFrom({}, environment);
+  const keyFile = settingOf(environment, 'PAIRBEAT_KEY_FILE') ?? variables.PAIRBEAT_KEY_FILE;
+  if ([haDir, stateDir, logDir, keyFile].some((path) => relative(runDir, path).split('/')[0] !== '..'))
+    return failure('container-variable-invalid', {
+      name: 'PAIRBEAT_RUN_DIR',
+      reason: `${runDir} is emptied at each start, so it must not contain the configuration, state, logs or key`,
+      example: defaultDirectories.runDir,
+    });
   const isMounted = (file: string): boolean => {
     const text = readText(join(haDir, file));
     return typeof text === 'string' ? !text.includes(generatedMark) : existsSync(join(haDir, file));

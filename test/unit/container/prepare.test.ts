@@ -121,6 +121,20 @@ describe('the start of a container', () => {
     expect(readdirSync(runDir)).toEqual([]);
   });
 
+  it.each([
+    ['PAIRBEAT_STATE_DIR', ''],
+    ['PAIRBEAT_HA_DIR', 'ha.d'],
+    ['PAIRBEAT_LOG_DIR', 'log'],
+    ['PAIRBEAT_KEY_FILE', 'kept'],
+  ])('does not empty a run directory that contains %s', async (name, path) => {
+    const { start, runDir } = container();
+    mkdirSync(runDir);
+    writeFileSync(join(runDir, 'kept'), secret);
+    const message = await start({ [name]: join(runDir, path) });
+    expect(readdirSync(runDir)).toEqual(['kept']);
+    expect(message).toContain('PAIRBEAT_RUN_DIR cannot be used');
+  });
+
   it('keeps mounted files, and says which variables have no effect', async () => {
     const { start, read, haDir } = container();
     const haCf = 'node a b\nucast eth0 10.7.0.1\ncrm respawn\n';
