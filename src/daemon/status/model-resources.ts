@@ -28,7 +28,7 @@ export function modelNodes(node: NodeState, outline: Outline | undefined, outloo
   }));
 }
 
-/** The transient attribute overrides the permanent one. Haresources mode has no lasting standby. */
+/** In crm mode, the transient attribute overrides the permanent one. */
 export function isSetToStandby(node: NodeState, outline: Outline | undefined, name: string): boolean {
   const { options, attributes, crm } = node;
   if (crm === undefined) return name === options.self ? isInStandby(node) : isPeerInStandby(node);
