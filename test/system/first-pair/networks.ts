@@ -1,10 +1,11 @@
 /** The cases in which the hosts' networks are unusual. */
 import assert from 'node:assert/strict';
-import { must } from '../hosts/commands.ts';
+import { must, within } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
 import { addressOf, clientAddress, links, switchOf } from '../hosts/network.ts';
 import type { Site } from '../hosts/site.ts';
 import { type Case, changesNothing, initCommand, isRefused, succeeds, survivesPowerCut } from './checks.ts';
+import { timeoutMs } from './hosts.ts';
 
 export const networkCases: readonly Case[] = [
   ['an occupied address is refused', occupiedAddress],
@@ -36,6 +37,8 @@ async function blockedPort(site: Site): Promise<void> {
 async function withFirewalld(site: Site): Promise<void> {
   await site.both(async (host) => {
     await host.must(['systemctl', 'start', 'firewalld']);
+    const isRunning = async (): Promise<boolean> => (await host.run(['firewall-cmd', '--state'])).code === 0;
+    assert.ok(await within(timeoutMs, isRunning, 1000), `firewalld did not start:\n${host.read('/var/log/firewalld')}`);
     await host.must(['firewall-cmd', '--permanent', '--add-service=http']);
     await host.must(['firewall-cmd', '--reload']);
   });
