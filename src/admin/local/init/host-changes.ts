@@ -177,7 +177,12 @@ export class HostChanges {
     await this.#run(systemctl('reset-failed', daemonUnit));
     // A full disk must not prevent the undo, so the result is ignored.
     this.#save({ ...this.#record, stage: 'begun' });
-    return stopped;
+    if (!stopped.ok) return stopped;
+    // A daemon that has failed may leave a unit running, which the undo would then start on the peer too.
+    const units = await readUnits(this.#run, this.#record.purpose.units);
+    if (!units.ok) return units;
+    const stops = units.value.filter(({ isActive }) => isActive).map(({ id }) => systemctl('stop', id));
+    return runEach(this.#run, stops.toReversed());
   }
 
   /** It can be repeated. The record is removed last, and only if the host boots as it did before. */

@@ -237,3 +237,24 @@ it('restarts no unit beside a daemon that the administrator has started after an
   expect(await init()).toBe('init-configured');
   expect(states()).toEqual(before);
 });
+
+it.each([
+  [false, 'complete'],
+  [true, 'incomplete'],
+])('restarts no unit beside one that the daemon has left on the peer (stuck: %s)', async (isStuck, rollback) => {
+  const unit = beta.units['nginx.service']!;
+  unit.isActive = false;
+  const overlaps: boolean[] = [];
+  const drill: InitParts['drill'] = async () => {
+    unit.isActive = true;
+    beta.refuses = (command) => isStuck && command.includes('stop -- nginx');
+    alpha.refuses = (command) => {
+      if (command.includes('start -- nginx')) overlaps.push(unit.isActive);
+      return false;
+    };
+    return failure('init-drill-failed');
+  };
+  const stepsOf = (host: FakeMachine): Host => ({ ...host.open().steps, lock: async () => success(undefined) });
+  expect(await init({}, { drill, hosts: [stepsOf(alpha), stepsOf(beta)] })).toBe(`init-drill-failed ${rollback}`);
+  expect(overlaps).toEqual(isStuck ? [] : [false]);
+});
