@@ -152,7 +152,7 @@ it('lets a new pair turn fencing on only when the commit of its device can no lo
   }).open();
   const manager = opened.mock.contexts[0] as ConfigurationManager;
   const document = first.replace('</resources>', '<primitive id="pdu" class="stonith" type="fence_apc"/>$&');
-  for (const options of [{ confirmWithinMs: 600_000 }, { resolvesUnconfirmed: true }]) {
+  for (const options of [{ confirmWithinMs: 600_000 }, { resolvesUnconfirmed: true }] as const) {
     const parent = manager.store!.state.current!.entry.digest;
     const committed = await manager.commit({ document, parent, who: 'root', when: '', tool: 'crm', ...options });
     expect(committed).toMatchObject({ ok: true });
