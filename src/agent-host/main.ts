@@ -185,7 +185,6 @@ function serve(
     limiter,
     nowUs: clock.nowUs,
     guardianDeadlineUs: () => guardian.deadlineUs(),
-    exemptGroups: () => [...groupsLeftRunning(inventory.entries(), settings?.stopOrder)],
     pause: delay,
   });
   const enforcer: LeaseEnforcer = new LeaseEnforcer(

@@ -1,6 +1,7 @@
 /**
  * Lets the addresses of a container end before the guardian's deadline, although the pair has no witness. Each keepalive
  * renews a lease that only the `AddressLimiter` sees. A witness's order that limits the addresses takes its place.
+ * Unmanaged addresses end too, because maintenance may end while the container is down.
  */
 import type { Microseconds } from '../../core/base/types.ts';
 import { longestLifetimeMs } from '../../core/config/runtime/lease-timing.ts';
@@ -12,8 +13,6 @@ export interface KeepaliveLeaseSystem {
   readonly limiter: Pick<AddressLimiter, 'apply' | 'areLimited'>;
   nowUs(): Microseconds;
   guardianDeadlineUs(): Microseconds;
-  /** The unmanaged groups, which the guardian would leave running too. */
-  exemptGroups(): readonly string[];
   pause(milliseconds: number): Promise<unknown>;
 }
 
@@ -42,14 +41,15 @@ export class KeepaliveLease {
   /** Takes the daemon's order for a pair with a witness, or its absence. */
   apply(order: HostLease | undefined, done: () => void): void {
     this.#order = order;
-    this.#system.limiter.apply(this.isInForce ? this.#lease() : order, done);
+    const ordered = this.#isWanted && order !== undefined ? { ...order, exemptGroups: [] } : order;
+    this.#system.limiter.apply(this.isInForce ? this.#lease() : ordered, done);
   }
 
   areLimited(): boolean {
     return this.#system.limiter.areLimited();
   }
 
-  /** Called whenever the guardian's deadline or the exempt groups may have changed. */
+  /** Called whenever the guardian's deadline may have changed. */
   renew(): void {
     if (this.isInForce) this.#system.limiter.apply(this.#lease(), () => undefined);
   }
@@ -72,9 +72,9 @@ export class KeepaliveLease {
   }
 
   #lease(): HostLease {
-    const { nowUs, guardianDeadlineUs, exemptGroups } = this.#system;
+    const { nowUs, guardianDeadlineUs } = this.#system;
     const now = nowUs();
     const untilUs = now + longestLifetimeMs((guardianDeadlineUs() - now) / 1000) * 1000;
-    return { untilUs, limitsAddresses: true, exemptGroups: exemptGroups() };
+    return { untilUs, limitsAddresses: true, exemptGroups: [] };
   }
 }

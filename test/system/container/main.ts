@@ -172,24 +172,27 @@ function inCrmMode(site: Site): Step[] {
     await waitUntil('both nodes are online', timeoutMs, isOnline, 1000);
     await node1.must(['podman', 'exec', '-i', 'pairbeat', 'crm', 'configure'], { input });
   };
-  const maintenance = async (host: Host, isOn: boolean): Promise<void> => {
-    await inside(host, 'crm', 'configure', 'property', `maintenance-mode=${isOn}`);
-    const flag = isOn ? 'permanent' : 'dynamic';
-    await waitUntil(`the address is ${flag}`, timeoutMs, async () =>
-      (await host.must(['ip', 'address', 'show', flag])).includes(ipv4),
-    );
-  };
+  const maintenance = (host: Host, isOn: boolean): Promise<string> =>
+    inside(host, 'crm', 'configure', 'property', `maintenance-mode=${isOn}`);
   return [
     ['two read-only containers start with a mounted ha.cf', start],
     ...faults(site),
     stall(site),
-    trial(site, 'the addresses outlast a restart in maintenance mode', async (active) => {
+    trial(site, 'a kill in maintenance mode leaves no address behind', async (active) => {
       await maintenance(active, true);
-      await podman(active, 'stop', '--time=60');
-      await servedBy(site, active);
+      await podman(active, 'kill');
+      await waitUntil('the addresses expire', timeoutMs, () => hasNone(active));
       await podman(active, 'start');
-      await settled(site);
-      await maintenance(active, false);
+      await waitUntil(
+        'maintenance ends',
+        timeoutMs,
+        () =>
+          maintenance(active, false).then(
+            () => true,
+            () => false,
+          ),
+        1000,
+      );
     }),
   ];
 }

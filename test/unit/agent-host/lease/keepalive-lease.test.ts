@@ -9,7 +9,6 @@ function create(deadlineUs: number, afterPause = {}) {
     limiter: { apply: (applied) => void Object.assign(world, { applied }), areLimited: () => true },
     nowUs: () => world.nowUs,
     guardianDeadlineUs: () => world.deadlineUs,
-    exemptGroups: () => [],
     pause: async (ms) => Object.assign(world, { nowUs: world.nowUs + ms * 1000 }, afterPause),
   });
   lease.enable();
@@ -32,8 +31,17 @@ describe('the lease that keepalives renew', () => {
     const order = { untilUs: 9e6, limitsAddresses, exemptGroups: [] };
     lease.apply(order, () => undefined);
     lease.renew();
-    expect([world.applied === order, world.applied?.limitsAddresses]).toEqual([limitsAddresses, true]);
+    expect([world.applied?.untilUs === order.untilUs, world.applied?.limitsAddresses]).toEqual([limitsAddresses, true]);
   });
+
+  it.each([undefined, { untilUs: 9e6, limitsAddresses: true, exemptGroups: ['vip'] }])(
+    'makes no unmanaged address permanent under the order %j',
+    (order) => {
+      const { world, lease } = create(3e6);
+      lease.apply(order, () => undefined);
+      expect(world.applied?.exemptGroups).toEqual([]);
+    },
+  );
 
   it.each([
     ['a late keepalive', { deadlineUs: 3e6 }, true],
