@@ -6,7 +6,7 @@
  * `call.answer` prints a result, `call.refuse` a failure and `call.misuse` a usage error. Each returns the exit code.
  */
 
-import { copyFileSync, existsSync, mkdirSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 import { withAttributeChanges } from '../../../admin/attributes.ts';
 import { authkeysText } from '../../../admin/keygen.ts';
@@ -15,6 +15,7 @@ import { haCfText, type Timers } from '../../../admin/setup-files.ts';
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import { describeWithAdvice } from '../../../messages/catalogue.ts';
 import { isForced } from '../context/check-call.ts';
 import type { Call, Command } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
@@ -32,6 +33,9 @@ const unicastOption: OptionSyntax = { names: ['--unicast', '-u'] };
 
 /** These commands test no link, so their timers are more cautious than those of `pairbeat init`. */
 const timers: Timers = { keepaliveMs: 500, warntimeMs: 3000, deadtimeMs: 10_000 };
+
+const initHint =
+  'On two new hosts, "pairbeat init" does all of this in one command, and tests the links and a switchover.\n';
 
 /** `forms: ['']` declares that a command takes only options, and no other arguments. */
 export const setupCommands: readonly Command[] = [
@@ -102,7 +106,9 @@ async function initCluster(call: Call): Promise<number> {
   const path = join(haDir, 'ha.cf');
   if (existsSync(path) && !isForced(call)) return call.refuse({ code: 'crm-pair-there', fields: { path } });
   const login = nodes.find((name) => name.endsWith(`@${peer}`)) ?? peer;
-  const lines = isUnicast ? await unicastLines(call, login) : success(devices.map((device) => `bcast ${device}`));
+  const lines = isUnicast
+    ? await unicastLines(call, login, devices)
+    : success(devices.map((device) => `bcast ${device}`));
   if (!lines.ok) return call.refuse(lines.problem);
   const linkLines = lines.value;
   // A unicast link has two lines, of which the second names this machine's device.
@@ -112,21 +118,19 @@ async function initCluster(call: Call): Promise<number> {
   const [clusterName] = options.get('--name') ?? [];
   const named = clusterName === undefined ? undefined : await storeClusterName(call, clusterName);
   if (named?.ok === false) return call.refuse(named.problem);
-  const written = replaceWithBackup(call, path, text);
-  if (!written.ok) return call.refuse(written.problem);
   const keys = join(haDir, 'authkeys');
-  if (!existsSync(keys)) {
-    // `authkeysText` generates a random key, and `index` is its number in the file. An existing key is kept, even with
-    // --force.
-    const created = system.replaceFile(keys, authkeysText({ method: 'sha256', index: 1 }));
-    if (!created.ok) return call.refuse(created.problem);
-  }
+  const files = new Map([[path, text]]);
+  // An existing key is kept, even with --force.
+  if (!existsSync(keys)) files.set(keys, authkeysText({ method: 'sha256', index: 1 }));
+  const written = replaceWithBackups(call, files);
+  if (!written.ok) return call.refuse(written.problem);
+  await warnOfFirewall(call, text, peer);
   const singleLinkWarning = 'A single link is a single point of failure. Name a second interface with another -i.\n';
   const broadcastWarning = 'The links use broadcasts. On a cloud network, repeat this with --unicast --force.\n';
   const nextSteps = `${path} and ${keys} are written. The nodes communicate over ${used.join(' and ')}. Next:
   crm cluster join -c ${localNode}     on ${peer}
   crm cluster start                 on both
-${used.length === 1 ? singleLinkWarning : ''}${isUnicast ? '' : broadcastWarning}`;
+${used.length === 1 ? singleLinkWarning : ''}${isUnicast ? '' : broadcastWarning}${initHint}`;
   return call.answer({ path, keys }, nextSteps);
 }
 
@@ -147,11 +151,46 @@ async function storeClusterName({ context, request }: Call, name: string): Promi
 
 /**
  * Keeps an existing file as `FILE.before`, because `--force` is easy to type and an ha.cf can be hard to reconstruct.
+ * If one file cannot be written, the earlier ones are restored.
  */
-function replaceWithBackup({ context: { system } }: Call, path: string, text: string): Result<void> {
+function replaceWithBackups({ context: { system } }: Call, files: ReadonlyMap<string, string>): Result<void> {
   mkdirSync(system.directories.haDir, { recursive: true });
-  if (existsSync(path)) copyFileSync(path, `${path}.before`);
-  return system.replaceFile(path, text);
+  const existing = [...files.keys()].filter((path) => existsSync(path));
+  for (const path of existing) copyFileSync(path, `${path}.before`);
+  const undos: (() => void)[] = [];
+  for (const [path, text] of files) {
+    const written = system.replaceFile(path, text);
+    if (!written.ok) {
+      for (const undo of undos) undo();
+      return written;
+    }
+    undos.push(() => (existing.includes(path) ? renameSync(`${path}.before`, path) : rmSync(path)));
+  }
+  return success(undefined);
+}
+
+async function warnOfFirewall(call: Call, haCf: string, peer: string): Promise<void> {
+  const { firewallHere } = await import('../../../admin/firewall.ts');
+  const port = Number(/^\s*udpport\s+(\d+)/m.exec(haCf)?.[1] ?? 694);
+  const words = (haCf.match(/^\s*[bmu]cast6?\s.*/gm) ?? []).flatMap((line) => line.split(/\s+/));
+  const devices = call.context.system.interfaces().filter((device) => words.includes(device));
+  const block = await firewallHere(devices.map((device) => ({ device, port })));
+  if (block !== undefined)
+    printWarning(
+      call.context,
+      describeWithAdvice({ code: 'contact-firewall', fields: { ...block, node: localNodeOf(call), peer } }),
+    );
+}
+
+/** Without a login to this machine, `init --unicast` has assumed that its devices have the names of the first node's. */
+async function withOwnDevices(call: Call, haCf: string, login: string): Promise<string> {
+  if (!haCf.startsWith('# Written by "crm cluster init"') || !/^ucast/m.test(haCf)) return haCf;
+  const lines = await unicastLines(call, login, []);
+  const own = lines.ok ? lines.value.filter((_line, at) => at % 2 === 1) : [];
+  return haCf.replace(
+    /^ucast6? \S+( \S+)$/gm,
+    (line, address: string) => own.find((one) => one.endsWith(address)) ?? line,
+  );
 }
 
 const parseLinks: JsonParser<{ readonly lines: string[] } | { readonly problem: Problem }> = jsonParser({
@@ -161,8 +200,8 @@ const parseLinks: JsonParser<{ readonly lines: string[] } | { readonly problem: 
 });
 
 /** `pairbeat init` finds the networks that this machine shares with the peer. */
-async function unicastLines({ context, options }: Call, login: string): Promise<Result<string[]>> {
-  const devices = (options.get('--interface') ?? []).flatMap((device) => ['--interface', device]);
+async function unicastLines({ context }: Call, login: string, names: readonly string[]): Promise<Result<string[]>> {
+  const devices = names.flatMap((device) => ['--interface', device]);
   const { output } = await context.system.programOutput('pairbeat', [
     'init',
     '--print-links',
@@ -197,9 +236,17 @@ async function joinCluster(call: Call): Promise<number> {
     printWarning(call.context, `The ha.cf of ${host} has no unicast link. Give --unicast to "crm cluster init" there.`);
   const files = [...contents.keys()];
   if (options.dryRun) return call.answer({ files }, 'The files can be fetched. Nothing was written.\n');
-  for (const [path, text] of contents) {
-    const written = replaceWithBackup(call, path, text);
-    if (!written.ok) return call.refuse(written.problem);
-  }
-  return call.answer({ files }, 'This machine now belongs to the pair. Start it with "crm cluster start".\n');
+  const fetched = contents.get(haCfPath) ?? '';
+  const haCf = await withOwnDevices(call, fetched, host);
+  const written = replaceWithBackups(call, contents.set(haCfPath, haCf));
+  if (!written.ok) return call.refuse(written.problem);
+  await warnOfFirewall(call, haCf, host.replace(/^.*@/, ''));
+  const corrected =
+    haCf === fetched
+      ? ''
+      : `ha.cf now has this machine's device names. When both nodes run, copy it back with "pairbeat push-config" here.\n`;
+  return call.answer(
+    { files },
+    `This machine now belongs to the pair. Start it with "crm cluster start".\n${corrected}${initHint}`,
+  );
 }

@@ -1,8 +1,14 @@
 /** `crm cluster init` and `join`. The local node is alpha. */
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { afterEach, beforeEach, expect, it } from 'vitest';
+import { afterEach, beforeEach, expect, it, onTestFinished, vi } from 'vitest';
+import { firewallHere } from '../../../../../src/admin/firewall.ts';
+import { replaceFile } from '../../../../../src/admin/replace-file.ts';
+import { failure, success } from '../../../../../src/core/base/result.ts';
 import { TestCluster } from '../../../admin/front-ends.ts';
+
+vi.mock('../../../../../src/admin/firewall.ts');
+vi.mock('../../../../../src/admin/replace-file.ts', { spy: true });
 
 let cluster: TestCluster;
 beforeEach(() => {
@@ -52,4 +58,46 @@ it.each(['init', 'join'])('%s --help prints the help', async (verb) => {
     code: 0,
     out: expect.stringContaining('[--force]'),
   });
+});
+
+function firstNodeHas(text: string): void {
+  const lines = ['ucast ens3 192.0.2.1', 'ucast eth0 192.0.2.2'];
+  cluster.shell.programOutput = async (program) => ({
+    code: 0,
+    output: program === 'ssh' ? text : JSON.stringify({ lines }),
+  });
+}
+
+it.each([
+  ['# Written by "crm cluster init".', 'eth0'],
+  ['# Written by hand.', 'ens3'],
+])('join corrects only a device name that init had to guess: %s', async (header, device) => {
+  firstNodeHas(`${header}\nnode beta alpha\nucast ens3 192.0.2.2\nucast ens3 192.0.2.1\n`);
+  const { out } = await cluster.run('crm cluster join -c beta');
+  expect(haCf().match(/^ucast .*/gm)).toEqual([`ucast ${device} 192.0.2.2`, 'ucast ens3 192.0.2.1']);
+  expect(out.includes('pairbeat push-config')).toBe(device === 'eth0');
+});
+
+it.each(['init -N beta', 'join -c beta'])('%s names a blocking firewall, and pairbeat init', async (line) => {
+  firstNodeHas('node beta alpha\nudpport 695\nbcast eth0\n');
+  vi.mocked(firewallHere).mockResolvedValueOnce({ firewall: 'ufw', zone: '', port: 694, command: 'ufw allow 694/udp' });
+  const { code, out, error } = await cluster.run(`crm cluster ${line}`);
+  expect([code, error, out]).toEqual([
+    0,
+    expect.stringMatching(/ufw\s+allow/),
+    expect.stringContaining('pairbeat init'),
+  ]);
+  expect(firewallHere).toHaveBeenLastCalledWith([{ device: 'eth0', port: line.startsWith('join') ? 695 : 694 }]);
+});
+
+it.each(['init -N beta', 'join -c beta'])('%s leaves no ha.cf if the key cannot be written', async (line) => {
+  firstNodeHas('node beta alpha\n');
+  vi.mocked(replaceFile).mockImplementation((path, text) =>
+    path.endsWith('authkeys')
+      ? failure('file-not-writable', { path, error: 'ENOSPC' })
+      : success(writeFileSync(path, text)),
+  );
+  onTestFinished(() => void vi.mocked(replaceFile).mockReset());
+  expect((await cluster.run(`crm cluster ${line}`)).code).not.toBe(0);
+  expect(haCf).toThrow('ENOENT');
 });
