@@ -41,7 +41,8 @@ export const schedulerStatusMessages: MessageTable = {
   'no-fence-device': {
     what: 'Fencing is enabled, but no fence device is configured.',
     meaning: 'No resource is started, because without fencing the resources of a lost node might run on both nodes.',
-    advice: 'Configure a fence device ("crm ra list stonith" lists the agents), or a witness ("pairbeat witness add").',
+    advice:
+      'Configure a fence device ("crm ra list stonith" lists the agents), or a witness ("pairbeat witness add"). To run UNPROTECTED instead, use "crm configure property stonith-enabled=false".',
   },
   'no-status-section': {
     what: 'This file has no status section, so the state of the nodes is unknown (--node-up {node} simulates an online node).',

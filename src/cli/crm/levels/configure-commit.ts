@@ -93,11 +93,7 @@ export async function commit(call: Call): Promise<number> {
   context.editing = undefined;
   // `notice` is a warning that the commit is stored on this node only.
   printWarning(context, done.value.notice);
-  // At a prompt, the preview has already said which resources will not start.
-  const unfenced =
-    isForCluster && context.prompt === undefined
-      ? await missingFenceDevice(context, snapshot.cib, after.cib)
-      : undefined;
+  const unfenced = isForCluster ? await missingFenceDevice(context, snapshot.cib, after.cib) : undefined;
   if (unfenced !== undefined) warnings.push(unfenced);
   printWarning(context, unfenced);
   if (confirmMs !== undefined && !options.json) system.terminal.out(deadlineText(confirmMs, isForCluster));

@@ -6,15 +6,18 @@
 import { md5 } from '../../../admin/preview/prepare-simulation.ts';
 import { ask } from '../../../client/connection.ts';
 import type { Cib } from '../../../core/cib/model.ts';
-import { hasWitness } from '../../../core/scheduler/cluster-state/nodes.ts';
+import { canFenceWithoutCibDevice } from '../../../core/scheduler/cluster-state/nodes.ts';
 import { readClusterState } from '../../../core/scheduler/cluster-state/read-cluster-state.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { ShellContext } from '../context/shell-context.ts';
 
 /** Returns the warning if the commit from `before` to `after` has put another resource into that state. */
 export async function missingFenceDevice(context: ShellContext, before: Cib, after: Cib): Promise<string | undefined> {
-  const waiting = waitingForDevice(after);
-  if (waiting.length === 0 || hasWitness(before)) return undefined;
+  // At a prompt, the preview has already said which resources will not start.
+  if (context.prompt !== undefined && waitingForDevice(after).length > 0) return undefined;
+  // The scheduler counts a deleted device for as long as the status has its history.
+  const waiting = waitingForDevice({ ...after, status: { ...after.status, nodes: [] } });
+  if (waiting.length === 0 || canFenceWithoutCibDevice(before)) return undefined;
   const known = new Set(waitingForDevice(before));
   if (waiting.every((id) => known.has(id))) return undefined;
   // The devices of ha.cf are not in the CIB.

@@ -183,13 +183,14 @@ async function remove({ invocation, pair }: Call): Promise<number> {
   if (!removed.ok) return failOnNode(invocation, removed.problem);
   const { nodes, remaining, status } = removed.value;
   const next = remaining === undefined ? {} : { onTheOtherNode: localRemoveCommand };
-  return succeed(invocation, { removedFrom: nodes, protection: status.protection, ...next }, () => {
+  const isFencingMissing = status.resourceManager === 'crm' && status.fencing?.devices.length === 0;
+  const warned = isFencingMissing ? { warnings: [withoutFencing.trim().replace('\n', ' ')] } : {};
+  return succeed(invocation, { removedFrom: nodes, protection: status.protection, ...next, ...warned }, () => {
     if (nodes.length === 0) return 'There is no witness to remove.\n';
     const rest =
       remaining === undefined
         ? protectionText(status, invocation.terminal.columns)
         : `${protectionText(status, invocation.terminal.columns)}When ${remaining} is online, run there: ${localRemoveCommand}\n`;
-    const isFencingMissing = status.resourceManager === 'crm' && status.fencing?.devices.length === 0;
     return `The witness has been removed from ${nodes.join(' and ')}.\n${rest}${isFencingMissing ? withoutFencing : ''}`;
   });
 }

@@ -1,11 +1,14 @@
 /** Tests the command line and the output of `pairbeat witness`. test/unit/admin/local/witness tests what it does. */
-import { afterEach, expect, it } from 'vitest';
+import { afterEach, expect, it, vi } from 'vitest';
 import { runPairbeat } from '../../../../src/cli/pairbeat/pairbeat.ts';
 import { success } from '../../../../src/core/base/result.ts';
 import type { WitnessReport } from '../../../../src/protocol/witness-status.ts';
 import { type FakeDaemon, startFakeDaemon } from '../fake-daemon.ts';
 import { healthy } from '../fixtures.ts';
 import { run } from '../run-command.ts';
+
+const removeWitness = vi.hoisted(() => vi.fn());
+vi.mock('../../../../src/admin/local/witness/remove.ts', () => ({ removeWitness, localRemoveCommand: '' }));
 
 let daemon: FakeDaemon;
 afterEach(() => daemon.end());
@@ -63,4 +66,10 @@ it.each([
   expect([code, daemon.asked]).toEqual([64, []]);
   expect(error).toContain(reason);
   expect(error).not.toContain('hunter2');
+});
+
+it.each(['remove', 'remove --json'])('%s names the command that lets resources start again', async (words) => {
+  const status = { ...healthy, resourceManager: 'crm', fencing: { devices: [] } };
+  removeWitness.mockResolvedValue(success({ nodes: ['node1', 'node2'], status }));
+  expect((await witnessCommand(words)).out).toContain('crm configure property stonith-enabled=false');
 });
