@@ -33,6 +33,7 @@ import { nodeHashes } from '../io/system/hashes.ts';
 import { nodeZlib } from '../io/system/zlib.ts';
 import { notifiedTargets } from './checks/targets.ts';
 import { linesForPeer } from './configuration/shown-digest.ts';
+import { standbyCapability } from './control/standby-refusal.ts';
 
 export interface EngineInputs {
   readonly uuid: string;
@@ -76,6 +77,7 @@ export function createEngine(configuration: Configuration, inputs: EngineInputs)
       partsCapability,
       historyCapability,
       leaseCapability,
+      standbyCapability,
     ],
     wallSeconds: inputs.wallSeconds,
     loadAverage: inputs.loadAverage,

@@ -14,6 +14,7 @@ import { type ControlServer, createControlServer } from './control/control-serve
 import { LinkQualityMeter } from './control/link-quality.ts';
 import { createLinkTester } from './control/link-test.ts';
 import { openScriptFifo } from './control/script-messages.ts';
+import { standbyRefusal } from './control/standby-refusal.ts';
 import type { NodeComponents } from './node-components.ts';
 import type { NodeParts } from './node-parts.ts';
 import { membershipReport } from './status/membership-report.ts';
@@ -42,6 +43,7 @@ export function openControlSockets(
     administration: components.administration,
     self: engine.node.options.self,
     peer: engine.node.options.peer,
+    standbyRefusal: () => standbyRefusal(engine),
     attributeRefusal: (change, isRoot) => attributeRefusal(engine.node, change, isRoot),
     hasClient: (name) => hasClient(engine.node, name),
     retryRespawnPrograms: () => {

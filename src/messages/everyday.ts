@@ -23,6 +23,11 @@ export const everydayMessages: Readonly<Record<string, MessageTemplate>> = {
     meaning: unchanged,
     advice: 'Use hb_standby for a single handover, or install Pairbeat on {peer} too.',
   },
+  'peer-ignores-standby': {
+    what: '{peer} runs a release without the lasting standby, so a group that failed there would stay down.',
+    meaning: unchanged,
+    advice: 'Use "pairbeat move" or stop this node instead, or upgrade {peer} first.',
+  },
   'peer-unreachable-for-command': {
     what: '{peer} is offline, and in haresources mode each node stores this setting itself.',
     meaning: unchanged,

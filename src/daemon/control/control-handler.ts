@@ -40,6 +40,7 @@ export interface ControlHandlerOptions {
   readonly driver: Driver;
   readonly administration: Administration;
   readonly attributeRefusal: (change: RequestedChange, isRoot: boolean) => Problem | undefined;
+  readonly standbyRefusal: () => Problem | undefined;
   readonly status: () => StatusReport;
   readonly membership: () => MembershipReport;
   readonly configuration: (caller: Caller) => ConfigurationReport;
@@ -166,8 +167,10 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
       }
       case 'manage':
         return runCommand({ verb, ...args }, caller);
-      case 'setStandby':
-        return runCommand({ verb, ...args }, caller);
+      case 'setStandby': {
+        const problem = args.isOn && args.onPeer !== true ? options.standbyRefusal() : undefined;
+        return problem === undefined ? runCommand({ verb, ...args }, caller) : Promise.resolve({ ok: false, problem });
+      }
       case 'watchdogTest':
         return (
           options.watchdogTest?.run(args.dryRun === true, caller.who, caller.gone) ??

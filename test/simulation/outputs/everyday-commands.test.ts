@@ -77,6 +77,18 @@ describe.each([
     }),
   );
 
+  it('stops waiting for a move after --timeout', () =>
+    withMode(async (pair) => {
+      const resource = /^begin node1 (\S+) start/m.exec(pair.shared.log)![1]!;
+      const hang = { kind: 'fault', node: 'node2', resource, action: 'start', result: 'hang', repeat: 'once' } as const;
+      pair.shared.faults.set(`node2.${resource}.start`, hang);
+      const beginMs = Date.now();
+      expect(await run(pair, 'node1', 'move node2 --timeout 3')).toBe('wait-timeout');
+      // The clock is virtual.
+      expect(Date.now() - beginMs).toBeGreaterThanOrEqual(3000);
+      expect(Date.now() - beginMs).toBeLessThan(6000);
+    }));
+
   it.each(nodeNames)('keeps a standby that %s has ordered over a restart, and shows it on both nodes', (node) =>
     withMode(async (pair) => {
       expect(await run(pair, node, 'standby node1')).toBe('changed');
@@ -207,3 +219,22 @@ describe('with a CIB', { timeout }, () => {
       }
     }));
 });
+
+it('names the command that lets resources start after the last fence device is deleted', { timeout }, () =>
+  withCib([...site, 'primitive pdu stonith:fence_dummy'], async (pair) => {
+    await shell(pair, 'configure property stonith-enabled=true');
+    const { error } = await crm(pair, 'node1', ['-F', 'configure', 'delete', 'pdu']);
+    expect(error.replace(/\s+/g, ' ')).toContain('crm configure property stonith-enabled=false');
+  }),
+);
+
+it('refuses a lasting standby beside a peer that does not announce it, as 1.0.0', { timeout }, () =>
+  withPair({ timing, haresources }, async (pair) => {
+    pair.services.get('node2')!.dropCapability('standby');
+    await pair.pass(3000);
+    for (const line of ['standby', 'standby --force'])
+      expect(await run(pair, 'node1', line)).toBe('peer-ignores-standby');
+    expect(await places(pair)).toBe('node1 node1 node1');
+    expect(await run(pair, 'node1', 'online')).toBe('unchanged');
+  }),
+);

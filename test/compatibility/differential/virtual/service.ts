@@ -20,6 +20,7 @@ import type { Administration } from '../../../../src/daemon/control/cluster-admi
 import { type ControlHandlerOptions, createControlHandler } from '../../../../src/daemon/control/control-handler.ts';
 import { createFenceProber } from '../../../../src/daemon/control/fence-probe.ts';
 import { createScriptMessages } from '../../../../src/daemon/control/script-messages.ts';
+import { standbyRefusal } from '../../../../src/daemon/control/standby-refusal.ts';
 import { CrmMode } from '../../../../src/daemon/crm/crm-mode.ts';
 import { createAgentHostEvents } from '../../../../src/daemon/driver/agent-host-events.ts';
 import { createDriver } from '../../../../src/daemon/driver/driver.ts';
@@ -87,6 +88,8 @@ export class Service {
   #close = (): void => undefined;
   history: EventHistory | undefined;
   requestStop = (): void => undefined;
+  /** Stops announcing a capability, as an earlier release would. */
+  dropCapability = (_name: string): void => undefined;
   coordinator = (): string | undefined => undefined;
   /** The line that `systemctl status` would show. */
   statusLine = (): string => '';
@@ -237,6 +240,10 @@ export class Service {
       watchdog: () => watchdogView,
     });
     this.requestStop = driver.requestStop;
+    this.dropCapability = (dropped) => {
+      const { options } = engine.transport;
+      engine.transport.options = { ...options, capabilities: options.capabilities.filter((one) => one !== dropped) };
+    };
     this.coordinator = () => engine.node.crm?.coordinator;
     this.#close = () => {
       for (const part of [driver, network, crm, watch]) part?.close();
@@ -259,6 +266,7 @@ export class Service {
     const handle = createControlHandler({
       ...{ driver, nowMs, self: name, peer, status },
       whenStatusIsCurrent: () => crm?.whenOutlookIsCurrent(),
+      standbyRefusal: () => standbyRefusal(engine),
       attributeRefusal: (change, isRoot) => attributeRefusal(engine.node, change, isRoot),
       probeFence: () => prober.run(),
       membership: () => membershipReport(engine.node),

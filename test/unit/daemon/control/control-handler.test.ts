@@ -27,6 +27,7 @@ function handlerWith(progress: CommandProgress = done()) {
     configuration: () => ({ node: 'node1', digest: 'ab', meaning: ['keepalive 1'] }),
     probeFence: () => Promise.resolve(failure('fencing-not-configured')),
     attributeRefusal: ({ name }) => reservationOf(name, [new Map([['#checks', '[db]']])]),
+    standbyRefusal: vi.fn(),
     switchOnPeer: vi.fn(),
     membership: vi.fn(),
     linkQuality: () => [],
