@@ -76,6 +76,21 @@ export const initMessages: MessageTable = {
     what: 'The cluster cannot manage {unit} on {node}: {reason}.',
     advice: 'Correct the unit, or leave it out.',
   },
+  'init-unit-triggered': {
+    what: '{triggers} can start the service on {node} while the other node runs it.',
+    advice:
+      'Run "systemctl disable --now {triggers}" on both hosts. If the service needs such a unit, name that first with --service, so that both move together.',
+  },
+  'init-units-held': {
+    what: 'The undo has not started {units} again, because the peer may still run the service.',
+    meaning: 'This node has stopped, so the service may be down.',
+    advice:
+      'Repeat "pairbeat init". Or run "pairbeat init --undo" on the peer, or switch it off, and then run "pairbeat init --undo --peer-stopped" here.',
+  },
+  'init-files-kept': {
+    what: 'The undo[ on {node}] has moved the files that were added or changed during the setup to {folder}.',
+    advice: 'Delete that folder if you do not need them.',
+  },
   'init-no-network': {
     what: 'The hosts have no network in common[ on {device}], and no route to each other there.',
     meaning: '{addresses}.',

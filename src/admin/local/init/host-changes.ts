@@ -8,7 +8,8 @@ import { replaceFile } from '../../replace-file.ts';
 import { unitFile } from '../unit-file.ts';
 import type { Host, NewFiles, UnitFacts } from './host.ts';
 import { type InitRecord, readRecord, recordPath, textAt, writeRecord } from './record.ts';
-import { daemonUnit, type RunProgram, readUnit, readUnits, runEach } from './systemd.ts';
+import { setAside } from './set-aside.ts';
+import { daemonUnit, logLine, type RunProgram, readUnit, readUnits, runEach } from './systemd.ts';
 
 export interface HostPlaces extends Omit<Directories, 'logDir'> {
   readonly unitDir: string;
@@ -186,13 +187,23 @@ export class HostChanges {
   }
 
   /** It can be repeated. The record is removed last, and only if the host boots as it did before. */
-  async restore(): Promise<Result<void>> {
+  async restore(): ReturnType<Host['restore']> {
     const record = this.#record;
     if (record === undefined || record.stage === 'done') return done;
     const { haDir, stateDir, runDir, unitDir } = this.#places;
     const isNew = (path: string): boolean => !record.formerPaths.includes(path) && path !== recordPath(stateDir);
     const ofDaemon = record.hasStarted ? this.#daemonPaths().filter(isNew) : [];
-    for (const path of [...record.newPaths.toReversed(), ...ofDaemon]) rmSync(path, { recursive: true, force: true });
+    const removed = [...record.newPaths.toReversed(), ...ofDaemon];
+    const kept = setAside(
+      removed.filter((path) => dirname(path) !== runDir),
+      record,
+      this.#places,
+    );
+    if (kept !== undefined) {
+      await this.#run(['sync', '--file-system', kept]);
+      await logLine(this.#run, { code: 'init-files-kept', fields: { folder: kept } });
+    }
+    for (const path of removed) rmSync(path, { recursive: true, force: true });
     const commands: Argv[] = [
       ...(record.newPaths.includes(join(unitDir, daemonUnit)) ? [['systemctl', 'daemon-reload'] as const] : []),
       ...(record.wasDaemonEnabled && record.newPaths.length > 0 ? [systemctl('enable', daemonUnit)] : []),
@@ -211,6 +222,6 @@ export class HostChanges {
     this.#record = undefined;
     for (const folder of [this.#cibDir, haDir, stateDir, runDir])
       if (isNew(folder) && existsSync(folder) && entriesOf(folder).length === 0) rmdirSync(folder);
-    return results.find(({ ok }) => !ok) ?? done;
+    return results.find((result) => !result.ok) ?? success(kept);
   }
 }

@@ -49,6 +49,8 @@ export interface Run {
 
 export interface HostSurvey {
   readonly units: readonly UnitFacts[];
+  /** The socket, timer and path units that can start one of them. */
+  readonly triggers: readonly UnitFacts[];
   readonly daemon: UnitFacts;
   /** The paths of an existing configuration, apart from the key. */
   readonly existing: readonly string[];
@@ -77,7 +79,7 @@ export interface Host {
   readonly checkAddress: Step<{ readonly ip: string; readonly device: string }>;
   readonly testLinks: Step<{ readonly haCf: string; readonly authkeys: string }, LinkTestReport>;
   /** Records the state of the host. Only the steps from here on change anything. */
-  readonly begin: Step<Omit<Run, 'stage'> & { readonly device: string }>;
+  readonly begin: Step<Omit<Run, 'stage'> & { readonly device: string; readonly activeOnPeer: readonly string[] }>;
   readonly openFirewall: Step<readonly FirewallBlock[]>;
   readonly writeFiles: Step<NewFiles>;
   readonly releaseUnits: Step;
@@ -89,7 +91,8 @@ export interface Host {
   readonly keep: Step<'tested' | 'done'>;
   /** The first half of the undo. Units are restored only when neither node runs the cluster. */
   readonly stop: Step;
-  readonly restore: Step;
+  /** Returns the folder with the files that others wrote during the run, if there were any. */
+  readonly restore: Step<void, string | undefined>;
 }
 
 export type Both<Value> = readonly [here: Value, there: Value];

@@ -9,11 +9,11 @@ import { type DirectoryLock, lockDirectory } from '../../../io/files/directory-l
 import { defaultDirectories } from '../../../protocol/directories.ts';
 import { localNode } from '../witness/local-node.ts';
 import { answerStep } from '../witness/remote-node.ts';
-import type { Host, Run } from './host.ts';
+import type { Host } from './host.ts';
 import { HostChanges, type HostPlaces } from './host-changes.ts';
 import { type HostNetwork, hostNetwork } from './host-network.ts';
 import { textAt } from './record.ts';
-import { daemonUnit, failureLog, type RunProgram, readUnit, readUnits, runProgram } from './systemd.ts';
+import { daemonUnit, failureLog, logLine, type RunProgram, readUnit, readUnits, runProgram } from './systemd.ts';
 
 export interface Machine {
   readonly places: HostPlaces;
@@ -24,12 +24,14 @@ export interface Machine {
   readonly node?: string;
 }
 
+type Confirmed = 'set-up' | 'already-set-up';
+
 export interface LocalHost {
   readonly steps: Host;
   /** Undoes the recorded run without word from the peer. */
-  undoAlone(): Promise<Result<void>>;
-  /** Undoes a run that this process has begun and not finished, and returns the stage of the run that remains. */
-  close(): Promise<Result<Run['stage'] | undefined>>;
+  undoAlone(hasPeerStopped?: boolean): ReturnType<Host['restore']>;
+  /** Undoes a run that this process has begun and not finished, and returns the outcome that the command has confirmed. */
+  close(): Promise<Result<Confirmed | undefined>>;
 }
 
 /** The systemd unit fixes the directories. */
@@ -47,6 +49,7 @@ export function localHost({ places, network, run, hasSystemd, node }: Machine = 
   const changes = new HostChanges(places, run);
   let lock: DirectoryLock | undefined;
   let isResponsible = false;
+  let confirmed: Confirmed | undefined;
 
   async function checkUnits(units: readonly string[]): Promise<Result<void>> {
     for (const unit of units) {
@@ -56,11 +59,14 @@ export function localHost({ places, network, run, hasSystemd, node }: Machine = 
     return success(undefined);
   }
 
-  /** The peer may have taken the service over. It holds the address for as long as it runs the units. */
-  async function undoAlone(): Promise<Result<void>> {
+  /** The peer may have taken the service over. A silent address proves nothing, because the network may have failed. */
+  async function undoAlone(hasPeerStopped = false): ReturnType<Host['restore']> {
     const stopped = await changes.stop();
     if (!stopped.ok) return stopped;
     const { record } = changes;
+    const onlyHere = record?.units.filter(({ id, isActive }) => isActive && !record.activeOnPeer?.includes(id)) ?? [];
+    if (onlyHere.length > 0 && !hasPeerStopped)
+      return failure('init-units-held', { units: onlyHere.map(({ id }) => id).join(', ') });
     if (record?.hasStarted !== true || !record.units.some(({ isActive }) => isActive)) return changes.restore();
     for (let second = 0; second < peerStopSeconds; second += 1) {
       await delay(1000);
@@ -81,6 +87,11 @@ export function localHost({ places, network, run, hasSystemd, node }: Machine = 
       const [daemon, units] = await Promise.all([readUnit(run, daemonUnit), readUnits(run, request.units)]);
       if (!daemon.ok) return daemon;
       if (!units.ok) return units;
+      const triggers = await readUnits(
+        run,
+        units.value.flatMap(({ triggeredBy }) => triggeredBy.match(/\S+/g) ?? []),
+      );
+      if (!triggers.ok) return triggers;
       changes.load(daemon.value);
       const { record } = changes;
       const existing = changes.existing();
@@ -89,6 +100,7 @@ export function localHost({ places, network, run, hasSystemd, node }: Machine = 
       return success({
         daemon: daemon.value,
         units: units.value,
+        triggers: triggers.value,
         existing,
         hasWatchdog: existsSync('/dev/watchdog'),
         ...(authkeys !== undefined && { authkeys }),
@@ -111,7 +123,10 @@ export function localHost({ places, network, run, hasSystemd, node }: Machine = 
     start: () => changes.start(),
     checkUnits: () => checkUnits(changes.record?.hasStarted ? [daemonUnit, ...changes.record.purpose.units] : []),
     witness: (request) => answerStep(localNode(places.runDir), request),
-    keep: (stage) => changes.keep(stage),
+    keep(stage) {
+      if (stage === 'done') confirmed ??= changes.record?.stage === 'done' ? 'already-set-up' : 'set-up';
+      return changes.keep(stage);
+    },
     stop() {
       isResponsible = true;
       return changes.stop();
@@ -123,9 +138,10 @@ export function localHost({ places, network, run, hasSystemd, node }: Machine = 
     undoAlone,
     async close() {
       const undone = isResponsible && changes.record?.stage === 'begun' ? await undoAlone() : success(undefined);
+      if (!undone.ok) await logLine(run, undone.problem);
       lock?.release();
       lock = undefined;
-      return undone.ok ? success(changes.record?.stage) : undone;
+      return undone.ok ? success(confirmed) : undone;
     },
   };
 }

@@ -57,8 +57,17 @@ export async function testLinks(
 }
 
 /** The standby stops first, so that it takes nothing over. If a stop fails, each host ends the undo when it is closed. */
-export async function undoBoth(pair: Pair, active = pair.names[0]): Promise<PairResult<unknown>> {
+export async function undoBoth(
+  pair: Pair,
+  noteKept: (node: string, folder: string) => void,
+  active = pair.names[0],
+): Promise<PairResult<unknown>> {
   await pair.hosts[active === pair.names[0] ? 1 : 0].stop();
   const stopped = await onBoth(pair, (host) => host.stop());
-  return stopped.ok ? onBoth(pair, (host) => host.restore()) : stopped;
+  if (!stopped.ok) return stopped;
+  return onBoth(pair, async (host, side) => {
+    const restored = await host.restore();
+    if (restored.ok && restored.value !== undefined) noteKept(pair.names[side], restored.value);
+    return restored;
+  });
 }

@@ -63,7 +63,11 @@ function unitObstacle({ id, load, endsAtOnce }: UnitFacts): string | undefined {
   return endsAtOnce ? 'it has Type=oneshot without RemainAfterExit=yes, so it would never count as running' : undefined;
 }
 
-function checkHost({ name: node, existing, daemon, units }: HostFacts, first: HostFacts): Result<void> {
+const unmanagedTriggers = ({ triggers, units }: HostFacts): UnitFacts[] =>
+  triggers.filter((trigger) => !units.some(({ id }) => id === trigger.id));
+
+function checkHost(host: HostFacts, first: HostFacts): Result<void> {
+  const { name: node, existing, daemon, units } = host;
   if (existing.length > 0) return failure('init-configured', { node, paths: existing.join(', ') });
   if (daemon.isActive || daemon.load === 'masked')
     return failure('init-daemon-unavailable', { node, state: daemon.isActive ? 'already running' : 'masked' });
@@ -73,7 +77,9 @@ function checkHost({ name: node, existing, daemon, units }: HostFacts, first: Ho
     const reason = isSame ? unitObstacle(unit) : `it has another name on ${first.name}`;
     if (reason !== undefined) return failure('init-unit-unusable', { node, unit: unit.id, reason });
   }
-  return success(undefined);
+  const armed = unmanagedTriggers(host).filter(({ isEnabled, isActive }) => isEnabled || isActive);
+  if (armed.length === 0) return success(undefined);
+  return failure('init-unit-triggered', { node, triggers: armed.map(({ id }) => id).join(' ') });
 }
 
 export function planInit(request: InitRequest, hosts: Both<HostFacts>): Result<InitPlan> {
@@ -90,8 +96,8 @@ export function planInit(request: InitRequest, hosts: Both<HostFacts>): Result<I
   const watchdog =
     request.watchdog ?? (needsWatchdog && here.hasWatchdog && there.hasWatchdog ? '/dev/watchdog' : undefined);
   const warnings = hosts
-    .flatMap(({ units }) => units.filter(({ triggeredBy }) => triggeredBy !== ''))
-    .map(({ id, triggeredBy }) => `${triggeredBy} can start ${id} on the standby. Disable it on both hosts.`);
+    .flatMap(unmanagedTriggers)
+    .map(({ id }) => `${id} must stay stopped on the standby. If the service needs it, name it first with --service.`);
   if (needsWatchdog && watchdog === undefined)
     warnings.push(
       'The pair will be UNPROTECTED, because a witness needs /dev/watchdog on both hosts to protect a service. Without such hardware, load the module softdog at boot.',

@@ -10,6 +10,8 @@ import type { Run, UnitFacts } from './host.ts';
 export interface InitRecord extends Run {
   /** The device of the service address. */
   readonly device: string;
+  /** The units that ran on the peer before the run. */
+  readonly activeOnPeer?: readonly string[];
   readonly wasDaemonEnabled: boolean;
   /** The entries of the state, CIB and run directories before the run, and the directories that existed. */
   readonly formerPaths: readonly string[];
@@ -31,6 +33,7 @@ const parseRecord: JsonParser<InitRecord> = jsonParser({
     purpose: { type: 'object' },
     formerPaths: texts,
     newPaths: texts,
+    activeOnPeer: texts,
     written: { type: 'object', additionalProperties: { type: 'string' } },
     closeFirewall: { type: 'array', items: texts },
     units: { type: 'array', items: { type: 'object' } },

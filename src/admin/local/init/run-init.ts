@@ -26,6 +26,7 @@ export interface InitParts {
   progress(line: string): void;
   /** Receives a failure of the undo. */
   warn(problem: NodeProblem): void;
+  noteKept(node: string, folder: string): void;
   showPlan(plan: InitPlan, steps: readonly string[]): void;
   confirm(question: string): Promise<boolean>;
   awaitService(): Promise<Result<unknown>>;
@@ -43,6 +44,7 @@ type Step = readonly [title: string, perform: () => Promise<PairResult<unknown>>
 interface Setup {
   readonly pair: Pair;
   readonly request: InitRequest;
+  readonly facts: Both<HostFacts>;
   readonly authkeys: string;
   readonly blocks: Both<readonly FirewallBlock[]>;
   plan: InitPlan;
@@ -67,8 +69,11 @@ export async function runInit(request: InitRequest, parts: InitParts): Promise<P
     if (!facts.ok) return facts;
   }
   const [here] = facts.value;
-  if (isPair(facts.value) && isDeepStrictEqual(here.run?.purpose, purposeOf(request, here)))
+  if (isPair(facts.value) && isDeepStrictEqual(here.run?.purpose, purposeOf(request, here))) {
+    // This changes nothing, but tells the result to a peer that runs --join.
+    await onBoth(pair, (host) => host.keep('done'));
     return success({ outcome: 'already-set-up', nodes: pair.names });
+  }
 
   const setup = await prepare(pair, request, facts.value, parts);
   if (parts.interrupted.aborted) return failure('init-interrupted');
@@ -109,7 +114,7 @@ async function endEarlierRun(pair: Pair, isTested: boolean, parts: InitParts): P
   if (!(await parts.confirm(`An earlier run was interrupted. ${isTested ? 'Complete it' : 'Undo it first'}?`)))
     return failure('init-not-confirmed');
   parts.progress(`${isTested ? 'Completing' : 'Undoing'} an interrupted run ...`);
-  const ended = await (isTested ? onBoth(pair, (host) => host.keep('tested')) : undoBoth(pair));
+  const ended = await (isTested ? onBoth(pair, (host) => host.keep('tested')) : undoBoth(pair, parts.noteKept));
   if (!ended.ok) return { ok: false, problem: { ...ended.problem, rollback: 'incomplete' } };
   return isTested ? onBoth(pair, (host) => host.keep('done')) : ended;
 }
@@ -135,7 +140,7 @@ async function prepare(
   );
   if (!blocks.ok) return blocks;
   const authkeys = facts[0].authkeys ?? facts[1].authkeys ?? newKey();
-  const setup: Setup = { pair, request, plan, authkeys, blocks: blocks.value };
+  const setup: Setup = { pair, request, facts, plan, authkeys, blocks: blocks.value };
   if (blocks.value.flat().length > 0 || parts.interrupted.aborted) return success(setup);
   parts.progress('Testing the links ...');
   const tested = await applyLinkTest(setup, parts);
@@ -201,10 +206,18 @@ function stepsOf(setup: Setup, parts: InitParts): Step[] {
   return steps;
 }
 
-async function perform({ pair, plan }: Setup, steps: readonly Step[], parts: InitParts): Promise<PairResult<unknown>> {
+async function perform(
+  { pair, plan, facts }: Setup,
+  steps: readonly Step[],
+  parts: InitParts,
+): Promise<PairResult<unknown>> {
   const run = { id: randomUUID(), purpose: plan.purpose };
   let result: PairResult<unknown> = await onBoth(pair, (host, side) =>
-    host.begin({ ...run, device: plan.devices[side] }),
+    host.begin({
+      ...run,
+      device: plan.devices[side],
+      activeOnPeer: facts[otherSide[side]].units.filter(({ isActive }) => isActive).map(({ id }) => id),
+    }),
   );
   for (const [at, [title, step]] of steps.entries()) {
     if (!result.ok || parts.interrupted.aborted) break;
@@ -219,7 +232,7 @@ async function rollBack({ pair, plan }: Setup, problem: NodeProblem, parts: Init
   // The log of a failed unit, or the loss of a host, explains more than its effect on the cluster.
   const units = problem.code === 'init-interrupted' ? undefined : await onBoth(pair, (host) => host.checkUnits());
   const cause = units?.ok === false ? units.problem : problem;
-  const undone = await undoBoth(pair, plan.firstNode);
+  const undone = await undoBoth(pair, parts.noteKept, plan.firstNode);
   if (!undone.ok && !isDeepStrictEqual(undone.problem, cause)) parts.warn(undone.problem);
   return { ok: false, problem: { ...cause, rollback: undone.ok ? 'complete' : 'incomplete' } };
 }

@@ -1,6 +1,7 @@
 /** Runs the programs with which `pairbeat init` reads and changes the units of a host. */
 import { execa } from 'execa';
-import { failure, type Result, success } from '../../../core/base/result.ts';
+import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
+import { describeWithAdvice } from '../../../messages/catalogue.ts';
 import type { Argv } from '../../firewall.ts';
 import { lastLines } from '../../ssh.ts';
 import type { UnitFacts } from './host.ts';
@@ -61,3 +62,7 @@ export async function failureLog(run: RunProgram, unit: string): Promise<string 
   const log = await run(['journalctl', '--quiet', '--output=cat', '--lines=6', `--unit=${unit}`]);
   return (log.ok && log.value.trim().replaceAll('\n', ' / ').slice(0, 1000)) || 'nothing';
 }
+
+/** Writes to the system log, because the command may be gone. */
+export const logLine = (run: RunProgram, problem: Problem): Promise<unknown> =>
+  run(['logger', '--tag=pairbeat', '--priority=daemon.warning', '--', describeWithAdvice(problem)]);

@@ -17,6 +17,7 @@ export interface InitFlags extends CredentialFlags {
   readonly json?: boolean;
   readonly join?: string;
   readonly undo?: boolean;
+  readonly peerStopped?: boolean;
   /** Performs the steps that another `pairbeat init` sends to standard input. */
   readonly serve?: boolean;
   /** Prints the link lines for `crm cluster init --unicast`. */

@@ -13,7 +13,7 @@ export const rollbackTexts = {
   none: 'Nothing was changed.',
   complete: 'Both hosts are as they were.',
   incomplete:
-    'The undo is not confirmed on both hosts. A host that loses the connection undoes its changes by itself. To be sure, repeat the command, or run "pairbeat init --undo" on each host.',
+    'The undo is not confirmed on both hosts. A host that loses the connection undoes its changes by itself, but a service that ran on only one host stays stopped. Repeat the command, or run "pairbeat init --undo" on each host.',
 } as const;
 
 const unprotected =

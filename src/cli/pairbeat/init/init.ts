@@ -37,6 +37,7 @@ export function addInit(program: Command, session: Session): void {
     .option('--no-ssh', 'show a code, and wait for "pairbeat init --join" on the peer')
     .option('--join <host>', 'be the peer of the host that runs "pairbeat init --no-ssh"')
     .option('--undo', 'undo an interrupted run on this host')
+    .option('--peer-stopped', 'with --undo: the peer does not run the service, so start it here again')
     .option('--json', 'print JSON: {apiVersion, request, outcome, ..., status: {code, message}}')
     .addOption(new Option('--serve').hideHelp())
     .addOption(new Option('--print-links').hideHelp())
@@ -46,13 +47,15 @@ export function addInit(program: Command, session: Session): void {
     const interrupted = AbortSignal.any([session.terminal.interrupted, signalled.signal]);
     const invocation = { ...invocationOf(session, 'init', flags), terminal: { ...session.terminal, interrupted } };
     const given = Object.keys(flags).filter(
-      (name) => command.getOptionValueSource(name) === 'cli' && name !== 'json' && name !== 'yes',
+      (name) => command.getOptionValueSource(name) === 'cli' && !['json', 'yes', 'peerStopped'].includes(name),
     );
     const alone = given.find((name) => ['join', 'undo', 'serve'].includes(name));
     if (alone !== undefined && (given.length > 1 || peer !== undefined))
       return session.finish(
         fail(invocation, { code: 'usage', fields: { reason: `--${alone} takes no other arguments.` } }),
       );
+    if (flags.peerStopped && !flags.undo)
+      return session.finish(fail(invocation, { code: 'usage', fields: { reason: '--peer-stopped needs --undo.' } }));
     const onSignal = (): void => signalled.abort();
     for (const signal of endingSignals) process.on(signal, onSignal);
     try {

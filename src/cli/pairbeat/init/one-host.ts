@@ -5,8 +5,9 @@ import { type LocalHost, localHost } from '../../../admin/local/init/local-host.
 import { joinHost } from '../../../admin/local/init/pairing.ts';
 import { lockWaitSeconds } from '../../../admin/local/init/run-init.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
-import { fail, type Invocation, succeed } from '../../common/report.ts';
+import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
 import type { InitFlags } from './flags.ts';
 import { askLine } from './request.ts';
 
@@ -16,7 +17,7 @@ export async function actOnThisHost(invocation: Invocation, flags: InitFlags): P
     const served = await serve(invocation, { input: process.stdin, output: process.stdout });
     return served.ok ? exitCodes.ok : fail(invocation, served.problem);
   }
-  const code = await (flags.join === undefined ? undo(invocation) : join(invocation, flags.join));
+  const code = await (flags.join === undefined ? undo(invocation, flags) : join(invocation, flags.join));
   return code.ok ? code.value : fail(invocation, code.problem);
 }
 
@@ -34,16 +35,16 @@ async function join(invocation: Invocation, host: string): Promise<Result<number
   const socket = await joinHost(host, clusterPort, code);
   if (!socket.ok) return socket;
   if (!json) terminal.out(`Connected. Continue on ${host}, and leave this command running.\n`);
-  const stage = await serve(invocation, { input: socket.value, output: socket.value });
+  const outcome = await serve(invocation, { input: socket.value, output: socket.value });
   socket.value.destroy();
-  if (!stage.ok) return stage;
-  if (stage.value !== 'done') return failure('init-not-joined', { host });
+  if (!outcome.ok) return outcome;
+  if (outcome.value === undefined) return failure('init-not-joined', { host });
   return success(
-    succeed(invocation, { outcome: 'set-up' }, () => 'This host belongs to a pair. See "pairbeat status".\n'),
+    succeed(invocation, { outcome: outcome.value }, () => 'This host belongs to a pair. See "pairbeat status".\n'),
   );
 }
 
-async function undo(invocation: Invocation): Promise<Result<number>> {
+async function undo(invocation: Invocation, { peerStopped }: InitFlags): Promise<Result<number>> {
   const host = localHost();
   let locked = await host.steps.lock({ waitMs: 0 });
   if (!locked.ok) invocation.terminal.error('Waiting for another "pairbeat init" to end ...\n');
@@ -52,9 +53,11 @@ async function undo(invocation: Invocation): Promise<Result<number>> {
   const survey = locked.ok ? await host.steps.survey({ units: [] }) : locked;
   if (!survey.ok) return survey;
   const isUnfinished = (survey.value.run?.stage ?? 'done') !== 'done';
-  const undone = isUnfinished ? await host.undoAlone() : success(undefined);
+  const undone = isUnfinished ? await host.undoAlone(peerStopped) : success(undefined);
   await host.close();
   if (!undone.ok) return undone;
+  if (undone.value !== undefined)
+    warn(invocation, describeLine({ code: 'init-files-kept', fields: { folder: undone.value } }));
   const text = isUnfinished
     ? 'This host is as it was before the interrupted run. Run the same on the peer.\n'
     : 'This host has no interrupted run to undo. Nothing was changed.\n';

@@ -15,7 +15,7 @@ import type { NodeProblem, PairResult } from '../../../admin/local/witness/pair-
 import { remoteNode } from '../../../admin/local/witness/remote-node.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { describe } from '../../../messages/catalogue.ts';
+import { describe, describeLine } from '../../../messages/catalogue.ts';
 import { defaultDirectories, directoriesFrom } from '../../../protocol/directories.ts';
 import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
 import { askSecret } from '../../common/secret-prompt.ts';
@@ -115,6 +115,7 @@ function partsOf({ invocation, flags, request, given, question, progress, moves 
     isDryRun: flags.dryRun === true,
     judge: judgeLinks,
     warn: (problem) => warn(invocation, `the undo on ${problem.node} is incomplete. ${describe(problem).what}`),
+    noteKept: (node, folder) => warn(invocation, describeLine({ code: 'init-files-kept', fields: { node, folder } })),
     showPlan: (plan, steps) => (json ? undefined : terminal.out(planText(terminal.columns, plan, steps))),
     confirm: async (text) => flags.yes === true || /^y(es)?$/i.test((await question?.(`${text} [y/N] `)) ?? ''),
     awaitService: () => awaitService(runDir, interrupted),

@@ -48,7 +48,7 @@ export function reportOf(changes: Partial<LinkTestLink> = {}): LinkTestReport {
 
 export class FakeMachine {
   readonly root = temporaryDirectory();
-  readonly units: Record<string, { isEnabled: boolean; isActive: boolean }> = {
+  readonly units: Record<string, { isEnabled: boolean; isActive: boolean; triggeredBy?: string }> = {
     'heartbeat.service': { isEnabled: true, isActive: false },
     'nginx.service': { isEnabled: true, isActive: true },
   };
@@ -82,10 +82,10 @@ export class FakeMachine {
     if (!existsSync(join(this.root, 'ha.d/ha.cf'))) this.units['heartbeat.service']!.isActive = false;
   }
 
-  open(): LocalHost {
+  open(create: typeof localHost = localHost): LocalHost {
     const at = (name: string): string => join(this.root, name);
     const block = { firewall: 'ufw', port: 694, open: [['ufw', 'allow']], undo: [['ufw', 'delete']] } as const;
-    return localHost({
+    return create({
       places: { haDir: at('ha.d'), stateDir: at('state'), runDir: at('run'), unitDir: at('units') },
       node: this.networks.name,
       hasSystemd: true,
@@ -104,11 +104,11 @@ export class FakeMachine {
     if (this.refuses(argv.join(' ')) || verb === 'is-failed')
       return failure('init-command-failed', { command: argv.join(' ') });
     if (program === 'ufw') this.isPortOpen = verb === 'allow';
-    const id = argv.at(-1)!.replace(/(\.service)?$/, '.service');
+    const id = argv.at(-1)!.replace(/(\.service|(?<!\.(socket|timer)))$/, '.service');
     const unit = this.units[id];
     if (verb === 'show')
       return success(
-        `Id=${id}\nLoadState=${unit ? 'loaded' : 'not-found'}\nActiveState=${unit?.isActive ? 'active' : 'inactive'}`,
+        `Id=${id}\nTriggeredBy=${unit?.triggeredBy ?? ''}\nLoadState=${unit ? 'loaded' : 'not-found'}\nActiveState=${unit?.isActive ? 'active' : 'inactive'}`,
       );
     if (unit && (verb === 'enable' || verb === 'disable')) unit.isEnabled = verb === 'enable';
     if (unit && (verb === 'start' || verb === 'stop')) unit.isActive = verb === 'start';

@@ -1,5 +1,5 @@
 /** The whole course of `pairbeat init`, with failures and interruptions at each step. */
-import { statSync } from 'node:fs';
+import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import type { Host } from '../../../../../src/admin/local/init/host.ts';
@@ -34,6 +34,7 @@ const partsOf = (hosts: InitParts['hosts']): InitParts => ({
   judge: judgeLinks,
   progress() {},
   warn() {},
+  noteKept() {},
   showPlan() {},
   confirm: async () => true,
   awaitService: async () => success(undefined),
@@ -257,4 +258,47 @@ it.each([
   const stepsOf = (host: FakeMachine): Host => ({ ...host.open().steps, lock: async () => success(undefined) });
   expect(await init({}, { drill, hosts: [stepsOf(alpha), stepsOf(beta)] })).toBe(`init-drill-failed ${rollback}`);
   expect(overlaps).toEqual(isStuck ? [] : [false]);
+});
+
+// Before step 5 this host has started no node, but cannot know that of the peer.
+it.each([5, 6])('leaves a unit that ran only here stopped when it loses the peer before step %i', async (step) => {
+  alpha.units['nginx.service']!.isActive = false;
+  const [, there] = await killedBefore(step);
+  expect(await there.close()).toMatchObject({
+    problem: { code: 'init-units-held', fields: { units: 'nginx.service' } },
+  });
+  expect(beta.units['nginx.service']).toEqual({ isEnabled: false, isActive: false });
+  expect(await init({ mode: 'haresources' })).toBe('set-up');
+  expect(alpha.read('ha.d/haresources')).toContain('\nbeta ');
+});
+
+it.each([
+  ['state/crm/cib.xml', '<cib admin_epoch="0" epoch="2"/>'],
+  ['state/crm/cib.xml', '<cib admin_epoch="1" epoch="1"/>'],
+  ['state/crm/mine.txt', 'mine'],
+  ['state/backup/notes.json', 'mine'],
+  ['ha.d/ha.cf', 'node a b'],
+])('sets %s aside if somebody wrote it during the run (%#)', async (path, text) => {
+  const kept: string[] = [];
+  const drill: InitParts['drill'] = async () => {
+    beta.write(path, text);
+    return failure('init-drill-failed');
+  };
+  const noteKept = (node: string, folder: string): void =>
+    void kept.push(node, readFileSync(join(folder, path), 'utf8'));
+  expect(await init({}, { drill, noteKept })).toBe('init-drill-failed complete');
+  expect(kept).toEqual(['beta', text]);
+  expect(await init()).toBe('set-up');
+});
+
+it.each([
+  [true, false, ['nginx'], 'init-unit-triggered'],
+  [false, true, ['nginx'], 'init-unit-triggered'],
+  [false, false, ['nginx'], 'set-up'],
+  [true, true, ['nginx.socket', 'nginx'], 'set-up'],
+])('with a socket on the peer (enabled: %s, active: %s), %j ends in %s', async (isEnabled, isActive, units, result) => {
+  alpha.units['nginx.socket'] = { isEnabled: false, isActive: false };
+  beta.units['nginx.socket'] = { isEnabled, isActive };
+  beta.units['nginx.service']!.triggeredBy = 'other.timer nginx.socket';
+  expect(await init({ units })).toBe(result);
 });
