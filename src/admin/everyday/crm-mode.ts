@@ -3,10 +3,12 @@ import type { CibReading, CibSource, CommitRequestOptions } from '../../client/c
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { Cib } from '../../core/cib/model.ts';
 import { parseBoolean } from '../../core/cib/values.ts';
+import { noCarrierAttribute } from '../../core/scheduler/cluster-state/carrier.ts';
 import type { ClusterModel } from '../../protocol/cluster-model.ts';
 import {
   type AttributeChange,
   hasTransientStandby,
+  readAttribute,
   setTransientAttribute,
   withAttributeChanges,
 } from '../attributes.ts';
@@ -20,7 +22,7 @@ import { keeping, keptByAttribute, temporaryChange } from '../temporary-change.t
 import { holding, moveConstraintIds, preferring, requestFor, wouldBeAbsent } from './crm-placement.ts';
 import type { MaintenanceChange, Mode, Pair } from './mode.ts';
 import type { Obstacle } from './obstacles.ts';
-import { isManaged, namesOf, peerOf, type Unit, unitsOf } from './units.ts';
+import { isManaged, isProbing, namesOf, peerOf, type Unit, unitsOf } from './units.ts';
 
 interface CrmPair extends Omit<Pair, 'mode'> {
   readonly source: CibSource;
@@ -41,15 +43,17 @@ export async function openCrmMode(context: Omit<Pair, 'mode'>): Promise<Result<M
   const spelled = (node: string): string => findNode(cib, node)?.uname ?? node;
   return success({
     name: 'crm',
+    isSettling: isProbing(before) || before.nodes.some(({ name }) => awaitsCarrier(cib, unitsOf(before), name)),
     obstacleToMove(units, to) {
       const moved = preferring(cib, units, spelled(to));
       return (
-        refusalBy(wouldBeAbsent(moved, units, spelled(to)), to) ??
+        refusalBy(cib, wouldBeAbsent(moved, units, spelled(to)), to) ??
         displacement(units, wouldBeAbsent(moved, unitsOf(before)))
       );
     },
     obstacleToStandby: (units, node) =>
       refusalBy(
+        cib,
         wouldBeAbsent(withAttributeChanges(cib, [standbyChange(cib, node, true)]), units),
         peerOf(before, node),
       ),
@@ -64,7 +68,21 @@ export async function openCrmMode(context: Omit<Pair, 'mode'>): Promise<Result<M
   });
 }
 
-function refusalBy(absent: readonly Unit[], to: string): Obstacle | undefined {
+/** An address avoids a node until its carrier has been back for a while, which also happens after a boot. */
+function awaitsCarrier(cib: Cib, units: readonly Unit[], node: string): boolean {
+  const location = { scope: 'status', nodeId: nodeIdOf(cib, node) } as const;
+  return units.some(({ members }) =>
+    members.some(({ id }) => readAttribute(cib, location, noCarrierAttribute(id)) !== undefined),
+  );
+}
+
+function refusalBy(cib: Cib, absent: readonly Unit[], to: string): Obstacle | undefined {
+  if (awaitsCarrier(cib, absent, to))
+    return {
+      resources: namesOf(absent),
+      reason: `The network device on ${to} has no carrier, or has only just regained it`,
+      remedy: `Check the cable of ${to}, and try again in a minute`,
+    };
   const [first] = absent;
   return (
     first && {

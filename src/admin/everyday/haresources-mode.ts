@@ -3,11 +3,12 @@ import { ask } from '../../client/connection.ts';
 import { success } from '../../core/base/result.ts';
 import type { Mode, Pair } from './mode.ts';
 import type { Obstacle } from './obstacles.ts';
-import { isManaged, namesOf, peerOf, type Unit, unitsOf } from './units.ts';
+import { isManaged, isProbing, namesOf, peerOf, type Unit, unitsOf } from './units.ts';
 
 export function haresourcesMode({ runDir, self, before, note }: Omit<Pair, 'mode'>): Mode {
   return {
     name: 'haresources',
+    isSettling: isProbing(before),
     obstacleToMove: obstacleOn,
     obstacleToStandby: (units, node) => obstacleOn(units, peerOf(before, node)),
     async move(units, to, arrive) {

@@ -6,6 +6,8 @@ import type { Unit } from './units.ts';
 
 export interface Mode {
   readonly name: 'haresources' | 'crm';
+  /** Whether a node may be unable to take resources only because it, or its carrier, has just returned. */
+  readonly isSettling: boolean;
   obstacleToMove(units: readonly Unit[], to: string): Obstacle | undefined;
   /** `units` are those that only this node serves. */
   obstacleToStandby(units: readonly Unit[], node: string): Obstacle | undefined;

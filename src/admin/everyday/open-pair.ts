@@ -1,10 +1,31 @@
 /** Reads the running pair for an everyday command, and chooses the steps of its mode. */
+import { setTimeout as delay } from 'node:timers/promises';
 import { ask } from '../../client/connection.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { haresourcesMode } from './haresources-mode.ts';
 import type { CommandContext, Pair } from './mode.ts';
 
-export async function openPair(context: CommandContext): Promise<Result<Pair>> {
+const settleMsMax = 15_000;
+const pollMs = 500;
+
+/** Runs the command. A refusal changes nothing, so the command is repeated while a node that has returned settles. */
+export async function withPair<Value>(
+  context: CommandContext,
+  operate: (pair: Pair) => Promise<Result<Value>>,
+): Promise<Result<Value>> {
+  const deadlineMs = Date.now() + Math.min(settleMsMax, context.timeoutMs);
+  for (;;) {
+    const pair = await openPair(context);
+    if (!pair.ok) return pair;
+    const result = await operate(pair.value);
+    const isRefused = !result.ok && ['move-refused', 'standby-refused'].includes(result.problem.code);
+    if (!isRefused || !pair.value.mode.isSettling || Date.now() >= deadlineMs) return result;
+    await delay(pollMs);
+    if (context.interrupted.aborted) return result;
+  }
+}
+
+async function openPair(context: CommandContext): Promise<Result<Pair>> {
   const status = await ask(context.runDir, 'status', {});
   if (!status.ok) return status;
   const { node: self, cluster: before, resourceManager } = status.value;

@@ -54,3 +54,6 @@ export function absentFrom(now: ClusterModel, units: readonly Unit[], node: stri
   const served = new Set(now.resources.filter(({ servingOn }) => servingOn.includes(node)).map(({ key }) => key));
   return units.filter(({ members }) => members.some(({ key, servingOn }) => servingOn.length > 0 && !served.has(key)));
 }
+
+export const isProbing = ({ nodes, resources }: ClusterModel): boolean =>
+  nodes.some(({ name, online }) => online && resources.some(({ on }) => on[name]?.state === 'unknown'));

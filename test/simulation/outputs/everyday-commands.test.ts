@@ -89,6 +89,22 @@ describe.each([
       expect(Date.now() - beginMs).toBeLessThan(6000);
     }));
 
+  it.each([
+    ['node2', 'move node2'],
+    ['node1', 'move node2'],
+    ['node1', 'standby'],
+  ] as const)('lets %s run "%s" as soon as node2 has rejoined', (node, line) =>
+    withMode(async (pair) => {
+      pair.cutPower('node2');
+      await pair.pass(10_000);
+      await pair.start('node2');
+      const areOnline = async () => (await modelOn(pair, node)).nodes.every(({ online }) => online);
+      expect(await pair.within(10_000, areOnline, 1)).toBe(true);
+      expect(await run(pair, node, line)).toBe('changed');
+      expect(await places(pair)).toBe('node2 node2 node2');
+    }),
+  );
+
   it.each(nodeNames)('keeps a standby that %s has ordered over a restart, and shows it on both nodes', (node) =>
     withMode(async (pair) => {
       expect(await run(pair, node, 'standby node1')).toBe('changed');

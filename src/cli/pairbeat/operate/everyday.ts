@@ -1,7 +1,7 @@
 /** What `pairbeat move`, `standby`, `online` and `maintenance` share: their options, and the form of their result. */
 import type { Command } from 'commander';
 import type { Pair } from '../../../admin/everyday/mode.ts';
-import { openPair } from '../../../admin/everyday/open-pair.ts';
+import { withPair } from '../../../admin/everyday/open-pair.ts';
 import type { Outcome } from '../../../admin/everyday/operations.ts';
 import { isManaged, unitsOf } from '../../../admin/everyday/units.ts';
 import { type Result, success } from '../../../core/base/result.ts';
@@ -35,14 +35,14 @@ export async function runEveryday(
   const invocation = invocationOf(session, name, options);
   const { interrupted, columns } = session.terminal;
   const notes: string[] = [];
-  const pair = await openPair({
+  const context = {
     runDir: directoriesOf(session, options).runDir,
     tool: invocation.request,
     timeoutMs: options.timeout * 1000,
     interrupted,
-    note: (text) => void notes.push(text),
-  });
-  const answer = pair.ok ? await operate(pair.value) : pair;
+    note: (text: string): void => void notes.push(text),
+  };
+  const answer = await withPair(context, operate);
   if (!answer.ok) return session.finish(fail(invocation, answer.problem));
   const { headline, changed, cluster } = answer.value;
   const { nodes, verdict } = cluster;
