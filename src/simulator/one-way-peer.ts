@@ -1,6 +1,5 @@
 /** The second reason to fence a live peer, beside failed-stop.ts. */
 import { usPerMs } from '../core/base/types.ts';
-import { leaseFacts } from '../core/node/lease-facts.ts';
 import { hasPeerLeaseEnded, holdsCededVote } from './checkers/definitions.ts';
 import type { Daemon } from './world/daemon.ts';
 
@@ -9,7 +8,9 @@ export function mayFenceOneWayPeer(daemon: Daemon): boolean {
   const { engine, machine } = daemon;
   if (!machine.history.ofDaemon.hasVote && !holdsCededVote(daemon)) return false;
   const announced = engine.lease.record.peerTerms?.enforcement.kind;
-  const hasOnlyAddresses = leaseFacts(engine.node, true).resources?.areAllAddresses === true;
+  const hasOnlyAddresses = engine.node.groups
+    .flatMap(({ configuration, wanted }) => [...configuration.resources, ...(wanted?.resources ?? [])])
+    .every(({ type }) => type === 'IPaddr');
   const isEnforced = announced === 'watchdog' || (announced === 'lifetime' && hasOnlyAddresses);
   if (isEnforced || !hasPeerLeaseEnded(machine)) return false;
   const { peer } = engine.node;
