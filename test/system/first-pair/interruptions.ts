@@ -16,6 +16,7 @@ async function interrupt(site: Site, signal: NodeJS.Signals, step: number): Prom
   const wrapper = site.share(script('../first-pair/interrupt.sh'));
   const { code, stdout } = await type(site.hosts[0], [wrapper, signal, `[${step}/`, ...initCommand()]);
   assert.match(stdout, /\(signal sent\)/);
+  assert.doesNotMatch(stdout, /heartbeat\.kept-/, 'The undo took its own files for those of others.');
   assert.notEqual(code, 0, `init ignored ${signal} at step ${step}:\n${stdout}`);
   return Number(/^\[1\/(\d+)\]/m.exec(stdout)?.[1] ?? assert.fail(`init numbers no steps:\n${stdout}`));
 }
