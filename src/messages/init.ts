@@ -87,6 +87,22 @@ export const initMessages: MessageTable = {
     advice:
       'Repeat "pairbeat init". Or run "pairbeat init --undo" on the peer, or switch it off, and then run "pairbeat init --undo --peer-stopped" here.',
   },
+  'init-undone-alone': {
+    what: '"pairbeat init" ended or lost its connection before the pair was set up, so this host has undone its changes.',
+    advice: 'Repeat "pairbeat init" when both hosts are up.',
+  },
+  'init-unfinished': {
+    what: 'A run of "pairbeat init" for {address} has not finished on this host.',
+    meaning: "Pairbeat's daemon, heartbeat, does not start at boot, and the service may not either.",
+    advice:
+      'Unless that command is still running, repeat "pairbeat init" with the same arguments. If you have started the daemon by hand, run "systemctl stop heartbeat" first. If you have changed the configuration since, see docs/start/init.md.',
+  },
+  'init-no-pair': {
+    what: 'No pair is set up on this host: {path} does not exist.',
+    meaning: "Pairbeat's daemon, heartbeat, is not running, and does not start without that file.",
+    advice:
+      'Run "pairbeat init" as root to set up a pair. If a daemon runs with other directories, use --run-dir or PAIRBEAT_RUN_DIR.',
+  },
   'init-files-kept': {
     what: 'The undo[ on {node}] has moved the files that were added or changed during the setup to {folder}.',
     advice: 'Delete that folder if you do not need them.',

@@ -8,19 +8,32 @@ import type { MessageTable } from './template.ts';
 const checkDeviceAdvice =
   'Check the device\'s address, password and cable, then run "pairbeat fence-status" on {node}.';
 
+const withoutFencing =
+  'Each node takes over after the deadtime without fencing, so a network failure can make resources run on both nodes.';
+const fencingDisabled =
+  'With stonith-enabled=false, {node} uses no fence device and takes over after the deadtime, so a network failure can make resources run on both nodes.';
+
 export const protectionMessages: MessageTable = {
   'protection-fenced': {
     what: 'Each node fences its peer before it takes over, and both nodes have a working fence device.',
     advice: '',
   },
   'protection-none': {
-    what: 'Each node takes over after the deadtime without fencing, so a network failure can make resources run on both nodes.',
+    what: withoutFencing,
     advice:
       'Add a witness (docs/configure/witness.md) or a fence device (docs/configure/fencing.md). Without either, use two links that share no cable, switch or device.',
   },
   'protection-fencing-disabled': {
-    what: 'With stonith-enabled=false, {node} uses no fence device and takes over after the deadtime, so a network failure can make resources run on both nodes.',
+    what: fencingDisabled,
     advice: 'When the fence devices work, run "crm configure property stonith-enabled=true".',
+  },
+  'protection-fencing-awaited': {
+    what: fencingDisabled,
+    advice: 'Fencing turns on by itself once each node has a working fence device (docs/configure/fencing.md).',
+  },
+  'protection-links-only': {
+    what: withoutFencing,
+    advice: 'Add a witness (docs/configure/witness.md) or a fence device (docs/configure/fencing.md).',
   },
   'protection-wrong-outlet': {
     what: 'The fence device {device} of {node} reports {other} as off although it runs, so it could confirm a fencing that has not happened.',

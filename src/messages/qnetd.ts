@@ -97,7 +97,8 @@ export const qnetdMessages: MessageTable = {
   },
   'qnetd-ssh-failed': {
     what: 'ssh to the witness host {host} failed: {reason}.',
-    advice: 'Check that "ssh {host}" works from this node, or sign the certificate by hand.',
+    advice:
+      'Check that "ssh {host}" works as root on this node, or sign the certificate by hand (docs/configure/witness.md).',
   },
   'qnetd-not-installed': {
     what: 'corosync-qnetd is not installed on {host}.',

@@ -69,7 +69,8 @@ export const reconfigurationMessages = {
   'ssh-failed': {
     what: 'The peer could not be reached over ssh as {host}: {reason}.',
     meaning: 'No further step was carried out there.',
-    advice: 'Make "ssh -o BatchMode=yes {host} true" work without a prompt, or name another host.',
+    advice:
+      'Make "ssh -o BatchMode=yes {host} true" work as root without a prompt, or name another host. The login on the peer must be root too (docs/start/init.md, "Log in to the peer").',
   },
   'push-check-failed': {
     what: 'The files are not valid on {host} ("pairbeat check" exited with {code}): {output}.',

@@ -62,7 +62,7 @@ export const witnessSetupMessages: MessageTable = {
   'witness-no-ssh': {
     what: 'The peer could not be reached over ssh as {host}: {reason}.',
     advice:
-      'Make "ssh -o BatchMode=yes {host} true" work without a prompt, or name another host with --peer. Or run the following command on this node and then on the peer.',
+      'Name a login that has sudo with "--peer USER@HOST", and use a terminal if it needs a password. Or make "ssh -o BatchMode=yes {host} true" work as root (docs/start/init.md, "Log in to the peer"). Or run the following command on this node and then on the peer.',
   },
   'witness-wrong-peer': {
     what: 'The host {host} is not the peer {peer} of this node. It calls itself {node}.',

@@ -22,6 +22,7 @@ import type { Outline } from '../ports/outlook.ts';
 import type { AgentCall, ConfiguredFencing } from '../ports/planner.ts';
 import { type PreparedFencing, prepareFencing } from './fence-devices.ts';
 import { fencePrioritiesOf } from './fence-priorities.ts';
+import { fencingWhenReadyOf } from './fencing-when-ready.ts';
 import { defaultTimeoutMs } from './operations.ts';
 import { outlineOf } from './outline.ts';
 import { type PreparationEnvironment, type PreparedResources, prepareResources } from './prepare-resources.ts';
@@ -80,6 +81,9 @@ export function prepareConfiguration(
       resources,
       defaultTimeoutMs,
       requiresFencing: options.fencing,
+      ...(options.fencing || fencingWhenReadyOf(upgraded).fencingWhenReady === undefined
+        ? {}
+        : { awaitsFencing: true }),
       isStartFailureFatal: parseBoolean(properties.get('start-failure-is-fatal')) ?? true,
       stopOrder: stopRulesOf(cluster, resources),
       noQuorumPolicy: options.noQuorumPolicy,

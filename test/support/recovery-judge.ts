@@ -8,7 +8,10 @@ import type { RecoveryCase } from './recovery-cases.ts';
 /** The closed list of waits that only a person can end. `command` matches the remedy that the status must name. */
 export const recoveryExceptions = {
   standby: { reason: 'The only node that could serve is in standby.', command: /(crm node|pairbeat) online/ },
-  maintenance: { reason: 'The resource is unmanaged.', command: /crm maintenance off|(pairbeat|resource) manage/ },
+  maintenance: {
+    reason: 'The resource is unmanaged.',
+    command: /(crm|pairbeat) maintenance off|(pairbeat|resource) manage/,
+  },
   'failed-stop': {
     reason: 'A stop has failed, and nothing fences that node.',
     command: /(pairbeat|crm resource) cleanup/,

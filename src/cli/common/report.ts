@@ -29,9 +29,15 @@ export function succeed(invocation: Invocation, data: object, text: () => string
   return code;
 }
 
-export function fail(invocation: Invocation, cause: Problem, code: number = exitCodeOf(cause)): number {
+/** `explanation` supplies more exact texts for a problem whose code must stay. */
+export function fail(
+  invocation: Invocation,
+  cause: Problem,
+  code: number = exitCodeOf(cause),
+  explanation: Problem = cause,
+): number {
   const problem = masked(cause);
-  const description = describe(problem);
+  const description = describe(masked(explanation));
   if (invocation.json) {
     printEnvelope(
       invocation,
@@ -40,7 +46,7 @@ export function fail(invocation: Invocation, cause: Problem, code: number = exit
       description.what,
     );
   } else {
-    printProblem(invocation.terminal, invocation.request, problem);
+    printProblem(invocation.terminal, invocation.request, explanation);
   }
   return code;
 }

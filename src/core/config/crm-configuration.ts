@@ -96,6 +96,8 @@ export interface CrmConfiguration {
   readonly defaultTimeoutMs?: number;
   /** False only with `stonith-enabled=false`. Only then may a silent peer's resources be taken over without fencing. */
   readonly requiresFencing: boolean;
+  /** Present while `enable-fencing-when-ready` is pending. It only selects the advice. */
+  readonly awaitsFencing?: true;
   /** If true, a resource whose start failed on a node is not tried there again until a cleanup. */
   readonly isStartFailureFatal: boolean;
   /**

@@ -65,7 +65,7 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
       losses.get(resource)!.map((loss) => [loss.lost, survivalOf(problems.get(loss))]),
     ),
   }));
-  const { text, advice } = blockers[0] ?? reasonOf('degraded', pair);
+  const { text, advice } = blockers[0] ?? reasonOf('degraded', withFittingAdvice(pair, inputs));
   return {
     cluster: {
       nodes: modelNodes(node, outline, outlook),
@@ -78,6 +78,15 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     },
     protection: { state: isPairReady && blockers.length > 0 ? 'CANNOT FAIL OVER' : pair.state, reason: text, advice },
   };
+}
+
+/** Leaves out the advice that the pair has followed, or will follow by itself. */
+function withFittingAdvice({ code, fields }: Problem, { engine, nodes }: ModelInputs): Problem {
+  if (code === 'protection-fencing-disabled' && engine.node.options.crm?.awaitsFencing)
+    return { code: 'protection-fencing-awaited', fields };
+  const links = nodes.find(({ name }) => name === engine.node.options.peer)?.links ?? [];
+  const hasTwoLinks = new Set(links.map(({ device }) => device)).size > 1;
+  return { code: code === 'protection-none' && hasTwoLinks ? 'protection-links-only' : code, fields };
 }
 
 /** Returns the troubles of single nodes that no reason covers yet. An alarm that both nodes have is listed once. */

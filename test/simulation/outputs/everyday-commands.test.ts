@@ -118,6 +118,7 @@ describe.each([
         expect(verdict).toMatchObject({ state: 'degraded', canFailOver: false });
         expect(verdict.reasons[0]?.advice).toContain('pairbeat online node1');
       }
+      expect((await pairbeat(pair, 'node2', 'online')).out).toContain('run "pairbeat online node1"');
       expect(await run(pair, node, 'move node1')).toBe('move-refused');
       expect(await run(pair, node, 'standby node2')).toBe('standby-refused');
       expect(await run(pair, node, 'standby node2 --force')).toBe('changed');

@@ -108,3 +108,9 @@ describe('with stonith-enabled=false and a device', () => {
     }),
   );
 });
+
+it('status does not ask for stonith-enabled=true while the pair waits to set it itself', () =>
+  withSite('crm', disabled, async (site) => {
+    await setOnNode2(site, 'location half strip -inf: node2', 'property pairbeat-init: enable-fencing-when-ready=true');
+    expect(await statusOn(site, 'node1')).toMatch(/UNPROTECTED.*Fencing turns on by itself/s);
+  }));

@@ -72,8 +72,10 @@ describe('the first command in the status of a lone node starts the service', { 
       await shell(pair, ...lines);
       expect(pair.machines.node1.running.has('web')).toBe(false);
       const { out } = await pairbeat(pair, 'node1', 'status');
-      const [, command = ''] = /run "crm ([^"]+)"/i.exec(out) ?? [];
-      await crm(pair, 'node1', command.split(' '));
+      const [, program, command = ''] = /run "(crm|pairbeat) ([^"]+)"/i.exec(out) ?? [];
+      await (program === 'crm'
+        ? crm(pair, 'node1', command.split(' '))
+        : pairbeat(pair, 'node1', ...command.split(' ')));
       await pair.pass(3000);
       expect(pair.machines.node1.running.has('web'), out).toBe(true);
     }),
@@ -107,8 +109,8 @@ it('advises the end of maintenance if the active node is lost during it', { time
     await pair.pass(32_000);
     const text = (await pairbeat(pair, 'node2', 'status')).out.replace(/\s+/g, ' ');
     expect(text).toContain('If it has failed, end the maintenance');
-    const [, command = ''] = /When you are done: "crm ([^"]+)"/.exec(text) ?? [];
-    await crm(pair, 'node2', command.split(' '));
+    const [, command = ''] = /When you are done: "pairbeat ([^"]+)"/.exec(text) ?? [];
+    await pairbeat(pair, 'node2', ...command.split(' '));
     await pair.pass(20_000);
     expect([...pair.fenced]).toEqual(['node1']);
     expect(pair.machines.node2.running.has('web'), pair.log).toBe(true);

@@ -137,8 +137,9 @@ export function localHost({ places, network, run, hasSystemd, node }: Machine = 
     steps,
     undoAlone,
     async close() {
-      const undone = isResponsible && changes.record?.stage === 'begun' ? await undoAlone() : success(undefined);
-      if (!undone.ok) await logLine(run, undone.problem);
+      const mustUndo = isResponsible && changes.record?.stage === 'begun';
+      const undone = mustUndo ? await undoAlone() : success(undefined);
+      if (mustUndo) await logLine(run, undone.ok ? { code: 'init-undone-alone', fields: {} } : undone.problem);
       lock?.release();
       lock = undefined;
       return undone.ok ? success(confirmed) : undone;

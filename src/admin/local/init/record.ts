@@ -50,5 +50,6 @@ export function readRecord(stateDir: string): InitRecord | undefined {
 
 export function writeRecord(stateDir: string, record: InitRecord): Result<void> {
   mkdirSync(stateDir, { recursive: true, mode: 0o755 });
-  return replaceFile(recordPath(stateDir), `${JSON.stringify(record)}\n`, 0o600);
+  // It has no secret, and `pairbeat status` reads it for any user.
+  return replaceFile(recordPath(stateDir), `${JSON.stringify(record)}\n`, 0o644);
 }

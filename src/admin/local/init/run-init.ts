@@ -111,8 +111,12 @@ async function openPair({ hosts, progress, interrupted }: InitParts): Promise<Pa
 }
 
 async function endEarlierRun(pair: Pair, isTested: boolean, parts: InitParts): Promise<PairResult<unknown>> {
-  if (!(await parts.confirm(`An earlier run was interrupted. ${isTested ? 'Complete it' : 'Undo it first'}?`)))
-    return failure('init-not-confirmed');
+  parts.progress(
+    isTested
+      ? 'An earlier run was interrupted in its last step. Completing it starts both nodes, and enables their start at boot.'
+      : 'An earlier run was interrupted. Undoing it stops both nodes and the service, removes the files and firewall rules that it added, and returns the units to their former state.',
+  );
+  if (!(await parts.confirm(isTested ? 'Complete it?' : 'Undo it first?'))) return failure('init-not-confirmed');
   parts.progress(`${isTested ? 'Completing' : 'Undoing'} an interrupted run ...`);
   const ended = await (isTested ? onBoth(pair, (host) => host.keep('tested')) : undoBoth(pair, parts.noteKept));
   if (!ended.ok) return { ok: false, problem: { ...ended.problem, rollback: 'incomplete' } };

@@ -20,6 +20,8 @@ export interface PairOptions {
   readonly peerHost?: string | undefined;
   /** An open connection to the peer, to use instead of ssh. */
   readonly peerSteps?: PairNode;
+  /** Logs in as `pairbeat init` does, which may ask for passwords and use sudo. */
+  readonly logIn?: ((host: string) => Promise<Result<PairNode>>) | undefined;
   /** Replaces the program ssh, for tests. */
   readonly ssh?: typeof ssh;
   readonly interrupted: AbortSignal;
@@ -55,12 +57,27 @@ export async function surveyPeer(
 ): Promise<PairResult<SurveyedNode>> {
   const { name: peer = '', uuid } = peerOf(here.status) ?? {};
   const host = options.peerHost ?? peer;
-  const there = await survey(options.peerSteps ?? remoteNode(host, options.ssh));
+  const there = await reachPeer(host, options);
   if (!there.ok && there.problem.code === 'ssh-failed')
     return failure('witness-no-ssh', { ...there.problem.fields, command: localCommand });
   if (!there.ok) return onNode({ name: peer }, there);
   const isPeer = there.value.name === peer && there.value.status.nodes.some((node) => node.self && node.uuid === uuid);
   return isPeer ? there : failure('witness-wrong-peer', { host, peer, node: there.value.name });
+}
+
+/** Plain ssh asks nothing and reaches earlier releases too, so it comes first unless the login needs sudo. */
+async function reachPeer(host: string, options: PairOptions): Promise<Result<SurveyedNode>> {
+  const plain = options.peerSteps ?? remoteNode(host, options.ssh);
+  if (options.logIn === undefined) return survey(plain);
+  const first = /^(?!(ssh:\/\/)?root@).+@/.test(host) ? undefined : await survey(plain);
+  if (first !== undefined && (first.ok || /^(witness-|daemon-not-running)/.test(first.problem.code))) return first;
+  const login = await options.logIn(host);
+  if (login.ok) return survey(login.value);
+  if (options.interrupted.aborted) return failure('witness-interrupted');
+  const result = first ?? (await survey(plain));
+  const { reason } = login.problem.fields;
+  if (!result.ok && reason !== result.problem.fields['reason']) options.warn(describe(login.problem).what);
+  return result;
 }
 
 async function survey(steps: PairNode): Promise<Result<SurveyedNode>> {

@@ -3,7 +3,7 @@
  * ssh, and `answerStep` is that command. The request is its standard input, so no secret appears in a command line.
  */
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
-import { failure, type Result } from '../../../core/base/result.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { lastLines, ssh } from '../../ssh.ts';
 import type { PairNode, StepName } from './steps.ts';
@@ -74,3 +74,10 @@ export async function answerStep(node: PairNode, input: string): Promise<Result<
   const answer = await node[request.value.step](request.value as never);
   return { ok: true, value: `${JSON.stringify(answer)}\n` };
 }
+
+/** Carries the steps over a connection that is already open. */
+export const connectedNode = (host: string, send: (request: string) => Promise<Result<string>>): PairNode =>
+  remoteNode(host, async (_host, _command, input = '') => {
+    const answer = await send(input);
+    return answer.ok ? success({ code: 0, stdout: answer.value, stderr: '', output: '' }) : answer;
+  });

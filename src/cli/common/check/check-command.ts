@@ -34,6 +34,7 @@ import { lsb } from '../../../protocol/exit-codes.ts';
 import { contactCauseText } from '../contact-cause.ts';
 import { wrap } from '../text.ts';
 import { effectiveTuning, summarize } from './check-summary.ts';
+import { withoutInitNotes } from './init-notes.ts';
 
 export interface CheckOptions {
   /** The configuration directory. Default: `PAIRBEAT_HA_DIR`, or else /etc/ha.d. */
@@ -78,7 +79,8 @@ export async function runCheck(options: CheckOptions, write: (text: string) => v
     write(`${JSON.stringify({ ...jsonAnswer(options, loaded, judged, code), noContact }, undefined, 2)}\n`);
   else {
     const columns = options.columns ?? 80;
-    write(wrapLines(options.asHeartbeat ? heartbeatText(loaded) : pairbeatText(loaded, options), columns));
+    const shown = { ...loaded, findings: withoutInitNotes(loaded.findings, haDir) };
+    write(wrapLines(options.asHeartbeat ? heartbeatText(loaded) : pairbeatText(shown, options), columns));
     if (!options.asHeartbeat && judged !== undefined) {
       if (cib?.hasFenceDelay && judged.witness !== undefined) write(wrapLines(idleDelayNote, columns));
       write(`\n${summarize(judged, configuredProtection(judged, hasCib()), columns)}`);

@@ -41,8 +41,15 @@ export function addInit(program: Command, session: Session): void {
     .option('--json', 'print JSON: {apiVersion, request, outcome, ..., status: {code, message}}')
     .addOption(new Option('--serve').hideHelp())
     .addOption(new Option('--print-links').hideHelp())
+    .allowExcessArguments()
     .addHelpText('after', examples);
   command.action(async (peer: string | undefined, flags: InitFlags) => {
+    const [, surplus] = command.args;
+    if (surplus !== undefined)
+      command.error(
+        `error: too many arguments for 'init'. If ${surplus} is a systemd unit, write "--service ${surplus}".`,
+        { code: 'commander.excessArguments' },
+      );
     const signalled = new AbortController();
     const interrupted = AbortSignal.any([session.terminal.interrupted, signalled.signal]);
     const invocation = { ...invocationOf(session, 'init', flags), terminal: { ...session.terminal, interrupted } };

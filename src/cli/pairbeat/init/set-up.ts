@@ -5,6 +5,7 @@ import { echoProbe } from '../../../admin/local/echo-probe.ts';
 import { awaitService } from '../../../admin/local/init/await-service.ts';
 import { openHost, type RemoteHost } from '../../../admin/local/init/channel.ts';
 import { connectHere, connectOverSsh } from '../../../admin/local/init/connect.ts';
+import { docsNote } from '../../../admin/local/init/docs-note.ts';
 import { type Both, clusterPort, type Host } from '../../../admin/local/init/host.ts';
 import { awaitJoin } from '../../../admin/local/init/pairing.ts';
 import { filesOf } from '../../../admin/local/init/plan.ts';
@@ -12,7 +13,7 @@ import { type InitOutcome, type InitParts, runInit } from '../../../admin/local/
 import { unicastLines } from '../../../admin/local/init/unicast-lines.ts';
 import { type AddOptions, addWitness } from '../../../admin/local/witness/add.ts';
 import type { NodeProblem, PairResult } from '../../../admin/local/witness/pair-change.ts';
-import { remoteNode } from '../../../admin/local/witness/remote-node.ts';
+import { connectedNode } from '../../../admin/local/witness/remote-node.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { describe, describeLine } from '../../../messages/catalogue.ts';
@@ -104,10 +105,7 @@ function partsOf({ invocation, flags, request, given, question, progress, moves 
   const { terminal, json } = invocation;
   const { interrupted } = terminal;
   const { server } = request;
-  const peerSteps = remoteNode(request.peer, async (_host, _command, input = '') => {
-    const answer = await hosts[1].witness(input);
-    return answer.ok ? success({ code: 0, stdout: answer.value, stderr: '', output: '' }) : answer;
-  });
+  const peerSteps = connectedNode(request.peer, hosts[1].witness);
   return {
     hosts,
     interrupted,
@@ -154,7 +152,7 @@ async function drill(interrupted: AbortSignal, progress: Call['progress'], moves
   return recorded.ok ? awaitService(runDir, interrupted) : recorded;
 }
 
-async function report({ invocation, moves }: Call, result: InitOutcome): Promise<number> {
+async function report({ invocation, flags, request, moves }: Call, result: InitOutcome): Promise<number> {
   const answer = result.outcome.endsWith('set-up') ? await ask(runDir, 'status', {}) : undefined;
   const status = answer?.ok ? answer.value : undefined;
   const data = {
@@ -164,7 +162,10 @@ async function report({ invocation, moves }: Call, result: InitOutcome): Promise
     ...(moves.length > 0 && { drill: { moves } }),
     ...(status && { protection: status.protection, verdict: status.cluster?.verdict }),
   };
-  return succeed(invocation, data, () => outcomeText(invocation.terminal.columns, result, moves, status));
+  const { columns, environment } = invocation.terminal;
+  const login = { peer: flags.ssh ? request.peer : undefined, usesSudo: Number(environment['SUDO_UID']) > 0 };
+  const text = outcomeText(columns, result, moves, login, status);
+  return succeed(invocation, data, () => text + docsNote(text));
 }
 
 function reportFailure(invocation: Invocation, { code, fields, node, rollback }: NodeProblem): number {
@@ -178,6 +179,7 @@ function reportFailure(invocation: Invocation, { code, fields, node, rollback }:
     { ...invocation, request: node === undefined ? request : `${request}, on ${node}` },
     { code, fields },
   );
+  terminal.error(docsNote(describe({ code, fields }).advice));
   terminal.error(wrap(rollbackTexts[rollback ?? 'none'], terminal.columns, ''));
   return exitCode;
 }

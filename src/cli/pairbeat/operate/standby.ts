@@ -39,7 +39,13 @@ export function addOnline(program: Command, session: Session): void {
       const node = requireClusterNode(pair.before, word ?? pair.self);
       if (!node.ok) return node;
       const { name } = node.value;
-      return answerOf(await online(pair, name), `${name} may run resources again.`, `${name} was not in standby.`);
+      const other = pair.before.nodes.find((one) => one.standby && one.name !== name)?.name;
+      const hint = other === undefined ? '' : ` ${other} is: run "pairbeat online ${other}".`;
+      return answerOf(
+        await online(pair, name),
+        `${name} may run resources again.`,
+        `${name} was not in standby.${hint}`,
+      );
     }),
   );
 }

@@ -2,13 +2,15 @@
  * `pairbeat status`: gets the status from the daemon, and prints it once, or after every change with `--watch`. The
  * exit code reflects the health of the pair. status-text.ts formats the text.
  */
+
 import type { Command } from 'commander';
+import { missingSetup } from '../../../admin/local/init/missing-setup.ts';
 import { switchBegunOn } from '../../../admin/local/switch/marker.ts';
 import { ask, connect } from '../../../client/connection.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { Directories } from '../../../protocol/directories.ts';
-import { conditionCodes, exitCodes } from '../../../protocol/exit-codes.ts';
+import { conditionCodes, exitCodeOf, exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { pause } from '../../common/pause.ts';
 import { fail, type Invocation, printProblem, succeed } from '../../common/report.ts';
@@ -29,14 +31,21 @@ export function addStatus(program: Command, session: Session): void {
   withCommonOptions(command).action(async (options: CommonOptions & { readonly watch?: boolean }) => {
     const invocation = invocationOf(session, 'status', options);
     const directories = directoriesOf(session, options);
-    session.finish(options.watch ? await watch(invocation, directories.runDir) : await once(invocation, directories));
+    session.finish(options.watch ? await watch(invocation, directories) : await once(invocation, directories));
   });
 }
 
-async function once(invocation: Invocation, { runDir, stateDir }: Directories): Promise<number> {
+/** Starting the daemon is no remedy on a host that is not set up. */
+function explained(problem: Problem, directories: Directories): Problem {
+  if (problem.code !== 'daemon-not-running' || switchBegunOn(directories.stateDir) !== undefined) return problem;
+  return missingSetup(directories) ?? problem;
+}
+
+async function once(invocation: Invocation, directories: Directories): Promise<number> {
+  const { runDir, stateDir } = directories;
   const answer = await ask(runDir, 'status', {});
   if (!answer.ok) {
-    const code = fail(invocation, answer.problem);
+    const code = fail(invocation, answer.problem, exitCodeOf(answer.problem), explained(answer.problem, directories));
     const node = switchBegunOn(stateDir);
     if (node !== undefined && !invocation.json)
       printProblem(invocation.terminal, 'pairbeat status', { code: 'switch-instead-of-start', fields: { node } });
@@ -46,7 +55,10 @@ async function once(invocation: Invocation, { runDir, stateDir }: Directories): 
   const isAlwaysZero = status.configuration.statusExitCode === 'zero';
   // `condition.state` is the daemon's summary of the pair's health. `conditionCodes` gives the codes in the help above.
   const code = isAlwaysZero ? exitCodes.ok : conditionCodes[status.condition?.state ?? 'healthy'];
-  return succeed(invocation, status, () => statusText(invocation.terminal, status), code);
+  succeed(invocation, status, () => statusText(invocation.terminal, status), code);
+  const missing = missingSetup(directories);
+  if (missing?.code === 'init-unfinished') printProblem(invocation.terminal, invocation.request, missing);
+  return code;
 }
 
 const clearScreen = '\u001b[H\u001b[2J';
@@ -55,15 +67,16 @@ const clearScreen = '\u001b[H\u001b[2J';
  * Follows the status. On a terminal it keeps reconnecting after the daemon stops, so that a restart can be watched. In
  * a pipe it ends with the daemon.
  */
-async function watch(invocation: Invocation, runDir: string): Promise<number> {
+async function watch(invocation: Invocation, directories: Directories): Promise<number> {
   const { terminal, json } = invocation;
   const { interrupted } = terminal;
   for (;;) {
-    const problem = await follow(invocation, runDir);
+    const problem = await follow(invocation, directories.runDir);
     if (interrupted.aborted) return exitCodes.ok;
     if (problem === undefined) return exitCodes.ok;
-    if (json || !terminal.interactive) return fail(invocation, problem);
-    const { what, meaning } = describe(problem);
+    const explanation = explained(problem, directories);
+    if (json || !terminal.interactive) return fail(invocation, problem, exitCodeOf(problem), explanation);
+    const { what, meaning } = describe(explanation);
     terminal.out(
       clearScreen + wrap(`${what} ${meaning} Retrying every second; press Ctrl-C to quit.`, terminal.columns, ''),
       'redraw',

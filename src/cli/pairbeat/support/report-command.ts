@@ -54,7 +54,11 @@ export function addReport(program: Command, session: Session): void {
     if (warning !== undefined) warn(invocation, warning);
     // Without the peer's part the archive is still written, but it is not what was asked for.
     const code = theirs?.reason === undefined ? exitCodes.ok : exitCodes.error;
-    if (theirs?.reason !== undefined) warn(invocation, `the archive lacks the peer's report: ${theirs.reason}`);
+    if (theirs?.reason !== undefined)
+      warn(
+        invocation,
+        `the archive lacks the peer's report: ${theirs.reason.replace(/\.$/, '')}. It needs ssh as root without a prompt (docs/start/init.md). Or run "pairbeat report" there.`,
+      );
     if (file === '-') {
       if (invocation.json) warn(invocation, '--json has no effect with --output -');
       process.stdout.write(bytes);

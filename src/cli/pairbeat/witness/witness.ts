@@ -12,12 +12,14 @@ import { isWitnessInEffect } from '../../../admin/witness-state.ts';
 import { inputBytesMax, readBoundedStream, reasonOf } from '../../../client/bounded-input.ts';
 import { ask } from '../../../client/connection.ts';
 import { describe } from '../../../messages/catalogue.ts';
+import { defaultDirectories } from '../../../protocol/directories.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
 import { type Action, describeActions } from '../actions.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
 import { type CredentialFlags, readCredentialOptions } from './credential-options.ts';
+import { peerLogin } from './peer-login.ts';
 import { protectionText, witnessStatusText } from './witness-text.ts';
 
 interface WitnessFlags extends CommonOptions, CredentialFlags {
@@ -89,8 +91,12 @@ export function addWitnessCommand(program: Command, session: Session): void {
     if (reason !== undefined)
       return session.finish(fail(invocationOf(session, 'witness', flags), { code: 'usage', fields: { reason } }));
     const { terminal } = session;
+    const { runDir } = directoriesOf(session, flags);
+    const login = peerLogin(invocation);
     const pair: PairOptions = {
-      runDir: directoriesOf(session, flags).runDir,
+      runDir,
+      // The other end of that login knows only the standard directories.
+      logIn: runDir === defaultDirectories.runDir ? login.open : undefined,
       isLocal: flags.local === true,
       peerHost: flags.peer,
       interrupted: terminal.interrupted,
@@ -99,9 +105,9 @@ export function addWitnessCommand(program: Command, session: Session): void {
     };
     const call = { invocation, flags, pair };
     if (form === 'status') session.finish(await showStatus(call));
-    else if (form === 'remove') session.finish(await remove(call));
+    else if (form === 'remove') session.finish(await remove(call).finally(login.close));
     else if (form === 'step') session.finish(await step(call));
-    else session.finish(await add(call, form === 'add etcd' ? 'etcd' : 'qnetd', addresses));
+    else session.finish(await add(call, form === 'add etcd' ? 'etcd' : 'qnetd', addresses).finally(login.close));
   });
 }
 

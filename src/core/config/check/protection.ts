@@ -26,6 +26,8 @@ const fencingDisabled: ConfiguredProtection = {
   advice: 'run "crm configure property stonith-enabled=true"',
 };
 
+const whenReady = 'fencing turns on by itself once each node has a working fence device';
+
 /** Returns the verdict with its reason and advice. `hasCib` is true if this node has a CIB for crm mode. */
 export function configuredProtection(configuration: Configuration, hasCib = false): ConfiguredProtection {
   if (configuration.resourceManager === 'crm' && !hasCib) {
@@ -59,14 +61,18 @@ export function configuredProtection(configuration: Configuration, hasCib = fals
   if (unarmed !== undefined) return unarmed;
   if (fencing !== undefined) return withFencing(configuration, fencing);
   if (byWitness !== undefined) return byWitness;
-  if (configuration.fencing !== undefined) return fencingDisabled;
+  if (configuration.fencing !== undefined)
+    return crm?.awaitsFencing
+      ? { ...fencingDisabled, advice: `${whenReady} (docs/configure/fencing.md)` }
+      : fencingDisabled;
   if (crm !== undefined) {
     return {
       state: 'UNPROTECTED',
       reason:
         'with stonith-enabled=false, the resources of a silent peer are started without fencing, so they can run on both nodes',
-      advice:
-        'set stonith-enabled=true with a fence device for each node (docs/configure/fencing.md), or add a witness (pairbeat witness add)',
+      advice: crm.awaitsFencing
+        ? `add a witness (pairbeat witness add) or fence devices (docs/configure/fencing.md); ${whenReady}`
+        : 'set stonith-enabled=true with a fence device for each node (docs/configure/fencing.md), or add a witness (pairbeat witness add)',
     };
   }
   // Several links over one device share its cable.

@@ -242,7 +242,7 @@ function protectionWithoutPeer(state: NodeState, cannot: Cannot): ProtectionView
 function tookOver(state: NodeState): ProtectionView | undefined {
   const taken = state.groups.filter((group) => group.takenUnfenced);
   if (taken.length === 0) return undefined;
-  const groups = taken.map((group) => group.configuration.key).join(' ');
+  const groups = taken.map((group) => group.configuration.key).join(', ');
   return {
     state: 'UNPROTECTED',
     code: 'protection-took-over-on-silence',

@@ -28,7 +28,10 @@ export interface Wait {
 export function waitOf(state: NodeState, group: GroupState): Wait | undefined {
   const { peer, crm } = state.options;
   if (crm?.maintenance?.isClusterWide === true && crm.maintenance.nodes.length > 1)
-    return { reason: 'nothing is started in maintenance mode', remedy: 'When you are done, run "crm maintenance off"' };
+    return {
+      reason: 'nothing is started in maintenance mode',
+      remedy: 'When you are done, run "pairbeat maintenance off"',
+    };
   if (isInStandby(state) && (state.peer.presence !== 'up' || isPeerInStandby(state))) {
     const { self } = state.options;
     const reason = isPeerInStandby(state) ? 'both nodes are in standby' : `${self} is in standby`;
@@ -51,7 +54,7 @@ export function commandToManage(state: NodeState, group: GroupState): string | u
   if (crmResource(crm, group.key)?.isInMaintenance === true) return `crm resource maintenance ${id} off`;
   if (crm?.maintenance?.nodes.includes(self) !== true) return `crm resource manage ${id}`;
   const isModeOn = crm.maintenance.isClusterWide === true && crm.maintenance.nodes.length > 1;
-  return isModeOn ? 'crm maintenance off' : `crm node ready ${self}`;
+  return isModeOn ? 'pairbeat maintenance off' : `crm node ready ${self}`;
 }
 
 function waitForPeer(state: NodeState): Wait | undefined {

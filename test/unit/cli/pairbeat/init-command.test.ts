@@ -1,16 +1,24 @@
 /** `pairbeat init` from its command line to its output, on two fake machines. */
+
+import { resolve } from 'node:path';
 import { duplexPair } from 'node:stream';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
 import { openHost } from '../../../../src/admin/local/init/channel.ts';
 import { connectHere, connectOverSsh } from '../../../../src/admin/local/init/connect.ts';
 import { localHost } from '../../../../src/admin/local/init/local-host.ts';
+import { missingSetup } from '../../../../src/admin/local/init/missing-setup.ts';
 import { joinHost } from '../../../../src/admin/local/init/pairing.ts';
+import { runCheck } from '../../../../src/cli/common/check/check-command.ts';
+import { outcomeText } from '../../../../src/cli/pairbeat/init/init-text.ts';
 import { askLine } from '../../../../src/cli/pairbeat/init/request.ts';
 import { runPairbeat } from '../../../../src/cli/pairbeat/pairbeat.ts';
 import { failure, success } from '../../../../src/core/base/result.ts';
 import { productVersion } from '../../../../src/daemon/version.ts';
+import { directoriesFrom } from '../../../../src/protocol/directories.ts';
+import { projectRoot } from '../../../support/project-root.ts';
 import { FakeMachine } from '../../admin/local/init/fake-hosts.ts';
-import { run } from '../run-command.ts';
+import { healthy } from '../fixtures.ts';
+import { type Run, run } from '../run-command.ts';
 
 const { awaitService, ask } = vi.hoisted(() => ({ awaitService: vi.fn(), ask: vi.fn() }));
 vi.mock('../../../../src/admin/local/init/await-service.ts', () => ({ awaitService }));
@@ -107,4 +115,85 @@ it('--join succeeds only if the first host does', async () => {
   alpha = new FakeMachine('gamma', '192.0.2.3');
   expect(await join()).toMatchObject({ problem: { code: 'init-not-joined' } });
   expect(again).toMatchObject({ outcome: 'already-set-up' });
+});
+
+const typed = (line: string, environment: Record<string, string> = {}): Promise<Run> =>
+  run((terminal) => runPairbeat(line.split(' '), terminal, { version: '0' } as never), { environment, columns: 500 });
+const onBeta = (): Record<string, string> => ({
+  PAIRBEAT_HA_DIR: `${beta.root}/ha.d`,
+  PAIRBEAT_STATE_DIR: `${beta.root}/state`,
+});
+const notRunning = failure('daemon-not-running', { directory: '/run/heartbeat' });
+
+it('prints a next step for the login that was used, with what it needs', async () => {
+  const status = {
+    protection: { state: 'UNPROTECTED' },
+    cluster: { verdict: { state: 'ok' }, resources: [{ servingOn: ['alpha'] }] },
+  };
+  ask.mockResolvedValue(success(status));
+  const { out } = await typed(`init ${setUp.replace('beta', 'admin@192.0.2.2')}`, { SUDO_UID: '1000' });
+  expect(out).toContain('sudo pairbeat witness add qnetd HOST --peer admin@192.0.2.2 --watchdog /dev/watchdog\n');
+  expect(out).toMatch(/certificate.*ssh.*modprobe softdog/s);
+  expect(out).toContain(`docs is in ${resolve(projectRoot)}.`);
+  const withoutSsh = { peer: undefined, usesSudo: false };
+  expect(outcomeText(80, { outcome: 'already-set-up', nodes: [] }, [], withoutSsh, status as never)).toContain(
+    '  pairbeat witness add qnetd HOST --local',
+  );
+});
+
+it('suggests --service for a second operand', async () => {
+  expect(await typed('init beta --address 192.0.2.100 nginx')).toMatchObject({
+    code: 64,
+    error: expect.stringContaining('--service nginx'),
+  });
+});
+
+it('status names init until a pair is set up, and keeps its codes', async () => {
+  ask.mockResolvedValue(notRunning);
+  expect((await typed('status', onBeta())).error).toMatch(/No pair is set up.*Pairbeat's daemon.*"pairbeat init"/s);
+  const { code, out } = await typed('status --json', onBeta());
+  expect([code, JSON.parse(out).problem.code]).toEqual([102, 'daemon-not-running']);
+  await init(setUp);
+  expect((await typed('status', onBeta())).error).toContain('systemctl start heartbeat');
+});
+
+it('status names an unfinished run, also beside a daemon, and init says what it undoes', async () => {
+  await init(setUp);
+  for (const host of [alpha, beta]) {
+    host.write('state/init.json', host.read('state/init.json').replace('"done"', '"begun"'));
+    host.units['heartbeat.service']!.isEnabled = false;
+  }
+  const missing = (): unknown => missingSetup(directoriesFrom({}, onBeta()), `${beta.root}/units`)?.code;
+  expect(missing()).toBe('init-unfinished');
+  beta.write('units/multi-user.target.wants/heartbeat.service', '');
+  expect(missing()).toBeUndefined();
+  // Without a ha.cf, the units of the machine that runs the test do not matter.
+  const environment = { ...onBeta(), PAIRBEAT_HA_DIR: beta.root };
+  for (const answer of [success(healthy), notRunning]) {
+    ask.mockResolvedValue(answer);
+    expect((await typed('status', environment)).error).toMatch(/has not finished.*at boot.*repeat "pairbeat init"/s);
+  }
+  expect((await typed(`init ${setUp}`)).out).toContain('Undoing it stops both nodes');
+});
+
+it('a host that undoes a run alone says so in its system log', async () => {
+  const refuses = vi.spyOn(beta, 'refuses');
+  const host = beta.open(real.localHost);
+  await host.steps.begin({
+    id: '1',
+    device: 'eth0',
+    activeOnPeer: [],
+    purpose: { ip: '192.0.2.100', units: [], mode: 'crm', witness: '' },
+  });
+  await host.close();
+  expect(refuses).toHaveBeenCalledWith(expect.stringMatching(/^logger .*has undone its changes/));
+});
+
+it('check explains the crm line of init only if it hides a haresources', async () => {
+  await init(setUp);
+  const options = { directory: `${beta.root}/ha.d`, node: 'beta', asHeartbeat: false, json: false };
+  const check = async (): Promise<string> => (await run(({ out }) => runCheck(options, out))).out;
+  expect(await check()).not.toContain('note: crm mode');
+  beta.write('ha.d/haresources', 'beta 192.0.2.100\n');
+  expect(await check()).toContain('note: crm mode');
 });

@@ -1,5 +1,7 @@
 /** When a pair from `pairbeat init` turns fencing on. */
+
 import { expect, it } from 'vitest';
+import { configuredProtection } from '../../../../src/core/config/check/protection.ts';
 import { withResources } from '../../../../src/daemon/crm/crm-mode.ts';
 import { changesTowardsFencing } from '../../../../src/daemon/crm/fencing-when-ready.ts';
 import { parseAdded } from '../../core/config/parsing.ts';
@@ -29,3 +31,16 @@ it.each([
     ).toBe(expected);
   },
 );
+
+it.each(['', 'stonith_host * fence_apc ip=strip\n'])('check says that fencing turns on by itself, with %j', (line) => {
+  const crm = {
+    digest: 'd',
+    resources: [],
+    requiresFencing: false,
+    isStartFailureFatal: true,
+    awaitsFencing: true,
+  } as const;
+  const { advice } = configuredProtection(withResources(parseAdded(`crm on\n${line}`).configuration!, crm), true);
+  expect(advice).toContain('turns on by itself');
+  expect(advice).not.toContain('stonith-enabled');
+});

@@ -105,7 +105,7 @@ describe('crm mode', { timeout }, () => {
   it.each([
     ['crm node online node2', ['node standby node1', 'node standby node2']],
     ['crm resource cleanup web', nodeNames.map((node) => `resource failcount web set ${node} 1000000`)],
-    ['crm maintenance off', ['node standby node1', 'node standby node2', 'maintenance on']],
+    ['pairbeat maintenance off', ['node standby node1', 'node standby node2', 'maintenance on']],
   ])('names "%s" in its first reason if nothing runs', (command, lines) =>
     withCib([device, primitive('web')], async (pair) => {
       for (const line of lines) {
