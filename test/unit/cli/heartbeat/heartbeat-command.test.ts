@@ -294,7 +294,10 @@ describe('heartbeat -R', () => {
       status: () => Promise.resolve(success(healthy)),
       restart: () => Promise.resolve(failure('restart-not-covered', { deadtimeMs: 300 })),
     };
-    expect(await heartbeat('-R', { daemon })).toMatchObject({ code: 1, error: expect.stringContaining('hb_standby') });
+    expect(await heartbeat('-R', { daemon })).toMatchObject({
+      code: 1,
+      error: expect.stringContaining('pairbeat standby'),
+    });
   });
 });
 
