@@ -14,7 +14,8 @@ import {
   survivesPowerCut,
 } from './checks.ts';
 import { firstAnswerOf, serviceAddress } from './client.ts';
-import { boot, timeoutMs } from './hosts.ts';
+import { adminPassword, boot, timeoutMs } from './hosts.ts';
+import { openTerminal } from './terminal.ts';
 
 export const setUpCases: readonly Case[] = [
   ...['crm', 'haresources'].flatMap((mode): Case[] => [
@@ -26,6 +27,7 @@ export const setUpCases: readonly Case[] = [
     [`--witness protects an address (${mode})`, (site) => withWitness(site, mode)],
   ]),
   ['a witness that is added later protects an address', laterWitness],
+  ['a witness can be added with sudo and passwords', witnessWithPasswords],
   ['an existing configuration is kept', existingFiles],
   ['a unit that the peer lacks is named', missingUnit],
 ];
@@ -115,6 +117,22 @@ function laterWitness(site: Site): Promise<void> {
   return withEtcd(site, async (url) => {
     await succeeds(site, [...addressOnly, '--no-drill']);
     await succeeds(site, ['pairbeat', 'witness', 'add', 'etcd', url]);
+    await witnessProtects(site);
+  });
+}
+
+function witnessWithPasswords(site: Site): Promise<void> {
+  return withEtcd(site, async (url) => {
+    const [node1] = site.hosts;
+    await succeeds(site, [...addressOnly, '--no-drill']);
+    for (const name of ['id_ed25519', 'known_hosts']) node1.remove(`/root/.ssh/${name}`);
+    const line = `sudo pairbeat witness add etcd ${url} --peer admin@node2`;
+    const terminal = await openTerminal(node1, `runuser -u admin -- ${line}`);
+    await terminal.answer(/password for admin:/, adminPassword);
+    await terminal.answer(/continue connecting/, 'yes');
+    await terminal.answer(/admin@node2's password:/, adminPassword);
+    await terminal.answer(/Password for sudo/, adminPassword);
+    await terminal.succeeds();
     await witnessProtects(site);
   });
 }
