@@ -127,6 +127,7 @@ export class HostChanges {
       {
         newPaths: [...ofWitness.filter((path) => !isThere(path)), ...all.map(({ path }) => path)],
         written: Object.fromEntries(settings.map(({ path, text }) => [path, text])),
+        ...(files['cib.xml'] !== undefined && { cib: files['cib.xml'] }),
       },
       // After a power cut, half a pair must not start by itself.
       daemon.value.isEnabled ? [systemctl('disable', daemonUnit)] : [],

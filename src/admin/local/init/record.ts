@@ -18,6 +18,8 @@ export interface InitRecord extends Run {
   readonly newPaths: readonly string[];
   /** The texts of ha.cf and haresources by path, from which a later edit is recognized. */
   readonly written: Readonly<Record<string, string>>;
+  /** The first CIB, of which the daemon keeps a copy when it commits it. */
+  readonly cib?: string;
   readonly closeFirewall: readonly Argv[];
   /** The former state of the units that have been stopped and disabled. */
   readonly units: readonly UnitFacts[];
@@ -34,6 +36,7 @@ const parseRecord: JsonParser<InitRecord> = jsonParser({
     formerPaths: texts,
     newPaths: texts,
     activeOnPeer: texts,
+    cib: { type: 'string' },
     written: { type: 'object', additionalProperties: { type: 'string' } },
     closeFirewall: { type: 'array', items: texts },
     units: { type: 'array', items: { type: 'object' } },

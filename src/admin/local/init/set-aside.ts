@@ -1,7 +1,7 @@
 /** Saves what others have written during `pairbeat init`, before the undo removes it. */
 import { cpSync, existsSync, lstatSync, mkdtempSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
-import { allFiles } from '../../../core/cib/store/file-layout.ts';
+import { allFiles, rejectedFile } from '../../../core/cib/store/file-layout.ts';
 import type { Directories } from '../../../protocol/directories.ts';
 import { type InitRecord, textAt } from './record.ts';
 
@@ -16,9 +16,10 @@ const ownNames: ReadonlySet<string> = new Set([
   ].map((name) => `${name}.json`),
 ]);
 
-function isOwn(path: string, { written }: InitRecord): boolean {
+function isOwn(path: string, { written, cib }: InitRecord): boolean {
   if (path in written) return textAt(path) === written[path];
   const name = basename(path).replace(/\.(previous|new)$/, '');
+  if (name === rejectedFile) return cib !== undefined && textAt(path) === cib;
   if (!allFiles.includes(name)) return ownNames.has(name);
   return !/<cib\b[^>]*\s(epoch="(?![01]")|admin_epoch="(?!0"))/.test(textAt(path) ?? '');
 }
