@@ -15,6 +15,7 @@ import { cibToTree } from '../../core/cib/xml.ts';
 import { readText } from '../../core/config/syntax/decode-text.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import type { Query, QueryContext, QueryReply } from '../../protocol/query-messages.ts';
+import { askContactCause } from '../common/contact-cause.ts';
 import { mentionsCommand } from '../common/crm-command-path.ts';
 import type { ParsedOptions } from '../common/options.ts';
 import { type CrmCommand, parseCommandLine, runCrmCommand } from '../common/pacemaker/command.ts';
@@ -83,6 +84,8 @@ export async function runInProcess(query: Query, context: QueryContext): Promise
   if (!parsed.ok || !isReadOnly(use, parsed.value) || use.accepts?.(parsed.value, query) === false) return undefined;
   // The time zone matters only for the times of fencing, and for the date rules of a CIB.
   if (!context.hasSameTimeZone && parsed.value.has('fence-history', 'include')) return undefined;
+  // Only the full program tells a terminal why the nodes have not met.
+  if (query.name === 'crm_mon' && query.isOnTerminal && (await askContactCause(context.runDir))) return undefined;
   let isDeclined = false;
   const decline = (): Result<never> => {
     isDeclined = true;

@@ -38,6 +38,9 @@ async function names(host: Host, code: string): Promise<ContactCause> {
   return cause;
 }
 
+/** The tab keeps the command in one argument. */
+const crmMonOnTerminal = 'env TERM=xterm script -qc crm_mon\t-1 /dev/null';
+
 async function showsEverywhere(host: Host, { text, advice }: ContactCause, more: readonly string[]): Promise<void> {
   const own = ['status', 'check', 'check --peer', 'link-test --seconds 1', 'check-health'].map(
     (one) => `pairbeat ${one}`,
@@ -93,7 +96,7 @@ await enterHosts(import.meta.url, { packages: ['firewalld', 'ufw', 'nftables'] }
   const faults: Readonly<Record<string, () => Promise<unknown>>> = {
     'no broadcasts': () => withoutBroadcasts('bcast eth0', '', ['crm status', 'crm doctor']),
     'no multicast, in crm mode': () =>
-      withoutBroadcasts(multicast, 'crm on', ['crm status', 'crm_mon -1', 'crm doctor']),
+      withoutBroadcasts(multicast, 'crm on', ['crm status', crmMonOnTerminal, 'crm doctor']),
     async 'a peer that is not started'() {
       configure(node1, unicast);
       await node1.must(['systemctl', 'start', 'heartbeat']);

@@ -117,10 +117,6 @@ export const statusCommand: CrmCommand = {
     if (!snapshot.ok) return notConnected(call, format, snapshot);
     warnOfUnknownNames(call, snapshot.value);
     const isWritten = writeStatusOutput(call, renderStatus(call, format, snapshot.value, shown.value));
-    // Scripts parse the standard output, so they get the diagnosis on standard error.
-    const { noContact } = snapshot.value;
-    if (noContact !== undefined && !call.terminal.interactive)
-      call.terminal.error(contactCauseText(noContact, call.terminal.columns));
     return isWritten ? exitCodes.ok : cannotCreateExitCode;
   },
 };
@@ -170,8 +166,12 @@ export async function readSnapshot(call: Call): Promise<Result<Snapshot>> {
     call.options.has('fence-history') || call.options.all('include').some((list) => /fencing|all/.test(list));
   const answer = isLive && (hasWitness(cib) || wantsFencing) ? await ask(call.runDir, 'status', {}) : undefined;
   const status = answer?.ok === true ? answer.value : undefined;
+  // Agents and scripts parse this output, so only a terminal gets the diagnosis.
   const wantsCause =
-    isLive && formatOf(call) === 'text' && cluster.value.view.nodes.filter(({ online }) => online).length < 2;
+    isLive &&
+    call.terminal.interactive &&
+    formatOf(call) === 'text' &&
+    cluster.value.view.nodes.filter(({ online }) => online).length < 2;
   const snapshot = {
     ...(wantsCause && { noContact: await askContactCause(call.runDir) }),
     ...snapshotOf(cluster.value),
@@ -197,10 +197,7 @@ export function renderStatus(call: Call, format: Format, snapshot: Snapshot, sho
   // The time after which a browser reloads the HTML page. A one-shot page has none, except with `--as-html`.
   const refreshS = options.has('one-shot') && !options.has('as-html') ? undefined : intervalMs(call) / 1000;
   if (format === 'text')
-    return (
-      textOfStatus(snapshot, show) +
-      (call.terminal.interactive ? contactCauseText(snapshot.noContact, call.terminal.columns) : '')
-    );
+    return textOfStatus(snapshot, show) + contactCauseText(snapshot.noContact, call.terminal.columns);
   if (format === 'json') return jsonOf(call, snapshot, shown);
   if (format !== 'html') return xmlOf(call, format, snapshot, shown);
   const value = htmlOfStatus(snapshot, show, refreshS);

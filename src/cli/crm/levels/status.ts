@@ -2,7 +2,9 @@
  * `crm status`. It translates crmsh's keywords, such as `bynode`, into options of `crm_mon -1`, and runs the same
  * renderer as that command. It also adds a note if a commit awaits confirmation.
  */
+import { directoriesFrom } from '../../../protocol/directories.ts';
 import { statusCommand } from '../../common/cluster-status/print-status.ts';
+import { askContactCause, contactCauseText } from '../../common/contact-cause.ts';
 import { runCrmCommand } from '../../common/pacemaker/command.ts';
 import type { Call } from '../context/command.ts';
 import { flagsWithoutEffect, type Syntax } from '../context/syntax.ts';
@@ -51,5 +53,10 @@ export async function status(call: Call): Promise<number> {
   if (code !== 0 || file !== undefined || context.options.json || words.some(isMachineFormat)) return code;
   const snapshot = await context.read();
   if (snapshot.ok) terminal.out(pendingText(snapshot.value));
+  // On a terminal, the renderer has printed the cause.
+  const cause = terminal.interactive
+    ? undefined
+    : await askContactCause(directoriesFrom({}, terminal.environment).runDir);
+  if (cause !== undefined) terminal.error(contactCauseText(cause, terminal.columns));
   return code;
 }
