@@ -21,6 +21,7 @@ import { leaseCapability } from '../core/lease/message.ts';
 import { createLease } from '../core/lease/state.ts';
 import type { FencingSettings, OwnDeviceSettings } from '../core/node/fencing/settings.ts';
 import { configurationCapability } from '../core/node/membership/configuration-difference.ts';
+import { standbyCapability } from '../core/node/ownership/report.ts';
 import { reachOptions } from '../core/node/ping/reach-options.ts';
 import type { NodeSettings } from '../core/node/settings.ts';
 import { createNode } from '../core/node/state.ts';
@@ -33,7 +34,6 @@ import { nodeHashes } from '../io/system/hashes.ts';
 import { nodeZlib } from '../io/system/zlib.ts';
 import { notifiedTargets } from './checks/targets.ts';
 import { linesForPeer } from './configuration/shown-digest.ts';
-import { standbyCapability } from './control/standby-refusal.ts';
 
 export interface EngineInputs {
   readonly uuid: string;

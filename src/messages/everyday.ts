@@ -10,6 +10,10 @@ export const everydayMessages: Readonly<Record<string, MessageTemplate>> = {
     advice: 'To end the standby, run "pairbeat online {node}".',
   },
   'standby-ended': { what: '{node} may run resources again, at the request of {who}.' },
+  'standby-ended-for-peer': {
+    what: '{node} has left standby, because a group has failed on {peer}, whose release would not start it again.',
+    advice: 'Repair the group on {peer} and upgrade Pairbeat there. Then run "pairbeat standby {node}" again.',
+  },
   'standby-in-cib': {
     what: 'In crm mode, the standby of a node is part of the cluster configuration.',
     advice: 'Use "pairbeat standby" and "pairbeat online".',

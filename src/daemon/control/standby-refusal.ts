@@ -1,11 +1,9 @@
 /** Refuses a lasting standby beside an earlier release, which would give a failing group up and never retry it. */
 import type { Problem } from '../../core/base/result.ts';
 import type { Engine } from '../../core/engine.ts';
+import { standbyCapability } from '../../core/node/ownership/report.ts';
 import { isInStandby } from '../../core/node/standby-state.ts';
 import { traitsOf } from '../../core/node/traits.ts';
-
-/** The entry in `pbcaps` of a node that reads `pbsby`. */
-export const standbyCapability = 'standby';
 
 export function standbyRefusal({ node, transport }: Engine): Problem | undefined {
   if (!traitsOf(node).storesOwnStandby || isInStandby(node) || node.peer.product !== 'pairbeat') return undefined;

@@ -12,6 +12,7 @@ import { createLease } from '../../core/lease/state.ts';
 import { ownershipOfMachineState } from '../../core/node/groups/group-machine.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import type { OwnershipState } from '../../core/node/ownership/ownership-state.ts';
+import { standbyCapability } from '../../core/node/ownership/report.ts';
 import type { GroupStatement } from '../../core/node/ownership/report-state.ts';
 import { decodeOwnership } from '../../core/node/ownership/state-letters.ts';
 import { createNode, type NodeState } from '../../core/node/state.ts';
@@ -56,7 +57,7 @@ export const presentCore: Core = {
   engineDeadline,
   readRecords,
   restartSteps,
-  capabilities: [guardianCapability, partsCapability, leaseCapability],
+  capabilities: [guardianCapability, partsCapability, leaseCapability, standbyCapability],
 };
 
 /**

@@ -140,6 +140,12 @@ it('works with a peer of the previous release', (context) => {
   expect(play(world, 'node2 on')).toEqual(onNode2);
 });
 
+it('ends when a peer of the previous release gives a group up, which that peer never retries', (context) => {
+  skipWithoutEarlierCores(context);
+  const world = pairWithStandby({ versions: ['present', 'previous'] });
+  expect(play(world, 'node2 breaks vip#1 start', 'node2 dies vip#1')).toEqual(atHome);
+});
+
 it.each([2, 4, 5, 6])('breaks no invariant among the faults of seed %i', { timeout: 300_000 }, (seed) => {
   const plan = withOneRelease(drawPlan(seed));
   const draw = new Draw(seed, 'standby');

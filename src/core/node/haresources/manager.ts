@@ -34,7 +34,7 @@ import { settleLegacyFailback } from './heartbeat3/legacy-failback.ts';
 import { settleOrphanedClass } from './heartbeat3/orphaned-class.ts';
 import { settleIpfail } from './ipfail.ts';
 import { settleFailedGroup } from './retry-failed.ts';
-import { needsStandingOffer, settleInStandby } from './standby.ts';
+import { endStandbyForAbandonedGroup, needsStandingOffer, settleInStandby } from './standby.ts';
 import { askTakeover, settleTakeoverRequest } from './takeover.ts';
 import { haresourcesTraits } from './traits.ts';
 
@@ -65,6 +65,7 @@ export const haresources: Manager = {
     if (group.isNew === true && isReadyToProbe(state, group)) probeIfNew(state, group);
     settleAddedServices(state, group);
     settleRefusedAddress(state, group);
+    endStandbyForAbandonedGroup(state);
     if (isInStandby(state)) return settleInStandby(state, group);
     if (group.ownership !== 'stopped') return;
     const permit = permitStart(startFactsFor(state, group));

@@ -30,6 +30,15 @@ export function setLastingStandby(state: NodeState, isOn: boolean, who: string):
   return undefined;
 }
 
+/** Such a peer can join after the standby began. Its failed group would otherwise stay down until a cleanup. */
+export function endStandbyForAbandonedGroup(state: NodeState): void {
+  const { peer, options } = state;
+  if (!isInStandby(state) || peer.presence !== 'up' || !peer.fresh || peer.report?.abandonsGroup !== true) return;
+  state.standby = false;
+  const message = { code: 'standby-ended-for-peer', fields: { node: options.self, peer: options.peer } };
+  state.effects.push({ type: 'log', level: 'warning', message });
+}
+
 /** Replaces the start of a group while this node is in standby. */
 export function settleInStandby(state: NodeState, group: GroupState): void {
   if (group.ownership === 'stopped' && needsStandingOffer(state, group)) sendToGroup(state, group, { type: 'offer' });

@@ -100,6 +100,8 @@ export interface Report {
   readonly lists?: string;
   /** The sender is in the lasting standby of haresources mode. Releases up to 1.0.0 ignore it. */
   readonly standby?: true;
+  /** Derived on receipt: the sender has given a group up, and its release does not retry beside a node in standby. */
+  readonly abandonsGroup?: true;
   /** Present only in crm mode. */
   readonly crm?: CrmReport;
 }

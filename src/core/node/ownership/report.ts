@@ -129,8 +129,17 @@ export function decodeReport(message: Message): Report | undefined {
     ...(crmReport === undefined ? {} : { crm: crmReport }),
     ...decodePings(message),
     ...(textOf(message, 'pbsby') === '1' && { standby: true }),
+    ...(crmReport === undefined && abandonsGroup(message, groups) && { abandonsGroup: true }),
     ...decodeNetworks(textOf(message, 'pbnet')),
   };
+}
+
+/** The entry in `pbcaps` of a node that reads `pbsby`. */
+export const standbyCapability = 'standby';
+
+function abandonsGroup(message: Message, groups: Report['groups']): boolean {
+  if (!groups.some(({ ownership }) => ownership === 'startFailed')) return false;
+  return textOf(message, 'pbcaps')?.split(',').includes(standbyCapability) === false;
 }
 
 /**
