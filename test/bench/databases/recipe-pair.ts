@@ -1,4 +1,4 @@
-/** The recipe docs/recipes/postgresql with a fence device, under a cluster manager that has Pacemaker's commands. */
+/** The recipe docs/recipes/pgsql with a fence device, under a cluster manager that has Pacemaker's commands. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot } from '../../support/project-root.ts';
@@ -17,7 +17,7 @@ export interface ClusterManager extends Pick<Contender, 'name' | 'detectedAtMs'>
 export const pairbeatCommands = '/usr/lib/pairbeat/bin';
 const address = '192.168.122.50';
 const password = 'replication';
-const recipe = join(projectRoot, 'docs/recipes/postgresql');
+const recipe = join(projectRoot, 'docs/recipes/pgsql');
 
 /** The node stays off after fencing, because its boot would take the processor from the survivor. */
 const fencing = `primitive strip stonith:fence_strip params pcmk_host_list="node1 node2"

@@ -1,11 +1,11 @@
-/** The wrapper of docs/recipes/postgresql, around a stand-in for the stock agent. The lab tests run the real one. */
+/** The wrapper of docs/recipes/pgsql, around a stand-in for the stock agent. The lab tests run the real one. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
 
-const wrapper = join(import.meta.dirname, '../../../docs/recipes/postgresql/pgsql');
+const wrapper = join(import.meta.dirname, '../../../docs/recipes/pgsql/pgsql');
 /** A sleep of this many seconds outlasts the test, unless the wrapper ends it. */
 const forever = 100_000;
 

@@ -150,7 +150,7 @@ it.each([
   expect(JSON.stringify(first)).not.toMatch(/node[12]|planted-secret/);
 });
 
-it.each(['drbd', 'paf', 'postgresql', 'redis'])('promotes the other node in the recipe %s', async (recipe) => {
+it.each(['drbd', 'paf', 'pgsql', 'redis'])('promotes the other node in the recipe %s', async (recipe) => {
   const loaded = await load(devices, '', join(import.meta.dirname, `../../../docs/recipes/${recipe}/cluster.crm`));
   expect(loaded.summary.neverStarted).toEqual([]);
   expect(loaded.summary.notSimulated.join()).toContain('Replication of');

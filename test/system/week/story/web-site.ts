@@ -1,4 +1,4 @@
-/** The installation of the story: PostgreSQL as in docs/recipes/postgresql, and nginx with a page that writes to it. */
+/** The installation of the story: PostgreSQL as in docs/recipes/pgsql, and nginx with a page that writes to it. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ask } from '../../../../src/client/connection.ts';
@@ -129,7 +129,7 @@ export class WebSite {
 
   /** A file of the recipe, adapted to these hosts. As the recipe advises, a cut-off primary waits until the fencing is over. */
   #recipe(name: string): string {
-    return readFileSync(join(projectRoot, 'docs/recipes/postgresql', name), 'utf8')
+    return readFileSync(join(projectRoot, 'docs/recipes/pgsql', name), 'utf8')
       .replaceAll(/\/usr\/lib\/postgresql\/\d+\/bin/g, this.#programs)
       .replaceAll('192.168.1.', '192.168.122.')
       .replace(/wal_sender_timeout = \w+/, `wal_sender_timeout = ${2.5 * deadtimeMs}ms`);

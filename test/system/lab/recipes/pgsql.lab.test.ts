@@ -1,4 +1,4 @@
-/** Tests docs/recipes/postgresql with its wrapper, the stock agent and the distribution's PostgreSQL. */
+/** Tests docs/recipes/pgsql with its wrapper, the stock agent and the distribution's PostgreSQL. */
 
 import { existsSync, mkdirSync } from 'node:fs';
 import { join } from 'node:path';
@@ -34,7 +34,7 @@ export const write = (port: number): string =>
     PGPASSWORD=client PGCONNECT_TIMEOUT=1 timeout 3 ${psql} -h ${seedAddress} -p ${port} -U client -v ON_ERROR_STOP=1 -qAt postgres`;
 
 export const postgresql: DatabasePair = {
-  recipe: 'postgresql',
+  recipe: 'pgsql',
   needs: [psql, '/usr/lib/ocf/resource.d/heartbeat/pgsql'],
   /** Creates a private database directory that survives a power cut, and installs the recipe's agent. */
   async prepare(host) {
@@ -43,11 +43,11 @@ export const postgresql: DatabasePair = {
     await must(host, 'chown', 'postgres:postgres', directory);
     await must(host, 'mount', '--bind', directory, '/var/lib/postgresql');
     await usePrivateAgents(host);
-    await must(host, 'install', '-D', recipeFile('postgresql', 'pgsql'), '/usr/lib/ocf/resource.d/recipe/pgsql');
+    await must(host, 'install', '-D', recipeFile('pgsql', 'pgsql'), '/usr/lib/ocf/resource.d/recipe/pgsql');
   },
-  create: ({ node1 }) => runScript(node1, 'postgresql', 'create-database.sh', '192.168.1.0/24', password),
+  create: ({ node1 }) => runScript(node1, 'pgsql', 'create-database.sh', '192.168.1.0/24', password),
   isCopied: true,
-  beforeReturn: (host) => runScript(host, 'postgresql', 'copy-from-primary.sh', seedAddress, password),
+  beforeReturn: (host) => runScript(host, 'pgsql', 'copy-from-primary.sh', seedAddress, password),
   async states(hosts) {
     const states = await Promise.all(hosts.map((host) => attribute(host, 'db-status')));
     const scores = await Promise.all(hosts.map((host) => attribute(host, 'master-db')));
@@ -111,7 +111,7 @@ export const postgresqlTests: readonly LabTest[] = [
     async prepare(host) {
       await postgresql.prepare(host);
       await must(host, 'install', '-d', '-o', 'postgres', '/run/postgresql');
-      await must(host, 'mount', '--bind', recipeFile('postgresql', 'pgpool.conf'), '/etc/pgpool2/pgpool.conf');
+      await must(host, 'mount', '--bind', recipeFile('pgsql', 'pgpool.conf'), '/etc/pgpool2/pgpool.conf');
     },
     write: write(5433),
     behind: {
