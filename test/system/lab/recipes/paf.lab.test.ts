@@ -7,7 +7,7 @@ import type { Host } from '../../../../src/demo/lab/host.ts';
 import { program } from '../../../../src/demo/lab/pair.ts';
 import type { LabTest } from '../runner.ts';
 import { databaseTest, must, recipeFile, runScript, usePrivateAgents } from './database-pair.ts';
-import { postgresql, query, write } from './postgresql.lab.test.ts';
+import { postgresql, query, write } from './pgsql.lab.test.ts';
 
 /** The agent is unpacked here, so that the machine's own agents stay as they are. */
 const unpacked = join(import.meta.dirname, '../../../../../node_modules/.cache/paf');

@@ -8,7 +8,7 @@ import { crmServiceTests } from './crm-services.lab.test.ts';
 import { drbdTests } from './drbd.lab.test.ts';
 import { mariadbTests } from './mariadb.lab.test.ts';
 import { fetchPafAgent, pafTest } from './paf.lab.test.ts';
-import { postgresqlTests } from './postgresql.lab.test.ts';
+import { postgresqlTests } from './pgsql.lab.test.ts';
 import { recipeTests } from './recipes.lab.test.ts';
 import { redisTests } from './redis.lab.test.ts';
 
