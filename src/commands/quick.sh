@@ -103,6 +103,7 @@ for word do
     --query | --get-value)
       if [ "$name" = attrd_updater ]; then apply_option Q; else apply_option G; fi || run_full "$@" ;;
     --quiet) quiet=1 ;;
+    --private) [ "$name" = attrd_updater ] && hidden=1 || run_full "$@" ;;
     -p | --promotion)
       if [ "$name" = crm_attribute ]; then attribute=master-${OCF_RESOURCE_INSTANCE:-} lifetime=${lifetime:-reboot} promoted=1; continue; fi
       apply_option p || run_full "$@" ;;
