@@ -368,7 +368,7 @@ export const suites: readonly Suite[] = [
   },
   {
     name: 'host-recipes',
-    purpose: 'A container as a resource, and the notify script for clouds',
+    purpose: 'Every recipe as its page says, from the package on Debian 13',
     tier: 'release',
     program: program('system/recipes/run.ts'),
     needs: ['hosts'],

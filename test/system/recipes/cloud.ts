@@ -9,7 +9,17 @@ import type { Host } from '../hosts/host.ts';
 import { clientAddress } from '../hosts/network.ts';
 import type { Site } from '../hosts/site.ts';
 import type { Story } from '../hosts/steps.ts';
-import { address, handOver, healthy, type Mode, recipeFile, startPair, timeoutMs } from './pair.ts';
+import { Page } from './page.ts';
+import { address, append, handOver, healthy, type Mode, timeoutMs } from './pair.ts';
+import type { Recipe } from './recipe.ts';
+
+export const cloud = (mode: Mode): Recipe => ({
+  folder: 'cloud',
+  mode,
+  packages: ['curl'],
+  hasFencing: false,
+  steps: (site, page) => steps(site, page, mode),
+});
 
 class MockProvider {
   assignedTo: string | undefined;
@@ -24,9 +34,7 @@ class MockProvider {
   });
 }
 
-const pageLines = (pattern: RegExp): string => `${recipeFile('cloud/README.md').match(pattern)?.join('\n')}\n`;
-
-export function cloudSteps(site: Site, mode: Mode): Story {
+function steps(site: Site, page: Page, mode: Mode): Story {
   const [node1, node2] = site.hosts;
   const provider = new MockProvider();
   const followsAddress = (): Promise<void> =>
@@ -43,14 +51,18 @@ export function cloudSteps(site: Site, mode: Mode): Story {
     'the active node claims the address': async () => {
       await once(provider.server.listen(0, clientAddress).unref(), 'listening');
       const origin = `http://${clientAddress}:${(provider.server.address() as AddressInfo).port}`;
-      const request = pageLines(/(url|header|json) = .*/g).replace(/https:\/\/[^/]+/, origin);
+      const request = page.code('url = ').replace(/https:\/\/[^/]+/, origin);
       assert.ok(request.includes(origin));
       for (const host of site.hosts) {
-        host.write('/usr/local/sbin/claim-address', recipeFile('cloud/claim-address'), 0o755);
+        await page.type(host, 'install ');
         host.write('/etc/ha.d/claim-address.curl', request.replace('SERVER_ID', host.name), 0o600);
+        append(host, '/etc/ha.d/pairbeat.conf', page.code('notify master'));
+        if (mode === 'haresources') host.write('/etc/ha.d/haresources', `node1 ${address}/24\n`);
+        await new Page(site, 'README.md').type(host, 'pairbeat check');
+        await page.type(host, 'pairbeat reload');
       }
       const primitive = `primitive address IPaddr2 params ip=${address} cidr_netmask=24 meta resource-stickiness=100\n`;
-      await startPair(site, mode, mode === 'crm' ? primitive : `node1 ${address}/24\n`, pageLines(/notify master .*/g));
+      if (mode === 'crm') await node1.must(['crm', 'configure', 'load', 'update', '-'], { input: primitive });
       await followsAddress();
     },
     'the node that keeps the address after a split claims it again': async () => {

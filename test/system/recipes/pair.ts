@@ -1,61 +1,85 @@
-/** A pair on whole hosts, for a recipe in either mode. */
-import { readFileSync } from 'node:fs';
-import { join } from 'node:path';
-import { projectRoot } from '../../support/project-root.ts';
+/** The pair that the recipes assume, and the steps that most of them share. */
+import assert from 'node:assert/strict';
+import { appendFileSync, existsSync } from 'node:fs';
 import { waitUntil } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
+import { assertNoWarning, Page, workFolder } from './page.ts';
 
 export type Mode = 'crm' | 'haresources';
 
 export const address: string = '192.168.122.100';
-export const timeoutMs: number = 180_000;
+export const timeoutMs: number = Number(process.env['RECIPES_TIMEOUT_MS'] ?? 300_000);
 
-/** Returns a file of docs/recipes, with the test's address in place of the example's. */
-export const recipeFile = (path: string): string =>
-  readFileSync(join(projectRoot, 'docs/recipes', path), 'utf8').replace(/192\.168\.1\.100|203\.0\.113\.10/g, address);
+const crmFencing: string = `primitive strip stonith:fence_strip params pcmk_host_list="node1 node2" op monitor interval=1h
+property priority-fencing-delay=5s\n`;
 
-/** Replaces the running pair, and returns when node1 has the address. */
-export async function startPair(site: Site, mode: Mode, resources: string, settings = ''): Promise<void> {
-  const [node1] = site.hosts;
-  await site.network.unblock();
+export const until = (what: string, holds: () => boolean | Promise<boolean>): Promise<void> =>
+  waitUntil(what, timeoutMs, holds, 1000);
+
+/** Starts a pair like that of the tutorials. In haresources mode it already has a group, with another address. */
+export async function startPair(site: Site, mode: Mode, hasFencing: boolean): Promise<void> {
+  const ofMode = mode === 'crm' ? ['crm respawn'] : hasFencing ? ['stonith_host * fence_strip delay=0'] : [];
+  site.configure(['keepalive 500ms', 'warntime 5', 'deadtime 10', 'initdead 120', 'auto_failback off', ...ofMode]);
   await site.both(async (host) => {
-    await host.powerOn();
-    await host.must(['systemctl', 'stop', 'heartbeat']);
-    await host.must(['rm', '-rf', '/var/lib/heartbeat']);
-    host.write('/etc/ha.d/haresources', mode === 'crm' ? '' : resources);
-    host.write('/etc/ha.d/pairbeat.conf', settings);
+    if (mode === 'haresources') host.write('/etc/ha.d/haresources', 'node1 192.168.122.120/24/eth0\n');
+    await host.must(['systemctl', 'enable', '--now', 'heartbeat']);
   });
-  site.configure([
-    'keepalive 500ms',
-    'deadtime 8',
-    'initdead 120',
-    mode === 'crm' ? 'crm respawn' : 'auto_failback off',
-  ]);
-  await site.both((host) => host.must(['systemctl', 'start', 'heartbeat']));
   await site.both(joined);
-  const input = `property stonith-enabled=false\n${resources}`;
-  if (mode === 'crm') await node1.must(['crm', 'configure', 'load', 'update', '-'], { input });
-  await waitUntil('node1 has the address', timeoutMs, () => node1.hasAddress(address));
+  const input = hasFencing ? crmFencing : 'property stonith-enabled=false\n';
+  if (mode === 'crm') await site.hosts[0].must(['crm', 'configure', 'load', 'update', '-'], { input });
 }
 
-function joined(host: Host): Promise<void> {
+export function append(host: Host, file: string, lines: string): void {
+  appendFileSync(host.path(file), `${lines.trimEnd()}\n`);
+}
+
+/** Follows "Install a haresources recipe". */
+export async function installHaresources(site: Site, page: Page): Promise<void> {
+  const index = new Page(site, 'README.md');
+  await site.both(async (host) => {
+    append(host, '/etc/ha.d/haresources', page.file('haresources'));
+    if (existsSync(host.path(`${workFolder}/etc`))) await host.must(['cp', '-r', `${workFolder}/etc`, '/']);
+    await index.type(host, 'pairbeat check');
+  });
+  for (const host of site.hosts) await index.type(host, 'pairbeat reload');
+}
+
+export function joined(host: Host): Promise<void> {
   const hasJoined = async (): Promise<boolean> =>
     (await host.run(['pairbeat', 'status', '--json'])).stdout.match(/"online": true/g)?.length === 2;
-  return waitUntil(`${host.name} has joined`, timeoutMs, hasJoined, 1000);
+  return until(`${host.name} has joined`, hasJoined);
 }
 
 export function healthy(host: Host): Promise<void> {
-  return waitUntil(
-    'the pair is healthy',
-    timeoutMs,
-    async () => (await host.run(['pairbeat', 'status'])).code === 0,
-    1000,
-  );
+  return until('the pair is healthy', async () => (await host.run(['pairbeat', 'status'])).code === 0);
+}
+
+/** Waits for a healthy pair. Then the status, `pairbeat check` and `crm doctor` must find nothing on either node. */
+export async function expectNoWarnings(site: Site, mode: Mode): Promise<void> {
+  await site.both(async (host) => {
+    let status = '';
+    await until(`${host.name} reports a healthy, protected pair`, async () => {
+      const { code, stdout } = await host.run(['pairbeat', 'status']);
+      status = stdout;
+      return code === 0 && /^.*\bPROTECTED\b/.test(status);
+    });
+    assertNoWarning('pairbeat status', status);
+    const { code, stdout, stderr } = await host.run(['pairbeat', 'check']);
+    assert.equal(code, 0, stdout + stderr);
+    assertNoWarning('pairbeat check', stdout + stderr);
+    if (mode === 'crm') assert.equal(await host.must(['crm', 'doctor']), 'No problems found.\n');
+  });
 }
 
 /** Hands everything to the peer of `from`. */
 export async function handOver(from: Host): Promise<void> {
   await healthy(from);
   await from.must(['hb_standby', '--wait']);
+}
+
+/** Waits until exactly one host has the service address, and returns it. */
+export async function activeHost({ hosts: [node1, node2] }: Site): Promise<Host> {
+  await until('one node has the address', () => node1.hasAddress(address) !== node2.hasAddress(address));
+  return node1.hasAddress(address) ? node1 : node2;
 }

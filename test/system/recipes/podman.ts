@@ -4,7 +4,25 @@ import { waitUntil } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import type { Story } from '../hosts/steps.ts';
-import { address, handOver, healthy, type Mode, recipeFile, startPair, timeoutMs } from './pair.ts';
+import type { Page } from './page.ts';
+import {
+  activeHost,
+  address,
+  expectNoWarnings,
+  handOver,
+  healthy,
+  installHaresources,
+  type Mode,
+  timeoutMs,
+} from './pair.ts';
+import type { Recipe } from './recipe.ts';
+
+export const podman = (mode: Mode): Recipe => ({
+  folder: 'podman',
+  mode,
+  packages: ['podman', 'crun', 'resource-agents', 'busybox-static', 'curl'],
+  steps: (site, page) => steps(site, page, mode),
+});
 
 /** Makes the image of a web server whose page names the host. */
 async function importImage(host: Host): Promise<void> {
@@ -36,41 +54,41 @@ function served(host: Host): Promise<void> {
   return waitUntil(`the container on ${host.name} answers`, timeoutMs, answers);
 }
 
-export function podmanSteps(site: Site, mode: Mode): Story {
-  const [node1, node2] = site.hosts;
+function steps(site: Site, page: Page, mode: Mode): Story {
+  let [first, second] = site.hosts;
   return {
     'the container runs on one node': async () => {
       await site.both(importImage);
-      const parameters = '/etc/ha.d/conf/OCF/podman/shop';
-      await site.both((host) => host.write(parameters, recipeFile(`podman${parameters}`)));
-      await startPair(site, mode, recipeFile(mode === 'crm' ? 'podman/cluster.crm' : 'podman/haresources'));
-      await served(node1);
-      await healthy(node1);
-      assert.equal(await containersOn(node2), '');
+      await (mode === 'crm' ? page.type(first, 'crm configure load') : installHaresources(site, page));
+      first = await activeHost(site);
+      second = site.peerOf(first);
+      await served(first);
+      await expectNoWarnings(site, mode);
+      assert.equal(await containersOn(second), '');
     },
     'a killed container is replaced': async () => {
-      const killed = await containersOn(node1);
-      await node1.must(['podman', 'kill', 'shop']);
+      const killed = await containersOn(first);
+      await page.type(first, 'podman kill');
       await waitUntil(
         'a new container runs',
         timeoutMs,
-        async () => !['', killed].includes(await containersOn(node1)),
+        async () => !['', killed].includes(await containersOn(first)),
         1000,
       );
-      await served(node1);
-      assert.equal(await containersOn(node2), '');
+      await served(first);
+      assert.equal(await containersOn(second), '');
     },
     'the peer serves after a power cut': async () => {
-      await node1.powerOff();
-      await served(node2);
+      await first.powerOff();
+      await served(second);
     },
     'the node returns without its container, and can take it back': async () => {
-      await node1.powerOn();
-      await healthy(node1);
-      assert.equal(await containersOn(node1), '');
-      await handOver(node2);
-      await served(node1);
-      assert.equal(await containersOn(node2), '');
+      await first.powerOn();
+      await healthy(first);
+      assert.equal(await containersOn(first), '');
+      await handOver(second);
+      await served(first);
+      assert.equal(await containersOn(second), '');
     },
   };
 }
