@@ -145,11 +145,18 @@ function licensesOf(inputs) {
     .sort()
     .map((folder) => {
       const { name, version } = JSON.parse(readFileSync(`${folder}/package.json`, 'utf8'));
-      const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
-      if (file === undefined) throw new Error(`${name} has no licence file`);
-      return `${name} ${version}\n\n${readFileSync(`${folder}/${file}`, 'utf8').trim()}\n`;
+      return `${name} ${version}\n\n${licenseText(folder).trim()}\n`;
     })
     .join(`\n${'-'.repeat(80)}\n\n`);
+}
+
+/** Some libraries have their licence only as the last section of their README. */
+function licenseText(folder) {
+  const file = readdirSync(folder).find((entry) => /^licen[cs]e/i.test(entry));
+  if (file !== undefined) return readFileSync(`${folder}/${file}`, 'utf8');
+  const section = readFileSync(`${folder}/README.md`, 'utf8').split(/^#+ licen[cs]e$/im)[1];
+  if (!section?.includes('Copyright')) throw new Error(`${folder} has no licence text`);
+  return section;
 }
 
 /** Copies execa, pino and koffi to `dist/native`, so that an installation needs no package manager. */

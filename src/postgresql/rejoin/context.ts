@@ -1,0 +1,36 @@
+/** What the steps of one attempt to rejoin share. */
+
+import { signal as sendSignal } from '../../io/process/process-identity.ts';
+import { ServerError, unwrap, waitUntil } from '../server/outcome.ts';
+import { findPostmaster } from '../server/processes.ts';
+import type { LocalServer } from '../server/server.ts';
+import type { Installation } from '../server/types.ts';
+import type { Primary, PrimaryFacts } from './primary.ts';
+import type { RejoinRequest } from './types.ts';
+
+export interface RejoinContext extends RejoinRequest {
+  readonly server: LocalServer;
+  readonly installation: Installation;
+  readonly primary: Primary;
+  readonly facts: PrimaryFacts;
+}
+
+export async function askToChange(context: RejoinContext, method: 'rewind' | 'copy'): Promise<void> {
+  if (!(await context.beforeChange(method)))
+    throw new ServerError('wrong-role', `The ${method} of ${context.installation.pgdata} is not permitted at present.`);
+  context.signal.throwIfAborted();
+}
+
+/** Reports the percentage in the output of `--progress`. */
+export function reportProgress(context: RejoinContext, phase: 'rewinding' | 'copying', output: string): void {
+  const percent = [...output.matchAll(/\((\d+)%\)/g)].at(-1)?.[1];
+  if (percent !== undefined) context.onProgress({ phase, percent: Number(percent) });
+}
+
+/** Waits long for a clean shutdown, which pg_rewind needs, but returns at once after an abort. */
+export async function stopStandby({ server, installation, signal }: RejoinContext): Promise<void> {
+  const postmaster = findPostmaster(installation);
+  if (postmaster !== undefined) sendSignal(postmaster.pid, 'SIGINT');
+  await waitUntil(() => findPostmaster(installation) === undefined, 300_000, signal);
+  unwrap(await server.stop({ fastMs: 0 }));
+}

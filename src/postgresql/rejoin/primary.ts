@@ -1,0 +1,152 @@
+/** Queries the peer's server. It uses psql, so that authentication and TLS work exactly as they do for replication. */
+import { join } from 'node:path';
+import { readConfiguration } from '../server/configuration.ts';
+import { limitSettings } from '../server/control-data.ts';
+import { formatLsn, parseLsn } from '../server/lsn.ts';
+import { ServerError } from '../server/outcome.ts';
+import { lastLines, runProgram } from '../server/programs.ts';
+import { checkpointMs } from '../server/server.ts';
+import { replicaSlot, rewindSlot } from '../server/slots.ts';
+import type { ControlData, Lsn, ServerOptions, Upstream } from '../server/types.ts';
+import { ensureDirectory, replaceFile } from '../server/user-files.ts';
+import { type History, parseHistory } from './timelines.ts';
+
+export interface PrimaryFacts {
+  readonly systemIdentifier: string;
+  readonly version: number;
+  readonly historyText: string;
+  readonly history: History;
+  readonly limits: ControlData['limits'];
+}
+
+export interface WalRange {
+  readonly file: string;
+  readonly offset: number;
+  readonly length: number;
+}
+
+const queryMs = 30_000;
+
+const factsSql = `
+  SELECT system_identifier, current_setting('server_version_num'), timeline, pg_current_wal_lsn(),
+    encode(pg_read_binary_file('pg_wal/' || timeline || '.history', 0, 400000, true), 'hex'),
+    ${limitSettings.map(({ name }) => `current_setting('${name}')`).join(', ')}
+  FROM pg_control_system(), left(pg_walfile_name(pg_current_wal_lsn()), 8) timeline`;
+
+const renewSlotSql = `
+  SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = '${replicaSlot}' AND wal_status = 'lost';
+  SELECT pg_create_physical_replication_slot('${replicaSlot}', true)
+    WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = '${replicaSlot}')`;
+
+/** The sender of a replica that lost power holds the slot until wal_sender_timeout. */
+const endStaleSenderSql = `
+  SELECT pg_terminate_backend(pid) FROM pg_replication_slots JOIN pg_stat_replication ON pid = active_pid
+  WHERE slot_name = '${replicaSlot}' AND usename = current_user`;
+
+function passwordFile({ installation, passfile, replicationPassword }: ServerOptions): string | undefined {
+  if (replicationPassword === undefined) return passfile;
+  const file = join(installation.workDirectory, 'passfile');
+  const line = `*:*:*:*:${replicationPassword.replace(/[:\\]/g, '\\$&')}\n`;
+  replaceFile(installation.user, file, Buffer.from(line), { mode: 0o600 });
+  return file;
+}
+
+/** The methods throw `primary-unavailable` if a query fails. */
+export class Primary {
+  readonly #options: ServerOptions;
+  readonly #signal: AbortSignal;
+  readonly #parameters: Readonly<Record<string, string | number | undefined>>;
+  #hosts: readonly string[];
+
+  constructor(options: ServerOptions, upstream: Upstream, signal: AbortSignal) {
+    // With an empty host, libpq would connect to the local server.
+    if (upstream.hosts.length === 0)
+      throw new ServerError('bad-configuration', 'No address of the peer is known. Set the parameter hosts.');
+    ensureDirectory(options.installation.user, options.installation.workDirectory);
+    this.#options = options;
+    this.#signal = signal;
+    this.#hosts = upstream.hosts;
+    this.#parameters = {
+      port: upstream.port ?? readConfiguration(options.installation).port,
+      user: options.replicationUser,
+      dbname: 'postgres',
+      passfile: passwordFile(options),
+      connect_timeout: 3,
+      // A rewind or copy survives a short network fault, but does not wait for ever for a dead primary.
+      keepalives_idle: 5,
+      keepalives_interval: 5,
+      tcp_user_timeout: 60_000,
+    };
+  }
+
+  /** Only the WAL receiver gets the name whose confirmations count for synchronous commits. */
+  conninfo(client: 'replica' | 'tool'): string {
+    const name = client === 'replica' ? replicaSlot : 'pairbeat_rejoin';
+    const quote = (text: string): string => (/^[\w./:,-]+$/.test(text) ? text : `'${text.replace(/['\\]/g, '\\$&')}'`);
+    return Object.entries({ host: this.#hosts.join(','), ...this.#parameters, application_name: name })
+      .filter(([, value]) => value !== undefined)
+      .map(([key, value]) => `${key}=${quote(String(value))}`)
+      .join(' ');
+  }
+
+  async facts(): Promise<PrimaryFacts> {
+    const [systemIdentifier = '', version, timeline = '', position, history = '', ...limits] =
+      await this.#ask(factsSql);
+    const historyText = Buffer.from(history, 'hex').toString();
+    return {
+      systemIdentifier,
+      version: Math.floor(Number(version) / 10_000),
+      historyText,
+      history: parseHistory(historyText, Number.parseInt(timeline, 16), parseLsn(position)),
+      limits: Object.fromEntries(limitSettings.map(({ name }, index) => [name, Number(limits[index])])),
+    };
+  }
+
+  /** Makes the replica's slot usable, and then returns the SHA-256 of each range, or '' if its file is gone. */
+  reserveWal(ranges: readonly WalRange[]): Promise<string[]> {
+    const digests = ranges.map(
+      ({ file, offset, length }) =>
+        `encode(sha256(pg_read_binary_file('pg_wal/${file}', ${offset}, ${length}, true)), 'hex')`,
+    );
+    return this.#ask(`${endStaleSenderSql}; ${renewSlotSql}; SELECT ${digests.join(', ')}`);
+  }
+
+  /**
+   * pg_rewind 15 reads the primary's timeline from its last checkpoint. The checkpoint also removes the WAL before
+   * `neededFrom`, which pg_rewind would otherwise copy.
+   */
+  async prepareRewind(neededFrom: Lsn): Promise<void> {
+    const position = `'${formatLsn(neededFrom)}'`;
+    const advance = `SELECT pg_replication_slot_advance(slot_name, ${position}) FROM pg_replication_slots
+      WHERE slot_name IN ('${replicaSlot}', '${rewindSlot}') AND NOT active AND restart_lsn < ${position} AND wal_status <> 'lost'`;
+    await this.#ask(`${advance}; CHECKPOINT`, checkpointMs);
+  }
+
+  async contents(): Promise<{ readonly bytes: number; readonly tablespaces: readonly string[] }> {
+    const [bytes, ...tablespaces] = await this.#ask(
+      `SELECT (SELECT sum(pg_database_size(oid)) FROM pg_database), string_agg(pg_tablespace_location(oid), '|')
+       FROM pg_tablespace WHERE pg_tablespace_location(oid) LIKE '/%'`,
+      checkpointMs,
+    );
+    return { bytes: Number(bytes), tablespaces: tablespaces.filter((path) => path !== '') };
+  }
+
+  /** Returns the columns of the last row. */
+  async #ask(sql: string, timeoutMs = queryMs): Promise<string[]> {
+    const { installation, replicationUser } = this.#options;
+    const conninfo = `${this.conninfo('tool')} target_session_attrs=primary options='-c statement_timeout=0 -c search_path=pg_catalog'`;
+    const args = ['-XAtqw', '-d', conninfo, '-c', '\\echo :HOST', '-c', sql];
+    const { isOk, stdout, stderr } = await runProgram(installation, 'psql', args, { signal: this.#signal, timeoutMs });
+    this.#signal.throwIfAborted();
+    if (!isOk) {
+      const hint = /permission denied|must be superuser/.test(stderr)
+        ? ` Grant ${replicationUser} the rights that a rejoin needs (docs/recipes/postgresql/rejoin.md).`
+        : '';
+      throw new ServerError('primary-unavailable', `The primary cannot be queried: ${lastLines(stderr)}${hint}`);
+    }
+    const lines = stdout.replace(/\n$/, '').split('\n');
+    // The WAL receiver ignores connect_timeout, so the address that works must come first.
+    this.#hosts = this.#hosts.toSorted((left, right) => Number(right === lines[0]) - Number(left === lines[0]));
+    return lines.at(-1)?.split('|') ?? [];
+  }
+}

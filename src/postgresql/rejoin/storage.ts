@@ -1,0 +1,56 @@
+/** Moves, removes and measures directories as the system user. Each operation can be repeated after an interruption. */
+import { renameSync, statfsSync } from 'node:fs';
+import { join } from 'node:path';
+import { withRightsOf } from '../../io/process/spawn-as-user.ts';
+import { errorCode, ServerError } from '../server/outcome.ts';
+import { runUtility } from '../server/programs.ts';
+import { exists } from '../server/user-files.ts';
+import type { RejoinContext } from './context.ts';
+
+export const megabyte = 1024 * 1024;
+
+/** The time in UTC, for names that sort by age. */
+export const timestamp = (): string => new Date().toISOString().replace(/[-:]/g, '');
+
+export async function removeTree({ installation, signal }: RejoinContext, path: string): Promise<void> {
+  if (exists(installation.user, path)) await runUtility(installation, 'rm', ['-rf', '--', path], signal);
+}
+
+export async function flush({ installation, signal }: RejoinContext, paths: readonly string[]): Promise<void> {
+  await runUtility(installation, 'sync', ['--', ...paths], signal);
+}
+
+export async function moveEntries(
+  context: RejoinContext,
+  names: readonly string[],
+  from: string,
+  to: string,
+): Promise<void> {
+  const { installation, signal } = context;
+  if (names.length === 0) return;
+  try {
+    for (const name of names) withRightsOf(installation.user, () => renameSync(join(from, name), join(to, name)));
+  } catch (error) {
+    if (errorCode(error) !== 'EXDEV') throw error;
+    const paths = names.map((name) => join(from, name));
+    await runUtility(installation, 'cp', ['-af', '-t', to, '--', ...paths], signal);
+    await runUtility(installation, 'sync', ['-f', to], signal);
+    await runUtility(installation, 'rm', ['-rf', '--', ...paths], signal);
+  }
+  await flush(context, [to, from]);
+}
+
+export async function treeBytes({ installation, signal }: RejoinContext, path: string): Promise<number> {
+  return (
+    Number.parseInt(await runUtility(installation, 'du', ['-skx', '--exclude=lost+found', path], signal), 10) * 1024
+  );
+}
+
+export function requireSpace({ installation }: RejoinContext, directory: string, bytes: number, purpose: string): void {
+  const { bavail, bsize } = withRightsOf(installation.user, () => statfsSync(directory));
+  if (bavail * bsize >= bytes) return;
+  throw new ServerError(
+    'no-space',
+    `${purpose} needs ${Math.ceil(bytes / megabyte)} MB in ${directory}, but only ${Math.floor((bavail * bsize) / megabyte)} MB are free. Free some space, and the rejoin continues.`,
+  );
+}

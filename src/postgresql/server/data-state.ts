@@ -1,0 +1,81 @@
+/** Classifies a data directory, and keeps the durable marker that exists while a rewind or copy changes it. */
+import { mkdir, open, readFile, rename, rm, writeFile } from 'node:fs/promises';
+import { dirname, join } from 'node:path';
+import { readControlData } from './control-data.ts';
+import { attempt, errorCode, ServerError, unwrap } from './outcome.ts';
+import type { ControlData, DataState, Installation, ServerOptions } from './types.ts';
+import { listDirectory } from './user-files.ts';
+
+const steps = ['rewind', 'set-aside', 'install'] as const;
+
+export interface Marker {
+  readonly step: (typeof steps)[number];
+  readonly systemIdentifier: string;
+  /** The name under which a full copy keeps the former directory. */
+  readonly keptName?: string | undefined;
+}
+
+/** Where a copy is received if the data directory is a mount point. Backups skip names with this prefix. */
+export const innerStagingName = 'pgsql_tmp.pairbeat';
+
+const markerFile = ({ stateDirectory }: ServerOptions): string => join(stateDirectory, 'unfinished-rejoin');
+
+export async function readMarker(options: ServerOptions): Promise<Marker | undefined> {
+  try {
+    const [step, systemIdentifier = '', keptName] = (await readFile(markerFile(options), 'utf8')).trim().split(' ');
+    return { step: steps.find((known) => known === step) ?? 'rewind', systemIdentifier, keptName };
+  } catch (error) {
+    if (errorCode(error) === 'ENOENT') return undefined;
+    throw error;
+  }
+}
+
+export async function writeMarker(options: ServerOptions, marker: Marker): Promise<void> {
+  const file = markerFile(options);
+  await mkdir(options.stateDirectory, { recursive: true, mode: 0o700 });
+  await writeFile(`${file}.new`, `${marker.step} ${marker.systemIdentifier} ${marker.keptName ?? ''}\n`);
+  await flush(`${file}.new`);
+  await rename(`${file}.new`, file);
+  await flush(options.stateDirectory);
+  await flush(dirname(options.stateDirectory));
+}
+
+export async function removeMarker(options: ServerOptions): Promise<void> {
+  await rm(markerFile(options), { force: true });
+  await flush(options.stateDirectory);
+}
+
+async function flush(path: string): Promise<void> {
+  const handle = await open(path, 'r');
+  await handle.sync().finally(() => handle.close());
+}
+
+export function dataEntries({ user }: Installation, directory: string): string[] {
+  return listDirectory(user, directory).filter((name) => name !== 'lost+found' && name !== innerStagingName);
+}
+
+export async function inspectData(options: ServerOptions): Promise<DataState> {
+  const { installation } = options;
+  const state = await attempt(async (): Promise<DataState> => {
+    const marker = await readMarker(options);
+    if (marker !== undefined) return { kind: 'unfinished', systemIdentifier: marker.systemIdentifier };
+    if (dataEntries(installation, installation.pgdata).length === 0) return { kind: 'empty' };
+    return { kind: 'present', control: unwrap(await readControlData(installation)) };
+  });
+  return state.ok ? state.value : { kind: 'unreadable', reason: state.problem.message };
+}
+
+export function unfinishedError(options: ServerOptions): ServerError {
+  return new ServerError(
+    'unfinished-data',
+    `A rewind or copy of ${options.installation.pgdata} was interrupted, so the directory is unusable until it is copied from the primary. If you have restored it from a backup, remove ${markerFile(options)}.`,
+  );
+}
+
+export async function requireUsableData(options: ServerOptions): Promise<ControlData> {
+  const data = await inspectData(options);
+  if (data.kind === 'present') return data.control;
+  if (data.kind === 'unfinished') throw unfinishedError(options);
+  if (data.kind === 'unreadable') throw new ServerError('damaged-data', data.reason);
+  throw new ServerError('no-data', `${options.installation.pgdata} holds no database yet.`);
+}

@@ -1,0 +1,145 @@
+/** Finds the data directory, the configuration and the programs of the matching version. */
+import { existsSync, realpathSync } from 'node:fs';
+import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { findUser, type User } from '../../io/system/users.ts';
+import { readSettings } from './configuration.ts';
+import { attempt, ServerError } from './outcome.ts';
+import { runProgram } from './programs.ts';
+import type { Installation, InstallationHints, Outcome } from './types.ts';
+import { exists, listDirectory, readText } from './user-files.ts';
+
+/** Earlier versions lack the role pg_checkpoint, which a rewind without a superuser needs. */
+const oldestVersion = 15;
+const neededPrograms = ['postgres', 'psql', 'pg_controldata', 'pg_rewind', 'pg_basebackup'];
+
+interface Cluster {
+  readonly pgdata: string;
+  readonly config: string;
+}
+
+/** Only tests pass `root`, below which the distributions' directories are searched. */
+export function findInstallation(hints: InstallationHints, root = '/'): Promise<Outcome<Installation>> {
+  return attempt(async () => {
+    for (const name of ['pgdata', 'config', 'bindir'] as const)
+      if (!isAbsolute(hints[name] ?? '/'))
+        throw new ServerError('bad-configuration', `${name} must be an absolute path, but is "${hints[name]}".`);
+    const user = await findSystemUser(hints.systemUser ?? 'postgres');
+    const { pgdata, config } = findCluster(user, hints, root);
+    const [, debianVersion, debianCluster] = /\/etc\/postgresql\/([\d.]+)\/([^/]+)\/[^/]+$/.exec(config) ?? [];
+    const wanted =
+      readText(user, join(pgdata, 'PG_VERSION'))?.trim() || debianVersion || /\/pgsql\/(\d+)\//.exec(pgdata)?.[1];
+    if (wanted !== undefined) checkVersion(Number(wanted));
+    const { bindir, version } = await findPrograms(user, hints.bindir, wanted, root);
+    checkVersion(version);
+    const workDirectory = `${pgdata}.pairbeat`;
+    const logFile =
+      debianCluster === undefined
+        ? join(workDirectory, 'server.log')
+        : join(root, `var/log/postgresql/postgresql-${debianVersion}-${debianCluster}.log`);
+    return { version, bindir, pgdata, config, user, logFile, workDirectory, debianCluster };
+  });
+}
+
+async function findSystemUser(name: string): Promise<User> {
+  const user = await findUser(name);
+  if (user === undefined)
+    throw new ServerError('not-installed', `The user ${name} does not exist. Install PostgreSQL, or set system_user.`);
+  if (user.uid === 0)
+    throw new ServerError('bad-configuration', 'PostgreSQL does not run as root. Change system_user.');
+  return user;
+}
+
+function checkVersion(version: number): void {
+  if (version >= oldestVersion) return;
+  const message = `PostgreSQL ${version} is not supported. Upgrade the database to version ${oldestVersion} or newer.`;
+  throw new ServerError('unsupported-version', message);
+}
+
+function realPath(path: string): string {
+  return existsSync(path) ? realpathSync(path) : join(realPath(dirname(path)), basename(path));
+}
+
+function subdirectories(user: User, path: string): string[] {
+  if (!exists(user, `${path}/.`)) return [];
+  return listDirectory(user, path).map((name) => join(path, name));
+}
+
+function clusterOf(user: User, config: string): Cluster {
+  const directory = readSettings(user, [config]).values.get('data_directory') ?? '.';
+  return { config, pgdata: realPath(resolve(dirname(config), directory)) };
+}
+
+function findCluster(user: User, hints: InstallationHints, root: string): Cluster {
+  const pgdata = hints.pgdata === undefined ? undefined : realPath(hints.pgdata);
+  if (hints.config !== undefined) return namedCluster(user, hints.config, pgdata);
+  const debian = subdirectories(user, join(root, 'etc/postgresql'))
+    .flatMap((version) => subdirectories(user, version))
+    .map((directory) => join(directory, 'postgresql.conf'))
+    .filter((config) => exists(user, config))
+    .map((config) => clusterOf(user, config));
+  const selfContained = (path: string): Cluster => ({ pgdata: path, config: join(path, 'postgresql.conf') });
+  if (pgdata !== undefined) return debian.find((cluster) => cluster.pgdata === pgdata) ?? selfContained(pgdata);
+  const homes = ['pgsql', 'postgres', 'postgresql'].map((name) => join(root, 'var/lib', name));
+  const others = [...homes, ...subdirectories(user, join(root, 'var/lib/pgsql'))]
+    .map((home) => join(home, 'data'))
+    .filter((path) => exists(user, path))
+    .map((path) => selfContained(realPath(path)))
+    .filter((other) => !debian.some((cluster) => cluster.pgdata === other.pgdata));
+  // The packages of each version create an empty data directory.
+  const isUsed = (cluster: Cluster): boolean =>
+    exists(user, cluster.config) || exists(user, `${cluster.pgdata}.pairbeat`);
+  const used = [...debian, ...others.filter(isUsed)];
+  return onlyCluster(user, used.length > 0 ? used : others);
+}
+
+function namedCluster(user: User, config: string, pgdata: string | undefined): Cluster {
+  const directory = realPath(dirname(config));
+  const cluster = clusterOf(user, config);
+  if (directory === (pgdata ?? cluster.pgdata) && exists(user, directory))
+    return { pgdata: directory, config: join(directory, basename(config)) };
+  if (directory !== pgdata && !exists(user, config))
+    throw new ServerError('not-installed', `${config} does not exist. Correct the parameter config.`);
+  return { config, pgdata: pgdata ?? cluster.pgdata };
+}
+
+function onlyCluster(user: User, clusters: readonly Cluster[]): Cluster {
+  // A cluster that is created later, for example by the package of a newer version, must not stop the managed one.
+  const managed = clusters.filter(({ pgdata }) => exists(user, `${pgdata}.pairbeat`));
+  const [first, second] = managed.length === 1 ? managed : clusters;
+  if (first === undefined)
+    throw new ServerError('not-installed', 'No PostgreSQL data directory was found. Create one, or set pgdata.');
+  if (second === undefined) return first;
+  const list = clusters.map(({ pgdata }) => pgdata).join(', ');
+  throw new ServerError('ambiguous', `There are several PostgreSQL data directories: ${list}. Select one with pgdata.`);
+}
+
+function programDirectories(user: User, wanted: string | undefined, root: string): string[] {
+  const versionOf = (path: string): number => Number(/\d+$/.exec(path)?.[0]);
+  const versioned = ['usr/lib/postgresql', 'usr/lib', 'usr']
+    .flatMap((parent) => subdirectories(user, join(root, parent)))
+    .filter((path) => /\/(postgresql\/?|pgsql-)\d+$/.test(path))
+    .filter((path) => wanted === undefined || versionOf(path) === Number(wanted))
+    .sort((left, right) => versionOf(right) - versionOf(left));
+  const path = [...(process.env['PATH'] ?? '').split(':').filter(isAbsolute), '/usr/bin', '/usr/local/pgsql/bin'];
+  return [...versioned.map((directory) => join(directory, 'bin')), ...path.map((directory) => join(root, directory))];
+}
+
+async function findPrograms(
+  user: User,
+  given: string | undefined,
+  wanted: string | undefined,
+  root: string,
+): Promise<{ bindir: string; version: number }> {
+  for (const bindir of given === undefined ? programDirectories(user, wanted, root) : [given]) {
+    if (!neededPrograms.every((name) => exists(user, join(bindir, name)))) continue;
+    const { stdout } = await runProgram({ user, bindir, pgdata: '' }, 'pg_controldata', ['-V'], { timeoutMs: 30_000 });
+    const version = /\(PostgreSQL\) (\d+)/.exec(stdout)?.[1];
+    if (version !== undefined && version === (wanted ?? version)) return { bindir, version: Number(version) };
+  }
+  const product = wanted === undefined ? 'PostgreSQL' : `PostgreSQL ${wanted}`;
+  const place = given === undefined ? '' : ` in ${given}`;
+  throw new ServerError(
+    'not-installed',
+    `The programs of ${product} (${neededPrograms.join(', ')}) were not found${place}. Install them, or set bindir.`,
+  );
+}

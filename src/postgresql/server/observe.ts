@@ -1,0 +1,78 @@
+/** Reads the role and the replication state of the local server with one query. */
+import { processRecord } from '../../io/process/process-identity.ts';
+import type { Connection } from './connection.ts';
+import { parseLsn } from './lsn.ts';
+import { findPostmaster, serverProcesses } from './processes.ts';
+import { dueSlotsSql, isStreamingSql, replicaSlot } from './slots.ts';
+import { hasStandbySignal } from './start.ts';
+import type { Installation, Observation, Row } from './types.ts';
+
+/** A value of synchronous_commit for one role or database says nothing about the server's default. */
+export const isSynchronousSql = `(current_setting('synchronous_standby_names') = '${replicaSlot}' AND (
+  current_setting('synchronous_commit') IN ('on', 'remote_apply') OR
+  (SELECT source IN ('user', 'database', 'database user') FROM pg_settings WHERE name = 'synchronous_commit')))`;
+
+const observationSql = `
+  SELECT CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_flush_lsn() || ' ' || pg_walfile_name(pg_current_wal_lsn()) END AS written,
+    pg_last_wal_replay_lsn() AS replayed, greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) AS received,
+    ${isStreamingSql} AS is_streaming, ${isSynchronousSql} AS is_synchronous, EXISTS (${dueSlotsSql}) AS are_slots_due,
+    state, sync_state, flush_lsn, extract(epoch FROM replay_lag) AS replay_lag
+  FROM (SELECT) one LEFT JOIN pg_stat_replication ON application_name = '${replicaSlot}'
+    AND pid = (SELECT active_pid FROM pg_replication_slots WHERE slot_name = '${replicaSlot}')`;
+
+export async function observe(
+  installation: Installation,
+  connection: Connection,
+  timeoutMs: number,
+  onSlotsDue: () => void,
+): Promise<Observation> {
+  const before = observeProcess(installation);
+  if (before !== undefined) return before;
+  const answer = await connection.query(observationSql, timeoutMs);
+  if (!answer.ok) {
+    const kind = answer.problem.code === 'timeout' ? 'unresponsive' : 'refusing';
+    return (
+      observeProcess(installation) ?? {
+        kind,
+        isStandby: hasStandbySignal(installation),
+        reason: answer.problem.message,
+      }
+    );
+  }
+  const [row = {}] = answer.value;
+  if (row['are_slots_due'] === 't') onSlotsDue();
+  return observationOf(row);
+}
+
+/** The kept connection still answers when the postmaster is dead, suspended or shutting down. */
+function observeProcess(installation: Installation): Observation | undefined {
+  const postmaster = findPostmaster(installation);
+  if (postmaster === undefined) return { kind: 'stopped', hasOrphans: serverProcesses(installation).length > 0 };
+  if (processRecord(postmaster.pid)?.state === 'T')
+    return { kind: 'unresponsive', isStandby: hasStandbySignal(installation), reason: 'The postmaster is suspended.' };
+  if (postmaster.status !== 'starting' && postmaster.status !== 'stopping') return undefined;
+  return { kind: 'refusing', isStandby: hasStandbySignal(installation), reason: `PostgreSQL is ${postmaster.status}.` };
+}
+
+function observationOf(row: Row): Observation {
+  const [position, walFile] = row['written']?.split(' ') ?? [];
+  if (walFile === undefined) {
+    const [received, replayed] = [parseLsn(row['received']), parseLsn(row['replayed'])];
+    return { kind: 'standby', isStreaming: row['is_streaming'] === 't', received, replayed };
+  }
+  const [flushed, replicaFlushed] = [parseLsn(position), parseLsn(row['flush_lsn'])];
+  const replica = {
+    isStreaming: row['state'] === 'streaming',
+    isSynchronous: row['sync_state'] === 'sync',
+    flushed: replicaFlushed,
+    lagBytes: Math.max(0, Number(flushed - replicaFlushed)),
+    replayLagMs: Math.round(Number(row['replay_lag']) * 1000),
+  };
+  return {
+    kind: 'primary',
+    timeline: Number.parseInt(walFile.slice(0, 8), 16),
+    flushed,
+    isSynchronousConfigured: row['is_synchronous'] === 't',
+    replica: replicaFlushed === 0n ? undefined : replica,
+  };
+}

@@ -1,0 +1,49 @@
+/** Promotes a standby as pg_ctl does, with a file and a signal, which needs no connection. */
+import { join } from 'node:path';
+import { signal as sendSignal } from '../../io/process/process-identity.ts';
+import type { Connection } from './connection.ts';
+import { readControlData } from './control-data.ts';
+import { ServerError, unwrap, waitUntil } from './outcome.ts';
+import { findPostmaster, isServerProcess, serverProcesses, startupProcess } from './processes.ts';
+import { lastLines } from './programs.ts';
+import { watchLog } from './server-log.ts';
+import { hasStandbySignal } from './start.ts';
+import type { Installation } from './types.ts';
+import { createEmptyFile, removeFile } from './user-files.ts';
+
+const repeatMs = 250;
+
+export async function promote(installation: Installation, connection: Connection, signal: AbortSignal): Promise<void> {
+  const { user, pgdata } = installation;
+  const readLog = watchLog(installation);
+  const requestFile = join(pgdata, 'promote');
+  let requestedMs: number | undefined;
+  let startup: number | undefined;
+  const request = (postmaster: number): void => {
+    createEmptyFile(user, requestFile);
+    sendSignal(postmaster, 'SIGUSR1');
+    // Recovery waits for the WAL receiver to exit, which a suspended one never does.
+    if (requestedMs !== undefined) for (const pid of serverProcesses(installation)) sendSignal(pid, 'SIGCONT');
+    requestedMs = performance.now();
+    startup = startupProcess(installation);
+  };
+  const isPromoted = async (): Promise<boolean> => {
+    const postmaster = findPostmaster(installation);
+    if (postmaster === undefined)
+      throw new ServerError('start-failed', `PostgreSQL exited during its promotion: ${lastLines(readLog())}`);
+    if (!hasStandbySignal(installation))
+      return postmaster.status === 'ready' && isWritable(installation, connection, signal);
+    if (requestedMs === undefined || performance.now() - requestedMs > repeatMs) request(postmaster.pid);
+    // Recovery may sleep for wal_retrieve_retry_interval even after the request. The promotion signal wakes it again.
+    else if (startup !== undefined && isServerProcess(installation, startup)) sendSignal(startup, 'SIGUSR2');
+    return false;
+  };
+  await waitUntil(isPromoted, Number.POSITIVE_INFINITY, signal).finally(() => removeFile(user, requestFile));
+}
+
+async function isWritable(installation: Installation, connection: Connection, signal: AbortSignal): Promise<boolean> {
+  const answer = await connection.query('SELECT pg_is_in_recovery() AS is_standby', 2000, signal);
+  if (answer.ok) return answer.value[0]?.['is_standby'] === 'f';
+  // Clients may have taken every connection.
+  return unwrap(await readControlData(installation)).state === 'in production';
+}

@@ -1,0 +1,46 @@
+/** Opens the file that receives the server's output, and reads it to explain a failure. */
+import { openSync, renameSync, statSync } from 'node:fs';
+import { resolve } from 'node:path';
+import { withRightsOf } from '../../io/process/spawn-as-user.ts';
+import type { Installation, ServerOptions } from './types.ts';
+import { exists, readBytes, readText } from './user-files.ts';
+
+const rotationBytes = 16 * 1024 * 1024;
+const tailBytes = 16 * 1024;
+
+function sizeOf({ user }: Installation, file: string): number {
+  return exists(user, file) ? withRightsOf(user, () => statSync(file).size) : 0;
+}
+
+/** A log that cannot be opened does not prevent a start. */
+export function openLog({ installation, log }: ServerOptions): number | undefined {
+  const { user, logFile, debianCluster } = installation;
+  try {
+    // Debian rotates its own log files.
+    if (debianCluster === undefined && sizeOf(installation, logFile) > rotationBytes)
+      withRightsOf(user, () => renameSync(logFile, `${logFile}.1`));
+    return withRightsOf(user, () => openSync(logFile, 'a', 0o640));
+  } catch (error) {
+    log('warning', `PostgreSQL starts without a log: ${(error as Error).message}.`);
+    return undefined;
+  }
+}
+
+/** Returns a function that reads the end of what the server has logged since this call, also through logging_collector. */
+export function watchLog(installation: Installation): () => string {
+  const { user, pgdata, logFile } = installation;
+  const files = (): string[] => {
+    const collected = /^\w+ (.+)/.exec(readText(user, resolve(pgdata, 'current_logfiles')) ?? '')?.[1];
+    return collected === undefined ? [logFile] : [logFile, resolve(pgdata, collected)];
+  };
+  const starts = new Map(files().map((file) => [file, sizeOf(installation, file)]));
+  const tail = (file: string): string => {
+    try {
+      const offset = Math.max(starts.get(file) ?? 0, sizeOf(installation, file) - tailBytes);
+      return readBytes(user, file, offset, tailBytes)?.toString() ?? '';
+    } catch {
+      return '';
+    }
+  };
+  return () => files().map(tail).join('\n');
+}

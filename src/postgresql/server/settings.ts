@@ -1,0 +1,105 @@
+/** Writes the managed settings to a file beside postgresql.conf, and ensures that no other file overrides them. */
+import { appendFileSync, readFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { withRightsOf } from '../../io/process/spawn-as-user.ts';
+import { managedFileName, parseSetting, readConfiguration } from './configuration.ts';
+import { limitSettings } from './control-data.ts';
+import { ServerError } from './outcome.ts';
+import { replicaSlot } from './slots.ts';
+import type { ControlData, Installation, ServerOptions } from './types.ts';
+import { ifPresent, readText, replaceFile } from './user-files.ts';
+
+export type Mode =
+  | { readonly role: 'standby'; readonly conninfo: string }
+  | { readonly role: 'primary'; readonly isSynchronous: boolean };
+
+export const detached: Mode = { role: 'standby', conninfo: '' };
+
+type Values = ReadonlyMap<string, string>;
+
+/** `own` holds the administrator's values. */
+export function managedSettings(
+  mode: Mode,
+  own: Values,
+  { maxRetainedWalMb, replicaTimeoutMs }: Pick<ServerOptions, 'maxRetainedWalMb' | 'replicaTimeoutMs'>,
+): Record<string, string> {
+  const required = (name: string, value: string, stronger: string): Record<string, string> => ({
+    [name]: own.get(name)?.toLowerCase() === stronger ? stronger : value,
+  });
+  return {
+    ...required('wal_level', 'replica', 'logical'),
+    ...required('synchronous_commit', 'on', 'remote_apply'),
+    // A standby has this setting too, so that it is active from the first commit after a promotion.
+    synchronous_standby_names: mode.role === 'standby' || mode.isSynchronous ? replicaSlot : '',
+    primary_conninfo: mode.role === 'standby' ? mode.conninfo : '',
+    primary_slot_name: replicaSlot,
+    hot_standby: 'on',
+    fsync: 'on',
+    full_page_writes: 'on',
+    wal_log_hints: 'on',
+    recovery_target_timeline: 'latest',
+    recovery_min_apply_delay: '0',
+    max_slot_wal_keep_size: `${maxRetainedWalMb}MB`,
+    wal_sender_timeout: `${replicaTimeoutMs}ms`,
+    wal_receiver_timeout: `${replicaTimeoutMs}ms`,
+    wal_receiver_status_interval: '1s',
+  };
+}
+
+/** Returns the settings that must be higher than the administrator's, for a standby of a primary with these limits. */
+export function raisedLimits(own: Values, ...primaries: readonly ControlData['limits'][]): Record<string, number> {
+  const least: ControlData['limits'] = { max_wal_senders: 4, max_replication_slots: 4 };
+  const raised: Record<string, number> = {};
+  for (const { name, byDefault } of [...limitSettings, { name: 'max_replication_slots', byDefault: 10 }]) {
+    const needed = Math.max(...[least, ...primaries].map((limits) => limits[name] ?? 0));
+    if (needed > Number(own.get(name) ?? byDefault)) raised[name] = needed;
+  }
+  return raised;
+}
+
+/** The file is not flushed to disk, because every start writes it again. */
+export function writeSettings(options: ServerOptions, mode: Mode): void {
+  const { installation } = options;
+  const settings = managedSettings(mode, readConfiguration(installation).values, options);
+  // A query that conflicts with replay must not delay a promotion.
+  const delays = mode.role === 'primary' ? { max_standby_streaming_delay: '0', max_standby_archive_delay: '0' } : {};
+  const lines = Object.entries({ ...settings, ...delays }).map(
+    ([name, value]) => `${name} = '${value.replace(/['\\]/g, '$&$&')}'\n`,
+  );
+  const text = `# Pairbeat rewrites this file. Put your own settings in postgresql.conf.\n${lines.join('')}`;
+  ensureInclude(installation);
+  replaceFile(installation.user, join(dirname(installation.config), managedFileName), Buffer.from(text), {
+    mode: 0o644,
+  });
+  removeOverrides(options, settings);
+}
+
+/** The last value of a setting counts, so the include is appended again if a later line could override a managed one. */
+function ensureInclude({ user, config }: Installation): void {
+  const text = readText(user, config);
+  if (text === undefined)
+    throw new ServerError('bad-configuration', `${config} does not exist. Restore it, or set config.`);
+  const managed = managedSettings(detached, new Map(), { maxRetainedWalMb: 0, replicaTimeoutMs: 0 });
+  const last = text
+    .split('\n')
+    .map(parseSetting)
+    .findLast((setting) => setting !== undefined && (setting[0].startsWith('include') || setting[0] in managed));
+  if (last?.[1] === managedFileName) return;
+  const line = `\ninclude_if_exists = '${managedFileName}'\t# Added by Pairbeat. Keep this line last.\n`;
+  withRightsOf(user, () => appendFileSync(config, line, { flush: true }));
+}
+
+function removeOverrides({ installation, log }: ServerOptions, settings: Readonly<Record<string, string>>): void {
+  const file = join(installation.pgdata, 'postgresql.auto.conf');
+  // Latin-1 keeps the bytes of the other lines, whatever their encoding is.
+  const lines = ifPresent(installation.user, () => readFileSync(file, 'latin1'))?.split('\n') ?? [];
+  const overrides = (line: string): boolean => {
+    const [name, value] = parseSetting(line) ?? ['', ''];
+    return name in settings && settings[name] !== value.toLowerCase();
+  };
+  const names = lines.filter(overrides).map((line) => parseSetting(line)?.[0]);
+  if (names.length === 0) return;
+  const rest = Buffer.from(lines.filter((line) => !overrides(line)).join('\n'), 'latin1');
+  replaceFile(installation.user, file, rest, { mode: 0o600, flush: true });
+  log('warning', `Removed settings that Pairbeat manages from ${file}: ${names.join(', ')}.`);
+}
