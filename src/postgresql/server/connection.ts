@@ -23,6 +23,7 @@ interface Session {
 /** These override what the administrator has set for applications. */
 const sessionSettings = [
   'search_path=pg_catalog',
+  'jit=off',
   'statement_timeout=0',
   'idle_session_timeout=0',
   'default_transaction_read_only=off',

@@ -12,10 +12,12 @@ export const isSynchronousSql = `(current_setting('synchronous_standby_names') =
   current_setting('synchronous_commit') IN ('on', 'remote_apply') OR
   (SELECT source IN ('user', 'database', 'database user') FROM pg_settings WHERE name = 'synchronous_commit')))`;
 
+/** A standby whose replay is paused does not count as streaming, so that a rejoin repairs it. */
 const observationSql = `
   SELECT CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_flush_lsn() || ' ' || pg_walfile_name(pg_current_wal_lsn()) END AS written,
     pg_last_wal_replay_lsn() AS replayed, greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) AS received,
-    ${isStreamingSql} AS is_streaming, ${isSynchronousSql} AS is_synchronous, EXISTS (${dueSlotsSql}) AS are_slots_due,
+    CASE WHEN ${isStreamingSql} THEN NOT pg_is_wal_replay_paused() END AS is_streaming,
+    ${isSynchronousSql} AS is_synchronous, EXISTS (${dueSlotsSql}) AS are_slots_due,
     state, sync_state, flush_lsn, extract(epoch FROM replay_lag) AS replay_lag
   FROM (SELECT) one LEFT JOIN pg_stat_replication ON application_name = '${replicaSlot}'
     AND pid = (SELECT active_pid FROM pg_replication_slots WHERE slot_name = '${replicaSlot}')`;

@@ -37,7 +37,9 @@ const allPids = (): number[] => readdirSync('/proc').map(Number).filter(Number.i
 
 export function isServerProcess(directory: DataDirectory, pid: number): boolean {
   if (!/^post(gres|master)\n$/.test(readProcess(directory, pid, 'comm'))) return false;
-  return [directory.pgdata, `${directory.pgdata} (deleted)`].includes(readProcess(directory, pid, 'cwd'));
+  if ([directory.pgdata, `${directory.pgdata} (deleted)`].includes(readProcess(directory, pid, 'cwd'))) return true;
+  // A starting postmaster changes to its program directory for a moment.
+  return readProcess(directory, pid, 'cmdline').split('\0').includes(`data_directory=${directory.pgdata}`);
 }
 
 export function serverProcesses(directory: DataDirectory): number[] {

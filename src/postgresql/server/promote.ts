@@ -11,7 +11,14 @@ import { hasStandbySignal } from './start.ts';
 import type { Installation } from './types.ts';
 import { createEmptyFile, removeFile } from './user-files.ts';
 
-const repeatMs = 250;
+const repeatMs = 100;
+
+/** Replay would wait for a conflicting query for max_standby_streaming_delay, and a reload does not end that wait. */
+const endConflictsSql = `
+  SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+  WHERE backend_type = 'client backend' AND state <> 'idle' AND pid <> pg_backend_pid() AND EXISTS (
+    SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
+    AND (wait_event_type IN ('Lock', 'BufferPin') OR wait_event LIKE 'RecoveryConflict%'))`;
 
 export async function promote(installation: Installation, connection: Connection, signal: AbortSignal): Promise<void> {
   const { user, pgdata } = installation;
@@ -19,11 +26,14 @@ export async function promote(installation: Installation, connection: Connection
   const requestFile = join(pgdata, 'promote');
   let requestedMs: number | undefined;
   let startup: number | undefined;
-  const request = (postmaster: number): void => {
+  const request = async (postmaster: number): Promise<void> => {
     createEmptyFile(user, requestFile);
     sendSignal(postmaster, 'SIGUSR1');
-    // Recovery waits for the WAL receiver to exit, which a suspended one never does.
-    if (requestedMs !== undefined) for (const pid of serverProcesses(installation)) sendSignal(pid, 'SIGCONT');
+    if (requestedMs !== undefined) {
+      // Recovery waits for the WAL receiver to exit, which a suspended one never does.
+      for (const pid of serverProcesses(installation)) sendSignal(pid, 'SIGCONT');
+      await connection.query(endConflictsSql, 2000, signal);
+    }
     requestedMs = performance.now();
     startup = startupProcess(installation);
   };
@@ -33,7 +43,7 @@ export async function promote(installation: Installation, connection: Connection
       throw new ServerError('start-failed', `PostgreSQL exited during its promotion: ${lastLines(readLog())}`);
     if (!hasStandbySignal(installation))
       return postmaster.status === 'ready' && isWritable(installation, connection, signal);
-    if (requestedMs === undefined || performance.now() - requestedMs > repeatMs) request(postmaster.pid);
+    if (requestedMs === undefined || performance.now() - requestedMs > repeatMs) await request(postmaster.pid);
     // Recovery may sleep for wal_retrieve_retry_interval even after the request. The promotion signal wakes it again.
     else if (startup !== undefined && isServerProcess(installation, startup)) sendSignal(startup, 'SIGUSR2');
     return false;

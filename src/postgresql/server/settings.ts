@@ -61,11 +61,7 @@ export function raisedLimits(own: Values, ...primaries: readonly ControlData['li
 export function writeSettings(options: ServerOptions, mode: Mode): void {
   const { installation } = options;
   const settings = managedSettings(mode, readConfiguration(installation).values, options);
-  // A query that conflicts with replay must not delay a promotion.
-  const delays = mode.role === 'primary' ? { max_standby_streaming_delay: '0', max_standby_archive_delay: '0' } : {};
-  const lines = Object.entries({ ...settings, ...delays }).map(
-    ([name, value]) => `${name} = '${value.replace(/['\\]/g, '$&$&')}'\n`,
-  );
+  const lines = Object.entries(settings).map(([name, value]) => `${name} = '${value.replace(/['\\]/g, '$&$&')}'\n`);
   const text = `# Pairbeat rewrites this file. Put your own settings in postgresql.conf.\n${lines.join('')}`;
   ensureInclude(installation);
   replaceFile(installation.user, join(dirname(installation.config), managedFileName), Buffer.from(text), {
