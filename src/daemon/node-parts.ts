@@ -24,6 +24,8 @@ export interface NodeParts {
   readonly directories: Directories;
   readonly clock: Clock;
   readonly log: Logger;
+  /** Hides the known secrets in a text from an agent. */
+  readonly maskOutput?: (text: string) => string;
   readonly network: Network;
   readonly networkWatch: NetworkWatch;
   readonly host: AgentHost;

@@ -50,6 +50,7 @@ import { proveMessages } from './prove.ts';
 import { qnetdMessages } from './qnetd.ts';
 import { quorumMessages } from './quorum.ts';
 import { reconfigurationMessages } from './reconfiguration.ts';
+import { replicationMessages } from './replication.ts';
 import { withoutRepeatedName, withRoleNames } from './resource-names.ts';
 import { respawnMessages } from './respawn.ts';
 import { restartMessages } from './restart.ts';
@@ -91,6 +92,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   Keys: keyMessages,
   'Ping nodes, ipfail, pingd and dopd': pingMessages,
   'Checks and notify scripts': checkMessages,
+  Replication: replicationMessages,
   'Node attributes': attributeMessages,
   'Resources and agents': agentMessages,
   'Writing resource agents': agentTestMessages,

@@ -5,6 +5,7 @@
  *
  * Any user may read it, so it holds no resource parameters except addresses.
  */
+import type { ReplicationReport } from '../core/replication/report.ts';
 
 export interface ClusterModel {
   /** This node first. */
@@ -53,6 +54,17 @@ export interface ClusterResource {
    * By node name, whether it would serve after the loss of that node. It is empty for a resource that should not run.
    */
   readonly survivesLossOf: Readonly<Record<string, Survival>>;
+  /** Present while the agent of a running instance reports on its replication. */
+  readonly replication?: Replication;
+}
+
+/** The worse of the two nodes' reports. */
+export interface Replication extends Omit<ReplicationReport, 'role'> {
+  /** Whether the replica is current, so that the resource can move. */
+  readonly redundant: boolean;
+  readonly rejoin: 'automatic' | 'manual';
+  /** The node whose agent has reported the state. It is absent if the state follows from a missing report. */
+  readonly reportedBy?: string;
 }
 
 export interface ResourceOnNode {
@@ -66,6 +78,8 @@ export interface ResourceOnNode {
   readonly failCount: number;
   /** The fail count at which the node stops running the resource. It is absent if there is no limit. */
   readonly failureThreshold?: number;
+  /** The last report of the agent there, while the resource starts or runs. */
+  readonly replication?: ReplicationReport;
 }
 
 /** `unknown` means that the scheduler has not answered for the present state. It never counts as `yes`. */

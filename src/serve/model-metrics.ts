@@ -5,7 +5,14 @@
  */
 
 import { infinity } from '../core/cib/values.ts';
-import type { ClusterModel, ClusterNode, ClusterResource, ResourceOnNode } from '../protocol/cluster-model.ts';
+import { replicationStates } from '../core/replication/report.ts';
+import type {
+  ClusterModel,
+  ClusterNode,
+  ClusterResource,
+  Replication,
+  ResourceOnNode,
+} from '../protocol/cluster-model.ts';
 import { modelOf } from '../protocol/model-of-status.ts';
 import type { MetricSettings } from '../protocol/serve-options.ts';
 import type { StatusReport } from '../protocol/status.ts';
@@ -18,6 +25,7 @@ export function modelFamilies(status: StatusReport, { metricLabels }: MetricSett
   const failures = metricLabels === '0.1' ? withRoleSeries(ofInstances, status) : ofInstances;
   return [
     ...verdictFamilies(model),
+    ...replicationFamilies(model),
     {
       name: 'ha_cluster_pacemaker_nodes',
       help: 'The nodes, one line for each status; 1 means that the node has it.',
@@ -75,6 +83,47 @@ function verdictFamilies({ verdict, resources }: ClusterModel): Family[] {
       ]),
     },
   ];
+}
+
+function replicationFamilies({ resources }: ClusterModel): Family[] {
+  const reported = resources.flatMap((resource) =>
+    resource.replication === undefined ? [] : [[identityOf(resource), resource.replication] as const],
+  );
+  const rowsOf = (figure: (replication: Replication) => number | undefined): Row[] =>
+    reported.flatMap(([labels, replication]): Row[] => {
+      const value = figure(replication);
+      return value === undefined ? [] : [[labels, value]];
+    });
+  const families: Family[] = [
+    {
+      name: 'pairbeat_replication_state',
+      help: 'The state of the replication that the agent reports; 1 for the current state.',
+      rows: reported.flatMap(([labels, replication]) =>
+        replicationStates.map((state): Row => [{ ...labels, state }, Number(replication.state === state)]),
+      ),
+    },
+    {
+      name: 'pairbeat_replication_redundant',
+      help: 'Whether the replica is current, so that the resource can move.',
+      rows: rowsOf(({ redundant }) => Number(redundant)),
+    },
+    {
+      name: 'pairbeat_replication_lag_bytes',
+      help: 'The amount of data that the replica lacks.',
+      rows: rowsOf(({ lagBytes }) => lagBytes),
+    },
+    {
+      name: 'pairbeat_replication_lag_seconds',
+      help: 'The time by which the replica is behind.',
+      rows: rowsOf(({ lagSeconds }) => lagSeconds),
+    },
+    {
+      name: 'pairbeat_replication_progress_ratio',
+      help: 'The finished part of a rewind or a copy, from 0 to 1.',
+      rows: rowsOf(({ progressPercent }) => progressPercent && progressPercent / 100),
+    },
+  ];
+  return families.filter(({ rows }) => rows.length > 0);
 }
 
 /** A haresources entry is `AGENT::ARG1::ARG2`. Its label keeps only the agent and the first argument. */

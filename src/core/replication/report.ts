@@ -63,7 +63,7 @@ export function formatReplicationReport(report: ReplicationReport): string {
  * A report without a valid state never counts as healthy. Unknown fields are for later releases, and a number that
  * cannot be read is left out.
  */
-export function parseReplicationReport(value: string): ReplicationReport {
+export function parseReplicationReport(value: string, mask = (detail: string): string => detail): ReplicationReport {
   const [, head = value, text = ''] = /^(.*?)(?:^|\s)detail=(.*)$/s.exec(value) ?? [];
   const fields = new Map(head.split(/\s+/).map((field) => [field.split('=')[0], field.slice(field.indexOf('=') + 1)]));
   const state = replicationStates.find((known) => known === fields.get('state'));
@@ -73,7 +73,7 @@ export function parseReplicationReport(value: string): ReplicationReport {
   const [lagBytes, lagSeconds, progress] = ['lag-bytes', 'lag-seconds', 'progress'].map((name) =>
     numberOf(fields.get(name)),
   );
-  const detail = cleanDetail(text);
+  const detail = cleanDetail(mask(text));
   return {
     state,
     ...((role === 'primary' || role === 'replica') && { role }),

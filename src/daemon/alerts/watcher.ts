@@ -12,6 +12,7 @@ import type { Problem } from '../../core/base/result.ts';
 import { maskValue } from '../../core/base/secret.ts';
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import type { Engine, EngineEffect, EngineEvent } from '../../core/engine.ts';
+import type { AttributeValue } from '../../core/node/effects.ts';
 import { describe } from '../../messages/catalogue.ts';
 import type { Alert, WitnessAlert } from '../../protocol/alerts.ts';
 import type { DriverJournal, DriverPorts } from '../driver/driver-ports.ts';
@@ -33,6 +34,7 @@ export class AlertWatcher {
   readonly #engine: Engine;
   readonly #send: (alert: Alert) => void;
   readonly #operations: OperationAlerts;
+  readonly #reports = new Set<string>();
   readonly #attempts = new Map<number, { readonly action: string; readonly target: string; readonly device: string }>();
   /** The alarms that have been reported, kept so that their end can be reported with the same text. */
   readonly #alarms = new Map<string, Problem>();
@@ -74,9 +76,17 @@ export class AlertWatcher {
       next?.(attribute);
       const { node, name } = attribute;
       const value = attribute.value === undefined ? '' : maskValue(name, attribute.value);
-      if (name.startsWith('#')) return;
+      if (name.startsWith('#') || this.#isReport(attribute)) return;
       this.#send({ kind: 'attribute', node, name, value, text: `${name} of ${node} is ${value || 'unset'}` });
     };
+  }
+
+  /** Agents use private attributes named `pairbeat-...` for frequent reports. A deletion is not marked as private. */
+  #isReport({ node, name, isHidden }: AttributeValue): boolean {
+    const key = `${node} ${name}`;
+    if (isHidden !== true || !name.startsWith('pairbeat-')) return this.#reports.delete(key);
+    this.#reports.add(key);
+    return true;
   }
 
   #onEvent({ event }: EngineEvent): void {

@@ -208,6 +208,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     journal,
     recorder,
     history,
+    maskOutput: secrets.maskOutput,
     attributeChanged: attributes.write,
     // A receipt tells a waiting script that its attribute change has been applied.
     attributeReceived: attributes.writeReceipt,

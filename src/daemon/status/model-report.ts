@@ -14,6 +14,7 @@ import type { Survival, VerdictReason } from '../../protocol/cluster-model.ts';
 import type { GroupReport, NodeReport, StatusReport } from '../../protocol/status.ts';
 import { presentTroubles } from './condition-report.ts';
 import { limitedReasons } from './limited-reasons.ts';
+import { type Mask, missingPrimaries, withReplication, withReplicationObstacle } from './model-replication.ts';
 import { alternativesOf, type ListedResource, modelNodes, modelResources } from './model-resources.ts';
 import { clauseOf, type NodeTrouble } from './peer-troubles.ts';
 import { obstacleToSurvival, type SurvivalFacts, unknownSurvival } from './survival.ts';
@@ -28,6 +29,7 @@ export interface ModelInputs {
   readonly troubles: Troubles | undefined;
   readonly outlook: Outlook | undefined;
   readonly nowUs: number;
+  readonly mask?: Mask | undefined;
 }
 
 /** The alarms which mean that clients cannot reach a service. */
@@ -36,7 +38,7 @@ const outageAlarms: ReadonlySet<string> = new Set(['address-unreachable', 'no-ca
 export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'cluster' | 'condition' | 'protection'>> {
   const { engine, groups, alarms, outline, outlook, troubles } = inputs;
   const { node } = engine;
-  const listed = modelResources(node, groups, outline);
+  const listed = withReplication(node, modelResources(node, groups, outline), inputs.mask);
   const { self, peer } = node.options;
   const takeoverObstacles = new Map([self, peer].map((name) => [name, takeoverObstacle(node, name)]));
   const losses = lossesOf({ node, outline, outlook, troubles, takeoverObstacles }, listed);
@@ -44,12 +46,13 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
   // Failed starts and stops are left out here, because they count for each resource.
   const pair = protectionOf(node, []);
   const isPairReady = pair.state !== 'CANNOT FAIL OVER' && node.peer.presence === 'up';
-  const blockers = (isPairReady ? [...new Set(problems.values())] : [pair]).map((problem) =>
+  const blockers = (isPairReady ? causesFirst([...new Set(problems.values())]) : [pair]).map((problem) =>
     reasonOf('degraded', problem),
   );
   const split =
     node.split === undefined ? [] : [{ code: 'split-record', fields: { groups: node.split.groups.join(' ') } }];
   const found = [
+    ...missingPrimaries(listed, outlook).map((problem) => reasonOf('down', problem)),
     ...presentTroubles({ ...inputs, resources: listed }).map(({ state, problem }) => reasonOf(state, problem)),
     ...(troubles?.contact === undefined ? [] : [reasonOf('degraded', troubles.contact)]),
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),
@@ -78,6 +81,12 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     },
     protection: { state: isPairReady && blockers.length > 0 ? 'CANNOT FAIL OVER' : pair.state, reason: text, advice },
   };
+}
+
+/** A replica that is behind also explains why the resources that depend on it cannot fail over. */
+function causesFirst(problems: readonly Problem[]): Problem[] {
+  const rank = ({ code }: Problem): number => Number(code !== 'survival-replication');
+  return [...problems].sort((left, right) => rank(left) - rank(right));
 }
 
 /** Leaves out the advice that the pair has followed, or will follow by itself. */
@@ -128,7 +137,8 @@ function lossesOf(facts: SurvivalFacts, resources: readonly ListedResource[]): L
     const obstacles = alternatives(resource).map((one) =>
       obstacleToSurvival(facts, one, entries.get(one.key) ?? [], lost),
     );
-    return { lost, obstacle: obstacles.includes(undefined) ? undefined : obstacles[0] };
+    const obstacle = obstacles.includes(undefined) ? undefined : obstacles[0];
+    return { lost, obstacle: withReplicationObstacle(resource, lost, obstacle) };
   };
   const names = [options.self, options.peer].sort();
   return new Map(resources.map((one) => [one, one.shouldRun ? names.map((lost) => lossOf(one, lost)) : []]));

@@ -37,6 +37,7 @@ import { defaultWeightAndSite, type WeightAndSite } from '../state/host-cache.ts
 import type { MachineSupervision } from '../supervision/machine-supervision.ts';
 import { checkTroubles } from './check-report.ts';
 import { fencingReport } from './fencing-report.ts';
+import type { Mask } from './model-replication.ts';
 import { modelReport } from './model-report.ts';
 import { wantedRoleOf } from './model-resources.ts';
 import { monitoringReport, unmanagedReport } from './monitoring-report.ts';
@@ -50,6 +51,7 @@ export interface StatusInputs {
   readonly engine: Engine;
   readonly configuration: Configuration;
   readonly nowUs: number;
+  readonly maskOutput?: Mask;
   readonly version: string;
   readonly pid: number;
   readonly hostPid: number;
@@ -122,6 +124,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
       outline,
       outlook,
       troubles: inputs.troubles,
+      mask: inputs.maskOutput,
       nowUs,
     }),
     resourceManager: configuration.resourceManager,

@@ -21,19 +21,27 @@ const object = (required: Properties, optional: Properties = {}): JSONSchema => 
 
 const reason = object({ state: text, code: text, text, advice: text });
 
+const replication = object(
+  { state: text, redundant: flag },
+  { lagBytes: number, lagSeconds: number, progressPercent: number, detail: text, reportedBy: text },
+);
+
 const cluster = object({
   nodes: list(object({ name: text, online: flag, standby: flag, maintenance: flag })),
   resources: list(
-    object({
-      id: text,
-      key: text,
-      agent: text,
-      shouldRun: flag,
-      managed: flag,
-      servingOn: list(text),
-      on: byNode(object({ state: text, failCount: number })),
-      survivesLossOf: byNode(object({ answer: text })),
-    }),
+    object(
+      {
+        id: text,
+        key: text,
+        agent: text,
+        shouldRun: flag,
+        managed: flag,
+        servingOn: list(text),
+        on: byNode(object({ state: text, failCount: number })),
+        survivesLossOf: byNode(object({ answer: text })),
+      },
+      { replication },
+    ),
   ),
   verdict: object({ state: { enum: ['ok', 'degraded', 'down'] }, canFailOver: flag, reasons: list(reason) }),
 });

@@ -2,6 +2,7 @@
 import { Fragment, type JSX } from 'preact';
 import { useState } from 'preact/hooks';
 import type { ClusterModel, ClusterNode, ClusterResource, ResourceOnNode } from '../../protocol/cluster-model.ts';
+import { replicationDetail, replicationSummary } from '../../protocol/replication.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import type { Explanation } from '../../protocol/web-api.ts';
 import { resourceLabel, sortedNodes } from '../data/cluster.ts';
@@ -112,7 +113,7 @@ function Row({
   isOpen,
   toggle,
 }: ResourceProps & { readonly isOpen: boolean; toggle(): void }): JSX.Element {
-  const { id, agent, address, group, clone, managed, shouldRun } = resource;
+  const { id, agent, address, group, clone, managed, shouldRun, replication } = resource;
   const parent = group ?? clone;
   const facts = [agent.split(':').at(-1), address, parent === undefined || parent === id ? undefined : `in ${parent}`];
   return (
@@ -124,6 +125,14 @@ function Row({
         {!managed && <span class="tag">unmanaged</span>}
         {!shouldRun && <span class="tag">disabled</span>}
         <span class="agent muted">{facts.filter((fact) => fact !== undefined && fact !== id).join(' · ')}</span>
+        {replication && (
+          <span class="agent" title={replicationDetail(replication)}>
+            <State
+              tone={replication.redundant ? 'good' : 'bad'}
+              text={`Replication: ${replicationSummary(replication)}`}
+            />
+          </span>
+        )}
       </th>
       {nodes.map(({ name }) => (
         <td key={name}>

@@ -51,6 +51,9 @@ const otherHyphenatedWords = new Set(
     a-z
     acknowledge-split
     pairbeat-serve
+    catching-up
+    lag-bytes
+    lag-seconds
     resource-agent
     no-watchdog
     not-found

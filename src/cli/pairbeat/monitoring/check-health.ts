@@ -5,6 +5,7 @@
 import type { Command } from 'commander';
 import { ask } from '../../../client/connection.ts';
 import { describe } from '../../../messages/catalogue.ts';
+import type { ClusterResource } from '../../../protocol/cluster-model.ts';
 import { contactCauseOf } from '../../../protocol/contact.ts';
 import { type Health, healthOf } from '../../../protocol/health.ts';
 import { modelOf } from '../../../protocol/model-of-status.ts';
@@ -60,15 +61,22 @@ function resultOfStatus(status: StatusReport): [line: string, code: number] {
   const here = new Set(resources.filter(({ on }) => on[status.node]?.state === 'running').map(({ key }) => key)).size;
   const noun = status.resourceManager === 'crm' ? 'resources' : 'groups';
   const summary = `${online} of ${nodes.length} nodes online, ${here} of ${all} ${noun} here, ${status.protection.state}`;
+  const replications = resources.flatMap((resource) =>
+    resource.replication === undefined ? [] : [`replication of ${labelOf(resource)} ${resource.replication.state}`],
+  );
   const cause = contactCauseOf(status);
   const reasons = health.reasons.flatMap((reason) => (reason === cause?.text ? [reason, cause.advice] : [reason]));
-  const message = reasons.length === 0 ? summary : reasons.map(oneLine).join('; ').replaceAll('.; ', '; ');
+  const message =
+    reasons.length === 0
+      ? [summary, ...replications].join(', ')
+      : reasons.map(oneLine).join('; ').replaceAll('.; ', '; ');
   // Performance data has the format 'label'=value;warning;critical;minimum;maximum.
   const data = [
     ['nodes_online', online, status.nodes.length],
     ['groups_here', here, all],
     ['alarms', status.alarms.length, undefined],
     ...lastHeard(status),
+    ...resources.flatMap(replicationLags),
   ].map(([name, value, most]) => `'${name}'=${value};;;0;${most ?? ''}`);
   return [`CLUSTER ${label}: ${message} | ${data.join(' ')}`, code];
 }
@@ -77,6 +85,24 @@ function resultOfStatus(status: StatusReport): [line: string, code: number] {
 function lastHeard({ nodes }: StatusReport): [string, string, undefined][] {
   const ages = nodes.flatMap(({ self, links }) => (self ? [] : links.flatMap(({ lastHeardMs }) => lastHeardMs ?? [])));
   return ages.length === 0 ? [] : [['last_heard', `${Math.min(...ages) / 1000}s`, undefined]];
+}
+
+/** An entry of haresources may have characters that a label must not, and secrets in its later arguments. */
+const labelOf = ({ id }: ClusterResource): string =>
+  id
+    .split('::', id.startsWith('OCF::') ? 3 : 2)
+    .join('_')
+    .replace(/[^\w.:-]/g, '_');
+
+function replicationLags(resource: ClusterResource): [string, string, undefined][] {
+  const { lagBytes, lagSeconds } = resource.replication ?? {};
+  const lags = [
+    ['bytes', lagBytes, 'B'],
+    ['seconds', lagSeconds, 's'],
+  ] as const;
+  return lags
+    .filter(([, value]) => value !== undefined)
+    .map(([name, value, unit]) => [`${labelOf(resource)}_lag_${name}`, `${value}${unit}`, undefined]);
 }
 
 /** Removes `|` and line breaks, which would begin the performance data and the long output. */

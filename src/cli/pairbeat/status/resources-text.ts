@@ -6,6 +6,7 @@
 import { infinity } from '../../../core/cib/values.ts';
 import { withRoleNames } from '../../../messages/resource-names.ts';
 import type { ClusterResource } from '../../../protocol/cluster-model.ts';
+import { replicationText } from '../../../protocol/replication.ts';
 import type { GroupReport, NodeReport, StatusReport } from '../../../protocol/status.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { age, type Cell, type Tone, table, wrap } from '../../common/text.ts';
@@ -36,7 +37,10 @@ export function resourcesText(terminal: Terminal, status: StatusReport): string 
     return [...headings, row];
   });
   const failCounts = [...models.values()].flatMap(failCountNotes).map((line) => note(terminal, line));
-  return table(terminal, [head, ...rows]) + failCounts.join('') + notes(terminal, status);
+  const replications = (status.cluster?.resources ?? []).flatMap(({ id, replication }) =>
+    replication === undefined ? [] : [note(terminal, `${id}: replication is ${replicationText(replication)}`)],
+  );
+  return table(terminal, [head, ...rows]) + replications.join('') + failCounts.join('') + notes(terminal, status);
 }
 
 const indent = (depth: number): string => '  '.repeat(depth);

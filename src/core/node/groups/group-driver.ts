@@ -47,6 +47,7 @@ import { breaksLeaseTerms } from './lease-terms.ts';
 import { syncWatches } from './monitor-state.ts';
 import { verifyAfterStart } from './network-loss.ts';
 import { chooseAgentName, resetAgentName } from './renaming/identity.ts';
+import { forgetReplicationReports } from './replication-reports.ts';
 import { endStrayAddressAlarms } from './stray-addresses.ts';
 
 /** A group that ran here this recently is started without the check for another user of its address (`isColdStart`). */
@@ -75,6 +76,7 @@ export function startGroup<Event extends keyof PermitOfEvent>(
   // In crm mode the agent receives one resource name from start to stop, even if the resource is renamed meanwhile. It
   // is chosen here, and reset in `resetAfterStop`.
   if (group.ownership === 'stopped') chooseAgentName(state, group);
+  if (group.ownership === 'stopped' && event === 'start') forgetReplicationReports(state, group);
   endStrayAddressAlarms(state, group);
   group.evidence = evidence;
   group.decidedUs = state.nowUs;
@@ -439,6 +441,7 @@ function resetAfterStop(state: NodeState, group: GroupState): void {
   group.evidence = undefined;
   // A split brain over the group is resolved once it has stopped here.
   group.disputedSinceUs = undefined;
+  forgetReplicationReports(state, group);
   resetAgentName(group);
   // The failure is over once a stop has succeeded or an administrator has cleaned it up.
   if (group.ownership !== 'startFailed') group.lastFailure = undefined;

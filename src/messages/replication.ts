@@ -1,0 +1,19 @@
+/** Message texts about the replication that agents report. `replicationFields` gives `state`, `reporter` and `detail`. */
+import type { MessageTable } from './template.ts';
+
+const cause = 'replication is {state}[. {reporter} reports][: {detail}].';
+
+export const replicationMessages: MessageTable = {
+  'survival-replication': {
+    what: `If {lost} fails, {survivor} may lack writes of {resources}: ${cause}`,
+    advice: 'Do not move it until the replica is current. If this lasts, check the network and the log of the service.',
+  },
+  'replication-no-primary': {
+    what: `{resource} is promoted on no node: ${cause}`,
+    advice: 'Bring back the node that has the latest data.',
+  },
+  'replication-move-unsafe': {
+    what: `A move of {resource} can lose writes, or leave it without a primary: ${cause}`,
+    advice: 'Wait until "pairbeat status" shows a current replica, or repair the replication.',
+  },
+};
