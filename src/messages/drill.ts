@@ -10,6 +10,18 @@ export const drillMessages: Readonly<Record<string, MessageTemplate>> = {
     meaning: 'Nothing was moved.',
     advice: 'Run the drill when "pairbeat status" shows a healthy pair that can fail over.',
   },
+  'drill-manual-rejoin': {
+    what: 'A drill would leave {resource} without a replica: with {agent}, a former primary does not rejoin by itself.',
+    meaning: 'Nothing was moved.',
+    advice:
+      'Test it with "pairbeat move", and then copy the data to the former primary. For PostgreSQL, ocf:pairbeat:PostgreSQL needs no such copy.',
+  },
+  'drill-no-redundancy': {
+    what: '{resource} has no current replica yet[ (replication: {state})].',
+    meaning: 'The drill does not move it without one, and the pair cannot fail over.',
+    advice:
+      'See "pairbeat status" for the reason. If the replica only needs longer, raise --timeout. In crm mode, a primary that would have moved back by itself now has a preference for its node, which "crm resource clear" removes.',
+  },
   'drill-nothing-to-move': {
     what: 'No resource runs only on {nodes}, so a drill has nothing to move.',
     advice: 'See "pairbeat status" for what runs where.',

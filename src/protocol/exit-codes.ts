@@ -190,6 +190,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'init-join-failed': 'unavailable',
   'init-wrong-code': 'no-permission',
   'drill-not-ready': 'unsafe',
+  'drill-manual-rejoin': 'unsafe',
   'drill-not-confirmed': 'unsafe',
   'watchdog-test-no-device': 'not-configured',
   'watchdog-test-old-host': 'unimplemented',

@@ -18,11 +18,13 @@ import type { ClusterModel, ClusterResource } from '../../protocol/cluster-model
 import { readAttribute, withAttributeChanges } from '../attributes.ts';
 import { changeCib, readSnapshot } from '../cib-session.ts';
 import { findNode } from '../nodes.ts';
-import { withBan } from '../placement.ts';
+import { withBan, withPreference } from '../placement.ts';
 import { actionText, pendingWorkOf, previewCluster } from '../preview/preview.ts';
+import { unsafeMovesBy } from '../preview/unsafe-moves.ts';
 import { keepRenewing, type Renewal, temporaryChange } from '../temporary-change.ts';
 import { type ClusterWatch, when } from './cluster-watch.ts';
 import { isChanging, isUniqueInstance, missingOn, newFailureOn, notReady, type Round } from './plan.ts';
+import { replicatedAway, waitForSafeReturn } from './redundancy.ts';
 import type { RoundContext, Switchover } from './switchover.ts';
 
 export interface CrmAccess {
@@ -68,9 +70,11 @@ export function crmSwitchover(access: CrmAccess, context: RoundContext): Switcho
     },
     async comeBack() {
       if (isRefused) return watch.next();
-      const online = await standby.undo();
+      const online = await endStandby(access, context, standby);
       const settled = online.ok ? await settle() : online;
       if (!settled.ok || missingOn(settled.value, round, round.from).length === 0) return settled;
+      const safe = await waitForSafeReturn(context, settled.value);
+      if (!safe.ok) return safe;
       const returned = await forceBack(context, (away) =>
         needsBans(before, round) ? banLever(access, away, round.to) : standbyLever(access, round.to, watch),
       );
@@ -79,6 +83,33 @@ export function crmSwitchover(access: CrmAccess, context: RoundContext): Switcho
       return returned.ok ? final : returned;
     },
   };
+}
+
+/** Ends the standby. A ban keeps a location preference from taking a primary back before its replica is current. */
+async function endStandby(access: CrmAccess, context: RoundContext, standby: Lever): Promise<Result<unknown>> {
+  const now = context.round.replicated && (await context.watch.next());
+  const replicated = now?.ok ? replicatedAway(context, now.value) : [];
+  if (!now?.ok || replicated.length === 0) return standby.undo();
+  let latest = now.value;
+  const ban = banLever(access, replicated, context.round.from, (cib) => withPrimariesHeld(cib, latest, context.round));
+  const banned = await ban.apply();
+  const online = await standby.undo();
+  const safe = online.ok ? await waitForSafeReturn(context, now.value) : online;
+  const after = await context.watch.next();
+  if (after.ok) latest = after.value;
+  const lifted = await ban.undo();
+  return [safe, banned].find(({ ok }) => !ok) ?? lifted;
+}
+
+/** Lifts the bans. A primary that would then move without a current replica gets a preference, which allows a failover. */
+function withPrimariesHeld(cib: Cib, { resources }: ClusterModel, { to }: Round): Cib {
+  const free = withoutBans(cib);
+  const node = findNode(cib, to)?.uname ?? to;
+  const returning = resources.filter((resource) => unsafeMovesBy([resource], cib, free).length > 0);
+  return [...rolesOf(returning)].reduce(
+    (held, [resource, role]) => withPreference(held, { resource, node, role }, 'INFINITY'),
+    free,
+  );
 }
 
 /** Returns whether a standby of the peer would also disturb resources that are not part of the round. */
@@ -130,13 +161,18 @@ function standbyLever({ source, setStandby }: CrmAccess, node: string, watch: Cl
   };
 }
 
-function banLever({ source, banLifetimeMs }: CrmAccess, resources: readonly ClusterResource[], node: string): Lever {
+function banLever(
+  { source, banLifetimeMs }: CrmAccess,
+  resources: readonly ClusterResource[],
+  node: string,
+  lift: (cib: Cib) => Cib = withoutBans,
+): Lever {
   const expiresAt = new Date(Date.now() + banLifetimeMs);
   const { begin, end, stopRenewing } = temporaryChange(source);
   return {
     apply: () => changeCib(source, tool, (cib) => success(withBans(cib, resources, node, expiresAt)), begin),
     async undo() {
-      const lifted = await withRetries(() => changeCib(source, tool, (cib) => success(withoutBans(cib)), end));
+      const lifted = await withRetries(() => changeCib(source, tool, (cib) => success(lift(cib)), end));
       await stopRenewing();
       return lifted.ok ? lifted : failure('drill-bans-left', { prefix: banPrefix });
     },
@@ -196,12 +232,14 @@ async function forceBack(
   return undone.ok ? returned : undone;
 }
 
+const rolesOf = (resources: readonly ClusterResource[]): Map<string, 'Promoted' | 'Started'> =>
+  new Map(
+    resources.map(({ clone, group, id, promotable }) => [clone ?? group ?? id, promotable ? 'Promoted' : 'Started']),
+  );
+
 function withBans(cib: Cib, resources: readonly ClusterResource[], node: string, expiresAt: Date): Cib {
-  const roles = new Map<string, 'Promoted' | 'Started'>();
-  for (const { clone, group, id, promotable } of resources)
-    roles.set(clone ?? group ?? id, promotable ? 'Promoted' : 'Started');
   let changed = withoutBans(cib);
-  for (const [resource, role] of roles) {
+  for (const [resource, role] of rolesOf(resources)) {
     const request = { resource, node: findNode(cib, node)?.uname ?? node, role, expiresAt };
     changed = withBan(changed, request, `${banPrefix}${resource}`);
   }

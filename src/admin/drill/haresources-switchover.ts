@@ -7,13 +7,15 @@ import { ask } from '../../client/connection.ts';
 import { type Result, success } from '../../core/base/result.ts';
 import { when } from './cluster-watch.ts';
 import { isChanging, missingOn, newFailureOn } from './plan.ts';
+import { waitForSafeReturn } from './redundancy.ts';
 import type { RoundContext, Switchover } from './switchover.ts';
 
 /** After a failed start, the daemons return the group themselves, and refuse another handover meanwhile. */
 const attemptsMax = 4;
 const retryMs = 1000;
 
-export function haresourcesSwitchover(runDir: string, { round, before, watch }: RoundContext): Switchover {
+export function haresourcesSwitchover(runDir: string, context: RoundContext): Switchover {
+  const { round, before, watch } = context;
   const self = before.nodes[0]?.name;
   // The request has no timeout of its own, because the daemon limits each operation.
   const handOver = (to: string, groups: readonly string[]): Promise<Result<unknown>> =>
@@ -36,6 +38,8 @@ export function haresourcesSwitchover(runDir: string, { round, before, watch }: 
         if (away.size === 0) return quiet;
         // Another attempt would only stop a group that cannot start at home.
         if (attempt === attemptsMax || (attempt > 0 && newFailureOn(before, quiet.value, round.from))) return handed;
+        const safe = await waitForSafeReturn(context, quiet.value);
+        if (!safe.ok) return safe;
         handed = await handOver(round.from, [...away]);
         if (!handed.ok) await delay(retryMs);
       }

@@ -44,7 +44,7 @@ export async function openDrill(
     const actions = await previewRound(source.value, status.value.cluster!, round);
     if (!actions.ok) return actions;
     const usesBans = needsBans(status.value.cluster!, round);
-    if (usesBans && signsWithWeakKey(status.value))
+    if ((usesBans || round.replicated !== undefined) && signsWithWeakKey(status.value))
       return notReady(
         'The way back needs a commit, and the key in authkeys is too weak for one: run "pairbeat rotate-key".',
       );

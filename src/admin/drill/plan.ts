@@ -5,6 +5,7 @@
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { ClusterModel, ClusterResource } from '../../protocol/cluster-model.ts';
 import type { StatusReport } from '../../protocol/status.ts';
+import { needsManualRejoin } from '../replication.ts';
 
 export interface DrillPlan {
   readonly mode: 'haresources' | 'crm';
@@ -19,6 +20,8 @@ export interface Round {
   /** The keys of what moves: haresources lines, or primitives. Of a promotable clone, the promoted role moves. */
   readonly keys: readonly string[];
   readonly addresses: readonly string[];
+  /** The keys of those that report their replication. It is absent if there are none. */
+  readonly replicated?: readonly string[];
 }
 
 export const notReady = (reason: string): Result<never> => failure('drill-not-ready', { reason });
@@ -38,6 +41,10 @@ export function planDrill(status: StatusReport, onlyNode?: string): Result<Drill
     .map((from) => roundOf(cluster, from))
     .filter(({ keys }) => keys.length > 0);
   if (rounds.length === 0) return failure('drill-nothing-to-move', { nodes: onlyNode ?? names.join(' or ') });
+  const manual = cluster.resources
+    .filter(needsManualRejoin)
+    .find(({ servingOn }) => rounds.some(({ from }) => servingOn.includes(from)));
+  if (manual !== undefined) return failure('drill-manual-rejoin', { resource: manual.key, agent: manual.agent });
   return success({ mode, node, rounds });
 }
 
@@ -62,11 +69,13 @@ function roundOf({ nodes, resources }: ClusterModel, from: string): Round {
   const moving = resources.filter(
     (resource) => resource.shouldRun && resource.servingOn.join() === from && !isUniqueInstance(resource),
   );
+  const replicated = [...new Set(moving.flatMap(({ key, replication }) => (replication === undefined ? [] : [key])))];
   return {
     from,
     to: nodes.find(({ name }) => name !== from)?.name ?? '',
     keys: [...new Set(moving.map(({ key }) => key))],
     addresses: [...new Set(moving.flatMap(({ address }) => address ?? []))],
+    ...(replicated.length > 0 && { replicated }),
   };
 }
 

@@ -7,6 +7,7 @@ import type { ClusterModel } from '../../protocol/cluster-model.ts';
 import { type AddressOutage, type Probe, watchAddresses } from './address-watch.ts';
 import { ClusterWatch, when } from './cluster-watch.ts';
 import { displacedKeys, missingOn, newFailureOn, obstacleOf, type Round } from './plan.ts';
+import { waitForRedundancy } from './redundancy.ts';
 import type { RoundContext, Switchover } from './switchover.ts';
 
 export interface DrillParts {
@@ -92,11 +93,12 @@ async function runRound(parts: DrillParts, context: RoundContext): Promise<Drill
     );
   });
   const back = await measureMove(parts, context, true, () => switchover.comeBack());
+  const redundant = back.ok ? await waitForRedundancy(context, parts.interrupted) : back;
   const after = await watch.next();
   const displaced = after.ok ? displacedKeys(before, after.value) : [];
   const placed = displaced.length === 0 ? after : failure('drill-not-restored', { resources: displaced.join(', ') });
   // A failed resource is named first, because it explains a handover's refusal or a timeout.
-  const results = [(after.ok && failureOf(after.value)) || success(undefined), away, back, placed];
+  const results = [(after.ok && failureOf(after.value)) || success(undefined), away, back, redundant, placed];
   const problems = results.flatMap((result) => (result.ok ? [] : [result.problem]));
   return {
     moves: away.ok ? [away.value, back.ok ? back.value : undefined].filter((move) => move !== undefined) : [],

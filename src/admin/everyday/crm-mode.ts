@@ -16,12 +16,13 @@ import { type CibSnapshot, commitCib, commitEdit, isUnchanged, readSnapshot } fr
 import { findNode } from '../nodes.ts';
 import { openCib } from '../open-cib.ts';
 import { moveConstraintId, withoutMove } from '../placement.ts';
+import { unsafeMovesBy } from '../preview/unsafe-moves.ts';
 import { readProgress } from '../progress.ts';
 import { readOption, setMaintenance, setManaged, stillUnmanaged, withMembers } from '../resource-options.ts';
 import { keeping, keptByAttribute, temporaryChange } from '../temporary-change.ts';
 import { holding, moveConstraintIds, preferring, requestFor, wouldBeAbsent } from './crm-placement.ts';
 import type { MaintenanceChange, Mode, Pair } from './mode.ts';
-import type { Obstacle } from './obstacles.ts';
+import { type Obstacle, replicationObstacle } from './obstacles.ts';
 import { isManaged, isProbing, namesOf, peerOf, type Unit, unitsOf } from './units.ts';
 
 interface CrmPair extends Omit<Pair, 'mode'> {
@@ -47,6 +48,7 @@ export async function openCrmMode(context: Omit<Pair, 'mode'>): Promise<Result<M
     obstacleToMove(units, to) {
       const moved = preferring(cib, units, spelled(to));
       return (
+        replicationObstacle(units, unsafeMovesBy(before.resources, cib, moved)) ??
         refusalBy(cib, wouldBeAbsent(moved, units, spelled(to)), to) ??
         displacement(units, wouldBeAbsent(moved, unitsOf(before)))
       );

@@ -1,5 +1,8 @@
 /** The reasons, common to both modes, why units cannot go to a node. They are checked before anything stops. */
+import type { Problem } from '../../core/base/result.ts';
+import { describe } from '../../messages/catalogue.ts';
 import type { ClusterModel } from '../../protocol/cluster-model.ts';
+import { unsafeMoves } from '../replication.ts';
 import { isManaged, namesOf, peerOf, type Unit } from './units.ts';
 
 /** The fields of `move-refused` and `standby-refused`. */
@@ -37,5 +40,11 @@ export function obstacleToMove(cluster: ClusterModel, units: readonly Unit[], to
     );
     if (unfit !== undefined) return because([unit], unfit.text, `Repair ${to} first`);
   }
-  return undefined;
+  return replicationObstacle(units, unsafeMoves(units.flatMap(({ members }) => members)));
+}
+
+export function replicationObstacle(units: readonly Unit[], [unsafe]: readonly Problem[]): Obstacle | undefined {
+  if (unsafe === undefined) return undefined;
+  const { what, advice } = describe(unsafe);
+  return { resources: namesOf(units), reason: what, remedy: advice };
 }

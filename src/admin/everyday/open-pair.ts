@@ -19,11 +19,18 @@ export async function withPair<Value>(
     if (!pair.ok) return pair;
     const result = await operate(pair.value);
     const isRefused = !result.ok && ['move-refused', 'standby-refused'].includes(result.problem.code);
-    if (!isRefused || !pair.value.mode.isSettling || Date.now() >= deadlineMs) return result;
+    const isSettling = pair.value.mode.isSettling || isReplicaReturning(pair.value);
+    if (!isRefused || !isSettling || Date.now() >= deadlineMs) return result;
     await delay(pollMs);
     if (context.interrupted.aborted) return result;
   }
 }
+
+/** These states usually last only a moment, after a start or a move. */
+const isReplicaReturning = ({ before }: Pair): boolean =>
+  before.resources.some(
+    ({ managed, replication }) => managed && ['unknown', 'catching-up', 'rewinding'].includes(replication?.state ?? ''),
+  );
 
 async function openPair(context: CommandContext): Promise<Result<Pair>> {
   const status = await ask(context.runDir, 'status', {});

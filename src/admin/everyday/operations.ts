@@ -2,8 +2,10 @@
 
 import { ask } from '../../client/connection.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
+import { describe } from '../../messages/catalogue.ts';
 import type { ClusterModel } from '../../protocol/cluster-model.ts';
 import { isUniqueInstance, newFailureOn } from '../drill/plan.ts';
+import { unsafeMoves } from '../replication.ts';
 import type { Pair } from './mode.ts';
 import { obstacleToMove } from './obstacles.ts';
 import { absentFrom, isManaged, namesOf, peerOf, type Unit, unitsOf } from './units.ts';
@@ -52,6 +54,7 @@ export async function standby(pair: Pair, node: string, isForced: boolean): Prom
   );
   const obstacle = obstacleToMove(before, leaving, peer) ?? mode.obstacleToStandby(leaving, node);
   if (obstacle !== undefined && changed && !isForced) return failure('standby-refused', { ...obstacle, node });
+  for (const unsafe of unsafeMoves(before.resources, node)) pair.note(describe(unsafe).what);
   const asked = await mode.setStandby(node, true);
   if (!asked.ok) return asked;
   // The peer may lack room for every instance of a unique clone.

@@ -3,8 +3,10 @@
  * return as soon as the daemon has accepted the request. With `--wait` they return when the move is complete. In crm
  * mode they put the whole node in standby, or end that.
  */
+import { unsafeMoves } from '../../admin/replication.ts';
 import { ask } from '../../client/connection.ts';
 import type { StandbyScope } from '../../core/node/groups/command-types.ts';
+import { describe } from '../../messages/catalogue.ts';
 import { exitCodeOf } from '../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../protocol/status.ts';
 import { printProblem } from '../common/report.ts';
@@ -34,6 +36,7 @@ export async function runHandover(
   const scope = scopeOf(command, word);
   if (scope === undefined) return usage(command, terminal, `"${word}" is not one of all, foreign, local, failback`);
 
+  await warnOfUnsafeMoves(command, scope, directories.runDir, terminal);
   const wait = options.value.has('wait');
   const began = performance.now();
   const verb = command === 'hb_standby' ? 'standby' : 'takeover';
@@ -57,6 +60,24 @@ export async function runHandover(
   if (!wait) terminal.out(command === 'hb_standby' ? `Going standby [${word}].\n` : `Taking over [${word}].\n`);
   else terminal.out(`Done [${word}] in ${span(answer.value.durationMs ?? performance.now() - began)}.\n`);
   return 0;
+}
+
+async function warnOfUnsafeMoves(
+  command: HandoverCommand,
+  scope: StandbyScope,
+  runDir: string,
+  terminal: Terminal,
+): Promise<void> {
+  const status = await ask(runDir, 'status', { immediately: true });
+  if (!status.ok) return;
+  const { node, groups, cluster, resourceManager } = status.value;
+  const gives = command === 'hb_standby';
+  const isInScope = (key: string): boolean =>
+    scope === 'all' || groups.some((group) => group.key === key && (group.owner === node) === (scope === 'local'));
+  const moving = (cluster?.resources ?? []).filter(
+    ({ key, servingOn }) => servingOn.includes(node) === gives && (resourceManager === 'crm' ? gives : isInScope(key)),
+  );
+  for (const move of unsafeMoves(moving)) terminal.error(`${command}: warning: ${describe(move).what}\n`);
 }
 
 /**

@@ -53,6 +53,16 @@ describe('the plan of a drill', () => {
     expect(planOf(model(resource('web', ['a'])), 'b')).toMatchObject({ problem: { code: 'drill-nothing-to-move' } });
   });
 
+  it.each([
+    ['ocf:heartbeat:pgsql', true, 'drill-manual-rejoin'],
+    ['ocf:recipe:pgsql', true, 'drill-manual-rejoin'],
+    ['ocf:heartbeat:pgsql', false, undefined],
+    ['ocf:heartbeat:pgsqlms', true, undefined],
+  ])('is refused only if the former primary needs a copy: %s, promotable %s', (agent, promotable, code) => {
+    const plan = planOf(model(resource('db', ['a'], { agent, ...(promotable && { promotable }) })));
+    expect(plan.ok ? undefined : plan.problem.code).toBe(code);
+  });
+
   it.each<[string, ClusterModel]>([
     ['cannot fail over', { ...both, verdict: { state: 'degraded', canFailOver: false, reasons: [] } }],
     ['standby', { ...both, nodes: both.nodes.map((node) => ({ ...node, standby: node.name === 'b' })) }],

@@ -2,10 +2,14 @@
  * `crm resource move` in haresources mode: a handover of one group. The daemon gives the group to its peer (`standby`) or
  * fetches it (`takeover`), and the command waits until it runs there.
  */
+
+import { unsafeMoves } from '../../../admin/replication.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import type { Call } from '../context/command.ts';
+import { confirmUnsafeMoves } from '../preview/replication.ts';
 import { isOffline, otherNode, requireGroup, requirePairNode, runningOn } from './groups.ts';
 
 export async function moveGroup(call: Call, status: StatusReport): Promise<number> {
@@ -13,6 +17,8 @@ export async function moveGroup(call: Call, status: StatusReport): Promise<numbe
   if (!move.ok) return call.refuse(move.problem);
   const { resource, from, node } = move.value;
   const { options, system } = call.context;
+  const members = status.cluster?.resources.filter(({ key }) => key === resource) ?? [];
+  if (!(await confirmUnsafeMoves(call, unsafeMoves(members)))) return exitCodes.error;
   if (options.dryRun)
     return call.answer(
       { resource, node, changed: false },

@@ -14,9 +14,11 @@ import type { CibSource } from '../../../client/cib-source.ts';
 import type { Result } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { cibToTree } from '../../../core/cib/xml.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
 import { consequencesText } from '../preview/consequences.ts';
+import { confirmChange } from '../preview/replication.ts';
 import { answerAfterWaiting } from './wait.ts';
 
 /** Reads the CIB and passes it to `run`, or reports why it cannot be read. */
@@ -61,6 +63,7 @@ function attemptChange(call: Call, edit: (cib: Cib) => Result<CibChange>, retrie
     if (!change.ok) return call.refuse(change.problem);
     const { cib, message, data = {}, warnings = [], dryRunNote = '', keeps = [] } = change.value;
     const isSame = isUnchanged(snapshot.cib, cib);
+    if (!isSame && !(await confirmChange(call, snapshot.cib, cib))) return exitCodes.error;
     const options = context.options.dryRun ? undefined : keeping(snapshot, keeps);
     const committed =
       isSame && options === undefined ? undefined : await context.commit(snapshot, cib, request, options);

@@ -21,6 +21,7 @@ import type { CibSnapshot } from '../context/shell-context.ts';
 import { explainPlacement } from '../preview/explanation.ts';
 import { missingFenceDevice } from '../preview/missing-fence-device.ts';
 import { outagesOf, outageText } from '../preview/outage.ts';
+import { confirmChange } from '../preview/replication.ts';
 import { deadlineText, startRollbackTimer } from './confirm.ts';
 import { answerAfterWaiting } from './wait.ts';
 
@@ -50,6 +51,7 @@ export async function commit(call: Call): Promise<number> {
     );
   if (after === undefined || (errors.length > 0 && !isForced))
     return options.json ? call.answer({ errors, warnings }, '', exitCodes.error) : exitCodes.error;
+  if (!(await confirmChange(call, snapshot.cib, after.cib))) return exitCodes.error;
   // A script prints the preview only as JSON, or in a dry run.
   const isPreviewed = options.json || options.dryRun || context.prompt !== undefined;
   const preview = isPreviewed ? previewOf(snapshot, after.cib) : emptyPreview;

@@ -11,11 +11,14 @@
 import { readAttribute, withAttributeChanges } from '../../../admin/attributes.ts';
 import { requireNode } from '../../../admin/nodes.ts';
 import { actionText, previewCluster } from '../../../admin/preview/preview.ts';
+import { lostRedundancy, needsManualRejoin, readResources, unsafeMoves } from '../../../admin/replication.ts';
 import { locationsOf } from '../../../admin/resource-locations.ts';
 import { temporaryChange } from '../../../admin/temporary-change.ts';
 import type { CibReading, CibSource } from '../../../client/cib-source.ts';
 import { ask } from '../../../client/connection.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import { describe } from '../../../messages/catalogue.ts';
+import type { ClusterResource } from '../../../protocol/cluster-model.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
 import { isForced } from '../context/check-call.ts';
@@ -42,6 +45,7 @@ export const crashTest: Command = {
 };
 
 const restartTimeoutMs = 60_000;
+const redundancyTimeoutMs = 300_000;
 
 async function runCrashTest(call: Call): Promise<number> {
   const { context, words } = call;
@@ -59,6 +63,9 @@ async function runCrashTest(call: Call): Promise<number> {
   const reason = reasonNotReady(before.value.cib);
   if (reason !== undefined) return call.refuse({ code: 'crm-not-ready', fields: { reason } });
   const standbyNode = busyNode(before.value.cib, localNode);
+  const resources = await readResources(context.system.directories.runDir);
+  const risk = replicationRisk(resources, kind === 'kill' ? undefined : standbyNode);
+  if (risk !== undefined) return call.refuse({ code: 'crm-not-ready', fields: { reason: risk } });
   const description =
     kind === 'kill' ? `the daemon on ${localNode} would be killed` : `all resources would leave ${standbyNode}`;
   if (context.options.dryRun) return call.answer({ kind }, `Without --dry-run, ${description}.\n`);
@@ -70,8 +77,9 @@ async function runCrashTest(call: Call): Promise<number> {
       return exitCodes.error;
   }
   const startedMs = Date.now();
-  const code = kind === 'kill' ? await killAndWait(call) : await standbyAndBack(call, source.value, standbyNode);
+  const tested = kind === 'kill' ? await killAndWait(call) : await standbyAndBack(call, source.value, standbyNode);
   const tookMs = Date.now() - startedMs;
+  const code = tested === exitCodes.ok ? await waitForReplicas(call, resources) : tested;
   const after = await context.read();
   if (!after.ok) return call.refuse(after.problem);
   return reportResult(call, {
@@ -95,6 +103,31 @@ function reasonNotReady(cib: Cib): string | undefined {
   if (notOnline !== undefined) return `${notOnline[0]} is ${notOnline[1].replaceAll('+', ', ')}`;
   const [plannedAction] = actions;
   return plannedAction === undefined ? undefined : `the cluster has not settled: ${actionText(plannedAction)}`;
+}
+
+/** Returns why the test could lose writes, or would leave a primary that leaves `standbyNode` without a replica. */
+function replicationRisk(resources: readonly ClusterResource[], standbyNode: string | undefined): string | undefined {
+  const [unsafe] = unsafeMoves(resources);
+  if (unsafe !== undefined) return `the replication of ${unsafe.fields['resource']} is ${unsafe.fields['state']}`;
+  const manual = resources
+    .filter(needsManualRejoin)
+    .find(({ servingOn }) => servingOn.some((node) => node === standbyNode?.toLowerCase()));
+  return manual && `${manual.key} would have no replica afterwards, because its former primary needs a manual copy`;
+}
+
+async function waitForReplicas({ context }: Call, before: readonly ClusterResource[]): Promise<number> {
+  const { directories, terminal } = context.system;
+  const endMs = Date.now() + redundancyTimeoutMs;
+  for (;;) {
+    const [lacking] = lostRedundancy(before, await readResources(directories.runDir));
+    if (lacking === undefined) return exitCodes.ok;
+    const state = lacking.replication?.state ?? '';
+    if (state === 'failed' || Date.now() >= endMs || terminal.interrupted.aborted) {
+      printWarning(context, describe({ code: 'drill-no-redundancy', fields: { resource: lacking.key, state } }).what);
+      return exitCodes.error;
+    }
+    await pause(500, terminal.interrupted);
+  }
 }
 
 function nodesByResource(cib: Cib): ReadonlyMap<string, string> {

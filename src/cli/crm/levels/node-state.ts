@@ -23,7 +23,9 @@ import { keptByAttribute } from '../../../admin/temporary-change.ts';
 import { type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
+import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call, Command } from '../context/command.ts';
+import { confirmChange } from '../preview/replication.ts';
 import { standbyObstacleText } from '../preview/standby-obstacles.ts';
 import { commitChange, refuseWithoutCluster, requestFromDaemon, withSnapshot } from './commit-change.ts';
 
@@ -108,7 +110,7 @@ function standby(call: Call): number | Promise<number> {
   const lifetimes = call.words.filter(isLifetime).map((word) => word.toLowerCase());
   if (lifetimes.length > 1) return call.misuse('Give only one lifetime');
   const isTransient = lifetimes[0] === 'reboot';
-  return withSnapshot(call, ({ cib }, source) => {
+  return withSnapshot(call, async ({ cib }, source) => {
     const selected = selectNodes(
       call,
       cib,
@@ -139,6 +141,7 @@ function standby(call: Call): number | Promise<number> {
       );
     }
     if (!source.isLive) return refuseWithoutCluster(call, source);
+    if (!(await confirmChange(call, cib, withAttributeChanges(cib, changes)))) return exitCodes.error;
     const intent = `put ${data.nodes.join(' and ')} in standby until the next restart`;
     return requestFromDaemon(call, {
       intent,

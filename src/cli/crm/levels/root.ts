@@ -24,6 +24,7 @@ import { clusterFindings, statusUnknown, withClusterFindings } from '../doctor/r
 import { haresourcesStatus } from '../haresources-mode.ts';
 import { absentPeer } from '../preview/absent-peer.ts';
 import { explainPlacement, explanationText } from '../preview/explanation.ts';
+import { liveResources, replicationSentences } from '../preview/replication.ts';
 import { confirm, rollBackUnlessConfirmed, undoCommits } from './confirm.ts';
 import { moveCommand } from './move.ts';
 import { status, statusSyntax } from './status.ts';
@@ -106,9 +107,11 @@ async function explainResource(call: Call): Promise<number> {
   if (!preview.ok) return call.refuse(preview.problem);
   const node = nodeName === undefined ? undefined : requireNode(snapshot.value.cib, nodeName);
   if (node?.ok === false) return call.refuse(node.problem);
-  const explanation = explainPlacement(preview.value, name, node?.value.uname);
-  if (explanation === undefined)
+  const placement = explainPlacement(preview.value, name, node?.value.uname);
+  if (placement === undefined)
     return call.refuse({ code: 'crm-no-such-object', fields: { id: name, kind: 'resource' } });
+  const sentence = [placement.sentence, ...replicationSentences(await liveResources(call), name)].join(' ');
+  const explanation = { ...placement, sentence };
   // The daemon does not start resources that may still run on an absent peer, whatever the scheduler plans.
   // `absentPeer` returns the daemon's alarm about that, if there is one. Its text names the resources and says what to
   // do.

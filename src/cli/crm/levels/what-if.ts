@@ -13,12 +13,14 @@
 
 import { readConfigurationText } from '../../../admin/input-text.ts';
 import { actionsCausedBy, actionText, type Preview, previewCluster } from '../../../admin/preview/preview.ts';
+import { unsafeMoves } from '../../../admin/replication.ts';
 import { locationsOf } from '../../../admin/resource-locations.ts';
 import { isOperationName, noSuchObject, primitivesWithin } from '../../../admin/resources.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import type { Injection } from '../../../core/scheduler/simulation/inject.ts';
+import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { load } from '../configure/load.ts';
 import { WorkingCopy } from '../configure/working-copy.ts';
@@ -28,6 +30,7 @@ import type { CibSnapshot } from '../context/shell-context.ts';
 import { explainPlacement } from '../preview/explanation.ts';
 import { linkDownOutcome } from '../preview/link-outcome.ts';
 import { outagesOf, outageText } from '../preview/outage.ts';
+import { liveResources } from '../preview/replication.ts';
 import {
   nodeDownOutcome,
   noFencingWarning,
@@ -52,7 +55,10 @@ export const whatIf: Command = {
     if (!now.ok) return call.refuse(now.problem);
     const outcome = await outcomeOf(call, event, subject);
     if (!outcome.ok) return call.refuse(outcome.problem);
-    const { lostNode, lines: notes = [], down: stopped = [] } = outcome.value ?? {};
+    const { lostNode, lines: remarks = [], down: stopped = [] } = outcome.value ?? {};
+    const lost = event === 'node-down' ? subject : lostNode;
+    const unsafe = lost === undefined ? [] : unsafeMoves(await liveResources(call), lost.toLowerCase());
+    const notes = [...remarks, ...unsafe.map((move) => describe(move).what)];
     if (outcome.value !== undefined && lostNode === undefined) {
       const lines = [...notes, ...nowhereLines(stopped)];
       return call.answer({ event, subject, actions: [], outages: [], down: stopped, notes }, `${lines.join('\n')}\n`);

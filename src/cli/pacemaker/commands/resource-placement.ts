@@ -20,10 +20,13 @@ import {
   withBan,
 } from '../../../admin/placement.ts';
 import { previewCluster } from '../../../admin/preview/preview.ts';
+import { unsafeMovesBy } from '../../../admin/preview/unsafe-moves.ts';
+import { readResources } from '../../../admin/replication.ts';
 import { activeNodesOf, isPromotable, locationsOf, type ResourceLocation } from '../../../admin/resource-locations.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { removeById } from '../../../core/cib/edit.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from '../../common/pacemaker/command.ts';
 import { commitEditedCib } from '../../common/pacemaker/commit.ts';
@@ -48,6 +51,7 @@ export async function runMove(call: Call, cluster: ClusterView, resource: string
   const ban =
     call.options.has('force') && formerNode !== undefined ? { ...request.value, node: formerNode } : undefined;
   const changed = ban === undefined ? moved : banResource(moved, ban);
+  await warnOfUnsafeMoves(call, cluster, changed);
   const code = await commitEditedCib(call, cluster.tree, changed, 'configuration', [moveConstraintId(resource)]);
   if (code !== exitCodes.ok) return code;
   // `isLive` means that the CIB comes from the running cluster, and not from a file.
@@ -81,7 +85,9 @@ export async function runBan(call: Call, cluster: ClusterView, resource: string)
   const ban = { ...request.value, node };
   // As in Pacemaker, a move to the same node stays. The ban outweighs it for as long as it lasts.
   const id = banConstraintId(resource, node);
-  const code = await commitEditedCib(call, cluster.tree, withBan(removeById(cluster.tree.cib, id), ban, id));
+  const banned = withBan(removeById(cluster.tree.cib, id), ban, id);
+  await warnOfUnsafeMoves(call, cluster, banned);
+  const code = await commitEditedCib(call, cluster.tree, banned);
   if (code !== exitCodes.ok) return code;
   printExpiry(call, ban.expiresAt);
   printBanWarning(call, ban);
@@ -109,7 +115,13 @@ export function runClearExpired(call: Call, cluster: ClusterView, resource?: str
   return commitRemoval(call, cluster, cib, removed);
 }
 
+async function warnOfUnsafeMoves(call: Call, { tree }: ClusterView, after: Cib): Promise<void> {
+  if (!tree.source.isLive) return;
+  for (const move of unsafeMovesBy(await readResources(call.runDir), tree.cib, after)) call.warn(describe(move).what);
+}
+
 async function commitRemoval(call: Call, cluster: ClusterView, cib: Cib, removed: readonly string[]): Promise<number> {
+  await warnOfUnsafeMoves(call, cluster, cib);
   const code = await commitEditedCib(call, cluster.tree, cib);
   if (code === exitCodes.ok && !call.options.has('quiet'))
     for (const id of removed) call.print(`Removing constraint: ${id}`);

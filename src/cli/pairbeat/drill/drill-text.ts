@@ -15,18 +15,37 @@ const shortList = (names: readonly string[]): string =>
   names.slice(0, namesMax).join(', ') + (names.length > namesMax ? ` and ${names.length - namesMax} more` : '');
 
 export function planText({ columns }: Terminal, { mode, rounds }: PreviewedPlan): string {
-  const steps = rounds.flatMap(({ from, to, keys, actions = [], usesBans }) =>
-    mode === 'crm'
-      ? [
-          `Put ${from} in standby: ${shortList(actions)}.`,
-          `End that standby. If resources stay on ${to}, ${usesBans ? 'ban them from it' : 'put it in standby'} until they are back.`,
-        ]
-      : [`Hand ${shortList(keys)} over from ${from} to ${to}.`, `Hand the same back to ${from}.`],
-  );
+  const steps = rounds.flatMap(({ from, to, keys, actions = [], usesBans, replicated = [] }) => {
+    const waitOn = (node: string): string[] =>
+      replicated.length === 0 ? [] : [`Wait until ${node} has a current replica of ${shortList(replicated)}.`];
+    const force = `If resources stay on ${to}, ${usesBans ? 'ban them from it' : 'put it in standby'} until they are back.`;
+    const wayBack =
+      replicated.length === 0
+        ? [`End that standby. ${force}`]
+        : [
+            `End that standby, and keep the primary on ${to} by a temporary ban.`,
+            ...waitOn(from),
+            `Lift that ban. ${force}`,
+          ];
+    return mode === 'crm'
+      ? [`Put ${from} in standby: ${shortList(actions)}.`, ...wayBack, ...waitOn(to)]
+      : [
+          `Hand ${shortList(keys)} over from ${from} to ${to}.`,
+          ...waitOn(from),
+          `Hand the same back to ${from}.`,
+          ...waitOn(to),
+        ];
+  });
   return [
     'The drill interrupts each service that it moves twice. It will:\n',
     ...steps.map((step, index) => wrap(step, columns, '     ', `  ${index + 1}. `)),
-    'Ctrl-C ends it early, and puts everything back.\n',
+    rounds.some(({ replicated }) => replicated !== undefined)
+      ? wrap(
+          'Ctrl-C ends it early. The drill then moves everything back, but only once the replicas are current.',
+          columns,
+          '',
+        )
+      : 'Ctrl-C ends it early, and puts everything back.\n',
   ].join('');
 }
 

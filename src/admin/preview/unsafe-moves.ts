@@ -1,0 +1,18 @@
+/** Finds the primaries without a current replica that a change of the CIB would move, also through a colocation. */
+import type { Problem } from '../../core/base/result.ts';
+import type { Cib } from '../../core/cib/model.ts';
+import type { ClusterResource } from '../../protocol/cluster-model.ts';
+import { unsafeMoves } from '../replication.ts';
+import { actionsCausedBy, previewCluster } from './preview.ts';
+
+export function unsafeMovesBy(resources: readonly ClusterResource[], before: Cib, after: Cib): Problem[] {
+  if (unsafeMoves(resources).length === 0) return [];
+  const [now, then] = [previewCluster(before), previewCluster(after)];
+  if (!now.ok || !then.ok) return [];
+  const actions = actionsCausedBy(now.value, then.value);
+  const isMoved = ({ key, promotable }: ClusterResource): boolean =>
+    actions.some(
+      ({ action, resource }) => action === (promotable ? 'promote' : 'move') && resource === key.replace(/:\d+$/, ''),
+    );
+  return unsafeMoves(resources.filter(isMoved));
+}

@@ -1,0 +1,45 @@
+/** Adds the agents' replication reports to the answers of `crm`. They are not in the CIB, so the scheduler lacks them. */
+import { unsafeMovesBy } from '../../../admin/preview/unsafe-moves.ts';
+import { readResources } from '../../../admin/replication.ts';
+import type { Problem } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import { describeWithAdvice } from '../../../messages/catalogue.ts';
+import type { ClusterResource } from '../../../protocol/cluster-model.ts';
+import { replicationText } from '../../../protocol/replication.ts';
+import { isForced } from '../context/check-call.ts';
+import type { Call } from '../context/command.ts';
+import { printWarning } from '../context/output.ts';
+
+/** A CIB in a file has no daemon to ask. */
+export async function liveResources({ context }: Call): Promise<readonly ClusterResource[]> {
+  const source = await context.source();
+  return source.ok && source.value.isLive ? readResources(context.system.directories.runDir) : [];
+}
+
+/** Describes the replication of the named resource, and of any that has no primary, because others may wait for that. */
+export function replicationSentences(resources: readonly ClusterResource[], name: string): string[] {
+  const isNamed = ({ key, group, clone }: ClusterResource): boolean =>
+    [key, key.replace(/:\d+$/, ''), group, clone].includes(name);
+  const isIdle = ({ shouldRun, servingOn }: ClusterResource): boolean => shouldRun && servingOn.length === 0;
+  const isWaiting = resources.filter(isNamed).some(isIdle);
+  return resources
+    .filter((resource) => isNamed(resource) || (isWaiting && isIdle(resource)))
+    .flatMap(({ key, replication }) =>
+      replication === undefined ? [] : [`The replication of ${key} is ${replicationText(replication)}`],
+    );
+}
+
+/** Warns of the moves, and asks at a terminal. A script goes on, because it relies on the exit code. */
+export async function confirmUnsafeMoves(call: Call, moves: readonly Problem[]): Promise<boolean> {
+  const { context } = call;
+  for (const move of moves) printWarning(context, describeWithAdvice(move));
+  const { dryRun, json } = context.options;
+  if (moves.length === 0 || dryRun || json || context.prompt === undefined || isForced(call)) return true;
+  return /^y/i.test(await context.prompt('Move it anyway? [y/n] '));
+}
+
+/** The daemon is asked only if the CIB has a clone, so that other configurations do not pay for it in each command. */
+export async function confirmChange(call: Call, before: Cib, after: Cib): Promise<boolean> {
+  if (!before.configuration.resources.some(({ kind }) => kind === 'clone')) return true;
+  return confirmUnsafeMoves(call, unsafeMovesBy(await liveResources(call), before, after));
+}

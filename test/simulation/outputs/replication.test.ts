@@ -1,0 +1,214 @@
+/** Tests what the outputs and the commands make of agents' replication reports, on the virtual pair. */
+import '../../compatibility/differential/virtual/mocks.ts';
+import { describe, expect, it, vi } from 'vitest';
+import { runHandover } from '../../../src/cli/heartbeat/handover.ts';
+import { success } from '../../../src/core/base/result.ts';
+import type { StatusReport } from '../../../src/protocol/status.ts';
+import type { NodeName } from '../../compatibility/differential/story.ts';
+import { ask, cibOf } from '../../compatibility/differential/virtual/boundaries.ts';
+import { crm, pacemakerCommand, pairbeat, runOn } from '../../compatibility/differential/virtual/commands.ts';
+import { nodeNames } from '../../compatibility/differential/virtual/pair.ts';
+import { get } from './columns.ts';
+import { modes, type Site, withSite } from './site.ts';
+import { promotable } from './situations.ts';
+
+vi.mock('../../../src/client/cluster-cib.ts', async (original) => ({
+  ...(await original<object>()),
+  liveCib: async (runDir: string) => success(cibOf(runDir)),
+}));
+
+const timeout = 120_000;
+const more = [
+  ...promotable,
+  'colocation with-primary inf: service dbs:Promoted',
+  'rsc_defaults resource-stickiness=100',
+  'location primary-home dbs role=Promoted 5000: node1',
+];
+const cut = 'state=disconnected lag-bytes=2048 detail=The link is cut';
+
+const publish = ({ pair, mode }: Site, node: NodeName, value: string, isHidden = true): Promise<unknown> =>
+  ask(pair.machines[node].runDir, 'attribute', {
+    name: `pairbeat-replication-${mode === 'crm' ? 'db' : 'data'}`,
+    value,
+    isHidden,
+  });
+
+async function report(site: Site, node: NodeName, value: string, isHidden = true): Promise<void> {
+  await site.pair.finish(publish(site, node, value, isHidden));
+  await site.pair.pass(1000);
+}
+
+const withDatabase = (use: (site: Site) => Promise<void>, mode: Site['mode'] = 'crm'): Promise<void> =>
+  withSite(mode, { more }, async (site) => {
+    await report(site, 'node1', 'state=synchronous role=primary lag-bytes=0');
+    await report(site, 'node2', 'state=synchronous role=replica');
+    await use(site);
+  });
+
+async function output({ pair }: Site, line: string, node: NodeName = 'node1'): Promise<string> {
+  const [command, ...words] = line.split(' ');
+  const { code, out, error } = await (command === 'crm' ? crm(pair, node, words) : pairbeat(pair, node, ...words));
+  return `${code === 0 ? 'done' : 'failed'}: ${out}${error}`;
+}
+
+async function expectVerdict({ pair }: Site, protection: string, state: string | undefined): Promise<void> {
+  for (const node of nodeNames.filter((name) => pair.isUp(name))) {
+    const status = JSON.parse((await pairbeat(pair, node, 'status', '--json')).out) as StatusReport;
+    const states = status.cluster?.resources.flatMap(({ replication }) => replication?.state ?? []);
+    expect([status.protection.state, states?.[0]], node).toEqual([protection, state]);
+  }
+}
+
+describe.each(modes)('in %s mode', { timeout }, (mode) => {
+  it('shows the state and the lag in each output of both nodes', () =>
+    withDatabase(async (site) => {
+      await expectVerdict(site, 'PROTECTED', 'synchronous');
+      expect(await output(site, 'pairbeat check-health')).toMatch(/^done.* synchronous \|.*_lag_bytes'=0B/);
+      await report(site, 'node1', cut);
+      await expectVerdict(site, 'CANNOT FAIL OVER', 'disconnected');
+      for (const node of nodeNames) {
+        expect(await output(site, 'pairbeat status', node)).toContain('replication is disconnected, lag 2.0 KiB.');
+        for (const line of ['pairbeat check-health', 'crm doctor', 'crm what-if node-down node1'])
+          expect(await output(site, line, node), line).toMatch(/node1\s+reports:\s+The\s+link\s+is\s+cut\./);
+        const { body } = await get(site, node, '/metrics');
+        expect(body).toMatch(/^pairbeat_replication_lag_bytes\{.*\} 2048$/m);
+        expect(body).toMatch(/^pairbeat_replication_redundant\{.*\} 0$/m);
+      }
+    }, mode));
+
+  it('refuses to move without a current replica, unless forced', () =>
+    withDatabase(async (site) => {
+      await report(site, 'node1', cut);
+      for (const line of [`move ${site.group}`, 'move node2', 'standby node1', 'drill --yes'])
+        expect(await output(site, `pairbeat ${line}`, 'node2'), line).toMatch(/^failed.*replication is disconnected/s);
+      expect(await output(site, `crm --dry-run resource move ${site.group} node2`)).toMatch(/^done.*can lose writes/s);
+      expect(site.nodesRunning('web')).toEqual(['node1']);
+      expect(await output(site, 'pairbeat standby --force')).toMatch(/^done.*can lose writes/s);
+      expect(site.nodesRunning('web')).toEqual(['node2']);
+    }, mode));
+
+  it('warns in hb_standby, which keeps its exit code', () =>
+    withDatabase(async (site) => {
+      await report(site, 'node1', cut);
+      const run = await runOn(site.pair, 'node1', (terminal) => runHandover('hb_standby', [], terminal));
+      expect(run).toMatchObject({ code: 0, error: expect.stringContaining('can lose writes') });
+    }, mode));
+
+  /** Plays agents whose replica needs `delayMs` after each move. Returns the moves, and whether each was safe. */
+  async function drill(site: Site, delayMs: number, line: string): Promise<[string, string[]]> {
+    const moves: string[] = [];
+    let primary: NodeName = 'node1';
+    let currentAtMs = 0;
+    const agents = setInterval(() => {
+      const [serving = primary] = site.nodesRunning('web');
+      if (serving !== primary) {
+        moves.push(Date.now() >= currentAtMs ? 'safe' : 'too early');
+        [primary, currentAtMs] = [serving, Date.now() + delayMs];
+      }
+      const state = Date.now() >= currentAtMs ? 'synchronous' : 'catching-up';
+      for (const node of mode === 'crm' ? site.nodesRunning('db') : site.nodesRunning('web'))
+        void publish(site, node, `state=${state} role=${node === primary ? 'primary' : 'replica'}`);
+    }, 100);
+    const text = await output(site, line);
+    clearInterval(agents);
+    return [text, moves];
+  }
+
+  it('waits in a drill for the replica, before the way back and before the end', () =>
+    withDatabase(async (site) => {
+      const [text, moves] = await drill(site, 5000, 'pairbeat drill --yes');
+      expect(text).toMatch(/^done.*Wait until node1 has a current replica.*Wait until node2.*passed/s);
+      expect(moves).toEqual(['safe', 'safe']);
+      await expectVerdict(site, 'PROTECTED', 'synchronous');
+    }, mode));
+
+  it('does not move back in a drill if the replica does not become current', () =>
+    withDatabase(async (site) => {
+      const [text, moves] = await drill(site, Infinity, 'pairbeat drill --yes --timeout 8');
+      expect(text).toMatch(/^failed.*has no current replica/s);
+      expect(moves).toEqual(['safe']);
+      await site.settle();
+      expect(site.nodesRunning('web')).toEqual(['node2']);
+    }, mode));
+
+  it('refuses a drill after which the former primary would not rejoin', () =>
+    withDatabase(async (site) => {
+      await report(site, 'node1', 'state=synchronous rejoin=manual');
+      expect(await output(site, 'pairbeat drill --dry-run')).toMatch(/^failed.*does not rejoin by itself/s);
+      if (mode === 'crm') expect(await output(site, 'crm -F cluster crash_test')).toMatch(/^failed.*manual copy/s);
+    }, mode));
+});
+
+describe('a promotable clone', { timeout }, () => {
+  it('is judged by the worse report, and never by a malformed or outdated one', () =>
+    withDatabase(async (site) => {
+      for (const [value, state] of [
+        ['state=copying progress=40', 'copying'],
+        ['all is well', 'unknown'],
+        ['state=synchronous role=primary', 'unknown'],
+      ] as const) {
+        await report(site, 'node2', value);
+        await expectVerdict(site, 'CANNOT FAIL OVER', state);
+      }
+      await report(site, 'node2', 'state=asynchronous');
+      await expectVerdict(site, 'PROTECTED', 'asynchronous');
+      await site.pairbeat('maintenance on');
+      await expectVerdict(site, 'CANNOT FAIL OVER', 'unknown');
+    }));
+
+  it('does not take a public attribute for a report', () =>
+    withSite('crm', { more }, async (site) => {
+      await report(site, 'node1', cut, false);
+      await expectVerdict(site, 'PROTECTED', undefined);
+    }));
+
+  it('forgets the report of an instance that has stopped', () =>
+    withDatabase(async (site) => {
+      await site.pairbeat('standby node2');
+      await expectVerdict(site, 'CANNOT FAIL OVER', 'disconnected');
+      await report(site, 'node2', 'state=synchronous detail=This arrives after the stop.');
+      await site.pairbeat('online node2');
+      await expectVerdict(site, 'CANNOT FAIL OVER', 'unknown');
+    }));
+
+  it('keeps its reports after a rename', () =>
+    withDatabase(async (site) => {
+      await site.crm('-F configure rename db store');
+      await site.settle();
+      await expectVerdict(site, 'PROTECTED', 'synchronous');
+      await report(site, 'node2', cut);
+      await expectVerdict(site, 'CANNOT FAIL OVER', 'disconnected');
+    }));
+
+  it('logs nothing when the lag changes', () =>
+    withDatabase(async (site) => {
+      const { log } = site.pair;
+      for (const lag of [1, 2, 3]) await report(site, 'node1', `state=synchronous lag-bytes=${lag}`);
+      expect(site.pair.log).toBe(log);
+    }));
+
+  it("gives the agent's reason if no instance is promoted", () =>
+    withDatabase(async (site) => {
+      await site.crm('node status-attr node2 set master-db -INFINITY');
+      await report(site, 'node2', 'state=waiting detail=This copy waits for node1.');
+      expect(await output(site, 'pairbeat status')).toMatch(/CANNOT FAIL OVER\n.*This copy waits/);
+      site.pair.cutPower('node1');
+      await site.settle();
+      expect(await output(site, 'pairbeat status', 'node2')).toMatch(
+        /^failed: DOWN: db is promoted on no node.*waits for/,
+      );
+      for (const name of ['db', 'dbs', 'web'])
+        expect(await output(site, `crm explain ${name}`, 'node2')).toContain('This copy waits for node1.');
+    }));
+
+  it('gets a warning from the commands of Pacemaker, only if the primary would move', () =>
+    withDatabase(async (site) => {
+      await report(site, 'node2', cut);
+      expect(await output(site, 'crm --dry-run node standby node2')).not.toContain('can lose writes');
+      for (const line of ['node standby node1', 'node standby node1 reboot', 'configure location x dbs -inf: node1'])
+        expect(await output(site, `crm --dry-run ${line}`), line).toMatch(/^done.*can lose writes/s);
+      expect(await output(site, 'crm -F cluster crash_test')).toMatch(/^failed.*replication of db is disconnected/s);
+      const banned = await pacemakerCommand(site.pair, 'node1', 'crm_resource', '--ban', '-r', 'dbs', '-N', 'node1');
+      expect(banned).toMatchObject({ code: 0, error: expect.stringContaining('can lose writes') });
+    }));
+});
