@@ -1,5 +1,5 @@
 /**
- * Tests docs/recipes/redis with the stock agent and the distribution's Redis. A write counts as acknowledged when the
+ * Tests docs/recipes/redis with the distribution's Redis. A write counts as acknowledged when the
  * replica has it (`WAIT 1`).
  */
 import { mkdirSync } from 'node:fs';
@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import type { Host } from '../../../../src/demo/lab/host.ts';
 import { seedAddress } from '../../../../src/demo/lab/seed.ts';
 import type { LabTest } from '../runner.ts';
-import { databaseTest, must, recipeFile } from './database-pair.ts';
+import { databaseTest, must, recipeFile, usePrivateAgents } from './database-pair.ts';
 
 const say = async (host: Host, ...words: readonly string[]): Promise<string> =>
   (await host.exec(['redis-cli', ...words])).stdout.trim();
@@ -21,6 +21,8 @@ async function prepare(host: Host): Promise<void> {
   for (const directory of [data, files]) mkdirSync(directory, { recursive: true });
   await must(host, 'sh', '-c', `cp -n /etc/redis/redis.conf ${recipeFile('redis', 'pair.conf')} ${files}`);
   await must(host, 'install', '-d', '-o', 'redis', data, '/run/redis', '/var/log/redis');
+  await usePrivateAgents(host);
+  await must(host, 'install', '-D', recipeFile('redis', 'redis'), '/usr/lib/ocf/resource.d/recipe/redis');
   await must(host, 'chown', '-R', 'redis', files);
   await must(host, 'mount', '--bind', data, '/var/lib/redis');
   await must(host, 'mount', '--bind', files, '/etc/redis');

@@ -1,0 +1,50 @@
+/** docs/recipes/mariadb, with Debian's MariaDB and HAProxy. */
+import type { Host } from '../hosts/host.ts';
+import { workFolder } from './page.ts';
+import { activeHost, address, expectNoWarnings, until } from './pair.ts';
+import type { Recipe } from './recipe.ts';
+import { replicationSteps } from './replicated.ts';
+
+const password = { PASSWORD: 'only-for-this-test' };
+const client: readonly string[] = ['mariadb', '--batch', '--skip-column-names'];
+const countRows: readonly string[] = ['--execute', 'select count(*) from shop.ledger'];
+const sql = (host: Host, text: string): Promise<string> => host.must([...client, '--execute', text]);
+
+export const mariadb: Recipe = {
+  folder: 'mariadb',
+  mode: 'crm',
+  packages: ['mariadb-server', 'haproxy', 'resource-agents', 'nftables'],
+  steps: (site, page) => ({
+    'the steps of the page work': async () => {
+      await site.both(async (host) => {
+        await page.type(host, 'systemctl disable --now mariadb');
+        await page.type(host, 'rm -rf');
+        await page.type(host, `./prepare-node.sh ${site.hosts.indexOf(host) + 1}`, password);
+      });
+      site.hosts[0].write(`${workFolder}/cluster.crm`, page.file('cluster.crm').replace('PASSWORD', password.PASSWORD));
+      await page.type(site.hosts[0], 'crm configure load update cluster.crm');
+      await sql(await activeHost(site), 'create database shop; create table shop.ledger (id serial)');
+    },
+    ...replicationSteps(site, {
+      port: 3306,
+      healthyState: 'synchronous',
+      write: (primary) => sql(primary, 'insert into shop.ledger values ()'),
+      count: async (host) => Number((await host.run([...client, ...countRows])).stdout),
+    }),
+    'HAProxy answers on both ports': async () => {
+      await site.both(async (host) => {
+        await page.type(host, 'systemctl disable --now haproxy');
+        const text = page.file('haproxy.cfg').replace('.122.6:', '.122.101:').replace('.122.8:', '.122.102:');
+        host.write('/etc/haproxy/haproxy.cfg', text);
+      });
+      const primary = await activeHost(site);
+      await sql(primary, `${page.code('CREATE USER')}; grant select on shop.* to reader identified by 'reader'`);
+      await page.type(primary, 'crm configure load update haproxy.crm');
+      for (const port of [3307, 3308]) {
+        const query = [...client, `--host=${address}`, `--port=${port}`, '-ureader', '-preader', ...countRows];
+        await until(`port ${port} answers`, async () => (await primary.run(query)).code === 0);
+      }
+      await expectNoWarnings(site, 'crm');
+    },
+  }),
+};
