@@ -27,6 +27,7 @@ import { runContactProbe } from './contact/run-probe.ts';
 import { type Administration, createAdministration } from './control/cluster-administration.ts';
 import type { ControlServer } from './control/control-server.ts';
 import { createFenceProber, type FenceProber } from './control/fence-probe.ts';
+import { pairFactsWriter } from './crm/pair-facts.ts';
 import { afterSteps } from './crm/store-link.ts';
 import { type AgentHostEvents, createAgentHostEvents } from './driver/agent-host-events.ts';
 import { createDiskFencing, type DiskFencing } from './driver/disk-fencing.ts';
@@ -160,6 +161,7 @@ export class NodeComponents {
           },
         ),
     );
+    const writePairFacts = parts.crm && pairFactsWriter(parts.directories.runDir);
     this.driver = createDriver(parts.engine, {
       ...parts,
       witness: this.witness,
@@ -167,6 +169,7 @@ export class NodeComponents {
       journal: afterSteps(alerts.wrapJournal(withDebugTrace(parts.recorder, parts.log)), () => {
         parts.history.afterStep();
         if (!activity.afterStep(parts.engine)) return;
+        writePairFacts?.(parts.engine.node);
         parts.crm?.afterStep();
         this.notifier.afterStep();
       }),
