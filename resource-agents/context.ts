@@ -142,6 +142,26 @@ export interface TextFile {
   erase(): void;
 }
 
+export interface ServiceProcess {
+  readonly pid: number;
+  readonly parent: number;
+  /** The working directory. */
+  readonly directory: string;
+}
+
+/** The tools for a resident program: a process of Pairbeat that an agent keeps running beside its service. */
+export interface ResidentTools {
+  /** The path of the program's files for this resource, without an extension. A reboot removes them. */
+  readonly path: string;
+  /** Creates the directory of those files, and returns the argument for `launch`. */
+  program(): Program;
+  /** Sends a line to the program's socket, and returns the reply, which is empty if there is none. */
+  ask(line: string, timeoutMs: number): Promise<string>;
+  /** Returns the live processes that have one of these command names. */
+  processes(commands: readonly string[]): readonly ServiceProcess[];
+  signal(pid: number, name: 'SIGINT' | 'SIGQUIT' | 'SIGKILL' | 'SIGCONT'): void;
+}
+
 /**
  * The non-network services for agents: a state note, commands, long-running programs and HTTP. No call uses a shell.
  */
@@ -167,6 +187,7 @@ export interface MachineTools {
    * Sends SIGTERM to the program's process group, and SIGKILL after the timeout. Returns false if a process survives.
    */
   terminate(process: string, timeoutMs: number): Promise<boolean>;
+  resident(name: string): ResidentTools;
   /** Sends one HTTP GET, follows no redirects, and reads the first 64 KiB of the body. It fails with `no-answer`. */
   httpGet(url: string, timeoutMs: number): Promise<Result<{ readonly status: number; readonly body: string }>>;
 }
@@ -196,6 +217,8 @@ export interface AgentContext {
    * shutdown.
    */
   readonly urgent: boolean;
+  /** The timeout of the operation, if it is known. */
+  readonly timeoutMs?: number;
   /**
    * Returns the parameters of all resources of this type that are started or starting on this node, except those that
    * are stopping. It is for agents whose resources share state.

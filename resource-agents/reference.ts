@@ -3,6 +3,7 @@
  * output. No program uses this file at run time.
  */
 import type { AgentParameter } from './context.ts';
+import { PostgreSQL } from './PostgreSQL.ts';
 import {
   agentOfProvider,
   builtInAgent,
@@ -24,7 +25,7 @@ export function agentReference(): string {
     '',
     'In [haresources](haresources.md), write `OCF::TYPE::INSTANCE`, and put `NAME=VALUE` lines into `/etc/ha.d/conf/OCF/TYPE/INSTANCE`. [Addresses](../configure/addresses.md) also have a short form. `pairbeat ra info TYPE` prints the parameters of an agent.',
   ];
-  for (const agent of [...agents, ...fallbacks]) {
+  for (const agent of [...agents, PostgreSQL, ...fallbacks]) {
     const { name, description, parameters } = agent.description;
     const others = builtInAgentTypes.filter((type) => type !== name && builtInAgent(type) === agent);
     if (agent === fallbacks[0]) lines.push('', '# Fallback agents', '', fallbackIntroduction);

@@ -13,6 +13,7 @@ import { http } from './http.ts';
 import { IPaddr } from './IPaddr.ts';
 import { IPsrcaddr } from './IPsrcaddr.ts';
 import { MailTo } from './MailTo.ts';
+import { PostgreSQL } from './PostgreSQL.ts';
 import { attribute } from './pacemaker/attribute.ts';
 import { Dummy as pacemakerDummy } from './pacemaker/Dummy.ts';
 import { HealthCPU } from './pacemaker/HealthCPU.ts';
@@ -63,7 +64,7 @@ export const fallbackAgentTypes: readonly string[] = Object.keys(fallbacks);
 const agentsByProvider = new Map<string, Readonly<Record<string, BuiltInAgent>>>([
   ['heartbeat', { ...agents, ...fallbacks }],
   ['pacemaker', { attribute, Dummy: pacemakerDummy, HealthCPU, ping, Stateful: pacemakerStateful }],
-  ['pairbeat', { ...agents, ...fallbacks }],
+  ['pairbeat', { ...agents, ...fallbacks, PostgreSQL }],
 ]);
 
 /** The OCF providers that have built-in agents. */

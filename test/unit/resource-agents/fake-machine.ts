@@ -67,6 +67,13 @@ export function fakeMachine(
       programs.delete(name);
       return true;
     },
+    resident: (name) => ({
+      path: `/run/${name}/r`,
+      program: () => ({ file: `${name}-manager`, args: [] }),
+      ask: async () => '',
+      processes: () => [],
+      signal: () => undefined,
+    }),
     httpGet: async (url) => ask(url),
   };
   return { tools, commands, programs, die };

@@ -57,7 +57,9 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
     'src/core',
     'resource-agents',
   ],
+  'src/postgresql': ['src/io', 'src/protocol', 'src/messages', 'src/core', 'resource-agents'],
   'src/bin': [
+    'src/postgresql',
     'src/container',
     'src/demo',
     'src/agent-host',

@@ -24,6 +24,7 @@ import { allProcesses, isStillRunning, processRecord, signal } from '../../proce
 import { spawnAs } from '../../process/spawn-as-user.ts';
 import { findUser, type User } from '../../system/users.ts';
 import { openProgramLog } from './program-log.ts';
+import { createResidentTools } from './resident-tools.ts';
 
 export interface MachineToolsOptions {
   /** The directory for state files. It is emptied by a reboot. */
@@ -52,6 +53,7 @@ export function createMachineTools({ directory, instance, resource, environment 
     // Here and below, `name` is the `PID.STARTTIME` that `launch` has returned.
     isAlive: (name) => isStillRunning(identityOf(name)),
     terminate: (name, timeoutMs) => terminate(identityOf(name), timeoutMs),
+    resident: (name) => createResidentTools(name, resource ?? instance, environment),
     httpGet,
   };
 }

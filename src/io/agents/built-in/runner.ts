@@ -336,6 +336,7 @@ function contextFor(
       return shared.isHeld(operation);
     },
     urgent,
+    timeoutMs: operation.timeoutMs,
     // The parameters of the held resources of this type, for agents whose resources share state.
     held: () => shared.heldParametersOfType(operation.resource.type),
     peerAddresses: () => system.peerAddresses?.() ?? [],

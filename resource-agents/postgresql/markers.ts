@@ -1,0 +1,16 @@
+/**
+ * The files in the run directory that outlast an instance manager, but not a reboot. The manager writes them, and the
+ * agent erases them when it stops or demotes without the manager.
+ * - `pgdata` has the path of the data directory, and exists while the instance is started.
+ * - `promoted` exists from a promotion to the beginning of the demotion.
+ * - `grant` exists while the replica may be promoted.
+ */
+import type { MachineTools, TextFile } from '../context.ts';
+
+export const markerNames = ['grant', 'promoted', 'pgdata'] as const;
+export type MarkerName = (typeof markerNames)[number];
+
+export const residentName = 'postgresql';
+
+export const marker = (machine: MachineTools, name: MarkerName): TextFile =>
+  machine.file(`${machine.resident(residentName).path}.${name}`);

@@ -1,0 +1,69 @@
+/**
+ * Implements `ResidentTools`, with which a built-in agent reaches its resident program and finds the processes of its
+ * service. Nothing here touches the service's files, so a hung disk cannot block the agent host.
+ */
+import { mkdirSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { connect } from 'node:net';
+import { dirname } from 'node:path';
+import type { ResidentTools, ServiceProcess } from '../../../../resource-agents/context.ts';
+import { residentPath } from '../../../core/agent-kit/resident.ts';
+import { signal } from '../../process/process-identity.ts';
+import { productFile } from '../../system/product-files.ts';
+
+const nodeFlags = ['--single-threaded', '--no-opt', '--max-semi-space-size=1', '--no-warnings'];
+const replyMax = 262_144;
+
+export function createResidentTools(
+  name: string,
+  resource: string,
+  environment: Readonly<Record<string, string>>,
+): ResidentTools {
+  const path = residentPath(environment['PAIRBEAT_RUN_DIR'] ?? '/run/heartbeat', name, resource);
+  return {
+    path,
+    program() {
+      mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+      return {
+        // After an upgrade, this process may run a Node.js that is no longer installed.
+        file: environment['PAIRBEAT_NODE'] ?? process.execPath,
+        args: [...nodeFlags, productFile(`dist/bin/${name}-manager.js`), resource],
+        logFile: `${path}.log`,
+      };
+    },
+    ask: (line, timeoutMs) => ask(`${path}.sock`, line, timeoutMs),
+    processes,
+    signal: (pid, signalName) => void signal(pid, signalName),
+  };
+}
+
+function ask(path: string, line: string, timeoutMs: number): Promise<string> {
+  return new Promise((resolve) => {
+    let text = '';
+    const socket = connect(path).setEncoding('utf8');
+    socket.setTimeout(timeoutMs, () => socket.destroy());
+    socket.on('data', (chunk: string) => {
+      text += chunk;
+      if (text.length > replyMax) socket.destroy();
+    });
+    socket.on('error', () => undefined);
+    socket.on('close', () => resolve(text));
+    socket.write(`${line}\n`);
+  });
+}
+
+/** A container can have the same paths, so only the processes of this PID namespace count. */
+function processes(commands: readonly string[]): ServiceProcess[] {
+  const namespace = readlinkSync('/proc/self/ns/pid');
+  return readdirSync('/proc').flatMap((pid) => {
+    if (!/^\d+$/.test(pid)) return [];
+    try {
+      const [, command = '', parent] = /\((.*)\) \S (\d+)/s.exec(readFileSync(`/proc/${pid}/stat`, 'latin1')) ?? [];
+      if (!commands.includes(command) || readlinkSync(`/proc/${pid}/ns/pid`) !== namespace) return [];
+      const directory = readlinkSync(`/proc/${pid}/cwd`).replace(/ \(deleted\)$/, '');
+      return [{ pid: Number(pid), parent: Number(parent), directory }];
+    } catch {
+      // The process has ended.
+      return [];
+    }
+  });
+}

@@ -1,0 +1,205 @@
+/** The agent's actions, as the instance manager performs them. */
+import { type AgentResult, ocf } from '../../../resource-agents/context.ts';
+import { done, failed, isYes, notRunning } from '../../../resource-agents/define-agent.ts';
+import type { ActionRequest } from '../../core/agent-kit/resident.ts';
+import { afterPromotion, beforeDemotion, isSuperseded, promotionOf } from '../eligibility/rules.ts';
+import type { Instance } from './instance.ts';
+import type { Situation } from './parts.ts';
+import { needsClone, needsProtection } from './report.ts';
+
+/** The daemon publishes its facts just after it has ordered an action. */
+const daemonMs = 2000;
+const peerMs = 3000;
+const pollMs = 20;
+/** The time for the rest of a move: the peer's promotion after a demotion, and the addresses after a promotion. */
+const moveMs = { demoted: 1500, promoted: 300 };
+
+const sleep = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
+
+export class Actions {
+  readonly #instance: Instance;
+  #current: { readonly abort: AbortController; readonly ended: Promise<AgentResult> } | undefined;
+
+  constructor(instance: Instance) {
+    this.#instance = instance;
+  }
+
+  /** An action other than a monitor aborts the previous one, which has then timed out. */
+  run({ type, timeoutMs, parameters, peerAddresses }: ActionRequest): Promise<AgentResult> {
+    const instance = this.#instance;
+    const ofLinks = peerAddresses.length > 0 ? peerAddresses : instance.addresses.ofLinks;
+    instance.addresses = { hosts: parameters['hosts'] ?? '', ofLinks };
+    instance.driver.isStrict = isYes(parameters['strict'] ?? '');
+    instance.isStarted = instance.parts.link.marker('pgdata') !== undefined;
+    if (type === 'monitor') return this.#monitor(timeoutMs);
+    const previous = this.#current;
+    previous?.abort.abort();
+    const abort = new AbortController();
+    const perform = async (): Promise<AgentResult> => {
+      await previous?.ended;
+      if (type === 'start') return this.#start();
+      instance.isInAction = true;
+      await instance.keeper.cancel();
+      const result = await (type === 'promote'
+        ? this.#promote(abort.signal, timeoutMs)
+        : this.#shutDown(type, timeoutMs));
+      instance.isInAction = type === 'stop';
+      void instance.round();
+      return result;
+    };
+    this.#current = { abort, ended: perform() };
+    return this.#current.ended;
+  }
+
+  /** Runs rounds until the condition holds or the time is over, and returns the last situation. */
+  async #until(limitMs: number, isMet: (situation: Situation) => boolean): Promise<Situation | undefined> {
+    const endMs = performance.now() + limitMs;
+    for (;;) {
+      const situation = this.#instance.driver.situation();
+      if ((situation !== undefined && isMet(situation)) || performance.now() >= endMs) return situation;
+      void this.#instance.round();
+      await sleep(pollMs);
+    }
+  }
+
+  /** Marks the instance as started, or returns why the configuration does not allow that. */
+  async #begin(): Promise<string | undefined> {
+    const { link, resource, pgdata } = this.#instance.parts;
+    const situation = await this.#until(daemonMs, ({ instance }) => instance.state !== 'stopped');
+    if (situation?.instance.hasOnePrimary !== true) return needsClone;
+    const other = situation.pair.instances.find(
+      ({ name }) => name !== resource && link.marker('pgdata', name) === pgdata,
+    );
+    if (other !== undefined)
+      return `The resource ${other.name} already uses ${pgdata}. Give each resource its own pgdata.`;
+    link.setMarker('pgdata', pgdata);
+    this.#instance.isStarted = true;
+    return undefined;
+  }
+
+  /** Recovery, a rewind and a copy continue in the background, so no timeout limits them. */
+  async #start(): Promise<AgentResult> {
+    const reason = await this.#begin();
+    if (reason !== undefined) return { exitCode: ocf.configured, reason };
+    await this.#instance.round();
+    await this.#until(daemonMs, () => this.#instance.publisher.hasScore);
+    return done;
+  }
+
+  async #monitor(timeoutMs: number): Promise<AgentResult> {
+    const instance = this.#instance;
+    const { watch, driver, publisher } = instance;
+    watch.hungMs = timeoutMs / 2;
+    const isProbe = !instance.isStarted || driver.situation()?.instance.role === 'unknown';
+    if (isProbe || watch.latest === undefined) await watch.refresh();
+    if (!instance.isStarted) {
+      const isStopped = watch.latest?.kind === 'stopped' && !watch.latest.hasOrphans;
+      // A server that this resource may not manage is not stopped either. The start then reports the reason.
+      if (isStopped || (await this.#begin()) !== undefined) return notRunning;
+    }
+    if (isProbe) {
+      await this.#adopt();
+      await instance.round();
+      await this.#until(daemonMs, () => publisher.hasScore);
+    }
+    if (!driver.session.isPromoted) return done;
+    const failure = instance.primaryFailure;
+    if (failure === undefined) return { exitCode: ocf.promoted };
+    // The recovery is planned with the score that the daemon has when it gets this result.
+    publisher.holdScore(0);
+    await Promise.race([instance.round(), sleep(daemonMs)]);
+    await this.#until(daemonMs, () => publisher.hasScore);
+    return failed(failure);
+  }
+
+  /** A probe reports a writable server as promoted only if its copy is current. */
+  async #adopt(): Promise<void> {
+    const { watch, driver } = this.#instance;
+    if (!watch.isWritable || driver.session.isPromoted) return;
+    driver.wantsPromotion = true;
+    await this.#until(peerMs, ({ pair, instance, peer, view }) => {
+      const hasPeer = pair.peerIs === 'up' && instance.peerStoppedAtVersion === undefined;
+      return !hasPeer || isSuperseded(view) || (peer !== undefined && (view.record?.standing ?? 'shared') !== 'shared');
+    });
+    driver.wantsPromotion = false;
+    await this.#instance.exclusively(async () => {
+      const { view, instance } = driver.situation() ?? {};
+      if (instance?.role === 'unknown' && view?.record?.standing === 'alone' && promotionOf(view) !== undefined)
+        driver.setSession(afterPromotion(view));
+    });
+  }
+
+  async #promote(signal: AbortSignal, timeoutMs: number): Promise<AgentResult> {
+    const { driver, watch, parts, publisher } = this.#instance;
+    if (!this.#instance.isStarted) return failed('The instance is not started, so it cannot be promoted.');
+    if (driver.session.isPromoted) return done;
+    if (watch.latest === undefined) await watch.refresh();
+    if (watch.latest?.kind !== 'standby' && !watch.isWritable) {
+      await this.#instance.exclusively(() => this.#instance.local.refresh(false));
+      const mayStart = this.#instance.local.record !== undefined && !this.#instance.local.isReplaced;
+      const started = mayStart ? await parts.server.startStandby(signal) : undefined;
+      if (started?.ok === false) return failed(started.problem.message);
+    }
+    driver.wantsPromotion = true;
+    await this.#until(Math.min(timeoutMs / 2, 5 * peerMs), ({ instance, peer, view }) => {
+      const awaitsAnswer = view.record?.standing === 'shared' && peer !== undefined && !isSuperseded(view);
+      return signal.aborted || (instance.role !== 'stopped' && !awaitsAnswer);
+    });
+    driver.wantsPromotion = false;
+    return this.#instance.exclusively(async () => {
+      const situation = driver.situation();
+      if (situation?.instance.role === 'unfenced') return failed(needsProtection);
+      if (situation?.instance.role !== 'held' || signal.aborted)
+        return failed('The cluster has not ordered a promotion.');
+      if (!situation.instance.hasOnePrimary) return failed(needsClone);
+      const promotion = promotionOf(situation.view);
+      if (promotion === undefined)
+        return failed(`This copy may lack acknowledged writes. ${this.#instance.report(situation).detail ?? ''}`);
+      const promoted = await driver.promote(situation, promotion, signal);
+      if (!promoted.ok) return failed(promoted.problem.message);
+      publisher.holdScore(moveMs.promoted);
+      this.#instance.inspectAtMs = performance.now() + peerMs;
+      return done;
+    });
+  }
+
+  async #shutDown(action: 'stop' | 'demote', timeoutMs: number): Promise<AgentResult> {
+    const instance = this.#instance;
+    const { driver, watch, parts, keeper, publisher } = instance;
+    if (!instance.isStarted && (await this.#begin()) !== undefined) return done;
+    const endMs = performance.now() + 0.8 * timeoutMs;
+    const isServing = driver.session.isPromoted && instance.primaryFailure === undefined;
+    if (isServing) await this.#prepareHandover(timeoutMs);
+    else if (action === 'stop') await this.#announceLeave(timeoutMs);
+    await instance.exclusively(async () => driver.setSession(beforeDemotion(driver.session)));
+    if (isServing) publisher.holdScore(timeoutMs);
+    const isSilent = watch.latest?.kind === 'unresponsive';
+    const stopped = await parts.server.stop({ fastMs: isSilent ? 0 : Math.max(0, endMs - performance.now()) });
+    watch.forget();
+    // Only a peer with a grant can take over, and so make the restart as a plain standby needless.
+    const waitMs = driver.situation()?.peer?.isGranted === true ? moveMs.demoted : 0;
+    keeper.startAtMs = performance.now() + waitMs;
+    publisher.holdScore(isServing ? moveMs.demoted : 0);
+    // The record notes the last checkpoint, so that an older snapshot of the directory is recognized.
+    if (action === 'stop') await instance.exclusively(() => instance.local.refresh(false));
+    return stopped.ok ? done : failed(stopped.problem.message);
+  }
+
+  /** Clients still write meanwhile. A replica that is about to get its grant is waited for. */
+  async #prepareHandover(timeoutMs: number): Promise<void> {
+    if (this.#instance.driver.situation() !== undefined)
+      await this.#until(Math.min(timeoutMs / 6, 10_000), ({ peer }) => peer?.isGranted !== false);
+    await this.#instance.parts.server.checkpoint(timeoutMs / 3);
+  }
+
+  /** The primary stops waiting for this replica while it still streams, so no commit is delayed. */
+  async #announceLeave(timeoutMs: number): Promise<void> {
+    const { driver } = this.#instance;
+    driver.isLeaving = true;
+    if (driver.situation() === undefined || driver.isStrict) return;
+    await this.#until(
+      Math.min(timeoutMs / 6, peerMs),
+      ({ peer }) => !peer?.isPromoted || peer.record?.standing !== 'shared',
+    );
+  }
+}

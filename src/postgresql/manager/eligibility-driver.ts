@@ -1,0 +1,218 @@
+/** Collects the inputs of the eligibility rules, and carries out their steps. The caller runs one change at a time. */
+import { randomBytes } from 'node:crypto';
+import { success } from '../../core/base/result.ts';
+import { areDifferentDatabases, type Copy, firstRecord } from '../eligibility/first-record.ts';
+import {
+  afterPromotion,
+  type CopyRecord,
+  messageOf,
+  nextStep,
+  type Promotion,
+  type Session,
+  type Step,
+  type View,
+} from '../eligibility/rules.ts';
+import type { Outcome } from '../server/types.ts';
+import type { LocalCopy } from './local-copy.ts';
+import type { ManagerParts, Situation } from './parts.ts';
+import { messageAttribute, type PeerMessage, peerKnowledge } from './peer-message.ts';
+import type { ServerWatch } from './server-watch.ts';
+
+const stepsMax = 12;
+const retryMs = 1000;
+
+const freshId = (): string => randomBytes(9).toString('hex');
+
+export class EligibilityDriver {
+  readonly #parts: ManagerParts;
+  readonly #local: LocalCopy;
+  readonly #watch: ServerWatch;
+  #session: Session;
+  #commits: 'waiting' | 'free' | 'unknown' = 'unknown';
+  #failed: { readonly type: Step['type']; readonly atMs: number; readonly message: string } | undefined;
+  #requiring: AbortController | undefined;
+  #peerStreamedMs = performance.now();
+  isStrict = false;
+  wantsPromotion = false;
+  /** The instance is about to stop. */
+  isLeaving = false;
+  /** The server is being started or rejoined, so its position proves nothing yet. */
+  isChanging = false;
+
+  constructor(parts: ManagerParts, local: LocalCopy, watch: ServerWatch) {
+    this.#parts = parts;
+    this.#local = local;
+    this.#watch = watch;
+    const run = parts.link.marker('grant');
+    const isPromoted = parts.link.marker('promoted') !== undefined;
+    this.#session = { run: run ?? '', nonce: freshId(), isGranted: run !== undefined, isPromoted };
+  }
+
+  get session(): Session {
+    return this.#session;
+  }
+
+  /** The reason why the next step cannot be done. */
+  get problem(): string | undefined {
+    return this.#failed?.message;
+  }
+
+  /** The markers change first, so that a successor never has a grant that this manager has given up. */
+  setSession(session: Session): void {
+    const { link } = this.#parts;
+    const { isGranted, isPromoted, run } = session;
+    if (isGranted !== this.#session.isGranted) link.setMarker('grant', isGranted ? run : undefined);
+    if (isPromoted !== this.#session.isPromoted) link.setMarker('promoted', isPromoted ? '1' : undefined);
+    if (!isPromoted) this.#commits = 'unknown';
+    if (!isPromoted || session.challenge !== this.#session.challenge) this.#abortRequiring();
+    this.#session = session;
+  }
+
+  /** Reads the daemon's files anew. Returns undefined if no daemon knows the instance. */
+  situation(): Situation | undefined {
+    const { link, resource } = this.#parts;
+    const pair = link.facts();
+    const instance = pair?.instances.find(({ name }) => name === resource);
+    if (pair === undefined || instance === undefined) return undefined;
+    const attribute = link.attribute(pair.peer, messageAttribute(resource));
+    const { message: peer, hasEnded } = peerKnowledge(pair, instance, attribute);
+    const record = this.#recordBeside(peer);
+    const isStreaming = this.#watch.isStreaming && !this.isChanging && !this.isLeaving && instance.state !== 'stopped';
+    const position = isStreaming ? this.#watch.position : undefined;
+    const view: View = {
+      record,
+      session: this.#session,
+      run: instance.state === 'stopped' ? '' : `${pair.generation}.${instance.heldAtVersion}.${this.#local.created}`,
+      peer: this.#usable(peer),
+      hasPeerEnded: hasEnded && instance.role === 'held',
+      isStrict: this.isStrict,
+      wantsPromotion: this.wantsPromotion,
+      commits: this.#observedCommits(record),
+      replica: this.#replica(peer),
+      isStreaming,
+      hasGrantedPosition:
+        peer?.grant !== undefined && position !== undefined && position >= BigInt(peer.grant.position),
+      freshId: freshId(),
+    };
+    return { pair, instance, peer, view };
+  }
+
+  message({ pair, instance, view }: Situation): PeerMessage {
+    return {
+      ...messageOf(view),
+      generation: pair.generation,
+      heldAtVersion: instance.heldAtVersion,
+      copy: this.#copy(),
+      isOff: this.isLeaving || this.#watch.latest?.kind === 'stopped',
+    };
+  }
+
+  /** Applies the rules until nothing changes, or a step fails. */
+  async settle(): Promise<void> {
+    if (this.#local.lastWrite === 'uncertain') await this.#local.rewrite();
+    for (let count = 0; count < stepsMax; count += 1) {
+      const situation = this.situation();
+      const step = situation && (nextStep(situation.view) ?? this.#firstStep(situation));
+      if (situation === undefined || step === undefined) break;
+      if (this.#failed?.type === step.type && performance.now() < this.#failed.atMs + retryMs) return;
+      if (step.type === 'require') return void this.#require(step.offerTo);
+      const done = await this.#perform(step, situation);
+      if (!done.ok) this.#failed = { type: step.type, atMs: performance.now(), message: done.problem.message };
+    }
+    this.#failed = undefined;
+  }
+
+  async promote({ view }: Situation, { synchronous, record }: Promotion, signal: AbortSignal): Promise<Outcome> {
+    const promoted = await this.#parts.server.promote({ synchronous }, signal);
+    const recorded = promoted.ok && record.term !== view.record?.term ? await this.write(record) : promoted;
+    if (recorded.ok) {
+      this.setSession(afterPromotion(view));
+      this.#commits = synchronous ? 'waiting' : 'free';
+    }
+    this.#watch.forget();
+    return recorded;
+  }
+
+  async write(record: CopyRecord, source?: Copy): Promise<Outcome> {
+    if (await this.#local.write(record, source)) return success(undefined);
+    const message = `The record in ${this.#parts.recordFile.directory} cannot be written. Repair that file system.`;
+    return { ok: false, problem: { code: 'system-error', message } };
+  }
+
+  async #perform(step: Exclude<Step, { type: 'require' }>, { peer }: Situation): Promise<Outcome> {
+    if (step.type === 'session') return success(this.setSession(step.session));
+    if (step.type === 'record') return this.write(step.record, peer?.copy);
+    this.#abortRequiring();
+    this.#commits = 'unknown';
+    const done = await this.#parts.server.releaseSynchronous();
+    if (!done.ok) return done;
+    this.#commits = 'free';
+    this.#watch.forget();
+    return done;
+  }
+
+  /** This takes as long as a checkpoint, so other steps continue. A challenge, a release or a demotion aborts it. */
+  async #require(nonce: string | undefined): Promise<void> {
+    if (this.#requiring !== undefined) return;
+    this.#requiring = new AbortController();
+    const { signal } = this.#requiring;
+    this.#commits = 'unknown';
+    const done = await this.#parts.server.requireSynchronous(signal);
+    if (signal.aborted) return;
+    this.#requiring = undefined;
+    this.#failed = done.ok ? undefined : { type: 'require', atMs: performance.now(), message: done.problem.message };
+    if (!done.ok) return;
+    this.#commits = 'waiting';
+    if (nonce !== undefined) this.setSession({ ...this.#session, offer: { nonce, position: String(done.value) } });
+    this.#watch.forget();
+  }
+
+  #abortRequiring(): void {
+    this.#requiring?.abort();
+    this.#requiring = undefined;
+  }
+
+  #firstStep({ pair, instance, peer, view }: Situation): Step | undefined {
+    if (peer === undefined || !pair.isProtected || !instance.hasOnePrimary) return undefined;
+    const own = { node: pair.self, copy: this.#copy(), record: view.record };
+    const record = firstRecord(own, { node: pair.peer, copy: peer.copy, record: peer.record });
+    return record && { type: 'record', record };
+  }
+
+  #copy(): Copy {
+    const { copy, record } = this.#local;
+    if (copy.kind !== 'standby' || record !== undefined) return copy;
+    return { ...copy, end: this.#watch.steadyPosition?.toString() };
+  }
+
+  /** The record of a database that is gone from this node says nothing about the one that the peer serves. */
+  #recordBeside(peer: PeerMessage | undefined): CopyRecord | undefined {
+    const { record, recordedSystemId, copy } = this.#local;
+    if (peer?.isPromoted !== true || !('systemId' in peer.copy) || areDifferentDatabases(copy, peer.copy))
+      return record;
+    return peer.copy.systemId === recordedSystemId ? record : undefined;
+  }
+
+  /** A node never follows the primary of another database, but it still answers its challenge. */
+  #usable(peer: PeerMessage | undefined): View['peer'] {
+    if (peer === undefined || this.#local.lastWrite === 'uncertain') return undefined;
+    return areDifferentDatabases(this.#local.copy, peer.copy) ? { ...peer, isPromoted: false } : peer;
+  }
+
+  #observedCommits(record: CopyRecord | undefined): View['commits'] {
+    const { latest } = this.#watch;
+    if (latest?.kind !== 'primary') return this.#commits;
+    if (latest.isSynchronousConfigured) return this.#commits === 'free' ? 'unknown' : this.#commits;
+    return this.#commits === 'waiting' || record?.standing === 'shared' ? 'overridden' : this.#commits;
+  }
+
+  /** A primary without a free connection cannot be asked, so the peer's own statement counts then. */
+  #replica(peer: PeerMessage | undefined): View['replica'] {
+    const kind = this.#watch.latest?.kind;
+    if (kind !== 'refusing' || peer?.nonce !== undefined) this.#peerStreamedMs = performance.now();
+    if (performance.now() - this.#peerStreamedMs >= this.#parts.replicaTimeoutMs) return 'lost';
+    if (kind === 'primary' && peer?.isOff === true) return 'lost';
+    // A short delay of the replica does not abort the change to synchronous commits.
+    return this.#watch.replica === 'late' && this.#requiring !== undefined ? 'current' : this.#watch.replica;
+  }
+}

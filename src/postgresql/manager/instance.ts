@@ -1,0 +1,163 @@
+/** The loop of an instance manager. Each round applies the eligibility rules, looks after the standby, and publishes. */
+import { hostsOf } from '../../../resource-agents/postgresql/parameters.ts';
+import type { ReplicationReport } from '../../core/replication/report.ts';
+import { beforeDemotion, mayFollow, promotionOf, withoutGrant } from '../eligibility/rules.ts';
+import { EligibilityDriver } from './eligibility-driver.ts';
+import { LocalCopy } from './local-copy.ts';
+import type { ManagerParts, Situation } from './parts.ts';
+import { Publisher, type Score } from './publisher.ts';
+import { reportOf } from './report.ts';
+import { ServerWatch } from './server-watch.ts';
+import { StandbyKeeper } from './standby-keeper.ts';
+
+const idleMs = 1000;
+/** For a while after each change the rounds are frequent, because the next step probably follows soon. */
+const busyMs = 50;
+const busyForMs = 2000;
+const inspectionMs = { running: 30_000, other: 2000 };
+/** A peer that is up gets this long to tell of a forced promotion, which would outdate this copy. */
+const greetingMs = 5000;
+
+export class Instance {
+  readonly parts: ManagerParts;
+  readonly local: LocalCopy;
+  readonly watch: ServerWatch;
+  readonly driver: EligibilityDriver;
+  readonly keeper: StandbyKeeper;
+  readonly publisher: Publisher;
+  readonly #createdMs = performance.now();
+  #queue: Promise<unknown> = Promise.resolve();
+  #nextRound: Promise<void> | undefined;
+  #timer: NodeJS.Timeout | undefined;
+  #inspectedMs = performance.now();
+  #change = { gist: '', atMs: 0 };
+  /** The data directory has changed, and is read again at this time. */
+  inspectAtMs = Number.POSITIVE_INFINITY;
+  isStarted = false;
+  /** An action of the agent has the server to itself. */
+  isInAction = false;
+  addresses: { readonly hosts: string; readonly ofLinks: readonly string[] } = { hosts: '', ofLinks: [] };
+
+  private constructor(parts: ManagerParts) {
+    this.parts = parts;
+    this.local = new LocalCopy(parts.recordFile, parts.inspect);
+    this.watch = new ServerWatch(parts.server, parts.replicaTimeoutMs, () => void this.round());
+    this.driver = new EligibilityDriver(parts, this.local, this.watch);
+    this.publisher = new Publisher(parts);
+    this.keeper = new StandbyKeeper(parts, this.local, this.watch, {
+      beforeChange: (signal) => this.exclusively(async () => !signal.aborted && this.#prepareChange()),
+      changed: (hasTaskEnded) => {
+        if (hasTaskEnded) this.inspectAtMs = 0;
+        void this.round();
+      },
+    });
+  }
+
+  static async open(parts: ManagerParts): Promise<Instance> {
+    const instance = new Instance(parts);
+    await instance.local.load();
+    return instance;
+  }
+
+  /** Runs work between two rounds. */
+  exclusively<Value>(work: () => Promise<Value>): Promise<Value> {
+    const done = this.#queue.then(work);
+    this.#queue = done;
+    return done;
+  }
+
+  /** Resolves after a round that began after this call. At most one round waits. */
+  round(): Promise<void> {
+    this.#nextRound ??= this.exclusively(async () => {
+      this.#nextRound = undefined;
+      if (!this.isStarted) return;
+      await this.#runRound();
+      const intervalMs = performance.now() < this.#change.atMs + busyForMs ? busyMs : idleMs;
+      const dueInMs = this.watch.observedMs + intervalMs - performance.now();
+      if (dueInMs <= 1) void this.watch.refresh();
+      clearTimeout(this.#timer);
+      this.#timer = setTimeout(() => void this.round(), dueInMs <= 1 ? intervalMs : dueInMs);
+    });
+    return this.#nextRound;
+  }
+
+  report(situation: Situation): ReplicationReport {
+    const { local, watch, keeper, driver, parts } = this;
+    return reportOf({ ...situation, local, watch, keeper, problem: driver.problem, pgdata: parts.pgdata });
+  }
+
+  /** Returns why the server of a promoted instance has failed. A server that only refuses connections is alive. */
+  get primaryFailure(): string | undefined {
+    const { latest, isHung, isWritable, hungMs } = this.watch;
+    if (latest?.kind === 'stopped') return "The server has ended. See PostgreSQL's log for the cause.";
+    if (isHung) return `The server has not answered for ${Math.round(hungMs / 1000)} s.`;
+    return latest === undefined || isWritable ? undefined : 'The server was restarted as a standby.';
+  }
+
+  async #runRound(): Promise<void> {
+    const { driver, keeper } = this;
+    await this.#inspectIfDue();
+    driver.isChanging = keeper.task !== undefined;
+    this.#noticeOutsideChanges();
+    await driver.settle();
+    const situation = driver.situation();
+    if (situation === undefined) return;
+    const { hosts, ofLinks } = this.addresses;
+    keeper.hosts = hosts === '' ? ofLinks : hostsOf(hosts, situation.pair.peer);
+    if (!this.isInAction) keeper.update(situation);
+    const message = driver.message(situation);
+    this.publisher.publish(situation.pair.self, message, this.#score(situation), this.report(situation));
+    const gist = JSON.stringify([message, situation.peer]);
+    if (gist !== this.#change.gist) this.#change = { gist, atMs: performance.now() };
+  }
+
+  async #inspectIfDue(): Promise<void> {
+    const isServing = this.driver.session.isPromoted && this.primaryFailure === undefined;
+    const isSteady = this.local.record !== undefined && this.watch.latest?.kind !== 'stopped';
+    const dueMs = Math.min(this.inspectAtMs, this.#inspectedMs + inspectionMs[isSteady ? 'running' : 'other']);
+    if (performance.now() < dueMs || this.isInAction || this.keeper.task !== undefined) return;
+    this.#inspectedMs = performance.now();
+    this.inspectAtMs = Number.POSITIVE_INFINITY;
+    await this.local.refresh(isServing);
+  }
+
+  #noticeOutsideChanges(): void {
+    const { driver, watch } = this;
+    const mayDiffer = driver.session.isPromoted ? this.primaryFailure !== undefined : !watch.isStreaming;
+    const situation = mayDiffer && !this.isInAction ? driver.situation() : undefined;
+    if (situation === undefined) return;
+    const { instance, view } = situation;
+    // In maintenance, the cluster may release the role without a demotion.
+    if (view.session.isPromoted && (instance.role === 'stopped' || instance.role === 'unknown'))
+      driver.setSession(beforeDemotion(view.session));
+    // An administrator has promoted the replica, or may be changing its files.
+    const isTouched = watch.isWritable
+      ? instance.role === 'stopped'
+      : !instance.isManaged && watch.latest?.kind === 'stopped';
+    if (view.session.isGranted && isTouched) driver.setSession(withoutGrant(view));
+  }
+
+  #prepareChange(): boolean {
+    const situation = this.driver.situation();
+    if (situation === undefined || !situation.instance.isManaged || !mayFollow(situation.view)) return false;
+    this.driver.setSession(withoutGrant(situation.view));
+    return true;
+  }
+
+  /** Scores only steer the scheduler. Returns undefined while the state of the server is not known. */
+  #score({ pair, instance, peer, view }: Situation): Score | undefined {
+    const { latest, isHung } = this.watch;
+    if (view.session.isPromoted) return this.primaryFailure === undefined ? 'primary' : 'never';
+    if (!instance.hasOnePrimary || (!pair.hasFencing && pair.peerIs === 'lost') || this.driver.isLeaving)
+      return 'never';
+    const mayChallenge = view.record?.standing === 'shared' && peer?.record?.term === view.record.term;
+    if (promotionOf(view) === undefined && !mayChallenge) return 'never';
+    if (latest === undefined) return undefined;
+    const isRecovering = latest.kind === 'refusing' && this.keeper.task !== undefined;
+    if (latest.kind === 'stopped' || isHung || isRecovering) return 'never';
+    if (view.record?.standing === 'replica') return 'granted';
+    if (mayChallenge) return 'shared';
+    const isPeerStarting = peer === undefined && pair.peerIs === 'up' && instance.peerStoppedAtVersion === undefined;
+    return isPeerStarting && performance.now() < this.#createdMs + greetingMs ? 'never' : 'alone';
+  }
+}

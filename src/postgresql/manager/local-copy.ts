@@ -1,0 +1,107 @@
+/** This node's data directory together with its record, which vouches only for the directory that it was written for. */
+import { isDeepStrictEqual } from 'node:util';
+import type { Copy } from '../eligibility/first-record.ts';
+import type { CopyRecord } from '../eligibility/rules.ts';
+import type { DataState } from '../server/types.ts';
+import type { RecordFile, StoredRecord } from './record-file.ts';
+
+export interface Inspection {
+  readonly data: DataState;
+  readonly created: string;
+  readonly isStandby: boolean;
+}
+
+export class LocalCopy {
+  readonly #file: RecordFile;
+  readonly #inspect: () => Promise<Inspection>;
+  #stored: StoredRecord | undefined;
+  #found: Inspection = { data: { kind: 'empty' }, created: '', isStandby: false };
+  /** After `uncertain`, the disk may have either version, so the node must promise nothing to its peer. */
+  lastWrite: 'done' | 'failed' | 'uncertain' = 'done';
+
+  constructor(file: RecordFile, inspect: () => Promise<Inspection>) {
+    this.#file = file;
+    this.#inspect = inspect;
+  }
+
+  async load(): Promise<void> {
+    [this.#stored, this.#found] = await Promise.all([this.#file.read(), this.#inspect()]);
+    // The previous manager may have died before its write had reached the disk.
+    await this.rewrite();
+  }
+
+  get data(): DataState {
+    return this.#found.data;
+  }
+
+  get created(): string {
+    return this.#found.created;
+  }
+
+  get recordedSystemId(): string | undefined {
+    return this.#stored?.systemId;
+  }
+
+  get copy(): Copy {
+    const { data, isStandby } = this.#found;
+    if (data.kind !== 'present') return { kind: data.kind === 'empty' ? 'empty' : 'unusable' };
+    const { systemIdentifier: systemId, timeline, checkpoint } = data.control;
+    return { kind: isStandby ? 'standby' : 'primary', systemId, timeline, checkpoint: String(checkpoint) };
+  }
+
+  /** Whether the directory has another database than the record names, or was a primary's and has been lost or restored. */
+  get isReplaced(): boolean {
+    const { copy } = this;
+    const stored = this.#stored;
+    if (stored === undefined) return false;
+    if (!('systemId' in copy)) return stored.standing !== 'replica';
+    if (copy.systemId !== stored.systemId) return true;
+    if (stored.standing === 'replica') return false;
+    return stored.created !== this.created || BigInt(copy.checkpoint) < BigInt(stored.checkpoint);
+  }
+
+  get record(): CopyRecord | undefined {
+    return this.#stored && { term: this.#stored.term, standing: this.isReplaced ? 'replica' : this.#stored.standing };
+  }
+
+  /** Reads the directory again. The directory of a serving primary is the current one, whatever has happened to it. */
+  async refresh(isServing: boolean): Promise<void> {
+    const found = await this.#inspect();
+    if (isServing && found.data.kind !== 'present') return;
+    this.#found = found;
+    const stored = this.#stored;
+    if (stored === undefined || stored.standing === 'replica' || (this.isReplaced && !isServing)) return;
+    if (!isDeepStrictEqual(this.#describe(stored), stored)) await this.write(stored);
+  }
+
+  /** A node that has no data yet takes the system identifier from `source`. */
+  write(record: CopyRecord, source?: Copy): Promise<boolean> {
+    return this.#store(this.#describe(record, source));
+  }
+
+  async rewrite(): Promise<void> {
+    if (this.#stored !== undefined) await this.#store(this.#stored);
+  }
+
+  #describe({ term, standing }: CopyRecord, source?: Copy): StoredRecord {
+    const known = [this.copy, source].find((copy) => copy !== undefined && 'systemId' in copy);
+    return {
+      term,
+      standing,
+      systemId: known?.systemId ?? '',
+      created: this.created,
+      checkpoint: known?.checkpoint ?? '0',
+    };
+  }
+
+  async #store(record: StoredRecord): Promise<boolean> {
+    if (await this.#file.write(record)) {
+      this.#stored = record;
+      this.lastWrite = 'done';
+      return true;
+    }
+    const isUnchanged = this.lastWrite !== 'uncertain' && isDeepStrictEqual(await this.#file.read(), this.#stored);
+    this.lastWrite = isUnchanged ? 'failed' : 'uncertain';
+    return false;
+  }
+}

@@ -1,0 +1,29 @@
+/** The adapters with which the manager of one instance works, and the snapshot from which it decides. */
+import type { InstanceFacts, PairFacts } from '../../core/agent-kit/resident.ts';
+import type { View } from '../eligibility/rules.ts';
+import type { RejoinRequest } from '../rejoin/types.ts';
+import type { Outcome, Server, ServerOptions } from '../server/types.ts';
+import type { ClusterLink } from './cluster-link.ts';
+import type { Inspection } from './local-copy.ts';
+import type { PeerMessage } from './peer-message.ts';
+import type { RecordFile } from './record-file.ts';
+
+export interface ManagerParts {
+  readonly resource: string;
+  readonly pgdata: string;
+  readonly replicaTimeoutMs: number;
+  readonly link: ClusterLink;
+  readonly recordFile: RecordFile;
+  readonly server: Server;
+  readonly inspect: () => Promise<Inspection>;
+  readonly rejoin: (request: RejoinRequest) => Promise<Outcome<unknown>>;
+  readonly log: ServerOptions['log'];
+}
+
+export interface Situation {
+  readonly pair: PairFacts;
+  readonly instance: InstanceFacts;
+  /** The peer's message. `view.peer` leaves out one that the rules must not act on. */
+  readonly peer: PeerMessage | undefined;
+  readonly view: View;
+}

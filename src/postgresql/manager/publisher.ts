@@ -1,0 +1,71 @@
+/** Publishes the three attributes of an instance: its message to the peer, its promotion score and its replication report. */
+import {
+  formatReplicationReport,
+  type ReplicationReport,
+  replicationAttribute,
+} from '../../core/replication/report.ts';
+import type { ManagerParts } from './parts.ts';
+import { messageAttribute, type PeerMessage } from './peer-message.ts';
+
+/** The primary's lead outweighs an ordinary location preference, so the role does not move back by itself. */
+export const scores = { primary: '1000', alone: '500', granted: '100', shared: '10', never: '-INFINITY' } as const;
+export type Score = keyof typeof scores;
+
+const figuresMs = 2000;
+/** Most states pass within moments, and are not worth a line in the log. */
+const lastingMs = 1000;
+
+export class Publisher {
+  readonly #parts: ManagerParts;
+  #score: Score | undefined;
+  #heldUntilMs = 0;
+  #report = { gist: '', text: '', atMs: 0, sinceMs: 0 };
+  #logged = '';
+  /** Whether the daemon has the last score. */
+  hasScore = false;
+
+  constructor(parts: ManagerParts) {
+    this.#parts = parts;
+  }
+
+  /** Keeps the score for a moment, because a change would abort the scheduler's plan in the middle of a move. */
+  holdScore(milliseconds: number): void {
+    this.#heldUntilMs = performance.now() + milliseconds;
+  }
+
+  /** Without a `score`, the last one stays. */
+  publish(self: string, message: PeerMessage, score: Score | undefined, report: ReplicationReport): void {
+    const { link, resource } = this.#parts;
+    link.publish(self, messageAttribute(resource), JSON.stringify(message), true);
+    // Once the peer is the primary, the former primary's score must fall before the move's constraint is removed.
+    if (performance.now() >= this.#heldUntilMs || message.record?.standing === 'replica')
+      this.#score = score ?? this.#score;
+    this.hasScore = this.#score !== undefined && link.publish(self, `master-${resource}`, scores[this.#score], false);
+    link.publish(self, replicationAttribute(resource), this.#textOf(report), true);
+    this.#log(report);
+  }
+
+  #textOf(report: ReplicationReport): string {
+    const nowMs = performance.now();
+    const gist = `${report.state} ${report.role} ${report.detail}`;
+    const isNew = gist !== this.#report.gist;
+    if (isNew || nowMs >= this.#report.atMs + figuresMs)
+      this.#report = {
+        gist,
+        text: formatReplicationReport(report),
+        atMs: nowMs,
+        sinceMs: isNew ? nowMs : this.#report.sinceMs,
+      };
+    return this.#report.text;
+  }
+
+  #log({ state, detail }: ReplicationReport): void {
+    const { gist, sinceMs } = this.#report;
+    if (gist === this.#logged || performance.now() < sinceMs + lastingMs) return;
+    this.#logged = gist;
+    this.#parts.log(
+      state === 'failed' || state === 'waiting' ? 'warning' : 'info',
+      detail ?? `The replica is ${state}.`,
+    );
+  }
+}

@@ -1,0 +1,61 @@
+/** Finds the installation that the agent's parameters describe, and creates the adapters for it. */
+import { stat } from 'node:fs/promises';
+import { join } from 'node:path';
+import { megabytesOf, type Values } from '../../../resource-agents/postgresql/parameters.ts';
+import { success } from '../../core/base/result.ts';
+import { recordDirectory } from '../../protocol/postgresql.ts';
+import { rejoin } from '../rejoin/rejoin.ts';
+import { findInstallation } from '../server/installation.ts';
+import { LocalServer } from '../server/server.ts';
+import type { Outcome, Server } from '../server/types.ts';
+import type { Inspection } from './local-copy.ts';
+import type { ManagerParts } from './parts.ts';
+import { openRecordFile } from './record-file.ts';
+
+export async function createParts(
+  values: Partial<Values>,
+  stateDir: string,
+  given: Pick<ManagerParts, 'resource' | 'link' | 'log'>,
+): Promise<Outcome<ManagerParts>> {
+  const found = await findInstallation({
+    // A database cluster that was created since the start must not make the search ambiguous.
+    pgdata: given.link.marker('pgdata') || values.pgdata || undefined,
+    config: values.config || undefined,
+    bindir: values.bindir || undefined,
+    systemUser: values.system_user,
+  });
+  if (!found.ok) return found;
+  const { pgdata } = found.value;
+  const recordFile = await openRecordFile(recordDirectory(stateDir, pgdata));
+  const replicaTimeoutMs = Number(values.replica_timeout) * 1000;
+  const server = new LocalServer({
+    installation: found.value,
+    stateDirectory: recordFile.directory,
+    replicationUser: values.replication_user ?? '',
+    replicationPassword: values.replication_password || undefined,
+    passfile: values.passfile || undefined,
+    maxRetainedWalMb: megabytesOf(values.max_retained_wal ?? '') ?? 0,
+    replicaTimeoutMs,
+    log: given.log,
+  });
+  return success({
+    ...given,
+    pgdata,
+    replicaTimeoutMs,
+    recordFile,
+    server,
+    inspect: () => inspect(server, pgdata),
+    rejoin: (request) => rejoin(server, request),
+  } satisfies ManagerParts);
+}
+
+/** PostgreSQL never creates PG_VERSION again, so the file's birth time changes only when the directory is replaced. */
+async function inspect(server: Server, pgdata: string): Promise<Inspection> {
+  const statusOf = (name: string) => stat(join(pgdata, name), { bigint: true }).catch(() => undefined);
+  const [data, version, standby] = await Promise.all([
+    server.inspectData(),
+    statusOf('PG_VERSION'),
+    statusOf('standby.signal'),
+  ]);
+  return { data, created: String(version?.birthtimeNs ?? ''), isStandby: standby !== undefined };
+}

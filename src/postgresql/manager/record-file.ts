@@ -1,0 +1,67 @@
+/** The file with a node's durable record. It lies outside the data directory, so that no rewind or copy carries it over. */
+import { mkdir, open } from 'node:fs/promises';
+import { dirname } from 'node:path';
+import type { FromSchema } from 'json-schema-to-ts';
+import { jsonParser } from '../../core/base/json.ts';
+import { createDurableFiles } from '../../io/files/durable-file.ts';
+import { createSpares, withSpares } from '../../io/files/spare-files.ts';
+
+const schema = {
+  type: 'object',
+  properties: {
+    term: { type: 'integer', minimum: 0 },
+    standing: { enum: ['alone', 'shared', 'replica'] },
+    systemId: { type: 'string' },
+    /** The creation time of the data directory's files, which a restore changes. */
+    created: { type: 'string' },
+    /** A checkpoint that the copy has reached. A snapshot from before it is out of date. */
+    checkpoint: { type: 'string', pattern: '^[0-9]{1,20}$' },
+  },
+  required: ['term', 'standing', 'systemId', 'created', 'checkpoint'],
+} as const;
+
+export type StoredRecord = FromSchema<typeof schema>;
+
+export interface RecordFile {
+  readonly directory: string;
+  /** A damaged record counts as none, because its previous version may claim too much. */
+  read(): Promise<StoredRecord | undefined>;
+  /** Returns whether the record is on disk. This works on a full disk too. */
+  write(record: StoredRecord): Promise<boolean>;
+}
+
+const parse = jsonParser(schema);
+const name = 'record.json';
+
+export async function openRecordFile(directory: string): Promise<RecordFile> {
+  let isDamaged = false;
+  const onDamage = (): void => {
+    isDamaged = true;
+  };
+  const disk = createDurableFiles(directory, { files: withSpares(), onDamage });
+  // A directory that cannot be created makes the write fail, which the status reports.
+  const prepare = (): Promise<void> => createDirectory(directory).catch(() => undefined);
+  await prepare();
+  await createSpares(directory, [name]);
+  return {
+    directory,
+    async read() {
+      isDamaged = false;
+      const bytes = await disk.read(name);
+      const record = parse(bytes.ok && !isDamaged ? Buffer.from(bytes.value ?? []).toString() : '');
+      return record.ok ? record.value : undefined;
+    },
+    async write(record) {
+      await prepare();
+      return (await disk.write(name, Buffer.from(JSON.stringify(record)))).ok;
+    },
+  };
+}
+
+async function createDirectory(directory: string): Promise<void> {
+  if ((await mkdir(directory, { recursive: true, mode: 0o700 })) === undefined) return;
+  for (const parent of [dirname(directory), dirname(dirname(directory))]) {
+    const handle = await open(parent);
+    await handle.sync().finally(() => handle.close());
+  }
+}
