@@ -375,6 +375,22 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'postgresql-15',
+    purpose: 'Faults of a pair with PostgreSQL 15 on Debian 12, under writing clients',
+    tier: 'release',
+    program: resumable('system/postgresql/run.ts', '15'),
+    needs: ['hosts', 'witnesses', 'compiler'],
+    load: 'waits',
+  },
+  {
+    name: 'postgresql-17',
+    purpose: 'Faults of a pair with PostgreSQL 17 on Debian 13, under writing clients',
+    tier: 'release',
+    program: resumable('system/postgresql/run.ts', '17'),
+    needs: ['hosts', 'witnesses', 'compiler'],
+    load: 'waits',
+  },
+  {
     name: 'first-pair',
     purpose: 'pairbeat init on Debian 12 hosts without Node.js',
     tier: 'release',

@@ -37,6 +37,10 @@ const table = {
     whyNot: whyNoHosts,
   },
   rpm: { purpose: 'The tools that build and check an RPM', files: { rpmbuild: 'rpm', rpmlint: 'rpmlint' } },
+  compiler: {
+    purpose: 'A C compiler, for the simulated watchdog',
+    files: { gcc: 'gcc', '/usr/include/unistd.h': 'libc6-dev' },
+  },
   conda: {
     purpose: 'micromamba, which fetches a second version of Node.js',
     whyNot: () => (findCommand('micromamba') === undefined ? 'micromamba is missing' : undefined),

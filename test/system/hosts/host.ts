@@ -29,7 +29,7 @@ interface Boot {
   readonly ended: Promise<void>;
 }
 
-const diskSize = '2g';
+const diskSize = '8g';
 const environment = ['HOME=/root', 'LANG=C.UTF-8', 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin'];
 /** Units that would change the real machine's kernel, or that only cost time. */
 const maskedUnits = [

@@ -63,14 +63,18 @@ export async function createCluster(host: Host): Promise<void> {
   ]);
   await host.must(['pg_createcluster', versionOn(host), 'main', '--', '--no-sync']);
   const rules = `${configFolderOf(host)}/pg_hba.conf`;
-  await host.must(['tee', '-a', rules], { input: `host all postgres ${clientAddress}/32 trust\n` });
+  await host.must(['tee', '-a', rules], { input: `host all postgres,client ${clientAddress}/32 trust\n` });
   await host.must(['systemctl', 'enable', '--now', 'postgresql']);
   await host.must(['systemctl', 'start', `postgresql@${versionOn(host)}-main`]);
 }
 
 /** Starts Pairbeat on both hosts, and loads the configuration. */
-export async function startPair(site: Site, configuration: string = fencing): Promise<void> {
-  site.configure(['crm respawn', 'keepalive 250ms', 'deadtime 3', 'initdead 20']);
+export async function startPair(
+  site: Site,
+  configuration: string = fencing,
+  haCfLines: readonly string[] = [],
+): Promise<void> {
+  site.configure(['crm respawn', 'keepalive 250ms', 'deadtime 3', 'initdead 12', ...haCfLines]);
   await site.both((host) => host.must(['systemctl', 'start', 'heartbeat']));
   await site.both((host) => waitUntil(`${host.name} has joined`, patienceMs, () => hasJoined(host)));
   await site.hosts[0].must(['crm', 'configure', 'load', 'update', '-'], { input: configuration });

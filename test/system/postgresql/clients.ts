@@ -1,0 +1,80 @@
+/**
+ * The clients of a database pair. Three write through the service address. At each node's own address, one writes whenever
+ * that server permits it, and one only asks whether it would, because a commit may wait for a long time.
+ */
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Host } from '../hosts/host.ts';
+import type { WritablePeriod, Write } from './judge.ts';
+import { serviceAddress } from './pair.ts';
+import { Session } from './session.ts';
+
+export const schema: string = `create role client login;
+create table ledger (number bigint primary key);
+grant all on ledger to client;
+create function node() returns text security definer language sql as $$ select pg_read_file('/etc/hostname') $$`;
+
+const pauseMs: number = 20;
+const reconnectMs: number = 200;
+const connectTimeoutMs: number = 500;
+
+const isWritable = async (session: Session): Promise<boolean> =>
+  (await session.query('select pg_is_in_recovery()'))?.[0] === 'f';
+
+export class Clients {
+  readonly acknowledged: Write[] = [];
+  readonly periods: WritablePeriod[] = [];
+  /** Makes the replication of the following writes asynchronous. */
+  commitsLocally: boolean = false;
+  readonly #sessions = new Set<Session>();
+  #lastNumber: number = 0;
+  #isStopped: boolean = false;
+
+  constructor(hosts: readonly Host[]) {
+    for (const address of [serviceAddress, serviceAddress, serviceAddress, ...hosts.map((host) => host.address)])
+      void this.#stayConnected(address, (session) => this.#write(session, address));
+    for (const { address, name } of hosts) void this.#stayConnected(address, (session) => this.#probe(session, name));
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+    for (const session of this.#sessions) session.close();
+  }
+
+  async #stayConnected(address: string, use: (session: Session) => Promise<void>): Promise<void> {
+    while (!this.#isStopped) {
+      const session = new Session(address, connectTimeoutMs);
+      // A client never gives up a commit, because a late acknowledgement is the most likely one to be wrong.
+      session.socket.on('connect', () => session.socket.setTimeout(0));
+      this.#sessions.add(session);
+      if (await session.logIn('client')) await use(session);
+      session.close();
+      this.#sessions.delete(session);
+      await sleep(reconnectMs);
+    }
+  }
+
+  async #write(session: Session, address: string): Promise<void> {
+    while (!session.isClosed && !(await isWritable(session))) await sleep(pauseMs);
+    for (;;) {
+      const [number, sentAtMs] = [++this.#lastNumber, performance.now()];
+      const setting = this.commitsLocally ? 'set local synchronous_commit = local; ' : '';
+      const node = (await session.query(`${setting}insert into ledger values (${number}) returning node()`))?.[0];
+      if (node === undefined) return;
+      this.acknowledged.push({ number, node, address, sentAtMs });
+      await sleep(Math.random() * 2 * pauseMs);
+    }
+  }
+
+  async #probe(session: Session, node: string): Promise<void> {
+    let period: WritablePeriod | undefined;
+    for (; !session.isClosed; await sleep(pauseMs)) {
+      const lastAskedAtMs = performance.now();
+      if (!(await isWritable(session))) continue;
+      if (period === undefined) {
+        period = { node, firstAnsweredAtMs: performance.now(), lastAskedAtMs };
+        this.periods.push(period);
+      }
+      period.lastAskedAtMs = lastAskedAtMs;
+    }
+  }
+}

@@ -1,0 +1,92 @@
+/** Interrupted repairs, missing WAL and full disks. */
+import assert from 'node:assert/strict';
+import { readdirSync, statSync } from 'node:fs';
+import type { Host } from '../hosts/host.ts';
+import { until } from './database.ts';
+import { cutReplication, cutReplicationAfter, pidsOn, restoreReplication, useWal } from './faults.ts';
+import { dataDirectoryOf, sql } from './pair.ts';
+import { patient, type Story } from './story.ts';
+
+const segmentsOf = (host: Host): string[] =>
+  readdirSync(host.path(`${dataDirectoryOf(host)}/pg_wal`)).filter((name) => /^[0-9A-F]{24}$/.test(name));
+
+const sizeOf = (host: Host, file: string): number =>
+  statSync(host.path(`${dataDirectoryOf(host)}/${file}`), { throwIfNoEntry: false })?.size ?? 0;
+
+/** The server uses its spare segments before it needs space. */
+const exhaustWal = (primary: Host, full: Host): Promise<void> => useWal(primary, segmentsOf(full).length + 2);
+
+export const diskStories: readonly Story[] = [
+  {
+    name: 'power is lost during a rewind',
+    parameters: patient,
+    async play(database, { primary, replica }) {
+      // WAL that the replica never gets makes the rewind necessary.
+      await cutReplication();
+      await sql(primary, 'set synchronous_commit = local; create table diverged ()');
+      await database.survivesLossOf(primary);
+      const create = 'create table bulk as select n, repeat(md5(n::text), 30) from generate_series(1, 30000) n';
+      const file = await sql(replica, create, 'checkpoint', "select pg_relation_filepath('bulk')");
+      await cutReplicationAfter(15);
+      await primary.powerOn();
+      await until('the rewind has written a part of the new table', () => sizeOf(primary, file) > 0);
+      assert.notDeepEqual(await pidsOn(primary, '-x', 'pg_rewind'), [], 'pg_rewind does not run.');
+      const { orders } = database.site.strip;
+      const before = orders.length;
+      await primary.powerOff();
+      assert(sizeOf(primary, file) < sizeOf(replica, file), 'The rewind had copied the whole table.');
+      await restoreReplication();
+      await until(`${primary.name} is fenced`, () => orders.length > before);
+      await database.serves(replica);
+      await primary.powerOn();
+      await database.recovers();
+      assert.equal(await sql(primary, "select count(*), to_regclass('diverged') from bulk"), '30000|');
+    },
+  },
+  {
+    name: 'missing WAL: the old primary has lost its own',
+    async play(database, { primary }) {
+      await database.survivesLossOf(primary);
+      for (const name of segmentsOf(primary)) primary.remove(`${dataDirectoryOf(primary)}/pg_wal/${name}`);
+      await primary.powerOn();
+    },
+  },
+  ...(['replica', 'primary'] as const).map(
+    (role): Story => ({
+      name: `missing WAL: the ${role} is away for longer than WAL is retained`,
+      parameters: { max_retained_wal: '64MB' },
+      async play(database, roles) {
+        const [absent, survivor] = [roles[role], database.site.peerOf(roles[role])];
+        await database.survivesLossOf(absent);
+        const needed = await sql(survivor, 'select pg_walfile_name(pg_current_wal_insert_lsn())');
+        await useWal(survivor, 8);
+        await sql(survivor, 'checkpoint', 'checkpoint');
+        assert(!segmentsOf(survivor).includes(needed), 'More WAL than max_retained_wal is retained.');
+        await absent.powerOn();
+        await database.recovers();
+        const controlFiles = await absent.must(['find', '/var/lib/postgresql', '-path', '*/global/pg_control']);
+        assert(controlFiles.trim().split('\n').length > 1, 'The old data directory was not kept.');
+      },
+    }),
+  ),
+  {
+    name: 'a full disk on the replica',
+    async play(database, { primary, replica }) {
+      await replica.fillDisk();
+      await exhaustWal(primary, replica);
+      await database.serves(primary);
+      await database.cannotFailOver(primary);
+      await replica.freeDisk();
+    },
+  },
+  {
+    name: 'a full disk on the primary',
+    async play(database, { primary, replica }) {
+      await primary.fillDisk();
+      await assert.rejects(exhaustWal(primary, primary));
+      await database.serves(replica);
+      await database.judge(replica);
+      await primary.freeDisk();
+    },
+  },
+];

@@ -1,0 +1,40 @@
+/** Gives a story a new pair, which is set up as a user would do it. */
+import { rmSync } from 'node:fs';
+import type { Site } from '../hosts/site.ts';
+import { schema } from './clients.ts';
+import { Database, until } from './database.ts';
+import { cutAllPower, restoreReplication } from './faults.ts';
+import { createCluster, serviceAddress, sql, startPair } from './pair.ts';
+import type { Story } from './story.ts';
+import { startPairWithWitness } from './witness.ts';
+
+const leftOvers: readonly string[] = [
+  ...['ha.cf', 'pairbeat.conf', 'witness'].map((name) => `/etc/ha.d/${name}`),
+  ...['/etc/postgresql/15', '/etc/postgresql/17', '/etc/ld.so.preload', '/var/lib/heartbeat', '/var/log/ha-log'],
+];
+
+async function removePair(site: Site): Promise<void> {
+  await cutAllPower(site);
+  await restoreReplication();
+  await site.network.unblock();
+  await site.both(async (host) => {
+    await host.freeDisk();
+    for (const path of leftOvers) rmSync(host.path(path), { recursive: true, force: true });
+    await host.powerOn();
+    await until(`${host.name} has booted`, async () =>
+      /^(running|degraded)/.test((await host.run(['systemctl', 'is-system-running', '--wait'])).stdout),
+    );
+  });
+}
+
+export async function setUp(site: Site, { parameters = {}, hasWitness }: Story): Promise<Database> {
+  const [node1] = site.hosts;
+  if (node1.read('/etc/ha.d/ha.cf') !== '') await removePair(site);
+  await site.both(createCluster);
+  await sql(node1, schema);
+  const witness = hasWitness ? await startPairWithWitness(site) : void (await startPair(site));
+  await node1.must(['pairbeat', 'add', 'postgresql', '--address', serviceAddress, '--yes']);
+  for (const [name, value] of Object.entries(parameters))
+    await node1.must(['crm', '--wait', 'resource', 'param', 'postgresql', 'set', name, value]);
+  return new Database(site, witness);
+}

@@ -1,0 +1,42 @@
+/** Protects the pair with a real etcd and simulated watchdogs, because the hosts have no such device. */
+import { constants, openSync } from 'node:fs';
+import { Socket } from 'node:net';
+import { join } from 'node:path';
+import { projectRoot } from '../../support/project-root.ts';
+import { must } from '../hosts/commands.ts';
+import type { Host } from '../hosts/host.ts';
+import type { Site } from '../hosts/site.ts';
+import type { WeekWitness } from '../week/pair.ts';
+import { startWeekWitness } from '../week/witness.ts';
+import { startPair } from './pair.ts';
+
+const device: string = '/var/lib/watchdog';
+const timeoutSeconds: number = 4;
+
+/** Cuts the host's power when the FIFO is no longer fed, unless the last byte was the V that disarms a watchdog. */
+async function attachWatchdog(host: Host): Promise<void> {
+  host.remove(device);
+  await host.must(['mkfifo', device]);
+  await host.must(['cp', '/mnt/shared/watchdog.so', '/usr/lib/']);
+  host.write('/etc/ld.so.preload', '/usr/lib/watchdog.so\n');
+  let timer: NodeJS.Timeout | undefined;
+  host.on('down', () => clearTimeout(timer));
+  const fd = openSync(host.path(device), constants.O_RDWR | constants.O_NONBLOCK);
+  new Socket({ fd, writable: false }).on('data', (bytes: Buffer) => {
+    clearTimeout(timer);
+    if (host.isUp && !bytes.toString().endsWith('V')) timer = setTimeout(() => host.powerOff(), timeoutSeconds * 1000);
+  });
+}
+
+/** The server and the FIFOs end with the lab. */
+export async function startPairWithWitness(site: Site): Promise<WeekWitness> {
+  const source = join(projectRoot, 'test/system/postgresql/watchdog.c');
+  const library = join(site.shared, 'watchdog.so');
+  await must(['gcc', '-shared', '-fPIC', `-DTIMEOUT_SECONDS=${timeoutSeconds}`, '-o', library, source]);
+  await site.both(attachWatchdog);
+  const witness = await startWeekWitness(site, 'etcd');
+  const { argv, input = '' } = witness.add;
+  await startPair(site, 'property stonith-enabled=false\n', [`watchdog ${device}`]);
+  for (const host of site.hosts) await host.must(argv, { input });
+  return witness;
+}
