@@ -11,7 +11,7 @@ export const benchmarks: readonly Benchmark[] = [
   bench('first-pair', "The time of init, its pair's outage beside keepalived's, and false failovers", 'hosts'),
   bench('addresses', 'The takeover of many addresses', 'namespaces'),
   bench('load', 'False failovers with short timers, beside busy loops', 'namespaces'),
-  bench('databases', "PostgreSQL's outage under Pairbeat, Pacemaker and Patroni", 'hosts'),
+  bench('databases', "PostgreSQL's outage and repair under Pairbeat, Pacemaker and Patroni", 'hosts'),
   bench('guardian', "The release of an address after its daemon's death", 'namespaces'),
   bench('agents', 'The operations of each built-in agent', 'namespaces'),
   bench('shares', 'The losses and the balance of a CLUSTERIP address', 'namespaces'),

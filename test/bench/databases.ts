@@ -1,19 +1,23 @@
 /**
- * `npm run bench -- databases [--rounds N] [--deadtime MS] [--token MS] [--package FILE] [PRODUCT...]`: measures how long
- * PostgreSQL acknowledges no writes after a crash and in a switchover, with Pairbeat, Pacemaker and Patroni. The products
- * run one after another on the same whole hosts (test/system/hosts). It fails if an acknowledged write is lost.
+ * `npm run bench -- databases [--rounds N] [--large-rounds N] [--megabytes N] [--deadtime MS] [--token MS] [--package FILE] [PRODUCT...]`:
+ * measures how long PostgreSQL acknowledges no writes and has no replica, after a crash and in a switchover, with Pairbeat,
+ * Pacemaker and Patroni. The products run one after another on the same whole hosts (test/system/hosts). It fails if an
+ * acknowledged write is lost.
  */
+import { rmSync } from 'node:fs';
 import { parseArguments } from '../support/arguments.ts';
+import { must } from '../system/hosts/commands.ts';
 import { enterHosts } from '../system/hosts/enter.ts';
 import type { Site } from '../system/hosts/site.ts';
+import { cutAllPower } from '../system/postgresql/faults.ts';
 import { recordAgentCalls } from './databases/agent-calls.ts';
 import { boot, type Contender } from './databases/contender.ts';
 import { pacemaker } from './databases/pacemaker.ts';
 import { pairbeat } from './databases/pairbeat.ts';
 import { patroni } from './databases/patroni.ts';
 import { installRecipe } from './databases/recipe-pair.ts';
-import { progressLine, report } from './databases/report.ts';
-import { type Outage, playRounds } from './databases/rounds.ts';
+import { progressLines, report } from './databases/report.ts';
+import { type Measurement, play, trialsOf } from './databases/rounds.ts';
 
 const packages = [
   ...['postgresql', 'resource-agents', 'resource-agents-paf', 'pacemaker', 'pacemaker-cli-utils', 'corosync'],
@@ -27,6 +31,8 @@ const { values, positionals } = parseArguments({
   allowPositionals: true,
   options: {
     rounds: { type: 'string', default: '3' },
+    'large-rounds': { type: 'string', default: '2' },
+    megabytes: { type: 'string', default: '50' },
     deadtime: { type: 'string', default: shortestTokenMs },
     token: { type: 'string', default: shortestTokenMs },
     package: { type: 'string' },
@@ -38,9 +44,12 @@ function refuse(text: string): never {
   process.exit(2);
 }
 
-const count = (option: 'rounds' | 'deadtime' | 'token'): number =>
-  /^[1-9]\d*$/.test(values[option]) ? Number(values[option]) : refuse(`--${option} needs a positive whole number.`);
-const [rounds, deadtimeMs, tokenMs] = [count('rounds'), count('deadtime'), count('token')];
+function count(option: Exclude<keyof typeof values, 'package'>, least = 1): number {
+  const isValid = /^\d+$/.test(values[option]) && Number(values[option]) >= least;
+  return isValid ? Number(values[option]) : refuse(`--${option} needs a whole number of at least ${least}.`);
+}
+const [deadtimeMs, tokenMs] = [count('deadtime'), count('token')];
+const trials = trialsOf(count('megabytes'), count('rounds'), count('large-rounds', 0));
 
 const products = new Map<string, (site: Site) => Contender>([
   ['pairbeat', (site) => pairbeat(site, deadtimeMs)],
@@ -59,22 +68,30 @@ await enterHosts(import.meta.url, { packages, packageFile: values.package }, asy
   await site.both((host) => host.must(['systemctl', 'disable', 'heartbeat']));
   await site.both(installRecipe);
   recordAgentCalls(site);
-  const outages: Outage[] = [];
+  const measurements: Measurement[] = [];
   let hasFailed = false;
   for (const [name, create] of chosen) {
     await site.both(boot);
     try {
-      for await (const outage of playRounds(site, create(site), rounds)) {
-        console.log(progressLine(outage));
-        outages.push(outage);
+      for await (const measurement of play(site, create(site), trials)) {
+        console.log(progressLines(measurement));
+        measurements.push(measurement);
       }
     } catch (error) {
       hasFailed = true;
       console.log(`${name} failed: ${(error as Error).message} The logs are in ${logFolder}/${name}.`);
-      site.keepLogs(`${logFolder}/${name}`, ['/var/log/pacemaker', '/var/lib/postgresql/pair.log']);
     }
-    await site.both((host) => host.powerOff());
+    await cutAllPower(site);
+    rmSync(`${logFolder}/${name}`, { recursive: true, force: true });
+    site.keepLogs(`${logFolder}/${name}`, [
+      '/var/log/pacemaker',
+      '/var/log/postgresql',
+      '/var/lib/postgresql/pair.log',
+    ]);
+    // The disks are in memory.
+    for (const host of site.hosts)
+      await must(['find', host.path('/var/lib/postgresql'), host.path('/etc/postgresql'), '-mindepth', '1', '-delete']);
   }
-  console.log(`\n${report(outages)}`);
-  return hasFailed || outages.some(({ lost }) => lost > 0) ? 1 : 0;
+  console.log(`\n${report(measurements)}`);
+  return hasFailed || measurements.some(({ lost }) => lost > 0) ? 1 : 0;
 });

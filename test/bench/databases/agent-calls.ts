@@ -1,12 +1,12 @@
-/** Records the calls of the resource agents and the fence agent in the same way under each cluster manager. */
+/** Records the calls of the resource agents and the fence agent that are programs. */
 import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import type { Site } from '../../system/hosts/site.ts';
 import type { Span } from './phases.ts';
 
 const agents = {
-  pgsql: '/usr/lib/ocf/resource.d/recipe/pgsql',
-  IPaddr2: '/usr/lib/ocf/resource.d/heartbeat/IPaddr2',
+  database: '/usr/lib/ocf/resource.d/recipe/pgsql',
+  address: '/usr/lib/ocf/resource.d/heartbeat/IPaddr2',
   fencing: '/usr/sbin/fence_strip',
 };
 

@@ -1,21 +1,28 @@
 /** What `npm run bench -- databases` needs of a product that keeps PostgreSQL available on the two test hosts. */
 import { within } from '../../system/hosts/commands.ts';
 import type { Host } from '../../system/hosts/host.ts';
+import type { Span } from './phases.ts';
+
+export type EventName = 'crash' | 'switchover';
 
 export const postgresBin = '/usr/lib/postgresql/17/bin';
 
 export interface Contender {
   readonly name: string;
-  /** Whether it controls PostgreSQL through agents, whose calls are recorded. */
-  readonly hasAgents: boolean;
   /** The addresses at which a client tries to write. */
   readonly addresses: readonly string[];
-  /** Creates a database and a synchronous replica, and returns the primary once the replica can take over. */
+  /** Creates a database and its replica, and returns the primary. */
   start(): Promise<Host>;
   /** Asks for a planned move of the primary. */
-  switchOver(from: Host): Promise<void>;
-  /** Makes the former primary a synchronous replica. After a crash, the host has no power yet. */
-  rejoin(host: Host): Promise<void>;
+  switchOver(from: Host): Promise<unknown>;
+  /** Runs the commands that the former primary needs to become a replica. After a crash, its host has just booted. */
+  rejoin(host: Host, event: EventName): Promise<unknown>;
+  /** Whether the product would promote this replica now. */
+  mayTakeOver(host: Host): Promise<boolean>;
+  /** Brings the cluster to rest before an event. */
+  settle?(primary: Host): Promise<unknown>;
+  /** Returns the calls that have ended, if the product controls PostgreSQL through agents. */
+  agentCalls?(): Span[];
   /** Returns the time of day at which the survivor last logged that the primary is gone. */
   detectedAtMs(survivor: Host): Promise<number | undefined>;
 }
@@ -33,11 +40,6 @@ export async function boot(host: Host): Promise<void> {
   const hasBooted = async (): Promise<boolean> =>
     /^(running|degraded)/.test((await host.run(['systemctl', 'is-system-running', '--wait'])).stdout);
   await until(`${host.name} has booted`, hasBooted, 100);
-}
-
-/** Runs a statement on the host's own PostgreSQL, and returns the rows. */
-export function query(host: Host, statement: string): Promise<string> {
-  return host.must(['runuser', '-u', 'postgres', '--', `${postgresBin}/psql`, '-qAtc', statement]);
 }
 
 /** Returns the time of day of the last message of a systemd unit that matches the pattern. */

@@ -1,4 +1,4 @@
-/** Pacemaker with Corosync as the cluster manager of the PostgreSQL recipe. */
+/** Pacemaker with Corosync as the cluster manager of the recipe with the stock agent. */
 import { addressOf } from '../../system/hosts/network.ts';
 import type { Site } from '../../system/hosts/site.ts';
 import { type Contender, lastLoggedAtMs } from './contender.ts';
@@ -36,21 +36,20 @@ to_syslog: yes
 }
 
 export function pacemaker(site: Site, tokenMs: number): Contender {
-  return recipePair(site, {
+  const configure = (): void => {
+    for (const host of site.hosts) {
+      host.write('/etc/corosync/corosync.conf', corosyncConf(site, tokenMs));
+      // Under load, Pacemaker runs one action at a time. So it is shown an idle machine.
+      host.write('/etc/idle-loadavg', '0.00 0.00 0.00 1/100 100\n');
+      host.write(
+        '/etc/systemd/system/pacemaker.service.d/idle.conf',
+        '[Service]\nBindReadOnlyPaths=/etc/idle-loadavg:/proc/loadavg\n',
+      );
+    }
+  };
+  return {
+    ...recipePair(site, configure),
     name: 'Pacemaker',
-    commands: '/usr/sbin',
-    service: 'pacemaker',
-    configure() {
-      for (const host of site.hosts) {
-        host.write('/etc/corosync/corosync.conf', corosyncConf(site, tokenMs));
-        // Under load, Pacemaker runs one action at a time. So it is shown an idle machine.
-        host.write('/etc/idle-loadavg', '0.00 0.00 0.00 1/100 100\n');
-        host.write(
-          '/etc/systemd/system/pacemaker.service.d/idle.conf',
-          '[Service]\nBindReadOnlyPaths=/etc/idle-loadavg:/proc/loadavg\n',
-        );
-      }
-    },
     detectedAtMs: (survivor) => lastLoggedAtMs(survivor, 'corosync', /A new membership .* Members left/),
-  });
+  };
 }

@@ -45,11 +45,7 @@ async function isSynchronous(host: Host): Promise<boolean> {
 export function patroni(site: Site): Contender {
   const [node1, node2] = site.hosts;
 
-  async function rejoin(host: Host): Promise<void> {
-    await boot(host);
-    await host.must(['systemctl', 'start', 'patroni']);
-    await until(`${host.name} is in sync`, () => isSynchronous(host));
-  }
+  const startService = (host: Host): Promise<string> => host.must(['systemctl', 'start', 'patroni']);
 
   async function start(): Promise<Host> {
     const etcd = await site.bootThirdHost('etcd');
@@ -59,12 +55,12 @@ export function patroni(site: Site): Contender {
     await etcd.must(['systemctl', 'start', 'etcd']);
     // JSON is valid YAML.
     for (const host of site.hosts) host.write('/etc/patroni/config.yml', JSON.stringify(configuration(host, etcd)));
-    await node1.must(['systemctl', 'start', 'patroni']);
+    await startService(node1);
     await until(
       'node1 is the primary',
       async () => (await lastLoggedAtMs(node1, 'patroni', /the leader with the lock/)) !== undefined,
     );
-    await rejoin(node2);
+    await startService(node2);
     return node1;
   }
 
@@ -77,11 +73,11 @@ export function patroni(site: Site): Contender {
 
   return {
     name: 'Patroni',
-    hasAgents: false,
     addresses: site.hosts.map((host) => host.address),
     start,
     switchOver,
-    rejoin,
+    rejoin: async (host, event) => event === 'crash' && startService(host),
+    mayTakeOver: isSynchronous,
     // Patroni logs nothing when the leader's key expires, so this includes the race for the key.
     detectedAtMs: (survivor) => lastLoggedAtMs(survivor, 'patroni', /promoted self to leader/),
   };

@@ -6,6 +6,11 @@ export interface Span {
   readonly toMs: number;
 }
 
+export interface Timing {
+  readonly ms: number;
+  readonly phases: ReadonlyMap<string, number>;
+}
+
 /** The name for the time in which no span was active. */
 export const ownShare = 'own share';
 
