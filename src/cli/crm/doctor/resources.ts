@@ -155,6 +155,8 @@ const beforePromotion: DoctorRule = ({ cib }) => {
   const orders = constraints.filter((item): item is OrderConstraint => item.kind === 'order');
   return constraints.flatMap((constraint) => {
     if (constraint.kind !== 'colocation' || !/^(Master|Promoted)$/i.test(constraint.primaryRole ?? '')) return [];
+    // A resource that avoids the promoted instance does not depend on the promotion.
+    if ((parseScore(constraint.score) ?? 1) <= 0) return [];
     const { dependent = '', primary = '' } = constraint;
     // An order with resource sets is accepted if it names both resources. Its sequence and actions are not examined.
     const isOrdered = orders.some(

@@ -186,3 +186,13 @@ it('does not report a missing fence device if ha.cf defines one', () => {
   expect(withClusterFindings([missing], status)).toEqual([missing]);
   expect(withClusterFindings([missing], { ...status, fencing })).toEqual([]);
 });
+
+it.each([
+  ['-inf', false],
+  ['-1000', false],
+  ['0', false],
+  ['1000', true],
+])('asks for an order only if a colocation draws a resource to the promoted instance: %s', (score, isFound) => {
+  const findings = findingsIn([...fences, ...drbd, vip, `colocation c ${score}: vip ms-drbd:Promoted`]);
+  expect(findings.includes('started-before-promotion')).toBe(isFound);
+});
