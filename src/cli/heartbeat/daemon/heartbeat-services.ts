@@ -10,6 +10,7 @@ import type { Problem } from '../../../core/base/result.ts';
 import type { Configuration } from '../../../core/config/configuration.ts';
 import { directives } from '../../../core/config/directives.ts';
 import { type Finding, hasErrors } from '../../../core/config/findings.ts';
+import { pairbeatFindings } from '../../../core/config/messages/heartbeat-verdict.ts';
 import { renderFinding } from '../../../core/config/messages/render-finding.ts';
 import type { LoadedConfiguration } from '../../../daemon/configuration/load-configuration.ts';
 import { findDaemon } from '../../../daemon/pid-files.ts';
@@ -61,11 +62,12 @@ export function heartbeatServices(script: string, daemon: DaemonRequests): Heart
     },
     async load(directories, purpose) {
       const loaded = await loadFor(purpose, directories, daemon);
-      const shown = loaded.findings.filter(
+      const findings = pairbeatFindings(loaded.findings);
+      const shown = findings.filter(
         (finding) => finding.severity === 'error' || (purpose !== 'print' && finding.severity === 'warning'),
       );
       for (const finding of shown) process.stderr.write(`${escapeControls(renderFinding(finding))}\n`);
-      warnings = loaded.findings.filter((finding) => finding.severity === 'warning').map(asProblem);
+      warnings = findings.filter((finding) => finding.severity === 'warning').map(asProblem);
       return loadResult(loaded.configuration, loaded.findings);
     },
     directives,
