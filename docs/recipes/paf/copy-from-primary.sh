@@ -4,7 +4,7 @@
 set -eu
 peer=$1
 home=/var/lib/postgresql
-bin=/usr/lib/postgresql/15/bin
+bin=$(dirname "$(printf '%s\n' /usr/lib/postgresql/*/bin/initdb | sort -V | tail -n 1)")
 
 cd /
 if runuser -u postgres -- "$bin/pg_isready" --quiet --host=/run/postgresql; then

@@ -4,10 +4,10 @@
 set -eu
 password=$1
 home=/var/lib/postgresql
-bin=/usr/lib/postgresql/15/bin
+bin=$(dirname "$(printf '%s\n' /usr/lib/postgresql/*/bin/initdb | sort -V | tail -n 1)")
 
 cd /
-runuser -u postgres -- "$bin/initdb" --pgdata="$home/paf" --auth-local=peer --data-checksums
+runuser -u postgres -- "$bin/initdb" --pgdata="$home/paf" --auth-local=peer --auth-host=scram-sha-256 --data-checksums
 cat >> "$home/paf/postgresql.conf" <<CONF
 listen_addresses = '*'
 unix_socket_directories = '/run/postgresql'

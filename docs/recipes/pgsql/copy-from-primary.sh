@@ -5,7 +5,7 @@
 set -eu
 address=$1 password=$2
 home=/var/lib/postgresql
-bin=/usr/lib/postgresql/15/bin
+bin=$(dirname "$(printf '%s\n' /usr/lib/postgresql/*/bin/initdb | sort -V | tail -n 1)")
 
 if runuser -u postgres -- "$bin/pg_ctl" --pgdata="$home/pair" status > /dev/null 2>&1; then
   echo "PostgreSQL runs here: nothing was changed." >&2

@@ -4,7 +4,7 @@
 set -eu
 network=$1 password=$2
 home=/var/lib/postgresql
-bin=/usr/lib/postgresql/15/bin
+bin=$(dirname "$(printf '%s\n' /usr/lib/postgresql/*/bin/initdb | sort -V | tail -n 1)")
 
 install -d -o postgres -g postgres -m 0700 "$home/tmp"
 install -d -o postgres -g postgres /run/postgresql

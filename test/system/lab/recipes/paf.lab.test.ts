@@ -25,6 +25,7 @@ const copy = (host: Host): Promise<void> => runScript(host, 'paf', 'copy-from-pr
 
 export const pafTest: LabTest = databaseTest({
   recipe: 'paf',
+  instead: { '/17/': '/15/' },
   needs: [join(bin, 'postgres'), agent],
   async prepare(host) {
     await postgresql.prepare(host);

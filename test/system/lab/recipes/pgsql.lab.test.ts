@@ -35,6 +35,7 @@ export const write = (port: number): string =>
 
 export const postgresql: DatabasePair = {
   recipe: 'pgsql',
+  instead: { '/17/': '/15/' },
   needs: [psql, '/usr/lib/ocf/resource.d/heartbeat/pgsql'],
   /** Creates a private database directory that survives a power cut, and installs the recipe's agent. */
   async prepare(host) {
