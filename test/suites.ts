@@ -42,6 +42,7 @@ export const suites: readonly Suite[] = [
       'unit/planner/',
       'unit/cli/',
       'unit/resource-agents/',
+      'unit/tidy/recipes.test.ts',
       'simulation/scenarios/',
       'compatibility/scheduler/',
       'compatibility/contract/',

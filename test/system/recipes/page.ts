@@ -27,6 +27,7 @@ export function codeOf(markdown: string): string[] {
 }
 
 export function assertNoWarning(what: string, output: string): void {
+  if (process.env['RECIPES_TRANSCRIPT'] === '1') console.log(`# ${what}\n${output}`);
   assert.ok(!/\b(warnings?|errors?|deprecated)\b/i.test(output), `${what} warns:\n${output}`);
 }
 

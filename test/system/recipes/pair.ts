@@ -34,15 +34,19 @@ export function append(host: Host, file: string, lines: string): void {
   appendFileSync(host.path(file), `${lines.trimEnd()}\n`);
 }
 
-/** Follows "Install a haresources recipe". */
-export async function installHaresources(site: Site, page: Page): Promise<void> {
+/** Follows "Install a haresources recipe" up to the check. */
+export async function checkHaresources(site: Site, page: Page): Promise<void> {
   const index = new Page(site, 'README.md');
   await site.both(async (host) => {
     append(host, '/etc/ha.d/haresources', page.file('haresources'));
     if (existsSync(host.path(`${workFolder}/etc`))) await host.must(['cp', '-r', `${workFolder}/etc`, '/']);
     await index.type(host, 'pairbeat check');
   });
-  for (const host of site.hosts) await index.type(host, 'pairbeat reload');
+}
+
+export async function installHaresources(site: Site, page: Page): Promise<void> {
+  await checkHaresources(site, page);
+  for (const host of site.hosts) await new Page(site, 'README.md').type(host, 'pairbeat reload');
 }
 
 export function joined(host: Host): Promise<void> {
@@ -55,7 +59,7 @@ export function healthy(host: Host): Promise<void> {
   return until('the pair is healthy', async () => (await host.run(['pairbeat', 'status'])).code === 0);
 }
 
-/** Waits for a healthy pair. Then the status, `pairbeat check` and `crm doctor` must find nothing on either node. */
+/** Waits for a healthy pair. Then the status, `pairbeat check`, `crm doctor` and the daemon must find no fault in the configuration. */
 export async function expectNoWarnings(site: Site, mode: Mode): Promise<void> {
   await site.both(async (host) => {
     let status = '';
@@ -68,6 +72,7 @@ export async function expectNoWarnings(site: Site, mode: Mode): Promise<void> {
     const { code, stdout, stderr } = await host.run(['pairbeat', 'check']);
     assert.equal(code, 0, stdout + stderr);
     assertNoWarning('pairbeat check', stdout + stderr);
+    assert.equal(host.read('/var/log/ha-log').match(/.*WARN: \S+: warning: .*/g), null);
     if (mode === 'crm') assert.equal(await host.must(['crm', 'doctor']), 'No problems found.\n');
   });
 }
