@@ -61,11 +61,10 @@ export function pairbeat(site: Site, deadtimeMs: number): Contender {
     name: 'Pairbeat',
     addresses: [serviceAddress],
     start,
-    switchOver: (from) => from.must([pairbeatCrm, 'resource', 'move', 'postgresql-address', site.peerOf(from).name]),
+    switchOver: (from) => from.must(['pairbeat', 'move', site.peerOf(from).name]),
     rejoin: async (host, event) => event === 'crash' && startService(host),
     mayTakeOver: async (host) =>
       (await clusterOn(host))?.resources.some(({ replication }) => replication?.redundant) === true,
-    settle: (primary) => primary.must([pairbeatCrm, '--wait', 'resource', 'clear', 'postgresql-address']),
     // Built-in agents start no program that could be wrapped.
     agentCalls: () => [
       ...agentCalls(site),

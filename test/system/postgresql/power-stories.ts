@@ -6,10 +6,9 @@ import { serviceAddress } from './pair.ts';
 import { hasSynchronousReplica } from './session.ts';
 import type { Story } from './story.ts';
 
-export async function switchOver(database: Database, { primary, replica }: Roles): Promise<void> {
-  await primary.must(['crm', 'resource', 'move', 'postgresql-address', replica.name]);
+async function switchOver(database: Database, { primary, replica }: Roles): Promise<void> {
+  await primary.must(['pairbeat', 'move', replica.name]);
   await database.serves(replica);
-  await primary.must(['crm', 'resource', 'clear', 'postgresql-address']);
 }
 
 /** A failover and a switchover bring the primary back. So every fourth cut hits the replica, after which the nodes change places. */
@@ -26,7 +25,15 @@ async function alternate(database: Database, first: Roles): Promise<void> {
 }
 
 export const powerStories: readonly Story[] = [
-  { name: 'a switchover', play: switchOver },
+  { name: 'a switchover with pairbeat move', play: switchOver },
+  {
+    name: 'a switchover by a constraint on the address',
+    async play(database, { primary, replica }) {
+      await primary.must(['crm', 'resource', 'move', 'postgresql-address', replica.name]);
+      await database.serves(replica);
+      await primary.must(['crm', 'resource', 'clear', 'postgresql-address']);
+    },
+  },
   {
     name: 'the primary loses power, and the fence device restarts it',
     async play(database, { primary, replica }) {
