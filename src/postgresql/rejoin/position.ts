@@ -3,7 +3,7 @@ import { createHash } from 'node:crypto';
 import { join } from 'node:path';
 import { queryOnce } from '../server/connection.ts';
 import { requireUsableData } from '../server/data-state.ts';
-import { laterLsn, parseLsn } from '../server/lsn.ts';
+import { earlierLsn, laterLsn, parseLsn } from '../server/lsn.ts';
 import { ServerError, unwrap, waitUntil } from '../server/outcome.ts';
 import { findPostmaster } from '../server/processes.ts';
 import { detached } from '../server/settings.ts';
@@ -58,12 +58,15 @@ async function replayEverything({ server, installation, signal }: RejoinContext)
 }
 
 export async function checkCommonWal(
-  { installation, primary, facts }: RejoinContext,
+  { server, installation, primary, facts }: RejoinContext,
   local: History,
-  common: Lsn,
+  commonEnd: Lsn,
   segmentBytes: number,
 ): Promise<WalCheck> {
-  if (common === 0n) return 'different';
+  if (commonEnd === 0n) return 'different';
+  // Until a rewound standby is consistent, its control file names WAL that it has not received yet.
+  const isReady = findPostmaster(installation)?.status === 'ready';
+  const common = isReady ? commonEnd : earlierLsn(commonEnd, (await requireUsableData(server.options)).checkpoint);
   const used = Number(common % BigInt(segmentBytes));
   // A segment that was switched early ends with zeros, so its beginning is compared.
   const offset = Math.max(0, used - comparedBytes);

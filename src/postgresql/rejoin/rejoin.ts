@@ -15,6 +15,7 @@ import { killAll } from '../server/stop.ts';
 import type { ControlData, Outcome } from '../server/types.ts';
 import { type RejoinContext, stopStandby } from './context.ts';
 import { fullCopy, removeIncompleteCopy, resumeExchange } from './full-copy.ts';
+import { adoptHistory, misleadingHistoryFiles } from './history-files.ts';
 import { type CopyPlan, choosePlan, copyBecause, walRemoved } from './plan.ts';
 import { checkCommonWal, localHistory } from './position.ts';
 import { Primary } from './primary.ts';
@@ -102,8 +103,15 @@ async function reuseCompleteData(context: RejoinContext, control: ControlData): 
   const { relation, common } = compareHistories(local, (isAhead ? await context.primary.facts() : facts).history);
   const plan = choosePlan(relation, await checkCommonWal(context, local, common, control.segmentBytes), !started.ok);
   if (plan.method === 'copy') return plan;
+  if (plan.method === 'follow') await correctHistory(context, local.at(-1)?.timeline ?? 1);
   const fallback = plan.method === 'rewind' ? await rewind(context, local, common) : undefined;
   return fallback ?? ((await stream(context)) ? plan.method : copyBecause(walRemoved, false));
+}
+
+async function correctHistory(context: RejoinContext, reached: number): Promise<void> {
+  if (misleadingHistoryFiles(context, reached).length === 0) return;
+  await stopStandby(context);
+  adoptHistory(context, reached);
 }
 
 function checkIdentifier({ installation, facts }: RejoinContext, own: string): void {

@@ -17,6 +17,13 @@ export const detached: Mode = { role: 'standby', conninfo: '' };
 
 type Values = ReadonlyMap<string, string>;
 
+/** These shorten a rejoin, and apply unless the administrator has set a value. */
+const defaults: Readonly<Record<string, string>> = {
+  // pg_rewind copies every file in pg_wal, including up to max_wal_size of segments that only await their reuse.
+  wal_recycle: 'off',
+  recovery_init_sync_method: 'syncfs',
+};
+
 /** `own` holds the administrator's values. */
 export function managedSettings(
   mode: Mode,
@@ -60,8 +67,12 @@ export function raisedLimits(own: Values, ...primaries: readonly ControlData['li
 /** The file is not flushed to disk, because every start writes it again. */
 export function writeSettings(options: ServerOptions, mode: Mode): void {
   const { installation } = options;
-  const settings = managedSettings(mode, readConfiguration(installation).values, options);
-  const lines = Object.entries(settings).map(([name, value]) => `${name} = '${value.replace(/['\\]/g, '$&$&')}'\n`);
+  const own = readConfiguration(installation).values;
+  const settings = managedSettings(mode, own, options);
+  const unset = Object.entries(defaults).filter(([name]) => !own.has(name));
+  const lines = [...Object.entries(settings), ...unset].map(
+    ([name, value]) => `${name} = '${value.replace(/['\\]/g, '$&$&')}'\n`,
+  );
   const text = `# Pairbeat rewrites this file. Put your own settings in postgresql.conf.\n${lines.join('')}`;
   ensureInclude(installation);
   replaceFile(installation.user, join(dirname(installation.config), managedFileName), Buffer.from(text), {

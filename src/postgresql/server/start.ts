@@ -8,6 +8,7 @@ import { requireUsableData } from './data-state.ts';
 import { attempt, ServerError, unwrap, waitUntil } from './outcome.ts';
 import { findPostmaster, isServerProcess, startupProcess } from './processes.ts';
 import { baseEnvironment, lastLines, resetPriorities } from './programs.ts';
+import { removeRecycledWal } from './recycled-wal.ts';
 import { openLog, watchLog } from './server-log.ts';
 import { raisedLimits, writeSettings } from './settings.ts';
 import { stopServer } from './stop.ts';
@@ -64,6 +65,7 @@ async function launch(
   // The server can run without this directory.
   await attempt(() => ensureDirectory(user, installation.workDirectory));
   await prepareSockets(installation, configuration);
+  if (!configuration.values.has('wal_recycle')) await attempt(() => removeRecycledWal(installation, control, signal));
   signal.throwIfAborted();
   for (const name of ['postmaster.pid', 'promote']) removeFile(user, join(pgdata, name));
   writeSettings(options, { role: 'standby', conninfo });
