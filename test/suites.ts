@@ -376,6 +376,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'postgresql-server',
+    purpose: 'Start, promotion and rejoin of PostgreSQL 15 and 17 on loopback',
+    tier: 'release',
+    program: vitest('system/postgresql-server/'),
+    needs: ['root', 'conda'],
+    load: 'alone',
+  },
+  {
     name: 'postgresql-15',
     purpose: 'Faults of a pair with PostgreSQL 15 on Debian 12, under writing clients',
     tier: 'release',

@@ -42,7 +42,7 @@ const table = {
     files: { gcc: 'gcc', '/usr/include/unistd.h': 'libc6-dev' },
   },
   conda: {
-    purpose: 'micromamba, which fetches a second version of Node.js',
+    purpose: 'micromamba, which fetches other versions of Node.js and PostgreSQL',
     whyNot: () => (findCommand('micromamba') === undefined ? 'micromamba is missing' : undefined),
   },
   binfmt: {

@@ -86,7 +86,7 @@ async function checkCopy(context: RejoinContext, plan: CopyPlan, destination: st
   const occupied = tablespaces.filter((path) => dataEntries(installation, path).length > 0);
   if (occupied.length > 0)
     throw refuse(
-      `It would overwrite the tablespaces in ${occupied.join(', ')}. Move their contents away on this node.`,
+      `It would overwrite the tablespaces in ${occupied.join(', ')}. Put this node into standby, and move their contents and those of ${pgdata} away.`,
     );
   const parent = keptDirectory(installation);
   const kept = listDirectory(user, parent).map((name) => join(parent, name));

@@ -16,13 +16,16 @@ export async function attempt<Value>(procedure: () => Value | Promise<Value>): P
   try {
     return success(await procedure());
   } catch (error) {
-    const { message, name } = error as Error;
-    if (error instanceof ServerError) return { ok: false, problem: { code: error.code, message } };
-    if (name === 'AbortError' || name === 'TimeoutError')
-      return { ok: false, problem: { code: 'aborted', message: 'The operation was cancelled or ran out of time.' } };
-    const code = isDiskFull(error) ? 'no-space' : 'system-error';
-    return { ok: false, problem: { code, message: `${message}.` } };
+    const { code, message } = asServerError(error as Error);
+    return { ok: false, problem: { code, message } };
   }
+}
+
+function asServerError(error: Error): ServerError {
+  if (error instanceof ServerError) return error;
+  if (error.name === 'AbortError' || error.name === 'TimeoutError')
+    return new ServerError('aborted', 'The operation was cancelled or ran out of time.');
+  return new ServerError(isDiskFull(error) ? 'no-space' : 'system-error', `${error.message}.`);
 }
 
 export function unwrap<Value>(outcome: Outcome<Value>): Value {

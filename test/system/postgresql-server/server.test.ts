@@ -1,0 +1,162 @@
+/** Starts, observes, promotes and stops real servers. */
+import { spawn, spawnSync } from 'node:child_process';
+import { appendFileSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { unwrap } from '../../../src/postgresql/server/outcome.ts';
+import { findPostmaster, serverProcesses } from '../../../src/postgresql/server/processes.ts';
+import { otherUsers } from '../../support/abilities.ts';
+import { needs } from '../../support/needs.ts';
+import { soon } from '../../support/soon.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
+import { createPair, createPrimary, type Node, never, patienceMs, versions } from './servers.ts';
+
+const waitsFor = (node: Node, event: string): Promise<void> =>
+  soon(async () =>
+    expect(await node.sql(`SELECT count(*) FROM pg_stat_activity WHERE wait_event = '${event}'`)).toBe('1'),
+  );
+
+const pidOf = async (node: Node, type: string): Promise<number> =>
+  Number.parseInt(await node.sql(`SELECT pid FROM pg_stat_activity WHERE backend_type = '${type}'`), 10);
+
+describe.each(versions)('a server of PostgreSQL %i', (version) => {
+  needs(otherUsers);
+
+  it('restarts read-only after a crash, although its lock files name a reused process ID', async () => {
+    const node = await createPrimary(version);
+    await node.write('kept');
+    await node.crash();
+    const other = spawn('sleep', ['600'], { uid: node.installation.user.uid, cwd: '/' });
+    onTestFinished(() => void other.kill());
+    for (const file of ['data/postmaster.pid', `run/.s.PGSQL.${node.port}.lock`].map((name) => join(node.home, name)))
+      writeFileSync(file, readFileSync(file, 'utf8').replace(/^\d+/, String(other.pid)));
+    expect(await node.observe(patienceMs)).toEqual({ kind: 'stopped', hasOrphans: false });
+    unwrap(await node.startStandby(never));
+    expect(await node.rows()).toBe('kept');
+    await expect(node.write('refused')).rejects.toThrow('read-only');
+    expect(other.signalCode).toBeNull();
+  });
+
+  it('explains a failed start', async () => {
+    const node = await createPrimary(version);
+    await node.shutDown();
+    appendFileSync(node.installation.config, 'shared_bufers = 1GB\n');
+    const problem = { code: 'start-failed', message: expect.stringContaining('shared_bufers') };
+    expect(await node.startStandby(never)).toMatchObject({ problem });
+  });
+
+  it('writes nothing as root through a symbolic link', async () => {
+    const node = await createPrimary(version);
+    await node.shutDown();
+    const file = join(temporaryDirectory(0o755), 'owned-by-root');
+    writeFileSync(file, 'unchanged');
+    for (const link of [node.installation.logFile, join(node.home, 'data/standby.signal')]) {
+      rmSync(link, { force: true });
+      symlinkSync(file, link);
+      await node.startStandby(never);
+      await node.shutDown();
+    }
+    expect(readFileSync(file, 'utf8')).toBe('unchanged');
+  });
+
+  it('confirms synchronous commits only when the checkpointer has reloaded, whatever the other files say', async () => {
+    const node = await createPrimary(version);
+    await node.sql("ALTER SYSTEM SET synchronous_standby_names = ''");
+    appendFileSync(node.installation.config, 'synchronous_commit = off\n');
+    const checkpointer = await pidOf(node, 'checkpointer');
+    process.kill(checkpointer, 'SIGSTOP');
+    const required = node.requireSynchronous(never);
+    await soon(async () => expect(await node.observe(patienceMs)).toMatchObject({ isSynchronousConfigured: true }));
+    await node.write('does-not-wait');
+    expect(await Promise.race([required, sleep(200, 'pending')])).toBe('pending');
+    process.kill(checkpointer, 'SIGCONT');
+    unwrap(await required);
+    const write = node.write('waits');
+    await waitsFor(node, 'SyncRep');
+    unwrap(await node.releaseSynchronous());
+    await write;
+  });
+
+  it('does not acknowledge a waiting commit when it stops', async () => {
+    const node = await createPrimary(version);
+    await node.shutDown();
+    await node.becomePrimary(true);
+    const refused = expect(node.write('waits')).rejects.toThrow();
+    await waitsFor(node, 'SyncRep');
+    await node.shutDown();
+    await refused;
+  });
+
+  it('releases waiting commits on a full disk', async () => {
+    const node = await createPrimary(version, { diskMb: 64, isSelfContained: true });
+    unwrap(await node.requireSynchronous(never));
+    const write = node.write('waits');
+    await waitsFor(node, 'SyncRep');
+    expect(String(spawnSync('cp', ['/dev/zero', join(node.home, 'data/filler')]).stderr)).toContain('No space');
+    unwrap(await node.releaseSynchronous());
+    await write;
+  });
+
+  it('is reported and stopped when it hangs, and when only orphans remain', async () => {
+    const node = await createPrimary(version);
+    for (const expected of [{ kind: 'unresponsive' }, { kind: 'stopped', hasOrphans: true }]) {
+      await node.observe(patienceMs);
+      node.signalAll('SIGSTOP');
+      if (expected.hasOrphans) process.kill(findPostmaster(node.installation)!.pid, 'SIGKILL');
+      await soon(async () => expect(await node.observe(100)).toMatchObject(expected));
+      await node.shutDown();
+      expect(serverProcesses(node.installation)).toEqual([]);
+      await node.becomePrimary();
+    }
+  });
+
+  it('is promoted with all received WAL, despite paused replay, a conflicting query and a hung receiver', async () => {
+    const [primary, replica] = await createPair(version);
+    unwrap(await primary.requireSynchronous(never));
+    await soon(async () =>
+      expect(await primary.observe(patienceMs)).toMatchObject({ replica: { isSynchronous: true } }),
+    );
+    await replica.sql('ALTER SYSTEM SET max_standby_streaming_delay = -1');
+    await replica.sql('SELECT pg_reload_conf(), pg_wal_replay_pause()');
+    const cancelled = expect(replica.sql('SELECT pg_sleep(600) FROM public.notes')).rejects.toThrow('terminat');
+    await waitsFor(replica, 'PgSleep');
+    await primary.sql('TRUNCATE public.notes');
+    await primary.write('acknowledged');
+    primary.signalAll('SIGSTOP');
+    process.kill(await pidOf(replica, 'walreceiver'), 'SIGSTOP');
+    unwrap(await replica.promote({ synchronous: false }, never));
+    await replica.write('new');
+    expect(await replica.rows()).toBe('acknowledged new');
+    await cancelled;
+  });
+
+  it('is promoted while its replay already waits for a conflicting query', async () => {
+    const [primary, replica] = await createPair(version);
+    appendFileSync(replica.installation.config, 'max_standby_streaming_delay = -1\n');
+    await replica.sql('SELECT pg_reload_conf()');
+    const cancelled = expect(replica.sql('SELECT pg_sleep(600) FROM public.notes')).rejects.toThrow('terminat');
+    await waitsFor(replica, 'PgSleep');
+    await primary.sql('TRUNCATE public.notes');
+    await waitsFor(replica, 'relation');
+    await primary.crash();
+    unwrap(await replica.promote({ synchronous: false }, never));
+    expect(await replica.rows()).toBe('');
+    await cancelled;
+  });
+
+  it('is promoted after a crash that leaves it unable to accept read-only connections', async () => {
+    const node = await createPrimary(version);
+    await node.write('kept');
+    const subtransactions = "SAVEPOINT s; INSERT INTO public.notes VALUES ('open');".repeat(100);
+    const ended = expect(node.sql(`BEGIN; ${subtransactions} SELECT pg_sleep(600)`)).rejects.toThrow();
+    await waitsFor(node, 'PgSleep');
+    unwrap(await node.checkpoint(patienceMs));
+    await node.crash();
+    await ended;
+    unwrap(await node.startStandby(never));
+    expect(await node.observe(patienceMs)).toMatchObject({ kind: 'refusing', isStandby: true });
+    unwrap(await node.promote({ synchronous: false }, never));
+    expect(await node.rows()).toBe('kept');
+  });
+});
