@@ -74,7 +74,7 @@ ${firstNode} ${resources.join(' ')}
 /** This exceeds systemd's default of 90 s, so that systemd ends a hung job first. */
 const unitTimeout = '100s';
 
-const operation = (name: string, interval: string, timeout: string): Operation => ({
+export const operation = (name: string, interval: string, timeout: string): Operation => ({
   name,
   interval,
   attributes: { timeout },
@@ -82,15 +82,8 @@ const operation = (name: string, interval: string, timeout: string): Operation =
   params: [],
 });
 
-function primitivesOf({ address: { ip, prefix, device }, units }: Service, taken: Set<string>): Primitive[] {
-  const primitive = (name: string): Omit<Primitive, 'operations'> => {
-    const id = newId(taken, name);
-    taken.add(id);
-    return { ...emptyAttributeSets, kind: 'primitive', id };
-  };
-  return [
-    {
-      ...primitive('address'),
+export const addressPrimitive = (id: string, { ip, prefix, device }: ServiceAddress): Primitive => (    {
+      ...emptyAttributeSets, kind: 'primitive', id,
       class: 'ocf',
       provider: 'heartbeat',
       type: 'IPaddr2',
@@ -100,7 +93,16 @@ function primitivesOf({ address: { ip, prefix, device }, units }: Service, taken
         ...(device !== undefined && { nic: device }),
       }),
       operations: [operation('monitor', '10s', '20s')],
-    },
+    });
+
+function primitivesOf({ address, units }: Service, taken: Set<string>): Primitive[] {
+  const primitive = (name: string): Omit<Primitive, 'operations'> => {
+    const id = newId(taken, name);
+    taken.add(id);
+    return { ...emptyAttributeSets, kind: 'primitive', id };
+  };
+  return [
+    addressPrimitive(primitive('address').id, address),
     ...units.map((unit) => ({
       ...primitive(unit),
       class: 'systemd',

@@ -26,6 +26,8 @@ import { ContactWatch } from './contact/contact-watch.ts';
 import { runContactProbe } from './contact/run-probe.ts';
 import { type Administration, createAdministration } from './control/cluster-administration.ts';
 import type { ControlServer } from './control/control-server.ts';
+import type { SetupRelay } from './control/setup-relay.ts';
+import { createSetupRelay } from './control/setup-steps.ts';
 import { createFenceProber, type FenceProber } from './control/fence-probe.ts';
 import { pairFactsWriter } from './crm/pair-facts.ts';
 import { afterSteps } from './crm/store-link.ts';
@@ -80,6 +82,7 @@ export class NodeComponents {
   readonly supervision: MachineSupervision;
   readonly watchdog: NodeWatchdog;
   readonly troubleWatch: TroubleWatch;
+  readonly setupRelay: SetupRelay;
   readonly fenceProber: FenceProber;
   /** Observes the `sbd` daemon, and unfences this node. */
   readonly diskFencing: DiskFencing;
@@ -124,6 +127,7 @@ export class NodeComponents {
       this.status(),
     );
     const { self, peer } = parts.engine.node.options;
+    this.setupRelay = createSetupRelay(parts, (event) => this.driver.feed(event));
     this.fenceProber = createFenceProber(parts.configuration, peer, parts.host);
     this.diskFencing = createDiskFencing({
       ...parts,
@@ -186,7 +190,7 @@ export class NodeComponents {
         if (!this.troubleWatch.receive(message)) parts.crm?.fromPeer(message);
       },
       historyMessage: (message) => {
-        if (!this.watchdog.receive(message)) parts.history.fromPeer(message);
+        if (!this.watchdog.receive(message) && !this.setupRelay.receive(message)) parts.history.fromPeer(message);
       },
       attributeChanged: alerts.wrapAttributeListener(parts.attributeChanged),
       clusterEvent: (event) => {

@@ -67,6 +67,7 @@ export function openControlSockets(
     linkQuality: () => meter.report(),
     reloadKeys: (options) => components.reloadKeys(options),
     probeFence: () => components.fenceProber.run(),
+    setupRelay: components.setupRelay,
     watchdogTest: components.watchdog.test,
     switchOnPeer: () => components.fenceProber.switchOn(),
   });

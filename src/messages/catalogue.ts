@@ -59,6 +59,7 @@ import { shellMessages } from './shell.ts';
 import { simulateMessages } from './simulate.ts';
 import { storageMessages } from './storage.ts';
 import type { MessageTemplate } from './template.ts';
+import { postgresqlCommandMessages } from './postgresql-commands.ts';
 import { watchdogTestMessages } from './watchdog-test.ts';
 import { webServerMessages } from './web-server.ts';
 import { witnessMessages } from './witness.ts';
@@ -98,6 +99,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Writing resource agents': agentTestMessages,
   'Address lifetimes': leaseEnforcementMessages,
   'Respawn programs, watchdog and log': respawnMessages,
+  'Setting up and promoting PostgreSQL': postgresqlCommandMessages,
   'Testing the watchdog': watchdogTestMessages,
   Monitoring: monitoringMessages,
   'The web server and its accounts': webServerMessages,

@@ -87,6 +87,8 @@ export interface HostChanges extends Partial<TuningFor<'agentHost'>> {
 
 /** The queue of the program `contact-probe`. Nothing waits for it to become empty. */
 export const contactProbeQueue: string = 'contact probe';
+/** The queue of the program `postgresql-setup`. */
+export const postgresqlSetupQueue: string = 'postgresql setup';
 
 /** A request to run a hook: an rc.d script or an alert program. */
 export interface HookCall {

@@ -8,6 +8,7 @@
 import type { FromSchema } from 'json-schema-to-ts';
 import type { HistoryEvent } from '../core/journal/history/event.ts';
 import type { FenceProbeReport } from './fence-probe.ts';
+import { type SetupAnswer, type SetupRequest, setupRequestSchema } from './postgresql-setup.ts';
 import type { LinkTestReport } from './link-test.ts';
 import type { FailoverReport, MembershipReport, StatusReport } from './status.ts';
 import type { WatchdogTestPlan } from './supervision-report.ts';
@@ -193,6 +194,7 @@ export const argumentSchemas = {
     additionalProperties: false,
   },
   // A real test is answered only if the machine was not reset. Closing the connection cancels it.
+  postgresqlSetup: setupRequestSchema,
   watchdogTest: { type: 'object', properties: { dryRun: { type: 'boolean' } }, additionalProperties: false },
   // Clears the record of a past split brain.
   acknowledgeSplit: nothing,
@@ -237,6 +239,7 @@ export interface VerbArguments {
   readonly probeFence: FromSchema<Schemas['probeFence']>;
   readonly confirmOff: FromSchema<Schemas['confirmOff']>;
   readonly fence: FromSchema<Schemas['fence']>;
+  readonly postgresqlSetup: SetupRequest;
   readonly watchdogTest: FromSchema<Schemas['watchdogTest']>;
   readonly acknowledgeSplit: FromSchema<Schemas['acknowledgeSplit']>;
   readonly configuration: FromSchema<Schemas['configuration']>;
@@ -276,6 +279,7 @@ export interface VerbResults {
   readonly probeFence: FenceProbeReport;
   readonly confirmOff: CommandReport;
   readonly fence: CommandReport;
+  readonly postgresqlSetup: SetupAnswer;
   readonly watchdogTest: WatchdogTestPlan;
   readonly acknowledgeSplit: CommandReport;
   readonly configuration: ConfigurationReport;

@@ -69,6 +69,7 @@ export const verbs = {
     summary: 'confirm that the peer is off: {node: string, force?: string}',
   },
   fence: { rights: 'admin', summary: 'fence a node, even a live one: {node, action: reset | off | on}' },
+  postgresqlSetup: { rights: 'admin', summary: 'perform a step of "pairbeat add postgresql": {step, packed, onPeer?}' },
   watchdogTest: { rights: 'admin', summary: 'let the watchdog reset this node, if it runs nothing: {dryRun?}' },
   acknowledgeSplit: {
     rights: 'operate',

@@ -5,7 +5,7 @@ import { afterIterations } from '../../io/process/after-iterations.ts';
 import { type AgentCommand, type ProcessResult, runAgentProcess } from '../../io/process/agent-process.ts';
 import { type Command, innerCommands, scriptOf } from '../../io/process/command-forms.ts';
 import { judgeProgram } from '../../io/process/program-trust.ts';
-import { contactProbeQueue, type HookCall } from '../../ports/agents.ts';
+import { contactProbeQueue, type HookCall, postgresqlSetupQueue } from '../../ports/agents.ts';
 
 /** The limit on remembered files and warnings, far above the number of programs that can be configured. */
 const rememberedMax = 4096;
@@ -22,6 +22,9 @@ export class HookStarter {
   }
 
   async run(call: HookCall, command: AgentCommand): Promise<ProcessResult> {
+    // A host of an earlier release runs this program too, but without the variable.
+    if (call.queue === postgresqlSetupQueue && call.args[0]?.endsWith('/dist/bin/postgresql-setup.js'))
+      return runAgentProcess({ ...command, environment: { ...command.environment, PAIRBEAT_HAS_POSTGRESQL_AGENT: '1' } }).ended;
     if (isOwnProgram(call)) return runAgentProcess(command).ended;
     if (!(await this.#answers(pathsOf(call), call.timeoutMs))) return { kind: 'timeout', output: '', errorOutput: '' };
     const uid = command.user?.uid;

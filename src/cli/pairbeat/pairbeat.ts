@@ -21,6 +21,8 @@ const tasks: Readonly<Record<string, readonly Subcommand[]>> = {
       summary: 'make two hosts a pair, and test a switchover',
       load: async () => (await import('./init/init.ts')).addInit,
     },
+{
+name: 'add', summary: 'add PostgreSQL with a synchronous replica', load: async () => (await import('./postgresql/add.ts')).addAdd},
     {
       name: 'demo',
       summary: 'run a pair on this machine and watch it fail over',

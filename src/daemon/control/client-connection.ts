@@ -225,8 +225,9 @@ function answerOf(id: number, outcome: Result<unknown>, more: boolean): Answer {
 function auditLine(request: Request, caller: Caller): Problem {
   const who = request.client === undefined ? caller.who : `${request.client} of ${caller.who}`;
   const fields: Record<string, string | number | boolean> = { verb: request.verb, who };
+  // The input of a set-up step may hold a password.
   for (const [name, value] of Object.entries(request.args))
-    fields[name] = typeof value === 'boolean' ? value : String(value);
+    if (name !== 'packed') fields[name] = typeof value === 'boolean' ? value : String(value);
   return { code: 'operator-request', fields };
 }
 

@@ -34,6 +34,7 @@ import type { ReloadOptions } from '../reload/reload.ts';
 import type { ResetTest } from '../watchdog/reset-test.ts';
 import type { Administration } from './cluster-administration.ts';
 import type { Caller, RequestHandler } from './control-server.ts';
+import type { SetupRelay } from './setup-relay.ts';
 import { watchPromptly } from './prompt-watch.ts';
 
 export interface ControlHandlerOptions {
@@ -48,6 +49,7 @@ export interface ControlHandlerOptions {
   readonly linkQuality: () => readonly LinkQuality[];
   readonly probeFence: () => Promise<Result<FenceProbeReport>>;
   readonly watchdogTest?: Pick<ResetTest, 'run'>;
+  readonly setupRelay?: Pick<SetupRelay, 'run'>;
   readonly switchOnPeer: () => Promise<Result<void>>;
   readonly reloadKeys: (options: ChangeKeysOptions) => Promise<Result<KeysReport>>;
   /** Restarts the respawn programs that were given up after too many failures. */
@@ -176,6 +178,8 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
           options.watchdogTest?.run(args.dryRun === true, caller.who, caller.gone) ??
           Promise.resolve(failure('watchdog-test-no-device', { node: options.self }))
         );
+      case 'postgresqlSetup':
+ return options.setupRelay?.run(args) ?? Promise.resolve(failure('postgresql-needs-crm'));
       case 'probeFence':
         return options.probeFence();
       // An administrator states that the peer is powered off, which replaces fencing.

@@ -86,6 +86,8 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
 const alsoAllowed: Readonly<Record<string, readonly string[]>> = {
   'src/admin/local': ['src/daemon', 'src/io', 'src/ports'],
   'src/admin/local/init': ['src/daemon', 'src/io'],
+  'src/admin/local/postgresql': ['src/postgresql'],
+  'src/admin/local/postgresql/node': ['src/io', 'src/postgresql'],
   'src/admin/local/switch': ['src/io'],
   'src/admin/local/witness': ['src/daemon', 'src/io', 'src/ports'],
   'src/cli/common/check': ['src/daemon'],

@@ -1,0 +1,89 @@
+/** Changes files with the rights of the database's user, and notes each change in the undo log. */
+import * as fs from 'node:fs';
+import { dirname, join } from 'node:path';
+import { withRightsOf } from '../../../../io/process/spawn-as-user.ts';
+import { findUser, type User } from '../../../../io/system/users.ts';
+import { managedFileName } from '../../../../postgresql/server/configuration.ts';
+import { ServerError } from '../../../../postgresql/server/outcome.ts';
+import { ensureDirectory, ifPresent, listDirectory, replaceFile } from '../../../../postgresql/server/user-files.ts';
+import type { Location, SettingsFile } from './steps.ts';
+import { noteChange } from './undo-log.ts';
+
+const depthMax = 5;
+
+export async function userOf({ systemUser }: Location): Promise<User> {
+  const user = await findUser(systemUser);
+  if (user === undefined || user.uid === 0) throw new ServerError('not-installed', `PostgreSQL cannot run as the user ${systemUser}.`);
+  return user;
+}
+
+/** Latin-1 keeps the bytes of a file in any encoding. */
+export const readFile = (user: User, path: string): { text: string; mode: number } | undefined =>
+  ifPresent(user, () => ({ text: fs.readFileSync(path, 'latin1'), mode: fs.statSync(path).mode & 0o777 }));
+
+export function flushParent(user: User, path: string): void {
+  const descriptor = withRightsOf(user, () => fs.openSync(dirname(path), 'r'));
+  fs.fsyncSync(descriptor);
+  fs.closeSync(descriptor);
+}
+
+export function writeFile(user: User, path: string, text: string, mode: number): void {
+  const target = ifPresent(user, () => fs.realpathSync(path)) ?? path;
+  replaceFile(user, target, Buffer.from(text, 'latin1'), { mode, flush: true });
+  flushParent(user, target);
+}
+
+/** Lists each directory before its contents. */
+export function readFolder(user: User, root: string, folder = ''): SettingsFile[] {
+  return listDirectory(user, join(root, folder)).flatMap((name): SettingsFile[] => {
+    const path = join(folder, name);
+    if (path === managedFileName || name.startsWith('.') || path.split('/').length > depthMax) return [];
+    const status = ifPresent(user, () => fs.statSync(join(root, path)));
+    if (status?.isDirectory()) return [{ path, mode: status.mode & 0o777 }, ...readFolder(user, root, path)];
+    const file = status?.isFile() ? readFile(user, join(root, path)) : undefined;
+    if (file === undefined) return [];
+    // PostgreSQL accepts a key that its group can read only if root owns it, and the copy belongs to the user.
+    return [{ path, ...file, ...(file.text.includes('PRIVATE KEY-----') && { mode: 0o600 }) }];
+  });
+}
+
+export class LoggedFiles {
+  readonly #stateDir: string;
+  readonly #user: User;
+
+  constructor(stateDir: string, user: User) {
+    this.#stateDir = stateDir;
+    this.#user = user;
+  }
+
+  /** The undo returns the file to its present state, whoever changes it. */
+  remember(path: string): void {
+    noteChange(this.#stateDir, { kind: 'file', path, former: readFile(this.#user, path) });
+  }
+
+  write(path: string, text: string, mode: number): void {
+    this.remember(path);
+    writeFile(this.#user, path, text, mode);
+  }
+
+  /** A missing file is left out, because it arrives with the copy of the data. */
+  edit(path: string, change: (text: string) => string): void {
+    const former = readFile(this.#user, path);
+    if (former !== undefined) this.write(path, change(former.text), former.mode);
+  }
+
+  makeDirectory(path: string, mode: number): void {
+    if (fs.existsSync(path)) return;
+    this.makeDirectory(dirname(path), 0o755);
+    noteChange(this.#stateDir, { kind: 'directory', path });
+    ensureDirectory(this.#user, path, mode);
+    flushParent(this.#user, path);
+  }
+
+  move(path: string, to: string): void {
+    this.makeDirectory(dirname(to), 0o755);
+    noteChange(this.#stateDir, { kind: 'moved', path, to });
+    withRightsOf(this.#user, () => fs.renameSync(path, to));
+    flushParent(this.#user, to);
+  }
+}

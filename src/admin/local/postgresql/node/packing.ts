@@ -1,0 +1,24 @@
+/** Compresses the input and the result of a step, so that a folder of settings fits into one message. */
+import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
+import { type JsonParser, jsonParser } from '../../../../core/base/json.ts';
+import { failure, type Result, success } from '../../../../core/base/result.ts';
+import { packedLengthMax } from '../../../../protocol/postgresql-setup.ts';
+
+const expandedBytesMax = 4 << 20;
+const parseObject: JsonParser<object> = jsonParser({ type: 'object' });
+
+export function pack(value: object): Result<string> {
+  const bytes = Buffer.from(JSON.stringify(value));
+  const packed = bytes.length > expandedBytesMax ? undefined : brotliCompressSync(bytes).toString('base64');
+  return packed !== undefined && packed.length <= packedLengthMax ? success(packed) : failure('postgresql-settings-too-large');
+}
+
+export function unpack(packed: string): object | undefined {
+  try {
+    const bytes = brotliDecompressSync(Buffer.from(packed, 'base64'), { maxOutputLength: expandedBytesMax });
+    const parsed = parseObject(bytes.toString());
+    return parsed.ok ? parsed.value : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,83 @@
+/** Reverses the changes in this node's undo log, newest first. A change that was noted may not have been made. */
+import { existsSync, renameSync, rmdirSync, statSync } from 'node:fs';
+import { basename } from 'node:path';
+import { withRightsOf } from '../../../../io/process/spawn-as-user.ts';
+import type { User } from '../../../../io/system/users.ts';
+import { findInstallation } from '../../../../postgresql/server/installation.ts';
+import { unwrap } from '../../../../postgresql/server/outcome.ts';
+import { findPostmaster } from '../../../../postgresql/server/processes.ts';
+import { listDirectory, removeFile } from '../../../../postgresql/server/user-files.ts';
+import { examine, valuesOf } from './clusters.ts';
+import { readFile, userOf, writeFile } from './files.ts';
+import { hasSystemd, mustRun, startService, stopService } from './service.ts';
+import { replicationRole } from './steps.ts';
+import { type Change, logPath, readLog, removeAgentRecord, removeLog, unfinishedResource, writeLog } from './undo-log.ts';
+
+export async function undo(stateDir: string): Promise<void> {
+  const log = readLog(stateDir);
+  if (log === undefined) return;
+  const user = await userOf(log.location);
+  if (unfinishedResource(stateDir) !== undefined) keepLaterEdits(user, log.changes, statSync(logPath(stateDir)).mtimeMs);
+  removeAgentRecord(stateDir, log.location);
+  for (const [at, change] of [...log.changes.entries()].reverse()) {
+    await reverse(user, change);
+    writeLog(stateDir, { ...log, changes: log.changes.slice(0, at) });
+  }
+  removeLog(stateDir);
+}
+
+/** The administrator may have edited a file between a killed command and this undo. */
+function keepLaterEdits(user: User, changes: readonly Change[], lastChangeMs: number): void {
+  for (const { path } of changes.filter((change) => change.kind === 'file')) {
+    const file = readFile(user, path);
+    if (file !== undefined && statSync(path).mtimeMs > lastChangeMs + 2000) writeFile(user, `${path}.undone`, file.text, file.mode);
+  }
+}
+
+function removeDirectory(user: User, path: string): void {
+  if (!existsSync(path)) return;
+  // Only root can remove an entry of a directory such as /srv.
+  if (listDirectory(user, path).length === 0) rmdirSync(path);
+  else withRightsOf(user, () => renameSync(path, `${path}.undone-${Date.now()}`));
+}
+
+async function reverse(user: User, change: Change): Promise<void> {
+  switch (change.kind) {
+    case 'file':
+      if (change.former === undefined) removeFile(user, change.path);
+      else writeFile(user, change.path, change.former.text, change.former.mode);
+      if (basename(change.path) === 'start.conf' && hasSystemd()) await mustRun(['systemctl', 'daemon-reload']);
+      return;
+    case 'directory':
+      return removeDirectory(user, change.path);
+    case 'moved':
+      if (existsSync(change.to)) withRightsOf(user, () => renameSync(change.to, change.path));
+      return;
+    case 'disabled':
+      await mustRun(['systemctl', 'enable', '--', change.unit]);
+      return;
+    case 'started':
+      return stopService(unwrap(await findInstallation(change.location)), change.unit);
+    case 'stopped':
+      return startService(unwrap(await findInstallation(change.location)), change.unit);
+    case 'role': {
+      const installation = unwrap(await findInstallation(change.location));
+      // Under another agent the server may be stopped or a standby. The role then stays, with a password that nobody has.
+      if (findPostmaster(installation) === undefined) return;
+      await valuesOf(
+        installation,
+        `DO $$ BEGIN IF NOT pg_is_in_recovery() AND to_regrole('${replicationRole}') IS NOT NULL THEN
+           SET LOCAL synchronous_commit = local; DROP OWNED BY ${replicationRole}; DROP ROLE ${replicationRole};
+         END IF; END $$`,
+      );
+      return;
+    }
+    case 'cluster': {
+      if (!existsSync(change.location.config)) return;
+      const installation = unwrap(await findInstallation(change.location));
+      await startService(installation, undefined);
+      if ((await examine(installation)).userData === undefined)
+        await mustRun(['pg_dropcluster', '--stop', String(installation.version), 'main']);
+    }
+  }
+}

@@ -1,0 +1,69 @@
+/** Checks the options of `pairbeat add postgresql`, runs it, and prints its result. */
+import { isIP } from 'node:net';
+import { readAddress } from '../../../admin/local/init/networks.ts';
+import { addPostgresql } from '../../../admin/local/postgresql/add.ts';
+import { takeLock } from '../../../admin/local/postgresql/node/command-lock.ts';
+import { runningPair } from '../../../admin/local/postgresql/pair.ts';
+import type { AddRequest } from '../../../admin/local/postgresql/plan.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { describeWithAdvice } from '../../../messages/catalogue.ts';
+import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
+import { wrap } from '../../common/text.ts';
+import { askLine } from '../init/request.ts';
+import type { CommonOptions } from '../session.ts';
+import { outcomeData, outcomeText, planText, rollbackTexts } from './add-text.ts';
+
+export interface AddFlags extends CommonOptions {
+  readonly address?: string;
+  readonly cluster?: string;
+  readonly name?: string;
+  readonly allow?: readonly string[];
+  readonly strict?: boolean;
+  readonly dryRun?: boolean;
+  readonly yes?: boolean;
+}
+
+function isNetwork(text: string): boolean {
+  const [, ip = '', prefix] = /^([\da-f:.]+)\/(\d{1,3})$/i.exec(text) ?? [];
+  return isIP(ip) !== 0 && Number(prefix) <= (isIP(ip) === 4 ? 32 : 128);
+}
+
+function readRequest({ address: typed = '', cluster, name, allow = [], strict }: AddFlags): Result<AddRequest> {
+  const usage = (reason: string): Result<never> => failure('usage', { reason });
+  const address = readAddress(typed);
+  if (address === undefined) return usage('--address is required, and takes the IP address for the clients, such as 192.168.1.100.');
+  if (!allow.every(isNetwork)) return usage('--allow takes a network, such as 192.168.1.0/24.');
+  if (cluster === '') return usage('--cluster takes a name, such as 17/main, or the path of a data directory.');
+  if (name !== undefined && !/^[a-z][\w-]{0,39}$/i.test(name))
+    return usage('--name takes up to 40 letters, digits, hyphens and underscores, beginning with a letter.');
+  return success({ address, cluster: cluster?.replace(/(.)\/+$/, '$1'), name, allow, isStrict: strict === true });
+}
+
+export async function runAdd(invocation: Invocation, runDir: string, flags: AddFlags): Promise<number> {
+  const { terminal, json } = invocation;
+  const { columns, interrupted } = terminal;
+  const request = readRequest(flags);
+  if (!request.ok) return fail(invocation, request.problem);
+  if (process.getuid?.() !== 0) return fail(invocation, { code: 'postgresql-needs-root', fields: {} });
+  const pair = runningPair(runDir);
+  const status = await pair.status();
+  if (!status.ok) return fail(invocation, status.problem);
+  const unlock = await takeLock(runDir);
+  if (unlock === undefined) return fail(invocation, { code: 'postgresql-busy', fields: { node: status.value.node } });
+  const print = (text: string): void => (json ? undefined : terminal.out(text));
+  const mayAsk = process.stdin.isTTY && !json;
+  const result = await addPostgresql(request.value, {
+    pair,
+    interrupted,
+    isDryRun: flags.dryRun === true,
+    progress: (line) => print(wrap(line.trim(), columns, '      ', line.startsWith(' ') ? '      ' : '')),
+    warn: (problem) => warn(invocation, describeWithAdvice(problem)),
+    showPlan: (plan, steps) => print(planText(columns, plan, steps)),
+    confirm: async (text) => flags.yes === true || (mayAsk && /^y(es)?$/i.test((await askLine(`${text} [y/N] `, interrupted)) ?? '')),
+  }).finally(unlock);
+  if (result.ok) return succeed(invocation, outcomeData(result.value), () => outcomeText(columns, result.value));
+  const { code, fields, rollback = 'none' } = result.problem;
+  const exitCode = fail(invocation, { code, fields: { ...fields, rollback } });
+  if (!json) terminal.error(wrap(rollbackTexts[rollback], columns, ''));
+  return exitCode;
+}

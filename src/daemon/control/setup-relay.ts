@@ -1,0 +1,94 @@
+/**
+ * Carries the steps of `pairbeat add postgresql` to the peer, so that the command needs no ssh. The messages are encrypted
+ * like those of the CIB, and bypass the node machine like those of the history. The transport repeats lost ones.
+ */
+import { randomBytes, randomUUID } from 'node:crypto';
+import { type JsonParser, jsonParser } from '../../core/base/json.ts';
+import { failure, type Result } from '../../core/base/result.ts';
+import type { Authentication } from '../../core/config/configuration.ts';
+import { type NonceSequence, nextNonce } from '../../core/transport/auth/encryption.ts';
+import { unwrapStoreMessage, wrapStoreMessage } from '../../core/transport/auth/store-messages.ts';
+import { historyMessageType } from '../../core/transport/codec/history-message.ts';
+import { type Message, messageOf, textOf } from '../../core/transport/codec/message.ts';
+import { nodeHashes } from '../../io/system/hashes.ts';
+import { type SetupAnswer, type SetupRequest, setupCapability, setupRequestSchema, stepTimeoutMs } from '../../protocol/postgresql-setup.ts';
+
+export interface RelayParts {
+  readonly peerName: string;
+  /** Undefined while the peer is not online. */
+  readonly peer: () => { readonly generation: number; readonly capabilities: readonly string[] } | undefined;
+  readonly authentication: () => Authentication;
+  readonly send: (message: Message) => void;
+  readonly perform: (request: SetupRequest) => Promise<Result<SetupAnswer>>;
+}
+
+type Body = { readonly id: string } & ({ readonly request: SetupRequest } | { readonly answer: Result<SetupAnswer> });
+
+const parseBody: JsonParser<Body> = jsonParser({
+  type: 'object',
+  required: ['id'],
+  properties: {
+    id: { type: 'string', maxLength: 36 },
+    request: setupRequestSchema,
+    answer: { type: 'object', required: ['ok'] },
+  },
+  anyOf: [{ required: ['request'] }, { required: ['answer'] }],
+});
+
+const pollMs = 500;
+
+export class SetupRelay {
+  readonly #parts: RelayParts;
+  readonly #nonces: NonceSequence = { salt: randomBytes(16), counter: 0 };
+  readonly #waiting = new Map<string, (answer: Result<SetupAnswer>) => void>();
+
+  constructor(parts: RelayParts) {
+    this.#parts = parts;
+  }
+
+  async run(request: SetupRequest): Promise<Result<SetupAnswer>> {
+    const { peer, peerName: node, perform } = this.#parts;
+    if (request.onPeer !== true) return perform(request);
+    const asked = peer();
+    if (asked === undefined) return failure('postgresql-node-unavailable', { node, state: 'offline' });
+    if (!asked.capabilities.includes(setupCapability)) return failure('postgresql-node-too-old', { node });
+    const id = randomUUID();
+    return new Promise((resolve) => {
+      let waitedMs = 0;
+      const finish = (answer: Result<SetupAnswer>): void => {
+        clearInterval(timer);
+        this.#waiting.delete(id);
+        resolve(answer);
+      };
+      const timer = setInterval(() => {
+        waitedMs += pollMs;
+        if (peer()?.generation !== asked.generation || waitedMs > stepTimeoutMs)
+          finish(failure('postgresql-node-unavailable', { node, state: 'not answering' }));
+      }, pollMs).unref();
+      this.#waiting.set(id, finish);
+      if (!this.#send({ id, request })) finish(failure('postgresql-weak-key'));
+    });
+  }
+
+  /** Returns false for a message that belongs to another component. */
+  receive(message: Message): boolean {
+    if (textOf(message, setupCapability) === undefined) return false;
+    const bytes = unwrapStoreMessage(message, this.#parts.authentication(), nodeHashes);
+    const parsed = parseBody(Buffer.from(bytes ?? []).toString());
+    if (!parsed.ok) return true;
+    const body = parsed.value;
+    if ('answer' in body) this.#waiting.get(body.id)?.(body.answer);
+    else void this.#parts.perform(body.request).then((answer) => this.#send({ id: body.id, answer }));
+    return true;
+  }
+
+  #send(body: Body): boolean {
+    const { authentication, send } = this.#parts;
+    const bytes = Buffer.from(JSON.stringify(body));
+    const wrapped = wrapStoreMessage(bytes, authentication(), nodeHashes, nextNonce(this.#nonces));
+    if (wrapped === undefined) return false;
+    const { fields } = messageOf(historyMessageType, { [setupCapability]: '1' });
+    send({ fields: [...fields, ...wrapped.fields.filter(({ name }) => name !== 't')] });
+    return true;
+  }
+}
