@@ -110,6 +110,8 @@ name: 'add', summary: 'add PostgreSQL with a synchronous replica', load: async (
       summary: 'confirm that the peer is powered off',
       load: async () => (await import('./operate/confirm-off.ts')).addConfirmOff,
     },
+{
+name: 'postgresql', summary: 'promote a copy of a database that may be stale', load: async () => (await import('./postgresql/promote.ts')).addPostgresql},
     {
       name: 'acknowledge-split',
       summary: 'clear the record of a split brain',

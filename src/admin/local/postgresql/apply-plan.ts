@@ -114,8 +114,12 @@ export async function undoOnNodes(pair: Pair): Promise<Result<unknown>> {
 
 export async function applyPlan(parts: ApplyParts, plan: AddPlan, steps: readonly Step[], before: Cib): Promise<AddResult<unknown>> {
   const { pair, interrupted, progress } = parts;
+  const begun = await onBoth(pair, (node) => node('begin', { location: plan.cluster, resource: plan.resource }));
+  if (!begun.ok) {
+    await onBoth(pair, (node) => node('finish', {}));
+    return begun;
+  }
   const result = await inOrder(
-    () => onBoth(pair, (node) => node('begin', { location: plan.cluster, resource: plan.resource })),
     ...steps.map(([title, ...actions], at) => async () => {
       if (interrupted.aborted) return failure('postgresql-interrupted');
       progress(`[${at + 1}/${steps.length + 1}] ${title} ...`);
