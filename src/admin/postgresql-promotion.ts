@@ -29,8 +29,11 @@ function findDatabase({ cluster, resourceManager }: StatusReport, wanted: string
   const found = (cluster?.resources ?? []).filter(
     ({ agent, id, clone }) => agent === 'ocf:pairbeat:PostgreSQL' && [undefined, id, clone].includes(wanted),
   );
-  if (found.length > 1) return failure('postgresql-several-resources', { resources: found.map(({ id }) => id).join(', ') });
-  return found[0] ? success(found[0]) : failure('postgresql-no-such-resource', wanted === undefined ? {} : { resource: wanted });
+  if (found.length > 1)
+    return failure('postgresql-several-resources', { resources: found.map(({ id }) => id).join(', ') });
+  return found[0]
+    ? success(found[0])
+    : failure('postgresql-no-such-resource', wanted === undefined ? {} : { resource: wanted });
 }
 
 function bytesOf(lsn: string): number {
@@ -70,8 +73,10 @@ export async function promoteCopy(wanted: string | undefined, parts: PromotionPa
   if (!shouldRun || !managed) return refuse('The resource is stopped or unmanaged.');
   if (on[peer]?.state === 'unknown') return failure('postgresql-peer-may-be-primary', { resource, peer });
   if (on[node]?.state !== 'running') return refuse(`Its instance does not run on ${node}.`);
+  // A renamed resource keeps its former name for the agent until it stops.
+  const name = status.value.groups.find(({ key }) => key === found.value.key)?.resources[0] ?? resource;
   const ask = async (type: ManagerRequest['type']): Promise<Result<ManagerStatus>> => {
-    const answer = await parts.askManager(resource, { type });
+    const answer = await parts.askManager(name, { type });
     return answer.ok && answer.value.refusal !== undefined ? refuse(answer.value.refusal) : answer;
   };
 
@@ -96,9 +101,11 @@ async function awaitPromotion(parts: PromotionParts, resource: string): Promise<
     const status = await parts.status();
     if (!status.ok) return status;
     const { cluster, node } = status.value;
-    if (cluster?.resources.some(({ id, servingOn }) => id === resource && servingOn.includes(node))) return success(undefined);
+    if (cluster?.resources.some(({ id, servingOn }) => id === resource && servingOn.includes(node)))
+      return success(undefined);
     await parts.pause(pollMs);
   }
-  const reason = 'This copy now counts as the current one, but a constraint, a failure or a long recovery delays its promotion.';
+  const reason =
+    'This copy now counts as the current one, but a constraint, a failure or a long recovery delays its promotion.';
   return failure('postgresql-not-ready', { resource, goal: 'been promoted', reason });
 }

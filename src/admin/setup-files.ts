@@ -82,18 +82,20 @@ export const operation = (name: string, interval: string, timeout: string): Oper
   params: [],
 });
 
-export const addressPrimitive = (id: string, { ip, prefix, device }: ServiceAddress): Primitive => (    {
-      ...emptyAttributeSets, kind: 'primitive', id,
-      class: 'ocf',
-      provider: 'heartbeat',
-      type: 'IPaddr2',
-      params: toNvSets({
-        ip,
-        ...(prefix !== undefined && { cidr_netmask: String(prefix) }),
-        ...(device !== undefined && { nic: device }),
-      }),
-      operations: [operation('monitor', '10s', '20s')],
-    });
+export const addressPrimitive = (id: string, { ip, prefix, device }: ServiceAddress): Primitive => ({
+  ...emptyAttributeSets,
+  kind: 'primitive',
+  id,
+  class: 'ocf',
+  provider: 'heartbeat',
+  type: 'IPaddr2',
+  params: toNvSets({
+    ip,
+    ...(prefix !== undefined && { cidr_netmask: String(prefix) }),
+    ...(device !== undefined && { nic: device }),
+  }),
+  operations: [operation('monitor', '10s', '20s')],
+});
 
 function primitivesOf({ address, units }: Service, taken: Set<string>): Primitive[] {
   const primitive = (name: string): Omit<Primitive, 'operations'> => {

@@ -25,7 +25,6 @@ import { standbyCapability } from '../core/node/ownership/report.ts';
 import { reachOptions } from '../core/node/ping/reach-options.ts';
 import type { NodeSettings } from '../core/node/settings.ts';
 import { createNode } from '../core/node/state.ts';
-import { setupCapability } from '../protocol/postgresql-setup.ts';
 import { historyCapability } from '../core/transport/codec/history-message.ts';
 import { guardianCapability } from '../core/transport/liveness/guardian-report.ts';
 import { createTransport, type TransportSettings } from '../core/transport/machine.ts';
@@ -33,6 +32,7 @@ import { partsCapability } from '../core/transport/reliability/parts.ts';
 import type { PersistedPeer } from '../core/transport/settings.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
 import { nodeZlib } from '../io/system/zlib.ts';
+import { setupCapability } from '../protocol/postgresql-setup.ts';
 import { notifiedTargets } from './checks/targets.ts';
 import { linesForPeer } from './configuration/shown-digest.ts';
 

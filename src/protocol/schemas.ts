@@ -8,8 +8,8 @@
 import type { FromSchema } from 'json-schema-to-ts';
 import type { HistoryEvent } from '../core/journal/history/event.ts';
 import type { FenceProbeReport } from './fence-probe.ts';
-import { type SetupAnswer, type SetupRequest, setupRequestSchema } from './postgresql-setup.ts';
 import type { LinkTestReport } from './link-test.ts';
+import { type SetupAnswer, type SetupRequest, setupRequestSchema } from './postgresql-setup.ts';
 import type { FailoverReport, MembershipReport, StatusReport } from './status.ts';
 import type { WatchdogTestPlan } from './supervision-report.ts';
 import type { Verb } from './verbs.ts';

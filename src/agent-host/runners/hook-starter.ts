@@ -24,7 +24,10 @@ export class HookStarter {
   async run(call: HookCall, command: AgentCommand): Promise<ProcessResult> {
     // A host of an earlier release runs this program too, but without the variable.
     if (call.queue === postgresqlSetupQueue && call.args[0]?.endsWith('/dist/bin/postgresql-setup.js'))
-      return runAgentProcess({ ...command, environment: { ...command.environment, PAIRBEAT_HAS_POSTGRESQL_AGENT: '1' } }).ended;
+      return runAgentProcess({
+        ...command,
+        environment: { ...command.environment, PAIRBEAT_HAS_POSTGRESQL_AGENT: '1' },
+      }).ended;
     if (isOwnProgram(call)) return runAgentProcess(command).ended;
     if (!(await this.#answers(pathsOf(call), call.timeoutMs))) return { kind: 'timeout', output: '', errorOutput: '' };
     const uid = command.user?.uid;

@@ -21,8 +21,11 @@ const tasks: Readonly<Record<string, readonly Subcommand[]>> = {
       summary: 'make two hosts a pair, and test a switchover',
       load: async () => (await import('./init/init.ts')).addInit,
     },
-{
-name: 'add', summary: 'add PostgreSQL with a synchronous replica', load: async () => (await import('./postgresql/add.ts')).addAdd},
+    {
+      name: 'add',
+      summary: 'add PostgreSQL with a synchronous replica',
+      load: async () => (await import('./postgresql/add.ts')).addAdd,
+    },
     {
       name: 'demo',
       summary: 'run a pair on this machine and watch it fail over',
@@ -110,8 +113,11 @@ name: 'add', summary: 'add PostgreSQL with a synchronous replica', load: async (
       summary: 'confirm that the peer is powered off',
       load: async () => (await import('./operate/confirm-off.ts')).addConfirmOff,
     },
-{
-name: 'postgresql', summary: 'promote a copy of a database that may be stale', load: async () => (await import('./postgresql/promote.ts')).addPostgresql},
+    {
+      name: 'postgresql',
+      summary: 'promote a copy of a database that may be stale',
+      load: async () => (await import('./postgresql/promote.ts')).addPostgresql,
+    },
     {
       name: 'acknowledge-split',
       summary: 'clear the record of a split brain',

@@ -34,8 +34,8 @@ import type { ReloadOptions } from '../reload/reload.ts';
 import type { ResetTest } from '../watchdog/reset-test.ts';
 import type { Administration } from './cluster-administration.ts';
 import type { Caller, RequestHandler } from './control-server.ts';
-import type { SetupRelay } from './setup-relay.ts';
 import { watchPromptly } from './prompt-watch.ts';
+import type { SetupRelay } from './setup-relay.ts';
 
 export interface ControlHandlerOptions {
   readonly driver: Driver;
@@ -179,7 +179,7 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
           Promise.resolve(failure('watchdog-test-no-device', { node: options.self }))
         );
       case 'postgresqlSetup':
- return options.setupRelay?.run(args) ?? Promise.resolve(failure('postgresql-needs-crm'));
+        return options.setupRelay?.run(args) ?? Promise.resolve(failure('postgresql-needs-crm'));
       case 'probeFence':
         return options.probeFence();
       // An administrator states that the peer is powered off, which replaces fencing.

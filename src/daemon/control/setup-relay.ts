@@ -11,7 +11,13 @@ import { unwrapStoreMessage, wrapStoreMessage } from '../../core/transport/auth/
 import { historyMessageType } from '../../core/transport/codec/history-message.ts';
 import { type Message, messageOf, textOf } from '../../core/transport/codec/message.ts';
 import { nodeHashes } from '../../io/system/hashes.ts';
-import { type SetupAnswer, type SetupRequest, setupCapability, setupRequestSchema, stepTimeoutMs } from '../../protocol/postgresql-setup.ts';
+import {
+  type SetupAnswer,
+  type SetupRequest,
+  setupCapability,
+  setupRequestSchema,
+  stepTimeoutMs,
+} from '../../protocol/postgresql-setup.ts';
 
 export interface RelayParts {
   readonly peerName: string;

@@ -9,7 +9,12 @@ import { productFile } from '../../io/system/product-files.ts';
 import { type AgentHost, type HookCall, type HookOutcome, postgresqlSetupQueue } from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Directories } from '../../protocol/directories.ts';
-import { packedLengthMax, type SetupAnswer, type SetupRequest, stepTimeoutMs } from '../../protocol/postgresql-setup.ts';
+import {
+  packedLengthMax,
+  type SetupAnswer,
+  type SetupRequest,
+  stepTimeoutMs,
+} from '../../protocol/postgresql-setup.ts';
 import { SetupRelay } from './setup-relay.ts';
 
 interface SetupParts {
@@ -27,7 +32,10 @@ export function createSetupRelay(parts: SetupParts, feed: (event: EngineEvent) =
     peerName: dest,
     peer: () =>
       engine.node.peer.presence === 'up'
-        ? { generation: engine.node.peer.generation, capabilities: engine.transport.peer?.capabilities ?? [] }
+        ? {
+            generation: engine.node.peer.generation,
+            capabilities: engine.transport.peer?.capabilities.split(',') ?? [],
+          }
         : undefined,
     authentication: () => engine.transport.authentication,
     send: (message) => feed({ to: 'transport', event: { type: 'send', nowUs: clock.nowUs(), message, dest } }),

@@ -30,6 +30,8 @@ const argumentsOf: Readonly<Record<string, string>> = {
   'pairbeat standby': 'absent',
   'pairbeat online': '',
   'pairbeat maintenance': 'status | status --json',
+  'pairbeat add': 'postgresql --address 192.168.1.190 --dry-run',
+  'pairbeat postgresql': 'promote --dry-run',
   'pairbeat init': '--help',
   'pairbeat drill': '--dry-run',
   'pairbeat quorum': '',

@@ -10,6 +10,8 @@ export interface Recipe {
   /** Relative to docs/recipes. Default: the folder's README.md. */
   readonly page?: string;
   readonly mode: Mode;
+  /** Stands for the mode in the name of a further story. */
+  readonly variant?: string;
   /** Debian packages. Their services are not enabled. */
   readonly packages: readonly string[];
   /** Default: true. A fenced host is powered on again, and rejoins. */

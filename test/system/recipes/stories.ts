@@ -5,6 +5,9 @@ import { mariadb } from './mariadb.ts';
 import { paf } from './paf.ts';
 import { pgsql } from './pgsql.ts';
 import { podman } from './podman.ts';
+import { postgresql } from './postgresql.ts';
+import { postgresqlConversions } from './postgresql-conversion.ts';
+import { postgresqlSetUps } from './postgresql-set-up.ts';
 import type { Recipe } from './recipe.ts';
 import { redis } from './redis.ts';
 import { sharedDisk } from './shared-disk.ts';
@@ -25,10 +28,13 @@ export const recipes: readonly Recipe[] = [
   paf,
   redis,
   mariadb,
+  postgresql,
+  ...postgresqlSetUps,
+  ...postgresqlConversions,
   podman('crm'),
   podman('haresources'),
   cloud('crm'),
   cloud('haresources'),
 ];
 
-export const nameOf = ({ folder, mode }: Recipe): string => `${folder}:${mode}`;
+export const nameOf = ({ folder, mode, variant }: Recipe): string => `${folder}:${variant ?? mode}`;

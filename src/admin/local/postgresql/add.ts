@@ -38,9 +38,12 @@ function checkPair({ cluster, fencing, witness }: StatusReport, cib: Cib): Resul
   for (const { name: node, online, standby, maintenance } of nodes) {
     if (!online) return failure('postgresql-node-unavailable', { node, state: 'offline' });
     if (standby) return failure('postgresql-node-unavailable', { node, state: 'in standby' });
-    if (maintenance || property('maintenance-mode')) return failure('postgresql-node-unavailable', { node, state: 'in maintenance' });
+    if (maintenance || property('maintenance-mode'))
+      return failure('postgresql-node-unavailable', { node, state: 'in maintenance' });
   }
-  const hasDevices = (fencing?.devices.length ?? 0) > 0 && !['none', 'unconfigured'].includes(fencing?.peer?.state ?? '');
+  const isEnabled = (property('fencing-enabled') ?? property('stonith-enabled')) !== false;
+  const hasDevices =
+    isEnabled && (fencing?.devices.length ?? 0) > 0 && !['none', 'unconfigured'].includes(fencing?.peer?.state ?? '');
   // The lifetime of an address does not stop a database.
   const hasWatchdogs = witness?.nodes.every(({ enforcement }) => enforcement === 'watchdog') === true;
   return hasDevices || hasWatchdogs ? success(undefined) : failure('postgresql-needs-fencing');
@@ -56,8 +59,9 @@ async function readSituation(pair: Pair, request: AddRequest): Promise<Result<Si
   if (!checked.ok) return checked;
   const address = resourceWithAddress(status.value, request.address.ip);
   const database =
-    databasesIn(cib.value).find((candidate) => address !== undefined && followsPrimary(cib.value, address.id, candidate)) ??
-    formerDatabase(cib.value, request.cluster);
+    databasesIn(cib.value).find(
+      (candidate) => address !== undefined && followsPrimary(cib.value, address.id, candidate),
+    ) ?? formerDatabase(cib.value, request.cluster);
   const byPath = request.cluster?.startsWith('/') ? { pgdata: request.cluster } : undefined;
   const surveys = await onBoth(pair, (node) => node('survey', { hints: database ? hintsOf(database) : byPath }));
   if (!surveys.ok) return surveys;
@@ -76,10 +80,14 @@ const needsUndo = ({ surveys, cib }: Situation): boolean =>
 async function endEarlierRun(parts: AddParts, situation: Situation): Promise<AddResult<Situation>> {
   const { pair, progress } = parts;
   const { database, request } = situation;
-  progress('An earlier run was interrupted. Undoing it restores the former settings, and starts the servers that it stopped.');
+  progress(
+    'An earlier run was interrupted. Undoing it restores the former settings, and starts the servers that it stopped.',
+  );
   if (!(await parts.confirm('Undo it first?'))) return failure('postgresql-not-confirmed');
   // A node that the run never reached may have the log of an older, completed one.
-  const cleared = await onBoth(pair, async (node, side) => (situation.surveys[side].unfinished === undefined ? node('finish', {}) : success(undefined)));
+  const cleared = await onBoth(pair, async (node, side) =>
+    situation.surveys[side].unfinished === undefined ? node('finish', {}) : success(undefined),
+  );
   if (!cleared.ok) return cleared;
   const undone = await (needsUndo(situation) ? undoOnNodes(pair) : pair.changeCib(withoutBan));
   if (!undone.ok) return { ok: false, problem: { ...undone.problem, rollback: 'incomplete' } };
@@ -87,14 +95,29 @@ async function endEarlierRun(parts: AddParts, situation: Situation): Promise<Add
   return started.ok ? readSituation(pair, request) : started;
 }
 
-async function awaitService(parts: AddParts, resource: string, address: string, port: number): Promise<AddResult<Service>> {
+async function awaitService(
+  parts: AddParts,
+  resource: string,
+  address: string,
+  port: number,
+): Promise<AddResult<Service>> {
   const ready = await awaitReplica(parts, resource, address);
   if (!ready.ok) return { ok: false, problem: { ...ready.problem, rollback: 'kept' } };
   const [primary = ''] = ready.value.servingOn;
-  return success({ resource, address, port, primary, replica: Object.keys(ready.value.on).find((node) => node !== primary) ?? '' });
+  return success({
+    resource,
+    address,
+    port,
+    primary,
+    replica: Object.keys(ready.value.on).find((node) => node !== primary) ?? '',
+  });
 }
 
-async function confirmExisting(parts: AddParts, { request, surveys }: Situation, { primitive }: Database): Promise<AddResult<AddOutcome>> {
+async function confirmExisting(
+  parts: AddParts,
+  { request, surveys }: Situation,
+  { primitive }: Database,
+): Promise<AddResult<AddOutcome>> {
   if (request.allow.length > 0 || (request.isStrict && parseBoolean(valueIn(primitive.params, 'strict')) !== true))
     parts.warn({ code: 'postgresql-options-ignored', fields: { resource: primitive.id } });
   if (parts.isDryRun) return success({ outcome: 'already-set-up' });

@@ -65,15 +65,24 @@ export function stepsOf(parts: ApplyParts, plan: AddPlan): Step[] {
   });
   const steps: Step[] = [];
   if (origin.kind === 'new')
-    steps.push([`Create the cluster ${labelOf(location)} on ${node}`, () => here('create', { location, port: location.port })]);
-  steps.push([`Create the role ${replicationRole} with a random password`, () => here('createRole', { location, password })]);
+    steps.push([
+      `Create the cluster ${labelOf(location)} on ${node}`,
+      () => here('create', { location, port: location.port }),
+    ]);
+  steps.push([
+    `Create the role ${replicationRole} with a random password`,
+    () => here('createRole', { location, password }),
+  ]);
   const edits = `add the access rules${access.setsListenAddresses ? ", set listen_addresses to '*'" : ''}`;
   if (isConversion)
     steps.push(
       [
         `Stop ${plan.clone} on both nodes, ${edits}, and keep the other settings`,
         () => stopResource(parts, plan),
-        () => onBoth(pair, (either, side) => either('takeOver', { location, access, formerLock: side === 0 ? lockFileOf(origin.former) : undefined })),
+        () =>
+          onBoth(pair, (either, side) =>
+            either('takeOver', { location, access, formerLock: side === 0 ? lockFileOf(origin.former) : undefined }),
+          ),
         async () => success(await pair.clearFailures(resource)),
       ],
       ...setAside,
@@ -112,7 +121,12 @@ export async function undoOnNodes(pair: Pair): Promise<Result<unknown>> {
   return released.ok ? there : released;
 }
 
-export async function applyPlan(parts: ApplyParts, plan: AddPlan, steps: readonly Step[], before: Cib): Promise<AddResult<unknown>> {
+export async function applyPlan(
+  parts: ApplyParts,
+  plan: AddPlan,
+  steps: readonly Step[],
+  before: Cib,
+): Promise<AddResult<unknown>> {
   const { pair, interrupted, progress } = parts;
   const begun = await onBoth(pair, (node) => node('begin', { location: plan.cluster, resource: plan.resource }));
   if (!begun.ok) {
@@ -126,7 +140,9 @@ export async function applyPlan(parts: ApplyParts, plan: AddPlan, steps: readonl
       return inOrder(...actions);
     }),
   );
-  const ended = result.ok ? result : ({ ok: false, problem: { ...result.problem, rollback: await rollBack(parts, plan, before) } } as const);
+  const ended = result.ok
+    ? result
+    : ({ ok: false, problem: { ...result.problem, rollback: await rollBack(parts, plan, before) } } as const);
   if (ended.ok || ended.problem.rollback === 'kept') await onBoth(pair, (node) => node('finish', {}));
   return ended;
 }

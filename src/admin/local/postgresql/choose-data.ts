@@ -7,11 +7,16 @@ import { type Database, databasesIn, hintsOf, lostOptions, valueIn } from './con
 import { type Cluster, labelOf, type Survey } from './node/steps.ts';
 import type { DataPlan } from './plan.ts';
 
-export const isNamed = (cluster: Cluster, name: string): boolean => [labelOf(cluster), cluster.debianCluster, cluster.pgdata].includes(name);
+export const isNamed = (cluster: Cluster, name: string): boolean =>
+  [labelOf(cluster), cluster.debianCluster, cluster.pgdata].includes(name);
 
 /** Returns the ID of a resource that starts this cluster. One that names no cluster may start any. */
 function managerOf(cib: Cib, cluster: Cluster): string | undefined {
-  const units = ['postgresql', `postgresql-${cluster.version}`, `postgresql@${cluster.version}-${cluster.debianCluster}`];
+  const units = [
+    'postgresql',
+    `postgresql-${cluster.version}`,
+    `postgresql@${cluster.version}-${cluster.debianCluster}`,
+  ];
   return allPrimitives(cib.configuration.resources).find(({ type = '', params }) => {
     if (!['PostgreSQL', 'pgsql', 'pgsqlms'].includes(type)) return units.includes(type.replace(/\.service$/, ''));
     const paths = ['pgdata', 'datadir', 'config'].flatMap((name) => valueIn(params, name)?.replace(/\/+$/, '') ?? []);
@@ -41,14 +46,19 @@ function chooseCluster(cib: Cib, surveys: Both<Survey>, wanted: string | undefin
   const node = networks.name;
   const matching = named ? [named] : clusters.filter((cluster) => wanted === undefined || isNamed(cluster, wanted));
   const [reason] = unusable;
-  if (reason !== undefined && (wanted === undefined || matching.length === 0)) return failure('postgresql-cluster-unusable', { node, reason });
+  if (reason !== undefined && (wanted === undefined || matching.length === 0))
+    return failure('postgresql-cluster-unusable', { node, reason });
   const free = matching.filter((cluster) => managerOf(cib, cluster) === undefined);
   if (free.length > 1) return failure('postgresql-several-clusters', { node, clusters: free.map(labelOf).join(', ') });
   const chosen = free[0] ?? matching[0];
   if (chosen === undefined)
-    return wanted === undefined ? newCluster(surveys) : failure('postgresql-no-such-cluster', { node, cluster: wanted });
+    return wanted === undefined
+      ? newCluster(surveys)
+      : failure('postgresql-no-such-cluster', { node, cluster: wanted });
   const resource = managerOf(cib, chosen);
-  return resource === undefined ? success(chosen) : failure('postgresql-already-managed', { cluster: labelOf(chosen), resource });
+  return resource === undefined
+    ? success(chosen)
+    : failure('postgresql-already-managed', { cluster: labelOf(chosen), resource });
 }
 
 export function chooseData(cib: Cib, surveys: Both<Survey>, wanted: string | undefined): Result<DataPlan> {
@@ -59,10 +69,17 @@ export function chooseData(cib: Cib, surveys: Both<Survey>, wanted: string | und
   const cluster = chosen.value;
   const { version, port } = cluster;
   if (cluster.debianCluster !== undefined && !there.versions.includes(version))
-    return failure('postgresql-not-installed', { node: peer, version, ...(there.versions.length > 0 && { found: there.versions.join(' and ') }) });
+    return failure('postgresql-not-installed', {
+      node: peer,
+      version,
+      ...(there.versions.length > 0 && { found: there.versions.join(' and ') }),
+    });
   const sharesPath = (other: Cluster): boolean => other.pgdata === cluster.pgdata || other.config === cluster.config;
-  const setAside = there.clusters.filter((other) => other.data !== undefined || other.debianCluster !== undefined).filter((other) => sharesPath(other) || other.port === port);
-  if (setAside.some((other) => managerOf(cib, other) !== undefined)) return failure('postgresql-port-in-use', { node: peer, port });
+  const setAside = there.clusters
+    .filter((other) => other.data !== undefined || other.debianCluster !== undefined)
+    .filter((other) => sharesPath(other) || other.port === port);
+  if (setAside.some((other) => managerOf(cib, other) !== undefined))
+    return failure('postgresql-port-in-use', { node: peer, port });
   // An empty database is not chosen silently while the peer has a used one, whatever its name is.
   const isEmpty = cluster.userData === undefined;
   const rivals = isEmpty && wanted === undefined ? there.clusters.filter((other) => !managerOf(cib, other)) : setAside;
@@ -91,9 +108,17 @@ export function chooseConversion(former: Database, [here, there]: Both<Survey>):
   if (options !== '') return failure('postgresql-start-options', { resource, options });
   const isCopy = replica.data?.systemId === cluster.data?.systemId;
   if (!isCopy && replica.userData !== undefined)
-    return failure('postgresql-peer-has-data', { node: there.networks.name, cluster: labelOf(replica), userData: replica.userData });
+    return failure('postgresql-peer-has-data', {
+      node: there.networks.name,
+      cluster: labelOf(replica),
+      userData: replica.userData,
+    });
   const keepsReplica = isCopy && replica.isStreaming;
-  return success({ cluster, origin: { kind: 'converted', former, keepsReplica }, setAside: keepsReplica || replica.data === undefined ? [] : [replica] });
+  return success({
+    cluster,
+    origin: { kind: 'converted', former, keepsReplica },
+    setAside: keepsReplica || replica.data === undefined ? [] : [replica],
+  });
 }
 
 /** Returns the database under another agent that a request with a new address means. */

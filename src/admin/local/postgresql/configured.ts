@@ -24,7 +24,8 @@ export function databasesIn({ configuration }: Cib): Database[] {
 }
 
 const configOption = /(?:-c\s*|--)config[_-]file=(\S+)/;
-const startOptionsOf = ({ params }: Primitive): string => valueIn(params, 'start_opts') ?? valueIn(params, 'start_opt') ?? '';
+const startOptionsOf = ({ params }: Primitive): string =>
+  valueIn(params, 'start_opts') ?? valueIn(params, 'start_opt') ?? '';
 
 export function hintsOf({ agent, primitive }: Database): InstallationHints {
   const value = (name: string): string | undefined => valueIn(primitive.params, name);
@@ -41,7 +42,10 @@ export function hintsOf({ agent, primitive }: Database): InstallationHints {
 
 /** Returns the server's command-line options that the settings do not repeat, and that a conversion would lose. */
 export const lostOptions = ({ primitive }: Database, port: number): string =>
-  startOptionsOf(primitive).replace(configOption, '').replace(new RegExp(`-p\\s*${port}\\b`), '').trim();
+  startOptionsOf(primitive)
+    .replace(configOption, '')
+    .replace(new RegExp(`-p\\s*${port}\\b`), '')
+    .trim();
 
 /** The file with which the stock agent keeps a former primary from starting. */
 export const lockFileOf = ({ agent, primitive }: Database): string | undefined =>

@@ -35,7 +35,9 @@ export async function makePlan(pair: Pair, situation: Situation): Promise<Result
   const data = database === undefined ? chooseData(cib, surveys, request.cluster) : chooseConversion(database, surveys);
   if (!data.ok) return data;
   const taken = idsOf(cib);
-  const byDefault = taken.has('postgresql') ? newId(taken, `postgresql-${data.value.cluster.debianCluster ?? '2'}`) : 'postgresql';
+  const byDefault = taken.has('postgresql')
+    ? newId(taken, `postgresql-${data.value.cluster.debianCluster ?? '2'}`)
+    : 'postgresql';
   const resource = database?.primitive.id ?? request.name ?? byDefault;
   const [description, address] = [await checkData(pair, data.value), await planAddress(pair, situation, resource)];
   if (!description.ok) return description;
@@ -59,7 +61,10 @@ export async function makePlan(pair: Pair, situation: Situation): Promise<Result
   return id === undefined ? success(plan) : failure('postgresql-id-taken', { id });
 }
 
-async function checkData({ nodes: [here, there] }: Pair, { cluster: location, origin, setAside }: DataPlan): Promise<Result<Description>> {
+async function checkData(
+  { nodes: [here, there] }: Pair,
+  { cluster: location, origin, setAside }: DataPlan,
+): Promise<Result<Description>> {
   const fresh: Description = {
     needs: { bytes: newClusterBytes, files: [], locales: [], tablespaces: [] },
     listenAddresses: 'localhost',
@@ -70,12 +75,19 @@ async function checkData({ nodes: [here, there] }: Pair, { cluster: location, or
   if (!description.ok || (origin.kind === 'converted' && setAside.length === 0)) return description;
   // Under the former agent, each node has had its own files.
   const needs = { ...description.value.needs, ...(origin.kind === 'converted' && { files: [] }) };
-  const own = origin.kind === 'new' ? await here('checkReplica', { location, needs, setAside: [] }) : await here('readSettings', { location });
+  const own =
+    origin.kind === 'new'
+      ? await here('checkReplica', { location, needs, setAside: [] })
+      : await here('readSettings', { location });
   const checked = own.ok ? await there('checkReplica', { location, needs, setAside }) : own;
   return checked.ok ? description : checked;
 }
 
-async function planAddress(pair: Pair, { request, status, cib, surveys, database }: Situation, id: string): Promise<Result<AddressPlan>> {
+async function planAddress(
+  pair: Pair,
+  { request, status, cib, surveys, database }: Situation,
+  id: string,
+): Promise<Result<AddressPlan>> {
   const { ip } = request.address;
   const existing = resourceWithAddress(status, ip);
   if (existing !== undefined) {
@@ -90,7 +102,11 @@ async function planAddress(pair: Pair, { request, status, cib, surveys, database
   return free.ok ? success({ ...placed.value.address, resource: `${id}-address`, state: 'new' }) : free;
 }
 
-async function workingLinks(pair: Pair, { status, surveys }: Situation, port: number): Promise<Result<readonly Link[]>> {
+async function workingLinks(
+  pair: Pair,
+  { status, surveys }: Situation,
+  port: number,
+): Promise<Result<readonly Link[]>> {
   const fixed = ({ networks }: Survey): HostNetworks => ({
     ...networks,
     addresses: networks.addresses.filter(({ ip }) => resourceWithAddress(status, ip) === undefined),
@@ -102,11 +118,17 @@ async function workingLinks(pair: Pair, { status, surveys }: Situation, port: nu
   const links = preferred.ok ? preferred : findLinks(hosts, []);
   if (!links.ok) return failure('postgresql-no-network', links.problem.fields);
   const tests = await onBoth(pair, (node, side) =>
-    node('testPort', { port, links: links.value.map((link) => ({ own: link[side].ip, peer: link[side === 0 ? 1 : 0].ip })) }),
+    node('testPort', {
+      port,
+      links: links.value.map((link) => ({ own: link[side].ip, peer: link[side === 0 ? 1 : 0].ip })),
+    }),
   );
   if (!tests.ok) return tests;
   for (const side of [0, 1] as const)
-    if (tests.value[side].isInUse && !surveys[side].clusters.some((cluster) => cluster.isRunning && cluster.port === port))
+    if (
+      tests.value[side].isInUse &&
+      !surveys[side].clusters.some((cluster) => cluster.isRunning && cluster.port === port)
+    )
       return failure('postgresql-port-in-use', { node: hosts[side].name, port });
   const working = links.value.filter((_, at) => tests.value.every(({ reached }) => reached[at]));
   if (working.length > 0) return success(working);
@@ -125,9 +147,13 @@ function accessOf({ request, surveys }: Situation, description: Description, lin
   const byDefault = description.admitsRemoteClients || network === undefined ? [] : [`${network.ip}/${network.prefix}`];
   const linkAddresses = links.flat().map((end) => end.ip);
   // IPv6 has no primary address, so the kernel may choose any address of the network as the source.
-  const ipv6Networks = links.flat().filter((end) => end.ip.includes(':')).map((end) => `${ipaddr.IPv6.networkAddressFromCIDR(`${end.ip}/${end.prefix}`)}/${end.prefix}`);
+  const ipv6Networks = links
+    .flat()
+    .filter((end) => end.ip.includes(':'))
+    .map((end) => `${ipaddr.IPv6.networkAddressFromCIDR(`${end.ip}/${end.prefix}`)}/${end.prefix}`);
   const listens = description.listenAddresses.split(/[\s,]+/);
-  const isCovered = (own: string): boolean => listens.includes('*') || listens.includes(own.includes(':') ? '::' : '0.0.0.0');
+  const isCovered = (own: string): boolean =>
+    listens.includes('*') || listens.includes(own.includes(':') ? '::' : '0.0.0.0');
   return {
     nodeAddresses: [...new Set([...linkAddresses, ...ipv6Networks])],
     clientNetworks: request.allow.length > 0 ? request.allow : byDefault,

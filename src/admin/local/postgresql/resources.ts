@@ -19,7 +19,10 @@ const operations: readonly Operation[] = [
   { ...operation('monitor', '2s', '30s'), attributes: { timeout: '30s', role: 'Promoted' } },
 ];
 
-const changed = (cib: Cib, parts: Partial<Configuration>): Cib => ({ ...cib, configuration: { ...cib.configuration, ...parts } });
+const changed = (cib: Cib, parts: Partial<Configuration>): Cib => ({
+  ...cib,
+  configuration: { ...cib.configuration, ...parts },
+});
 
 const withoutPairs = (sets: readonly NvSet[], names: readonly string[]): NvSet[] =>
   sets.map((set) => ({ ...set, pairs: set.pairs.filter(({ name = '' }) => !names.includes(name)) }));
@@ -52,7 +55,14 @@ function cloneOf({ resource, clone, cluster, nodes, hosts, isStrict, origin }: A
     operations,
   };
   if (former !== undefined) return { ...former.clone, meta: withoutPairs(former.clone.meta, ['notify']), child };
-  return { ...emptyAttributeSets, kind: 'clone', id: clone, legacyMaster: false, meta: toNvSets({ promotable: 'true' }), child };
+  return {
+    ...emptyAttributeSets,
+    kind: 'clone',
+    id: clone,
+    legacyMaster: false,
+    meta: toNvSets({ promotable: 'true' }),
+    child,
+  };
 }
 
 const newResources = ({ origin, clone, address }: AddPlan): string[] => [
@@ -65,8 +75,38 @@ function constraintsOf(cib: Cib, plan: AddPlan): Constraint[] {
   if (address.state === 'attached') return [];
   const isOptIn = parseBoolean(valueIn(cib.configuration.properties, 'symmetric-cluster')) === false;
   return [
-    { kind: 'colocation', id: `${resource}-address-with-primary`, score: 'INFINITY', dependent: address.resource, primary: clone, primaryRole: 'Promoted', sets: [] },
-    { kind: 'order', id: `${resource}-promote-then-address`, orderKind: 'Mandatory', first: clone, firstAction: 'promote', then: address.resource, thenAction: 'start', symmetrical: 'false', sets: [] },
+    {
+      kind: 'colocation',
+      id: `${resource}-address-with-primary`,
+      score: 'INFINITY',
+      dependent: address.resource,
+      primary: clone,
+      primaryRole: 'Promoted',
+      sets: [],
+    },
+    {
+      kind: 'order',
+      id: `${resource}-promote-then-address`,
+      orderKind: 'Mandatory',
+      first: clone,
+      firstAction: 'promote',
+      then: address.resource,
+      thenAction: 'start',
+      symmetrical: 'false',
+      sets: [],
+    },
+    // Clients keep writing during the checkpoint of a demotion, and then see their connections close.
+    {
+      kind: 'order',
+      id: `${resource}-demote-then-address`,
+      orderKind: 'Optional',
+      first: clone,
+      firstAction: 'demote',
+      then: address.resource,
+      thenAction: 'stop',
+      symmetrical: 'false',
+      sets: [],
+    },
     ...(isOptIn ? newResources(plan).flatMap((id) => locations(`${id}-on-`, id, nodes, '0')) : []),
   ];
 }
@@ -88,7 +128,9 @@ export function withDatabase(cib: Cib, plan: AddPlan, password: string): Cib {
   return completeIds(
     changed(cib, {
       resources: [
-        ...(origin.kind === 'converted' ? resources.map((old) => (old.id === clone.id ? clone : old)) : [...resources, clone]),
+        ...(origin.kind === 'converted'
+          ? resources.map((old) => (old.id === clone.id ? clone : old))
+          : [...resources, clone]),
         ...(address.state === 'new' ? [addressPrimitive(address.resource, address)] : []),
       ],
       constraints: [...constraints, ...constraintsOf(cib, plan)],
@@ -106,9 +148,13 @@ export function withoutDatabase(cib: Cib, plan: AddPlan, before: Cib): Cib {
 
 /** Stops the database. Unlike a target role, a later run can recognize these constraints as its own. */
 export const withBan = (cib: Cib, { clone, nodes }: AddPlan): Cib =>
-  changed(cib, { constraints: [...withoutBan(cib).configuration.constraints, ...locations(banPrefix, clone, nodes, '-INFINITY')] });
+  changed(cib, {
+    constraints: [...withoutBan(cib).configuration.constraints, ...locations(banPrefix, clone, nodes, '-INFINITY')],
+  });
 
 export const hasBan = (cib: Cib): boolean => cib.configuration.constraints.some(({ id }) => id.startsWith(banPrefix));
 
 export const withoutBan = (cib: Cib): Cib =>
-  hasBan(cib) ? changed(cib, { constraints: cib.configuration.constraints.filter(({ id }) => !id.startsWith(banPrefix)) }) : cib;
+  hasBan(cib)
+    ? changed(cib, { constraints: cib.configuration.constraints.filter(({ id }) => !id.startsWith(banPrefix)) })
+    : cib;

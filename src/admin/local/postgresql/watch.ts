@@ -38,14 +38,19 @@ async function watch(
     if (lagBytes < leastLag) [leastLag, stalledMs] = [lagBytes, 0];
     if (verdict === 'failed' || stalledMs >= stalledMsMax) {
       const lastFailure = groups.find(({ key }) => key === resource?.key)?.lastFailure;
-      return failure('postgresql-not-ready', { resource: id, goal, reason: lastFailure ?? detail ?? cluster?.verdict.reasons[0]?.text ?? 'No cause is known.' });
+      return failure('postgresql-not-ready', {
+        resource: id,
+        goal,
+        reason: lastFailure ?? detail ?? cluster?.verdict.reasons[0]?.text ?? 'No cause is known.',
+      });
     }
     await pair.pause(pollMs);
   }
   return failure('postgresql-interrupted');
 }
 
-const hasFailedToStart = ({ on }: ClusterResource): boolean => Object.values(on).some(({ failCount }) => failCount >= 1_000_000);
+const hasFailedToStart = ({ on }: ClusterResource): boolean =>
+  Object.values(on).some(({ failCount }) => failCount >= 1_000_000);
 
 export const awaitStop = (watcher: Watcher, id: string): Promise<Result<ClusterResource>> =>
   watch(watcher, id, 'stopped', ({ key }, { groups }) => {

@@ -7,7 +7,8 @@ import { wrap } from '../../common/text.ts';
 export const rollbackTexts = {
   none: 'Nothing was changed.',
   complete: 'The changes were undone on both nodes.',
-  incomplete: 'The undo is not complete, and PostgreSQL may be stopped. Repeat the command when both nodes are online: it finishes the undo first.',
+  incomplete:
+    'The undo is not complete, and PostgreSQL may be stopped. Repeat the command when both nodes are online: it finishes the undo first.',
   kept: 'The database stays configured, and the pair continues by itself. Watch "pairbeat status", or repeat the command to wait for the replica.',
 } as const;
 
@@ -28,15 +29,32 @@ export function planText(columns: number, plan: AddPlan, steps: readonly string[
   return [
     '\nPlan:\n',
     row('database', `PostgreSQL ${cluster.version}, cluster ${labelOf(cluster)} on ${nodes[0]} (${size})`),
-    origin.kind === 'converted' ? row('conversion', `${plan.resource} leaves the agent ${origin.former.agent}, and keeps its data, IDs and constraints`) : '',
+    origin.kind === 'converted'
+      ? row(
+          'conversion',
+          `${plan.resource} leaves the agent ${origin.former.agent}, and keeps its data, IDs and constraints`,
+        )
+      : '',
     row('replica', `synchronous, on ${nodes[1]} (${hosts[1].join(', ')})`),
-    row('if it fails', plan.isStrict ? 'writes wait until it is back' : 'the primary continues alone (with --strict, writes wait)'),
+    row(
+      'if it fails',
+      plan.isStrict ? 'writes wait until it is back' : 'the primary continues alone (with --strict, writes wait)',
+    ),
     row('address', addressText(plan)),
     row('clients', `as ${plan.hbaFile} admits them${added}`),
-    row('restart', cluster.isRunning ? `PostgreSQL on ${nodes[0]} restarts once, which closes all connections` : 'none, because the server is not running'),
+    row(
+      'restart',
+      cluster.isRunning
+        ? `PostgreSQL on ${nodes[0]} restarts once, which closes all connections`
+        : 'none, because the server is not running',
+    ),
     plan.isStrict ? row('note', 'writes also wait until the first replica is ready') : '',
     ...steps.map((step, at) => wrap(`${step}.`, columns, '     ', `  ${at + 1}. `)),
-    wrap(`A failure before step ${steps.length}, or Ctrl-C before step ${steps.length - 1}, undoes the changes.`, columns, ''),
+    wrap(
+      `A failure before step ${steps.length}, or Ctrl-C before step ${steps.length - 1}, undoes the changes.`,
+      columns,
+      '',
+    ),
     '\n',
   ].join('');
 }
@@ -51,7 +69,8 @@ export const outcomeData = (result: AddOutcome): object => ({
 export function outcomeText(columns: number, result: AddOutcome): string {
   const paragraph = (text: string): string => wrap(text, columns, '');
   if (result.outcome === 'dry-run') return 'This was a dry run. Nothing was changed.\n';
-  if (result.outcome === 'unfinished') return paragraph('An earlier run was interrupted. Without --dry-run, the command undoes it first.');
+  if (result.outcome === 'unfinished')
+    return paragraph('An earlier run was interrupted. Without --dry-run, the command undoes it first.');
   const opening = result.outcome === 'set-up' ? '\n' : 'PostgreSQL is already set up. Nothing was changed.\n';
   if (result.service === undefined) return opening;
   const { address, port, primary, replica } = result.service;

@@ -28,11 +28,16 @@ export function addAdd(program: Command, session: Session): void {
   withCommonOptions(command).action(async (_service: string, flags: AddFlags) => {
     const signalled = new AbortController();
     const interrupted = AbortSignal.any([session.terminal.interrupted, signalled.signal]);
-    const invocation = { ...invocationOf(session, 'add postgresql', flags), terminal: { ...session.terminal, interrupted } };
+    const invocation = {
+      ...invocationOf(session, 'add postgresql', flags),
+      terminal: { ...session.terminal, interrupted },
+    };
     const onSignal = (): void => signalled.abort();
     for (const signal of endingSignals) process.on(signal, onSignal);
     try {
-      session.finish(await (await import('./run-add.ts')).runAdd(invocation, directoriesOf(session, flags).runDir, flags));
+      session.finish(
+        await (await import('./run-add.ts')).runAdd(invocation, directoriesOf(session, flags).runDir, flags),
+      );
     } finally {
       for (const signal of endingSignals) process.off(signal, onSignal);
     }

@@ -33,7 +33,12 @@ export function addPostgresql(program: Command, session: Session): void {
 const warningOf = ({ loss, pgdata }: Promotion): string =>
   `${loss} When the peer rejoins, it is rewound, and keeps the discarded WAL in ${pgdata}.pairbeat.`;
 
-async function promote(invocation: Invocation, runDir: string, resource: string | undefined, flags: PromoteFlags): Promise<number> {
+async function promote(
+  invocation: Invocation,
+  runDir: string,
+  resource: string | undefined,
+  flags: PromoteFlags,
+): Promise<number> {
   const { terminal, json } = invocation;
   if (process.getuid?.() !== 0) return fail(invocation, { code: 'postgresql-needs-root', fields: {} });
   const isDryRun = flags.dryRun === true;

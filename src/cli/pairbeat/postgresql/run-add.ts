@@ -31,7 +31,8 @@ function isNetwork(text: string): boolean {
 function readRequest({ address: typed = '', cluster, name, allow = [], strict }: AddFlags): Result<AddRequest> {
   const usage = (reason: string): Result<never> => failure('usage', { reason });
   const address = readAddress(typed);
-  if (address === undefined) return usage('--address is required, and takes the IP address for the clients, such as 192.168.1.100.');
+  if (address === undefined)
+    return usage('--address is required, and takes the IP address for the clients, such as 192.168.1.100.');
   if (!allow.every(isNetwork)) return usage('--allow takes a network, such as 192.168.1.0/24.');
   if (cluster === '') return usage('--cluster takes a name, such as 17/main, or the path of a data directory.');
   if (name !== undefined && !/^[a-z][\w-]{0,39}$/i.test(name))
@@ -59,7 +60,8 @@ export async function runAdd(invocation: Invocation, runDir: string, flags: AddF
     progress: (line) => print(wrap(line.trim(), columns, '      ', line.startsWith(' ') ? '      ' : '')),
     warn: (problem) => warn(invocation, describeWithAdvice(problem)),
     showPlan: (plan, steps) => print(planText(columns, plan, steps)),
-    confirm: async (text) => flags.yes === true || (mayAsk && /^y(es)?$/i.test((await askLine(`${text} [y/N] `, interrupted)) ?? '')),
+    confirm: async (text) =>
+      flags.yes === true || (mayAsk && /^y(es)?$/i.test((await askLine(`${text} [y/N] `, interrupted)) ?? '')),
   }).finally(unlock);
   if (result.ok) return succeed(invocation, outcomeData(result.value), () => outcomeText(columns, result.value));
   const { code, fields, rollback = 'none' } = result.problem;

@@ -13,7 +13,15 @@ import { examine, valuesOf } from './clusters.ts';
 import { LoggedFiles, userOf } from './files.ts';
 import { mustRun, startService, stopService, unitOf } from './service.ts';
 import { listeningEverywhere, withAccessRules, withoutListenAddresses, withoutStockIncludes } from './settings-text.ts';
-import { keptDataPath, keptSettingsPath, type Location, labelOf, type NodeContext, type NodeSteps, replicationRole } from './steps.ts';
+import {
+  keptDataPath,
+  keptSettingsPath,
+  type Location,
+  labelOf,
+  type NodeContext,
+  type NodeSteps,
+  replicationRole,
+} from './steps.ts';
 import { noteChange, removeAgentRecord, writeLog } from './undo-log.ts';
 
 type Changes = Pick<NodeSteps, 'begin' | 'create' | 'createRole' | 'setAside' | 'writeSettings' | 'takeOver'>;
@@ -75,7 +83,8 @@ export const changingSteps = ({ node, stateDir }: NodeContext): Changes => ({
     const files = new LoggedFiles(stateDir, installation.user);
     if (data !== undefined) files.move(location.pgdata, keptDataPath(location, stamp));
     if (copyOf !== undefined) files.makeDirectory(location.pgdata, 0o700);
-    else if (location.debianCluster !== undefined) files.move(dirname(location.config), keptSettingsPath(location, stamp));
+    else if (location.debianCluster !== undefined)
+      files.move(dirname(location.config), keptSettingsPath(location, stamp));
     return done;
   },
 
@@ -99,7 +108,9 @@ export const changingSteps = ({ node, stateDir }: NodeContext): Changes => ({
     const files = new LoggedFiles(stateDir, user);
     await release(stateDir, location, installation);
     const unchanged = (text: string): string => text;
-    const [editMain, editAuto] = access.setsListenAddresses ? [listeningEverywhere, withoutListenAddresses] : [unchanged, unchanged];
+    const [editMain, editAuto] = access.setsListenAddresses
+      ? [listeningEverywhere, withoutListenAddresses]
+      : [unchanged, unchanged];
     files.edit(config, (text) => editMain(withoutStockIncludes(text)));
     files.edit(join(pgdata, 'postgresql.auto.conf'), editAuto);
     files.edit(readConfiguration(installation).hbaFile, (text) => withAccessRules(text, access));

@@ -26,7 +26,10 @@ const userObjects = `${[
   ['type', 'pg_type', 'typname'],
   ['tablespace', 'pg_tablespace', 'spcname'],
 ]
-  .map(([kind, table, name]) => `SELECT 'the ${kind} ' || ${name} AS value FROM ${table} WHERE oid >= ${firstUserOid} AND ${name} !~ '^pg_(toast_)?temp_'`)
+  .map(
+    ([kind, table, name]) =>
+      `SELECT 'the ${kind} ' || ${name} AS value FROM ${table} WHERE oid >= ${firstUserOid} AND ${name} !~ '^pg_(toast_)?temp_'`,
+  )
   .join(' UNION ALL ')}
   UNION ALL SELECT 'a large object' FROM pg_largeobject_metadata
   UNION ALL SELECT 'a prepared transaction' FROM pg_prepared_xacts LIMIT 1`;
@@ -55,7 +58,9 @@ async function userDataOfStopped(installation: Installation): Promise<string | u
   const isUntouched =
     /state: +shut down$/m.test(stdout) &&
     Number(/NextOID: +(\d+)/.exec(stdout)?.[1]) < firstUserOid &&
-    databases.every((oid) => Number(oid) < firstUserOid && readBytes(user, join(pgdata, 'base', oid, '2995'), 0, 1)?.length === 0);
+    databases.every(
+      (oid) => Number(oid) < firstUserOid && readBytes(user, join(pgdata, 'base', oid, '2995'), 0, 1)?.length === 0,
+    );
   return isUntouched ? undefined : 'signs of use (start its server for an exact check)';
 }
 
@@ -81,7 +86,9 @@ export async function examine(installation: Installation): Promise<Cluster> {
 
 const namesIn = (path: string): string[] => (existsSync(`${path}/.`) ? readdirSync(path).sort() : []);
 
-export async function findClusters(hints: InstallationHints | undefined): Promise<Pick<Survey, 'versions' | 'clusters' | 'named' | 'unusable'>> {
+export async function findClusters(
+  hints: InstallationHints | undefined,
+): Promise<Pick<Survey, 'versions' | 'clusters' | 'named' | 'unusable'>> {
   const versions = namesIn('/usr/lib/postgresql')
     .filter((version) => existsSync(`/usr/lib/postgresql/${version}/bin/postgres`))
     .map(Number)

@@ -13,7 +13,8 @@ const depthMax = 5;
 
 export async function userOf({ systemUser }: Location): Promise<User> {
   const user = await findUser(systemUser);
-  if (user === undefined || user.uid === 0) throw new ServerError('not-installed', `PostgreSQL cannot run as the user ${systemUser}.`);
+  if (user === undefined || user.uid === 0)
+    throw new ServerError('not-installed', `PostgreSQL cannot run as the user ${systemUser}.`);
   return user;
 }
 

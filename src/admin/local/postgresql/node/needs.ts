@@ -17,7 +17,10 @@ import type { Description, Needs, NodeSteps } from './steps.ts';
 const megabyte = 1 << 20;
 const walReserveBytes = 128 * megabyte;
 
-const digestOf = (user: User, path: string): string => createHash('sha256').update(readText(user, path) ?? '').digest('hex');
+const digestOf = (user: User, path: string): string =>
+  createHash('sha256')
+    .update(readText(user, path) ?? '')
+    .digest('hex');
 
 export async function describe(installation: Installation): Promise<Description> {
   const { user, pgdata, config } = installation;
@@ -26,8 +29,12 @@ export async function describe(installation: Installation): Promise<Description>
   const isLeftBehind = (path: string): boolean =>
     ![pgdata, dirname(config)].some((folder) => path.startsWith(`${folder}/`)) && exists(user, path);
   const usesTls = /^(on|true|yes|1)$/i.test(values.get('ssl') ?? '');
-  const tls = usesTls ? setting('ssl_cert_file', 'ssl_key_file', 'ssl_ca_file', 'ssl_crl_file', 'ssl_dh_params_file') : [];
-  const preloaded = setting('shared_preload_libraries', 'session_preload_libraries').flatMap((list) => list.split(/[\s,"]+/));
+  const tls = usesTls
+    ? setting('ssl_cert_file', 'ssl_key_file', 'ssl_ca_file', 'ssl_crl_file', 'ssl_dh_params_file')
+    : [];
+  const preloaded = setting('shared_preload_libraries', 'session_preload_libraries').flatMap((list) =>
+    list.split(/[\s,"]+/),
+  );
   const contents = await needsOfContents(installation, preloaded);
   const present = [...tls.map((path) => resolve(pgdata, path)), ...contents.libraries].filter(isLeftBehind);
   const identical = [...files, hbaFile, ...setting('ident_file')].filter(isLeftBehind);
@@ -38,13 +45,19 @@ export async function describe(installation: Installation): Promise<Description>
     needs: {
       bytes: contents.bytes,
       tablespaces: contents.tablespaces,
-      files: [...present.map((path) => ({ path })), ...identical.map((path) => ({ path, digest: digestOf(user, path) }))],
+      files: [
+        ...present.map((path) => ({ path })),
+        ...identical.map((path) => ({ path, digest: digestOf(user, path) })),
+      ],
       locales: [...new Set([...setting('lc_messages', 'lc_monetary', 'lc_numeric', 'lc_time'), ...contents.locales])],
     },
   };
 }
 
-async function needsOfContents(installation: Installation, preloaded: readonly string[]): Promise<Omit<Needs, 'files'> & { readonly libraries: readonly string[] }> {
+async function needsOfContents(
+  installation: Installation,
+  preloaded: readonly string[],
+): Promise<Omit<Needs, 'files'> & { readonly libraries: readonly string[] }> {
   const { pgdata, bindir } = installation;
   const filesOf = (folder: string, names: readonly string[]): string[] =>
     [...new Set(names)].map((name) => resolve(folder, `${name.replace(/^\$libdir\/|\.so$/g, '')}.so`));
@@ -62,7 +75,10 @@ async function needsOfContents(installation: Installation, preloaded: readonly s
   return {
     bytes: Number(await select("pg_tablespace_size('pg_default')", 'pg_tablespace WHERE oid = 1663')),
     locales: await select('unnest(ARRAY[datcollate, datctype])', 'pg_database'),
-    tablespaces: await select('pg_tablespace_location(oid)', "pg_tablespace WHERE pg_tablespace_location(oid) LIKE '/%'"),
+    tablespaces: await select(
+      'pg_tablespace_location(oid)',
+      "pg_tablespace WHERE pg_tablespace_location(oid) LIKE '/%'",
+    ),
     libraries: filesOf(folder, names),
   };
 }
@@ -75,7 +91,10 @@ async function missingLocale(wanted: readonly string[]): Promise<string | undefi
   return listed.ok ? wanted.find((name) => !normal(listed.value).split('\n').includes(normal(name))) : undefined;
 }
 
-export async function checkReplica(node: string, { location, needs, setAside }: Parameters<NodeSteps['checkReplica']>[0]): Promise<Result<void>> {
+export async function checkReplica(
+  node: string,
+  { location, needs, setAside }: Parameters<NodeSteps['checkReplica']>[0],
+): Promise<Result<void>> {
   const { pgdata, config, version } = location;
   const user = await findUser(location.systemUser);
   const program = user && (await runProgram({ ...location, user }, 'postgres', ['-V'], { timeoutMs: 30_000 }));
@@ -90,7 +109,8 @@ export async function checkReplica(node: string, { location, needs, setAside }: 
   if (locale !== undefined) return lacks(`the locale ${locale}`);
   const tablespace = needs.tablespaces.find((path) => !exists(user, `${path}/.`));
   if (tablespace !== undefined) return lacks(`the directory ${tablespace}, empty and owned by ${user.name}`);
-  const hasFiles = (path: string): boolean => existsSync(path) && listDirectory(user, path).some((name) => name !== 'lost+found');
+  const hasFiles = (path: string): boolean =>
+    existsSync(path) && listDirectory(user, path).some((name) => name !== 'lost+found');
   const isMovable = (path: string): boolean => {
     const parent = statSync(dirname(path));
     return parent.uid === user.uid && parent.dev === statSync(path).dev;
@@ -103,5 +123,7 @@ export async function checkReplica(node: string, { location, needs, setAside }: 
   const { bavail, bsize } = statfsSync(nearestExisting(pgdata));
   const freeMb = Math.floor((bavail * bsize) / megabyte);
   const neededMb = Math.ceil((1.1 * needs.bytes + walReserveBytes) / megabyte);
-  return freeMb < neededMb ? failure('postgresql-no-space', { node, path: pgdata, freeMb, neededMb }) : success(undefined);
+  return freeMb < neededMb
+    ? failure('postgresql-no-space', { node, path: pgdata, freeMb, neededMb })
+    : success(undefined);
 }

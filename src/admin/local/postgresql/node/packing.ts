@@ -10,7 +10,9 @@ const parseObject: JsonParser<object> = jsonParser({ type: 'object' });
 export function pack(value: object): Result<string> {
   const bytes = Buffer.from(JSON.stringify(value));
   const packed = bytes.length > expandedBytesMax ? undefined : brotliCompressSync(bytes).toString('base64');
-  return packed !== undefined && packed.length <= packedLengthMax ? success(packed) : failure('postgresql-settings-too-large');
+  return packed !== undefined && packed.length <= packedLengthMax
+    ? success(packed)
+    : failure('postgresql-settings-too-large');
 }
 
 export function unpack(packed: string): object | undefined {

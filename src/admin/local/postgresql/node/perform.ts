@@ -48,7 +48,8 @@ function packResult(result: Result<unknown>): string {
 }
 
 export async function performStep(context: NodeContext, step: SetupStep, packed: string): Promise<string> {
-  const failed = (reason: string): string => packResult(failure('postgresql-step-failed', { node: context.node, reason }));
+  const failed = (reason: string): string =>
+    packResult(failure('postgresql-step-failed', { node: context.node, reason }));
   const input = unpack(packed);
   if (input === undefined) return failed('The request cannot be read.');
   const result = await attempt<Result<unknown>>(() => stepsOf(context)[step](input as never));

@@ -11,7 +11,10 @@ function connects(localAddress: string, host: string, port: number): Promise<boo
   }).finally(() => socket.destroy());
 }
 
-export async function testPort({ port, links }: PortTest, limitMs = 15_000): Promise<{ reached: boolean[]; isInUse: boolean }> {
+export async function testPort(
+  { port, links }: PortTest,
+  limitMs = 15_000,
+): Promise<{ reached: boolean[]; isInUse: boolean }> {
   let isInUse = false;
   const tests = links.map(async ({ own, peer }): Promise<boolean> => {
     let awaitsPeer = true;
@@ -24,7 +27,10 @@ export async function testPort({ port, links }: PortTest, limitMs = 15_000): Pro
       isInUse ||= error.code === 'EADDRINUSE';
       awaitsPeer = false;
     });
-    const [isReached] = await Promise.all([waitUntil(() => connects(own, peer, port), limitMs), waitUntil(() => !awaitsPeer, limitMs)]);
+    const [isReached] = await Promise.all([
+      waitUntil(() => connects(own, peer, port), limitMs),
+      waitUntil(() => !awaitsPeer, limitMs),
+    ]);
     server.close();
     return isReached;
   });

@@ -25,7 +25,9 @@ export async function unitOf(installation: Installation): Promise<string | undef
   const pid = findPostmaster(installation)?.pid;
   const running = pid === undefined ? [] : (/[^/]+\.service$/m.exec(readFileSync(`/proc/${pid}/cgroup`, 'utf8')) ?? []);
   for (const unit of [...running, 'postgresql.service', `postgresql-${version}.service`]) {
-    const words = (await mustRun(['systemctl', 'show', '--property=Environment,MainPID', '--', unit])).split(/\s|Environment=/);
+    const words = (await mustRun(['systemctl', 'show', '--property=Environment,MainPID', '--', unit])).split(
+      /\s|Environment=/,
+    );
     if ([`PGDATA=${pgdata}`, `PGDATA=${pgdata}/`, `MainPID=${pid}`].some((word) => words.includes(word))) return unit;
   }
   return undefined;
@@ -50,5 +52,6 @@ export async function startService(installation: Installation, unit: string | un
 
 export async function stopService(installation: Installation, unit: string | undefined): Promise<void> {
   if (unit !== undefined) await mustRun(['systemctl', 'stop', '--', unit]);
-  if (findPostmaster(installation) !== undefined) await control(installation, ['-D', installation.pgdata, '-m', 'fast', 'stop']);
+  if (findPostmaster(installation) !== undefined)
+    await control(installation, ['-D', installation.pgdata, '-m', 'fast', 'stop']);
 }

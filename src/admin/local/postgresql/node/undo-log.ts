@@ -10,7 +10,11 @@ import { textAt } from '../../init/record.ts';
 import type { Location } from './steps.ts';
 
 export type Change =
-  | { readonly kind: 'file'; readonly path: string; readonly former?: { readonly text: string; readonly mode: number } | undefined }
+  | {
+      readonly kind: 'file';
+      readonly path: string;
+      readonly former?: { readonly text: string; readonly mode: number } | undefined;
+    }
   | { readonly kind: 'directory'; readonly path: string }
   | { readonly kind: 'moved'; readonly path: string; readonly to: string }
   | { readonly kind: 'disabled'; readonly unit: string }
@@ -26,7 +30,11 @@ export interface UndoLog {
 const parseLog: JsonParser<UndoLog> = jsonParser({
   type: 'object',
   required: ['resource', 'location', 'changes'],
-  properties: { resource: { type: 'string' }, location: { type: 'object' }, changes: { type: 'array', items: { type: 'object' } } },
+  properties: {
+    resource: { type: 'string' },
+    location: { type: 'object' },
+    changes: { type: 'array', items: { type: 'object' } },
+  },
 });
 
 export const logPath = (stateDir: string): string => join(stateDir, 'postgresql-setup.json');

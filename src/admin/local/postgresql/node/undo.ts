@@ -11,13 +11,22 @@ import { examine, valuesOf } from './clusters.ts';
 import { readFile, userOf, writeFile } from './files.ts';
 import { hasSystemd, mustRun, startService, stopService } from './service.ts';
 import { replicationRole } from './steps.ts';
-import { type Change, logPath, readLog, removeAgentRecord, removeLog, unfinishedResource, writeLog } from './undo-log.ts';
+import {
+  type Change,
+  logPath,
+  readLog,
+  removeAgentRecord,
+  removeLog,
+  unfinishedResource,
+  writeLog,
+} from './undo-log.ts';
 
 export async function undo(stateDir: string): Promise<void> {
   const log = readLog(stateDir);
   if (log === undefined) return;
   const user = await userOf(log.location);
-  if (unfinishedResource(stateDir) !== undefined) keepLaterEdits(user, log.changes, statSync(logPath(stateDir)).mtimeMs);
+  if (unfinishedResource(stateDir) !== undefined)
+    keepLaterEdits(user, log.changes, statSync(logPath(stateDir)).mtimeMs);
   removeAgentRecord(stateDir, log.location);
   for (const [at, change] of [...log.changes.entries()].reverse()) {
     await reverse(user, change);
@@ -30,7 +39,8 @@ export async function undo(stateDir: string): Promise<void> {
 function keepLaterEdits(user: User, changes: readonly Change[], lastChangeMs: number): void {
   for (const { path } of changes.filter((change) => change.kind === 'file')) {
     const file = readFile(user, path);
-    if (file !== undefined && statSync(path).mtimeMs > lastChangeMs + 2000) writeFile(user, `${path}.undone`, file.text, file.mode);
+    if (file !== undefined && statSync(path).mtimeMs > lastChangeMs + 2000)
+      writeFile(user, `${path}.undone`, file.text, file.mode);
   }
 }
 

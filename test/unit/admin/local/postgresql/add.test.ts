@@ -1,0 +1,271 @@
+import { describe, expect, it } from 'vitest';
+import { type AddParts, addPostgresql } from '../../../../../src/admin/local/postgresql/add.ts';
+import { databasesIn } from '../../../../../src/admin/local/postgresql/configured.ts';
+import type { Cluster, Survey } from '../../../../../src/admin/local/postgresql/node/steps.ts';
+import type { AskNode } from '../../../../../src/admin/local/postgresql/pair.ts';
+import type { AddRequest } from '../../../../../src/admin/local/postgresql/plan.ts';
+import { hasBan } from '../../../../../src/admin/local/postgresql/resources.ts';
+import { failure, success } from '../../../../../src/core/base/result.ts';
+import type { Cib } from '../../../../../src/core/cib/model.ts';
+import { parseCib, printCib } from '../../../../../src/core/cib/xml.ts';
+import { setupSteps } from '../../../../../src/protocol/postgresql-setup.ts';
+import type { StatusReport } from '../../../../../src/protocol/status.ts';
+
+const ip = '192.0.2.100';
+const unused: Cluster = {
+  version: 17,
+  debianCluster: 'main',
+  pgdata: '/data/main',
+  config: '/settings/main/postgresql.conf',
+  bindir: '/bin',
+  systemUser: 'postgres',
+  port: 5432,
+  isRunning: true,
+  isStandby: false,
+  isStreaming: false,
+  data: { systemId: '2', timeline: 1 },
+};
+const used: Cluster = { ...unused, userData: 'the database shop', data: { systemId: '1', timeline: 1 } };
+const other: Cluster = {
+  ...used,
+  debianCluster: 'other',
+  pgdata: '/data/other',
+  config: '/settings/other/postgresql.conf',
+  port: 5433,
+};
+
+function cibWith(resources: string): Cib {
+  const parsed = parseCib(
+    `<cib><configuration><crm_config/><nodes/><resources>${resources}</resources><constraints/></configuration><status/></cib>`,
+  );
+  if (!parsed.ok) throw new Error(parsed.problem.code);
+  return parsed.value.cib;
+}
+
+/** A pair that obeys its CIB at once, and lists the changing steps that it is asked for. */
+class FakePair {
+  cib: Cib = cibWith('');
+  here: Partial<Survey> = { clusters: [used] };
+  there: Partial<Survey> = { clusters: [unused] };
+  status: object = {};
+  peerState: object = {};
+  request: Partial<AddRequest> = {};
+  options: Partial<AddParts> = {};
+  promotes = true;
+  replication = 'synchronous';
+  failing = '';
+  onChange: (change: string) => void = () => {};
+  readonly changes: string[] = [];
+  readonly interruption = new AbortController();
+
+  constructor(differences: Partial<FakePair> = {}) {
+    Object.assign(this, differences);
+  }
+
+  add(): ReturnType<typeof addPostgresql> {
+    const changeCib = async (edit: (cib: Cib) => Cib) => {
+      const before = this.cib;
+      this.cib = edit(before);
+      return this.cib === before ? success(undefined) : this.#change('commit');
+    };
+    return addPostgresql(
+      { address: { ip }, allow: [], isStrict: false, ...this.request },
+      {
+        pair: {
+          nodes: [this.#node(1), this.#node(2)],
+          status: async () => success(this.#status()),
+          readCib: async () => success(this.cib),
+          changeCib,
+          clearFailures: async () => {},
+          pause: async () => {},
+        },
+        interrupted: this.interruption.signal,
+        isDryRun: false,
+        progress: () => {},
+        warn: () => {},
+        showPlan: () => {},
+        confirm: async () => true,
+        ...this.options,
+      },
+    );
+  }
+
+  #change(change: string) {
+    this.changes.push(change);
+    this.onChange(change);
+    if (change !== this.failing) return success(undefined);
+    this.failing = '';
+    return failure('postgresql-step-failed');
+  }
+
+  #node(number: 1 | 2): AskNode {
+    const networks = {
+      name: `node${number}`,
+      addresses: [{ device: 'eth0', ip: `192.0.2.${number}`, prefix: 24, isUsable: true }],
+      routes: [{ device: 'eth0', ip: '192.0.2.0', prefix: 24, viaGateway: false }],
+    };
+    const answers = (): Record<string, object> => ({
+      survey: { networks, versions: [17], unusable: [], clusters: [], ...(number === 1 ? this.here : this.there) },
+      describe: { needs: { bytes: 1 }, listenAddresses: 'localhost', admitsRemoteClients: false },
+      testPort: { reached: [true] },
+    });
+    return (async (step) =>
+      setupSteps.indexOf(step) < setupSteps.indexOf('begin')
+        ? success(answers()[step])
+        : this.#change(`${step} ${number}`)) as (step: (typeof setupSteps)[number]) => unknown as AskNode;
+  }
+
+  #status(): StatusReport {
+    const servingOn = this.promotes && !hasBan(this.cib) ? ['node1'] : [];
+    const resources = databasesIn(this.cib).flatMap(({ agent, primitive: { id } }) => [
+      {
+        id,
+        key: id,
+        servingOn,
+        shouldRun: true,
+        on: { node1: {}, node2: {} },
+        replication: { state: this.replication },
+      },
+      ...(agent === 'PostgreSQL' ? [{ id: `${id}-address`, address: ip, servingOn }] : []),
+    ]);
+    const nodes = [
+      { name: 'node1', online: true },
+      { name: 'node2', online: true, ...this.peerState },
+    ];
+    const groups = resources.map(({ id }) => ({
+      key: id,
+      holdings: { node1: hasBan(this.cib) ? 'stopped' : 'running' },
+    }));
+    return {
+      resourceManager: 'crm',
+      nodes: [],
+      groups,
+      fencing: { devices: [{}] },
+      cluster: { nodes, resources, verdict: { reasons: [] } },
+      ...this.status,
+    } as unknown as StatusReport;
+  }
+}
+
+const witnessWith = (enforcement: string): object => ({
+  fencing: { devices: [] },
+  witness: { nodes: [{ enforcement: 'watchdog' }, { enforcement }] },
+});
+
+it.each<[string, Partial<FakePair>, string]>([
+  ['haresources mode', { status: { resourceManager: 'haresources' } }, 'needs-crm'],
+  ['no fence device', { status: { fencing: undefined } }, 'needs-fencing'],
+  ['a device for one node', { status: { fencing: { devices: [{}], peer: { state: 'none' } } } }, 'needs-fencing'],
+  ['a witness without a watchdog', { status: witnessWith('lifetime') }, 'needs-fencing'],
+  ['a dead peer', { peerState: { online: false } }, 'node-unavailable'],
+  ['a peer in maintenance', { peerState: { maintenance: true } }, 'node-unavailable'],
+  ['a command on the peer', { there: { isCommandRunning: true } }, 'busy'],
+  ['another major version', { there: { versions: [15] } }, 'not-installed'],
+  ['data on both nodes', { there: { clusters: [used] } }, 'peer-has-data'],
+  ['data behind the same port', { there: { clusters: [{ ...other, port: 5432 }] } }, 'peer-has-data'],
+  ['data only on the peer', { here: { clusters: [unused] }, there: { clusters: [other] } }, 'data-on-peer'],
+  ['no cluster here, and data on the peer', { here: {}, there: { clusters: [used] } }, 'data-on-peer'],
+  ['several clusters', { here: { clusters: [used, other] } }, 'several-clusters'],
+  ['an unknown cluster', { request: { cluster: 'mian' } }, 'no-such-cluster'],
+  ['a standby', { here: { clusters: [{ ...used, isStandby: true }] } }, 'is-standby'],
+  [
+    'a unit that is a resource',
+    { cib: cibWith('<primitive id="db" class="systemd" type="postgresql"/>') },
+    'already-managed',
+  ],
+  ['a used ID', { cib: cibWith('<primitive id="postgresql-address" class="lsb" type="x"/>') }, 'id-taken'],
+  ['no confirmation', { options: { confirm: async () => false } }, 'not-confirmed'],
+])('refuses %s before any change', async (_, differences, code) => {
+  const pair = new FakePair(differences);
+  expect(await pair.add()).toMatchObject({ problem: { code: `postgresql-${code}` } });
+  expect(pair.changes).toEqual([]);
+});
+
+it('prepares the peer before it stops the database, and changes nothing when it is repeated', async () => {
+  const pair = new FakePair({ status: witnessWith('watchdog'), there: { clusters: [unused, other] } });
+  const result = await pair.add();
+  expect(result).toMatchObject({
+    value: {
+      service: { primary: 'node1', replica: 'node2' },
+      plan: { setAside: [unused], access: { clientNetworks: ['192.0.2.0/24'] } },
+    },
+  });
+  expect(pair.changes.slice(2, -2)).toEqual([
+    'createRole 1',
+    'setAside 2',
+    'writeSettings 2',
+    'takeOver 2',
+    'takeOver 1',
+    'commit',
+  ]);
+  expect(printCib(pair.cib)).toMatch(/[\da-f]{48}/);
+  expect(JSON.stringify(result)).not.toMatch(/[\da-f]{48}/);
+  pair.changes.length = 0;
+  pair.there = { unfinished: 'postgresql' };
+  expect(await pair.add()).toMatchObject({ value: { outcome: 'already-set-up' } });
+  expect(pair.changes).toEqual(['finish 1', 'finish 2']);
+});
+
+it.each<Partial<FakePair>>([
+  ...['createRole 1', 'setAside 2', 'writeSettings 2', 'takeOver 1', 'commit'].map((failing) => ({ failing })),
+  { promotes: false },
+])('removes the resources and then restores both nodes after %o', async (differences) => {
+  const pair = new FakePair(differences);
+  expect(await pair.add()).toMatchObject({ problem: { rollback: 'complete' } });
+  expect(pair.changes.slice(-2)).toEqual(['undo 1', 'undo 2']);
+  expect(printCib(pair.cib)).toBe(printCib(cibWith('')));
+});
+
+it.each([
+  ['takeOver 1', 'complete'],
+  ['commit', 'kept'],
+])('ends after Ctrl-C in %s with the rollback %s', async (step, rollback) => {
+  const pair: FakePair = new FakePair({ onChange: (change) => change === step && pair.interruption.abort() });
+  expect(await pair.add()).toMatchObject({ problem: { code: 'postgresql-interrupted', rollback } });
+  expect(pair.changes.includes('undo 1')).toBe(rollback === 'complete');
+});
+
+it('keeps a serving database whose replica does not come', async () => {
+  const pair = new FakePair({ replication: 'disconnected' });
+  expect(await pair.add()).toMatchObject({ problem: { code: 'postgresql-not-ready', rollback: 'kept' } });
+  expect(pair.changes).not.toContain('undo 2');
+});
+
+it.each([undefined, 'postgresql'])('changes nothing in a dry run, with the unfinished run %s', async (unfinished) => {
+  const pair = new FakePair({ options: { isDryRun: true }, there: { unfinished } });
+  expect(await pair.add()).toMatchObject({ value: { outcome: unfinished ? 'unfinished' : 'dry-run' } });
+  expect(pair.changes).toEqual([]);
+});
+
+describe.each(['pgsql', 'pgsqlms'])('a conversion from %s', (type) => {
+  const cib = cibWith(
+    `<master id="pair"><primitive id="db" class="ocf" provider="heartbeat" type="${type}"/></master>`,
+  );
+  const pairWith = (replica: Cluster): FakePair =>
+    new FakePair({ cib, here: { named: used }, there: { named: replica } });
+
+  it.each([true, false])('keeps the IDs, and the replica only if it streams: %s', async (isStreaming) => {
+    const pair = pairWith({ ...used, isStreaming });
+    await pair.add();
+    expect(databasesIn(pair.cib)).toMatchObject([
+      { agent: 'PostgreSQL', clone: { id: 'pair' }, primitive: { id: 'db' } },
+    ]);
+    expect(pair.changes.includes('setAside 2')).toBe(!isStreaming);
+  });
+
+  it('leaves both copies alone if the peer has been promoted since the plan', async () => {
+    const pair = pairWith(used);
+    pair.onChange = () => {
+      pair.there = { named: { ...used, data: { systemId: '1', timeline: 2 } } };
+    };
+    expect(await pair.add()).toMatchObject({ problem: { code: 'postgresql-not-on-primary' } });
+    expect(pair.changes.join()).not.toMatch(/setAside|takeOver/);
+    expect(printCib(pair.cib)).toBe(printCib(cib));
+  });
+
+  it('returns to the former agent if the new one does not promote', async () => {
+    const pair = Object.assign(pairWith(used), { promotes: false });
+    expect(await pair.add()).toMatchObject({ problem: { rollback: 'complete' } });
+    expect(printCib(pair.cib)).toBe(printCib(cib));
+  });
+});
