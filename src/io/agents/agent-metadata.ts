@@ -62,7 +62,8 @@ function builtInMetadata(provider: string, type: string): AgentMetadata | undefi
   const agent = agentOfProvider(provider, type);
   const metadata = agent === undefined ? undefined : parseAgentMetadata(metaData(agent.description));
   if (agent === undefined || metadata === undefined) return undefined;
-  if (provider === 'pacemaker') return { ...metadata, faultIn: (values) => parameterFault(agent, values) };
+  if (provider === 'pacemaker' || type === 'PostgreSQL')
+    return { ...metadata, faultIn: (values) => parameterFault(agent, values) };
   if (type !== 'IPv6addr') return metadata;
   // The address is `ipv6addr`, as for the stock agent of this name, or `ip`. The parameter check requires one of them.
   const parameters = [...metadata.parameters, { name: 'ipv6addr', unique: true }];

@@ -9,11 +9,14 @@ import type { CheckedConfiguration, Finding } from './checked-configuration.ts';
 import { fencingRules } from './fencing.ts';
 import { leftoverRules } from './leftovers.ts';
 import { networkRules } from './network.ts';
+import { postgresqlRule } from './postgresql.ts';
 import { resourceRules } from './resources.ts';
 
 /** Returns the findings of all rules, with errors before warnings. */
 export function runDoctorRules(checked: CheckedConfiguration): readonly Finding[] {
-  const found = [...fencingRules, ...networkRules, ...resourceRules, ...leftoverRules].flatMap((rule) => rule(checked));
+  const found = [...fencingRules, ...networkRules, ...resourceRules, ...leftoverRules, postgresqlRule].flatMap((rule) =>
+    rule(checked),
+  );
   const isError = ({ severity }: Finding): number => Number(severity === 'error');
   return found.sort((left, right) => isError(right) - isError(left));
 }

@@ -15,9 +15,11 @@ import { configurationDifferences, differenceLines } from '../../../core/cib/dif
 import type { Cib } from '../../../core/cib/model.ts';
 import { parseDurationMs } from '../../../core/cib/values.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
+import type { ValidationResult, WorkingCopy } from '../configure/working-copy.ts';
 import type { Call } from '../context/command.ts';
 import { printError, printRemarks, printWarning } from '../context/output.ts';
 import type { CibSnapshot } from '../context/shell-context.ts';
+import { postgresqlWarnings } from '../doctor/postgresql.ts';
 import { explainPlacement } from '../preview/explanation.ts';
 import { missingFenceDevice } from '../preview/missing-fence-device.ts';
 import { outagesOf, outageText } from '../preview/outage.ts';
@@ -38,7 +40,7 @@ export async function commit(call: Call): Promise<number> {
   // `snapshot` is the CIB as it was read when the draft was begun. The commit is based on that version.
   const { reading: snapshot, workingCopy } = editing;
   const isForced = options.force || words.includes('force') || words.includes('--force');
-  const { errors, remarks } = workingCopy.validate(system);
+  const { errors, remarks } = validateDraft(call, workingCopy, false);
   // `after` is undefined if the draft is not a readable CIB. Not even `force` can commit that.
   const after = workingCopy.document();
   // `deferredRemarks` are the warnings of a single statement under `--json`, kept for this one JSON document.
@@ -101,6 +103,15 @@ export async function commit(call: Call): Promise<number> {
   if (confirmMs !== undefined && !options.json) system.terminal.out(deadlineText(confirmMs, isForCluster));
   // This prints the result and, with `crm --wait`, waits until the cluster has carried out the change.
   return answerAfterWaiting(call, done.value, { ...done.value, ...preview, warnings }, '');
+}
+
+/** Adds the warnings that depend on the cluster's status, which the draft does not have. */
+export function validateDraft({ context }: Call, workingCopy: WorkingCopy, isWhole: boolean): ValidationResult {
+  const { errors, remarks } = workingCopy.validate(context.system, isWhole);
+  const hasDatabase = workingCopy.session.draft.objects().some(({ attributes }) => attributes['type'] === 'PostgreSQL');
+  const current = hasDatabase ? context.editing?.reading.cib : undefined;
+  const more = current === undefined ? [] : postgresqlWarnings(current, workingCopy.document()?.cib, isWhole);
+  return { errors, remarks: [...remarks, ...more.map((text) => ({ level: 'WARNING', text }) as const)] };
 }
 
 /**

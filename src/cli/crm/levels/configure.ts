@@ -31,7 +31,7 @@ import type { Call, Level } from '../context/command.ts';
 import { printPaged, printRemarks, reportLineError, sourceOfLine } from '../context/output.ts';
 import type { ShellContext } from '../context/shell-context.ts';
 import { simulationFlags } from '../context/syntax.ts';
-import { commit, previewOf, previewText } from './configure-commit.ts';
+import { commit, previewOf, previewText, validateDraft } from './configure-commit.ts';
 import { deletionWarnings, undoIfRunning } from './configure-deletion.ts';
 import { editDraft, filterDraft, selection } from './configure-edit.ts';
 import { confirm } from './confirm.ts';
@@ -70,7 +70,7 @@ export const configure: Level = {
       examples: ['verify'],
       run: withWorkingCopy((call, workingCopy) => {
         // `true` also checks the primitives that have not changed, and repeats existing warnings.
-        const { errors, remarks } = workingCopy.validate(call.context.system, true);
+        const { errors, remarks } = validateDraft(call, workingCopy, true);
         if (!call.context.options.json) printRemarks(call.context, remarks, errors);
         const warnings = remarks.map(({ text }) => text);
         const code = errors.length === 0 ? exitCodes.ok : exitCodes.error;
