@@ -53,7 +53,7 @@ async function monitor(values: Values, context: AgentContext): Promise<AgentResu
 }
 
 /** Without any score, a location constraint could have the primary demoted in favour of an instance that only starts. */
-async function forbidPromotion({ machine }: AgentContext): Promise<void> {
+async function forbidPromotion({ machine }: AgentContext): Promise<undefined> {
   await setAttribute(machine, `master-${machine.resource}`, '-INFINITY');
 }
 
@@ -72,7 +72,8 @@ async function shutDown(action: 'stop' | 'demote', values: Values, context: Agen
   const pgdata = marker(machine, 'pgdata').read();
   const hasServerEnded =
     pgdata === undefined || (await endServer(context, pgdata, urgent ? 0 : 0.15 * timeoutOf(context)));
-  if (!urgent) await forbidPromotion(context);
+  // The guardian stops the resource when the daemon hangs, so the result must not wait for the daemon.
+  await context.detach(() => forbidPromotion(context));
   if (hasManagerEnded && hasServerEnded) return done;
   return failed('A process of PostgreSQL does not exit, even after SIGKILL. Check the disk of the data directory.');
 }

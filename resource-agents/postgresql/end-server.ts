@@ -14,6 +14,9 @@ export async function endServer(context: AgentContext, pgdata: string, fastMs: n
   const { signal } = context.machine.resident(residentName);
   // Every process of a server works in the data directory, also after its postmaster has died.
   const find = (): ServiceProcess[] => serverProcesses(context).filter(({ directory }) => directory === pgdata);
+  // A postmaster that has just been started is in the directory of its program for a moment.
+  const isStarting = (): boolean => serverProcesses(context).some(({ directory }) => directory.endsWith('/bin'));
+  for (let waitedMs = 0; waitedMs < immediateMs && isStarting(); waitedMs += pollMs) await context.sleep(pollMs);
   let left = find();
   for (const [name, waitMs] of [
     ['SIGINT', fastMs],

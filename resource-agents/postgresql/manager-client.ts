@@ -2,7 +2,7 @@
 import { type ActionRequest, parseActionReply } from '../../src/core/agent-kit/resident.ts';
 import type { AgentContext, AgentResult } from '../context.ts';
 import { failed } from '../define-agent.ts';
-import { residentName } from './markers.ts';
+import { marker, residentName } from './markers.ts';
 import type { Values } from './parameters.ts';
 
 /** A working manager replies within a second, even while the action continues. */
@@ -14,7 +14,8 @@ const pollMs = 20;
 
 export const timeoutOf = ({ timeoutMs }: AgentContext): number => timeoutMs ?? 20_000;
 
-export const hasManager = ({ machine }: AgentContext): boolean => machine.isAlive(machine.note.read() ?? '');
+export const hasManager = ({ machine }: AgentContext): boolean =>
+  machine.isAlive(marker(machine, 'manager').read() ?? '');
 
 /** Several actions can run at the same time, such as the monitors of the instance and of its role. */
 const sharedState = ({ memory, machine }: AgentContext) =>
@@ -28,9 +29,9 @@ export function dismissManager(context: AgentContext): Promise<boolean> {
 
 /** Also ends a rewind or copy, which runs in the manager's process group. The server has a session of its own. */
 async function endManager({ machine }: AgentContext): Promise<boolean> {
-  const handle = machine.note.read() ?? '';
+  const handle = marker(machine, 'manager').read() ?? '';
   const hasEnded = await machine.terminate(handle, 0);
-  if (hasEnded && machine.note.read() === handle) machine.note.erase();
+  if (hasEnded && marker(machine, 'manager').read() === handle) marker(machine, 'manager').erase();
   return hasEnded;
 }
 
@@ -66,7 +67,9 @@ export async function askManager(
         if ((hasManager(context) && !isHung()) || !(await endManager(context))) return;
         if (shared.dismissals !== dismissals) return;
         shared.launchingUntilMs = nowMs() + launchMs;
-        await machine.launch(resident.program(), () => undefined);
+        const launched = await machine.launch(resident.program(), () => undefined);
+        if (launched.ok) marker(machine, 'manager').write(launched.value);
+        machine.note.erase();
       });
       heardMs = nowMs();
     }

@@ -4,10 +4,11 @@
  * - `pgdata` has the path of the data directory, and exists while the instance is started.
  * - `promoted` exists from a promotion to the beginning of the demotion.
  * - `grant` exists while the replica may be promoted.
+ * - `manager` has the process, and is written by the agent. `crm_resource --force-check` would not find it in the note.
  */
 import type { MachineTools, TextFile } from '../context.ts';
 
-export const markerNames = ['grant', 'promoted', 'pgdata'] as const;
+export const markerNames = ['grant', 'promoted', 'pgdata', 'manager'] as const;
 export type MarkerName = (typeof markerNames)[number];
 
 export const residentName = 'postgresql';

@@ -17,6 +17,8 @@ export function residentPath(runDir: string, program: string, resource: string):
 const instanceSchema = {
   type: 'object',
   properties: {
+    /** The ID in the configuration, which is the same on both nodes. */
+    id: { type: 'string' },
     /** The name that the agent receives, which a running resource keeps when it is renamed. */
     name: { type: 'string' },
     state: { enum: ['stopped', 'unknown', 'started', 'stopping'] },
@@ -30,7 +32,7 @@ const instanceSchema = {
     /** The version of the peer's report, if that shows the peer's instance as stopped. */
     peerStoppedAtVersion: { type: 'number' },
   },
-  required: ['name', 'state', 'heldAtVersion', 'isManaged', 'role', 'hasOnePrimary'],
+  required: ['id', 'name', 'state', 'heldAtVersion', 'isManaged', 'role', 'hasOnePrimary'],
 } as const;
 
 const factsSchema = {

@@ -43,11 +43,10 @@ function removeIfPossible(path: string): void {
   }
 }
 
-export function pairFactsOf(state: NodeState, pid: number): PairFacts {
+export function pairFactsOf(state: NodeState, pid: number, agentPrefix: string = 'ocf:pairbeat:'): PairFacts {
   const { options, peer, lease } = state;
   const roles = state.groups.filter(
-    ({ configuration: { roleOf, resources } }) =>
-      roleOf !== undefined && resources[0]?.type.startsWith('ocf:pairbeat:'),
+    ({ configuration: { roleOf, resources } }) => roleOf !== undefined && resources[0]?.type.startsWith(agentPrefix),
   );
   const abilities = [lease?.ability, lease?.peerAbility];
   const isEnforced = abilities.every((ability) => ability === 'watchdog');
@@ -80,6 +79,7 @@ function instanceFactsOf(state: NodeState, role: GroupState): InstanceFacts | un
   const { presence, fresh, report } = state.peer;
   const atPeer = presence === 'up' && fresh ? peerStatementOf(state, instance)?.ownership : undefined;
   return {
+    id: instance.key,
     name,
     state: stateOf(instance),
     heldAtVersion: Math.min(instance.heldAtVersion, state.reportVersion + 1),

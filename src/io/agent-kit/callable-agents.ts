@@ -8,14 +8,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { basename, join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
-import {
-  agentOfProvider,
-  builtInAgent,
-  builtInAgentTypes,
-  fallbackAgent,
-  fallbackAgentTypes,
-  typesOfProvider,
-} from '../../../resource-agents/registry.ts';
+import { agentOfProvider, builtInAgent, typesOfProvider } from '../../../resource-agents/registry.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { nearestWord } from '../../core/config/syntax/nearest.ts';
 
@@ -42,7 +35,7 @@ export const defaultAgentSearch: AgentSearch = {
 const builtInProvider = 'pairbeat';
 
 export function listAgents(search: AgentSearch): CallableAgent[] {
-  const builtIn = [...builtInAgentTypes, ...fallbackAgentTypes].map((type) => builtInCall(type, search));
+  const builtIn = typesOfProvider(builtInProvider).map((type) => builtInCall(type, search));
   const root = join(search.ocfRoot, 'resource.d');
   const installed = namesIn(root).flatMap((provider) =>
     namesIn(join(root, provider))
@@ -102,7 +95,7 @@ const builtInCall = (type: string, { builtInProgram }: AgentSearch): CallableAge
   name: `ocf:${builtInProvider}:${type}`,
   provider: builtInProvider,
   // Heartbeat's other names for the address agent are aliases of one built-in agent.
-  type: (builtInAgent(type) ?? fallbackAgent(type))!.description.name,
+  type: agentOfProvider(builtInProvider, type)!.description.name,
   command: [process.execPath, '--no-warnings', builtInProgram, type],
 });
 

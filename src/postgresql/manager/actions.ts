@@ -79,10 +79,18 @@ export class Actions {
 
   /** Recovery, a rewind and a copy continue in the background, so no timeout limits them. */
   async #start(): Promise<AgentResult> {
-    const reason = await this.#begin();
+    const situation = await this.#until(daemonMs, ({ instance }) => instance.state !== 'stopped');
+    if (situation?.instance.state === 'stopped')
+      return failed('Only the cluster can start this resource. Use "crm resource start".');
+    const reason = situation === undefined ? needsClone : await this.#begin();
     if (reason !== undefined) return { exitCode: ocf.configured, reason };
     await this.#instance.round();
-    await this.#until(daemonMs, () => this.#instance.publisher.hasScore);
+    // A command that waits for the cluster then also waits for the promotion, unless the recovery is long.
+    const { publisher } = this.#instance;
+    await this.#until(
+      peerMs,
+      ({ view }) => publisher.hasScore && (publisher.isPromotable || view.record?.standing === 'replica'),
+    );
     return done;
   }
 
@@ -92,6 +100,8 @@ export class Actions {
     watch.hungMs = timeoutMs / 2;
     const isProbe = !instance.isStarted || driver.situation()?.instance.role === 'unknown';
     if (isProbe || watch.latest === undefined) await watch.refresh();
+    // The rounds may be held up, for example by the disk of the record.
+    else if (performance.now() > watch.observedMs + daemonMs) void watch.refresh();
     if (!instance.isStarted) {
       const isStopped = watch.latest?.kind === 'stopped' && !watch.latest.hasOrphans;
       // A server that this resource may not manage is not stopped either. The start then reports the reason.
@@ -169,17 +179,20 @@ export class Actions {
     if (!instance.isStarted && (await this.#begin()) !== undefined) return done;
     const endMs = performance.now() + 0.8 * timeoutMs;
     const isServing = driver.session.isPromoted && instance.primaryFailure === undefined;
+    // The score falls at once, so that the scheduler plans again while clients still write.
+    instance.isShuttingDown = true;
+    publisher.holdScore(0);
+    void instance.round();
     if (isServing) await this.#prepareHandover(timeoutMs);
     else if (action === 'stop') await this.#announceLeave(timeoutMs);
     await instance.exclusively(async () => driver.setSession(beforeDemotion(driver.session)));
-    if (isServing) publisher.holdScore(timeoutMs);
     const isSilent = watch.latest?.kind === 'unresponsive';
     const stopped = await parts.server.stop({ fastMs: isSilent ? 0 : Math.max(0, endMs - performance.now()) });
     watch.forget();
+    instance.isShuttingDown = action === 'stop';
     // Only a peer with a grant can take over, and so make the restart as a plain standby needless.
     const waitMs = driver.situation()?.peer?.isGranted === true ? moveMs.demoted : 0;
     keeper.startAtMs = performance.now() + waitMs;
-    publisher.holdScore(isServing ? moveMs.demoted : 0);
     // The record notes the last checkpoint, so that an older snapshot of the directory is recognized.
     if (action === 'stop') await instance.exclusively(() => instance.local.refresh(false));
     return stopped.ok ? done : failed(stopped.problem.message);

@@ -13,7 +13,7 @@ export interface ClusterLink {
   facts(): PairFacts | undefined;
   attribute(node: string, name: string): string | undefined;
   /** Sets an attribute of this node, and returns whether it already has the value. A later call repeats a lost update. */
-  publish(self: string, name: string, value: string, isPrivate: boolean): boolean;
+  publish(self: string, name: string, value: string | undefined, isPrivate: boolean): boolean;
   /** Reads a marker of this resource, or of another one. */
   marker(name: MarkerName, resource?: string): string | undefined;
   setMarker(name: MarkerName, value: string | undefined): void;
@@ -35,7 +35,7 @@ export function createClusterLink(
   changed: () => void,
 ): ClusterLink {
   const known = join(runDir, 'known');
-  const sent = new Map<string, { readonly value: string; readonly atMs: number }>();
+  const sent = new Map<string, { readonly value: string | undefined; readonly atMs: number }>();
   const markerPath = (name: MarkerName, of = resource): string => `${residentPath(runDir, residentName, of)}.${name}`;
   const attribute: ClusterLink['attribute'] = (node, name) => read(join(known, 'reboot', node, fileNameOf(name)));
   let watchers: FSWatcher[] = [];
@@ -47,7 +47,7 @@ export function createClusterLink(
     for (const watcher of watchers) watcher.close();
     watchers = [
       ...watchFile(known, 'instances', changed),
-      ...watchFile(join(known, 'reboot', peer), fileNameOf(messageAttribute(resource)), changed),
+      ...watchFile(join(known, 'reboot', peer), messageAttribute(''), changed),
     ];
   }
 
@@ -62,12 +62,11 @@ export function createClusterLink(
     publish(self, name, value, isPrivate) {
       const last = sent.get(name);
       const isSet = attribute(self, name) === value;
-      if (last?.value === value && (isSet || performance.now() < last.atMs + resendMs)) return isSet;
+      if (last !== undefined && last.value === value && (isSet || performance.now() < last.atMs + resendMs))
+        return isSet;
       sent.set(name, { value, atMs: performance.now() });
-      send(
-        join(stateDir, 'fifo'),
-        `>>>\nt=pbattribute\nname=${name}\n${isPrivate ? 'hidden=1\n' : ''}value=${value}\n<<<\n`,
-      );
+      const fields = `${isPrivate ? 'hidden=1\n' : ''}${value === undefined ? '' : `value=${value}\n`}`;
+      send(join(stateDir, 'fifo'), `>>>\nt=pbattribute\nname=${name}\n${fields}<<<\n`);
       return isSet;
     },
     marker: (name, of) => read(markerPath(name, of)),
@@ -79,9 +78,9 @@ export function createClusterLink(
 }
 
 /** Without inotify, the manager still reads the file every second. */
-function watchFile(directory: string, name: string, changed: () => void): FSWatcher[] {
+function watchFile(directory: string, prefix: string, changed: () => void): FSWatcher[] {
   try {
-    return [watch(directory, (_event, file) => file === name && changed()).on('error', () => undefined)];
+    return [watch(directory, (_event, file) => file?.startsWith(prefix) && changed()).on('error', () => undefined)];
   } catch {
     return [];
   }

@@ -74,7 +74,7 @@ export class EligibilityDriver {
     const pair = link.facts();
     const instance = pair?.instances.find(({ name }) => name === resource);
     if (pair === undefined || instance === undefined) return undefined;
-    const attribute = link.attribute(pair.peer, messageAttribute(resource));
+    const attribute = link.attribute(pair.peer, messageAttribute(instance.id));
     const { message: peer, hasEnded } = peerKnowledge(pair, instance, attribute);
     const record = this.#recordBeside(peer);
     const isStreaming = this.#watch.isStreaming && !this.isChanging && !this.isLeaving && instance.state !== 'stopped';
@@ -208,10 +208,11 @@ export class EligibilityDriver {
 
   /** A primary without a free connection cannot be asked, so the peer's own statement counts then. */
   #replica(peer: PeerMessage | undefined): View['replica'] {
-    const kind = this.#watch.latest?.kind;
-    if (kind !== 'refusing' || peer?.nonce !== undefined) this.#peerStreamedMs = performance.now();
+    const { latest } = this.#watch;
+    const isFull = latest?.kind === 'refusing' && latest.cause === 'full';
+    if (!isFull || peer?.nonce !== undefined) this.#peerStreamedMs = performance.now();
     if (performance.now() - this.#peerStreamedMs >= this.#parts.replicaTimeoutMs) return 'lost';
-    if (kind === 'primary' && peer?.isOff === true) return 'lost';
+    if (latest?.kind === 'primary' && peer?.isOff === true) return 'lost';
     // A short delay of the replica does not abort the change to synchronous commits.
     return this.#watch.replica === 'late' && this.#requiring !== undefined ? 'current' : this.#watch.replica;
   }

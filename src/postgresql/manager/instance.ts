@@ -36,6 +36,7 @@ export class Instance {
   isStarted = false;
   /** An action of the agent has the server to itself. */
   isInAction = false;
+  isShuttingDown = false;
   addresses: { readonly hosts: string; readonly ofLinks: readonly string[] } = { hosts: '', ofLinks: [] };
 
   private constructor(parts: ManagerParts) {
@@ -72,11 +73,7 @@ export class Instance {
       this.#nextRound = undefined;
       if (!this.isStarted) return;
       await this.#runRound();
-      const intervalMs = performance.now() < this.#change.atMs + busyForMs ? busyMs : idleMs;
-      const dueInMs = this.watch.observedMs + intervalMs - performance.now();
-      if (dueInMs <= 1) void this.watch.refresh();
-      clearTimeout(this.#timer);
-      this.#timer = setTimeout(() => void this.round(), dueInMs <= 1 ? intervalMs : dueInMs);
+      this.#schedule();
     });
     return this.#nextRound;
   }
@@ -94,6 +91,17 @@ export class Instance {
     return latest === undefined || isWritable ? undefined : 'The server was restarted as a standby.';
   }
 
+  /** A round follows each observation, and also comes while the server does not answer. */
+  #schedule(): void {
+    const intervalMs = performance.now() < this.#change.atMs + busyForMs ? busyMs : idleMs;
+    const observe = (): void => {
+      void this.watch.refresh();
+      this.#timer = setTimeout(() => void this.round(), intervalMs);
+    };
+    clearTimeout(this.#timer);
+    this.#timer = setTimeout(observe, Math.max(0, this.watch.observedMs + intervalMs - performance.now()));
+  }
+
   async #runRound(): Promise<void> {
     const { driver, keeper } = this;
     await this.#inspectIfDue();
@@ -106,7 +114,7 @@ export class Instance {
     keeper.hosts = hosts === '' ? ofLinks : hostsOf(hosts, situation.pair.peer);
     if (!this.isInAction) keeper.update(situation);
     const message = driver.message(situation);
-    this.publisher.publish(situation.pair.self, message, this.#score(situation), this.report(situation));
+    this.publisher.publish(situation, message, this.#score(situation), this.report(situation));
     const gist = JSON.stringify([message, situation.peer]);
     if (gist !== this.#change.gist) this.#change = { gist, atMs: performance.now() };
   }
@@ -147,9 +155,9 @@ export class Instance {
   /** Scores only steer the scheduler. Returns undefined while the state of the server is not known. */
   #score({ pair, instance, peer, view }: Situation): Score | undefined {
     const { latest, isHung } = this.watch;
+    if (this.isShuttingDown) return 'never';
     if (view.session.isPromoted) return this.primaryFailure === undefined ? 'primary' : 'never';
-    if (!instance.hasOnePrimary || (!pair.hasFencing && pair.peerIs === 'lost') || this.driver.isLeaving)
-      return 'never';
+    if (!instance.hasOnePrimary || (!pair.hasFencing && pair.peerIs === 'lost')) return 'never';
     const mayChallenge = view.record?.standing === 'shared' && peer?.record?.term === view.record.term;
     if (promotionOf(view) === undefined && !mayChallenge) return 'never';
     if (latest === undefined) return undefined;

@@ -14,7 +14,8 @@ export interface PeerMessage extends Message {
   readonly isOff: boolean;
 }
 
-export const messageAttribute = (resource: string): string => `pairbeat-postgresql-${resource}`;
+/** It has the configured ID, because after a rename the two agents may receive different names. */
+export const messageAttribute = (id: string): string => `pairbeat-postgresql-${id}`;
 
 const text = { type: 'string' } as const;
 const flag = { type: 'boolean' } as const;

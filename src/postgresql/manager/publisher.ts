@@ -4,7 +4,7 @@ import {
   type ReplicationReport,
   replicationAttribute,
 } from '../../core/replication/report.ts';
-import type { ManagerParts } from './parts.ts';
+import type { ManagerParts, Situation } from './parts.ts';
 import { messageAttribute, type PeerMessage } from './peer-message.ts';
 
 /** The primary's lead outweighs an ordinary location preference, so the role does not move back by itself. */
@@ -17,6 +17,7 @@ const lastingMs = 1000;
 
 export class Publisher {
   readonly #parts: ManagerParts;
+  #id: string | undefined;
   #score: Score | undefined;
   #heldUntilMs = 0;
   #report = { gist: '', text: '', atMs: 0, sinceMs: 0 };
@@ -28,18 +29,28 @@ export class Publisher {
     this.#parts = parts;
   }
 
+  get isPromotable(): boolean {
+    return this.#score !== undefined && this.#score !== 'never';
+  }
+
   /** Keeps the score for a moment, because a change would abort the scheduler's plan in the middle of a move. */
   holdScore(milliseconds: number): void {
     this.#heldUntilMs = performance.now() + milliseconds;
   }
 
   /** Without a `score`, the last one stays. */
-  publish(self: string, message: PeerMessage, score: Score | undefined, report: ReplicationReport): void {
+  publish(
+    { pair: { self }, instance: { id } }: Situation,
+    message: PeerMessage,
+    score: Score | undefined,
+    report: ReplicationReport,
+  ): void {
     const { link, resource } = this.#parts;
-    link.publish(self, messageAttribute(resource), JSON.stringify(message), true);
-    // Once the peer is the primary, the former primary's score must fall before the move's constraint is removed.
-    if (performance.now() >= this.#heldUntilMs || message.record?.standing === 'replica')
-      this.#score = score ?? this.#score;
+    if (this.#id !== undefined && this.#id !== id) link.publish(self, messageAttribute(this.#id), undefined, true);
+    this.#id = id;
+    link.publish(self, messageAttribute(id), JSON.stringify(message), true);
+    // The primary must have its score before the replica can get one.
+    if (performance.now() >= this.#heldUntilMs || message.grant !== undefined) this.#score = score ?? this.#score;
     this.hasScore = this.#score !== undefined && link.publish(self, `master-${resource}`, scores[this.#score], false);
     link.publish(self, replicationAttribute(resource), this.#textOf(report), true);
     this.#log(report);

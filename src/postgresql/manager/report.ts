@@ -11,7 +11,7 @@ export interface ReportInputs extends Situation {
   readonly pgdata: string;
   readonly local: Pick<LocalCopy, 'copy' | 'data' | 'isReplaced'>;
   readonly watch: Pick<ServerWatch, 'latest'>;
-  readonly keeper: Pick<StandbyKeeper, 'progress' | 'problem' | 'hosts'>;
+  readonly keeper: Pick<StandbyKeeper, 'progress' | 'problem' | 'isProblemLasting' | 'hosts'>;
   readonly problem: string | undefined;
 }
 
@@ -26,7 +26,7 @@ const disconnected = (detail: string): Finding => ({ state: 'disconnected', deta
 export const needsProtection: string =
   'PostgreSQL needs a fence device with stonith-enabled=true, or a working witness with a watchdog on both nodes. Configure one (docs/configure/protection.md).';
 export const needsClone: string =
-  'PostgreSQL works only in crm mode, in a clone with promotable=true, clone-max=2, promoted-max=1 and globally-unique=false.';
+  'PostgreSQL works only in a running pair in crm mode, as a clone with promotable=true, clone-max=2, promoted-max=1 and globally-unique=false.';
 
 export function reportOf(inputs: ReportInputs): ReplicationReport {
   const { isPromoted } = inputs.view.session;
@@ -55,7 +55,8 @@ function ofPrimary({ pair, peer, view, watch: { latest } }: ReportInputs): Findi
       `Commits wait until ${pair.peer} confirms that its copy is out of date. If that node is off, run "pairbeat confirm-off ${pair.peer}".`,
     );
   if (isConnected && isShared && peer?.isGranted === true) return { state: 'synchronous' };
-  if (isConnected && peer !== undefined) return catchingUp(`The replica on ${pair.peer} is catching up.`);
+  if (peer !== undefined && (isConnected || (!isShared && view.replica !== 'lost')))
+    return catchingUp(`The replica on ${pair.peer} is catching up.`);
   const cause = view.isStrict ? ', because strict is set' : '';
   const effect = isShared || view.isStrict ? `Commits wait for it${cause}` : `${pair.self} continues alone`;
   return disconnected(`The replica on ${pair.peer} is not available. ${effect}.`);
@@ -67,11 +68,13 @@ function ofUnpromoted(inputs: ReportInputs): Finding {
     const where = peer.isPromoted ? `on ${pair.self}` : 'on the node whose data you do not need';
     return failed(`The nodes have different databases. Stop the server ${where}, and move ${pgdata} away there.`);
   }
-  if (keeper.problem !== undefined) return failed(keeper.problem);
+  if (keeper.problem !== undefined) return (keeper.isProblemLasting ? failed : disconnected)(keeper.problem);
   if (mayFollow(view)) return ofFollower(inputs);
   if (local.data.kind === 'unreadable') return failed(`${pgdata} on ${pair.self} cannot be read: ${local.data.reason}`);
   if (promotionOf(view) !== undefined)
-    return disconnected(`The copy on ${pair.self} is current, and can be promoted when its server has recovered.`);
+    return disconnected(
+      `The copy on ${pair.self} is current. It is promoted when its server has recovered and the constraints allow it.`,
+    );
   if (peer !== undefined && (peer.isPromoted || isEligible(peer)))
     return catchingUp(`${pair.self} waits for the promotion of ${pair.peer}.`);
   return withoutCurrentCopy(inputs);
@@ -85,7 +88,7 @@ function ofFollower({ pair, instance, view, keeper: { progress, hosts } }: Repor
       ? { state: 'synchronous' }
       : catchingUp(`The replica on ${pair.self} is catching up.`);
   if (hosts.length === 0) return failed(`No address of ${pair.peer} is known. Set it in the parameter hosts.`);
-  if (instance.isManaged) return disconnected(`The replica on ${pair.self} is connecting to ${pair.peer}.`);
+  if (instance.isManaged) return catchingUp(`The replica on ${pair.self} is connecting to ${pair.peer}.`);
   return disconnected(`The replica on ${pair.self} does not stream. It is repaired when it is managed again.`);
 }
 

@@ -79,7 +79,11 @@ export class ServerWatch {
     this.#pending = undefined;
     this.latest = observation;
     this.observedMs = performance.now();
-    this.#silentSinceMs = observation.kind === 'unresponsive' ? (this.#silentSinceMs ?? begunMs) : undefined;
+    // A smart shutdown refuses new clients, and waits for ever for the old ones, including the manager.
+    const isStopping = observation.kind === 'refusing' && observation.cause === 'stopping';
+    if (isStopping) this.#server.close();
+    this.#silentSinceMs =
+      observation.kind === 'unresponsive' || isStopping ? (this.#silentSinceMs ?? begunMs) : undefined;
     if (this.position !== position) this.#movedMs = this.observedMs;
     this.replica = this.#judgeReplica(before, observation);
     this.#changed();

@@ -19,6 +19,7 @@ export interface KeeperHooks {
 
 /** The time for the scheduler to promote a current copy that was found writable. */
 const adoptionMs = 30_000;
+const lastingMs = 15_000;
 const longestPauseMs = 10_000;
 
 export class StandbyKeeper {
@@ -30,6 +31,7 @@ export class StandbyKeeper {
   #failures = 0;
   #retryAtMs = 0;
   #streamedMs = performance.now();
+  #untroubledMs = performance.now();
   #adoptableSinceMs: number | undefined;
   /** A rejoin starts the server too, so a plain start waits until this time for the peer's promotion. */
   startAtMs = 0;
@@ -48,6 +50,11 @@ export class StandbyKeeper {
     return this.#job?.task;
   }
 
+  /** Most problems end with the next attempt, and need no administrator. */
+  get isProblemLasting(): boolean {
+    return performance.now() - this.#untroubledMs >= lastingMs;
+  }
+
   async cancel(): Promise<void> {
     this.#adoptableSinceMs = undefined;
     this.#job?.abort.abort();
@@ -56,6 +63,7 @@ export class StandbyKeeper {
 
   update(situation: Situation): void {
     const { instance, view } = situation;
+    if (this.problem === undefined) this.#untroubledMs = performance.now();
     if (!instance.isManaged || view.session.isPromoted || instance.state === 'stopped') return void this.cancel();
     if (this.#watch.isStreaming) this.#streamedMs = performance.now();
     if (this.#job !== undefined) {

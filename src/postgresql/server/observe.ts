@@ -38,6 +38,7 @@ export async function observe(
         kind,
         isStandby: hasStandbySignal(installation),
         reason: answer.problem.message,
+        ...(/too many clients/.test(answer.problem.message) && { cause: 'full' as const }),
       }
     );
   }
@@ -53,7 +54,12 @@ function observeProcess(installation: Installation): Observation | undefined {
   if (processRecord(postmaster.pid)?.state === 'T')
     return { kind: 'unresponsive', isStandby: hasStandbySignal(installation), reason: 'The postmaster is suspended.' };
   if (postmaster.status !== 'starting' && postmaster.status !== 'stopping') return undefined;
-  return { kind: 'refusing', isStandby: hasStandbySignal(installation), reason: `PostgreSQL is ${postmaster.status}.` };
+  return {
+    kind: 'refusing',
+    isStandby: hasStandbySignal(installation),
+    reason: `PostgreSQL is ${postmaster.status}.`,
+    cause: postmaster.status,
+  };
 }
 
 function observationOf(row: Row): Observation {

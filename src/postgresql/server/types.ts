@@ -114,7 +114,12 @@ export type Observation =
   /** `hasOrphans` means that processes of a dead postmaster remain. */
   | { readonly kind: 'stopped'; readonly hasOrphans: boolean }
   /** The server answers, but refuses the connection: it starts, recovers, shuts down or has no free connection. */
-  | { readonly kind: 'refusing'; readonly isStandby: boolean; readonly reason: string }
+  | {
+      readonly kind: 'refusing';
+      readonly isStandby: boolean;
+      readonly reason: string;
+      readonly cause?: 'starting' | 'stopping' | 'full';
+    }
   | { readonly kind: 'unresponsive'; readonly isStandby: boolean; readonly reason: string }
   | { readonly kind: 'standby'; readonly isStreaming: boolean; readonly received: Lsn; readonly replayed: Lsn }
   | {

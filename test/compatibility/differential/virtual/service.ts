@@ -11,6 +11,7 @@ import { type WatchdogView, watchdogTimeoutSeconds } from '../../../../src/core/
 import { tuningFor } from '../../../../src/core/config/tuning.ts';
 import { attributeRefusal } from '../../../../src/core/node/attributes/reserved-attributes.ts';
 import type { NodeEvent } from '../../../../src/core/node/events.ts';
+import type { NodeState } from '../../../../src/core/node/state.ts';
 import { Activity } from '../../../../src/daemon/activity.ts';
 import { watchVerdict } from '../../../../src/daemon/alerts/verdict-watcher.ts';
 import { AlertWatcher } from '../../../../src/daemon/alerts/watcher.ts';
@@ -81,6 +82,7 @@ export interface Machine extends HostSurroundings {
 }
 
 export class Service {
+  node: NodeState | undefined;
   readonly #machine: Machine;
   /** The alerts that this daemon has detected. They are not delivered. */
   readonly alerts: Alert[] = [];
@@ -244,6 +246,7 @@ export class Service {
       const { options } = engine.transport;
       engine.transport.options = { ...options, capabilities: options.capabilities.filter((one) => one !== dropped) };
     };
+    this.node = engine.node;
     this.coordinator = () => engine.node.crm?.coordinator;
     this.#close = () => {
       for (const part of [driver, network, crm, watch]) part?.close();

@@ -1,0 +1,311 @@
+import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { ocf } from '../../../../resource-agents/context.ts';
+import { type FakeNode, newPair, pass, start } from './fake-pair.ts';
+
+const never = '-INFINITY';
+let a: FakeNode;
+let b: FakeNode;
+
+beforeEach(() => {
+  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
+  [a, b] = newPair();
+});
+afterEach(() => void vi.useRealTimers());
+
+async function expectRedundant(primary: FakeNode): Promise<void> {
+  await pass(15);
+  expect([primary.report.state, primary.peer.report.state]).toEqual(['synchronous', 'synchronous']);
+  expect([primary.score, primary.peer.score, primary.commitsWait]).toEqual(['1000', '100', true]);
+}
+
+async function promote(node: FakeNode): Promise<void> {
+  expect(await node.run('promote')).toEqual({ exitCode: ocf.success });
+}
+
+async function expectNotPromotable(node: FakeNode): Promise<void> {
+  expect(node.score).toBe(never);
+  expect((await node.run('promote')).exitCode).toBe(ocf.generic);
+  expect(node.server).not.toBe('primary');
+  node.facts.role = 'stopped';
+}
+
+describe('a new pair', () => {
+  it('gets no primary until it has fencing', async () => {
+    a.pair = b.pair = { hasFencing: false, isProtected: false };
+    await start(a, b);
+    expect(a.report.detail).toContain('needs a fence device');
+    await expectNotPromotable(a);
+    a.pair = b.pair = {};
+    await pass(3);
+    await promote(a);
+  });
+
+  it('refuses to start if both instances could be promoted', async () => {
+    a.facts.hasOnePrimary = false;
+    expect(await a.run('start')).toEqual({
+      exitCode: ocf.configured,
+      reason: expect.stringContaining('promoted-max=1'),
+    });
+  });
+
+  it('never starts or overwrites another database', async () => {
+    b.data = { systemId: '2', checkpoint: 1n, created: '' };
+    await start(a, b);
+    await expectNotPromotable(a);
+    expect(await a.force()).toBeUndefined();
+    await promote(a);
+    await pass(30);
+    expect([b.server, b.data.systemId, b.report.detail]).toEqual([
+      'stopped',
+      '2',
+      expect.stringContaining('different databases'),
+    ]);
+    b.data = undefined;
+    await expectRedundant(a);
+  });
+
+  it('releases commits when the replica ends during a slow change to synchronous commits', async () => {
+    a.faults.add('slow checkpoint');
+    await start(a, b);
+    await promote(a);
+    await pass(20);
+    expect([a.commitsWait, b.score]).toEqual([true, never]);
+    b.reboot();
+    await pass(2);
+    expect(a.commitsWait).toBe(false);
+    await start(b);
+    await pass(50);
+    expect(b.score).toBe(never);
+    await expectRedundant(a);
+  });
+
+  it('grants nothing while the record cannot be written', async () => {
+    await start(a, b);
+    a.faults.add('record');
+    await promote(a);
+    await pass(10);
+    expect([b.score, a.report.detail]).toEqual([never, expect.stringContaining('cannot be written')]);
+    a.faults.clear();
+    await expectRedundant(a);
+  });
+});
+
+describe('a redundant pair', () => {
+  beforeEach(async () => {
+    await start(a, b);
+    await promote(a);
+    await expectRedundant(a);
+  });
+
+  it('switches over, and the former primary has lost its score by then', async () => {
+    await a.run('demote');
+    expect(a.score).toBe(never);
+    await promote(b);
+    await expectRedundant(b);
+  });
+
+  it('waits with a demotion until a joining replica can take over', async () => {
+    b.reboot();
+    await pass(2);
+    await b.run('start');
+    await a.run('demote');
+    await promote(b);
+  });
+
+  it('promotes the former primary again only after the replica has dropped its grant', async () => {
+    await a.run('demote');
+    b.faults.add('replication');
+    await pass(10);
+    expect([a.score, b.score]).toEqual(['10', '100']);
+    await promote(a);
+    expect(b.score).toBe(never);
+  });
+
+  it.each(['promotion', 'record'] as const)(
+    'returns to the former primary if the %s fails on the replica',
+    async (fault) => {
+      b.faults.add(fault);
+      await a.run('demote');
+      expect((await b.run('promote')).exitCode).toBe(ocf.generic);
+      await b.run('demote');
+      await promote(a);
+    },
+  );
+
+  it('continues alone after the timeout when replication is cut', async () => {
+    b.faults.add('replication');
+    await pass(3);
+    expect([a.commitsWait, b.score]).toEqual([true, '100']);
+    await pass(4);
+    expect(a.commitsWait).toBe(false);
+    a.reboot();
+    await expectNotPromotable(b);
+  });
+
+  it('keeps commits waiting and the replica eligible with strict', async () => {
+    a.parameters = { strict: 'true' };
+    await a.run('monitor');
+    b.faults.add('replication');
+    await pass(60);
+    expect([a.commitsWait, b.score]).toEqual([true, '100']);
+  });
+
+  it('keeps commits waiting until a silent peer is fenced', async () => {
+    a.pair = { peerIs: 'lost' };
+    b.reboot();
+    await pass(60);
+    expect([a.commitsWait, a.report.detail]).toEqual([true, expect.stringContaining('confirm-off')]);
+    a.pair = { peerIs: 'ended' };
+    await pass(2);
+    expect(a.commitsWait).toBe(false);
+  });
+
+  it('releases commits before the replica stops', async () => {
+    await b.run('stop');
+    expect(a.commitsWait).toBe(false);
+  });
+
+  it('does not promote on silence after fencing was disabled', async () => {
+    b.pair = { peerIs: 'lost', hasFencing: false };
+    b.facts.role = 'unfenced';
+    await pass(2);
+    await expectNotPromotable(b);
+  });
+
+  it('keeps the grant for a new manager, but not for a new incarnation of the daemon', async () => {
+    a.reboot();
+    b.killManager();
+    b.attributes.clear();
+    await b.run('monitor');
+    await pass(2);
+    expect(b.score).toBe('100');
+    b.generation += 1;
+    await pass(2);
+    await expectNotPromotable(b);
+  });
+
+  it.each(['primary', 'replica'])('lets the %s wait for its peer after both have lost power', async (role) => {
+    const first = role === 'primary' ? a : b;
+    a.reboot();
+    b.reboot();
+    await start(first);
+    expect(first.report.state).toBe('waiting');
+    await expectNotPromotable(first);
+    await start(first.peer);
+    await promote(a);
+    await expectRedundant(a);
+  });
+
+  it('does not take the answer of a reinstalled peer as proof', async () => {
+    a.reboot();
+    await promote(b);
+    b.reboot();
+    b.record = b.data = undefined;
+    await start(a, b);
+    await expectNotPromotable(a);
+    expect(await a.force()).toBeUndefined();
+    await promote(a);
+    await expectRedundant(a);
+  });
+
+  it.each([{ created: 'later' }, { checkpoint: 49n }, { systemId: '2' }])(
+    'does not vouch for a replaced directory (%o)',
+    async (change) => {
+      b.reboot();
+      await pass(2);
+      a.reboot();
+      const original = a.data!;
+      a.data = { ...original, ...change };
+      await start(a);
+      await expectNotPromotable(a);
+      a.data = original;
+      await pass(5);
+      await promote(a);
+    },
+  );
+
+  it('forces a stale copy only when the primary is known to be gone, which then follows it', async () => {
+    b.faults.add('replication');
+    await pass(10);
+    expect(await b.force()).toBe('node1 is the primary.');
+    a.reboot();
+    b.pair = { peerIs: 'lost' };
+    expect(await b.force()).toContain('may still be running');
+    b.pair = {};
+    expect(await b.force()).toBeUndefined();
+    await promote(b);
+    await start(a);
+    await expectRedundant(b);
+  });
+
+  it.each([
+    { kind: 'unresponsive', isStandby: false, reason: '' },
+    { kind: 'refusing', isStandby: false, reason: '', cause: 'stopping' },
+  ] as const)('fails the monitor of a primary that stays $kind, and keeps the replica eligible', async (symptom) => {
+    a.symptom = symptom;
+    b.faults.add('replication');
+    await pass(8);
+    expect((await a.run('monitor')).exitCode).toBe(ocf.promoted);
+    await pass(10);
+    expect([(await a.run('monitor')).exitCode, a.score, b.score]).toEqual([ocf.generic, never, '100']);
+  });
+
+  it.each([
+    ['starting', '100'],
+    ['full', never],
+  ] as const)(
+    'does not fail a primary that is %s, whose disconnected replica then has the score %s',
+    async (cause, score) => {
+      a.symptom = { kind: 'refusing', isStandby: false, reason: '', cause };
+      b.faults.add('replication');
+      await pass(120);
+      expect([(await a.run('monitor')).exitCode, b.score]).toEqual([ocf.promoted, score]);
+    },
+  );
+
+  it('finds a peer that has rebooted after the resource was renamed', async () => {
+    a.facts.id = b.facts.id = 'shop';
+    b.reboot();
+    b.facts.name = 'shop';
+    await start(b);
+    await expectRedundant(a);
+    expect(a.attributes.has('pairbeat-postgresql-db')).toBe(false);
+  });
+
+  it('restarts a hung replica', async () => {
+    b.symptom = { kind: 'unresponsive', isStandby: true, reason: '' };
+    await pass(10);
+    await expectRedundant(a);
+  });
+
+  it('revokes the grant when synchronous commits are overridden', async () => {
+    a.faults.add('slow checkpoint');
+    a.commitsWait = false;
+    await pass(2);
+    expect([a.commitsWait, b.score]).toEqual([true, never]);
+  });
+
+  it('does not adopt an outdated primary that was started at boot', async () => {
+    a.reboot();
+    await promote(b);
+    b.reboot();
+    a.server = 'primary';
+    Object.assign(a.facts, { state: 'unknown', role: 'unknown' });
+    expect((await a.run('monitor')).exitCode).toBe(ocf.success);
+    Object.assign(a.facts, { state: 'started', role: 'stopped' });
+    await pass(5);
+    await expectNotPromotable(a);
+  });
+
+  it.each(['stopped', 'primary'] as const)(
+    'leaves an unmanaged replica %s, and repairs it afterwards',
+    async (server) => {
+      b.facts.isManaged = false;
+      b.server = server;
+      await pass(60);
+      expect([b.server, b.score, a.commitsWait]).toEqual([server, never, false]);
+      b.facts.isManaged = true;
+      await expectRedundant(a);
+    },
+  );
+});
