@@ -169,7 +169,7 @@ export const recipeTests: readonly LabTest[] = [
     try {
       const cooked = await cook(context, 'database', {
         needs,
-        instead: { '/dev/sdb1': disk.device },
+        instead: { '/dev/sdb1': disk.device, 'systemd::postgresql@17-main': 'postgresql' },
         extra: ['stonith_host * fence_lab password=secret'],
         async prepare(host, lab) {
           if (host.name === 'node1') installPowerSwitch(lab);
