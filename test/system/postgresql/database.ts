@@ -29,11 +29,24 @@ export class Database {
   readonly site: Site;
   readonly clients: Clients;
   readonly witness: WeekWitness | undefined;
+  #parameters: Readonly<Record<string, string>> = {};
 
   constructor(site: Site, witness: WeekWitness | undefined) {
     this.witness = witness;
     this.site = site;
     this.clients = new Clients(site.hosts);
+  }
+
+  /** Replaces the agent's parameters of the previous call. The clients continue during the restart that this may cause. */
+  async useParameters(wanted: Readonly<Record<string, string>>): Promise<void> {
+    for (const name of Object.keys({ ...this.#parameters, ...wanted })) {
+      const value = wanted[name];
+      if (value === this.#parameters[name]) continue;
+      const change = value === undefined ? ['delete', name] : ['set', name, value];
+      await this.site.hosts[0].must(['crm', '--wait', 'resource', 'param', 'postgresql', ...change]);
+      await this.redundant();
+    }
+    this.#parameters = wanted;
   }
 
   /** Waits until new writes through the service address are acknowledged, by the given host or by any. */
@@ -106,6 +119,17 @@ export class Database {
       lost.length === 0,
       `${primary.name} lacks ${lost.length} acknowledged writes, first one of ${lost[0]?.node}.`,
     );
+  }
+
+  /** Checks that the judge fails, and only for writes that this node acknowledged after the first `kept`. They are then forgotten. */
+  async hasLostWritesOf(old: Host, kept: number): Promise<void> {
+    const { acknowledged } = this.clients;
+    await assert.rejects(this.judge(this.site.peerOf(old)), /lacks \d+ acknowledged writes/);
+    for (const write of await this.missingOn(this.site.peerOf(old))) {
+      const index = acknowledged.indexOf(write);
+      assert(index >= kept && write.node === old.name, `A write of ${write.node} is lost that should have survived.`);
+      acknowledged.splice(index, 1);
+    }
   }
 
   /** Waits for redundancy, and judges both copies. */

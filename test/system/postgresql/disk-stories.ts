@@ -22,8 +22,9 @@ export const diskStories: readonly Story[] = [
     parameters: patient,
     async play(database, { primary, replica }) {
       // WAL that the replica never gets makes the rewind necessary.
+      await sql(primary, 'create table diverged (n integer)');
       await cutReplication();
-      await sql(primary, 'set synchronous_commit = local; create table diverged ()');
+      await sql(primary, 'set synchronous_commit = local; insert into diverged values (1)');
       await database.survivesLossOf(primary);
       const create = 'create table bulk as select n, repeat(md5(n::text), 30) from generate_series(1, 30000) n';
       const file = await sql(replica, create, 'checkpoint', "select pg_relation_filepath('bulk')");
@@ -40,7 +41,7 @@ export const diskStories: readonly Story[] = [
       await database.serves(replica);
       await primary.powerOn();
       await database.recovers();
-      assert.equal(await sql(primary, "select count(*), to_regclass('diverged') from bulk"), '30000|');
+      assert.equal(await sql(primary, 'select count(*), (select count(*) from diverged) from bulk'), '30000|0');
     },
   },
   {

@@ -46,22 +46,17 @@ export const networkStories: readonly Story[] = [
   },
   {
     name: 'a stale copy is promoted only by an explicit command',
-    spoilsPair: true,
     async play(database, { primary, replica }) {
-      const replicated = [...database.clients.acknowledged];
+      const replicated = database.clients.acknowledged.length;
       await loseLonePrimary(database, { primary, replica });
       const { code, stdout, stderr } = await replica.run(['pairbeat', 'postgresql', 'promote']);
       assert.notEqual(code, 0, 'The command needed no confirmation.');
       assert.match(stdout + stderr, /\blos[et]/);
       await database.waitsForPeer(replica);
-      const before = database.clients.acknowledged.length;
       await replica.must(['pairbeat', 'postgresql', 'promote', '--yes']);
       await database.serves(replica);
+      await database.hasLostWritesOf(primary, replicated);
       await primary.powerOn();
-      assert.equal((await database.redundant()).primary.name, replica.name);
-      await assert.rejects(database.judge(replica), /lacks \d+ acknowledged writes/);
-      const kept = [...replicated, ...database.clients.acknowledged.slice(before)];
-      assert.deepEqual(await database.missingOn(replica, kept), []);
     },
   },
   {
@@ -78,13 +73,18 @@ export const networkStories: readonly Story[] = [
   {
     name: 'control: the judge finds lost writes with asynchronous replication',
     parameters: patient,
-    spoilsPair: true,
-    async play(database, { primary }) {
+    async play(database, { primary, replica }) {
+      const replicated = database.clients.acknowledged.length;
       database.clients.commitsLocally = true;
       await database.serves(primary);
       await cutReplication();
       await database.serves(primary);
-      await assert.rejects(database.survivesLossOf(primary), /lacks \d+ acknowledged writes/);
+      await primary.powerOff();
+      database.clients.commitsLocally = false;
+      await database.serves(replica);
+      await database.hasLostWritesOf(primary, replicated);
+      await restoreReplication();
+      await primary.powerOn();
     },
   },
   {

@@ -31,19 +31,18 @@ const chosen: readonly Story[] = stories.filter(
   ({ name }) => parts.length === 0 || parts.some((part) => name.includes(part)),
 );
 
-const setUpOf = ({ parameters, hasWitness }: Story): string => JSON.stringify([parameters, hasWitness]);
-
 async function play(database: Database, story: Story): Promise<string> {
   const { acknowledged } = database.clients;
   const before = acknowledged.length;
   // The failures that an earlier story caused would count towards the migration threshold.
   if (before > 0) await database.site.hosts[0].must(['crm', '--wait', 'resource', 'cleanup']);
+  await database.useParameters(story.parameters ?? {});
   await story.play(database, await database.redundant());
   if (!story.spoilsPair) await database.recovers();
   return `${acknowledged.length - before} acknowledged writes`;
 }
 
-/** Stories with the same set-up share a pair until one of them fails or spoils it. */
+/** The stories share a pair until one of them fails or spoils it. */
 async function playInTurn(site: Site, group: readonly Story[]): Promise<void> {
   let database: Database | undefined;
   for (const story of group) {
@@ -63,11 +62,14 @@ async function playInTurn(site: Site, group: readonly Story[]): Promise<void> {
 async function playAll(site: Site): Promise<number> {
   const finished = new Set(keptResults().map(({ name }) => name));
   const open = chosen.filter(({ name }) => !finished.has(name));
-  for (const kind of new Set(open.map(setUpOf)))
-    await playInTurn(
-      site,
-      open.filter((story) => setUpOf(story) === kind),
-    );
+  await playInTurn(
+    site,
+    open.filter(({ hasWitness }) => !hasWitness),
+  );
+  await playInTurn(
+    site,
+    open.filter(({ hasWitness }) => hasWitness),
+  );
   return exitCode();
 }
 

@@ -27,14 +27,12 @@ async function removePair(site: Site): Promise<void> {
   });
 }
 
-export async function setUp(site: Site, { parameters = {}, hasWitness }: Story): Promise<Database> {
+export async function setUp(site: Site, { hasWitness }: Story): Promise<Database> {
   const [node1] = site.hosts;
   if (node1.read('/etc/ha.d/ha.cf') !== '') await removePair(site);
   await site.both(createCluster);
   await sql(node1, schema);
   const witness = hasWitness ? await startPairWithWitness(site) : void (await startPair(site));
   await node1.must(['pairbeat', 'add', 'postgresql', '--address', serviceAddress, '--yes']);
-  for (const [name, value] of Object.entries(parameters))
-    await node1.must(['crm', '--wait', 'resource', 'param', 'postgresql', 'set', name, value]);
   return new Database(site, witness);
 }
