@@ -2,9 +2,9 @@
 import type { CibReading, CibSource, CommitRequestOptions } from '../../client/cib-source.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { Cib } from '../../core/cib/model.ts';
-import { parseBoolean } from '../../core/cib/values.ts';
+import { infinity, parseBoolean, parseScore } from '../../core/cib/values.ts';
 import { noCarrierAttribute } from '../../core/scheduler/cluster-state/carrier.ts';
-import type { ClusterModel } from '../../protocol/cluster-model.ts';
+import type { ClusterModel, ClusterResource } from '../../protocol/cluster-model.ts';
 import {
   type AttributeChange,
   hasTransientStandby,
@@ -18,6 +18,7 @@ import { openCib } from '../open-cib.ts';
 import { moveConstraintId, withoutMove } from '../placement.ts';
 import { unsafeMovesBy } from '../preview/unsafe-moves.ts';
 import { readProgress } from '../progress.ts';
+import { unsafeMoves } from '../replication.ts';
 import { readOption, setMaintenance, setManaged, stillUnmanaged, withMembers } from '../resource-options.ts';
 import { keeping, keptByAttribute, temporaryChange } from '../temporary-change.ts';
 import { holding, moveConstraintIds, preferring, requestFor, wouldBeAbsent } from './crm-placement.ts';
@@ -48,7 +49,10 @@ export async function openCrmMode(context: Omit<Pair, 'mode'>): Promise<Result<M
     obstacleToMove(units, to) {
       const moved = preferring(cib, units, spelled(to));
       return (
-        replicationObstacle(units, unsafeMovesBy(before.resources, cib, moved)) ??
+        replicationObstacle(units, [
+          ...unsafeMoves(primariesOf(cib, before, units), peerOf(before, to)),
+          ...unsafeMovesBy(before.resources, cib, moved),
+        ]) ??
         refusalBy(cib, wouldBeAbsent(moved, units, spelled(to)), to) ??
         displacement(units, wouldBeAbsent(moved, unitsOf(before)))
       );
@@ -68,6 +72,16 @@ export async function openCrmMode(context: Omit<Pair, 'mode'>): Promise<Result<M
       return stage === 'planned' ? nodes.every(({ online }) => online) : stage !== 'settled';
     },
   });
+}
+
+/** Returns the clones whose promoted instance the units must run with. If that cannot move, a preview shows no action. */
+function primariesOf({ configuration }: Cib, { resources }: ClusterModel, units: readonly Unit[]): ClusterResource[] {
+  const names = units.flatMap(({ name, members }) => [name, ...members.map(({ id }) => id)]);
+  const clones = configuration.constraints
+    .filter((constraint) => constraint.kind === 'colocation')
+    .filter(({ dependent = '', score }) => names.includes(dependent) && parseScore(score) === infinity)
+    .flatMap(({ primary, primaryRole = '' }) => (/^(promoted|master)$/i.test(primaryRole) ? (primary ?? []) : []));
+  return resources.filter(({ clone = '' }) => clones.includes(clone));
 }
 
 /** An address avoids a node until its carrier has been back for a while, which also happens after a boot. */

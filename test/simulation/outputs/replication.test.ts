@@ -192,6 +192,7 @@ describe('a promotable clone', { timeout }, () => {
       await site.crm('node status-attr node2 set master-db -INFINITY');
       await report(site, 'node2', 'state=waiting detail=This copy waits for node1.');
       expect(await output(site, 'pairbeat status')).toMatch(/CANNOT FAIL OVER\n.*This copy waits/);
+      expect(await output(site, 'pairbeat move web')).toMatch(/^failed.*This copy waits/s);
       site.pair.cutPower('node1');
       await site.settle();
       expect(await output(site, 'pairbeat status', 'node2')).toMatch(

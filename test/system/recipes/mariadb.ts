@@ -1,4 +1,5 @@
 /** docs/recipes/mariadb, with Debian's MariaDB and HAProxy. */
+import assert from 'node:assert/strict';
 import type { Host } from '../hosts/host.ts';
 import { workFolder } from './page.ts';
 import { activeHost, address, expectNoWarnings, until } from './pair.ts';
@@ -29,6 +30,13 @@ export const mariadb: Recipe = {
       port: 3306,
       healthyState: 'synchronous',
       write: (primary) => sql(primary, 'insert into shop.ledger values ()'),
+      // Only the primary has every write, so it must be promoted again after its server has ended.
+      async whileCut(primary) {
+        await sql(primary, 'shutdown');
+        await until('the address is released', () => !primary.hasAddress(address));
+        assert.equal((await activeHost(site)).name, primary.name);
+        await primary.must(['pairbeat', 'cleanup']);
+      },
       count: async (host) => Number((await host.run([...client, ...countRows])).stdout),
     }),
     'HAProxy answers on both ports': async () => {

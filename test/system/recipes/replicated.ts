@@ -12,6 +12,7 @@ export interface ReplicatedService {
   readonly healthyState: Replication['state'];
   /** Adds one record on the primary, and returns when it is acknowledged. */
   write(primary: Host): Promise<unknown>;
+  whileCut?(primary: Host): Promise<void>;
   /** Counts the records in the host's own server. */
   count(host: Host): Promise<number>;
 }
@@ -51,9 +52,10 @@ export function replicationSteps(site: Site, service: ReplicatedService): Story 
       for (const command of ['check-health', 'standby', 'move vip', 'drill --yes']) {
         const { code, stdout, stderr } = await primary.run(['pairbeat', ...command.split(' ')]);
         assert.notEqual(code, 0, command);
-        assert.match(stdout + stderr, /replication\s+is\s+disconnected/, command);
+        assert.match(stdout + stderr, /replication\s+is\s+disconnected/);
       }
       assert.ok(primary.hasAddress(address));
+      await service.whileCut?.(primary);
       await primary.must(['nft', 'delete table inet cut']);
     },
     'the replica catches up by itself': replicates,
@@ -72,6 +74,12 @@ export function replicationSteps(site: Site, service: ReplicatedService): Story 
       await write();
       await primary.powerOn();
       await healthy(primary);
+      await replicates();
+    },
+    'the service returns after a stop and a start of both nodes': async () => {
+      await site.both((host) => host.must(['systemctl', 'stop', 'heartbeat']));
+      await site.both((host) => host.must(['systemctl', 'start', 'heartbeat']));
+      await site.both(healthy);
       await replicates();
     },
   };

@@ -1,5 +1,6 @@
 /** Browser tests of what the page shows: a healthy pair, a failover, a split, and a server or daemon that is gone. */
 import { expectEqual } from '../../../src/demo/lab/expect.ts';
+import { program } from '../../../src/demo/lab/pair.ts';
 import { seedAddress } from '../../../src/demo/lab/seed.ts';
 import { holdStart, runsOn } from './cluster.ts';
 import type { Visit } from './visit.ts';
@@ -51,6 +52,20 @@ const healthy: Story = {
     await visit.button('Read-only').click();
     await visit.sees('dialog', '--actions');
     await examine(visit, 'read-only');
+  },
+};
+
+const replication: Story = {
+  name: "an agent's report shows the state and the lag of its replication",
+  async run({ start, open, examine }) {
+    const { node1, node2 } = await start();
+    const visit = await open((await startWebServer(node2)).url);
+    await seesHealthy(visit);
+    const report = 'state=catching-up lag-bytes=2048 detail=The <b>replica</b> is behind.';
+    await node1.exec(program('attrd_updater', '--private', '-n', 'pairbeat-replication-shop', '-U', report));
+    await visit.sees('#resources', 'Replication: catching up, lag 2.0 KiB');
+    await visit.sees('#verdict', 'The <b>replica</b> is behind.');
+    await examine(visit, 'replication');
   },
 };
 
@@ -139,4 +154,4 @@ const gone: Story = {
   },
 };
 
-export const stateStories: readonly Story[] = [healthy, failover, split, gone];
+export const stateStories: readonly Story[] = [healthy, replication, failover, split, gone];
