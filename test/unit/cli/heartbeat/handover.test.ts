@@ -55,7 +55,7 @@ it('requests the scope that each argument has in Heartbeat', async () => {
 it('waits with --wait, and prints the duration that the daemon measured', async () => {
   const daemon = await withAnswer(success({ state: 'done', durationMs: 4.2 }));
   expectGolden('handover-wait', await transcriptOf(daemon, ['hb_standby --wait', 'hb_takeover --wait local']));
-  expect(daemon.asked[0]?.args).toEqual({ scope: 'all', wait: true });
+  expect(daemon.asked.find(({ verb }) => verb === 'standby')?.args).toEqual({ scope: 'all', wait: true });
 });
 
 it.each([
