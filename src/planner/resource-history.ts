@@ -118,7 +118,12 @@ function roleResults(node: CrmNode, key: string, presence: CrmPresence, options:
   if (presence === 'start-failed') return [failed('promote', promotion)];
   if (presence === 'stop-failed') return [{ task: 'promote' }, failed('demote', lastFailure('stop'))];
   if (presence !== 'stopped') return [{ task: 'promote' }];
-  return promotion?.isPresent === true ? [failed('promote', promotion), { task: 'demote' }] : [];
+  if (promotion?.isPresent === true) return [failed('promote', promotion), { task: 'demote' }];
+  // A plan that is made after the demotion must still restart the instance, or it would promote a dead service.
+  const monitor = node.failures.find(({ resource, awaitsRestart }) => resource === roleKey(key) && awaitsRestart);
+  if (monitor === undefined || monitor.intervalMs === 0) return [];
+  const result = { ...failed('monitor', monitor), intervalMs: monitor.intervalMs, expected: ocfExit.runningPromoted };
+  return [{ task: 'promote' }, result, { task: 'demote' }];
 }
 
 /** Returns the operations that lead to the resource's current state. */

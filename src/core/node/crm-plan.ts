@@ -31,6 +31,8 @@ export interface CrmFailure {
   readonly count: number;
   /** Set if the resource has not recovered from this failure yet. */
   readonly isPresent?: true;
+  /** Set on a failed monitor of a Promoted role until its instance has been restarted. A demotion does not end it. */
+  readonly awaitsRestart?: true;
   /** The time since the last failure. It is an age because the nodes share no clock. */
   readonly ageMs: number;
 }

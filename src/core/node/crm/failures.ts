@@ -77,6 +77,7 @@ export function countFailure(
     ...(reason === undefined || reason === '' ? {} : { reason }),
     count: isFatal ? infinity : Math.min(infinity, before + 1),
     ...(task === 'monitor' || isPromotion ? { isPresent: true as const } : {}),
+    ...(task === 'monitor' && failed?.configuration.roleOf !== undefined ? { awaitsRestart: true as const } : {}),
     lastUs: state.nowUs,
   } as const;
   // Only the newest `failuresMax` entries are kept, because all of them travel in every keepalive.
@@ -137,10 +138,13 @@ export function markRecovered(crm: CrmState, resource: string, intervalMs?: numb
     if (intervalMs !== undefined) return failure.resource === resource && failure.intervalMs === intervalMs;
     return failure.resource === resource || (failure.task === 'start' && instanceOf(failure.resource) === resource);
   };
-  if (!crm.failures.some(isOver)) return;
+  const isRestarted = (failure: OwnFailure): boolean =>
+    failure.awaitsRestart === true && intervalMs === undefined && instanceOf(failure.resource) === resource;
+  if (!crm.failures.some((failure) => isOver(failure) || isRestarted(failure))) return;
   crm.failures = crm.failures.map((failure) => {
-    if (!isOver(failure)) return failure;
-    const { isPresent: _, ...past } = failure;
+    const { awaitsRestart: _awaited, ...restarted } = failure;
+    if (!isOver(failure)) return isRestarted(failure) ? restarted : failure;
+    const { isPresent: _, ...past } = restarted;
     return past;
   });
 }

@@ -161,7 +161,7 @@ export function basisOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string {
 
 /**
  * Returns the basis without what a plan expects to change: the resource states, pins and shutdown locks, and whether an
- * instance has been restarted since its promotion failed.
+ * instance has been restarted since its promotion or its Promoted role failed.
  */
 export function situationOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string {
   return JSON.stringify({
@@ -174,7 +174,7 @@ export function situationOf({ nodes, ...rest }: Omit<CrmQuestion, 'id'>): string
 }
 
 /** The only failed `start` that has `isPresent` is a promotion. */
-function withoutRestartMark(failure: CrmFailure): CrmFailure {
+function withoutRestartMark({ awaitsRestart: _awaited, ...failure }: CrmFailure): CrmFailure {
   const { isPresent: _, ...unmarked } = failure;
   return failure.task === 'start' ? unmarked : failure;
 }

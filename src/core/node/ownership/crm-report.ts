@@ -54,6 +54,9 @@ export function encodeCrmReport(report: CrmReport): Field[] {
   if (starts.length > 0) fields.push({ name: 'pbcrs', value: starts.join(' ') });
   if (moves.length > 0) fields.push({ name: 'pbcrg', value: moves.join(' ') });
   if (failures.length > 0) fields.push({ name: 'pbcrf', value: failures.map(failureText).join(' ') });
+  // Earlier releases reject a further flag in `pbcrf`, so this field lists positions in it.
+  const awaitingRestart = failures.flatMap(({ awaitsRestart }, index) => (awaitsRestart ? [index] : []));
+  if (awaitingRestart.length > 0) fields.push({ name: 'pbcru', value: awaitingRestart.join(' ') });
   if (outdated !== undefined) fields.push({ name: 'pbcro', value: outdated.join(' ') });
   // These are the receiver's instances that the plan is about to demote or stop.
   if (suspendedMonitors !== undefined) fields.push({ name: 'pbcrq', value: suspendedMonitors.join(' ') });
@@ -76,6 +79,7 @@ export function decodeCrmReport(message: Message): CrmReport | undefined {
     .split(' ')
     .filter((text) => text !== '')
     .map(failureOf);
+  const awaitingRestart = listField(message, 'pbcru');
   const outdated = textOf(message, 'pbcro');
   const suspendedMonitors = listField(message, 'pbcrq');
   const scoring = listField(message, 'pbcrb');
@@ -91,7 +95,11 @@ export function decodeCrmReport(message: Message): CrmReport | undefined {
     ...decodeNotifications(message),
     starts: listField(message, 'pbcrs'),
     moves: listField(message, 'pbcrg'),
-    failures: failures.filter((failure) => failure !== undefined),
+    failures: failures
+      .filter((failure) => failure !== undefined)
+      .map((failure, index) =>
+        awaitingRestart.includes(String(index)) ? { ...failure, awaitsRestart: true } : failure,
+      ),
     ...(outdated === undefined ? {} : { outdated: outdated.split(' ') }),
     ...(suspendedMonitors.length === 0 ? {} : { suspendedMonitors }),
     ...(scoring.length === 0 ? {} : { scoring }),
