@@ -10,7 +10,7 @@ export const replicationMessages: MessageTable = {
   },
   'replication-no-primary': {
     what: `{resource} is promoted on no node: ${cause}`,
-    advice: 'Bring back the node that has the latest data.',
+    advice: 'If the node with the latest data is down, bring it back. Otherwise see "crm explain {resource}".',
   },
   'replication-move-unsafe': {
     what: `A move of {resource} can lose writes, or leave it without a primary: ${cause}`,
