@@ -23,7 +23,14 @@ it.each([
       const { length } = pair.shared.log;
       const calls = new RegExp(`(?<=^begin ${node} db )(demote|stop|start|promote)`, 'gm');
       const actions = (): string => pair.shared.log.slice(length).match(calls)?.join(' ') ?? '';
-      pair.shared.faults.set(`${node}.db.monitor`, { result: code, repeat: 'once' });
+      pair.shared.faults.set(`${node}.db.monitor`, {
+        kind: 'fault',
+        node,
+        resource: 'db',
+        action: 'monitor',
+        result: code,
+        repeat: 'once',
+      });
       expect(await pair.within(5000, () => actions() !== '', 5)).toBe(true);
       // Agents change scores in a demotion and its notifications, which ends the plan.
       await pair.finish(ask(pair.machines.node1.runDir, 'attribute', { name: 'master-db', value: '70' }));

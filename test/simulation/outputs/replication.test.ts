@@ -1,5 +1,8 @@
 /** Tests what the outputs and the commands make of agents' replication reports, on the virtual pair. */
 import '../../compatibility/differential/virtual/mocks.ts';
+// The commands load these late, and virtual time would pass meanwhile.
+import '../../../src/admin/everyday/crm-mode.ts';
+import '../../../src/admin/local/echo-probe.ts';
 import { describe, expect, it, vi } from 'vitest';
 import { runHandover } from '../../../src/cli/heartbeat/handover.ts';
 import { success } from '../../../src/core/base/result.ts';
