@@ -106,7 +106,7 @@ export const postgresqlCommandMessages = {
       'Open it on both nodes: "ufw allow {port}/tcp", or "firewall-cmd --add-port={port}/tcp" with and without --permanent.',
   },
   'postgresql-address-unsuitable': {
-    what: 'The address {address} belongs to the resource {resource}, which is cloned, stopped or unmanaged.',
+    what: 'The address {address} belongs to the resource {resource}, which is cloned, stopped, unmanaged or banned from a node.',
     meaning: 'It could not follow the primary.',
     advice: 'Choose another address, or change that resource.',
   },

@@ -170,6 +170,9 @@ function layouts(site: Site, page: Page): Story {
       const input = `primitive address IPaddr2 params ip=${address}\nprimitive app Dummy\ngroup service address app
 location first service 1: node1\nrsc_defaults resource-stickiness=100\n`;
       await node1.must(['crm', '-w', 'configure', 'load', 'update', '-'], { input });
+      await node1.must(['crm', 'resource', 'ban', 'service', 'node2']);
+      await expectFailure(node2, add, 'postgresql-address-unsuitable');
+      await node1.must(['crm', 'resource', 'clear', 'service']);
       await node2.must(add);
       await expectSynchronous(node2);
       await sql(node2, clientTable);

@@ -94,7 +94,7 @@ export function stepsOf(parts: ApplyParts, plan: AddPlan): Step[] {
         `Give ${peer} the settings and access rules of ${dirname(location.config)}`,
         async () => {
           const files = await here('readSettings', { location });
-          return files.ok ? there('writeSettings', { location, files: files.value }) : files;
+          return files.ok ? there('writeSettings', { location, files: files.value, stamp }) : files;
         },
       ],
       [

@@ -5,6 +5,7 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import { idsOf } from '../../../core/cib/edit.ts';
 import { newId } from '../../../core/cib/ids.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import { infinity, parseScore } from '../../../core/cib/values.ts';
 import type { ClusterResource } from '../../../protocol/cluster-model.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import type { Both, HostNetworks } from '../init/host.ts';
@@ -91,7 +92,13 @@ async function planAddress(
   const { ip } = request.address;
   const existing = resourceWithAddress(status, ip);
   if (existing !== undefined) {
-    if (existing.clone !== undefined || !existing.shouldRun || !existing.managed)
+    const isBanned = cib.configuration.constraints.some(
+      (constraint) =>
+        constraint.kind === 'location' &&
+        [existing.id, existing.group].includes(constraint.resource ?? '') &&
+        parseScore(constraint.score) === -infinity,
+    );
+    if (isBanned || existing.clone !== undefined || !existing.shouldRun || !existing.managed)
       return failure('postgresql-address-unsuitable', { address: ip, resource: existing.id });
     const isAttached = database !== undefined && followsPrimary(cib, existing.id, database);
     return success({ ip, resource: existing.group ?? existing.id, state: isAttached ? 'attached' : 'existing' });

@@ -1,4 +1,5 @@
 /** The steps that change this node. None of them deletes data. */
+import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { failure, success } from '../../../../core/base/result.ts';
 import { managedFileName, readConfiguration } from '../../../../postgresql/server/configuration.ts';
@@ -88,10 +89,12 @@ export const changingSteps = ({ node, stateDir }: NodeContext): Changes => ({
     return done;
   },
 
-  async writeSettings({ location, files: settings }) {
+  async writeSettings({ location, files: settings, stamp }) {
     const files = new LoggedFiles(stateDir, await userOf(location));
     const folder = dirname(location.config);
     files.makeDirectory(location.pgdata, 0o700);
+    if (location.debianCluster !== undefined && existsSync(folder))
+      files.move(folder, keptSettingsPath(location, stamp));
     files.makeDirectory(folder, 0o755);
     for (const { path, text, mode } of settings) {
       const target = join(folder, path);

@@ -116,6 +116,8 @@ export async function checkReplica(
     return parent.uid === user.uid && parent.dev === statSync(path).dev;
   };
   const moved = setAside.flatMap((cluster) => [cluster.pgdata, dirname(cluster.config)]);
+  // pg_dropcluster leaves the files that it does not know. They are set aside when the settings arrive.
+  if (location.debianCluster !== undefined && !existsSync(config)) moved.push(dirname(config));
   const path = [pgdata, dirname(config), ...needs.tablespaces, ...moved].find(
     (folder) => hasFiles(folder) && !(moved.includes(folder) && isMovable(folder)),
   );

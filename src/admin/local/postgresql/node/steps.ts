@@ -90,7 +90,7 @@ export interface NodeSteps {
   readonly createRole: StepAt<{ readonly password: string }>;
   /** Refuses a cluster with user data, unless it has the system identifier `copyOf`. */
   readonly setAside: StepAt<{ readonly stamp: string; readonly copyOf?: string | undefined }>;
-  readonly writeSettings: StepAt<{ readonly files: readonly SettingsFile[] }>;
+  readonly writeSettings: StepAt<{ readonly files: readonly SettingsFile[]; readonly stamp: string }>;
   /** Stops the server, keeps it from starting at boot, and edits its settings. */
   readonly takeOver: StepAt<{ readonly access: Access; readonly formerLock?: string | undefined }>;
   readonly finish: Step<object>;
