@@ -17,9 +17,10 @@ const queryMs = 10_000;
 const stalledReplayMs = 60_000;
 const comparedBytes = 64 * 1024;
 
+/** A WAL receiver that waits between two timelines receives nothing, but outlives the change of primary_conninfo. */
 const replaySql = `
   SELECT CASE WHEN pg_is_wal_replay_paused() THEN pg_wal_replay_resume() END, pg_last_wal_replay_lsn() AS replayed,
-    current_setting('primary_conninfo') = '' AND NOT EXISTS (SELECT FROM pg_stat_wal_receiver) AND EXISTS (
+    current_setting('primary_conninfo') = '' AND NOT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status <> 'waiting') AND EXISTS (
       SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
       AND wait_event IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream')) AS is_idle`;
 

@@ -3,13 +3,9 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { createBackoff } from '../../io/system/backoff.ts';
 import { limitSettings, readControlData } from '../server/control-data.ts';
 import { dataEntries } from '../server/data-state.ts';
-import { attempt, ServerError, unwrap, waitUntil } from '../server/outcome.ts';
+import { attempt, ServerError, unwrap } from '../server/outcome.ts';
 import { findPostmaster, toolProcesses } from '../server/processes.ts';
-import { lastLines } from '../server/programs.ts';
 import type { LocalServer } from '../server/server.ts';
-import { watchLog } from '../server/server-log.ts';
-import { detached } from '../server/settings.ts';
-import { maintainSlots } from '../server/slots.ts';
 import { hasStandbySignal, startStandby } from '../server/start.ts';
 import { killAll } from '../server/stop.ts';
 import type { ControlData, Outcome } from '../server/types.ts';
@@ -20,11 +16,11 @@ import { type CopyPlan, choosePlan, copyBecause, walRemoved } from './plan.ts';
 import { checkCommonWal, localHistory } from './position.ts';
 import { Primary } from './primary.ts';
 import { rewind } from './rewind.ts';
+import { isStreaming, stream } from './stream.ts';
 import { compareHistories } from './timelines.ts';
 import type { RejoinMethod, RejoinRequest } from './types.ts';
 
 const queryMs = 10_000;
-const connectMs = 10_000;
 
 /** Repeats attempts until the standby streams or the request is aborted. */
 export async function rejoin(server: LocalServer, request: RejoinRequest): Promise<Outcome<RejoinMethod>> {
@@ -127,36 +123,4 @@ async function hasLowerLimits({ server, facts }: RejoinContext): Promise<boolean
   const conditions = limitSettings.map(({ name }) => `current_setting('${name}')::int < ${facts.limits[name]}`);
   const answer = await server.connection.query(`SELECT 1 WHERE ${conditions.join(' OR ')}`, queryMs);
   return answer.ok && answer.value.length > 0;
-}
-
-async function isStreaming(server: LocalServer): Promise<boolean> {
-  const seen = await server.observe(queryMs);
-  return seen.kind === 'standby' && seen.isStreaming;
-}
-
-/** Connects the standby to the primary. Returns false if the primary has removed the WAL that it asks for. */
-async function stream(context: RejoinContext): Promise<boolean> {
-  const { server, installation, facts, signal } = context;
-  context.onProgress({ phase: 'starting' });
-  const readLog = watchLog(installation);
-  const conninfo = context.primary.conninfo('replica');
-  if (findPostmaster(installation) === undefined)
-    await startStandby(server.options, { conninfo, primaryLimits: facts.limits }, signal);
-  else server.apply({ role: 'standby', conninfo });
-  const isWalRemoved = (): boolean => /WAL stream: .*has already been removed/.test(readLog());
-  const hasEnded = async (): Promise<boolean> =>
-    findPostmaster(installation) === undefined || isWalRemoved() || isStreaming(server);
-  await waitUntil(hasEnded, connectMs, signal);
-  if (isWalRemoved()) {
-    server.apply(detached);
-    return false;
-  }
-  // The WAL receiver pauses for a moment at each change of the timeline.
-  if (!(await waitUntil(() => isStreaming(server), 1000, signal)))
-    throw new ServerError(
-      'not-streaming',
-      `The standby does not receive WAL from the primary: ${lastLines(readLog())}`,
-    );
-  await maintainSlots(installation);
-  return true;
 }

@@ -3,6 +3,7 @@ import { execFileSync, spawnSync } from 'node:child_process';
 import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
+import { Primary } from '../../../src/postgresql/rejoin/primary.ts';
 import { rejoin } from '../../../src/postgresql/rejoin/rejoin.ts';
 import type { RejoinProgress, RejoinRequest } from '../../../src/postgresql/rejoin/types.ts';
 import { unwrap } from '../../../src/postgresql/server/outcome.ts';
@@ -75,6 +76,17 @@ describe.each(versions)('a rejoin on PostgreSQL %i', (version) => {
     unwrap(await first.startStandby(never));
     execFileSync('cp', ['-p', join(second.home, history), join(first.home, history)]);
     expect(await first.join(second)).toBe('rewind');
+  });
+
+  it('crosses several timelines, also after an attempt that stopped between two of them', async () => {
+    const [primary, replica] = await createPair(version);
+    await replica.shutDown();
+    for (let restarts = 0; restarts < 6; restarts++) await primary.shutDown().then(() => primary.becomePrimary());
+    unwrap(await replica.startStandby(never));
+    const conninfo = new Primary(replica.options, replica.request(primary).upstream, never).conninfo('replica');
+    replica.apply({ role: 'standby', conninfo });
+    await soon(() => expect(replica.logs()).toMatch(/End of WAL reached on timeline 3.*waiting for WAL/s));
+    expect(await replica.join(primary)).toBe('follow');
   });
 
   it('releases WAL on both nodes while the replica streams', async () => {
