@@ -73,10 +73,8 @@ export async function promoteCopy(wanted: string | undefined, parts: PromotionPa
   if (!shouldRun || !managed) return refuse('The resource is stopped or unmanaged.');
   if (on[peer]?.state === 'unknown') return failure('postgresql-peer-may-be-primary', { resource, peer });
   if (on[node]?.state !== 'running') return refuse(`Its instance does not run on ${node}.`);
-  // A renamed resource keeps its former name for the agent until it stops.
-  const name = status.value.groups.find(({ key }) => key === found.value.key)?.resources[0] ?? resource;
   const ask = async (type: ManagerRequest['type']): Promise<Result<ManagerStatus>> => {
-    const answer = await parts.askManager(name, { type });
+    const answer = await parts.askManager(resource, { type });
     return answer.ok && answer.value.refusal !== undefined ? refuse(answer.value.refusal) : answer;
   };
 

@@ -20,7 +20,7 @@ const conversionOf = (former: Recipe, variant: string, more: (site: Site) => Sto
 
 export const postgresqlConversions: readonly Recipe[] = [
   conversionOf(pgsql, 'conversion', (site) => ({ ...interruption(site), ...conversion(site, false) })),
-  conversionOf(paf, 'conversion', (site) => ({ ...interruption(site), ...conversion(site, false) })),
+  conversionOf(paf, 'conversion', (site) => ({ ...failure(site), ...conversion(site, false) })),
   conversionOf(pgsql, 'conversion-after-crash', (site) => ({ ...crash(site), ...conversion(site, true) })),
 ];
 
@@ -30,6 +30,20 @@ function interruption({ hosts: [node1] }: Site): Story {
       const script = `${add.join(' ')} > /tmp/out 2>&1 &
         until grep -qs '^.2/' /tmp/out; do kill -0 $!; sleep 0.02; done; kill -INT $!; wait $! || cat /tmp/out`;
       await whileWriting(node1, async () => assert.match(await shell(node1, script), /were undone/));
+      await healthy(node1);
+    },
+  };
+}
+
+function failure({ hosts: [node1] }: Site): Story {
+  const obstacle = '/var/lib/postgresql/paf/pairbeat.conf.new';
+  return {
+    'if the new agent cannot start, the former one serves again': async () => {
+      await node1.must(['mkdir', obstacle]);
+      await whileWriting(node1, async () =>
+        assert.match(await expectFailure(node1, add, 'postgresql-not-ready'), /"complete"/),
+      );
+      await node1.must(['rmdir', obstacle]);
       await healthy(node1);
     },
   };

@@ -4,7 +4,16 @@ import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import type { Story } from '../hosts/steps.ts';
 import { sql } from '../postgresql/pair.ts';
-import { add, expectFailure, expectSynchronous, freshCluster, shell, stateOf, whileWriting } from './add-postgresql.ts';
+import {
+  add,
+  expectFailure,
+  expectSynchronous,
+  freshCluster,
+  settings,
+  shell,
+  stateOf,
+  whileWriting,
+} from './add-postgresql.ts';
 import type { Page } from './page.ts';
 import { address, healthy } from './pair.ts';
 import type { Recipe } from './recipe.ts';
@@ -138,16 +147,23 @@ function undo(site: Site): Story {
       await withData(site);
       before = await stateOf(site);
     },
+    'a mistake that would prevent the restart is found first': async () => {
+      for (const file of ['postgresql.conf', 'pg_hba.conf']) {
+        await shell(node1, `echo 'mistyped = 1' >> ${settings}/${file}`);
+        assert.match(await expectFailure(node1, add, 'postgresql-cluster-unusable'), /mistyped/);
+        await shell(node1, `sed -i /mistyped/d ${settings}/${file}`);
+      }
+    },
     'Ctrl-C restores both nodes': async () => {
       assert.match(await signalAt('Give', 'INT'), /were undone/);
       assert.deepEqual(await stateOf(site), before);
     },
     'if the agent cannot start the server, it runs as before': async () => {
-      await shell(node1, 'touch /var/lib/postgresql/17/main.pairbeat');
+      await shell(node1, `mkdir ${settings}/pairbeat.conf.new`);
       assert.match(await expectFailure(node1, add, 'postgresql-not-ready'), /"complete"/);
       assert.deepEqual(await stateOf(site), before);
       await sql(node1, 'insert into ledger values (1)');
-      node1.remove('/var/lib/postgresql/17/main.pairbeat');
+      await shell(node1, `rmdir ${settings}/pairbeat.conf.new`);
     },
     'a killed command is undone and repeated': async () => {
       await signalAt('Give', 'KILL');

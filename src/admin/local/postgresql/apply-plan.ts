@@ -115,8 +115,9 @@ export const isConfigured = (cib: Cib, resource: string): boolean =>
   databasesIn(cib).some(({ agent, primitive }) => agent === 'PostgreSQL' && primitive.id === resource);
 
 /** The former agent may start again when this node is restored, even if the peer is lost. */
-export async function undoOnNodes(pair: Pair): Promise<Result<unknown>> {
+export async function undoOnNodes(pair: Pair, beforeStart?: () => Promise<unknown>): Promise<Result<unknown>> {
   const [here, there] = await Promise.all([pair.nodes[0]('undo', {}), pair.nodes[1]('undo', {})]);
+  await beforeStart?.();
   const released = here.ok ? await pair.changeCib(withoutBan) : here;
   return released.ok ? there : released;
 }
@@ -166,7 +167,10 @@ async function rollBack(parts: ApplyParts, plan: AddPlan, before: Cib): Promise<
       return (await pair.changeCib(withoutBan)).ok ? 'kept' : 'incomplete';
     }
   }
-  const undone = await undoOnNodes(pair);
+  // The new agent's last score would mask PAF's permanent one.
+  const deleteScores = (): Promise<unknown> =>
+    Promise.all(plan.nodes.map((node) => pair.deleteTransientAttribute(node, `master-${plan.resource}`)));
+  const undone = await undoOnNodes(pair, isCommitted ? deleteScores : undefined);
   if (!undone.ok) warn(undone.problem);
   return undone.ok ? 'complete' : 'incomplete';
 }

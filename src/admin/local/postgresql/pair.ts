@@ -23,6 +23,7 @@ export interface Pair {
   readCib(): Promise<Result<Cib>>;
   changeCib(edit: (cib: Cib) => Cib): Promise<Result<unknown>>;
   clearFailures(resource: string): Promise<unknown>;
+  deleteTransientAttribute(node: string, name: string): Promise<unknown>;
   pause(ms: number): Promise<void>;
 }
 
@@ -68,6 +69,7 @@ export function runningPair(runDir: string): Pair {
     },
     changeCib: (edit) => withCib((source) => changeCib(source, 'pairbeat add postgresql', (cib) => success(edit(cib)))),
     clearFailures: (group) => ask(runDir, 'cleanup', { group }),
+    deleteTransientAttribute: (node, name) => ask(runDir, 'attribute', { node, name }),
     pause: (ms) => delay(ms),
   };
 }

@@ -12,9 +12,11 @@ export interface Watcher {
 }
 
 const pollMs = 250;
+/** The agent retries a server that fails to start, and reports that only as the state of the replication. */
+const failedMsMax = 15_000;
 const stalledMsMax = 180_000;
 
-/** The time limit begins again whenever the replication reports progress, because a copy can take hours. */
+/** A copy can take hours, so neither it nor a shrinking lag counts towards the time limit. */
 async function watch(
   { pair, interrupted, progress }: Watcher,
   id: string,
@@ -22,6 +24,7 @@ async function watch(
   judge: (resource: ClusterResource, status: StatusReport) => 'reached' | 'failed' | 'pending',
 ): Promise<Result<ClusterResource>> {
   const shown = new Set<string>();
+  let failedMs = 0;
   let leastLag = Number.POSITIVE_INFINITY;
   for (let stalledMs = 0; interrupted?.aborted !== true; stalledMs += pollMs) {
     const status = await pair.status();
@@ -36,7 +39,8 @@ async function watch(
     shown.add(line);
     if (state === 'copying' || state === 'rewinding') stalledMs -= pollMs;
     if (lagBytes < leastLag) [leastLag, stalledMs] = [lagBytes, 0];
-    if (verdict === 'failed' || stalledMs >= stalledMsMax) {
+    if (state === 'failed' && goal !== 'stopped') failedMs += pollMs;
+    if (verdict === 'failed' || failedMs >= failedMsMax || stalledMs >= stalledMsMax) {
       const lastFailure = groups.find(({ key }) => key === resource?.key)?.lastFailure;
       return failure('postgresql-not-ready', {
         resource: id,

@@ -9,7 +9,7 @@ import { changingSteps } from './changes.ts';
 import { findClusters } from './clusters.ts';
 import { isLocked } from './command-lock.ts';
 import { readFolder, userOf } from './files.ts';
-import { checkReplica, describe } from './needs.ts';
+import { checkReplica, describe, mistakeInSettings } from './needs.ts';
 import { pack, unpack } from './packing.ts';
 import { testPort } from './port-test.ts';
 import { hasSeparateSettings, type NodeContext, type NodeSteps } from './steps.ts';
@@ -31,7 +31,13 @@ function stepsOf(context: NodeContext): NodeSteps {
         unfinished: unfinishedResource(stateDir),
       });
     },
-    describe: async ({ location }) => success(await describe(unwrap(await findInstallation(location)))),
+    async describe({ location }) {
+      const installation = unwrap(await findInstallation(location));
+      const reason = await mistakeInSettings(installation);
+      return reason === undefined
+        ? success(await describe(installation))
+        : failure('postgresql-cluster-unusable', { node, reason });
+    },
     checkReplica: (input) => checkReplica(node, input),
     checkAddress: (input) => hostNetwork().checkAddress(input),
     testPort: async (input) => success(await testPort(input)),

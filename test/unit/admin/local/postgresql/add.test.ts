@@ -76,6 +76,7 @@ class FakePair {
           status: async () => success(this.#status()),
           readCib: async () => success(this.cib),
           changeCib,
+          deleteTransientAttribute: async () => {},
           clearFailures: async () => {},
           pause: async () => {},
         },
