@@ -142,7 +142,13 @@ export class VirtualPair {
     });
     // A command loads its module in real time. On a busy machine, the whole virtual limit could pass meanwhile.
     await vi.dynamicImportSettled();
-    if (!(await this.within(2 * boundMs, () => isDone, 10))) throw new Error(`A command hangs.\n${this.log}`);
+    let polls = 0;
+    const hasEnded = async (): Promise<boolean> => {
+      // Some commands load further modules later.
+      if (!isDone && ++polls % 100 === 0) await vi.dynamicImportSettled();
+      return isDone;
+    };
+    if (!(await this.within(2 * boundMs, hasEnded, 10))) throw new Error(`A command hangs.\n${this.log}`);
     return work;
   }
 
