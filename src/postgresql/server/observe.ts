@@ -4,6 +4,7 @@ import type { Connection } from './connection.ts';
 import { parseLsn } from './lsn.ts';
 import { findPostmaster, serverProcesses } from './processes.ts';
 import { dueSlotsSql, isStreamingSql, replicaSlot } from './slots.ts';
+import { activitySql, type StallDetector } from './stall.ts';
 import { hasStandbySignal } from './start.ts';
 import type { Installation, Observation, Row } from './types.ts';
 
@@ -18,13 +19,14 @@ const observationSql = `
     pg_last_wal_replay_lsn() AS replayed, greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) AS received,
     CASE WHEN ${isStreamingSql} THEN NOT pg_is_wal_replay_paused() END AS is_streaming,
     ${isSynchronousSql} AS is_synchronous, EXISTS (${dueSlotsSql}) AS are_slots_due,
-    state, sync_state, flush_lsn, extract(epoch FROM replay_lag) AS replay_lag
-  FROM (SELECT) one LEFT JOIN pg_stat_replication ON application_name = '${replicaSlot}'
+    state, sync_state, flush_lsn, extract(epoch FROM replay_lag) AS replay_lag, activity.*
+  FROM (${activitySql}) activity LEFT JOIN pg_stat_replication ON application_name = '${replicaSlot}'
     AND pid = (SELECT active_pid FROM pg_replication_slots WHERE slot_name = '${replicaSlot}')`;
 
 export async function observe(
   installation: Installation,
   connection: Connection,
+  stalls: StallDetector,
   timeoutMs: number,
   onSlotsDue: () => void,
 ): Promise<Observation> {
@@ -44,7 +46,9 @@ export async function observe(
   }
   const [row = {}] = answer.value;
   if (row['are_slots_due'] === 't') onSlotsDue();
-  return observationOf(row);
+  const seen = observationOf(row);
+  const reason = stalls.check(row, seen.kind === 'primary' ? seen.flushed : seen.received, timeoutMs);
+  return reason === undefined ? seen : { kind: 'unresponsive', isStandby: seen.kind === 'standby', reason };
 }
 
 /** The kept connection still answers when the postmaster is dead, suspended or shutting down. */
@@ -62,7 +66,7 @@ function observeProcess(installation: Installation): Observation | undefined {
   };
 }
 
-function observationOf(row: Row): Observation {
+function observationOf(row: Row): Extract<Observation, { kind: 'standby' | 'primary' }> {
   const [position, walFile] = row['written']?.split(' ') ?? [];
   if (walFile === undefined) {
     const [received, replayed] = [parseLsn(row['received']), parseLsn(row['replayed'])];

@@ -9,6 +9,7 @@ import { findPostmaster } from './processes.ts';
 import { promote } from './promote.ts';
 import { type Mode, writeSettings } from './settings.ts';
 import { maintainSlots } from './slots.ts';
+import { StallDetector } from './stall.ts';
 import { startStandby } from './start.ts';
 import { stopServer } from './stop.ts';
 import type { DataState, Installation, Lsn, Observation, Outcome, Server, ServerOptions, StopLimits } from './types.ts';
@@ -20,6 +21,7 @@ export class LocalServer implements Server {
   readonly options: ServerOptions;
   readonly installation: Installation;
   readonly connection: Connection;
+  readonly #stalls = new StallDetector();
   #nextMaintenanceMs = 0;
   #maintenanceFailures = 0;
 
@@ -35,7 +37,7 @@ export class LocalServer implements Server {
 
   async observe(timeoutMs: number): Promise<Observation> {
     const onSlotsDue = (): void => void this.#maintainSlots();
-    const seen = await attempt(() => observe(this.installation, this.connection, timeoutMs, onSlotsDue));
+    const seen = await attempt(() => observe(this.installation, this.connection, this.#stalls, timeoutMs, onSlotsDue));
     return seen.ok ? seen.value : { kind: 'unresponsive', isStandby: false, reason: seen.problem.message };
   }
 

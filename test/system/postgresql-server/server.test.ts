@@ -1,5 +1,5 @@
 /** Starts, observes, promotes and stops real servers. */
-import { spawn, spawnSync } from 'node:child_process';
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { appendFileSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -67,7 +67,7 @@ describe.each(versions)('a server of PostgreSQL %i', (version) => {
     const checkpointer = await pidOf(node, 'checkpointer');
     process.kill(checkpointer, 'SIGSTOP');
     const required = node.requireSynchronous(never);
-    await soon(async () => expect(await node.observe(patienceMs)).toMatchObject({ isSynchronousConfigured: true }));
+    await soon(async () => expect(await node.sql('SHOW synchronous_standby_names')).not.toBe(''));
     await node.write('does-not-wait');
     expect(await Promise.race([required, sleep(200, 'pending')])).toBe('pending');
     process.kill(checkpointer, 'SIGCONT');
@@ -109,6 +109,43 @@ describe.each(versions)('a server of PostgreSQL %i', (version) => {
       expect(serverProcesses(node.installation)).toEqual([]);
       await node.becomePrimary();
     }
+  });
+
+  it('counts as hung while a background process is suspended, although it answers queries', async () => {
+    const [primary, replica] = await createPair(version);
+    for (const [node, type] of [
+      [replica, 'walreceiver'],
+      [primary, 'checkpointer'],
+    ] as const) {
+      process.kill(await pidOf(node, type), 'SIGSTOP');
+      await soon(async () =>
+        expect(await node.observe(patienceMs)).toMatchObject({ kind: 'unresponsive', isStandby: node === replica }),
+      );
+    }
+  });
+
+  it('counts as hung while its disk accepts no WAL, although it answers queries', async () => {
+    const node = await createPrimary(version);
+    await node.shutDown();
+    const [image, disk, wal] = [join(node.home, 'image'), temporaryDirectory(), join(node.home, 'data/pg_wal')];
+    execFileSync('mkfs.ext4', ['-q', image, '32M']);
+    execFileSync('mount', ['-o', 'loop', image, disk]);
+    onTestFinished(() => {
+      spawnSync('fsfreeze', ['-u', disk]);
+      execFileSync('umount', ['-l', disk]);
+    });
+    execFileSync('mv', [wal, disk]);
+    symlinkSync(join(disk, 'pg_wal'), wal);
+    await node.becomePrimary();
+    unwrap(await node.checkpoint(patienceMs));
+    execFileSync('fsfreeze', ['-f', disk]);
+    const write = node.write('blocked');
+    await soon(async () =>
+      expect(await node.observe(1000)).toMatchObject({ kind: 'unresponsive', reason: expect.stringContaining('WAL') }),
+    );
+    execFileSync('fsfreeze', ['-u', disk]);
+    await write;
+    expect(await node.observe(patienceMs)).toMatchObject({ kind: 'primary' });
   });
 
   it('is promoted with all received WAL, despite paused replay, a conflicting query and a hung receiver', async () => {
