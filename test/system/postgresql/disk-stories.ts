@@ -45,6 +45,32 @@ export const diskStories: readonly Story[] = [
     },
   },
   {
+    name: 'a tablespace is rewound, and copied to an emptied node',
+    async play(database, { primary, replica }) {
+      const folder = '/var/lib/postgresql/extra';
+      await database.site.both((host) => host.must(['install', '-d', '-o', 'postgres', folder]));
+      await sql(
+        primary,
+        `create tablespace extra location '${folder}'`,
+        'create table spaced tablespace extra as select 1 n',
+      );
+      await cutReplication();
+      await sql(primary, 'set synchronous_commit = local; insert into spaced values (2)', 'checkpoint');
+      await database.survivesLossOf(primary);
+      await restoreReplication();
+      await primary.powerOn();
+      await database.recovers();
+      assert.equal(await sql(primary, 'select sum(n) from spaced'), '1');
+      await replica.must(['pairbeat', 'standby', primary.name]);
+      await primary.must(['find', folder, dataDirectoryOf(primary), '-mindepth', '1', '-delete']);
+      await replica.must(['pairbeat', 'online', primary.name]);
+      await database.recovers();
+      assert.equal(await sql(primary, 'select sum(n) from spaced'), '1');
+      await sql(replica, 'drop table spaced', 'drop tablespace extra');
+    },
+    parameters: patient,
+  },
+  {
     name: 'missing WAL: the old primary has lost its own',
     async play(database, { primary }) {
       await database.survivesLossOf(primary);

@@ -12,10 +12,18 @@ import { dumpLogs, enterDatabaseHosts, type Version } from './pair.ts';
 import { powerStories } from './power-stories.ts';
 import { processStories } from './process-stories.ts';
 import { setUp } from './set-up.ts';
+import { settingStories } from './setting-stories.ts';
 import type { Story } from './story.ts';
 import { witnessStories } from './witness-stories.ts';
 
-const stories: readonly Story[] = [powerStories, processStories, diskStories, networkStories, witnessStories].flat();
+const stories: readonly Story[] = [
+  powerStories,
+  processStories,
+  diskStories,
+  settingStories,
+  networkStories,
+  witnessStories,
+].flat();
 
 const command: Command = new Command('npm test -- postgresql-VERSION')
   .addArgument(new Argument('<version>', 'given by the name of the suite').choices(['15', '17']))
