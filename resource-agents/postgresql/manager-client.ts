@@ -54,7 +54,9 @@ export async function askManager(
   shared.lastId = Math.max(shared.lastId + 1, context.nowUs());
   const peerAddresses = [...context.peerAddresses()];
   const request: ActionRequest = { type, id: shared.lastId, timeoutMs: limitMs, parameters: values, peerAddresses };
-  const isHung = (): boolean => nowMs() >= Math.max(heardMs + silenceMs, shared.launchingUntilMs);
+  // A monitor is patient, because a new manager would have to begin a running copy again.
+  const hungMs = type === 'monitor' ? Math.max(silenceMs, limitMs / 2) : silenceMs;
+  const isHung = (): boolean => nowMs() >= Math.max(heardMs + hungMs, shared.launchingUntilMs);
   const endMs = nowMs() + limitMs;
   let heardMs = nowMs();
   let launches = 0;

@@ -18,7 +18,11 @@ import { nearestWord } from '../../core/config/syntax/nearest.ts';
 import { installedSoftware, missingProgram } from './installed-software.ts';
 import { readOcfParameters } from './ocf-parameters.ts';
 
+const crmOnlyType = 'PostgreSQL';
+const crmOnly = 'ocf:pairbeat:PostgreSQL works only in crm mode, because haresources has no Promoted role.';
+
 export function parameterFaults(haDir: string, type: string, instance: string): readonly ParameterFault[] {
+  if (type === crmOnlyType && missingOcfAgent(type) !== undefined) return [{ kind: 'invalid', reason: crmOnly }];
   const agent = builtInAgent(type);
   const read = agent === undefined ? undefined : readOcfParameters(haDir, type, instance);
   // Nothing can be compared without a built-in agent of this type, or without a parameter file that can be parsed.
@@ -65,6 +69,7 @@ export function installedFallbackFor(
   // This looks for an installed OCF agent or systemd unit that can do the work of the script.
   const found = fallbackAgentFor(resource, installedSoftware(ocfRoot));
   if (found !== undefined) return { runs: fallbackAgentText(found) };
+  if (resource.type === crmOnlyType) return { runs: `the built-in agent ${crmOnlyType}`, refusal: crmOnly };
   // An OCF agent of this name may be installed without the program that it needs. An entry with arguments cannot mean a
   // systemd unit, so that agent is reported together with the missing program. `wrappedParameters` converts the
   // script's arguments to the agent's parameters.

@@ -186,7 +186,7 @@ export class Actions {
     if (isServing) await this.#prepareHandover(timeoutMs);
     else if (action === 'stop') await this.#announceLeave(timeoutMs);
     await instance.exclusively(async () => driver.setSession(beforeDemotion(driver.session)));
-    const isSilent = watch.latest?.kind === 'unresponsive';
+    const isSilent = watch.isHung || watch.latest?.kind === 'unresponsive';
     const stopped = await parts.server.stop({ fastMs: isSilent ? 0 : Math.max(0, endMs - performance.now()) });
     watch.forget();
     instance.isShuttingDown = action === 'stop';

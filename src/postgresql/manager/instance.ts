@@ -87,7 +87,7 @@ export class Instance {
   get primaryFailure(): string | undefined {
     const { latest, isHung, isWritable, hungMs } = this.watch;
     if (latest?.kind === 'stopped') return "The server has ended. See PostgreSQL's log for the cause.";
-    if (isHung) return `The server has not answered for ${Math.round(hungMs / 1000)} s.`;
+    if (isHung) return `The server has not answered, or could not write its WAL, for ${Math.round(hungMs / 1000)} s.`;
     return latest === undefined || isWritable ? undefined : 'The server was restarted as a standby.';
   }
 
@@ -121,7 +121,7 @@ export class Instance {
 
   async #inspectIfDue(): Promise<void> {
     const isServing = this.driver.session.isPromoted && this.primaryFailure === undefined;
-    const isSteady = this.local.record !== undefined && this.watch.latest?.kind !== 'stopped';
+    const isSteady = this.local.record !== undefined && !this.local.isReplaced && this.watch.latest?.kind !== 'stopped';
     const dueMs = Math.min(this.inspectAtMs, this.#inspectedMs + inspectionMs[isSteady ? 'running' : 'other']);
     if (performance.now() < dueMs || this.isInAction || this.keeper.task !== undefined) return;
     this.#inspectedMs = performance.now();

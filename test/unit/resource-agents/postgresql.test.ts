@@ -4,6 +4,7 @@ import { type AgentContext, ocf, type ResidentTools } from '../../../resource-ag
 import { PostgreSQL } from '../../../resource-agents/PostgreSQL.ts';
 import { marker } from '../../../resource-agents/postgresql/markers.ts';
 import { agentNamed, listAgents } from '../../../src/io/agent-kit/callable-agents.ts';
+import { installedFallbackFor, parameterFaults } from '../../../src/io/agents/parameter-check.ts';
 import { fakeMachine } from './fake-machine.ts';
 import { fakeContext, fakeNetwork } from './fake-network.ts';
 
@@ -107,4 +108,11 @@ it.each<Record<string, string>>([
 it('can be called by commands such as crm_resource --validate', () => {
   const search = { ocfRoot: '/nonexistent', builtInProgram: 'agent-face.js' };
   expect(listAgents(search)).toContainEqual(agentNamed('pairbeat', 'PostgreSQL', search));
+});
+
+it('says that it needs crm mode when haresources names it', () => {
+  const reason = expect.stringContaining('only in crm mode');
+  const script = { kind: 'script', type: 'PostgreSQL', written: 'PostgreSQL', args: [] } as const;
+  expect(installedFallbackFor(script, '/nonexistent')).toMatchObject({ refusal: reason });
+  expect(parameterFaults('/nonexistent', 'PostgreSQL', 'main')).toEqual([{ kind: 'invalid', reason }]);
 });
