@@ -80,7 +80,10 @@ export async function askManager(
     if (reply.ok) {
       const { exitCode, reason, log } = reply.value;
       for (const { level, text } of log)
-        context.log(level, { code: 'postgresql-event', fields: { resource: machine.resource, text } });
+        context.log(level, {
+          code: 'postgresql-event',
+          fields: { resource: machine.resource, text: text.replace(/\.$/, '') },
+        });
       shared.launchingUntilMs = 0;
       heardMs = nowMs();
       if (exitCode !== undefined) return { exitCode, ...(reason !== undefined && { reason }) };

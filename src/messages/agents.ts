@@ -15,7 +15,7 @@ export const agentMessages: MessageTable = {
     what: '{resource} has the unknown class {class}.',
     advice: 'Use ocf, lsb, systemd, service or heartbeat.',
   },
-  'postgresql-event': { what: '{resource}: {text}' },
+  'postgresql-event': { what: '{resource}: {text}.' },
   'postgresql-manager-unreachable': {
     what: 'The instance manager of {resource} on this node cannot be reached: {reason}.',
     advice: 'Run the command as root, and check with "pairbeat status" that the resource is started on this node.',

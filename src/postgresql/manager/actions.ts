@@ -63,9 +63,9 @@ export class Actions {
   }
 
   /** Marks the instance as started, or returns why the configuration does not allow that. */
-  async #begin(): Promise<string | undefined> {
+  async #begin(known?: Situation): Promise<string | undefined> {
     const { link, resource, pgdata } = this.#instance.parts;
-    const situation = await this.#until(daemonMs, ({ instance }) => instance.state !== 'stopped');
+    const situation = known ?? (await this.#until(daemonMs, ({ instance }) => instance.state !== 'stopped'));
     if (situation?.instance.hasOnePrimary !== true) return needsClone;
     const other = situation.pair.instances.find(
       ({ name }) => name !== resource && link.marker('pgdata', name) === pgdata,
@@ -79,10 +79,12 @@ export class Actions {
 
   /** Recovery, a rewind and a copy continue in the background, so no timeout limits them. */
   async #start(): Promise<AgentResult> {
-    const situation = await this.#until(daemonMs, ({ instance }) => instance.state !== 'stopped');
+    const situation = await this.#until(4 * daemonMs, ({ instance }) => instance.state !== 'stopped');
     if (situation?.instance.state === 'stopped')
       return failed('Only the cluster can start this resource. Use "crm resource start".');
-    const reason = situation === undefined ? needsClone : await this.#begin();
+    // The daemon may only be restarting, and an error of the configuration would stop the peer's instance too.
+    if (situation === undefined) return failed(needsClone);
+    const reason = await this.#begin(situation);
     if (reason !== undefined) return { exitCode: ocf.configured, reason };
     await this.#instance.round();
     // A command that waits for the cluster then also waits for the promotion, unless the recovery is long.

@@ -12,6 +12,7 @@ import {
   type Step,
   type View,
 } from '../eligibility/rules.ts';
+import { ServerError } from '../server/outcome.ts';
 import type { Outcome } from '../server/types.ts';
 import type { LocalCopy } from './local-copy.ts';
 import type { ManagerParts, Situation } from './parts.ts';
@@ -136,7 +137,7 @@ export class EligibilityDriver {
   async write(record: CopyRecord, source?: Copy): Promise<Outcome> {
     if (await this.#local.write(record, source)) return success(undefined);
     const message = `The record in ${this.#parts.recordFile.directory} cannot be written. Repair that file system.`;
-    return { ok: false, problem: { code: 'system-error', message } };
+    return { ok: false, problem: new ServerError('system-error', message) };
   }
 
   async #perform(step: Exclude<Step, { type: 'require' }>, { peer }: Situation): Promise<Outcome> {
@@ -206,11 +207,11 @@ export class EligibilityDriver {
     return this.#commits === 'waiting' || record?.standing === 'shared' ? 'overridden' : this.#commits;
   }
 
-  /** A primary without a free connection cannot be asked, so the peer's own statement counts then. */
+  /** If a running primary refuses the manager, for example for lack of connections, the peer's statement counts. */
   #replica(peer: PeerMessage | undefined): View['replica'] {
     const { latest } = this.#watch;
-    const isFull = latest?.kind === 'refusing' && latest.cause === 'full';
-    if (!isFull || peer?.nonce !== undefined) this.#peerStreamedMs = performance.now();
+    const isRefused = latest?.kind === 'refusing' && latest.cause === undefined;
+    if (!isRefused || peer?.nonce !== undefined) this.#peerStreamedMs = performance.now();
     if (performance.now() - this.#peerStreamedMs >= this.#parts.replicaTimeoutMs) return 'lost';
     if (latest?.kind === 'primary' && peer?.isOff === true) return 'lost';
     // A short delay of the replica does not abort the change to synchronous commits.

@@ -87,7 +87,8 @@ export class Instance {
   get primaryFailure(): string | undefined {
     const { latest, isHung, isWritable, hungMs } = this.watch;
     if (latest?.kind === 'stopped') return "The server has ended. See PostgreSQL's log for the cause.";
-    if (isHung) return `The server has not answered, or could not write its WAL, for ${Math.round(hungMs / 1000)} s.`;
+    if (isHung && latest !== undefined && 'reason' in latest)
+      return `The server has hung for ${Math.round(hungMs / 1000)} s. ${latest.reason}`;
     return latest === undefined || isWritable ? undefined : 'The server was restarted as a standby.';
   }
 

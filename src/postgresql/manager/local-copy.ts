@@ -66,11 +66,13 @@ export class LocalCopy {
 
   /** Reads the directory again. The directory of a serving primary is the current one, whatever has happened to it. */
   async refresh(isServing: boolean): Promise<void> {
+    // A read can fail for a passing reason.
+    if (this.#stored === undefined) return this.load();
     const found = await this.#inspect();
     if (isServing && found.data.kind !== 'present') return;
     this.#found = found;
     const stored = this.#stored;
-    if (stored === undefined || stored.standing === 'replica' || (this.isReplaced && !isServing)) return;
+    if (stored.standing === 'replica' || (this.isReplaced && !isServing)) return;
     if (!isDeepStrictEqual(this.#describe(stored), stored)) await this.write(stored);
   }
 

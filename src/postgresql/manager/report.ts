@@ -48,13 +48,21 @@ function obstacle({ pair, instance, view, problem }: ReportInputs): Finding | un
 }
 
 function ofPrimary({ pair, peer, view, watch: { latest } }: ReportInputs): Finding {
+  if (view.record === undefined)
+    return failed(
+      `The record of ${pair.self} in /var/lib/heartbeat/postgresql cannot be read. Repair that file system.`,
+    );
   const isShared = view.record?.standing === 'shared';
   const isConnected = latest?.kind === 'primary' ? latest.replica !== undefined : peer?.nonce !== undefined;
   if (isShared && view.session.challenge !== undefined)
     return disconnected(
       `Commits wait until ${pair.peer} confirms that its copy is out of date. If that node is off, run "pairbeat confirm-off ${pair.peer}".`,
     );
-  if (isConnected && isShared && peer?.isGranted === true) return { state: 'synchronous' };
+  const refusal = latest?.kind === 'refusing' && {
+    detail: `The server on ${pair.self} cannot be checked. ${latest.reason}`,
+  };
+  if (isConnected && isShared && peer?.isGranted === true) return { state: 'synchronous', ...refusal };
+  if (refusal) return disconnected(refusal.detail);
   if (peer !== undefined && (isConnected || (!isShared && view.replica !== 'lost')))
     return catchingUp(`The replica on ${pair.peer} is catching up.`);
   const cause = view.isStrict ? ', because strict is set' : '';

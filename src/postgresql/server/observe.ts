@@ -40,7 +40,7 @@ export async function observe(
         kind,
         isStandby: hasStandbySignal(installation),
         reason: answer.problem.message,
-        ...(/too many clients/.test(answer.problem.message) && { cause: 'full' as const }),
+        ...(/the database system is/.test(answer.problem.message) && { cause: 'starting' as const }),
       }
     );
   }

@@ -118,7 +118,7 @@ export type Observation =
       readonly kind: 'refusing';
       readonly isStandby: boolean;
       readonly reason: string;
-      readonly cause?: 'starting' | 'stopping' | 'full';
+      readonly cause?: 'starting' | 'stopping';
     }
   | { readonly kind: 'unresponsive'; readonly isStandby: boolean; readonly reason: string }
   | { readonly kind: 'standby'; readonly isStreaming: boolean; readonly received: Lsn; readonly replayed: Lsn }

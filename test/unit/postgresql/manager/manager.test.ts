@@ -250,18 +250,12 @@ describe('a redundant pair', () => {
     expect([(await a.run('monitor')).exitCode, a.score, b.score]).toEqual([ocf.generic, never, '100']);
   });
 
-  it.each([
-    ['starting', '100'],
-    ['full', never],
-  ] as const)(
-    'does not fail a primary that is %s, whose disconnected replica then has the score %s',
-    async (cause, score) => {
-      a.symptom = { kind: 'refusing', isStandby: false, reason: '', cause };
-      b.faults.add('replication');
-      await pass(120);
-      expect([(await a.run('monitor')).exitCode, b.score]).toEqual([ocf.promoted, score]);
-    },
-  );
+  it('neither fails a primary in a long crash recovery, nor gives up its replica', async () => {
+    a.symptom = { kind: 'refusing', isStandby: false, reason: '', cause: 'starting' };
+    b.faults.add('replication');
+    await pass(120);
+    expect([(await a.run('monitor')).exitCode, b.score]).toEqual([ocf.promoted, '100']);
+  });
 
   it('finds a peer that has rebooted after the resource was renamed', async () => {
     a.facts.id = b.facts.id = 'shop';
@@ -270,6 +264,34 @@ describe('a redundant pair', () => {
     await start(b);
     await expectRedundant(a);
     expect(a.attributes.has('pairbeat-postgresql-db')).toBe(false);
+  });
+
+  it('reports a primary that refuses the manager, and still gives up its lost replica', async () => {
+    a.symptom = { kind: 'refusing', isStandby: false, reason: 'No rule in pg_hba.conf.' };
+    await pass(3);
+    const { detail } = a.report;
+    b.faults.add('replication');
+    await pass(10);
+    expect([detail, a.commitsWait]).toEqual([expect.stringContaining('pg_hba.conf'), false]);
+    await pass(60);
+    expect((await a.run('monitor')).exitCode).toBe(ocf.promoted);
+  });
+
+  it('reads a record again that was unreadable when the manager started', async () => {
+    const { record } = a;
+    a.killManager();
+    a.record = undefined;
+    await a.run('monitor');
+    a.record = record;
+    b.reboot();
+    await pass(5);
+    expect(a.commitsWait).toBe(false);
+  });
+
+  it("fails a start without the daemon's facts only on that node, so that the primary is not stopped", async () => {
+    b.reboot();
+    b.pair = { instances: [] };
+    expect((await b.run('start')).exitCode).toBe(ocf.generic);
   });
 
   it('restarts a hung replica', async () => {
