@@ -26,6 +26,14 @@ export interface WalRange {
 }
 
 const queryMs = 30_000;
+const toolTimeoutMs = 30_000;
+const sessionSettings = [
+  'tcp_keepalives_idle=5',
+  'tcp_keepalives_interval=5',
+  'statement_timeout=0',
+  'idle_session_timeout=0',
+  'search_path=pg_catalog',
+];
 
 const factsSql = `
   SELECT system_identifier, current_setting('server_version_num'), timeline, pg_current_wal_lsn(),
@@ -75,15 +83,20 @@ export class Primary {
       // A rewind or copy survives a short network fault, but does not wait for ever for a dead primary.
       keepalives_idle: 5,
       keepalives_interval: 5,
-      tcp_user_timeout: 60_000,
+      tcp_user_timeout: toolTimeoutMs,
     };
   }
 
   /** Only the WAL receiver gets the name whose confirmations count for synchronous commits. */
   conninfo(client: 'replica' | 'tool'): string {
     const name = client === 'replica' ? replicaSlot : 'pairbeat_rejoin';
+    // A server process that is told to exit blocks while it sends that error to a dead client, and keeps its slot.
+    const deadClientMs = client === 'replica' ? 2 * this.#options.replicaTimeoutMs : toolTimeoutMs;
+    const options = [`tcp_user_timeout=${deadClientMs}`, ...sessionSettings]
+      .map((setting) => `-c ${setting}`)
+      .join(' ');
     const quote = (text: string): string => (/^[\w./:,-]+$/.test(text) ? text : `'${text.replace(/['\\]/g, '\\$&')}'`);
-    return Object.entries({ host: this.#hosts.join(','), ...this.#parameters, application_name: name })
+    return Object.entries({ host: this.#hosts.join(','), ...this.#parameters, application_name: name, options })
       .filter(([, value]) => value !== undefined)
       .map(([key, value]) => `${key}=${quote(String(value))}`)
       .join(' ');
@@ -134,7 +147,7 @@ export class Primary {
   /** Returns the columns of the last row. */
   async #ask(sql: string, timeoutMs = queryMs): Promise<string[]> {
     const { installation, replicationUser } = this.#options;
-    const conninfo = `${this.conninfo('tool')} target_session_attrs=primary options='-c statement_timeout=0 -c search_path=pg_catalog'`;
+    const conninfo = `${this.conninfo('tool')} target_session_attrs=primary`;
     const args = ['-XAtqw', '-d', conninfo, '-c', '\\echo :HOST', '-c', sql];
     const { isOk, stdout, stderr } = await runProgram(installation, 'psql', args, { signal: this.#signal, timeoutMs });
     this.#signal.throwIfAborted();
