@@ -123,6 +123,16 @@ export const postgresqlCommandMessages = {
     meaning: 'Only the primary is known to have every write.',
     advice: 'Run the command on the node where "pairbeat status" shows {resource} as promoted.',
   },
+  'postgresql-unlogged-tables': {
+    what: 'The database has unlogged tables, such as {table}.',
+    meaning: 'The set-up would empty them, and so would every later restart and move.',
+    advice: 'Keep their rows with "ALTER TABLE ... SET LOGGED", or add --discard-unlogged.',
+  },
+  'postgresql-former-attributes': {
+    what: 'These constraints read attributes that only the stock agent sets: {constraints}.',
+    meaning: 'After the conversion, they could keep a resource stopped.',
+    advice: 'Delete them first. docs/recipes/postgresql/pgpool.crm shows how to keep an address on the replica.',
+  },
   'postgresql-start-options': {
     what: '{resource} starts the server with the options "{options}", which the new agent would not pass.',
     advice: 'Move them to postgresql.conf on both nodes, and remove them from the resource.',

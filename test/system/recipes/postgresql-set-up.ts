@@ -209,7 +209,10 @@ location first service 1: node1\nrsc_defaults resource-stickiness=100\n`;
          $bin/pg_ctl -D /srv/db/data -l /srv/db/log start
          ${psql} -p 5440 -c "${clientTable}" -c "alter system set listen_addresses = 'localhost'"`,
       );
-      await node1.must([...add, '--address', '192.168.122.130', '--cluster', '/srv/db/data', '--name', 'third']);
+      const third = [...add, '--address', '192.168.122.130', '--cluster', '/srv/db/data', '--name', 'third'];
+      await shell(node1, `${psql} -p 5440 -c 'create unlogged table cache as select 1'`);
+      await expectFailure(node1, third, 'postgresql-unlogged-tables');
+      assert.match(await node1.must([...third, '--discard-unlogged']), /unlogged tables are emptied/);
       await moves('third', node2, '192.168.122.130:5440');
     },
   };

@@ -1,5 +1,5 @@
 /** Finds the PostgreSQL resources of a CIB: those of Pairbeat's agent, of the stock agent or a wrapper of it, and of PAF. */
-import type { Cib, Clone, NvSet, Primitive } from '../../../core/cib/model.ts';
+import type { Cib, Clone, NvSet, Primitive, RuleExpression } from '../../../core/cib/model.ts';
 import { parseBoolean, parseRole, parseScore } from '../../../core/cib/values.ts';
 import type { InstallationHints } from '../../../postgresql/server/types.ts';
 import { parentsOf } from '../../resources.ts';
@@ -66,4 +66,14 @@ export function followsPrimary(cib: Cib, resource: string, { clone }: Database):
       sets.some(({ members }) => members.some((id) => ids.includes(id)))
     );
   });
+}
+
+/** Returns the IDs of the constraints that read an attribute which only the stock agent sets. */
+export function rulesOnFormerAttributes({ configuration }: Cib, { primitive: { id } }: Database): string[] {
+  const names = [`${id}-status`, `${id}-data-status`, `${id}-receiver-status`];
+  const reads = (part: RuleExpression): boolean =>
+    part.kind === 'rule' ? part.expressions.some(reads) : part.kind === 'attribute' && names.includes(part.attribute);
+  return configuration.constraints.flatMap((constraint) =>
+    constraint.kind === 'location' && constraint.rules.some(reads) ? constraint.id : [],
+  );
 }

@@ -11,7 +11,7 @@ import type { StatusReport } from '../../../protocol/status.ts';
 import type { Both, HostNetworks } from '../init/host.ts';
 import { findLinks, type Link, placeAddress, readAddress } from '../init/networks.ts';
 import { chooseConversion, chooseData } from './choose-data.ts';
-import { type Database, followsPrimary } from './configured.ts';
+import { type Database, followsPrimary, rulesOnFormerAttributes } from './configured.ts';
 import type { Access, Description, Survey } from './node/steps.ts';
 import { onBoth, type Pair } from './pair.ts';
 import type { AddPlan, AddRequest, AddressPlan, DataPlan } from './plan.ts';
@@ -35,6 +35,8 @@ export async function makePlan(pair: Pair, situation: Situation): Promise<Result
   const { request, cib, surveys, database } = situation;
   const data = database === undefined ? chooseData(cib, surveys, request.cluster) : chooseConversion(database, surveys);
   if (!data.ok) return data;
+  const constraints = database === undefined ? '' : rulesOnFormerAttributes(cib, database).join(', ');
+  if (constraints !== '') return failure('postgresql-former-attributes', { constraints });
   const taken = idsOf(cib);
   const byDefault = taken.has('postgresql')
     ? newId(taken, `postgresql-${data.value.cluster.debianCluster ?? '2'}`)
@@ -42,6 +44,9 @@ export async function makePlan(pair: Pair, situation: Situation): Promise<Result
   const resource = database?.primitive.id ?? request.name ?? byDefault;
   const [description, address] = [await checkData(pair, data.value), await planAddress(pair, situation, resource)];
   if (!description.ok) return description;
+  const { unloggedTable } = description.value;
+  if (unloggedTable !== undefined && !request.discardsUnlogged)
+    return failure('postgresql-unlogged-tables', { table: unloggedTable });
   if (!address.ok) return address;
   const links = await workingLinks(pair, situation, data.value.cluster.port);
   if (!links.ok) return links;
@@ -53,6 +58,7 @@ export async function makePlan(pair: Pair, situation: Situation): Promise<Result
     address: address.value,
     hosts: [links.value.map(([near]) => near.ip), links.value.map(([, far]) => far.ip)],
     access: accessOf(situation, description.value, links.value),
+    unloggedTable,
     hbaFile: description.value.hbaFile,
     bytes: description.value.needs.bytes,
     isStrict: request.isStrict,

@@ -10,6 +10,7 @@ export interface AddRequest {
   readonly cluster?: string | undefined;
   readonly name?: string | undefined;
   readonly allow: readonly string[];
+  readonly discardsUnlogged?: boolean | undefined;
   readonly isStrict: boolean;
 }
 
@@ -37,6 +38,7 @@ export interface AddPlan extends DataPlan {
   /** The addresses on which each node is reached for replication. */
   readonly hosts: Both<readonly string[]>;
   readonly access: Access;
+  readonly unloggedTable: string | undefined;
   readonly hbaFile: string;
   readonly bytes: number;
   readonly isStrict: boolean;

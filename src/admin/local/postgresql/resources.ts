@@ -33,6 +33,10 @@ const locations = (prefix: string, resource: string, nodes: readonly string[], s
 function cloneOf({ resource, clone, cluster, nodes, hosts, isStrict, origin }: AddPlan, password: string): Clone {
   const former = origin.kind === 'converted' ? origin.former : undefined;
   const formerMeta = former?.primitive.meta ?? [];
+  // Without a failure timeout, one failure could keep a node from rejoining for good.
+  const recovery = Object.entries({ 'migration-threshold': '3', 'failure-timeout': '60s' }).filter(
+    ([name]) => valueIn([...formerMeta, ...(former?.clone.meta ?? [])], name) === undefined,
+  );
   const child: Primitive = {
     ...emptyAttributeSets,
     ...former?.primitive,
@@ -51,7 +55,7 @@ function cloneOf({ resource, clone, cluster, nodes, hosts, isStrict, origin }: A
       replication_password: password,
       ...(isStrict && { strict: 'true' }),
     }),
-    meta: formerMeta.length > 0 ? formerMeta : toNvSets({ 'migration-threshold': '3', 'failure-timeout': '60s' }),
+    meta: [...formerMeta, ...toNvSets(Object.fromEntries(recovery))],
     operations,
   };
   if (former !== undefined) return { ...former.clone, meta: withoutPairs(former.clone.meta, ['notify']), child };

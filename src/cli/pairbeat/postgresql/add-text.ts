@@ -48,6 +48,9 @@ export function planText(columns: number, plan: AddPlan, steps: readonly string[
         ? `PostgreSQL on ${nodes[0]} restarts once, which closes all connections`
         : 'none, because the server is not running',
     ),
+    plan.unloggedTable === undefined
+      ? ''
+      : row('warning', `unlogged tables are emptied, such as ${plan.unloggedTable}`),
     plan.isStrict ? row('note', 'writes also wait until the first replica is ready') : '',
     ...steps.map((step, at) => wrap(`${step}.`, columns, '     ', `  ${at + 1}. `)),
     wrap(

@@ -22,6 +22,7 @@ export function addAdd(program: Command, session: Session): void {
     .option('--name <id>', 'the ID of the resource (default: postgresql)')
     .option('--allow <network>', 'admit clients with a password from IP/PREFIX; may be repeated', collect)
     .option('--strict', 'let writes wait while there is no replica')
+    .option('--discard-unlogged', 'accept that unlogged tables are emptied')
     .option('--dry-run', 'check both nodes and show the plan, but change nothing')
     .option('-y, --yes', 'ask no questions')
     .addHelpText('after', examples);

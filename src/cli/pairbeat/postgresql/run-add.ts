@@ -19,6 +19,7 @@ export interface AddFlags extends CommonOptions {
   readonly name?: string;
   readonly allow?: readonly string[];
   readonly strict?: boolean;
+  readonly discardUnlogged?: boolean;
   readonly dryRun?: boolean;
   readonly yes?: boolean;
 }
@@ -28,7 +29,14 @@ function isNetwork(text: string): boolean {
   return isIP(ip) !== 0 && Number(prefix) <= (isIP(ip) === 4 ? 32 : 128);
 }
 
-function readRequest({ address: typed = '', cluster, name, allow = [], strict }: AddFlags): Result<AddRequest> {
+function readRequest({
+  address: typed = '',
+  cluster,
+  name,
+  allow = [],
+  strict,
+  discardUnlogged,
+}: AddFlags): Result<AddRequest> {
   const usage = (reason: string): Result<never> => failure('usage', { reason });
   const address = readAddress(typed);
   if (address === undefined)
@@ -37,7 +45,14 @@ function readRequest({ address: typed = '', cluster, name, allow = [], strict }:
   if (cluster === '') return usage('--cluster takes a name, such as 17/main, or the path of a data directory.');
   if (name !== undefined && !/^[a-z][\w-]{0,39}$/i.test(name))
     return usage('--name takes up to 40 letters, digits, hyphens and underscores, beginning with a letter.');
-  return success({ address, cluster: cluster?.replace(/(.)\/+$/, '$1'), name, allow, isStrict: strict === true });
+  return success({
+    address,
+    cluster: cluster?.replace(/(.)\/+$/, '$1'),
+    name,
+    allow,
+    discardsUnlogged: discardUnlogged,
+    isStrict: strict === true,
+  });
 }
 
 export async function runAdd(invocation: Invocation, runDir: string, flags: AddFlags): Promise<number> {

@@ -117,7 +117,8 @@ export const changingSteps = ({ node, stateDir }: NodeContext): Changes => ({
     files.edit(config, (text) => editMain(withoutStockIncludes(text)));
     files.edit(join(pgdata, 'postgresql.auto.conf'), editAuto);
     files.edit(readConfiguration(installation).hbaFile, (text) => withAccessRules(text, access));
-    // The agent creates these two files.
+    // The agent creates its slots and these two files.
+    noteChange(stateDir, { kind: 'slots', location });
     files.remember(join(dirname(config), managedFileName));
     if (exists(user, join(pgdata, 'PG_VERSION'))) files.remember(join(pgdata, 'standby.signal'));
     // This copy is the current one, so the stock agent may start it again after an undo.

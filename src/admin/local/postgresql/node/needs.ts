@@ -6,11 +6,12 @@ import { failure, type Result, success } from '../../../../core/base/result.ts';
 import { findUser, type User } from '../../../../io/system/users.ts';
 import { readConfiguration } from '../../../../postgresql/server/configuration.ts';
 import { findPostmaster } from '../../../../postgresql/server/processes.ts';
-import { lastLines, runProgram, runUtility } from '../../../../postgresql/server/programs.ts';
+import { runProgram, runUtility } from '../../../../postgresql/server/programs.ts';
 import type { Installation } from '../../../../postgresql/server/types.ts';
 import { exists, listDirectory, readText } from '../../../../postgresql/server/user-files.ts';
 import { runProgram as runAsRoot } from '../../init/systemd.ts';
 import { databasesOf, valuesOf } from './clusters.ts';
+import { unloggedData } from './restart-checks.ts';
 import { admitsRemoteClients } from './settings-text.ts';
 import type { Description, Needs, NodeSteps } from './steps.ts';
 
@@ -21,18 +22,6 @@ const digestOf = (user: User, path: string): string =>
   createHash('sha256')
     .update(readText(user, path) ?? '')
     .digest('hex');
-
-/** A running server ignores a mistake in its files, but would not come back from the restart. */
-export async function mistakeInSettings(installation: Installation): Promise<string | undefined> {
-  const { pgdata, config } = installation;
-  const args = ['-C', 'port', '-D', pgdata, '-c', `config_file=${config}`];
-  const { isOk, stderr } = await runProgram(installation, 'postgres', args, { timeoutMs: 30_000 });
-  if (!isOk) return lastLines(stderr);
-  if (findPostmaster(installation) === undefined) return undefined;
-  const sql =
-    "SELECT format('Line %s of pg_hba.conf: %s.', line_number, error) AS value FROM pg_hba_file_rules WHERE error IS NOT NULL AND type IS NULL";
-  return (await valuesOf(installation, sql))[0];
-}
 
 export async function describe(installation: Installation): Promise<Description> {
   const { user, pgdata, config } = installation;
@@ -51,6 +40,7 @@ export async function describe(installation: Installation): Promise<Description>
   const present = [...tls.map((path) => resolve(pgdata, path)), ...contents.libraries].filter(isLeftBehind);
   const identical = [...files, hbaFile, ...setting('ident_file')].filter(isLeftBehind);
   return {
+    unloggedTable: await unloggedData(installation),
     listenAddresses: values.get('listen_addresses') ?? 'localhost',
     hbaFile,
     admitsRemoteClients: admitsRemoteClients(readText(user, hbaFile) ?? ''),

@@ -50,6 +50,7 @@ export interface Needs {
 
 export interface Description {
   readonly needs: Needs;
+  readonly unloggedTable?: string | undefined;
   readonly listenAddresses: string;
   readonly hbaFile: string;
   readonly admitsRemoteClients: boolean;

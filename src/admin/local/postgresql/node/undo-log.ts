@@ -19,7 +19,7 @@ export type Change =
   | { readonly kind: 'moved'; readonly path: string; readonly to: string }
   | { readonly kind: 'disabled'; readonly unit: string }
   | { readonly kind: 'started' | 'stopped'; readonly location: Location; readonly unit: string | undefined }
-  | { readonly kind: 'role' | 'cluster'; readonly location: Location };
+  | { readonly kind: 'role' | 'cluster' | 'slots'; readonly location: Location };
 
 export interface UndoLog {
   readonly resource: string;

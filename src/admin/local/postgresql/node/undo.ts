@@ -1,11 +1,12 @@
 /** Reverses the changes in this node's undo log, newest first. A change that was noted may not have been made. */
-import { existsSync, renameSync, rmdirSync, statSync } from 'node:fs';
-import { basename } from 'node:path';
+import { existsSync, renameSync, rmdirSync, rmSync, statSync } from 'node:fs';
+import { basename, join } from 'node:path';
 import { withRightsOf } from '../../../../io/process/spawn-as-user.ts';
 import type { User } from '../../../../io/system/users.ts';
 import { findInstallation } from '../../../../postgresql/server/installation.ts';
 import { unwrap } from '../../../../postgresql/server/outcome.ts';
 import { findPostmaster } from '../../../../postgresql/server/processes.ts';
+import { replicaSlot, rewindSlot } from '../../../../postgresql/server/slots.ts';
 import { listDirectory, removeFile } from '../../../../postgresql/server/user-files.ts';
 import { examine, valuesOf } from './clusters.ts';
 import { readFile, userOf, writeFile } from './files.ts';
@@ -70,6 +71,14 @@ async function reverse(user: User, change: Change): Promise<void> {
       return stopService(unwrap(await findInstallation(change.location)), change.unit);
     case 'stopped':
       return startService(unwrap(await findInstallation(change.location)), change.unit);
+    // Slots that nobody advances would keep WAL until the disk is full.
+    case 'slots': {
+      const { pgdata } = change.location;
+      if (findPostmaster({ user, pgdata }) !== undefined) return;
+      for (const slot of [replicaSlot, rewindSlot])
+        withRightsOf(user, () => rmSync(join(pgdata, 'pg_replslot', slot), { recursive: true, force: true }));
+      return;
+    }
     case 'role': {
       const installation = unwrap(await findInstallation(change.location));
       // Under another agent the server may be stopped or a standby. The role then stays, with a password that nobody has.

@@ -34,9 +34,9 @@ const other: Cluster = {
   port: 5433,
 };
 
-function cibWith(resources: string): Cib {
+function cibWith(resources: string, constraints = ''): Cib {
   const parsed = parseCib(
-    `<cib><configuration><crm_config/><nodes/><resources>${resources}</resources><constraints/></configuration><status/></cib>`,
+    `<cib><configuration><crm_config/><nodes/><resources>${resources}</resources><constraints>${constraints}</constraints></configuration><status/></cib>`,
   );
   if (!parsed.ok) throw new Error(parsed.problem.code);
   return parsed.value.cib;
@@ -48,6 +48,7 @@ class FakePair {
   here: Partial<Survey> = { clusters: [used] };
   there: Partial<Survey> = { clusters: [unused] };
   status: object = {};
+  description: object = {};
   peerState: object = {};
   request: Partial<AddRequest> = {};
   options: Partial<AddParts> = {};
@@ -107,7 +108,7 @@ class FakePair {
     };
     const answers = (): Record<string, object> => ({
       survey: { networks, versions: [17], unusable: [], clusters: [], ...(number === 1 ? this.here : this.there) },
-      describe: { needs: { bytes: 1 }, listenAddresses: 'localhost', admitsRemoteClients: false },
+      describe: { needs: { bytes: 1 }, listenAddresses: 'localhost', admitsRemoteClients: false, ...this.description },
       testPort: { reached: [true] },
     });
     return (async (step) =>
@@ -175,6 +176,7 @@ it.each<[string, Partial<FakePair>, string]>([
     'already-managed',
   ],
   ['a used ID', { cib: cibWith('<primitive id="postgresql-address" class="lsb" type="x"/>') }, 'id-taken'],
+  ['rows in an unlogged table', { description: { unloggedTable: 'cache' } }, 'unlogged-tables'],
   ['no confirmation', { options: { confirm: async () => false } }, 'not-confirmed'],
 ])('refuses %s before any change', async (_, differences, code) => {
   const pair = new FakePair(differences);
@@ -236,6 +238,31 @@ it.each([undefined, 'postgresql'])('changes nothing in a dry run, with the unfin
   const pair = new FakePair({ options: { isDryRun: true }, there: { unfinished } });
   expect(await pair.add()).toMatchObject({ value: { outcome: unfinished ? 'unfinished' : 'dry-run' } });
   expect(pair.changes).toEqual([]);
+});
+
+describe('a stock resource with its usual extras', () => {
+  const resource = `<master id="pair"><primitive id="db" class="ocf" provider="heartbeat" type="pgsql">
+    <meta_attributes id="m"><nvpair id="t" name="migration-threshold" value="1"/></meta_attributes></primitive></master>`;
+  const copies = { here: { named: used }, there: { named: used } };
+
+  it('keeps its threshold, and gets a failure timeout', async () => {
+    const pair = new FakePair({ ...copies, cib: cibWith(resource) });
+    await pair.add();
+    expect(databasesIn(pair.cib)[0]?.primitive.meta.flatMap(({ pairs }) => pairs)).toMatchObject([
+      { value: '1' },
+      { name: 'failure-timeout' },
+    ]);
+  });
+
+  it('is refused with a rule on an attribute of the stock agent', async () => {
+    const rule = `<rsc_location id="only-current" rsc="pair"><rule id="r" score="-INFINITY">
+      <expression id="e" attribute="db-status" operation="not_defined"/></rule></rsc_location>`;
+    const pair = new FakePair({ ...copies, cib: cibWith(resource, rule) });
+    expect([await pair.add(), pair.changes]).toMatchObject([
+      { problem: { fields: { constraints: 'only-current' } } },
+      [],
+    ]);
+  });
 });
 
 describe.each(['pgsql', 'pgsqlms'])('a conversion from %s', (type) => {
