@@ -2,7 +2,7 @@
 import { Socket } from 'node:net';
 import pg from 'pg';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
-import { attempt, ServerError } from './outcome.ts';
+import { attempt, errorCode, ServerError } from './outcome.ts';
 import { findPostmaster } from './processes.ts';
 import type { Installation, Outcome, Row } from './types.ts';
 
@@ -32,6 +32,9 @@ const sessionSettings = [
   'log_min_duration_statement=-1',
   'log_min_error_statement=panic',
 ];
+
+/** The SQLSTATE of a server that starts, recovers or shuts down. */
+const cannotConnectNow = '57P03';
 
 export const sqlLiteral = (text: string): string => pg.escapeLiteral(text);
 export const sqlName = (text: string): string => pg.escapeIdentifier(text);
@@ -65,7 +68,8 @@ export class Connection {
         session.socket.destroy();
         signal?.throwIfAborted();
         if (error instanceof ServerError) throw error;
-        throw new ServerError('query-failed', `A query to PostgreSQL failed: ${(error as Error).message}.`);
+        const code = errorCode(error) === cannotConnectNow ? 'not-ready' : 'query-failed';
+        throw new ServerError(code, `A query to PostgreSQL failed: ${(error as Error).message}.`);
       } finally {
         clearTimeout(timer);
         signal?.removeEventListener('abort', cancel);

@@ -40,7 +40,7 @@ export async function observe(
         kind,
         isStandby: hasStandbySignal(installation),
         reason: answer.problem.message,
-        ...(/the database system is/.test(answer.problem.message) && { cause: 'starting' as const }),
+        ...(answer.problem.code === 'not-ready' && { cause: 'starting' as const }),
       }
     );
   }

@@ -19,9 +19,13 @@ export interface Postmaster {
 }
 
 /** Returns an empty text if the process is gone. */
-function readProcess({ user }: DataDirectory, pid: number, name: 'cwd' | 'comm' | 'cmdline' | 'environ'): string {
+function readProcess(
+  { user }: DataDirectory,
+  pid: number,
+  name: 'cwd' | 'ns/pid' | 'comm' | 'cmdline' | 'environ',
+): string {
   const path = `/proc/${pid}/${name}`;
-  const read = (): string => (name === 'cwd' ? readlinkSync(path) : readFileSync(path, 'utf8'));
+  const read = (): string => (name === 'cwd' || name === 'ns/pid' ? readlinkSync(path) : readFileSync(path, 'utf8'));
   // Root in a container lacks the capability to inspect another user's processes.
   for (const action of [read, (): string => withRightsOf(user, read)]) {
     try {
@@ -35,8 +39,13 @@ function readProcess({ user }: DataDirectory, pid: number, name: 'cwd' | 'comm' 
 
 const allPids = (): number[] => readdirSync('/proc').map(Number).filter(Number.isInteger);
 
+/** In a container, the same path names another directory. */
+const isInOwnNamespace = (directory: DataDirectory, pid: number): boolean =>
+  readProcess(directory, pid, 'ns/pid') === readlinkSync('/proc/self/ns/pid');
+
 export function isServerProcess(directory: DataDirectory, pid: number): boolean {
-  if (!/^post(gres|master)\n$/.test(readProcess(directory, pid, 'comm'))) return false;
+  if (!/^post(gres|master)\n$/.test(readProcess(directory, pid, 'comm')) || !isInOwnNamespace(directory, pid))
+    return false;
   if ([directory.pgdata, `${directory.pgdata} (deleted)`].includes(readProcess(directory, pid, 'cwd'))) return true;
   // A starting postmaster changes to its program directory for a moment.
   return readProcess(directory, pid, 'cmdline').split('\0').includes(`data_directory=${directory.pgdata}`);
@@ -49,6 +58,7 @@ export function serverProcesses(directory: DataDirectory): number[] {
 export function toolProcesses(directory: DataDirectory): number[] {
   return allPids()
     .filter((pid) => /^(pg_rewind|pg_basebackup|cp|rm)\n$/.test(readProcess(directory, pid, 'comm')))
+    .filter((pid) => isInOwnNamespace(directory, pid))
     .filter((pid) =>
       readProcess(directory, pid, 'environ').split('\0').includes(`${toolVariable}=${directory.pgdata}`),
     );

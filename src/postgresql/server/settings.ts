@@ -44,6 +44,14 @@ export function managedSettings(
     fsync: 'on',
     full_page_writes: 'on',
     wal_log_hints: 'on',
+    // A primary ignores the target that a restore has left behind. A standby would stop there, or promote itself.
+    recovery_target: '',
+    recovery_target_lsn: '',
+    recovery_target_name: '',
+    recovery_target_time: '',
+    recovery_target_xid: '',
+    // Version 16 has removed this setting.
+    ...(own.has('promote_trigger_file') && { promote_trigger_file: '' }),
     recovery_target_timeline: 'latest',
     recovery_min_apply_delay: '0',
     max_slot_wal_keep_size: `${maxRetainedWalMb}MB`,

@@ -39,14 +39,21 @@ export async function startStandby(options: ServerOptions, request: StartRequest
   const running = findPostmaster(installation);
   if (running !== undefined && !hasStandbySignal(installation))
     throw new ServerError('wrong-role', `A primary is running on ${installation.pgdata}. It must be demoted first.`);
+  const overrides: string[] = [];
   // Recovery can meet higher limits in the WAL. The server then records them in the control file, and exits.
   for (let pid = running?.pid; ; pid = undefined) {
     const control = await requireUsableData(options);
     const readLog = watchLog(installation);
-    if (await awaitRecovery(installation, pid ?? (await launch(options, request, control, signal)), signal)) return;
+    if (await awaitRecovery(installation, pid ?? (await launch(options, request, control, overrides, signal)), signal))
+      return;
     const { limits } = await requireUsableData(options);
     if (Object.entries(limits).some(([name, value]) => value > (control.limits[name] ?? 0))) continue;
     const log = readLog();
+    // Damage is recognised by the English messages.
+    if (overrides.length === 0 && !log.includes('starting PostgreSQL')) {
+      overrides.push('lc_messages=C');
+      continue;
+    }
     const code = showsDamage(log) ? 'damaged-data' : 'start-failed';
     throw new ServerError(code, `PostgreSQL did not start: ${lastLines(log)} See ${installation.logFile}.`);
   }
@@ -56,6 +63,7 @@ async function launch(
   options: ServerOptions,
   { conninfo, primaryLimits }: StartRequest,
   control: ControlData,
+  overrides: readonly string[],
   signal: AbortSignal,
 ): Promise<number> {
   const { installation } = options;
@@ -78,7 +86,7 @@ async function launch(
       'warning',
       `PostgreSQL starts with ${raised.join(', ')}, because the values in ${config} are too low for a standby of this database.`,
     );
-  const settings = [`config_file=${config}`, `data_directory=${pgdata}`, ...raised];
+  const settings = [`config_file=${config}`, `data_directory=${pgdata}`, ...raised, ...overrides];
   return spawnPostmaster(options, ['-D', pgdata, ...settings.flatMap((setting) => ['-c', setting])]);
 }
 

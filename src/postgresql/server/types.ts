@@ -15,6 +15,7 @@ export type ServerProblemCode =
   | 'start-failed'
   | 'stop-failed'
   | 'query-failed'
+  | 'not-ready'
   | 'primary-unavailable'
   | 'not-streaming'
   | 'rewind-failed'

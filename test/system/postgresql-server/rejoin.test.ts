@@ -256,8 +256,11 @@ describe.each(versions)('a rejoin on PostgreSQL %i', (version) => {
     expect(Number(await second.sql('SELECT sum(size) FROM pg_ls_waldir()'))).toBeLessThan(10_000_000);
   });
 
-  it('copies when its own WAL is gone', async () => {
+  it('copies when its own WAL is gone, also if the server logs in German', async () => {
     const [first, second] = await createPair(version);
+    Object.assign(first.installation, { debianCluster: 'main' });
+    fs.writeFileSync(join(first.home, 'environment'), "LANGUAGE = 'de'\n");
+    fs.appendFileSync(first.installation.config, "lc_messages = 'C.UTF-8'\n");
     await diverge(first, second);
     execFileSync('find', [join(first.home, 'data/pg_wal'), '-type', 'f', '-delete']);
     expect(await first.join(second)).toBe('copy');

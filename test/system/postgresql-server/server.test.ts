@@ -1,5 +1,6 @@
 /** Starts, observes, promotes and stops real servers. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { once } from 'node:events';
 import { appendFileSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
@@ -10,7 +11,7 @@ import { otherUsers } from '../../support/abilities.ts';
 import { needs } from '../../support/needs.ts';
 import { soon } from '../../support/soon.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
-import { createPair, createPrimary, type Node, never, patienceMs, versions } from './servers.ts';
+import { createPair, createPrimary, Node, never, patienceMs, versions } from './servers.ts';
 
 const waitsFor = (node: Node, event: string): Promise<void> =>
   soon(async () =>
@@ -36,6 +37,27 @@ describe.each(versions)('a server of PostgreSQL %i', (version) => {
     expect(await node.rows()).toBe('kept');
     await expect(node.write('refused')).rejects.toThrow('read-only');
     expect(other.signalCode).toBeNull();
+  });
+
+  it('ignores the recovery target of an earlier restore', async () => {
+    const node = await createPrimary(version);
+    appendFileSync(node.installation.config, "recovery_target_time = '2020-01-01'\nrecovery_target_action = promote\n");
+    await node.sql("ALTER SYSTEM SET recovery_target_time = '2020-01-02'");
+    await node.write('kept');
+    await node.crash();
+    unwrap(await node.startStandby(never));
+    expect([await node.rows(), await node.sql('SELECT pg_is_in_recovery()')]).toEqual(['kept', 't']);
+  });
+
+  it("leaves a container's process with the same directory alone", async () => {
+    const node = await Node.create(version);
+    const program = join(node.home, 'postgres');
+    symlinkSync('/bin/cat', program);
+    const other = spawn('unshare', ['--pid', '--kill-child', program], { cwd: node.installation.pgdata });
+    onTestFinished(() => void other.kill('SIGKILL'));
+    other.stdin.write('running');
+    await once(other.stdout, 'data');
+    expect(serverProcesses(node.installation)).toEqual([]);
   });
 
   it('explains a failed start', async () => {
