@@ -53,7 +53,9 @@ export async function openRecordFile(directory: string): Promise<RecordFile> {
     },
     async write(record) {
       await prepare();
-      return (await disk.write(name, Buffer.from(JSON.stringify(record)))).ok;
+      const store = async (): Promise<boolean> => (await disk.write(name, Buffer.from(JSON.stringify(record)))).ok;
+      // A missing file is read from its previous version, so a second write removes an outdated `alone` from there.
+      return (await store()) && (record.standing === 'alone' || store());
     },
   };
 }
