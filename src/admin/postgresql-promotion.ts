@@ -71,7 +71,9 @@ export async function promoteCopy(wanted: string | undefined, parts: PromotionPa
   const refuse = (reason: string): Result<never> => failure('postgresql-promotion-refused', { resource, reason });
   if (servingOn.includes(peer)) return failure('postgresql-peer-is-primary', { resource, peer });
   if (!shouldRun || !managed) return refuse('The resource is stopped or unmanaged.');
-  if (on[peer]?.state === 'unknown') return failure('postgresql-peer-may-be-primary', { resource, peer });
+  // The state also stays unknown if the peer has been off since this node's boot.
+  const isPeerLost = on[peer]?.state === 'unknown' && status.value.fencing?.request !== 'confirmed';
+  if (isPeerLost && on[node]?.state !== 'running') return failure('postgresql-peer-may-be-primary', { resource, peer });
   if (on[node]?.state !== 'running') return refuse(`Its instance does not run on ${node}.`);
   const ask = async (type: ManagerRequest['type']): Promise<Result<ManagerStatus>> => {
     const answer = await parts.askManager(resource, { type });

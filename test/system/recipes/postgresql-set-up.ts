@@ -15,11 +15,11 @@ import {
   whileWriting,
 } from './add-postgresql.ts';
 import type { Page } from './page.ts';
-import { address, healthy } from './pair.ts';
+import { address, healthy, until } from './pair.ts';
 import type { Recipe } from './recipe.ts';
 import { postgresqlPackages } from './sql-client.ts';
 
-export const postgresqlSetUps: readonly Recipe[] = Object.entries({ refusals, undo, layouts }).map(
+export const postgresqlSetUps: readonly Recipe[] = Object.entries({ refusals, undo, layouts, loss }).map(
   ([variant, steps]) => ({
     folder: 'postgresql',
     variant,
@@ -214,6 +214,33 @@ location first service 1: node1\nrsc_defaults resource-stickiness=100\n`;
       await expectFailure(node1, third, 'postgresql-unlogged-tables');
       assert.match(await node1.must([...third, '--discard-unlogged']), /unlogged tables are emptied/);
       await moves('third', node2, '192.168.122.130:5440');
+    },
+  };
+}
+
+function loss(site: Site): Story {
+  const [node1, node2] = site.hosts;
+  const promote = ['pairbeat', 'postgresql', 'promote'];
+  return {
+    'both nodes lose power, and only the replica returns': async () => {
+      await withData(site);
+      await node1.must(add);
+      await sql(node1, 'insert into ledger values (7)');
+      await shell(node1, 'systemctl disable heartbeat; sync');
+      await site.both((host) => host.powerOff());
+      await node2.powerOn();
+      await until('the daemon answers', async () =>
+        (await node2.run(['pairbeat', 'status'])).stdout.includes('postgresql'),
+      );
+    },
+    'its copy is refused while the peer may run': () =>
+      expectFailure(node2, [...promote, '--yes'], 'postgresql-peer-may-be-primary'),
+    'it is promoted once the peer is confirmed to be off': async () => {
+      await node2.must(['pairbeat', 'confirm-off', 'node1', '--yes']);
+      await until('the loss can be shown', async () => (await node2.run([...promote, '--dry-run'])).code === 0);
+      assert.equal(await sql(node2, 'select pg_is_in_recovery()'), 't');
+      assert.match(await node2.must([...promote, '--yes']), /would\s+be\s+lost/);
+      assert.equal(await sql(node2, 'insert into ledger values (8)', 'select sum(number) from ledger'), '15');
     },
   };
 }

@@ -8,7 +8,7 @@ import { ServerError, unwrap } from '../../../../postgresql/server/outcome.ts';
 import { findPostmaster } from '../../../../postgresql/server/processes.ts';
 import { ensureReplicationRole } from '../../../../postgresql/server/replication-role.ts';
 import type { Installation } from '../../../../postgresql/server/types.ts';
-import { exists, removeFile } from '../../../../postgresql/server/user-files.ts';
+import { ensureDirectory, exists, removeFile } from '../../../../postgresql/server/user-files.ts';
 import { readUnit, runProgram } from '../../init/systemd.ts';
 import { examine, valuesOf } from './clusters.ts';
 import { LoggedFiles, userOf } from './files.ts';
@@ -56,6 +56,8 @@ export const changingSteps = ({ node, stateDir }: NodeContext): Changes => ({
   },
 
   async create({ location, port }) {
+    // pg_createcluster would give this directory to root, and the agent creates its work directory there.
+    ensureDirectory(await userOf(location), dirname(location.pgdata), 0o755);
     noteChange(stateDir, { kind: 'cluster', location });
     const options = [`--port=${port}`, `--datadir=${location.pgdata}`, '--locale=C.UTF-8', '--start-conf=manual'];
     await mustRun(['pg_createcluster', ...options, String(location.version), 'main', '--', '--data-checksums']);
@@ -109,6 +111,8 @@ export const changingSteps = ({ node, stateDir }: NodeContext): Changes => ({
     const installation = unwrap(await findInstallation(location));
     const { user, config, pgdata } = installation;
     const files = new LoggedFiles(stateDir, user);
+    // The primary needs this directory only when it rejoins, which would be too late to find that it cannot be created.
+    ensureDirectory(user, installation.workDirectory);
     await release(stateDir, location, installation);
     const unchanged = (text: string): string => text;
     const [editMain, editAuto] = access.setsListenAddresses

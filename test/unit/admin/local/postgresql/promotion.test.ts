@@ -67,6 +67,7 @@ async function promote({ resource, manager, afterQuestion, answer = true, isDryR
 
 it.each<[Case, RegExp]>([
   [{}, /0\/FFFFFF00.*write on node2 would be lost.*not known/],
+  [{ resource: { on: { node1: { state: 'running' }, node2: { state: 'unknown' } } } }, /not known/],
   [{ manager: { peer } }, /512 bytes of WAL ahead/],
   [{ manager: { peer: { ...peer, timeline: 2 } } }, /timeline 2/],
 ])('says what would be lost, asks, and only then promotes (%#)', async (given, loss) => {

@@ -1,0 +1,51 @@
+/** The steps of `pairbeat add postgresql` on a real server. */
+import { appendFileSync, readdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { changingSteps } from '../../../src/admin/local/postgresql/node/changes.ts';
+import { examine } from '../../../src/admin/local/postgresql/node/clusters.ts';
+import { mistakeInSettings, unloggedData } from '../../../src/admin/local/postgresql/node/restart-checks.ts';
+import { startService } from '../../../src/admin/local/postgresql/node/service.ts';
+import { undo } from '../../../src/admin/local/postgresql/node/undo.ts';
+import { otherUsers } from '../../support/abilities.ts';
+import { needs } from '../../support/needs.ts';
+import { soon } from '../../support/soon.ts';
+import { temporaryDirectory } from '../../support/temporary-directory.ts';
+import { createPrimary, Node, patienceMs, versions } from './servers.ts';
+
+describe.each(versions)('PostgreSQL %i', { timeout: 300_000 }, (version) => {
+  needs(otherUsers);
+
+  it('finds unlogged rows, also in a stopped server', async () => {
+    const node = await createPrimary(version);
+    await node.sql('CREATE UNLOGGED TABLE public.cache (entry int)');
+    expect(await unloggedData(node.installation)).toBeUndefined();
+    await node.sql('INSERT INTO public.cache VALUES (1)');
+    expect(await unloggedData(node.installation)).toContain('cache');
+    await node.shutDown();
+    expect(await unloggedData(node.installation)).toMatch(/_init$/);
+  });
+
+  it("removes the agent's slots in an undo, and then refuses wal_level=minimal", async () => {
+    const node = await Node.create(version);
+    await node.initialize();
+    const [stateDir, location] = [temporaryDirectory(), await examine(node.installation)];
+    const steps = changingSteps({ node: 'node1', runDir: stateDir, stateDir, hasAgent: true });
+    const slots = (): string[] => readdirSync(join(location.pgdata, 'pg_replslot'));
+    await steps.begin({ location, resource: 'db' });
+    await steps.takeOver({ location, access: { nodeAddresses: [], clientNetworks: [], setsListenAddresses: false } });
+    await node.becomePrimary();
+    await soon(() => node.observe(patienceMs).then(() => expect(slots()).not.toEqual([])));
+    await node.shutDown();
+    await undo(stateDir);
+    expect(slots()).toEqual([]);
+
+    expect(await mistakeInSettings(node.installation)).toBeUndefined();
+    appendFileSync(
+      location.config,
+      `data_directory = '${location.pgdata}'\nwal_level = minimal\nmax_wal_senders = 0\n`,
+    );
+    await startService(node.installation, undefined);
+    expect(await mistakeInSettings(node.installation)).toContain('wal_level=minimal');
+  });
+});
