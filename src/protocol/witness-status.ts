@@ -24,6 +24,8 @@ export interface WitnessReport {
   readonly splitSurvivor?: string;
   /** When this node's client certificate or its authority expires, in ISO 8601. */
   readonly certificateExpires?: string;
+  /** Present if both nodes have a watchdog that can enforce the lease, even while address lifetimes do that. */
+  readonly hasWatchdogs?: true;
   /** This node first, then the peer. */
   readonly nodes: readonly WitnessNodeReport[];
 }

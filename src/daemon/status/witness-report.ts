@@ -6,6 +6,7 @@ import { type Microseconds, usPerMs } from '../../core/base/types.ts';
 import { worstFailoverMs } from '../../core/config/runtime/lease-timing.ts';
 import type { WitnessConfiguration } from '../../core/config/runtime/witness.ts';
 import type { Engine } from '../../core/engine.ts';
+import { pairLacksWatchdog } from '../../core/lease/reliance.ts';
 import type { LeaseState } from '../../core/lease/state.ts';
 import type { LeaseTerms } from '../../core/lease/terms.ts';
 import { isActiveNode } from '../../core/lease/turn.ts';
@@ -40,6 +41,7 @@ export function witnessReport(
     ...(record.bound && { leaseLeftMs: Math.max(0, Math.floor((lease.untilUs - nowUs) / usPerMs)) }),
     ...(splitSurvivor === undefined ? {} : { splitSurvivor }),
     ...(certificateExpiry && { certificateExpires: certificateExpiry.toISOString() }),
+    ...(hasWatchdogs(engine.lease) && { hasWatchdogs: true }),
     nodes: [
       {
         ...nodeReport(engine, self, record.bound && (exchange.terms ?? 'ending'), reachable),
@@ -49,6 +51,9 @@ export function witnessReport(
     ],
   };
 }
+
+const hasWatchdogs = (lease: LeaseState): boolean =>
+  lease.record.bound !== undefined && lease.record.peerTerms !== undefined && !pairLacksWatchdog(lease);
 
 /** If both nodes could get the vote, the one that asks first gets it. */
 function splitSurvivorOf({ node, lease }: Engine): string | undefined {

@@ -44,9 +44,8 @@ function checkPair({ cluster, fencing, witness }: StatusReport, cib: Cib): Resul
   const isEnabled = (property('fencing-enabled') ?? property('stonith-enabled')) !== false;
   const hasDevices =
     isEnabled && (fencing?.devices.length ?? 0) > 0 && !['none', 'unconfigured'].includes(fencing?.peer?.state ?? '');
-  // The lifetime of an address does not stop a database.
-  const hasWatchdogs = witness?.nodes.every(({ enforcement }) => enforcement === 'watchdog') === true;
-  return hasDevices || hasWatchdogs ? success(undefined) : failure('postgresql-needs-fencing');
+  // Address lifetimes enforce the lease until the first service is added, so the present enforcement says nothing.
+  return hasDevices || witness?.hasWatchdogs ? success(undefined) : failure('postgresql-needs-fencing');
 }
 
 async function readSituation(pair: Pair, request: AddRequest): Promise<Result<Situation>> {

@@ -149,16 +149,16 @@ class FakePair {
   }
 }
 
-const witnessWith = (enforcement: string): object => ({
+const witnessWith = (facts: object): object => ({
   fencing: { devices: [] },
-  witness: { nodes: [{ enforcement: 'watchdog' }, { enforcement }] },
+  witness: { nodes: [{ enforcement: 'lifetime' }, { enforcement: 'lifetime' }], ...facts },
 });
 
 it.each<[string, Partial<FakePair>, string]>([
   ['haresources mode', { status: { resourceManager: 'haresources' } }, 'needs-crm'],
   ['no fence device', { status: { fencing: undefined } }, 'needs-fencing'],
   ['a device for one node', { status: { fencing: { devices: [{}], peer: { state: 'none' } } } }, 'needs-fencing'],
-  ['a witness without a watchdog', { status: witnessWith('lifetime') }, 'needs-fencing'],
+  ['a witness without a watchdog', { status: witnessWith({}) }, 'needs-fencing'],
   ['a dead peer', { peerState: { online: false } }, 'node-unavailable'],
   ['a peer in maintenance', { peerState: { maintenance: true } }, 'node-unavailable'],
   ['a command on the peer', { there: { isCommandRunning: true } }, 'busy'],
@@ -185,7 +185,7 @@ it.each<[string, Partial<FakePair>, string]>([
 });
 
 it('prepares the peer before it stops the database, and changes nothing when it is repeated', async () => {
-  const pair = new FakePair({ status: witnessWith('watchdog'), there: { clusters: [unused, other] } });
+  const pair = new FakePair({ status: witnessWith({ hasWatchdogs: true }), there: { clusters: [unused, other] } });
   const result = await pair.add();
   expect(result).toMatchObject({
     value: {
