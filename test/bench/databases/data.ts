@@ -1,6 +1,8 @@
 /** The table that gives the database its size, and the changes that a crashed node misses. */
-import type { Host } from '../../system/hosts/host.ts';
+import { readdirSync } from 'node:fs';
+import { type Host, signal, textOf } from '../../system/hosts/host.ts';
 import { sql } from '../../system/postgresql/pair.ts';
+import { Session } from '../../system/postgresql/session.ts';
 import { until } from './contender.ts';
 
 /** Eight of these rows fill a page of 8 kB. */
@@ -25,6 +27,24 @@ export async function growTo(primary: Host, megabytes: number): Promise<void> {
 
 export async function change(primary: Host, megabytes: number): Promise<void> {
   await sql(primary, `update bulk set filler = ${filler} where id <= ${megabytes * rowsPerMegabyte}`);
+}
+
+/**
+ * Cuts the power just after a write that the replica does not get, as is usual on a busy primary. Otherwise chance would
+ * decide whether a rewind is needed. The benchmark sees the processes of its own hosts only.
+ */
+export async function crashWithDivergedWal(primary: Host): Promise<void> {
+  const session = new Session(primary.address, 0);
+  const write = 'set synchronous_commit = local; insert into ledger values (0)';
+  await session.logIn('postgres');
+  // The first write of a session is slow, and must not count as outage.
+  await session.query(write);
+  const sender = readdirSync('/proc').find((pid) => /^postgres: .*walsender/.test(textOf(`/proc/${pid}/cmdline`)));
+  if (sender === undefined) throw new Error(`${primary.name} has no WAL sender.`);
+  signal(Number(sender), 'SIGSTOP');
+  if ((await session.query(write)) === undefined) throw new Error(`${primary.name} refused a write.`);
+  await primary.powerOff();
+  session.close();
 }
 
 /** Leaves neither server any work from earlier events. */

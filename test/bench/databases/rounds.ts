@@ -4,7 +4,7 @@ import type { Host } from '../../system/hosts/host.ts';
 import type { Site } from '../../system/hosts/site.ts';
 import { sql } from '../../system/postgresql/pair.ts';
 import { boot, type Contender, type EventName, nowMs, until } from './contender.ts';
-import { change, checkpoint, growTo } from './data.ts';
+import { change, checkpoint, crashWithDivergedWal, growTo } from './data.ts';
 import { divide, type Span, type Timing } from './phases.ts';
 import { timeRedundancy } from './redundancy.ts';
 import { type Acknowledgement, Writer } from './writer.ts';
@@ -99,7 +99,7 @@ async function measure(
   // The command of a switchover may return later than the replica.
   const [redundancy] = await Promise.all([
     awaitRepair(nowMs()),
-    trial.event === 'crash' ? old.powerOff() : contender.switchOver(old),
+    trial.event === 'crash' ? crashWithDivergedWal(old) : contender.switchOver(old),
   ]);
   await sleep(aftermathMs);
   writer.stop();
