@@ -83,12 +83,15 @@ export class Instance {
     return reportOf({ ...situation, local, watch, keeper, problem: driver.problem, pgdata: parts.pgdata });
   }
 
-  /** Returns why the server of a promoted instance has failed. A server that only refuses connections is alive. */
+  /** Returns why the server of a promoted instance has failed. */
   get primaryFailure(): string | undefined {
-    const { latest, isHung, isWritable, hungMs } = this.watch;
+    const { latest, isHung, isWritable, hungMs, lastingLoginFailure } = this.watch;
     if (latest?.kind === 'stopped') return "The server has ended. See PostgreSQL's log for the cause.";
     if (isHung && latest !== undefined && 'reason' in latest)
       return `The server has hung for ${Math.round(hungMs / 1000)} s. ${latest.reason}`;
+    // Without a replica to take over, a restart would only end the sessions that still work.
+    if (lastingLoginFailure !== undefined && this.driver.situation()?.peer?.isGranted === true)
+      return `No client can log in. ${lastingLoginFailure}`;
     return latest === undefined || isWritable ? undefined : 'The server was restarted as a standby.';
   }
 

@@ -52,6 +52,8 @@ function ofPrimary({ pair, peer, view, watch: { latest } }: ReportInputs): Findi
     return failed(
       `The record of ${pair.self} in /var/lib/heartbeat/postgresql cannot be read. Repair that file system.`,
     );
+  if (latest?.loginFailure !== undefined && peer?.isGranted !== true)
+    return failed(`No client can log in on ${pair.self}. ${latest.loginFailure}`);
   const isShared = view.record?.standing === 'shared';
   const isConnected = latest?.kind === 'primary' ? latest.replica !== undefined : peer?.nonce !== undefined;
   if (isShared && view.session.challenge !== undefined)
@@ -76,6 +78,10 @@ function ofUnpromoted(inputs: ReportInputs): Finding {
     const where = peer.isPromoted ? `on ${pair.self}` : 'on the node whose data you do not need';
     return failed(`The nodes have different databases. Stop the server ${where}, and move ${pgdata} away there.`);
   }
+  if (keeper.problem !== undefined && keeper.isProblemLasting && view.record?.standing === 'alone')
+    return failed(
+      `Only the copy on ${pair.self} is known to be current. Repair it, or put that node into standby and run ${force} on ${pair.peer}. ${keeper.problem}`,
+    );
   if (keeper.problem !== undefined) return (keeper.isProblemLasting ? failed : disconnected)(keeper.problem);
   if (mayFollow(view)) return ofFollower(inputs);
   if (local.data.kind === 'unreadable') return failed(`${pgdata} on ${pair.self} cannot be read: ${local.data.reason}`);

@@ -14,6 +14,7 @@ export class ServerWatch {
   #changes = 0;
   #silentSinceMs: number | undefined;
   #replicaGoodMs = performance.now();
+  #loginWorkedMs = performance.now();
   #movedMs = performance.now();
   /** It is undefined from a change that the manager has made until the next observation. */
   latest: Observation | undefined;
@@ -30,6 +31,10 @@ export class ServerWatch {
 
   get isHung(): boolean {
     return this.#silentSinceMs !== undefined && this.observedMs - this.#silentSinceMs >= this.hungMs - 100;
+  }
+
+  get lastingLoginFailure(): string | undefined {
+    return this.observedMs - this.#loginWorkedMs >= this.hungMs ? this.latest?.loginFailure : undefined;
   }
 
   get isStreaming(): boolean {
@@ -84,6 +89,7 @@ export class ServerWatch {
     if (isStopping) this.#server.close();
     this.#silentSinceMs =
       observation.kind === 'unresponsive' || isStopping ? (this.#silentSinceMs ?? begunMs) : undefined;
+    if (observation.loginFailure === undefined) this.#loginWorkedMs = this.observedMs;
     if (this.position !== position) this.#movedMs = this.observedMs;
     this.replica = this.#judgeReplica(before, observation);
     this.#changed();

@@ -35,6 +35,8 @@ const sessionSettings = [
 
 /** The SQLSTATE of a server that starts, recovers or shuts down. */
 const cannotConnectNow = '57P03';
+/** The SQLSTATEs of I/O errors, missing files, corruption, a full disk and wrong file permissions. */
+const serverFault = /^(58...|XX...|53100|42501)$/;
 
 export const sqlLiteral = (text: string): string => pg.escapeLiteral(text);
 export const sqlName = (text: string): string => pg.escapeIdentifier(text);
@@ -68,7 +70,8 @@ export class Connection {
         session.socket.destroy();
         signal?.throwIfAborted();
         if (error instanceof ServerError) throw error;
-        const code = errorCode(error) === cannotConnectNow ? 'not-ready' : 'query-failed';
+        const failure = serverFault.test(errorCode(error) ?? '') ? 'server-fault' : 'query-failed';
+        const code = errorCode(error) === cannotConnectNow ? 'not-ready' : failure;
         throw new ServerError(code, `A query to PostgreSQL failed: ${(error as Error).message}.`);
       } finally {
         clearTimeout(timer);

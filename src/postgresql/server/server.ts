@@ -2,6 +2,7 @@
 import { signal as sendSignal } from '../../io/process/process-identity.ts';
 import { Connection, queryOnce } from './connection.ts';
 import { inspectData, readMarker, unfinishedError } from './data-state.ts';
+import { LoginCheck } from './login-check.ts';
 import { parseLsn } from './lsn.ts';
 import { isSynchronousSql, observe } from './observe.ts';
 import { attempt, ServerError, unwrap, waitUntil } from './outcome.ts';
@@ -21,6 +22,7 @@ export class LocalServer implements Server {
   readonly options: ServerOptions;
   readonly installation: Installation;
   readonly connection: Connection;
+  readonly #logins: LoginCheck;
   readonly #stalls = new StallDetector();
   #nextMaintenanceMs = 0;
   #maintenanceFailures = 0;
@@ -28,6 +30,7 @@ export class LocalServer implements Server {
   constructor(options: ServerOptions) {
     this.options = options;
     this.installation = options.installation;
+    this.#logins = new LoginCheck(options.installation);
     this.connection = new Connection(options.installation);
   }
 
@@ -38,7 +41,10 @@ export class LocalServer implements Server {
   async observe(timeoutMs: number): Promise<Observation> {
     const onSlotsDue = (): void => void this.#maintainSlots();
     const seen = await attempt(() => observe(this.installation, this.connection, this.#stalls, timeoutMs, onSlotsDue));
-    return seen.ok ? seen.value : { kind: 'unresponsive', isStandby: false, reason: seen.problem.message };
+    if (!seen.ok) return { kind: 'unresponsive', isStandby: false, reason: seen.problem.message };
+    const isPrimary = seen.value.kind === 'primary' || (seen.value.kind === 'refusing' && !seen.value.isStandby);
+    const loginFailure = isPrimary ? this.#logins.failure() : undefined;
+    return loginFailure === undefined ? seen.value : { ...seen.value, loginFailure };
   }
 
   startStandby(signal: AbortSignal): Promise<Outcome> {

@@ -15,6 +15,7 @@ export type ServerProblemCode =
   | 'start-failed'
   | 'stop-failed'
   | 'query-failed'
+  | 'server-fault'
   | 'not-ready'
   | 'primary-unavailable'
   | 'not-streaming'
@@ -111,7 +112,12 @@ export interface ReplicaObservation {
   readonly replayLagMs: number;
 }
 
-export type Observation =
+export type Observation = ServerState & {
+  /** Why a primary fails every new login through a fault of its own. */
+  readonly loginFailure?: string;
+};
+
+type ServerState =
   /** `hasOrphans` means that processes of a dead postmaster remain. */
   | { readonly kind: 'stopped'; readonly hasOrphans: boolean }
   /** The server answers, but refuses the connection: it starts, recovers, shuts down or has no free connection. */

@@ -1,7 +1,7 @@
 /** Starts, observes, promotes and stops real servers. */
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { once } from 'node:events';
-import { appendFileSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
+import { appendFileSync, readFileSync, renameSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { describe, expect, it, onTestFinished } from 'vitest';
@@ -131,6 +131,17 @@ describe.each(versions)('a server of PostgreSQL %i', (version) => {
       expect(serverProcesses(node.installation)).toEqual([]);
       await node.becomePrimary();
     }
+  });
+
+  it('reports that every new login fails, although the kept connection answers', async () => {
+    const node = await createPrimary(version);
+    const file = join(node.home, 'data/global/pg_filenode.map');
+    expect(await node.observe(patienceMs)).not.toHaveProperty('loginFailure');
+    renameSync(file, `${file}.away`);
+    const broken = { kind: 'primary', loginFailure: expect.stringContaining('pg_filenode.map') };
+    await soon(async () => expect(await node.observe(patienceMs)).toMatchObject(broken));
+    renameSync(`${file}.away`, file);
+    await soon(async () => expect(await node.observe(patienceMs)).not.toHaveProperty('loginFailure'));
   });
 
   it('counts as hung while a background process is suspended, although it answers queries', async () => {

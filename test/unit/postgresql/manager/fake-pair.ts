@@ -26,7 +26,7 @@ export class FakeNode {
   symptom: Observation | undefined;
   data: { systemId: string; checkpoint: bigint; created: string } | undefined;
   record: StoredRecord | undefined;
-  readonly faults = new Set<'replication' | 'promotion' | 'record' | 'slow checkpoint'>();
+  readonly faults = new Set<'start' | 'replication' | 'promotion' | 'record' | 'slow checkpoint'>();
   readonly attributes = new Map<string, string>();
   readonly markers = new Map<string, string>();
   parameters: Record<string, string> = {};
@@ -160,7 +160,7 @@ export class FakeNode {
     return {
       inspectData: async () => this.#dataState(),
       observe: async () => this.symptom ?? this.#observation(),
-      startStandby: () => set({ server: 'standby' }),
+      startStandby: async () => (this.faults.has('start') ? refused : set({ server: 'standby' })),
       promote: async ({ synchronous }) =>
         this.faults.has('promotion') ? refused : set({ server: 'primary', commitsWait: synchronous }),
       requireSynchronous: async () => {

@@ -294,6 +294,33 @@ describe('a redundant pair', () => {
     expect((await b.run('start')).exitCode).toBe(ocf.generic);
   });
 
+  it.each([true, false])(
+    'fails a primary that nobody can log in to, if a replica can take over: %s',
+    async (hasReplica) => {
+      if (!hasReplica) b.reboot();
+      a.symptom = { kind: 'refusing', isStandby: false, reason: '', loginFailure: 'could not open file' };
+      await pass(5);
+      expect((await a.run('monitor')).exitCode).toBe(ocf.promoted);
+      await pass(15);
+      expect((await a.run('monitor')).exitCode).toBe(hasReplica ? ocf.generic : ocf.promoted);
+    },
+  );
+
+  it('names the way to the other copy if the current one does not start', async () => {
+    a.reboot();
+    b.reboot();
+    a.faults.add('start');
+    await start(a, b);
+    await pass(20);
+    expect(a.report).toMatchObject({
+      state: 'failed',
+      detail: expect.stringContaining('postgresql promote" on node2'),
+    });
+    a.reboot();
+    expect(await b.force()).toBeUndefined();
+    await promote(b);
+  });
+
   it('restarts a hung replica', async () => {
     b.symptom = { kind: 'unresponsive', isStandby: true, reason: '' };
     await pass(10);
