@@ -1,5 +1,6 @@
 /** Tests the lease rules on two complete engines with a witness, under a virtual clock. */
 import { describe, expect, it } from 'vitest';
+import { witnessReport } from '../../../../src/daemon/status/witness-report.ts';
 import { vip, web } from '../node/lone-node.ts';
 import { address, noDevices, WitnessedPair, witnessOptions } from './witnessed-pair.ts';
 
@@ -23,6 +24,16 @@ describe.each([
     expect(pair.states).toBe('running | stopped');
     expect([...pair.members.node1.log, ...pair.members.node2.log].join()).not.toContain('witness-vote');
     expect([pair.protection('node1'), pair.protection('node2')]).toEqual(Array(2).fill('PROTECTED protection-witness'));
+  });
+
+  it.each([
+    [5000, true],
+    [undefined, undefined],
+  ])('reports whether a pair of addresses has watchdogs (timeout %s)', (watchdogMs, expected) => {
+    const pair = new WitnessedPair(keepsState, {});
+    pair.watchdogMs = watchdogMs;
+    const report = witnessReport(pair.start().members.node1.engine, undefined, pair.nowUs);
+    expect([report?.nodes[0]?.enforcement, report?.hasWatchdogs]).toEqual(['lifetime', expected]);
   });
 
   it('lets the standby take over after a power cut, with the evidence that the lease has ended', () => {
