@@ -58,12 +58,12 @@ function steps(site: Site, page: Page, mode: Mode): Story {
         host.write('/etc/ha.d/claim-address.curl', request.replace('SERVER_ID', host.name), 0o600);
         append(host, '/etc/ha.d/pairbeat.conf', page.code('notify master'));
         if (mode === 'haresources') host.write('/etc/ha.d/haresources', `node1 ${address}/24\n`);
-        await new Page(site, 'README.md').type(host, 'pairbeat check');
         await page.type(host, 'pairbeat reload');
       }
       const primitive = `primitive address IPaddr2 params ip=${address} cidr_netmask=24 meta resource-stickiness=100\n`;
       if (mode === 'crm') await node1.must(['crm', 'configure', 'load', 'update', '-'], { input: primitive });
       await followsAddress();
+      await site.both((host) => new Page(site, 'README.md').type(host, 'pairbeat check'));
     },
     'the node that keeps the address after a split claims it again': async () => {
       await site.network.block();
