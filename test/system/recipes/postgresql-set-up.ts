@@ -3,6 +3,7 @@ import assert from 'node:assert/strict';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import type { Story } from '../hosts/steps.ts';
+import { cutAllPower } from '../postgresql/faults.ts';
 import { sql } from '../postgresql/pair.ts';
 import {
   add,
@@ -227,7 +228,7 @@ function loss(site: Site): Story {
       await node1.must(add);
       await sql(node1, 'insert into ledger values (7)');
       await shell(node1, 'systemctl disable heartbeat; sync');
-      await site.both((host) => host.powerOff());
+      await cutAllPower(site);
       await node2.powerOn();
       await until('the daemon answers', async () =>
         (await node2.run(['pairbeat', 'status'])).stdout.includes('postgresql'),
