@@ -84,6 +84,8 @@ export function outcomeText(columns: number, result: AddOutcome): string {
   runuser -u postgres -- createdb${portOption} --owner USER DATABASE\n`;
   return `${opening}${paragraph(`PostgreSQL is primary on ${primary}, with a synchronous replica on ${replica}.`)}${isEmpty ? firstUser : ''}Connect with:
   psql -h ${address} -p ${port} -U USER DATABASE
-From now on, change settings and access rules on both nodes.
+systemctl no longer starts, restarts or reloads this server. Change settings and
+access rules on both nodes, and apply them on each with:
+  runuser -u postgres -- psql${portOption} -c 'SELECT pg_reload_conf()'
 "pairbeat drill" tests a switchover.\n`;
 }
