@@ -40,9 +40,15 @@ export function reportOf(inputs: ReportInputs): ReplicationReport {
   };
 }
 
-function obstacle({ pair, instance, view, problem }: ReportInputs): Finding | undefined {
+function obstacle({ pair, instance, view, problem, watch: { latest } }: ReportInputs): Finding | undefined {
   if (!instance.hasOnePrimary) return failed(needsClone);
-  if (problem !== undefined) return failed(problem);
+  const isBlocked = latest?.kind === 'primary' && latest.isSynchronousConfigured && latest.replica === undefined;
+  const effect = isBlocked ? 'Commits wait, so clients cannot write. ' : '';
+  if (latest?.configurationError !== undefined)
+    return failed(
+      `${effect}The server on ${pair.self} cannot reload its configuration, and so cannot continue without its peer. Correct ${latest.configurationError}.`,
+    );
+  if (problem !== undefined) return failed(`${effect}${problem}`);
   if (!pair.isProtected && view.record === undefined) return failed(needsProtection);
   return pair.hasFencing ? undefined : failed(needsProtection);
 }
@@ -69,7 +75,9 @@ function ofPrimary({ pair, peer, view, watch: { latest } }: ReportInputs): Findi
     return catchingUp(`The replica on ${pair.peer} is catching up.`);
   const cause = view.isStrict ? ', because strict is set' : '';
   const effect = isShared || view.isStrict ? `Commits wait for it${cause}` : `${pair.self} continues alone`;
-  return disconnected(`The replica on ${pair.peer} is not available. ${effect}.`);
+  // The status shows the worse of the two reports, and a running peer knows the reason.
+  const finding = peer !== undefined && !isShared && !view.isStrict ? catchingUp : disconnected;
+  return finding(`The replica on ${pair.peer} is not available. ${effect}.`);
 }
 
 function ofUnpromoted(inputs: ReportInputs): Finding {

@@ -2,12 +2,12 @@
 import { signal as sendSignal } from '../../io/process/process-identity.ts';
 import { Connection, queryOnce } from './connection.ts';
 import { inspectData, readMarker, unfinishedError } from './data-state.ts';
-import { LoginCheck } from './login-check.ts';
 import { parseLsn } from './lsn.ts';
 import { isSynchronousSql, observe } from './observe.ts';
 import { attempt, ServerError, unwrap, waitUntil } from './outcome.ts';
 import { findPostmaster } from './processes.ts';
 import { promote } from './promote.ts';
+import { SessionCheck } from './session-check.ts';
 import { type Mode, writeSettings } from './settings.ts';
 import { maintainSlots } from './slots.ts';
 import { StallDetector } from './stall.ts';
@@ -22,7 +22,7 @@ export class LocalServer implements Server {
   readonly options: ServerOptions;
   readonly installation: Installation;
   readonly connection: Connection;
-  readonly #logins: LoginCheck;
+  readonly #sessions: SessionCheck;
   readonly #stalls = new StallDetector();
   #nextMaintenanceMs = 0;
   #maintenanceFailures = 0;
@@ -30,7 +30,7 @@ export class LocalServer implements Server {
   constructor(options: ServerOptions) {
     this.options = options;
     this.installation = options.installation;
-    this.#logins = new LoginCheck(options.installation);
+    this.#sessions = new SessionCheck(options.installation);
     this.connection = new Connection(options.installation);
   }
 
@@ -42,9 +42,8 @@ export class LocalServer implements Server {
     const onSlotsDue = (): void => void this.#maintainSlots();
     const seen = await attempt(() => observe(this.installation, this.connection, this.#stalls, timeoutMs, onSlotsDue));
     if (!seen.ok) return { kind: 'unresponsive', isStandby: false, reason: seen.problem.message };
-    const isPrimary = seen.value.kind === 'primary' || (seen.value.kind === 'refusing' && !seen.value.isStandby);
-    const loginFailure = isPrimary ? this.#logins.failure() : undefined;
-    return loginFailure === undefined ? seen.value : { ...seen.value, loginFailure };
+    if (seen.value.kind === 'stopped' || seen.value.kind === 'unresponsive') return seen.value;
+    return { ...seen.value, ...this.#sessions.findings() };
   }
 
   startStandby(signal: AbortSignal): Promise<Outcome> {

@@ -112,10 +112,14 @@ export interface ReplicaObservation {
   readonly replayLagMs: number;
 }
 
-export type Observation = ServerState & {
-  /** Why a primary fails every new login through a fault of its own. */
+export interface SessionFindings {
+  /** Why the server fails every new login through a fault of its own. */
   readonly loginFailure?: string;
-};
+  /** The file, line and kind of an error that prevents a reload. */
+  readonly configurationError?: string;
+}
+
+export type Observation = ServerState & SessionFindings;
 
 type ServerState =
   /** `hasOrphans` means that processes of a dead postmaster remain. */

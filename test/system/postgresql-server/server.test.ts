@@ -144,6 +144,20 @@ describe.each(versions)('a server of PostgreSQL %i', (version) => {
     await soon(async () => expect(await node.observe(patienceMs)).not.toHaveProperty('loginFailure'));
   });
 
+  it('names a line that prevents a reload, but not one that only needs a restart', async () => {
+    const node = await createPrimary(version);
+    appendFileSync(node.installation.config, 'shared_buffers = 17MB\n');
+    const valid = readFileSync(node.installation.config, 'utf8');
+    for (const line of ['work_mem = 64 MB', 'shared_bufers = 1GB']) {
+      writeFileSync(node.installation.config, `${valid}${line}\n`);
+      const error = line.startsWith('work') ? 'syntax error' : 'unrecognized configuration parameter';
+      const text = `${node.installation.config}, line ${valid.split('\n').length}: ${error}`;
+      await soon(async () => expect((await node.observe(patienceMs)).configurationError).toBe(text));
+    }
+    writeFileSync(node.installation.config, valid);
+    await soon(async () => expect(await node.observe(patienceMs)).not.toHaveProperty('configurationError'));
+  });
+
   it('counts as hung while a background process is suspended, although it answers queries', async () => {
     const [primary, replica] = await createPair(version);
     for (const [node, type] of [

@@ -22,6 +22,7 @@ export class FakeNode {
   peer: FakeNode = this;
   server: 'stopped' | 'standby' | 'following' | 'primary' = 'stopped';
   commitsWait = false;
+  configurationError: string | undefined;
   /** Replaces the observation until the server stops. */
   symptom: Observation | undefined;
   data: { systemId: string; checkpoint: bigint; created: string } | undefined;
@@ -159,7 +160,11 @@ export class FakeNode {
     };
     return {
       inspectData: async () => this.#dataState(),
-      observe: async () => this.symptom ?? this.#observation(),
+      observe: async () =>
+        this.symptom ?? {
+          ...this.#observation(),
+          ...(this.configurationError && { configurationError: this.configurationError }),
+        },
       startStandby: async () => (this.faults.has('start') ? refused : set({ server: 'standby' })),
       promote: async ({ synchronous }) =>
         this.faults.has('promotion') ? refused : set({ server: 'primary', commitsWait: synchronous }),
@@ -168,7 +173,7 @@ export class FakeNode {
         if (this.faults.has('slow checkpoint')) await new Promise((resolve) => setTimeout(resolve, 60_000));
         return success(100n);
       },
-      releaseSynchronous: () => set({ commitsWait: false }),
+      releaseSynchronous: async () => (this.configurationError ? refused : set({ commitsWait: false })),
       checkpoint: async () => ok,
       stop: () => set({ server: 'stopped', symptom: undefined }),
       close: () => undefined,

@@ -321,6 +321,25 @@ describe('a redundant pair', () => {
     await promote(b);
   });
 
+  it('reports an error in the configuration before it matters, and then that commits wait', async () => {
+    a.configurationError = b.configurationError = 'syntax error in line 9';
+    await pass(2);
+    for (const node of [a, b])
+      expect(node.report).toMatchObject({ state: 'failed', detail: expect.stringContaining('line 9') });
+    b.reboot();
+    await pass(3);
+    expect(a.report.detail).toMatch(/^Commits wait.*line 9/);
+    a.configurationError = undefined;
+    await pass(3);
+    expect(a.commitsWait).toBe(false);
+  });
+
+  it("lets the replica's own reason prevail in the status", async () => {
+    b.faults.add('replication');
+    await pass(14);
+    expect([a.report.state, b.report]).toMatchObject(['catching-up', { state: 'disconnected', detail: 'It failed.' }]);
+  });
+
   it('restarts a hung replica', async () => {
     b.symptom = { kind: 'unresponsive', isStandby: true, reason: '' };
     await pass(10);
