@@ -10,6 +10,8 @@ import { needsClone, needsProtection } from './report.ts';
 /** The daemon publishes its facts just after it has ordered an action. */
 const daemonMs = 2000;
 const peerMs = 3000;
+/** A monitor uses the previous observation of a server that takes longer to answer. */
+const observationMs = 200;
 const pollMs = 20;
 /** The time for the rest of a move: the peer's promotion after a demotion, and the addresses after a promotion. */
 const moveMs = { demoted: 1500, promoted: 300 };
@@ -102,8 +104,7 @@ export class Actions {
     watch.hungMs = timeoutMs / 2;
     const isProbe = !instance.isStarted || driver.situation()?.instance.role === 'unknown';
     if (isProbe || watch.latest === undefined) await watch.refresh();
-    // The rounds may be held up, for example by the disk of the record.
-    else if (performance.now() > watch.observedMs + daemonMs) void watch.refresh();
+    else if (driver.session.isPromoted) await Promise.race([watch.refresh(), sleep(observationMs)]);
     if (!instance.isStarted) {
       const isStopped = watch.latest?.kind === 'stopped' && !watch.latest.hasOrphans;
       // A server that this resource may not manage is not stopped either. The start then reports the reason.
@@ -116,12 +117,7 @@ export class Actions {
     }
     if (!driver.session.isPromoted) return done;
     const failure = instance.primaryFailure;
-    if (failure === undefined) return { exitCode: ocf.promoted };
-    // The recovery is planned with the score that the daemon has when it gets this result.
-    publisher.holdScore(0);
-    await Promise.race([instance.round(), sleep(daemonMs)]);
-    await this.#until(daemonMs, () => publisher.hasScore);
-    return failed(failure);
+    return failure === undefined ? { exitCode: ocf.promoted } : failed(failure);
   }
 
   /** A probe reports a writable server as promoted only if its copy is current. */

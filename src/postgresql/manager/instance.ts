@@ -160,7 +160,8 @@ export class Instance {
   #score({ pair, instance, peer, view }: Situation): Score | undefined {
     const { latest, isHung } = this.watch;
     if (this.isShuttingDown) return 'never';
-    if (view.session.isPromoted) return this.primaryFailure === undefined ? 'primary' : 'never';
+    // A failed primary keeps its score until its demotion. Otherwise the role would move before a monitor has failed.
+    if (view.session.isPromoted) return 'primary';
     if (!instance.hasOnePrimary || (!pair.hasFencing && pair.peerIs === 'lost')) return 'never';
     const mayChallenge = view.record?.standing === 'shared' && peer?.record?.term === view.record.term;
     if (promotionOf(view) === undefined && !mayChallenge) return 'never';

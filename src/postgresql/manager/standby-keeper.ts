@@ -28,6 +28,7 @@ export class StandbyKeeper {
   readonly #watch: ServerWatch;
   readonly #hooks: KeeperHooks;
   #job: { readonly task: Task; readonly abort: AbortController; readonly ended: Promise<void> } | undefined;
+  #wasRunning = false;
   #failures = 0;
   #retryAtMs = 0;
   #streamedMs = performance.now();
@@ -56,6 +57,7 @@ export class StandbyKeeper {
   }
 
   async cancel(): Promise<void> {
+    this.#wasRunning = false;
     this.#adoptableSinceMs = undefined;
     this.#job?.abort.abort();
     await this.#job?.ended;
@@ -71,9 +73,14 @@ export class StandbyKeeper {
       return;
     }
     if (this.#watch.isStreaming) this.problem = undefined;
+    const kind = this.#watch.latest?.kind;
+    if (this.#wasRunning && kind === 'stopped')
+      this.#parts.log('warning', 'The standby server has ended unexpectedly.');
+    this.#wasRunning = kind !== undefined && kind !== 'stopped';
     const task = instance.state === 'started' ? this.#neededTask(situation) : undefined;
     if (task === undefined || performance.now() < this.#retryAtMs) return;
     const abort = new AbortController();
+    this.#wasRunning = false;
     this.#job = { task, abort, ended: this.#run(task, abort.signal) };
   }
 

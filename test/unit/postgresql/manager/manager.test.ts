@@ -247,7 +247,10 @@ describe('a redundant pair', () => {
     await pass(8);
     expect((await a.run('monitor')).exitCode).toBe(ocf.promoted);
     await pass(10);
-    expect([(await a.run('monitor')).exitCode, a.score, b.score]).toEqual([ocf.generic, never, '100']);
+    // A lower score would move the role before the cluster has counted and logged the failure.
+    expect([(await a.run('monitor')).exitCode, a.score]).toEqual([ocf.generic, '1000']);
+    await a.run('demote');
+    expect([a.score, b.score]).toEqual([never, '100']);
   });
 
   it('neither fails a primary in a long crash recovery, nor gives up its replica', async () => {
