@@ -49,7 +49,8 @@ export function acrossNodes(byNode: ReadonlyMap<string, Account>): Account | und
   const accounts = [...byNode.values()];
   const [first] = accounts;
   if (first === undefined) return undefined;
-  const advices = [...new Set(accounts.flatMap(({ advice }) => advice ?? []))];
+  // The account of a dependency may itself be joined, so single sentences are compared.
+  const advices = [...new Set(accounts.flatMap(({ advice }) => advice?.split(/(?<=\.) /) ?? []))];
   const advice = advices.length === 0 ? undefined : advices.join(' ');
   if (accounts.length > 1 && accounts.every((account) => accountText(account) === accountText(first)))
     return { ...first, advice };
