@@ -230,14 +230,8 @@ function loss(site: Site): Story {
       await shell(node1, 'systemctl disable heartbeat; sync');
       await cutAllPower(site);
       await node2.powerOn();
-      await until('the daemon answers', async () =>
-        (await node2.run(['pairbeat', 'status'])).stdout.includes('postgresql'),
-      );
     },
-    'its copy is refused while the peer may run': () =>
-      expectFailure(node2, [...promote, '--yes'], 'postgresql-peer-may-be-primary'),
-    'it is promoted once the peer is confirmed to be off': async () => {
-      await node2.must(['pairbeat', 'confirm-off', 'node1', '--yes']);
+    'its copy can be promoted once the fence device reports the peer as off': async () => {
       await until('the loss can be shown', async () => (await node2.run([...promote, '--dry-run'])).code === 0);
       assert.equal(await sql(node2, 'select pg_is_in_recovery()'), 't');
       assert.match(await node2.must([...promote, '--yes']), /would\s+be\s+lost/);
