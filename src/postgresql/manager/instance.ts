@@ -28,6 +28,7 @@ export class Instance {
   readonly #createdMs = performance.now();
   #queue: Promise<unknown> = Promise.resolve();
   #nextRound: Promise<void> | undefined;
+  #port: number | undefined;
   #timer: NodeJS.Timeout | undefined;
   #inspectedMs = performance.now();
   #change = { gist: '', atMs: 0 };
@@ -112,12 +113,14 @@ export class Instance {
     driver.isChanging = keeper.task !== undefined;
     this.#noticeOutsideChanges();
     await driver.settle();
+    this.#port = driver.session.isPromoted ? (this.#port ?? (await this.parts.runningPort?.())) : undefined;
     const situation = driver.situation();
     if (situation === undefined) return;
     const { hosts, ofLinks } = this.addresses;
     keeper.hosts = hosts === '' ? ofLinks : hostsOf(hosts, situation.pair.peer);
+    keeper.port = this.local.data.kind === 'present' ? undefined : situation.peer?.port;
     if (!this.isInAction) keeper.update(situation);
-    const message = driver.message(situation);
+    const message = { ...driver.message(situation), port: this.#port };
     this.publisher.publish(situation, message, this.#score(situation), this.report(situation));
     const gist = JSON.stringify([message, situation.peer]);
     if (gist !== this.#change.gist) this.#change = { gist, atMs: performance.now() };

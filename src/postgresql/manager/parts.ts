@@ -10,6 +10,7 @@ import type { RecordFile } from './record-file.ts';
 
 export interface ManagerParts {
   readonly resource: string;
+  readonly runningPort?: () => Promise<number | undefined>;
   readonly pgdata: string;
   readonly replicaTimeoutMs: number;
   readonly link: ClusterLink;

@@ -9,6 +9,8 @@ export interface PeerMessage extends Message {
   /** These two identify the run of the sender's instance. */
   readonly generation: number;
   readonly heldAtVersion: number;
+  /** The port of a primary. A replica without data may have no settings from which to read it. */
+  readonly port?: number | undefined;
   readonly copy: Copy;
   /** The sender's server is down or about to stop, so commits need not wait for the timeout. */
   readonly isOff: boolean;
@@ -27,6 +29,7 @@ const parse = jsonParser<JSONSchema, PeerMessage>({
   properties: {
     generation: count,
     heldAtVersion: count,
+    port: count,
     isPromoted: flag,
     isGranted: flag,
     isOff: flag,

@@ -1,4 +1,5 @@
 /** Finds the installation that the agent's parameters describe, and creates the adapters for it. */
+
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { megabytesOf, type Values } from '../../../resource-agents/postgresql/parameters.ts';
@@ -6,6 +7,8 @@ import { success } from '../../core/base/result.ts';
 import { recordDirectory } from '../../protocol/postgresql.ts';
 import { rejoin } from '../rejoin/rejoin.ts';
 import { findInstallation } from '../server/installation.ts';
+import { attempt } from '../server/outcome.ts';
+import { findPostmaster } from '../server/processes.ts';
 import { LocalServer } from '../server/server.ts';
 import type { Outcome, Server } from '../server/types.ts';
 import type { Inspection } from './local-copy.ts';
@@ -45,6 +48,8 @@ export async function createParts(
     recordFile,
     server,
     inspect: () => inspect(server, pgdata),
+    runningPort: () =>
+      attempt(() => findPostmaster(server.installation)?.port).then((port) => (port.ok && port.value) || undefined),
     rejoin: (request) => rejoin(server, request),
   } satisfies ManagerParts);
 }

@@ -36,6 +36,7 @@ export class StandbyKeeper {
   #adoptableSinceMs: number | undefined;
   /** A rejoin starts the server too, so a plain start waits until this time for the peer's promotion. */
   startAtMs = 0;
+  port: number | undefined;
   hosts: readonly string[] = [];
   progress: RejoinProgress | undefined;
   problem: string | undefined;
@@ -146,7 +147,7 @@ export class StandbyKeeper {
       return server.stop({ fastMs: isWritable ? 10_000 : 0 });
     }
     return rejoin({
-      upstream: { hosts: this.hosts },
+      upstream: { hosts: this.hosts, port: this.port },
       signal,
       beforeChange: () => this.#hooks.beforeChange(signal),
       onProgress: (progress) => {
