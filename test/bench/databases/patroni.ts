@@ -27,6 +27,8 @@ function configuration(host: Host, etcd: Host): object {
       authentication: { superuser: account('postgres'), replication: account('replicator') },
       pg_hba: [
         'local all all trust',
+        // Without this rule Patroni cannot read a standby's timeline, and never rewinds it.
+        'local replication all trust',
         'host all all 192.168.122.0/24 trust',
         'host replication all 192.168.122.0/24 trust',
       ],
