@@ -39,6 +39,7 @@ export class EligibilityDriver {
   isLeaving = false;
   /** The server is being started or rejoined, so its position proves nothing yet. */
   isChanging = false;
+  failsToStart = false;
 
   constructor(parts: ManagerParts, local: LocalCopy, watch: ServerWatch) {
     this.#parts = parts;
@@ -88,6 +89,7 @@ export class EligibilityDriver {
       hasPeerEnded: hasEnded && instance.role === 'held',
       isStrict: this.isStrict,
       wantsPromotion: this.wantsPromotion,
+      defect: this.#local.isLost ? 'data' : this.failsToStart ? 'server' : undefined,
       commits: this.#observedCommits(record),
       replica: this.#replica(peer),
       isStreaming,

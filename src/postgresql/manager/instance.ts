@@ -1,7 +1,7 @@
 /** The loop of an instance manager. Each round applies the eligibility rules, looks after the standby, and publishes. */
 import { hostsOf } from '../../../resource-agents/postgresql/parameters.ts';
 import type { ReplicationReport } from '../../core/replication/report.ts';
-import { beforeDemotion, mayFollow, promotionOf, withoutGrant } from '../eligibility/rules.ts';
+import { beforeDemotion, mayFollow, promotionOf, withoutGrant, withoutPeriod } from '../eligibility/rules.ts';
 import { EligibilityDriver } from './eligibility-driver.ts';
 import { LocalCopy } from './local-copy.ts';
 import type { ManagerParts, Situation } from './parts.ts';
@@ -111,6 +111,8 @@ export class Instance {
     const { driver, keeper } = this;
     await this.#inspectIfDue();
     driver.isChanging = keeper.task !== undefined;
+    driver.failsToStart =
+      keeper.problem !== undefined && keeper.isProblemLasting && this.watch.latest?.kind !== 'standby';
     this.#noticeOutsideChanges();
     await driver.settle();
     this.#port = driver.session.isPromoted ? (this.#port ?? (await this.parts.runningPort?.())) : undefined;
@@ -152,11 +154,13 @@ export class Instance {
     if (view.session.isGranted && isTouched) driver.setSession(withoutGrant(view));
   }
 
-  #prepareChange(): boolean {
+  async #prepareChange(): Promise<boolean> {
     const situation = this.driver.situation();
     if (situation === undefined || !situation.instance.isManaged || !mayFollow(situation.view)) return false;
     this.driver.setSession(withoutGrant(situation.view));
-    return true;
+    const { record } = situation.view;
+    if (record === undefined || !this.local.hasRecordedPeriod) return true;
+    return (await this.driver.write(withoutPeriod(record), situation.peer?.copy)).ok;
   }
 
   /** Scores only steer the scheduler. Returns undefined while the state of the server is not known. */

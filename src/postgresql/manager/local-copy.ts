@@ -28,6 +28,7 @@ export class LocalCopy {
     [this.#stored, this.#found] = await Promise.all([this.#file.read(), this.#inspect()]);
     // The previous manager may have died before its write had reached the disk.
     await this.rewrite();
+    await this.#dropOutdatedPeriod();
   }
 
   get data(): DataState {
@@ -36,6 +37,10 @@ export class LocalCopy {
 
   get created(): string {
     return this.#found.created;
+  }
+
+  get hasRecordedPeriod(): boolean {
+    return this.#stored?.period !== undefined;
   }
 
   get recordedSystemId(): string | undefined {
@@ -57,11 +62,19 @@ export class LocalCopy {
     if (!('systemId' in copy)) return stored.standing !== 'replica';
     if (copy.systemId !== stored.systemId) return true;
     if (stored.standing === 'replica') return false;
-    return stored.created !== this.created || BigInt(copy.checkpoint) < BigInt(stored.checkpoint);
+    return !this.#matches(stored);
+  }
+
+  /** Whether a former primary has no data at all. Its record can still tell that the replica is complete. */
+  get isLost(): boolean {
+    return this.#stored?.standing === 'shared' && this.data.kind !== 'present';
   }
 
   get record(): CopyRecord | undefined {
-    return this.#stored && { term: this.#stored.term, standing: this.isReplaced ? 'replica' : this.#stored.standing };
+    const stored = this.#stored;
+    if (stored === undefined) return undefined;
+    const { term, standing, period } = stored;
+    return this.isLost || this.#matches(stored) ? { term, standing, period } : { term, standing: 'replica' };
   }
 
   /** Reads the directory again. The directory of a serving primary is the current one, whatever has happened to it. */
@@ -72,7 +85,8 @@ export class LocalCopy {
     if (isServing && found.data.kind !== 'present') return;
     this.#found = found;
     const stored = this.#stored;
-    if (stored.standing === 'replica' || (this.isReplaced && !isServing)) return;
+    if (!this.#matches(stored) && !(isServing && stored.standing !== 'replica')) return this.#dropOutdatedPeriod();
+    if (stored.standing === 'replica' && stored.period === undefined) return;
     if (!isDeepStrictEqual(this.#describe(stored), stored)) await this.write(stored);
   }
 
@@ -85,11 +99,26 @@ export class LocalCopy {
     if (this.#stored !== undefined) await this.#store(this.#stored);
   }
 
-  #describe({ term, standing }: CopyRecord, source?: Copy): StoredRecord {
+  #matches({ systemId, created, checkpoint }: StoredRecord): boolean {
+    const { copy } = this;
+    if (!('systemId' in copy) || copy.systemId !== systemId) return false;
+    return created === this.created && BigInt(copy.checkpoint) >= BigInt(checkpoint);
+  }
+
+  /** A restored replica is started, and could pass the recorded checkpoint without having every write. */
+  async #dropOutdatedPeriod(): Promise<void> {
+    if (this.#stored?.standing !== 'replica' || this.data.kind !== 'present' || this.#matches(this.#stored)) return;
+    const { period, ...rest } = this.#stored;
+    this.#stored = rest;
+    if (period !== undefined) await this.#store(rest);
+  }
+
+  #describe({ term, standing, period }: CopyRecord, source?: Copy): StoredRecord {
     const known = [this.copy, source].find((copy) => copy !== undefined && 'systemId' in copy);
     return {
       term,
       standing,
+      ...(period !== undefined && { period }),
       systemId: known?.systemId ?? '',
       created: this.created,
       checkpoint: known?.checkpoint ?? '0',

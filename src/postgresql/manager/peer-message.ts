@@ -39,7 +39,7 @@ const parse = jsonParser<JSONSchema, PeerMessage>({
     grant: { type: 'object', properties: { nonce: text, position }, required: ['nonce', 'position'] },
     record: {
       type: 'object',
-      properties: { term: count, standing: { enum: ['alone', 'shared', 'replica'] } },
+      properties: { term: count, period: text, standing: { enum: ['alone', 'shared', 'replica'] } },
       required: ['term', 'standing'],
     },
     copy: {

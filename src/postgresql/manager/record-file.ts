@@ -11,6 +11,7 @@ const schema = {
   properties: {
     term: { type: 'integer', minimum: 0 },
     standing: { enum: ['alone', 'shared', 'replica'] },
+    period: { type: 'string' },
     systemId: { type: 'string' },
     /** The creation time of the data directory's files, which a restore changes. */
     created: { type: 'string' },

@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Database, Roles } from './database.ts';
 import { cutAllPower } from './faults.ts';
-import { serviceAddress } from './pair.ts';
+import { configFolderOf, serviceAddress } from './pair.ts';
 import { hasSynchronousReplica } from './session.ts';
 import type { Story } from './story.ts';
 
@@ -79,6 +79,18 @@ export const powerStories: readonly Story[] = [
       },
     }),
   ),
+  {
+    name: "both lose power in sync, and the primary's server no longer starts",
+    async play(database, { primary, replica }) {
+      const rules = `${configFolderOf(primary)}/pg_hba.conf`;
+      await primary.must(['tee', '-a', rules], { input: 'mistake\n' });
+      await cutAllPower(database.site);
+      await database.site.both((host) => host.powerOn());
+      await database.serves(replica);
+      await database.judge(replica);
+      await primary.must(['sed', '-i', '/^mistake$/d', rules]);
+    },
+  },
   {
     name: 'the whole pair stops and starts at once',
     async play(database) {

@@ -51,6 +51,7 @@ export function explore(rules: Rules, isStrict: boolean): Verdict {
     hasPeerEnded: own.heard === 'ended',
     isStrict,
     wantsPromotion: isReplicaLost,
+    defect: undefined,
     commits: own.knowsCommits && (own.server === 'waiting' || own.server === 'free') ? own.server : 'unknown',
     replica: isReplicaLost ? 'lost' : 'current',
     isStreaming: own.server === 'standby',
@@ -104,9 +105,14 @@ export function explore(rules: Rules, isStrict: boolean): Verdict {
     const { run, isGranted, isPromoted } = own.session;
     const demoted = { server: 'standby', session: rules.beforeDemotion(own.session) } as const;
     if (step !== undefined) yield [`step ${step.type}, without replication`, effectOf(step, own)];
+    const handover = isPrimary(own) ? undefined : rules.nextStep({ ...viewOf(pair), defect: 'server' });
+    if (handover !== undefined) yield [`step ${handover.type}, unable to start`, effectOf(handover, own)];
     if (own.server === 'free') yield ['acknowledges a write alone', { wroteSinceOffer: true }, { isComplete: false }];
     if (rules.mayFollow(view) && !isPrimary(own))
-      yield ['begins a rewind', { session: rules.withoutGrant(view), isComplete: false }];
+      yield [
+        'begins a rewind',
+        { session: rules.withoutGrant(view), record: rules.withoutPeriod(own.record), isComplete: false },
+      ];
     if (peer.server === 'off') yield ['learns that the peer has ended', { heard: 'ended' }];
     else yield ['is fenced without a reboot', { ...demoted, run: fresh(), heard: undefined }, { heard: 'ended' }];
     if (isPrimary(own)) yield ['is demoted', demoted];
@@ -178,6 +184,9 @@ function keyOf([one, other]: Pair): string {
   return `${keys[0]}|${keys[1]}`;
 }
 
+const isSamePeriod = ({ period }: CopyRecord, other?: CopyRecord): boolean =>
+  period !== undefined && period === other?.period;
+
 /** Describes a node, and the way of its nonce and its challenge to the peer and back. */
 function halfKey(own: Node, peer: Node): string {
   const { record, session } = own;
@@ -193,6 +202,10 @@ function halfKey(own: Node, peer: Node): string {
     session.isGranted,
     session.isPromoted,
     session.run === own.run,
+    record.standing !== 'replica' && record.period !== undefined,
+    isSamePeriod(record, peer.record),
+    isSamePeriod(record, heard?.record),
+    heard?.grant?.nonce === session.nonce && isSamePeriod(peer.record, heard.record),
     heard?.isGranted,
     heard?.isPromoted,
     heard?.grant?.nonce === session.nonce,

@@ -309,9 +309,37 @@ describe('a redundant pair', () => {
     },
   );
 
-  it('names the way to the other copy if the current one does not start', async () => {
+  it.each(['start', 'data'])('hands over after a power cut of both, if the primary has no %s', async (lack) => {
     a.reboot();
     b.reboot();
+    if (lack === 'data') a.data = undefined;
+    else a.faults.add('start');
+    await start(a, b);
+    await pass(20);
+    expect([a.score, b.score]).toEqual([never, '100']);
+    await promote(b);
+    await expectRedundant(b);
+  });
+
+  it.each([{ created: 'later' }, { checkpoint: 49n }])(
+    'does not hand over to a restored replica (%o)',
+    async (change) => {
+      a.reboot();
+      b.reboot();
+      a.faults.add('start');
+      b.data = { ...b.data!, ...change };
+      await start(a, b);
+      // The restored copy replays its WAL, and so passes the recorded checkpoint.
+      b.data.checkpoint = 60n;
+      await pass(60);
+      await expectNotPromotable(b);
+    },
+  );
+
+  it('names the way to the other copy if the only current one does not start', async () => {
+    b.reboot();
+    await pass(2);
+    a.reboot();
     a.faults.add('start');
     await start(a, b);
     await pass(20);
