@@ -22,7 +22,9 @@ export function decidingBan(entries: readonly ScoreEntry[]): ScoreEntry | undefi
   if (entries.map(({ score }) => score).reduce(addScores, 0) >= 0) return undefined;
   const lowest = Math.min(...entries.map(({ score }) => score));
   const bans = entries.filter(({ score }) => score === lowest);
-  return bans.find(({ why }) => ['refused', 'failures', 'failure'].includes(why.rule)) ?? bans[0];
+  // A refused start also raises the fail count, but only the refusal names the cause.
+  const refusal = bans.find(({ why }) => why.rule === 'refused');
+  return refusal ?? bans.find(({ why }) => ['failures', 'failure'].includes(why.rule)) ?? bans[0];
 }
 
 export function banAccount(

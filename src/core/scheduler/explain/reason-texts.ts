@@ -82,7 +82,7 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
     advice: cleanupAdvice,
   },
   'failed-for-good': {
-    cause: 'it has failed on {node}, and is not tried there again before a cleanup',
+    cause: 'it has failed on {node}, and is not tried there again before a cleanup or a failure-timeout',
     advice: cleanupAdvice,
   },
   refused: {

@@ -29,11 +29,14 @@ it('gives complete texts, whose advice removes no protection', () => {
   expect(texts.filter((text) => /undefined|\?|\{|-> .*(delete|remove|stonith-enabled=false)/i.test(text))).toEqual([]);
 });
 
-it('quotes the reason of an agent that answers "not installed"', () => {
-  const probe = { resource: 'db', task: 'monitor', intervalMs: 0, exitCode: 5, count: 0, ageMs: 0 } as const;
-  const failures = [{ ...probe, reason: 'no command /opt/pg_ctl' }];
+it.each([
+  ['monitor', 0, 'stopped'],
+  ['start', 1_000_000, 'start-failed'],
+] as const)('quotes the reason of an agent whose %s answers "not installed"', (task, count, presence) => {
+  const result = { resource: 'db', task, intervalMs: 0, exitCode: 5, count, ageMs: 0 };
+  const failures = [{ ...result, reason: 'no command /opt/pg_ctl' }];
   const names = ['node1', 'node2'];
-  const question = ask(...names.map((name) => node(name, { db: 'stopped' }, { failures })));
+  const question = ask(...names.map((name) => node(name, { db: presence }, { failures })));
   const answer = explain(new PlanService(cibOf(dummy('db')), environment, names).decide(question, nowS), 'db');
   expect(answer?.sentence).toContain('/opt/pg_ctl');
   expect(answer?.advice).toMatch(/^Check the paths in its parameters/);
