@@ -138,7 +138,9 @@ describe.each(modes)('in %s mode', { timeout }, (mode) => {
     withDatabase(async (site) => {
       await report(site, 'node1', 'state=synchronous rejoin=manual');
       expect(await output(site, 'pairbeat drill --dry-run')).toMatch(/^failed.*does not rejoin by itself/s);
-      if (mode === 'crm') expect(await output(site, 'crm -F cluster crash_test')).toMatch(/^failed.*manual copy/s);
+      if (mode !== 'crm') return;
+      expect(await output(site, 'crm cluster crash_test')).toMatch(/^failed.*manual copy/s);
+      expect(await output(site, 'crm -F --dry-run cluster crash_test')).toMatch(/^done.*manual copy/s);
     }, mode));
 });
 

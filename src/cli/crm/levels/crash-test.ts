@@ -64,8 +64,11 @@ async function runCrashTest(call: Call): Promise<number> {
   if (reason !== undefined) return call.refuse({ code: 'crm-not-ready', fields: { reason } });
   const standbyNode = busyNode(before.value.cib, localNode);
   const resources = await readResources(context.system.directories.runDir);
-  const risk = replicationRisk(resources, kind === 'kill' ? undefined : standbyNode);
+  const repair = kind === 'kill' ? undefined : manualRepair(resources, standbyNode);
+  // Scripts for earlier releases force this test on the stock pgsql agent, and copy the database afterwards.
+  const risk = replicationRisk(resources) ?? (isForced(call) ? undefined : repair);
   if (risk !== undefined) return call.refuse({ code: 'crm-not-ready', fields: { reason: risk } });
+  printWarning(context, repair && `${repair}.`);
   const description =
     kind === 'kill' ? `the daemon on ${localNode} would be killed` : `all resources would leave ${standbyNode}`;
   if (context.options.dryRun) return call.answer({ kind }, `Without --dry-run, ${description}.\n`);
@@ -79,7 +82,7 @@ async function runCrashTest(call: Call): Promise<number> {
   const startedMs = Date.now();
   const tested = kind === 'kill' ? await killAndWait(call) : await standbyAndBack(call, source.value, standbyNode);
   const tookMs = Date.now() - startedMs;
-  const code = tested === exitCodes.ok ? await waitForReplicas(call, resources) : tested;
+  const code = tested === exitCodes.ok && repair === undefined ? await waitForReplicas(call, resources) : tested;
   const after = await context.read();
   if (!after.ok) return call.refuse(after.problem);
   return reportResult(call, {
@@ -105,13 +108,17 @@ function reasonNotReady(cib: Cib): string | undefined {
   return plannedAction === undefined ? undefined : `the cluster has not settled: ${actionText(plannedAction)}`;
 }
 
-/** Returns why the test could lose writes, or would leave a primary that leaves `standbyNode` without a replica. */
-function replicationRisk(resources: readonly ClusterResource[], standbyNode: string | undefined): string | undefined {
+/** Returns why the test could lose writes. */
+function replicationRisk(resources: readonly ClusterResource[]): string | undefined {
   const [unsafe] = unsafeMoves(resources);
-  if (unsafe !== undefined) return `the replication of ${unsafe.fields['resource']} is ${unsafe.fields['state']}`;
+  return unsafe && `the replication of ${unsafe.fields['resource']} is ${unsafe.fields['state']}`;
+}
+
+/** Returns why a primary that leaves `standbyNode` would get no replica by itself. */
+function manualRepair(resources: readonly ClusterResource[], standbyNode: string): string | undefined {
   const manual = resources
     .filter(needsManualRejoin)
-    .find(({ servingOn }) => servingOn.some((node) => node === standbyNode?.toLowerCase()));
+    .find(({ servingOn }) => servingOn.some((node) => node === standbyNode.toLowerCase()));
   return manual && `${manual.key} would have no replica afterwards, because its former primary needs a manual copy`;
 }
 
