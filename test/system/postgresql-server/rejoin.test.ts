@@ -14,7 +14,17 @@ import { maintainSlots } from '../../../src/postgresql/server/slots.ts';
 import { otherUsers } from '../../support/abilities.ts';
 import { needs } from '../../support/needs.ts';
 import { soon } from '../../support/soon.ts';
-import { createPair, createPrimary, diverge, Node, never, ownDirectory, patienceMs, versions } from './servers.ts';
+import {
+  createPair,
+  createPrimary,
+  diverge,
+  Node,
+  never,
+  ownDirectory,
+  password,
+  patienceMs,
+  versions,
+} from './servers.ts';
 
 const contains = (paths: readonly string[], text: string): boolean =>
   spawnSync('grep', ['-rqF', text, '/dev/null', ...paths]).status === 0;
@@ -55,6 +65,20 @@ describe.each(versions)('a rejoin on PostgreSQL %i', (version) => {
     expect(contains(replica.kept('diverged-wal'), 'only-on-old-primary')).toBe(true);
     expect(await primary.sql("SELECT rolsuper FROM pg_roles WHERE rolname = 'replicator'")).toBe('f');
     expect(primary.logs() + replica.logs() + (await replica.sql('SHOW primary_conninfo'))).not.toContain('secret');
+  });
+
+  it('copies and rewinds with the password from a passfile', async () => {
+    const first = await createPrimary(version);
+    const passfile = join(first.home, 'own passwords');
+    const second = await Node.create(version, { passfile });
+    expect(await second.tryJoin(first)).toMatchObject({ ok: false });
+    fs.writeFileSync(passfile, `*:*:*:replicator:${password.replace(/[:\\]/g, '\\$&')}\n`, { mode: 0o600 });
+    fs.chownSync(passfile, first.installation.user.uid, first.installation.user.gid);
+    expect(await second.join(first)).toBe('copy');
+    await diverge(first, second);
+    await first.join(second);
+    await diverge(second, first);
+    expect(await second.join(first)).toBe('rewind');
   });
 
   it('rewinds past later checkpoints, and keeps the configuration in the data directory', async () => {

@@ -49,7 +49,7 @@ export function ownDirectory(path: string): string {
   return path;
 }
 
-export interface NodeOptions extends Partial<Pick<ServerOptions, 'maxRetainedWalMb'>> {
+export interface NodeOptions extends Partial<Pick<ServerOptions, 'maxRetainedWalMb' | 'passfile'>> {
   /** Keeps the configuration in the data directory, as RHEL does. */
   readonly isSelfContained?: boolean;
   /** Makes the data directory a mount point of this size. */
@@ -73,7 +73,7 @@ export class Node extends LocalServer {
       installation: unwrap(await findInstallation(hints)),
       stateDirectory: temporaryDirectory(),
       replicationUser: 'replicator',
-      replicationPassword: password,
+      ...(options.passfile ? { passfile: options.passfile } : { replicationPassword: password }),
       maxRetainedWalMb: options.maxRetainedWalMb ?? 4096,
       replicaTimeoutMs: 600_000,
       log: (_, message) => appendFileSync(join(home, 'messages'), `${message}\n`),
