@@ -14,11 +14,13 @@ import { processStories } from './process-stories.ts';
 import { setUp } from './set-up.ts';
 import { settingStories } from './setting-stories.ts';
 import type { Story } from './story.ts';
+import { upgradeStory } from './upgrade-story.ts';
 import { witnessStories } from './witness-stories.ts';
 
 const stories: readonly Story[] = [
   powerStories,
   processStories,
+  upgradeStory,
   diskStories,
   settingStories,
   networkStories,
