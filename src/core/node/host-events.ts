@@ -53,7 +53,7 @@ import { handleStoppedMonitorResult } from './groups/stopped-monitor.ts';
 import { adoptUnmanaged } from './groups/unmanage.ts';
 import { inheritFailback } from './haresources/failback-due.ts';
 import type { Manager } from './manager.ts';
-import { sendToMembership, waitForPeer } from './membership/stage.ts';
+import { sendToMembership, waitForPeer, waitForPeerAfterRejoin } from './membership/stage.ts';
 import { renewed } from './membership/stale-incarnation.ts';
 import { forgetPeerReports } from './ownership/facts.ts';
 import { isHeld } from './ownership/ownership-state.ts';
@@ -346,8 +346,7 @@ export function rejoined(state: NodeState, generation: number): void {
   state.rejoinDue = false;
   forgetPeerReports(state);
   sendToMembership(state, { type: 'rejoined' });
-  // The network is already up, so two deadtimes replace initdead as the wait for the peer.
-  waitForPeer(state, 2 * state.options.deadtimeMs);
+  waitForPeerAfterRejoin(state);
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'rejoined', fields: { generation } } });
 }
 

@@ -26,7 +26,7 @@ import { isTransportType, readHeader, reuseHeader, type VerifiedPacket } from '.
 import { isShortStatus } from './codec/short-status.ts';
 import { detourLink } from './detour-state.ts';
 import { noteHeardInTest } from './links/link-test.ts';
-import { isRefusedDetour, noteAddresses, reportDetour } from './liveness/detour.ts';
+import { isRefusedDetour, noteAddresses, reportDetour, withoutDetourFields } from './liveness/detour.ts';
 import { answerDetourRequest } from './liveness/detour-requests.ts';
 import { isForThisIncarnation, isFresh } from './liveness/freshness.ts';
 import { isCurrentIncarnation, lowerRefused, noteIfStale } from './liveness/generation.ts';
@@ -183,7 +183,9 @@ export function receivePacket(context: StepContext, peer: TransportPeer, packet:
   return true;
 }
 
-function deliver(context: StepContext, peer: TransportPeer, { message, generation }: VerifiedPacket): void {
+function deliver(context: StepContext, peer: TransportPeer, packet: VerifiedPacket): void {
+  const { generation } = packet;
+  const message = withoutDetourFields(packet);
   const { nowUs, state } = context;
   const { linkViewVersion } = state;
   context.effects.push({

@@ -27,3 +27,11 @@ export function waitForPeer(state: NodeState, waitMs: number): void {
   // The timer only wakes the daemon at the end of the wait. The rules compare the time with `waitsUntilUs` themselves.
   arm(state.timers, 'wait', waitsUntilUs(state));
 }
+
+/** Contact needs a synced write of the new generation, which a short deadtime does not make any faster. */
+const shortestRejoinWaitMs = 500;
+
+/** The network is already up, so two deadtimes replace initdead as the wait for the peer. */
+export function waitForPeerAfterRejoin(state: NodeState): void {
+  waitForPeer(state, Math.max(2 * state.options.deadtimeMs, shortestRejoinWaitMs));
+}

@@ -20,7 +20,7 @@ import { resetFencing } from '../fencing/workflow.ts';
 import { forgetPeerReports, isStalePeerAlive } from '../ownership/facts.ts';
 import { isInTransition } from '../ownership/ownership-state.ts';
 import { type NodeState, stageOf } from '../state.ts';
-import { sendToMembership, waitForPeer } from './stage.ts';
+import { sendToMembership, waitForPeerAfterRejoin } from './stage.ts';
 
 type EventOf<Type extends NodeEvent['type']> = Extract<NodeEvent, { type: Type }>;
 
@@ -105,8 +105,7 @@ export function renewed(state: NodeState, generation: number): void {
   // The membership machine returns to `joining` only by way of `paused`.
   sendToMembership(state, { type: 'paused' });
   sendToMembership(state, { type: 'rejoined' });
-  // For two deadtimes, the peer's silence permits no start.
-  waitForPeer(state, 2 * state.options.deadtimeMs);
+  waitForPeerAfterRejoin(state);
   state.effects.push({ type: 'log', level: 'notice', message: { code: 'rejoined', fields: { generation } } });
 }
 

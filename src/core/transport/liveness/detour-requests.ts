@@ -48,5 +48,5 @@ export function answerDetourRequest(
   // The sender's capabilities (`pbcaps`) show whether the reply may be split into several datagrams.
   const readsParts = supportsParts(textOf(packet.message, 'pbcaps'));
   // Replies are rate-limited. Their size limit keeps a forged source address from amplifying traffic.
-  if (maySend(context, 'answers')) answerKeepalive(context, source, receivedBytes, readsParts);
+  if (maySend(context, 'detour')) answerKeepalive(context, source, receivedBytes, readsParts);
 }

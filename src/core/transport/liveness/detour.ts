@@ -62,6 +62,12 @@ export function forDetour(state: TransportState, message: Message, linkBytes: nu
   };
 }
 
+/** Removes the detour's fields, so that the node machine recognizes a repeated keepalive on any path. */
+export function withoutDetourFields({ message, detour }: VerifiedPacket): Message {
+  if (detour === undefined) return message;
+  return { fields: message.fields.filter(({ name }) => name !== 'pbdetour' && name !== 'pbpad') };
+}
+
 /** The peer's reply may be this much larger than its last status. */
 const answerMarginBytes = 128;
 /** The space for `pbdetour` and the framing of `pbpad`. */

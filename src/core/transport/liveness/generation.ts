@@ -10,7 +10,7 @@
  */
 import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import { count, logLimited, refuse } from '../accounts.ts';
-import type { VerifiedPacket } from '../codec/packet-header.ts';
+import { isTransportType, type VerifiedPacket } from '../codec/packet-header.ts';
 import { createSequenceWindow } from '../reliability/sequence-window.ts';
 import type { PendingGeneration, RefusedMessage, StepContext, TransportPeer, TransportState } from '../state.ts';
 import { forgetLinkSequences } from './link-state.ts';
@@ -62,11 +62,15 @@ function holdNewGeneration(context: StepContext, peer: TransportPeer, packet: Ve
   const isPending = pending?.uuid === packet.uuid && pending.generation === packet.generation;
   count(context, 'generation-waiting');
   if (packet.type !== 'status') {
-    if (isPending) pending.refused = lowerRefused(pending.refused, packet, context);
+    // A control message has no sequence number.
+    if (isPending && !isTransportType(packet.type)) pending.refused = lowerRefused(pending.refused, packet, context);
     return;
   }
   if (isPending) {
     if (packet.sequence <= pending.held.sequence) return;
+    // This status replaces the held one. If nothing else is missing, the held one need not be requested later.
+    if (pending.refused?.sequence === pending.held.sequence)
+      pending.refused = { sequence: pending.held.sequence + 1, atUs: context.nowUs };
     pending.held = packet;
     pending.heardUs = context.nowUs;
     if (pending.askedUs !== undefined) logSlowDisk(context, peer, packet);

@@ -41,6 +41,11 @@ const resendPauseUs = { pairbeat: 25 * usPerMs, heartbeat: 240 * usPerMs };
  */
 const maximumRequests = { pairbeat: 40, heartbeat: 20 };
 const maximumPerRequest = 50;
+/**
+ * An old keepalive only fills a gap, so the rest can wait for the next request. Signing fifty of them in one step can
+ * take longer than a short deadtime.
+ */
+const keepalivesPerRequest = { pairbeat: 5, heartbeat: maximumPerRequest };
 
 /**
  * Returns when to request a message that is now found missing. Another link may still deliver it, so there is a short
@@ -137,10 +142,12 @@ export function resend(context: StepContext, peer: TransportPeer, packet: Verifi
   // Messages that the peer has acknowledged are not sent again, so a request for them is outdated or a replay.
   const from = Math.max(first, peer.acknowledged + 1);
   const to = Math.min(last, first + maximumPerRequest - 1);
+  let keepalivesLeft = keepalivesPerRequest[peer.pairbeat ? 'pairbeat' : 'heartbeat'];
   for (let sequence = from; sequence <= to; sequence++) {
     // The history is a ring buffer of sent messages, so a newer message may have overwritten this one.
     const sent = context.state.history[sequence % historyLength];
     if (sent?.sequence !== sequence || context.nowUs - (sent.resentUs ?? Number.NEGATIVE_INFINITY) < pauseUs) continue;
+    if (textOf(sent.message, 't') === 'status' && keepalivesLeft-- <= 0) continue;
     if (!maySend(context, 'retransmissions')) return;
     sent.resentUs = context.nowUs;
     sent.resends = (sent.resends ?? 0) + 1;

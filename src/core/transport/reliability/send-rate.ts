@@ -11,8 +11,10 @@ export const sendRates = {
   retransmissions: { perSecond: 100, burst: 250 },
   /** Requests for retransmission. */
   requests: { perSecond: 100, burst: 100 },
-  /** The transport's own replies, to probes and on the detour (the route that is used when all links fail). */
+  /** The transport's own replies to probes. */
   answers: { perSecond: 200, burst: 200 },
+  /** Replies on the detour. Requests queue up while this node is slow, and all of them would get the same reply. */
+  detour: { perSecond: 200, burst: 4 },
 } as const;
 
 export type Traffic = keyof typeof sendRates;
@@ -25,7 +27,13 @@ interface Sender {
   readonly nowUs: Microseconds;
 }
 
-export const fullSendBudget = (): SendBudget => ({ updates: 0, retransmissions: 0, requests: 0, answers: 0 });
+export const fullSendBudget = (): SendBudget => ({
+  updates: 0,
+  retransmissions: 0,
+  requests: 0,
+  answers: 0,
+  detour: 0,
+});
 
 /** Takes one token. Returns false if there is none. */
 export function maySend({ state: { sendBudget }, nowUs }: Sender, traffic: Traffic): boolean {

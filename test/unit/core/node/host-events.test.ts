@@ -228,6 +228,14 @@ describe('a stall', () => {
     expect(node.pass(1).states).toBe('running running');
   });
 
+  it('gives the peer half a second to store the new generation, however short the deadtime is', () => {
+    const node = LoneNode.settled({ deadtimeMs: 30 });
+    node.dispatch({ type: 'stall', gapUs: ms(900) });
+    node.dispatch({ type: 'rejoined', generation: 101 });
+    expect(node.pass(499).states).toBe('stopped stopped');
+    expect(node.pass(1).states).toBe('running running');
+  });
+
   it('does not delay a start because the guardian has cancelled the earlier ones', () => {
     const node = paused();
     node.answer = ({ action }) => (action === 'start' ? 'hold' : 'done');
