@@ -3,7 +3,7 @@ import type { Answer } from '../caller.ts';
 import type { Release } from '../releases.ts';
 import { valuesOf } from './values.ts';
 
-/** The settings of docs/operate/upgrade.md that keep an earlier behaviour. */
+/** The settings in CHANGELOG.md that keep an earlier behaviour. */
 export interface Adaptation {
   readonly serveOptions?: readonly string[];
   /** This is appended to the request. */
