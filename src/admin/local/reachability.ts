@@ -6,6 +6,9 @@ import { createPing } from '../../io/ping/ping.ts';
 
 const intervalMs = { normal: 500, competing: 17 };
 
+/** Both Pairbeat and Heartbeat 3 drop this text silently. Heartbeat 3 logs an error for each empty datagram. */
+const probeText = 'pairbeat probe\n';
+
 const reactions: Readonly<Record<string, Target['udp']>> = {
   ECONNREFUSED: 'closed',
   EHOSTUNREACH: 'rejected',
@@ -26,8 +29,8 @@ export async function answersPing(address: string, timeoutMs: number): Promise<b
 }
 
 /**
- * Sends empty datagrams, which a daemon's socket filter drops. Linux returns only one ICMP error per second, so they
- * must be more frequent than the keepalives if those go to the same address (`isCompeting`).
+ * Sends datagrams until one causes an error. Linux returns only one ICMP error per second, so they must be more
+ * frequent than the keepalives if those go to the same address (`isCompeting`).
  */
 export async function reactionToUdp(
   address: string,
@@ -44,7 +47,7 @@ export async function reactionToUdp(
   await new Promise((resolve) => socket.connect(port, address, (error?: Error) => resolve(note(error))));
   const pauseMs = isCompeting ? intervalMs.competing : intervalMs.normal;
   for (let waitedMs = 0; code === undefined && waitedMs < timeoutMs; waitedMs += pauseMs) {
-    socket.send('', note);
+    socket.send(probeText, note);
     await delay(pauseMs);
   }
   socket.close();
