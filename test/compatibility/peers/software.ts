@@ -2,7 +2,7 @@
  * Defines how Heartbeat 3 and Pairbeat are started and queried in the mixed-pair tests. Both use the same files on the
  * host.
  */
-import { cpSync, existsSync } from 'node:fs';
+import { appendFileSync, cpSync, existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { findCommand } from '../../../src/demo/lab/enter.ts';
 import type { Host } from '../../../src/demo/lab/host.ts';
@@ -49,9 +49,19 @@ export function realUnavailable(): string | undefined {
     : undefined;
 }
 
+/**
+ * Heartbeat's scripts write a message to its FIFO in three parts. A timer interrupts the reader every second, and
+ * between two parts that loses the message ("Message with zero fields"). A busy machine makes this likely, so the lab
+ * replaces the function with one that writes once.
+ */
+const atomicFifoWrite = `
+ha_clustermsg() { printf '>>>\\n%s\\n<<<\\n' "$(cat)" | dd obs=4096 status=none >> "$HA_FIFO"; }
+`;
+
 /** Installs the files of the Debian package on a host: hooks, resource scripts and directories. */
 export function installHeartbeatFiles(host: Host): void {
   cpSync('/etc/ha.d', host.configurationDirectory, { recursive: true });
+  appendFileSync(join(host.configurationDirectory, 'shellfuncs'), atomicFifoWrite);
   cpSync('/var/lib/heartbeat', host.stateDirectory, { recursive: true });
 }
 

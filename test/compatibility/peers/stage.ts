@@ -22,7 +22,7 @@ export type Cast = Readonly<Record<NodeName, Kind>>;
 export type ResourceClasses = 'none' | 'local' | 'foreign' | 'all';
 
 const heartbeatDevice = 'eth1';
-const heartbeatAddress: Record<NodeName, string> = { node1: '10.0.9.103', node2: '10.0.9.121' };
+export const heartbeatAddress: Record<NodeName, string> = { node1: '10.0.9.103', node2: '10.0.9.121' };
 
 /** The timeout for waits. Heartbeat 3 waits 10 s before it starts anything after a joint start. */
 const waitTimeoutMs = 240_000;

@@ -1,11 +1,13 @@
 /** Mixed-pair scenarios for weight and site, client status queries and script messages, in both directions. */
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import type { ProbeRequest } from '../../../../src/daemon/contact/evidence.ts';
 import { eventually, expectEqual } from '../../../../src/demo/lab/expect.ts';
 import { program } from '../../../../src/demo/lab/pair.ts';
 import type { PeerNode } from '../node.ts';
 import type { Scenario } from '../scenario.ts';
 import { software } from '../software.ts';
+import { heartbeatAddress, type NodeName } from '../stage.ts';
 
 const realTools = '/usr/share/heartbeat';
 
@@ -67,6 +69,24 @@ export const administrationScenarios: readonly Scenario[] = [
         }
       }
       await stage.rest();
+    },
+  },
+  {
+    name: 'the real node ignores a port probe, and accepts the message of a slow script',
+    mixedOnly: true,
+    play: async (stage) => {
+      const real = stage.nodesOf('real')[0]!;
+      await stage.startBoth();
+      await stage.holding('local', 'local');
+      const peerAddress = heartbeatAddress[real.name as NodeName];
+      const links = [{ kind: 'ucast', device: 'eth1', port: 694, peerAddress }];
+      const request: ProbeRequest = { peer: peerAddress, links, listenMs: 200, resultFile: '/run/probe.json' };
+      const prober = stage.other(real);
+      await prober.host.exec(['env', `PAIRBEAT_CONTACT_PROBE=${JSON.stringify(request)}`, ...program('contact-probe')]);
+      await run(prober, ['grep', '-F', peerAddress, request.resultFile]);
+      const slowMessage = "(sleep 1.5; printf 't=setweight\\nnode=node2\\nweight=31\\n') | ha_clustermsg";
+      await run(real, ['sh', '-c', `. /etc/ha.d/shellfuncs; ${slowMessage}`]);
+      await everybodySays(stage.nodes, ['nodeweight', 'node2'], '31 0');
     },
   },
 ];
