@@ -3,9 +3,10 @@
  * separate modules would take half the run time of a command or of a daemon restart. It also copies the libraries that
  * are loaded on demand to `dist/native`, and writes the commands for agents to `dist/commands`.
  *
- * The crm shell, the Pacemaker commands and the simulators are also built as single files, each with a V8 code cache
- * from a warm-up run (`src/bin/cached-bundle.ts`).
+ * The crm shell, the Pacemaker commands, the simulators and the queries of `pairbeat` are also built as single files,
+ * each with a V8 code cache from a warm-up run (`src/bin/cached-bundle.ts`).
  */
+import { createHash } from 'node:crypto';
 import { cpSync, mkdirSync, readdirSync, readFileSync, renameSync, rmSync, writeFileSync } from 'node:fs';
 import { fileURLToPath } from 'node:url';
 import { build } from 'esbuild';
@@ -22,6 +23,12 @@ const common = {
   platform: 'node',
   target: 'node20',
   logLevel: 'warning',
+};
+const commonJs = {
+  ...common,
+  format: 'cjs',
+  define: { 'import.meta.url': 'bundleUrl' },
+  banner: { js: "const bundleUrl = require('node:url').pathToFileURL(__filename).href;" },
 };
 
 /**
@@ -87,8 +94,8 @@ async function bundlePrograms() {
   });
   removeStaleFiles(new Set(Object.keys(metafile.outputs).map((path) => path.slice(path.lastIndexOf('/') + 1))));
   await bundleLaunchers();
-  for (const path of Object.values(manifest.bin))
-    writeVersionCheck(path.slice(path.lastIndexOf('/') + 1, -'.js'.length));
+  for (const name of Object.keys(manifest.bin)) writeVersionCheck(name, 'js');
+  writeVersionCheck('pairbeat', 'cjs');
   writeFileSync(`${output}LICENSES.txt`, licensesOf(Object.keys(metafile.inputs)));
 }
 
@@ -114,21 +121,31 @@ async function bundleLaunchers() {
     format: 'esm',
     plugins: [otherPrograms],
   });
+  // The installed `pairbeat` is CommonJS, which spares its queries the start of Node's loader for ES modules.
+  // pairbeat.js remains, because systemd units name it.
+  await build({
+    ...commonJs,
+    entryPoints: [`${sources}pairbeat.ts`],
+    outfile: `${output}pairbeat.cjs`,
+    plugins: [otherPrograms],
+  });
 }
 
 /**
  * Makes a command's entry file a version check that any Node.js can parse, and that then loads the program. An old
  * Node.js would otherwise fail with an obscure syntax error.
  */
-function writeVersionCheck(name) {
-  renameSync(`${output}${name}.js`, `${output}${name}.main.js`);
+function writeVersionCheck(name, extension) {
+  const [entry, main] = [`${name}.${extension}`, `${name}.main.${extension}`];
+  const load = extension === 'cjs' ? 'require' : 'import';
+  renameSync(`${output}${entry}`, `${output}${main}`);
   const needed = /\d+\.\d+/.exec(manifest.engines.node)[0];
   const [major, minor] = needed.split('.');
   writeFileSync(
-    `${output}${name}.js`,
+    `${output}${entry}`,
     `#!/usr/bin/env node
 var version = process.versions.node.split('.').map(Number);
-if (version[0] > ${major} || (version[0] === ${major} && version[1] >= ${minor})) import('./${name}.main.js');
+if (version[0] > ${major} || (version[0] === ${major} && version[1] >= ${minor})) ${load}('./${main}');
 else {
   console.error('${name}: Node.js ' + process.versions.node + ' is too old; ${needed} or newer is needed (' + process.execPath + ').');
   process.exitCode = 5;
@@ -189,18 +206,18 @@ async function bundleLibraries() {
   writeFileSync(`${native}LICENSES.txt`, licensesOf(Object.keys({ ...metafile.inputs, ...logging.metafile.inputs })));
 }
 
+/** Writes a program in the form that `src/bin/cached-bundle.ts` runs: a line with its digest, and one function. */
 async function bundleSingle(name) {
-  await build({
-    ...common,
+  const { outputFiles } = await build({
+    ...commonJs,
     entryPoints: [`${sources}${name}.ts`],
-    outfile: `${output}${name}.bundle.cjs`,
-    format: 'cjs',
+    write: false,
     minifyWhitespace: true,
     minifySyntax: true,
-    define: { 'import.meta.url': 'bundleUrl' },
-    banner: { js: "const bundleUrl = require('node:url').pathToFileURL(__filename).href;" },
     plugins: [lazyBuiltIns, lazyExeca, precompiledSchemas],
   });
+  const source = `(function (exports, require, module, __filename) {${outputFiles[0].text}})\n`;
+  writeFileSync(`${output}${name}.bundle.cjs`, `// ${createHash('sha256').update(source).digest('hex')}\n${source}`);
   warmUp(output, name);
 }
 

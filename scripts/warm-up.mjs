@@ -4,11 +4,18 @@ import { fileURLToPath } from 'node:url';
 
 const here = (path) => fileURLToPath(new URL(path, import.meta.url));
 const sample = here('warm-up.cib.xml');
+const noDaemon = here('.');
 /**
  * The single-file programs, each with the command lines of its warm-up run. The code that these execute is in the
  * cache.
  */
 export const single = {
+  'pairbeat-query-process': [
+    ['status', '--json', '--run-dir', noDaemon],
+    ['check-health', '--run-dir', noDaemon],
+    ['--version'],
+    ['--help'],
+  ],
   'simulate-process': [['simulate', '--cib', sample, '--steps', '--json']],
   'crm-simulate-process': [['-x', sample, '-S']],
   'crm-command-process': [

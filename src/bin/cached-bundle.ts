@@ -8,7 +8,6 @@ import type { Script } from 'node:vm';
 import { exitCodes } from '../protocol/exit-codes.ts';
 
 // An `import` would evaluate every lazy property of these modules, and so load dozens of others.
-const { createHash } = process.getBuiltinModule('node:crypto');
 const { existsSync, readFileSync } = process.getBuiltinModule('node:fs');
 const { createRequire } = process.getBuiltinModule('node:module');
 const { fileURLToPath } = process.getBuiltinModule('node:url');
@@ -38,35 +37,32 @@ export async function compiledBundle(name: string, runs: readonly (readonly stri
     process.argv.splice(1, process.argv.length - 1, name, ...argv);
     await execute(script, path);
   }
-  return Buffer.concat([digestOf(sourceOf(path)), script.createCachedData()]);
+  return Buffer.concat([labelOf(readFileSync(path, 'utf8')), script.createCachedData()]);
 }
 
 function pathOf(name: string): string {
   return fileURLToPath(new URL(`./${name}.bundle.cjs`, import.meta.url));
 }
 
-const sourceOf = (path: string): string =>
-  `(function (exports, require, module, __filename) {${readFileSync(path, 'utf8')}\n})`;
-
 function compile(path: string): Script {
   if (path.endsWith('simulate-process.bundle.cjs')) tuneForOneRun();
-  const source = sourceOf(path);
-  const cachedData = compiledOf(path, source);
+  const source = readFileSync(path, 'utf8');
+  const cachedData = compiledOf(path, labelOf(source));
   return new vm.Script(source, { filename: path, ...(cachedData === undefined ? {} : { cachedData }) });
 }
 
-const digestBytes = 32;
-const digestOf = (source: string): Buffer => createHash('sha256').update(source).digest();
-
 /**
- * Returns the cached code if it was compiled from this source. The digest is needed because V8 compares only the
- * source's length.
+ * Returns the bytes with which the cache of this source begins, because V8 compares neither the architecture nor more
+ * of the source than its length. The build writes a digest into the first line, since node:crypto is slow to load.
  */
-function compiledOf(path: string, source: string): Buffer | undefined {
+const labelOf = (source: string): Buffer => Buffer.from(`${source.slice(0, source.indexOf('\n'))} ${process.arch}\n`);
+
+/** Returns the cached code if it has this label. */
+function compiledOf(path: string, label: Buffer): Buffer | undefined {
   const cache = `${path}.cache`;
   if (!existsSync(cache)) return undefined;
   const bytes = readFileSync(cache);
-  return digestOf(source).equals(bytes.subarray(0, digestBytes)) ? bytes.subarray(digestBytes) : undefined;
+  return label.equals(bytes.subarray(0, label.length)) ? bytes.subarray(label.length) : undefined;
 }
 
 /**

@@ -1,9 +1,72 @@
 /** The text of `pairbeat --help`: examples, and then the subcommands by task. It fits in 80 columns. */
+import type { Command } from 'commander';
 
-export interface ListedCommand {
-  readonly name: string;
-  readonly summary: string;
-}
+const tasks = {
+  'Set up': [
+    { name: 'init', summary: 'make two hosts a pair, and test a switchover' },
+    { name: 'add', summary: 'add PostgreSQL with a synchronous replica' },
+    { name: 'demo', summary: 'run a pair on this machine and watch it fail over' },
+    { name: 'witness', summary: 'add, show or remove the witness' },
+    { name: 'keygen', summary: 'generate an authkeys file with a random key' },
+    { name: 'import', summary: 'convert haresources, Pacemaker or keepalived files' },
+    { name: 'export', summary: 'convert this pair for Pacemaker' },
+    { name: 'unit', summary: 'print or install a systemd unit' },
+    { name: 'completion', summary: 'print a completion script for a shell' },
+  ],
+  Operate: [
+    { name: 'status', summary: 'show the nodes, resources and protection' },
+    { name: 'move', summary: 'move resources to the other node' },
+    { name: 'standby', summary: 'move all resources off a node, and keep them off' },
+    { name: 'online', summary: 'end the standby of a node' },
+    { name: 'maintenance', summary: 'stop managing the resources while you work on them' },
+    { name: 'cleanup', summary: 'clear failed starts and stops' },
+    { name: 'unmanage', summary: 'stop managing one group or resource' },
+    { name: 'manage', summary: 'manage a group or resource again' },
+    { name: 'shares', summary: 'show or move the shares of a CLUSTERIP address' },
+    { name: 'confirm-off', summary: 'confirm that the peer is powered off' },
+    { name: 'postgresql', summary: 'promote a copy of a database that may be stale' },
+    { name: 'acknowledge-split', summary: 'clear the record of a split brain' },
+  ],
+  'Change the configuration': [
+    { name: 'check', summary: 'check the files, and summarize their effect' },
+    { name: 'reload', summary: 'apply the changed files' },
+    { name: 'push-config', summary: "compare the files with the peer's, and copy them" },
+    { name: 'add-address', summary: 'add an address to a running group' },
+    { name: 'remove-address', summary: 'remove an address from a running group' },
+    { name: 'rotate-key', summary: 'replace the key of a running pair' },
+    { name: 'reload-keys', summary: 'reload authkeys' },
+  ],
+  Test: [
+    { name: 'drill', summary: 'move the resources and back, and measure the outage' },
+    { name: 'prove', summary: 'test the configuration against simulated failures' },
+    { name: 'simulate', summary: 'show what the scheduler would do with a CIB' },
+    { name: 'link-test', summary: 'measure loss and delay on every link' },
+    { name: 'fence-status', summary: 'check each fence device, without fencing' },
+    { name: 'watchdog-test', summary: 'let the watchdog reset this idle node, and time it' },
+    { name: 'ra', summary: 'list, describe, test or create resource agents' },
+  ],
+  Monitor: [
+    { name: 'serve', summary: 'serve the web page, metrics and health checks' },
+    { name: 'web-user', summary: 'add, remove or list the accounts of the web page' },
+    { name: 'check-health', summary: 'run as a Nagios, Icinga or Centreon plugin' },
+    { name: 'gmetric', summary: 'send the metrics to Ganglia' },
+  ],
+  Investigate: [
+    { name: 'timeline', summary: 'show the last failovers and events' },
+    { name: 'explain', summary: 'explain a message code or a log line' },
+    { name: 'quorum', summary: 'show whether this node has quorum, and why' },
+    { name: 'attributes', summary: 'show the transient attributes of both nodes' },
+    { name: 'observe', summary: 'watch the packets of a running pair' },
+    { name: 'replay', summary: 'repeat the decisions in a journal, and compare them' },
+    { name: 'report', summary: 'archive the configuration, status and logs' },
+  ],
+} as const;
+
+export type SubcommandName = (typeof tasks)[keyof typeof tasks][number]['name'];
+
+export const subcommandNames: readonly SubcommandName[] = Object.values(tasks)
+  .flat()
+  .map(({ name }) => name);
 
 const head = `Usage: pairbeat COMMAND [options]
 
@@ -27,7 +90,13 @@ Heartbeat's hb_standby, hb_takeover and cl_status.
 See "man pairbeat", or commands.md and exit-codes.md in docs/reference.
 `;
 
-export function overviewText(tasks: Readonly<Record<string, readonly ListedCommand[]>>): string {
+/** Adds `--version` and `--help`. */
+export function addOverview(program: Command, version: string): void {
+  program.version(version, '-V, --version');
+  program.helpInformation = overviewText;
+}
+
+function overviewText(): string {
   const sections = Object.entries(tasks).map(
     ([task, commands]) =>
       `${task}:\n${commands.map(({ name, summary }) => `  ${name.padEnd(18)} ${summary}\n`).join('')}`,

@@ -158,6 +158,9 @@ export interface Session {
   finish(code: number): void;
 }
 
+/** The session of a subcommand that needs no services. */
+export type QuerySession = Omit<Session, 'services'>;
+
 export interface CommonOptions {
   readonly json?: boolean;
   readonly haDir?: string;
@@ -174,10 +177,10 @@ export function withCommonOptions(command: Command): Command {
 }
 
 /** Returns what is needed to print a result or a problem: the command's name, the format and the terminal. */
-export function invocationOf(session: Session, name: string, options: CommonOptions): Invocation {
+export function invocationOf(session: QuerySession, name: string, options: CommonOptions): Invocation {
   return { request: `pairbeat ${name}`, json: options.json === true, terminal: session.terminal };
 }
 
-export function directoriesOf(session: Session, options: CommonOptions): Directories {
+export function directoriesOf(session: QuerySession, options: CommonOptions): Directories {
   return directoriesFrom(options, session.terminal.environment);
 }

@@ -8,7 +8,7 @@ import { join } from 'node:path';
 import { edits } from '../../../src/cli/crm/configure/edits.ts';
 import { levels, root } from '../../../src/cli/crm/levels.ts';
 import { clSubcommandNames } from '../../../src/cli/heartbeat/cl-status-text.ts';
-import { subcommandNames } from '../../../src/cli/pairbeat/pairbeat.ts';
+import { subcommandNames } from '../../../src/cli/pairbeat/overview.ts';
 import { projectRoot } from '../../support/project-root.ts';
 
 /** The arguments of each run, separated by ` | `. `--help` stands for a command that would end the test or its machine. */

@@ -10,7 +10,7 @@ import { contactCauseOf } from '../../../protocol/contact.ts';
 import { type Health, healthOf } from '../../../protocol/health.ts';
 import { modelOf } from '../../../protocol/model-of-status.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
-import { type CommonOptions, directoriesOf, type Session, withCommonOptions } from '../session.ts';
+import { type CommonOptions, directoriesOf, type QuerySession, withCommonOptions } from '../session.ts';
 
 /** The exit codes from the Monitoring Plugins guidelines. */
 const plugin = { ok: 0, warning: 1, critical: 2, unknown: 3 } as const;
@@ -21,7 +21,7 @@ const verdicts: Readonly<Record<Health['state'], readonly [label: string, code: 
   down: ['CRITICAL', plugin.critical],
 };
 
-export function addCheckHealth(program: Command, session: Session): void {
+export function addCheckHealth(program: Command, session: QuerySession): void {
   const command = program
     .command('check-health')
     .description('run as a Nagios, Icinga or Centreon plugin; exit with 0 OK, 1 WARNING, 2 CRITICAL or 3 UNKNOWN')

@@ -15,14 +15,14 @@ import type { StatusReport } from '../../../protocol/status.ts';
 import { pause } from '../../common/pause.ts';
 import { fail, type Invocation, printProblem, succeed } from '../../common/report.ts';
 import { wrap } from '../../common/text.ts';
-import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
+import { type CommonOptions, directoriesOf, invocationOf, type QuerySession, withCommonOptions } from '../session.ts';
 import { statusText } from './status-text.ts';
 
 const exitCodesHelp = `\nExit codes: 0 healthy, 190 degraded (for example no failover is possible),
 7 a resource is not running, 102 heartbeat is not running.
 With "status_exit_code zero" in pairbeat.conf, it is 0 whenever heartbeat runs.`;
 
-export function addStatus(program: Command, session: Session): void {
+export function addStatus(program: Command, session: QuerySession): void {
   const command = program
     .command('status')
     .description('show the nodes, links and resources, and whether the pair would survive a failure')

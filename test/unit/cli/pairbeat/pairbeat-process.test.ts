@@ -44,10 +44,12 @@ describe('a simulation, which is one bundled file with code compiled by the buil
   ])('%s prints the same as the unbundled program', (bundled, modules, argv) => {
     const name = bundled === 'pairbeat.js' ? 'simulate-process' : 'crm-simulate-process';
     const source = readFileSync(join(bin, `${name}.bundle.cjs`), 'utf8');
-    const wrapped = `(function (exports, require, module, __filename) {${source}\n})`;
+    const digest = createHash('sha256')
+      .update(source.slice(source.indexOf('\n') + 1))
+      .digest('hex');
     // The cache is valid only for the source that it was compiled from.
     const cache = readFileSync(join(bin, `${name}.bundle.cjs.cache`));
-    expect(cache.subarray(0, 32).equals(createHash('sha256').update(wrapped).digest())).toBe(true);
+    expect(cache.toString('latin1', 0, cache.indexOf('\n'))).toBe(`// ${digest} ${process.arch}`);
     const fast = node(join(bin, bundled), ...argv);
     expect(fast.stdout).toContain('node1');
     expect(fast).toMatchObject({ status: 0, stderr: '' });
