@@ -1,4 +1,5 @@
 /** Times command lines, and prints them as ratios, for `npm run bench -- commands`. */
+import { dirname } from 'node:path';
 import { exec } from '../../src/demo/lab/processes.ts';
 import { formatTable } from '../../src/demo/lab/table.ts';
 import { summarize } from './statistics.ts';
@@ -27,6 +28,20 @@ export async function timeCommands(
   const times = [...stdout.matchAll(/^(\S+) (\S+)$/gm)].map(([, from, to]) => (Number(to) - Number(from)) * 1000);
   if (times.length < lines.length) throw new Error(`${lines[times.length]} failed: ${stderr}`);
   return times;
+}
+
+/** Runs each command line in turn with its yardstick. */
+export async function compare(
+  pairs: readonly { name: string; own: string; other: string }[],
+  runs: number,
+  run?: Run,
+): Promise<Comparison[]> {
+  const lines = pairs.flatMap(({ own, other }) => [own, other]);
+  const rounds: number[][] = [];
+  while (rounds.length < runs)
+    rounds.push(await timeCommands(lines, `${dirname(process.execPath)}:/usr/bin:/bin`, run));
+  const timesOf = (line: number): number[] => rounds.map((round) => round[line]!);
+  return pairs.map(({ name }, index) => ({ name, ownMs: timesOf(2 * index), otherMs: timesOf(2 * index + 1) }));
 }
 
 export function printComparisons(title: string, other: string, comparisons: readonly Comparison[]): void {

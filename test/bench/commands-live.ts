@@ -72,20 +72,30 @@ export async function compareLiveQueries(resources: number, runs: number): Promi
   }));
 }
 
-async function startPairbeat(cib: string): Promise<Node> {
-  const lab = await createLab();
-  const pair = new Pair(lab, {
-    keepaliveMs: 1000,
-    deadtimeMs: 10_000,
-    haresources: '',
-    authkeys: 'auth 1\n1 sha256 benchmark-only-key-of-some-length\n',
-    extra: ['crm respawn'],
-  });
+/** Starts both daemons in crm mode. `bin` selects another build of the programs. */
+export async function startCrmPair(lab: Lab, cib: string, bin?: string): Promise<Pair> {
+  const pair = new Pair(
+    lab,
+    {
+      keepaliveMs: 1000,
+      deadtimeMs: 10_000,
+      haresources: '',
+      authkeys: 'auth 1\n1 sha256 benchmark-only-key-of-some-length\n',
+      extra: ['crm respawn'],
+    },
+    bin,
+  );
   for (const host of lab.hosts) {
     mkdirSync(join(host.stateDirectory, 'crm'), { recursive: true, mode: 0o700 });
     writeFileSync(join(host.stateDirectory, 'crm/cib.xml'), cib, { mode: 0o600 });
     await pair.start(host);
   }
+  return pair;
+}
+
+async function startPairbeat(cib: string): Promise<Node> {
+  const lab = await createLab();
+  await startCrmPair(lab, cib);
   // These are the scripts that the Debian package installs.
   const host = lab.host('node1');
   for (const name of queryCommands) host.writeFile(`bin/${name}`, queryScript(name, productFile('dist')), 0o755);

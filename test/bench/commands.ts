@@ -6,30 +6,43 @@
  * - `crm_mon` and `cibadmin` on a file, against Pacemaker's.
  * - The commands that agents call in their monitors, against `/bin/true`.
  * - The read-only commands on a running pair, against those of a running Pacemaker pair (commands-live.ts).
+ *
+ * `--only installed` instead measures the most frequent `pairbeat` commands from a Debian package (commands-installed.ts).
  */
 import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 import { Command } from 'commander';
 import { enterLab } from '../../src/demo/lab/enter.ts';
 import { createAttributeFiles } from '../../src/io/files/attribute-files.ts';
 import { productFile } from '../../src/io/system/product-files.ts';
 import { missingPrograms } from '../compatibility/pacemaker/real-pacemaker.ts';
-import { type Comparison, printComparisons, timeCommands } from './command-times.ts';
+import { currentPackage, packageVariable } from '../system/hosts/packages.ts';
+import { compare, printComparisons } from './command-times.ts';
+import { compareInstalled } from './commands-installed.ts';
 import { compareLiveQueries, dummyCib } from './commands-live.ts';
 
 const options = new Command('bench:commands')
   .option('--runs <number>', 'of each command', '21')
   .option('--resources <number>', 'in the configuration', '20')
   .option('--beside <directory>', 'dist/bin of another build')
-  .option('--only <part>', '"local" needs no lab and no Pacemaker; "live" is the rest')
+  .option('--only <part>', '"local" needs no lab and no Pacemaker; "live" is the rest; "installed" measures a package')
+  .option('--package <file>', 'the .deb for "--only installed", which otherwise builds one')
   .parse()
-  .opts<{ runs: string; resources: string; beside?: string; only?: string }>();
+  .opts<{ runs: string; resources: string; beside?: string; only?: string; package?: string }>();
 const [runs, resources] = [Number(options.runs), Number(options.resources)];
 const missing = missingPrograms();
 
 if (options.only === 'local') await measureLocal();
-else if (missing.length > 0) throw new Error(`Not installed: ${missing.join(', ')}. Use --only local.`);
+else if (options.only === 'installed') {
+  // The program starts again inside the lab, and must not build the package a second time.
+  const file = options.package ?? currentPackage();
+  process.env[packageVariable] = file;
+  await enterLab(import.meta.url, async () => {
+    printComparisons('installed', 'Node.js', await compareInstalled(file, resources, runs));
+    return 0;
+  });
+} else if (missing.length > 0) throw new Error(`Not installed: ${missing.join(', ')}. Use --only local.`);
 else
   await enterLab(import.meta.url, async () => {
     if (options.only !== 'live') await measureLocal();
@@ -66,12 +79,12 @@ async function measureStarts(folder: string): Promise<void> {
       other: `node ${empty}`,
     })),
   );
-  printComparisons('starts Node.js', 'Node.js', await compare(starts));
+  printComparisons('starts Node.js', 'Node.js', await compare(starts, runs));
   if (missing.length > 0) return;
   const pairs = onFile
     .slice(0, 2)
     .map((name) => ({ name, own: lineOf(here, name), other: `CIB_file=${file} /usr/sbin/${name}` }));
-  printComparisons(`CIB_file, ${resources} resources`, 'Pacemaker', await compare(pairs));
+  printComparisons(`CIB_file, ${resources} resources`, 'Pacemaker', await compare(pairs, runs));
 }
 
 /** Fills the folder with the files that a running daemon keeps in its run directory. */
@@ -86,14 +99,5 @@ async function measureMonitors(folder: string): Promise<void> {
     own: `PAIRBEAT_RUN_DIR=${folder} OCF_RESOURCE_INSTANCE=db ${productFile('dist/commands')}/${name}`,
     other: '/bin/true',
   }));
-  printComparisons('called by an agent', '/bin/true', await compare(monitors));
-}
-
-async function compare(pairs: readonly { name: string; own: string; other: string }[]): Promise<Comparison[]> {
-  const lines = pairs.flatMap(({ own, other }) => [own, other]);
-  const rounds: number[][] = [];
-  for (let run = 0; run < runs; run += 1)
-    rounds.push(await timeCommands(lines, `${dirname(process.execPath)}:/usr/bin:/bin`));
-  const timesOf = (line: number): number[] => rounds.map((round) => round[line]!);
-  return pairs.map(({ name }, index) => ({ name, ownMs: timesOf(2 * index), otherMs: timesOf(2 * index + 1) }));
+  printComparisons('called by an agent', '/bin/true', await compare(monitors, runs));
 }
