@@ -7,6 +7,17 @@ function bench(name: string, purpose: string, ...needs: readonly RequirementName
 }
 
 export const benchmarks: readonly Benchmark[] = [
+  {
+    name: 'outages',
+    purpose: 'The outage of an address with the timers of init, beside keepalived, Heartbeat and Pacemaker',
+    needs: ['namespaces', 'witnesses', 'keepalived', 'heartbeat', 'pacemaker'],
+    file: 'test/bench/failover.ts',
+    args: [
+      ...['--timers', '500/2000', '--events', 'crash', '--only', 'pairbeat-crm', 'pairbeat-crm-fenced'],
+      ...['pairbeat-crm-etcd', 'pairbeat-crm-qnetd', 'keepalived', 'keepalived-253', 'heartbeat 3.0.6', 'pacemaker'],
+      ...['--runs', '1', '--crashes', '7', '--rest', '1'],
+    ],
+  },
   bench('failover', "A client's outage after a crash, a handover and a failback", 'namespaces'),
   bench('first-pair', "The time of init, its pair's outage beside keepalived's, and false failovers", 'hosts'),
   bench('addresses', 'The takeover of many addresses', 'namespaces'),

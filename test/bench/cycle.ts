@@ -63,13 +63,20 @@ export class Bench {
   /** Opens the benchmark. `restMs` is the pause between a start of the pair and the next event. */
   static async open(factory: ContenderFactory, timers: Timers, { restMs = 0, isWatched = true } = {}): Promise<Bench> {
     const lab = await createLab(factory.labOptions);
-    const contender = await factory.create(lab, timers);
-    const probe = await lab.probe(sharedAddress);
-    const observer = isWatched ? await lab.observe(sharedAddress) : undefined;
-    const bench = new Bench(lab, contender, timers, restMs, probe, observer);
-    for (const host of lab.hosts) await contender.start(host);
-    await bench.atHome();
-    return bench;
+    let contender: Contender | undefined;
+    try {
+      contender = await factory.create(lab, timers);
+      const probe = await lab.probe(sharedAddress);
+      const observer = isWatched ? await lab.observe(sharedAddress) : undefined;
+      const bench = new Bench(lab, contender, timers, restMs, probe, observer);
+      for (const host of lab.hosts) await contender.start(host);
+      await bench.atHome();
+      return bench;
+    } catch (error) {
+      await contender?.close?.();
+      await lab.close();
+      throw error;
+    }
   }
 
   /** Runs one cycle: the event, and the failback after it. */

@@ -12,8 +12,8 @@ import { formatTable } from '../../src/demo/lab/table.ts';
 import type { ContenderFactory, Timers } from './contender.ts';
 import { Bench, type BenchEvent, benchEvents, type Sample } from './cycle.ts';
 import { heartbeat3 } from './heartbeat3.ts';
-import { keepalived } from './keepalived.ts';
-import { pacemaker } from './pacemaker.ts';
+import { keepalived, keepalivedTuned } from './keepalived.ts';
+import { pacemakerTuned } from './pacemaker.ts';
 import { pairbeat, pairbeatBuild } from './pairbeat.ts';
 import { pairbeatCrm, pairbeatCrmBuild } from './pairbeat-crm.ts';
 import { fencedContender } from './pairbeat-fenced.ts';
@@ -22,6 +22,7 @@ import { summarize } from './statistics.ts';
 
 interface Options {
   readonly runs: string;
+  readonly crashes: string;
   readonly timers: string[];
   readonly rest: string;
   readonly observer: boolean;
@@ -55,7 +56,8 @@ interface Row {
 
 const program = new Command('bench:failover')
   .description("measure a client's outage at a crash, a standby, a clean stop and a failback")
-  .option('--runs <number>', 'runs of each event', '15')
+  .option('--runs <number>', 'runs, each with a new pair', '15')
+  .option('--crashes <number>', 'crashes in each run', '1')
   .option('--timers <keepalive/deadtime...>', 'in milliseconds', ['10/30', '100/300'])
   .option('--rest <seconds>', 'the pause between a start and the next event', '3')
   .option('--no-observer', 'do not watch for two owners, which saves processor time')
@@ -81,14 +83,18 @@ const program = new Command('bench:failover')
   .option('--only <product...>', 'only these products')
   .option('--json', 'one JSON document instead of a table');
 
+/** A failed run does not end the benchmark, so that the figures of the other products are kept. */
+const failures: string[] = [];
+
 await enterLab(import.meta.url, async () => {
   const options = program.parse().opts<Options>();
   const rows: Row[] = [];
   for (const text of options.timers) rows.push(...(await measure(parseTimers(text), options)));
   if (options.json) console.log(JSON.stringify({ apiVersion: '1', loadAverage: loadAverage(), rows }, null, 2));
   else printTable(rows);
-  if (options.fencing && !options.json) printFencingTable(rows);
-  return 0;
+  if (!options.json && rows.some(({ fencingsMs }) => fencingsMs !== undefined)) printFencingTable(rows);
+  for (const failure of failures) note(failure);
+  return failures.length === 0 ? 0 : 1;
 });
 
 async function measure(timers: Timers, options: Options): Promise<Row[]> {
@@ -102,19 +108,28 @@ async function measure(timers: Timers, options: Options): Promise<Row[]> {
   for (let run = 1; run <= Number(options.runs); run += 1) {
     for (const [factory, own] of samples) {
       note(`${factory.name} at ${label}: run ${run} of ${options.runs}`);
-      own.push(...(await measureRun(factory, timers, options)));
+      try {
+        own.push(...(await measureRun(factory, timers, options)));
+      } catch (error) {
+        failures.push(`${factory.name} at ${label}: run ${run} failed: ${(error as Error).message}`);
+      }
     }
   }
   return [...samples].flatMap(([{ name }, own]) => rowsOf(name, own, timers));
 }
 
-/** Starts a new pair, and measures each event once. */
+/** Starts a new pair, and measures the events on it. */
 async function measureRun(factory: ContenderFactory, timers: Timers, options: Options): Promise<Sample[]> {
   const bench = await Bench.open(factory, timers, { restMs: Number(options.rest) * 1000, isWatched: options.observer });
   const samples: Sample[] = [];
-  for (const event of options.events as Array<'crash' | 'standby' | 'stop'>)
-    samples.push(...(await bench.cycle(event)));
-  await bench.close();
+  try {
+    for (const event of options.events as Array<'crash' | 'standby' | 'stop'>) {
+      const cycles = event === 'crash' ? Number(options.crashes) : 1;
+      for (let cycle = 0; cycle < cycles; cycle += 1) samples.push(...(await bench.cycle(event)));
+    }
+  } finally {
+    await bench.close();
+  }
   return samples;
 }
 
@@ -141,8 +156,9 @@ function chosen(options: Options): ContenderFactory[] {
     ...witnessContenders('crm').map((factory) => [factory, witness && crm] as const),
     [pairbeatCrmBuild('baseline-crm', baselineBin), hasBaseline && crm && !fencing],
     [keepalived, peers],
+    [keepalivedTuned, peers],
     [heartbeat3, peers],
-    [pacemaker, withPacemaker],
+    [pacemakerTuned, withPacemaker],
   ];
   return all.filter(([{ name }, isAsked]) => only?.includes(name) ?? isAsked).map(([factory]) => factory);
 }

@@ -22,13 +22,22 @@ export const pacemaker: ContenderFactory = {
   create: (_lab, timers) => createPacemaker(timers),
 };
 
-function createPacemaker({ deadtimeMs }: Timers): Contender {
+/** With two nodes, corosync.conf(5) permits any `consensus` above `join`, which is 50 ms. */
+const shortestConsensusMs: number = 51;
+
+/** By default, Corosync reports a failure only after 2.2 deadtimes. This contender does so after about one. */
+export const pacemakerTuned: ContenderFactory = {
+  ...pacemaker,
+  create: (_lab, timers) => createPacemaker(timers, shortestConsensusMs),
+};
+
+function createPacemaker({ deadtimeMs }: Timers, consensusMs?: number): Contender {
   const nodes = new Map<string, RealPacemaker>();
   const on = (host: Host, ...argv: readonly string[]): Promise<string> => nodes.get(host.name)!.run(...argv);
   return {
     name: 'pacemaker',
     start: async (host) => {
-      const node = new RealPacemaker(host, deadtimeMs);
+      const node = new RealPacemaker(host, deadtimeMs, consensusMs);
       nodes.set(host.name, node);
       await node.install(places, addressCib);
       await node.start();

@@ -15,11 +15,12 @@ const startMs = 120_000;
 const corosyncConf = (
   hosts: readonly { readonly name: string; readonly address: string }[],
   tokenMs: number,
+  consensusMs: number | undefined,
 ): string => `totem {
   version: 2
   cluster_name: lab
   transport: udpu
-  token: ${tokenMs}
+  token: ${tokenMs}${consensusMs === undefined ? '' : `\n  consensus: ${consensusMs}`}
 }
 nodelist {
 ${hosts.map(({ name, address }, at) => `  node {\n    ring0_addr: ${address}\n    name: ${name}\n    nodeid: ${at + 1}\n  }`).join('\n')}
@@ -47,16 +48,21 @@ cat >/etc/corosync/corosync.conf`;
 export class RealPacemaker {
   readonly host: Host;
   readonly #tokenMs: number;
+  readonly #consensusMs: number | undefined;
   #daemons: LabProcess[] = [];
 
-  /** @param tokenMs - the token timeout, after which Corosync considers a node dead. */
-  constructor(host: Host, tokenMs = 20_000) {
+  /**
+   * @param tokenMs - the token timeout, after which Corosync considers a node dead.
+   * @param consensusMs - the further wait for a new membership. Corosync's default is 1.2 token timeouts.
+   */
+  constructor(host: Host, tokenMs = 20_000, consensusMs?: number) {
     this.host = host;
     this.#tokenMs = tokenMs;
+    this.#consensusMs = consensusMs;
   }
 
   async install(hosts: readonly { readonly name: string; readonly address: string }[], cib: string): Promise<void> {
-    await this.#shell(prepare, corosyncConf(hosts, this.#tokenMs));
+    await this.#shell(prepare, corosyncConf(hosts, this.#tokenMs, this.#consensusMs));
     await this.#shell('cat >/var/lib/pacemaker/cib/cib.xml && chown -R hacluster:haclient /var/lib/pacemaker', cib);
   }
 
