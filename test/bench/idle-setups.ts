@@ -6,7 +6,7 @@ import type { SeedOptions } from '../../src/demo/lab/seed.ts';
 import { writeCib } from '../system/lab/crm.lab.test.ts';
 import { type LabWitness, planWitnessNetwork } from '../system/lab/witness/server.ts';
 import { fenceDevice, planAllFeatures } from './all-features.ts';
-import { sharedAddress } from './contender.ts';
+import { type ContenderFactory, sharedAddress, type Timers } from './contender.ts';
 import { addressCib } from './pairbeat-crm.ts';
 
 export interface Setup {
@@ -61,11 +61,28 @@ function withAllFeatures(): Setup {
   return { ...planAllFeatures(), cib, resources: manyResources + 1, deadtimeMinMs: 10_000 };
 }
 
+export function idleTimers(keepaliveMs: number, deadtimeMinMs: number = 300): Timers {
+  return { keepaliveMs, deadtimeMs: Math.max(3 * keepaliveMs, deadtimeMinMs) };
+}
+
+/** Starts a pair of another product, and resolves when node1 has the address. */
+export async function startIdlePeer(factory: ContenderFactory, lab: Lab, timers: Timers): Promise<void> {
+  const contender = await factory.create(lab, timers);
+  for (const host of lab.hosts) await contender.start(host);
+  await eventually(
+    `${factory.name} adds the address`,
+    () => lab.host('node1').exec(['ip', '-brief', 'address']),
+    ({ stdout }) => stdout.includes(`${sharedAddress}/`),
+    120_000,
+    500,
+  );
+  await contender.settled(lab);
+}
+
 /** Starts the pair, and resolves when its resources run. `binDirectory` selects another build. */
 export async function startIdlePair(setup: Setup, lab: Lab, keepaliveMs: number, binDirectory?: string): Promise<void> {
   const options = {
-    keepaliveMs,
-    deadtimeMs: Math.max(3 * keepaliveMs, setup.deadtimeMinMs ?? 300),
+    ...idleTimers(keepaliveMs, setup.deadtimeMinMs),
     haresources: `node1 IPaddr::${sharedAddress}/24/eth0\n`,
     authkeys: 'auth 1\n1 sha256 benchmark-only-key-of-some-length\n',
     ...(await setup.install(lab)),

@@ -11,7 +11,11 @@ import { createLab, type Lab } from '../../src/demo/lab/lab.ts';
 import { sleep } from '../../src/demo/lab/machine.ts';
 import { formatTable } from '../../src/demo/lab/table.ts';
 import { realtimeNodeFlags } from '../../src/io/system/replace-process.ts';
-import { setups, startIdlePair } from './idle-setups.ts';
+import type { ContenderFactory, Timers } from './contender.ts';
+import { heartbeat3 } from './heartbeat3.ts';
+import { idleTimers, setups, startIdlePair, startIdlePeer } from './idle-setups.ts';
+import { keepalived } from './keepalived.ts';
+import { pacemaker } from './pacemaker.ts';
 import { cpuTimeMs, type Memory, memoryOf } from './process-costs.ts';
 import { summarize } from './statistics.ts';
 
@@ -21,6 +25,8 @@ interface Options {
   readonly keepalive: readonly string[];
   readonly setup: readonly string[];
   readonly baseline?: string;
+  readonly peers?: boolean;
+  readonly pacemaker?: boolean;
   readonly json?: boolean;
 }
 
@@ -53,6 +59,8 @@ const program = new Command('bench:idle')
       .default(['haresources', 'crm', 'haresources-pings', 'crm-pings']),
   )
   .option('--baseline <dist>', 'also measure the build in this dist directory')
+  .option('--peers', 'measure Heartbeat 3.0.6 and keepalived at the same time')
+  .option('--pacemaker', 'measure Pacemaker and Corosync at the same time')
   .option('--json', 'one JSON document');
 
 await enterLab(import.meta.url, async () => {
@@ -70,6 +78,14 @@ async function measure(keepaliveMs: number, options: Options): Promise<Row[]> {
     const bareLab = await createLab();
     cleanUps.push(() => bareLab.close());
     await startBareProgram(bareLab, keepaliveMs);
+    const timers = idleTimers(keepaliveMs);
+    const peers: (readonly [ContenderFactory, Lab])[] = [];
+    for (const factory of chosenPeers(options, timers)) {
+      const lab = await createLab();
+      cleanUps.push(() => lab.close());
+      peers.push([factory, lab]);
+    }
+    await Promise.all(peers.map(([factory, lab]) => startIdlePeer(factory, lab, timers)));
     const labs = new Map<string, Lab>();
     for (const name of options.setup)
       for (const build of builds) {
@@ -81,10 +97,21 @@ async function measure(keepaliveMs: number, options: Options): Promise<Row[]> {
       }
     await sleep(warmUpMs);
     const subjects = [subjectOf('bare Node.js', bareLab), ...[...labs].map(([name, lab]) => subjectOf(name, lab))];
+    subjects.push(...(await Promise.all(peers.map(([{ name }, lab]) => peerSubjectOf(name, lab)))));
     return await compare(subjects, keepaliveMs, options);
   } finally {
     for (const cleanUp of cleanUps.reverse()) await cleanUp();
   }
+}
+
+function chosenPeers(options: Options, timers: Timers): ContenderFactory[] {
+  return [...(options.peers ? [keepalived, heartbeat3] : []), ...(options.pacemaker ? [pacemaker] : [])].filter(
+    (factory) => {
+      const reason = factory.unavailable(timers);
+      if (reason !== undefined) console.error(`${factory.name} at ${timers.keepaliveMs} ms: skipped (${reason})`);
+      return reason === undefined;
+    },
+  );
 }
 
 async function startBareProgram(lab: Lab, keepaliveMs: number): Promise<void> {
@@ -105,6 +132,20 @@ function subjectOf(name: string, lab: Lab): Subject {
     name,
     processes: found.filter((one, at) => found.findIndex(({ program }) => program === one.program) === at),
   };
+}
+
+/** Returns the processes of another product that last for a second. Several have one name, so they are numbered. */
+async function peerSubjectOf(name: string, lab: Lab): Promise<Subject> {
+  const host = lab.host('node1');
+  const before = new Set(host.processes().map(({ pid }) => pid));
+  await sleep(1000);
+  const processes = host
+    .processes()
+    .map(({ argv: [command = ''], pid }) => ({ program: basename(command.trim()), pid }))
+    .filter(({ program, pid }) => before.has(pid) && /^(keepalived|heartbeat|corosync|pacemaker)/.test(program))
+    .map(({ program, pid }, at) => ({ program: `${program} #${at + 1}`, pid }));
+  if (processes.length === 0) throw new Error(`No process of ${name} runs on node1.`);
+  return { name, processes };
 }
 
 /** The first subject is the bare program. */
@@ -137,14 +178,21 @@ async function compare(subjects: readonly Subject[], keepaliveMs: number, { runs
 }
 
 function tableOf(rows: readonly Row[]): string {
-  const cells = rows.map(({ keepaliveMs, setup, ratio, cpuPercent, rssMb }) => [
+  const cells = rows.map(({ keepaliveMs, setup, ratio, cpuPercent, rssMb, anonymousMb }) => [
     `${keepaliveMs} ms`,
     setup,
     `${ratio.median} (${ratio.min} to ${ratio.max})`,
     `${rssMb}`,
+    `${anonymousMb}`,
+    Object.values(cpuPercent)
+      .reduce((sum, percent) => sum + percent, 0)
+      .toFixed(2),
     Object.entries(cpuPercent)
       .map(([name, percent]) => `${name} ${percent.toFixed(3)}`)
       .join(', '),
   ]);
-  return formatTable(['keepalive', 'setup', 'CPU, times bare', 'RSS MB', 'CPU, % of a core'], cells);
+  return formatTable(
+    ['keepalive', 'setup', 'CPU, times bare', 'RSS MB', 'anonymous MB', 'CPU, % of a core', 'by process'],
+    cells,
+  );
 }

@@ -6,7 +6,7 @@
  */
 import { existsSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { tmpdir } from 'node:os';
-import { join } from 'node:path';
+import { join, resolve } from 'node:path';
 import { fileURLToPath } from 'node:url';
 import { Command } from 'commander';
 import { execa } from 'execa';
@@ -54,11 +54,16 @@ const options = new Command('bench:size')
   .option('--runs <number>', 'runs of each measurement', '1')
   .option('--seconds <number>', 'CPU time after which a command is ended', '20')
   .option('--bin <folder>', 'the programs to measure', fileURLToPath(new URL('../../bin', import.meta.url)))
+  .option('--baseline <dist>', 'measure the build in this dist directory in alternation')
   .option('--no-peer', 'leave out Pacemaker')
   .option('--json', 'one JSON document')
   .parse()
   .opts<
-    Record<'sizes' | 'shapes' | 'operations' | 'runs' | 'seconds' | 'bin', string> & { peer: boolean; json?: true }
+    Record<'sizes' | 'shapes' | 'operations' | 'runs' | 'seconds' | 'bin', string> & {
+      baseline?: string;
+      peer: boolean;
+      json?: true;
+    }
   >();
 
 /** A command that was ended has an infinite time. */
@@ -77,7 +82,9 @@ interface Measured {
 
 const folder = mkdtempSync(join(tmpdir(), 'pairbeat-bench-size-'));
 const path = (name: string): string => join(folder, name);
-const ownProgram = (name: string): string[] => [process.execPath, join(options.bin, `${name}.js`)];
+const programIn =
+  (bin: string) =>
+  (name: string): string[] => [process.execPath, join(bin, `${name}.js`)];
 const peerProgram = (name: string): string[] => [`/usr/sbin/${name}`];
 const sizes = options.sizes.split(',').map(Number);
 const chosen = operations.filter(({ name }) => options.operations.split(',').includes(name));
@@ -89,7 +96,7 @@ try {
     for (const size of sizes) {
       process.stderr.write(`${shape}, ${size} primitives\n`);
       await prepare(shape, size);
-      for (const operation of chosen) measured.push({ shape, size, ...(await measure(operation, shape, size)) });
+      for (const operation of chosen) measured.push(...(await measure(operation, shape, size)));
     }
   if (options.json) console.log(JSON.stringify({ apiVersion: '1', measured }, null, 2));
   else print(measured);
@@ -110,7 +117,7 @@ async function prepare(shape: Shape, size: number): Promise<void> {
     resourceNames(size).map((id) => `delete ${id}`),
   );
   const step = async (command: string, exitCode = 0): Promise<void> => {
-    const { cpuMs } = await run(ownProgram, { name: 'prepare', command, cib: 'empty.xml', exitCode }, 600);
+    const { cpuMs } = await run(programIn(options.bin), { name: 'prepare', command, cib: 'empty.xml', exitCode }, 600);
     if (cpuMs === Infinity) throw new Error(`"${command}" did not finish`);
   };
   await step('crm -F configure load update new.crm');
@@ -120,23 +127,29 @@ async function prepare(shape: Shape, size: number): Promise<void> {
   writeFileSync(path('patch.xml'), readFileSync(path('output')));
 }
 
-async function measure(operation: Operation, shape: Shape, size: number): Promise<Omit<Measured, 'shape' | 'size'>> {
+async function measure(operation: Operation, shape: Shape, size: number): Promise<Measured[]> {
+  const runBuild = (bin: string): Promise<Cost> =>
+    operation.cib === undefined ? runLive(bin, operation, shape, size) : run(programIn(bin), operation);
+  const baseline: Cost[] = [];
   const own: Cost[] = [];
   const peer: Cost[] = [];
   for (let round = 0; round < Number(options.runs); round++) {
-    own.push(await (operation.cib === undefined ? runLive(operation, shape, size) : run(ownProgram, operation)));
+    own.push(await runBuild(options.bin));
+    if (options.baseline !== undefined) baseline.push(await runBuild(resolve(options.baseline, 'bin')));
     if (operation.hasPeer && hasPacemaker) peer.push(await run(peerProgram, operation));
   }
-  return { operation: operation.name, own, peer };
+  const measured: Measured = { shape, size, operation: operation.name, own, peer };
+  if (baseline.length === 0) return [measured];
+  return [measured, { ...measured, operation: `${operation.name}, baseline`, own: baseline }];
 }
 
 /** Adds the planner's cost to the command's. The planner refuses more resources than a pair can run, after reading them. */
-async function runLive(operation: Operation, shape: Shape, size: number): Promise<Cost> {
-  const planner = await startPlanner(options.bin, folder);
+async function runLive(bin: string, operation: Operation, shape: Shape, size: number): Promise<Cost> {
+  const planner = await startPlanner(bin, folder);
   try {
     const before = planner.cost();
     const isRefused = size * (shape === 'clones' ? 2 : 1) > groupsMax;
-    const command = await run(ownProgram, operation, undefined, isRefused ? /limit|at most/ : undefined);
+    const command = await run(programIn(bin), operation, undefined, isRefused ? /limit|at most/ : undefined);
     const { cpuMs, peakMb } = planner.cost();
     return { cpuMs: command.cpuMs + cpuMs - before.cpuMs, peakMb: Math.max(command.peakMb, peakMb) };
   } finally {
