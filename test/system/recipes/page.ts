@@ -12,7 +12,7 @@ export const workFolder: string = '/root/recipe';
 export type Placeholders = Readonly<Record<string, string>>;
 
 /** Puts in the test's addresses. A second service address becomes .111, because .101 is node1. */
-const withTestAddresses = (text: string): string =>
+export const withTestAddresses = (text: string): string =>
   text
     .replaceAll('192.168.1.101', '192.168.122.111')
     .replaceAll('203.0.113.10', '192.168.122.100')

@@ -2,7 +2,7 @@
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import type { Story } from '../hosts/steps.ts';
-import { type Page, workFolder } from './page.ts';
+import { installedRecipes, type Page, withTestAddresses, workFolder } from './page.ts';
 import { address, expectNoWarnings, until } from './pair.ts';
 import type { Recipe } from './recipe.ts';
 import { postgresqlPackages, SqlClient } from './sql-client.ts';
@@ -55,7 +55,8 @@ function steps(site: Site, page: Page): Story {
     'pgpool sends reads to the replica': async () => {
       await site.both(async (host) => {
         await page.type(host, 'systemctl disable --now pgpool2');
-        host.write('/etc/pgpool2/pgpool.conf', page.file('pgpool.conf'));
+        const settings = host.read(`${installedRecipes}/postgresql/pgpool.conf`);
+        host.write('/etc/pgpool2/pgpool.conf', withTestAddresses(settings));
         await page.type(host, 'systemctl mask');
       });
       await page.type(node1, 'crm configure load update pgpool');

@@ -112,7 +112,7 @@ export const postgresqlTests: readonly LabTest[] = [
     async prepare(host) {
       await postgresql.prepare(host);
       await must(host, 'install', '-d', '-o', 'postgres', '/run/postgresql');
-      await must(host, 'mount', '--bind', recipeFile('pgsql', 'pgpool.conf'), '/etc/pgpool2/pgpool.conf');
+      await must(host, 'mount', '--bind', recipeFile('postgresql', 'pgpool.conf'), '/etc/pgpool2/pgpool.conf');
     },
     write: write(5433),
     behind: {
