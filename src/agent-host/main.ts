@@ -36,7 +36,7 @@ import { processRecord } from '../io/process/process-identity.ts';
 import { createClock } from '../io/system/clock.ts';
 import { endProcess } from '../io/system/end-process.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
-import { collectGarbage } from '../io/system/heap.ts';
+import { releaseStartupMemory } from '../io/system/heap.ts';
 import { rebootMachine } from '../io/system/reboot.ts';
 import { resetPriorityOfChildren } from '../io/system/start-priority.ts';
 import { openWatchdogDevice } from '../io/system/watchdog-device.ts';
@@ -520,7 +520,8 @@ function serve(
   });
   // Collects garbage after the warm-up, so that the first full collection does not delay an early operation. It is
   // skipped if there is anything to guard.
-  const collectGarbageIfIdle = (): void => (inventory.isEmpty() && !executor.isBusy() ? collectGarbage() : undefined);
+  const collectGarbageIfIdle = (): void =>
+    inventory.isEmpty() && !executor.isBusy() ? releaseStartupMemory() : undefined;
   // The warm-up rehearses an address start, so that the first takeover is fast. It is skipped without netlink
   // (`nativeNetwork`), because every call would then run a command.
   const warmedUp = nativeNetwork()

@@ -11,7 +11,7 @@
  */
 
 import type { Configuration } from '../../core/config/configuration.ts';
-import { collectGarbage } from '../../io/system/heap.ts';
+import { releaseStartupMemory } from '../../io/system/heap.ts';
 import type { Log } from '../../ports/log.ts';
 import { warmUp } from './warm-up.ts';
 
@@ -32,7 +32,7 @@ export function startWarmUp(configuration: Configuration, log: Log): BackgroundW
     new Promise((resolve) => (isDaemonRunning ? setTimeout(resolve, backgroundPauseMs) : setImmediate(resolve)));
   // Collecting now keeps the first full garbage collection out of the failback that follows a start. A running daemon
   // cannot afford that pause.
-  const collectUnlessRunning = (): void => (isDaemonRunning ? undefined : collectGarbage());
+  const collectUnlessRunning = (): void => (isDaemonRunning ? undefined : releaseStartupMemory());
   const endMs = performance.now() + startDelayMaxMs;
   const isOverdue = (): boolean => !isDaemonRunning && performance.now() > endMs;
   return {

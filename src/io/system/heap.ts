@@ -1,8 +1,9 @@
 /**
  * Runs V8's garbage collector at moments when a pause does no harm, so that V8 need not run it during a failover. The
- * daemon's long-running processes are started with `--expose-gc` for this. Without that flag, these functions have no
- * effect.
+ * daemon's long-running processes are started with `--expose-gc` for this. Without that flag, no garbage is
+ * collected here.
  */
+import { loadKoffi } from './koffi.ts';
 
 export interface Heap {
   /** Returns the size of the heap, including its unused part. */
@@ -15,7 +16,17 @@ const idleMs = 1000;
 const grownBytes = 3 << 20;
 
 /** Blocks the process for 10 to 20 ms. */
-export const collectGarbage = (): void => void globalThis.gc?.();
+const collectGarbage = (): void => void globalThis.gc?.();
+
+/** Collects the garbage of the start. glibc would keep the freed buffers from which the modules were compiled. */
+export function releaseStartupMemory(): void {
+  collectGarbage();
+  try {
+    loadKoffi().load(null).func('int malloc_trim(size_t pad)')(0);
+  } catch {
+    // Other C libraries lack this function.
+  }
+}
 
 const ownHeap: Heap = {
   bytes: () => process.memoryUsage().heapTotal,
