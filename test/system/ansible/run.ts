@@ -27,7 +27,7 @@ await enterHosts(
     const ansible = await Controller.up(site);
     for (const [story, stepsOf] of Object.entries(stories)) {
       if (wanted.length > 0 && !wanted.includes(story)) continue;
-      await site.network.unblock();
+      await site.network.dropUdp(false);
       await site.both(erase);
       // A busy machine must not cause a failover.
       ansible.variables = { pairbeat_packages: [site.share(site.packageFile)], pairbeat_deadtime: 10 };

@@ -137,10 +137,10 @@ function blockedPort(scene: Scene): Story {
   const { site, ansible } = scene;
   return {
     'nodes that cannot meet get no resources, however often the role runs': async () => {
-      await site.network.block();
+      await site.network.dropUdp(true);
       for (let run = 0; run < 2; run++) await ansible.refuse(/Allow UDP port 694/, { pairbeat_timeout: 2 });
       for (const host of site.hosts) assert.ok(!host.read('/etc/ha.d/haresources').includes(address));
-      await site.network.unblock();
+      await site.network.dropUdp(false);
     },
     ...firstRun(scene, { pairbeat_mode: 'haresources' }),
   };

@@ -80,6 +80,11 @@ export class Network {
     return filter('broadcasts', isDropping ? { forward: 'meta pkttype { broadcast, multicast }' } : {});
   }
 
+  /** Makes the switches drop all UDP packets between the hosts, or pass them again. ssh keeps working. */
+  dropUdp(isDropping: boolean): Promise<void> {
+    return filter('no_udp', isDropping ? { forward: 'meta l4proto udp' } : {});
+  }
+
   /** Drops the UDP packets that the host's peer sends to it, as a provider's firewall does. Without a host, they pass again. */
   dropUdpTowards(host: Numbered | undefined): Promise<void> {
     return filter('no_udp', host === undefined ? {} : { forward: `oifname ${portsOf(host)} meta l4proto udp` });
