@@ -18,7 +18,7 @@ const packages: readonly string[] = [
 ];
 /** Everything that init, the daemon or a case changes on the disk. */
 const changingPaths: readonly string[] = [
-  ...['/etc/ha.d', '/etc/systemd/system', '/etc/firewalld', '/etc/hosts', '/root/.ssh'],
+  ...['/etc/ha.d', '/etc/systemd/system', '/etc/firewalld', '/etc/hosts', '/root/.ssh', '/home/admin/.ssh'],
   ...['0', '1', '2', '3', '4', '5', '6'].map((level) => `/etc/rc${level}.d`),
   ...['/var/lib/heartbeat', '/var/log/ha-log'],
 ];

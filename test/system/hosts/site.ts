@@ -1,6 +1,6 @@
 /** Two hosts, their networks and their power strip. `enterHosts` in enter.ts makes one. */
 import { randomBytes } from 'node:crypto';
-import { copyFileSync, cpSync, existsSync, lstatSync, mkdirSync, readFileSync } from 'node:fs';
+import { copyFileSync, cpSync, existsSync, lstatSync, mkdirSync, readFileSync, renameSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { ask } from '../../../src/client/connection.ts';
 import { must, script, waitUntil } from './commands.ts';
@@ -82,7 +82,10 @@ export class Site {
 
   /** Copies a file of the client to /mnt/shared, and returns its path on the hosts. */
   share(file: string): string {
-    copyFileSync(file, join(this.shared, basename(file)));
+    // A host may be reading an earlier copy.
+    const copy = join(this.shared, basename(file));
+    copyFileSync(file, `${copy}.new`);
+    renameSync(`${copy}.new`, copy);
     return `/mnt/shared/${basename(file)}`;
   }
 
