@@ -24,6 +24,7 @@ export const checkerExceptions = [
   'S1: a last keepalive has ended a partition',
   'S1: the last keepalive was lost',
   'S1: the address could not be stopped earlier',
+  'S1: an earlier release has overlooked an unmanaged address',
   'S2: no report can show the takeover yet',
   "S2: the peer's start was unprotected",
   'S2: an unenforced lease has ended',

@@ -221,6 +221,12 @@ function checkGuardianWasInTime(world: World, node: number, instance: Instance, 
       world.violate('S1', `guardian silent: the peer started ${instance.written} without a report that it still runs`);
     return;
   }
+  // Earlier releases learn of unmanaged resources only from reports that are addressed to them.
+  const wasOverlooked =
+    here.daemon?.core !== world.coreOf('present') &&
+    here.daemon?.engine.node.peer.fresh === false &&
+    there.host.stopOrder?.[other.group]?.isUnmanaged === true;
+  if (isExcused('S1: an earlier release has overlooked an unmanaged address', wasOverlooked)) return;
   // An injected fault of the agents excuses a late release.
   const { faults, broken } = there.agents;
   if (isExcused("S1: the guardian's agents are faulty", faults.stopFails > 0 || faults.slow > 0 || broken.size > 0))

@@ -501,4 +501,10 @@ export const ledger: readonly LedgerEntry[] = [
     test: 'test/unit/core/node/fencing/manual-confirmation.test.ts',
     named: 'cancels the attempt that it has overtaken when the peer returns',
   },
+  {
+    what: 'without fencing, a node started an unmanaged resource that its peer had reported only over a one-way link (seed 200478 in crm mode)',
+    found: 'simulator',
+    test: 'test/unit/core/node/crm/unmanaged-one-way.test.ts',
+    named: 'does not start a resource that a peer behind a one-way link has left running',
+  },
 ];

@@ -67,6 +67,7 @@ const entries: readonly Entry[] = [
       'S1: the last keepalive was lost',
       "S1: the guardian's agents are faulty",
       'S1: the address could not be stopped earlier',
+      'S1: an earlier release has overlooked an unmanaged address',
     ],
   },
   {

@@ -29,7 +29,7 @@ import { resetFencing } from '../fencing/workflow.ts';
 import { forgetPeerReports, peerStatementOf } from '../ownership/facts.ts';
 import { decodeReport } from '../ownership/report.ts';
 import type { Report } from '../ownership/report-state.ts';
-import { noteUnmanagedIn, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
+import { addUnmanagedIn, noteUnmanagedIn, unmanagedAtPeer } from '../ownership/unmanaged-at-peer.ts';
 import { isHeartbeat3Peer, type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { followDifference } from './configuration-difference.ts';
 import { readPeerVisibility } from './one-way-link.ts';
@@ -286,6 +286,7 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   const { peer } = state;
   const report = decodeReport(event.message);
   if (report === undefined) return;
+  const latestGroups = peer.latestReport?.groups;
   // `latestReport` is kept even if it is not current. It can make this node give up a group, but never start one.
   if (peer.latestReport === undefined || report.version >= peer.latestReport.version) peer.latestReport = report;
   // `pbto` is the generation of this node that the peer addresses.
@@ -295,6 +296,7 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   // `ack` is the version of our report that the peer has read, and `ackGeneration` the incarnation of ours that wrote
   // it.
   if (!knowsUs || report.ackGeneration !== state.generation || report.ack < (last?.ack ?? 0)) {
+    if (report === peer.latestReport) addUnmanagedIn(state, report);
     // The peer no longer reads our packets, for example after a manual confirmation that we are off. Its last report to
     // us is outdated.
     if (peer.notReceivingSinceUs !== undefined && report.version > (last?.version ?? 0)) peer.fresh = false;
@@ -303,7 +305,7 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   if (beginsToLeave(last, report)) peerIsLeaving(state);
   // Unchanged group states are decoded to the same list object, so the work for changes can be skipped.
   const ranBefore = last?.groups === report.groups ? [] : state.groups.filter((group) => runsAtPeer(state, group));
-  if (last?.groups !== report.groups) noteUnmanagedIn(state, report);
+  if (last?.groups !== report.groups || latestGroups !== report.groups) noteUnmanagedIn(state, report);
   peer.report = report;
   // A group that has just run has waiting clients, so its next start skips the check for a duplicate address.
   for (const group of ranBefore) if (!runsAtPeer(state, group)) group.ranUntilUs = state.nowUs;

@@ -46,6 +46,13 @@ export function noteUnmanagedIn(state: NodeState, report: Report | undefined): v
   noteUnmanaged(state, report === undefined ? none : keysIn(report.groups), report);
 }
 
+/** Extends the record from a report that was not written for this node. Such a report can block a start, but frees nothing. */
+export function addUnmanagedIn(state: NodeState, report: Report): void {
+  const known = unmanagedAtPeer(state);
+  const all = new Set([...known, ...keysIn(report.groups)]);
+  if (all.size > known.length) noteUnmanaged(state, [...all], report);
+}
+
 /**
  * Replaces the record with `groups`. The other resources in `report` are stored too, so that a name that the peer never
  * listed can be told from one that it did not leave running.
