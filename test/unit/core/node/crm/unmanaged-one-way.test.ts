@@ -1,12 +1,13 @@
 /** A peer that does not hear this node still reports the unmanaged resources that will outlive its daemon. */
 import { expect, it } from 'vitest';
+import { nodeName } from '../../../../../src/core/base/types.ts';
 import { factsFor } from '../../../../../src/core/node/ownership/facts.ts';
 import { evidenceFor } from '../../../../../src/core/node/ownership/gate.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { LoneNode } from '../lone-node.ts';
 import { Pair } from './pair.ts';
 
-const stopped = { key: 'web', ownership: 'stopped', takenUnfenced: false } as const;
+const stopped = { key: 'web', owner: nodeName('node1'), ownership: 'stopped', takenUnfenced: false } as const;
 const unmanaged = { ...stopped, ownership: 'running', staysRunning: true } as const;
 const unaddressed = { pbto: 0, ackGeneration: 0 };
 
