@@ -5,7 +5,7 @@
  *
  * A restarted daemon inherits the release of its predecessor in two cases: it starts within the peer's deadtime, or the
  * predecessor had lost the peer at most five minutes ago. After a clean stop, the first case needs a peer that was off or
- * had left. After a crash with the witness's vote, it allows at least 5 s.
+ * had left. After `heartbeat -R`, or a crash with the witness's vote, it allows at least 5 s.
  *
  * `peer.presence` is a node's view of its peer: `never` heard, `up`, `silent` for its deadtime, or `left` cleanly.
  */
@@ -51,7 +51,9 @@ export function createWaitForAllChecker(): Checker {
       node.peer.presence === 'left' || (node.fencing.proof ?? node.fencing.unrecorded) !== undefined;
     if (stageOf(node) === 'left' || (knewPeerIsOff && before.restart === 'done'))
       return (wasPending || knewPeerIsOff) && nowUs - node.nowUs <= Math.max(deadtimeUs, restartWithinUs);
-    if (before.aliveUs > 0 && nowUs - node.nowUs <= Math.max(deadtimeUs, restartWithinUs)) return true;
+    // After `heartbeat -R`, the agent host of an idle node may know no last keepalive.
+    const hasKnownEnd = before.aliveUs > 0 || before.restart === 'done';
+    if (hasKnownEnd && nowUs - node.nowUs <= Math.max(deadtimeUs, restartWithinUs)) return true;
     return wasPending || (lastBeatUs > 0 && nowUs - lastBeatUs <= deadtimeUs);
   };
   return {
