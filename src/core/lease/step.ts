@@ -9,6 +9,7 @@
 
 import { unreachable } from '../base/assert.ts';
 import { type Microseconds, usPerMs } from '../base/types.ts';
+import { leaseTiming } from '../config/runtime/lease-timing.ts';
 import { settleBinding } from './binding.ts';
 import { canCede, settleCession } from './cession.ts';
 import { recordWritten, writeRecord } from './disk.ts';
@@ -128,6 +129,11 @@ function boot(step: LeaseStep, event: Extract<LeaseEvent, { type: 'boot' }>): vo
   state.sourceSinceUs = nowUs;
   state.host = { kind: 'inherited', lease: hostLease };
   state.untilUs = hostLease?.untilUs ?? 0;
+  // A survivor's lease came from a vote, which it must claim again at once.
+  if (record.bound !== undefined && record.survivorSinceUs === undefined && isLeaseValid(state)) {
+    const grantedUs = state.untilUs - leaseTiming(record.bound.deadtimeMs).leaseMs * usPerMs;
+    state.inheritedGrant = { bootUs: nowUs, grantedUs };
+  }
   state.view = viewAtBoot(record, hostLease, nowUs);
 }
 

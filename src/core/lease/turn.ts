@@ -37,6 +37,24 @@ export function claimTimeUs(step: LeaseStep): Microseconds {
   return Math.min(sinceUs + regularMs * usPerMs, lastUs);
 }
 
+/**
+ * Returns until when a restarted daemon waits for its first grant before it claims the vote, or 0. A needless vote would
+ * block the peer if this node then failed. The wait leaves as much of the lease as the node's turn does without a restart.
+ */
+export function firstClaimTimeUs(step: LeaseStep): Microseconds {
+  const { state, facts } = step;
+  const { inheritedGrant } = state;
+  if (inheritedGrant === undefined || state.exchange.grantedUs > 0) return 0;
+  if (facts.peerIs === 'ended' || facts.peerConfirmedOffBy !== undefined || state.record.holdsCession) return 0;
+  const { leaseMs, claimAfterMs } = timingOf(step);
+  const sinceUs = Math.min(inheritedGrant.bootUs, state.untilUs - leaseMs * usPerMs);
+  // A peer that hears this daemon drops the longer deadtime of a planned restart, and the serving node must still be first.
+  if (facts.servesUnmanaged || (facts.serves > 0 && !facts.service.isIdle))
+    return Math.min(sinceUs, inheritedGrant.grantedUs) + claimAfterMs.first * usPerMs;
+  const mayServe = facts.serves > 0 || facts.resources === undefined;
+  return sinceUs + (mayServe ? claimAfterMs.first : claimAfterMs.second) * usPerMs;
+}
+
 /** Returns whether the peer has renewed this node's lease so recently that the witness is not needed. */
 export function isTogether(step: LeaseStep): boolean {
   const { state, facts } = step;

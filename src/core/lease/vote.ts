@@ -27,7 +27,7 @@ import {
   wakeAt,
 } from './state.ts';
 import { readSeizure, seizesCededVote } from './survivor.ts';
-import { claimTimeUs, isTogether } from './turn.ts';
+import { claimTimeUs, firstClaimTimeUs, isTogether } from './turn.ts';
 import { asksForVote, type WitnessAnswer, type WitnessRequest } from './witness-request.ts';
 
 const pollUs = 2 * usPerSecond;
@@ -81,6 +81,11 @@ export function askWitness(step: LeaseStep): void {
   wakeAt(state, claimTimeUs(step));
   const request = nextRequest(step);
   if (request === undefined) return;
+  if (asksForVote(request)) {
+    // The node does not poll meanwhile, because a pending request would delay the claim.
+    if (nowUs < firstClaimTimeUs(step)) return wakeAt(state, firstClaimTimeUs(step));
+    state.inheritedGrant = undefined;
+  }
   const { last } = witness;
   const dueUs = last?.request === request ? last.askedUs + intervalUs(step, request) : nowUs;
   if (nowUs < dueUs) return wakeAt(state, dueUs);

@@ -19,7 +19,8 @@ function exemptWhileAlone(keepsState: boolean) {
   const record = { ...emptyRecord, bound: { witness: 'w', deadtimeMs: 1000 } };
   const events: LeaseEvent[] = [
     { type: 'boot', nowUs: 1e6, record, hostLease: { untilUs: 2e6, limitsAddresses: true, exemptGroups: [] } },
-    { type: 'witnessAnswer', nowUs: 1e6, id: 1, answer: { ok: true, holder: 'self' } },
+    { type: 'timer', nowUs: 1.5e6 },
+    { type: 'witnessAnswer', nowUs: 1.5e6, id: 1, answer: { ok: true, holder: 'self' } },
   ];
   for (const event of events) stepLease(state, event, facts);
   expect(state.view?.hasVote).toBe(true);
