@@ -5,11 +5,12 @@
 
 import { type ChildProcess, fork } from 'node:child_process';
 import { extname, join } from 'node:path';
+import { readScheduling } from '../../../src/io/system/scheduling.ts';
 import type { ManagerName } from './modes.ts';
 import { brokenRun, type Result } from './totals.ts';
 import type { Done, Job } from './worker.ts';
 
-/** A run that takes longer than this is in an endless loop. */
+/** A run that takes longer than this is in an endless loop. The time in which it waits for a CPU does not count. */
 const hangTimeoutMs = 300_000;
 
 export interface PoolOptions {
@@ -136,7 +137,7 @@ class Worker {
     const child = this.#child;
     return new Promise((resolve) => {
       const settle = (result: Result): void => {
-        clearTimeout(timer);
+        clearInterval(timer);
         child.removeAllListeners('message');
         child.removeAllListeners('exit');
         resolve(result);
@@ -147,11 +148,14 @@ class Worker {
         this.#ofChildS = 0;
         settle(brokenRun(seed, 'livelock', text));
       };
-      const timer = setTimeout(() => {
+      const ownTimeMs = (): number => performance.now() - (readScheduling(child.pid!)?.waitUs ?? 0) / 1000;
+      const startedMs = ownTimeMs();
+      const timer = setInterval(() => {
+        if (ownTimeMs() - startedMs < hangTimeoutMs) return;
         child.removeAllListeners('exit');
         child.kill('SIGKILL');
         fail(`the run has not ended after ${hangTimeoutMs / 1000} s`);
-      }, hangTimeoutMs);
+      }, hangTimeoutMs / 10);
       child.on('message', ({ result, processorS }: Done) => {
         this.#ofChildS = processorS;
         settle(result);
