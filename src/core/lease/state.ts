@@ -25,8 +25,8 @@ export interface LeaseState {
   promisedUntilUs: Microseconds;
   /** The length of the lease that a planned restart needs, or 0. */
   restartLeaseMs: number;
-  /** When this daemon inherited a lease from the peer's grant, and when that began. The first claim erases it. */
-  inheritedGrant: { readonly bootUs: Microseconds; readonly grantedUs: Microseconds } | undefined;
+  /** When this daemon inherited a lease, or the deadtime became shorter. The next claim erases it. */
+  turnResetUs: Microseconds | undefined;
   record: LeaseRecord;
   readonly disk: DiskState;
   readonly exchange: ExchangeState;
@@ -138,7 +138,7 @@ export function createLease(): LeaseState {
     untilUs: 0,
     promisedUntilUs: 0,
     restartLeaseMs: 0,
-    inheritedGrant: undefined,
+    turnResetUs: undefined,
     record: emptyRecord,
     disk: { stored: emptyRecord, unconfirmed: undefined, copiesWritten: 0, nextWriteUs: 0 },
     exchange: {

@@ -9,7 +9,6 @@
 
 import { unreachable } from '../base/assert.ts';
 import { type Microseconds, usPerMs } from '../base/types.ts';
-import { leaseTiming } from '../config/runtime/lease-timing.ts';
 import { settleBinding } from './binding.ts';
 import { canCede, settleCession } from './cession.ts';
 import { recordWritten, writeRecord } from './disk.ts';
@@ -30,6 +29,7 @@ import {
   takeoverAbility,
 } from './takeover.ts';
 import { waitMsOf } from './terms.ts';
+import { resetTurnAtShorterDeadtime } from './turn.ts';
 import type { LeaseView } from './view.ts';
 import { askWitness, readAnswer, settleVote } from './vote.ts';
 
@@ -41,6 +41,7 @@ export function stepLease(state: LeaseState, event: LeaseEvent, facts: LeaseFact
   state.deadlineUs = undefined;
   // The node machine must learn of the end of a lease, even if this very event begins a new one.
   if (state.view?.isValid === true && !isLeaseValid(state)) publishView(step, { ...currentView(step), isValid: false });
+  resetTurnAtShorterDeadtime(step);
   const replies = applyEvent(step, event);
   settleSourceUse(step);
   settleBinding(step);
@@ -130,10 +131,8 @@ function boot(step: LeaseStep, event: Extract<LeaseEvent, { type: 'boot' }>): vo
   state.host = { kind: 'inherited', lease: hostLease };
   state.untilUs = hostLease?.untilUs ?? 0;
   // A survivor's lease came from a vote, which it must claim again at once.
-  if (record.bound !== undefined && record.survivorSinceUs === undefined && isLeaseValid(state)) {
-    const grantedUs = state.untilUs - leaseTiming(record.bound.deadtimeMs).leaseMs * usPerMs;
-    state.inheritedGrant = { bootUs: nowUs, grantedUs };
-  }
+  if (record.bound !== undefined && record.survivorSinceUs === undefined && isLeaseValid(state))
+    state.turnResetUs = nowUs;
   state.view = viewAtBoot(record, hostLease, nowUs);
 }
 

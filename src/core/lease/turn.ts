@@ -37,21 +37,27 @@ export function claimTimeUs(step: LeaseStep): Microseconds {
   return Math.min(sinceUs + regularMs * usPerMs, lastUs);
 }
 
+/** The longer deadtime of a planned restart ends when the new daemon is heard, which is before it can grant a lease. */
+export function resetTurnAtShorterDeadtime({ state, facts }: LeaseStep): void {
+  const isShorter = facts.deadtimeMs < (state.record.bound?.deadtimeMs ?? 0);
+  if (isShorter && facts.peerIs === 'up' && state.exchange.grantedUs > 0) state.turnResetUs = state.nowUs;
+}
+
 /**
- * Returns until when a restarted daemon waits for its first grant before it claims the vote, or 0. A needless vote would
+ * Returns until when a node waits for the first grant after a restart of either daemon, or 0. A needless vote would
  * block the peer if this node then failed. The wait leaves as much of the lease as the node's turn does without a restart.
  */
 export function firstClaimTimeUs(step: LeaseStep): Microseconds {
   const { state, facts } = step;
-  const { inheritedGrant } = state;
-  if (inheritedGrant === undefined || state.exchange.grantedUs > 0) return 0;
+  const { turnResetUs } = state;
+  const { grantedUs } = state.exchange;
+  if (turnResetUs === undefined || grantedUs > turnResetUs || state.witness.vote !== undefined) return 0;
   if (facts.peerIs === 'ended' || facts.peerConfirmedOffBy !== undefined || state.record.holdsCession) return 0;
   const { leaseMs, claimAfterMs } = timingOf(step);
-  const sinceUs = Math.min(inheritedGrant.bootUs, state.untilUs - leaseMs * usPerMs);
-  // A peer that hears this daemon drops the longer deadtime of a planned restart, and the serving node must still be first.
-  if (facts.servesUnmanaged || (facts.serves > 0 && !facts.service.isIdle))
-    return Math.min(sinceUs, inheritedGrant.grantedUs) + claimAfterMs.first * usPerMs;
-  const mayServe = facts.serves > 0 || facts.resources === undefined;
+  const sinceUs = Math.min(turnResetUs, state.untilUs - leaseMs * usPerMs);
+  if (grantedUs > 0) return sinceUs + (claimTimeUs(step) - grantedUs);
+  // A new daemon does not know yet what its peer serves.
+  const mayServe = facts.serves > 0 || facts.servesUnmanaged || facts.resources === undefined;
   return sinceUs + (mayServe ? claimAfterMs.first : claimAfterMs.second) * usPerMs;
 }
 

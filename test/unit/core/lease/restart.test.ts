@@ -63,6 +63,24 @@ describe.each([
     });
   });
 
+  describe.each(['node1', 'node2'] as const)('of %s that is planned, and takes several deadtimes', (name) => {
+    function restarted(): WitnessedPair {
+      const pair = prepared(started(), name);
+      pair.members[name].alive = false;
+      return pair.run(3000).restartDaemon(name);
+    }
+
+    it('makes neither node take the vote', () => {
+      const pair = restarted().run(3000);
+      expect([...pair.members.node1.log, ...pair.members.node2.log].join()).not.toContain('witness-vote');
+    });
+
+    it.each([1, 3, 5, 20])('ends in a failover if the active node loses power %i ms later', (upMs) => {
+      const pair = restarted().run(upMs).powerOff('node1').run(30_000);
+      expect(pair.members.node2.running.size).toBe(1);
+    });
+  });
+
   it('lets a survivor claim at once', () => {
     const pair = started().powerOff('node2').run(2000).restartDaemon('node1').run(5);
     expect(pair.members.node1.engine.lease.witness.vote).toBeDefined();
