@@ -286,7 +286,7 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   const { peer } = state;
   const report = decodeReport(event.message);
   if (report === undefined) return;
-  const latestGroups = peer.latestReport?.groups;
+  const wasLatestAccepted = peer.latestReport === peer.report;
   // `latestReport` is kept even if it is not current. It can make this node give up a group, but never start one.
   if (peer.latestReport === undefined || report.version >= peer.latestReport.version) peer.latestReport = report;
   // `pbto` is the generation of this node that the peer addresses.
@@ -305,7 +305,8 @@ function readReport(state: NodeState, event: EventOf<'message'>): void {
   if (beginsToLeave(last, report)) peerIsLeaving(state);
   // Unchanged group states are decoded to the same list object, so the work for changes can be skipped.
   const ranBefore = last?.groups === report.groups ? [] : state.groups.filter((group) => runsAtPeer(state, group));
-  if (last?.groups !== report.groups || latestGroups !== report.groups) noteUnmanagedIn(state, report);
+  if (report === peer.latestReport && (last?.groups !== report.groups || !wasLatestAccepted))
+    noteUnmanagedIn(state, report);
   peer.report = report;
   // A group that has just run has waiting clients, so its next start skips the check for a duplicate address.
   for (const group of ranBefore) if (!runsAtPeer(state, group)) group.ranUntilUs = state.nowUs;

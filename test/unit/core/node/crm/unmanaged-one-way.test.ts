@@ -28,3 +28,10 @@ it('frees the resource only after a report that is addressed to this node', () =
   expect(mayStartAfter(...before, { ...unaddressed, groups: [stopped] })).toBe(false);
   expect(mayStartAfter(...before, { groups: [stopped] })).toBe(true);
 });
+
+it('does not free the resource after an older report that was delayed', () => {
+  const older = { version: 50, groups: [stopped] };
+  const reordered = [older, { ...unaddressed, version: 51, groups: [unmanaged] }, older];
+  expect(mayStartAfter(...reordered)).toBe(false);
+  expect(mayStartAfter(...reordered, { ...older, version: 52 })).toBe(true);
+});
