@@ -26,7 +26,7 @@ export interface LeaseState {
   /** The length of the lease that a planned restart needs, or 0. */
   restartLeaseMs: number;
   /** When this daemon inherited a lease, or the deadtime became shorter. The next claim erases it. */
-  turnResetUs: Microseconds | undefined;
+  turnReset: TurnReset | undefined;
   record: LeaseRecord;
   readonly disk: DiskState;
   readonly exchange: ExchangeState;
@@ -138,7 +138,7 @@ export function createLease(): LeaseState {
     untilUs: 0,
     promisedUntilUs: 0,
     restartLeaseMs: 0,
-    turnResetUs: undefined,
+    turnReset: undefined,
     record: emptyRecord,
     disk: { stored: emptyRecord, unconfirmed: undefined, copiesWritten: 0, nextWriteUs: 0 },
     exchange: {
@@ -156,6 +156,13 @@ export function createLease(): LeaseState {
     host: { kind: 'inherited', lease: undefined },
     view: undefined,
   };
+}
+
+interface TurnReset {
+  readonly atUs: Microseconds;
+  /** The deadtime under which the lease was granted. */
+  readonly deadtimeMs: number;
+  readonly untilUs: Microseconds;
 }
 
 /** One step of the machine: its state, the facts, and the effects so far. */

@@ -132,7 +132,7 @@ function boot(step: LeaseStep, event: Extract<LeaseEvent, { type: 'boot' }>): vo
   state.untilUs = hostLease?.untilUs ?? 0;
   // A survivor's lease came from a vote, which it must claim again at once.
   if (record.bound !== undefined && record.survivorSinceUs === undefined && isLeaseValid(state))
-    state.turnResetUs = nowUs;
+    state.turnReset = { atUs: nowUs, deadtimeMs: record.bound.deadtimeMs, untilUs: state.untilUs };
   state.view = viewAtBoot(record, hostLease, nowUs);
 }
 

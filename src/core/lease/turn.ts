@@ -3,6 +3,7 @@
  * vote. The node that serves asks first, so that a split interrupts nothing.
  */
 import { compareText, type Microseconds, usPerMs } from '../base/types.ts';
+import { leaseTiming } from '../config/runtime/lease-timing.ts';
 import { type LeaseStep, timingOf } from './state.ts';
 
 /** The link works in only one direction if the peer's messages still arrive this many intervals after its last grant. */
@@ -39,8 +40,9 @@ export function claimTimeUs(step: LeaseStep): Microseconds {
 
 /** The longer deadtime of a planned restart ends when the new daemon is heard, which is before it can grant a lease. */
 export function resetTurnAtShorterDeadtime({ state, facts }: LeaseStep): void {
-  const isShorter = facts.deadtimeMs < (state.record.bound?.deadtimeMs ?? 0);
-  if (isShorter && facts.peerIs === 'up' && state.exchange.grantedUs > 0) state.turnResetUs = state.nowUs;
+  const deadtimeMs = state.record.bound?.deadtimeMs ?? 0;
+  if (facts.deadtimeMs < deadtimeMs && facts.peerIs === 'up' && state.exchange.grantedUs > 0)
+    state.turnReset = { atUs: state.nowUs, deadtimeMs, untilUs: state.untilUs };
 }
 
 /**
@@ -49,12 +51,18 @@ export function resetTurnAtShorterDeadtime({ state, facts }: LeaseStep): void {
  */
 export function firstClaimTimeUs(step: LeaseStep): Microseconds {
   const { state, facts } = step;
-  const { turnResetUs } = state;
+  const { turnReset } = state;
   const { grantedUs } = state.exchange;
-  if (turnResetUs === undefined || grantedUs > turnResetUs || state.witness.vote !== undefined) return 0;
+  if (turnReset === undefined || grantedUs > turnReset.atUs || state.witness.vote !== undefined) return 0;
   if (facts.peerIs === 'ended' || facts.peerConfirmedOffBy !== undefined || state.record.holdsCession) return 0;
   const { leaseMs, claimAfterMs } = timingOf(step);
-  const sinceUs = Math.min(turnResetUs, state.untilUs - leaseMs * usPerMs);
+  const former = leaseTiming(turnReset.deadtimeMs);
+  const serves = facts.servesUnmanaged || (facts.serves > 0 && !facts.service.isIdle);
+  // The serving node must stay first. A peer that hears nothing counts the former deadtime, and one of release 1.0.0,
+  // which states no source, does not wait at all.
+  const delayMs = serves && state.record.source === undefined ? 0 : former.claimAfterMs.first - claimAfterMs.first;
+  const latestUs = turnReset.untilUs + (delayMs - former.leaseMs) * usPerMs;
+  const sinceUs = Math.min(turnReset.atUs, latestUs, state.untilUs - leaseMs * usPerMs);
   if (grantedUs > 0) return sinceUs + (claimTimeUs(step) - grantedUs);
   // A new daemon does not know yet what its peer serves.
   const mayServe = facts.serves > 0 || facts.servesUnmanaged || facts.resources === undefined;

@@ -84,7 +84,7 @@ export function askWitness(step: LeaseStep): void {
   if (asksForVote(request)) {
     // The node does not poll meanwhile, because a pending request would delay the claim.
     if (nowUs < firstClaimTimeUs(step)) return wakeAt(state, firstClaimTimeUs(step));
-    state.turnResetUs = undefined;
+    state.turnReset = undefined;
   }
   const { last } = witness;
   const dueUs = last?.request === request ? last.askedUs + intervalUs(step, request) : nowUs;

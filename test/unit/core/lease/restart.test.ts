@@ -48,7 +48,7 @@ describe.each([
       ['both directions', () => false],
       ['one direction', (from: Name) => from === 'node1'],
     ])("keeps the active node's lease if the link has failed in %s", (_how, network) => {
-      for (const downMs of kind === 'planned' ? [0, 600, 3000] : [0, 600]) {
+      for (const downMs of kind === 'planned' ? [0, 600, 3000, 5500] : [0, 600]) {
         const pair = down('node1', downMs);
         pair.network = network;
         pair.restartDaemon('node1').run(settleMs);
@@ -79,6 +79,13 @@ describe.each([
       const pair = restarted().run(upMs).powerOff('node1').run(30_000);
       expect(pair.members.node2.running.size).toBe(1);
     });
+  });
+
+  it('lets the active node claim before a peer of release 1.0.0, which does not wait', () => {
+    const pair = prepared(started(), 'node1');
+    pair.members.node1.alive = false;
+    pair.network = (from) => from === 'node1';
+    expect(pair.run(3000).eraseSource('node1').restartDaemon('node1').run(1).holder).toBe('node1');
   });
 
   it('lets a survivor claim at once', () => {

@@ -120,6 +120,13 @@ export class WitnessedPair extends TwoNodes {
     return this;
   }
 
+  /** Makes the node's record look as it does beside a peer of release 1.0.0. */
+  eraseSource(name: Name): this {
+    const { source: _source, ...record } = this.leaseRecords[name]!;
+    this.leaseRecords[name] = record;
+    return this;
+  }
+
   private store(name: Name, record: LeaseRecord): void {
     this.previousCopies[name] = this.leaseRecords[name];
     this.leaseRecords[name] = record;
