@@ -128,6 +128,37 @@ async function writeAlone(context: LabTestContext): Promise<void> {
   expectEqual(await query(now, 'select number from shop.ledger'), '1', 'the acknowledged write');
 }
 
+/** A node that cannot store the configuration has it only in the memory of its daemon. */
+async function writeBesideFailedDisk(context: LabTestContext): Promise<void> {
+  if (mariadb.needs.some((needed) => !existsSync(needed))) context.skip('MariaDB or its agent is not installed');
+  const scene = await openDatabase(context, mariadb);
+  const [primary, standby] = await inSync(scene, mariadb);
+  const store = '/var/lib/heartbeat/crm';
+  await must(standby, 'mount', '--bind', '--read-only', store, store);
+  const drop = 'type filter hook input priority 0; iifname != lo meta l4proto tcp drop;';
+  await must(standby, 'nft', `table inet cut { chain input { ${drop} }; }`);
+  await must(primary, 'mariadb', '--execute', 'insert into shop.ledger values (1)');
+  primary.crash();
+  await runsAlone(standby);
+  await must(standby, ...program('heartbeat', '-R'));
+  await must(standby, 'mount', '--options', 'remount,bind,rw', store);
+  await runsAlone(standby);
+  await must(standby, ...program('crm_resource', '--wait'));
+  expectEqual(await query(standby, 'select @@read_only'), '1', 'the node that lacks the write is read-only');
+
+  await must(standby, 'nft', 'delete table inet cut');
+  await primary.boot();
+  await prepareAgain(primary, mariadb);
+  await scene.pair.start(primary);
+  await inSync(scene, mariadb);
+  primary.crash();
+  await eventually(
+    'the replica takes over with the write, once it has caught up',
+    () => query(standby, 'select @@read_only, number from shop.ledger'),
+    (answer) => answer === '0\t1',
+  );
+}
+
 /** Lets the host run alone for long enough that the agent has checked its state. */
 async function runsAlone(host: Host): Promise<void> {
   await eventually(
@@ -143,6 +174,11 @@ export const mariadbTests: readonly LabTest[] = [
   outOfSightTest(mariadb),
   labTest('recipe: mariadb, a large write is there after a crash once it is acknowledged', writeMuch, 1_800_000),
   labTest('recipe: mariadb, what one node alone has acknowledged is there after a crash', writeAlone, 1_800_000),
+  labTest(
+    'recipe: mariadb, a replica with a failed disk does not take over without a write',
+    writeBesideFailedDisk,
+    1_800_000,
+  ),
   databaseTest({
     ...mariadb,
     needs: [...mariadb.needs, '/usr/sbin/haproxy'],
