@@ -86,7 +86,7 @@ class EventLoop {
       ports,
       deferred: this.#deferred,
       commands: this.#commands,
-      feed: (event) => this.feed(event),
+      feed: (...events) => this.feed(...events),
       fail: (error) => this.#fail(error),
       isClosed: () => this.#isClosed,
     });
@@ -108,11 +108,14 @@ class EventLoop {
     this.feed({ to: 'transport', event: { type: 'start', nowUs: clock.nowUs() } });
   }
 
-  feed(event: EngineEvent): void {
+  /** No timer runs between the events of one call. */
+  feed(...events: readonly EngineEvent[]): void {
     this.#runStep(() => {
-      const nowUs = 'nowUs' in event.event ? event.event.nowUs : this.#ports.clock.nowUs();
-      this.#ports.journal.event(nowUs, event);
-      runEngine(this.#engine, event, nowUs, this.#effects);
+      for (const event of events) {
+        const nowUs = 'nowUs' in event.event ? event.event.nowUs : this.#ports.clock.nowUs();
+        this.#ports.journal.event(nowUs, event);
+        runEngine(this.#engine, event, nowUs, this.#effects);
+      }
     });
   }
 

@@ -21,7 +21,7 @@ export interface EffectExecutorParts {
   readonly deferred: DeferredEffects;
   readonly commands: PendingCommands;
   /** Passes an event to the core. */
-  readonly feed: (event: EngineEvent) => void;
+  readonly feed: (...events: readonly EngineEvent[]) => void;
   /** Ends the daemon because of an error from which it cannot recover. */
   readonly fail: (error: unknown) => void;
   readonly isClosed: () => boolean;
@@ -204,7 +204,11 @@ export class EffectExecutor {
       setTimeout(() => this.#rejoin(effect, true).catch(fail), rejoinRetryMs).unref();
       return;
     }
-    feed({ to: 'transport', event: { type: 'rejoin', nowUs: ports.clock.nowUs(), generation: generation.value } });
-    feed({ to: 'node', event: { type: 'rejoined', nowUs: ports.clock.nowUs(), generation: generation.value } });
+    // A stall between the two events would pause the transport for good, because the node would not rejoin again.
+    const fields = { nowUs: ports.clock.nowUs(), generation: generation.value };
+    feed(
+      { to: 'transport', event: { type: 'rejoin', ...fields } },
+      { to: 'node', event: { type: 'rejoined', ...fields } },
+    );
   }
 }

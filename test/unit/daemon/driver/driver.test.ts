@@ -315,6 +315,18 @@ describe('after a stall', () => {
     expect(daemon.faults).toEqual([]);
   });
 
+  it('sends keepalives again if it stalls once more while it rejoins', async () => {
+    let written = (_result: Result<number>): void => undefined;
+    const daemon = await pausedNode(() => new Promise((resolve) => (written = resolve)));
+    vi.spyOn(daemon.recorder, 'event').mockImplementationOnce(() => void vi.setSystemTime(Date.now() + 5000));
+    for (const generation of [4711, 4712]) {
+      written(success(generation));
+      await pass(5000);
+    }
+    expect(daemon.engine.transport).toMatchObject({ paused: false, generation: 4712 });
+    expect(daemon.letters()).toBe('running running');
+  });
+
   it('runs nothing while the new generation cannot be written, and serves again when the disk works', async () => {
     let result: Result<number> = failure('disk-read-only', { file: 'hb_generation' });
     const daemon = await pausedNode(async () => result);
