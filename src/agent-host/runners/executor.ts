@@ -163,7 +163,7 @@ export function createExecutor(system: ExecutorSystem): Executor {
         gone || (operation.endsHold === true && isNotRunningResult(result)),
       );
     delete queue.current;
-    const wasInterrupted = current.superseded && operation.action === 'stop' && result.outcome !== 'done';
+    const wasInterrupted = current.superseded && result.outcome !== 'done';
     const reported = wasInterrupted ? notRunResult(operation, cancelledByRelease) : result;
     onResult({ id: operation.id, ...reported, startedUs, finishedUs: system.clock.nowUs() });
   };
@@ -215,7 +215,9 @@ export function createExecutor(system: ExecutorSystem): Executor {
     if (system.builtIn.serves(operation)) {
       if (operation.action === 'reload-agent' && !system.builtIn.canReload(operation, changed))
         return { outcome: 'failed', reason: `its agent cannot reload ${changed.join(', ')}`, gone: false };
-      return adjustForInvalidParameters(current, await system.builtIn.run(operation));
+      const result = adjustForInvalidParameters(current, await system.builtIn.run(operation));
+      const wasCancelled = current.cancelled === cancelledByGuardian && result.reason === 'cancelled';
+      return wasCancelled ? { ...result, ...notRunResult(operation, cancelledByGuardian) } : result;
     }
     // `announce` repeats the gratuitous ARP of a built-in address agent. Scripts have no such action.
     if (operation.action === 'announce') return { outcome: 'done', gone: false } as const;
@@ -360,13 +362,11 @@ function refusedResult(clock: Clock, operation: Operation, reason: string): Oper
 }
 
 /**
- * Returns the result of an operation that did not run. One that the guardian or the end of the lease prevented is
- * `unknown`, so that it does not count as a failure of the resource.
+ * Returns the result of an operation that did not run. One that the guardian, a release or the end of the lease
+ * prevented is `unknown`, so that it does not count as a failure of the resource.
  */
 function notRunResult(operation: Operation, reason: string): Pick<OperationResult, 'outcome' | 'reason'> {
-  // A failed stop would block the resource, or have the node fenced, although the release removes the address.
-  if (reason === cancelledByRelease && operation.action === 'stop') return { outcome: 'unknown', reason };
-  const isBlameless = reason === cancelledByGuardian || reason === leaseEndedReason;
+  const isBlameless = [cancelledByGuardian, cancelledByRelease, leaseEndedReason].includes(reason);
   return { outcome: operation.action === 'status' || isBlameless ? 'unknown' : 'failed', reason };
 }
 

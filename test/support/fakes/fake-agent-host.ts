@@ -152,19 +152,17 @@ export function createFakeAgentHost(time: VirtualTime): FakeAgentHost {
   };
 
   const release = (operations: readonly Operation[]): void => {
-    const overtaken = ({ action }: Operation) => (action === 'stop' ? 'unknown' : 'failed');
     for (const operation of operations) {
       const key = keyOf(operation);
       for (const waiting of host.lanes.get(key) ?? [])
-        answer(waiting, overtaken(waiting), time.nowUs(), {
+        answer(waiting, 'unknown', time.nowUs(), {
           reason: 'cancelled because the address is being released',
         });
       host.lanes.delete(key);
       const flight = host.flights.get(key);
       flight?.cancel();
       host.flights.delete(key);
-      if (flight !== undefined)
-        answer(flight.operation, overtaken(flight.operation), flight.startedUs, { reason: 'cancelled' });
+      if (flight !== undefined) answer(flight.operation, 'unknown', flight.startedUs, { reason: 'cancelled' });
       const result = act(operation);
       note(host.inventory, operation, result.outcome);
       answer(operation, result.outcome, time.nowUs(), result);

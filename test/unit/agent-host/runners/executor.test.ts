@@ -81,7 +81,8 @@ it('lets a release preempt a start that waits for the network, and all operation
   await soon(() => expect(network.actions).toContain('probe 10.0.0.9 eth0'));
   executor.release([operation(3, 'stop')], answer);
   await soon(() => expect(results).toHaveLength(3));
-  expect(Object.fromEntries(outcomes())).toEqual({ 1: 'failed', 2: 'failed', 3: 'done' });
+  // In crm mode a failed start would ban the address from this node.
+  expect(Object.fromEntries(outcomes())).toEqual({ 1: 'unknown', 2: 'unknown', 3: 'done' });
   await soon(() => expect(executor.isBusy()).toBe(false));
   expect(network.addresses).toEqual([]);
   expect(inventory.isEmpty()).toBe(true);
@@ -95,6 +96,20 @@ it('does not report a stop as failed because a release has overtaken it', async 
   await soon(() => expect(results).toHaveLength(4));
   expect(Object.fromEntries(outcomes())).toEqual({ 1: 'done', 2: 'unknown', 3: 'unknown', 4: 'done' });
   expect(network.addresses).toEqual([]);
+});
+
+it.each(['start', 'stop'] as const)("does not fail a built-in agent's %s that the guardian cancels", async (action) => {
+  settings = () => ({
+    ...initialHostSettings,
+    initDir: '/nonexistent',
+    ocfRoot: '/nonexistent',
+    agentStateDir: temporaryDirectory(),
+  });
+  const resource = { written: 'Delay::60', kind: 'script', type: 'Delay', args: ['60'] } as const;
+  executor.submit({ ...operation(1, action), resource, timeoutMs: 120_000 }, answer);
+  executor.killInFlight();
+  await soon(() => expect(results).toHaveLength(1));
+  expect(results[0]).toMatchObject({ outcome: 'unknown', reason: 'stopped by the guardian' });
 });
 
 it('releases every address at once, before any other operation runs', async () => {
