@@ -10,7 +10,7 @@ import { Visit } from './visit.ts';
 
 /** Calls `use` with the demo's page after a failover, whose waterfall is open, as is the first row of the resources. */
 export async function withDemoAfterFailover(browser: Browser, use: (visit: Visit) => Promise<void>): Promise<void> {
-  const [command, ...args] = program('pairbeat', 'demo', '--web', '--json');
+  const [command, ...args] = program('pairbeat', 'demo', '--web', '--timers', '500/2000', '--json');
   const demo = spawn(command!, args, { stdio: ['ignore', 'pipe', 'inherit'] });
   const exited = once(demo, 'exit');
   let output = '';
@@ -45,6 +45,8 @@ async function playFailover(visit: Visit): Promise<void> {
   await visit.sees(`#topology article[aria-label="${lost}"] .state`, 'online');
   await visit.sees('h1', healthyVerdict);
   await visit.sees('#topology .link', '% loss');
+  // Addresses avoid a node that has just booted, and its first round trips are slow.
+  await visit.page.waitForTimeout(25_000);
   await visit.button('1 h').click();
   await visit.openWaterfall(new RegExp(`silence of ${lost}`));
   await visit.openWhy((await visit.page.locator('#resources .disclosure').first().textContent())!);

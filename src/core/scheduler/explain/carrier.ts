@@ -21,7 +21,7 @@ export function carrierSentences(cluster: ClusterState, resource: Resource): rea
       if (state === undefined) return [];
       const cause = `its network device on ${node.name} has lost its carrier or its network`;
       // `avoided` bans the address from that node. Otherwise it stays, because no other node can take it.
-      if (state === 'avoided') return [`${address.name} is kept off ${node.name}: ${cause}.`];
+      if (state === 'avoided') return [`${address.name} is kept off ${node.name}: ${cause}, or has only just come up.`];
       return [
         `Clients cannot reach ${address.name} on ${node.name}: ${cause}, and it cannot move to a node that has one.`,
       ];

@@ -90,7 +90,7 @@ const reasonTexts: Readonly<Record<string, ReasonText>> = {
     advice: '{remedy}, then run "crm resource cleanup {by}".',
   },
   'no-carrier': {
-    cause: 'its network device on {by} has lost its carrier or its network',
+    cause: 'its network device on {by} has lost its carrier or its network, or has only just come up',
     advice: 'Check the cable of {by} and the switch port at its other end.',
   },
   check: { cause: '{cause}', advice: 'Repair what the check tests on {by}. Its line is in pairbeat.conf.' },
