@@ -31,8 +31,8 @@ import { type Story, stories } from './replay/stories.ts';
 import { play, releasesWith, type Scenario, scenarios } from './scenarios.ts';
 import { readTables } from './tables.ts';
 
-/** The lab's own files, the private keys for the witness, the file that reserves disk space, and a cache for completion. */
-const leftOut = ['power', 'stonith', 'resource.d', 'first.crm', 'witness', 'reserve', 'crm-names'];
+/** The lab's own files, the private keys for the witness, the files that reserve disk space, and a cache for completion. */
+const leftOut = ['power', 'stonith', 'resource.d', 'first.crm', 'witness', 'reserve', 'spare', 'crm-names'];
 
 const parts = ['tables', ...scenarios.map(({ name }) => name), ...stories.map(({ mode }) => `${mode}-answers`)];
 const command = new Command('npm run contract:record --')

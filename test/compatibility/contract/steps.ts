@@ -20,6 +20,13 @@ export interface Stages {
 const asJson = (program: string, ...lines: string[]): string[] => lines.map((line) => `${program} ${line} --json`);
 const group = 'IPaddr::192.168.1.100/24/eth0';
 const pages = ['GET /metrics', 'GET /health', 'GET /primary'];
+/** These leave the pair as they found it. It has no watchdog, so the last one is refused. */
+const everydayCommands = asJson(
+  'pairbeat',
+  ...['move node2', 'move node1', 'move nosuch node2', 'standby node2', 'online node2'],
+  ...['maintenance on', 'maintenance', 'maintenance off'],
+  'watchdog-test --dry-run',
+);
 
 export const haresourcesStages: Stages = {
   healthy: {
@@ -65,6 +72,7 @@ export const haresourcesStages: Stages = {
       ...['POST /api/session', 'GET /api/session', 'GET /api/versions', 'POST /api/preview', 'POST /api/run'],
       ...['GET /', 'GET /api/status', 'GET /api/events', 'verb linkQuality'],
     ],
+    '1.1.0': everydayCommands,
   },
   alone: {
     '838c15b': [
@@ -120,6 +128,7 @@ export const crmStages: Stages = {
       'GET /api/difference?version=0.1',
       'verb membership',
     ],
+    '1.1.0': everydayCommands,
   },
   alone: {
     '0373321f': ['pairbeat status --json', 'crm status --json', 'stonith_admin --history node2', ...pages],

@@ -56,6 +56,7 @@ const records: Readonly<Record<string, (read: StoredRecords, written: Record<str
   'fenced-peer.json': (read, written) => expect(read.fencedPeer).toEqual(written['fenced']),
   'fencing-rule.json': (read, written) => expect(read.fencingRule?.needsProof).toBe(written['needsProof']),
   'peer-contact.json': (read, written) => expect(read.peerContact).toEqual(written['contact']),
+  'standby.json': (read, written) => expect(read.standby ?? false).toBe(written['standby']),
   'lease.json': (read, { bootId: _, ...written }) => expect(read.leaseRecord).toMatchObject(written),
 };
 
