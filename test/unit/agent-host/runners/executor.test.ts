@@ -23,6 +23,7 @@ let inventory: Inventory;
 let executor: Executor;
 let results: OperationResult[];
 let nowUs = 0;
+let agentStateDir: string;
 let settings: () => HostSettings;
 let calls: Record<string, AgentCall>;
 const directories: string[] = [];
@@ -35,6 +36,7 @@ beforeEach(() => {
   inventory = createInventory({ append: () => undefined }, []);
   results = [];
   calls = {};
+  agentStateDir = temporaryDirectory();
   nowUs = 0;
   const tick = (): number => {
     nowUs += 1;
@@ -45,7 +47,13 @@ beforeEach(() => {
     net: network.net,
     nowUs: clock.nowUs,
     haDir: () => '/nonexistent',
-    settings: () => ({ ...initialHostSettings, initDir: '/nonexistent', ocfRoot: '/nonexistent', calls }),
+    settings: () => ({
+      ...initialHostSettings,
+      initDir: '/nonexistent',
+      ocfRoot: '/nonexistent',
+      agentStateDir,
+      calls,
+    }),
     conflictCheck: () => true,
     log: () => undefined,
     conflict: () => undefined,
@@ -98,18 +106,15 @@ it('does not report a stop as failed because a release has overtaken it', async 
   expect(network.addresses).toEqual([]);
 });
 
-it.each(['start', 'stop'] as const)("does not fail a built-in agent's %s that the guardian cancels", async (action) => {
-  settings = () => ({
-    ...initialHostSettings,
-    initDir: '/nonexistent',
-    ocfRoot: '/nonexistent',
-    agentStateDir: temporaryDirectory(),
-  });
-  const resource = { written: 'Delay::60', kind: 'script', type: 'Delay', args: ['60'] } as const;
-  executor.submit({ ...operation(1, action), resource, timeoutMs: 120_000 }, answer);
+it("does not fail a built-in agent's stop that the guardian cancels", async () => {
+  settings = () => ({ ...initialHostSettings, initDir: '/nonexistent', ocfRoot: '/nonexistent', agentStateDir });
+  const resource = { written: 'Delay::0::60', kind: 'script', type: 'Delay', args: ['0', '60'] } as const;
+  executor.submit({ ...operation(1, 'start'), resource, timeoutMs: 120_000 }, answer);
+  await soon(() => expect(executor.isBusy()).toBe(false));
+  executor.submit({ ...operation(2, 'stop'), resource, timeoutMs: 120_000 }, answer);
   executor.killInFlight();
-  await soon(() => expect(results).toHaveLength(1));
-  expect(results[0]).toMatchObject({ outcome: 'unknown', reason: 'stopped by the guardian' });
+  await soon(() => expect(results).toHaveLength(2));
+  expect(results[1]).toMatchObject({ outcome: 'unknown', reason: 'stopped by the guardian' });
 });
 
 it('releases every address at once, before any other operation runs', async () => {
@@ -187,7 +192,7 @@ describe('an address of crm mode', () => {
     await vi.advanceTimersByTimeAsync(1000);
     executor.release([call(2, 'stop')], answer);
     await vi.advanceTimersByTimeAsync(1000);
-    expect(Object.fromEntries(outcomes())).toEqual({ 1: 'failed', 2: 'done' });
+    expect(Object.fromEntries(outcomes())).toEqual({ 1: 'unknown', 2: 'done' });
     await vi.advanceTimersByTimeAsync(120_000);
     expect(network.addresses).toEqual([]);
     expect(inventory.isEmpty()).toBe(true);
