@@ -247,4 +247,97 @@ export const survivors: readonly Judgement[] = [
     judgement: 'equivalent',
     why: 'A recall gets this far only while `hasCeded` is set.',
   },
+  {
+    mutant:
+      "src/core/node/fencing/fencing-state.ts needsEnforcement: pairRule.kind === 'proof' && pairRule.needsEnforcement === true => pairRule.needsEnforcement === true",
+    judgement: 'equivalent',
+    why: 'Only a rule of the kind `proof` has that field.',
+  },
+  {
+    mutant: 'src/core/node/fencing/manual-confirmation.ts answer: confirmation !== undefined => true',
+    judgement: 'equivalent',
+    why: 'Every caller has just seen the pending confirmation, and accepting it does not remove it.',
+  },
+  {
+    mutant:
+      "src/core/node/fencing/pair-rule.ts ownFencingReport: settings === undefined || policy === 'silence' => policy === 'silence'",
+    judgement: 'equivalent',
+    why: 'Without settings, the policy is `silence`.',
+  },
+  {
+    mutant:
+      'src/core/node/fencing/pair-rule.ts readSurvivedGeneration: lastFenced === undefined || lived === undefined => lastFenced === undefined',
+    judgement: 'equivalent',
+    why: 'An absent field is parsed as NaN, which differs from every generation.',
+  },
+  {
+    mutant:
+      'src/core/node/fencing/pair-rule.ts decode: match === null || ability === undefined => ability === undefined',
+    judgement: 'equivalent',
+    why: 'Without a match, no ability is found.',
+  },
+  {
+    mutant: 'src/core/node/fencing/precedence.ts delayBeforeFirstAttemptMs: lead > 0 => lead >= 0',
+    judgement: 'equivalent',
+    why: 'The lead is not 0 here.',
+  },
+  {
+    mutant:
+      "src/core/node/fencing/predecessor.ts followsClosely: contact.kind === 'lost' && isWithin(contact.atUs, pendingForUs) => isWithin(contact.atUs, pendingForUs)",
+    judgement: 'equivalent',
+    why: 'A contact of the kind `known` has no `atUs`, and a comparison with NaN is false.',
+  },
+  {
+    mutant:
+      "src/core/node/fencing/sbd.ts sbdFields: daemon.kind === 'watching' && daemon.isTwoStage => daemon.isTwoStage",
+    judgement: 'equivalent',
+    why: 'Only a daemon that is watching has that field.',
+  },
+  {
+    mutant:
+      'src/core/node/fencing/unfencing.ts settleUnfencing: unfencing.wasFenced && ownStorageDevices(state).every(({ isUnfenced }) => isUnfenced) => ownStorageDevices(state).every(({ isUnfenced }) => isUnfenced)',
+    judgement: 'equivalent',
+    why: 'The alarm is raised only together with `wasFenced`, so without it there is nothing to clear.',
+  },
+  {
+    mutant:
+      'src/core/node/fencing/unfencing.ts noteUnfencing: failure !== undefined && device.failure === failure => device.failure === failure',
+    judgement: 'equivalent',
+    why: 'The value is read only if there is a failure.',
+  },
+  {
+    mutant:
+      "src/core/node/fencing/workflow.ts startAttempt: state.peer.presence !== 'up' && (state.peer.presence !== 'left' || hasLeftResourcesRunning(state)) => (state.peer.presence !== 'left' || hasLeftResourcesRunning(state))",
+    judgement: 'equivalent',
+    why: 'It weakens only an assertion. A peer that is up is a target only on demand, which the assertion accepts too.',
+  },
+  {
+    mutant:
+      "src/core/node/fencing/workflow.ts startAttempt: isFencingDemanded(state) && state.peer.presence === 'up' => state.peer.presence === 'up'",
+    judgement: 'equivalent',
+    why: 'It weakens only an assertion. A peer that is up is a target only on demand.',
+  },
+  {
+    mutant:
+      'src/core/node/ownership/facts.ts isStalePeerAlive: peer.refusedUntilUs !== undefined && nowUs < peer.refusedUntilUs => nowUs < peer.refusedUntilUs',
+    judgement: 'equivalent',
+    why: 'A comparison with `undefined` is false.',
+  },
+  {
+    mutant:
+      "src/core/node/groups/split-brain.ts settleDisputes: group.ownership !== 'running' && group.ownership !== 'starting' && group.disputedSinceUs === undefined => false",
+    judgement: 'equivalent',
+    why: 'It only saves work: a group that is neither active nor disputed can neither yield nor begin or end a dispute.',
+  },
+  {
+    mutant:
+      "src/core/node/host-events.ts needsProbe: group.ownership === 'stopped' && !isAgentNameInInventory(hello.inventory, group.key) => !isAgentNameInInventory(hello.inventory, group.key)",
+    judgement: 'equivalent',
+    why: 'At boot, a group without inventory entries is stopped.',
+  },
+  {
+    mutant: 'src/core/node/host-events.ts hostReady: group.probe === undefined => true',
+    judgement: 'equivalent',
+    why: 'A group that is being probed is `unknown`, which agrees with every inventory.',
+  },
 ];

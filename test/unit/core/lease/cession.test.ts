@@ -92,3 +92,15 @@ it('can cede until the peer has the only vote', () => {
   expect(can(offered, taken)).toBe(false);
   for (const obstacle of obstacles) expect(can(obstacle)).toBe(false);
 });
+
+it("does not return the peer's vote while it is seizing it at the witness", () => {
+  const seizing: Change = { record: { isSeizing: true } };
+  expect(mayHoldCession(situation(seizing).state)).toBe(true);
+  expect(read({}, holdsCession, seizing).holdsCession).toBe(true);
+});
+
+it('cedes a vote that it cannot release, once the outvoted peer knows what outlives the lease', () => {
+  const blocking = [unreachable, peerFlag('outvoted'), { received: { serves: 1 } }];
+  expect(settled(...blocking)).toEqual([true, 'witness-vote-ceded']);
+  expect(settled(...blocking, unknownExemption)).toEqual([false]);
+});

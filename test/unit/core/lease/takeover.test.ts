@@ -1,6 +1,11 @@
 /** What a vote permits, one situation at a time. */
 import { expect, it } from 'vitest';
-import { extendLeaseAlone, peerEndedBy, takeoverAbility } from '../../../../src/core/lease/takeover.ts';
+import {
+  addressRestriction,
+  extendLeaseAlone,
+  peerEndedBy,
+  takeoverAbility,
+} from '../../../../src/core/lease/takeover.ts';
 import { waitMsOf } from '../../../../src/core/lease/terms.ts';
 import {
   type Change,
@@ -86,4 +91,20 @@ it.each<[string, Change[]]>([
   ['watchdog', [source('agreed'), { witness: { observed: { id: 'a', conflicts: 0 } } }]],
 ])('the ability to take over is %s with %j', (expected, changes) => {
   expect(takeoverAbility(situation({ witness: { holder: 'nobody' } }, ...changes))).toBe(expected);
+});
+
+it('calls the promise to run only addresses overdue when a service has waited for a whole lease', () => {
+  const bound = { witness: 'w', deadtimeMs: 1000, reliedOn: { watchdogMs: 0, limitsAddresses: true } };
+  const restriction = (areAllAddresses: boolean, ageUs: number, change: Change) =>
+    addressRestriction(
+      situation(change, {
+        record: { bound },
+        exchange: { termsSinceUs: nowUs - ageUs },
+        facts: { resources: { areAllAddresses, unmanaged: [], isKnownToPeer: true } },
+      }),
+    );
+  expect(restriction(false, 1_500_000, leased)).toBe('overdue');
+  expect(restriction(false, 1_499_999, leased)).toBe('promised');
+  expect(restriction(true, 1_500_000, leased)).toBe('promised');
+  expect(restriction(false, 1_500_000, {})).toBe('promised');
 });

@@ -45,10 +45,20 @@ it('drops its vote when the peer is back, the vote is ceded or the witness chang
   expect(settled(together, outvoted)).toMatchObject({ droppedUs: 0, wasOutvoted: false });
 });
 
+it('drops its vote when it abstains', () => {
+  const service = { ...situation().facts.service, obstacle: { reason: 'carrier' } } as const;
+  const unable: Change = {
+    facts: { service },
+    witness: { unableSinceUs: 0, changes: { kind: 'none', configuration: '' } },
+  };
+  expect(applied(settleVote, vote(), unable).state.witness.vote).toBeUndefined();
+});
+
 describe('the next request', () => {
   const asked = (...changes: Change[]) =>
     applied(askWitness, ...changes).effects.find((effect) => effect.type === 'askWitness');
   const unrecorded: Change = { ...together, witness: { holder: 'unrecorded' } };
+  const unresponsive: Change = { facts: { peerIs: 'up', isPeerUnresponsive: true } };
   const booted: Change = { facts: { hasSeenPeer: false } };
   const waiting: Change = { facts: { hasSeenPeer: false, hasWaitedForPeer: false } };
 
@@ -69,6 +79,13 @@ describe('the next request', () => {
     ['check', 'no source is agreed', [source('proposed')]],
     ['check', 'a node without a lease hears its peer', [{ facts: { peerIs: 'up' } }]],
     ['claim', 'a node with a lease hears its peer', [{ facts: { peerIs: 'up' } }, leased]],
+    [
+      'claim',
+      'a peer that has granted a lease is unresponsive',
+      [waiting, unresponsive, { exchange: { grantedUs: 1 } }],
+    ],
+    ['check', 'a new daemon has only heard an unresponsive peer', [waiting, unresponsive]],
+    ['claim', 'a new daemon follows one that served alone', [waiting, { record: { survivorSinceUs: 1 } }]],
     ['check', 'a new daemon waits for its peer', [waiting]],
     ['claim', 'a new daemon has fenced its peer', [waiting, fenced]],
     ['claim', 'a new daemon has inherited a lease', [waiting, leased]],
@@ -83,6 +100,12 @@ describe('the next request', () => {
     expect(
       asked(unrecorded, { witness: { last: { request: 'release', askedUs: nowUs - 5 }, answerUs: 5 } }),
     ).toBeUndefined();
+  });
+
+  it('waits for its turn after a restart only if it is a claim', () => {
+    const untilUs = nowUs + 1_500_000;
+    const restarted: Change = { state: { untilUs, turnReset: { atUs: nowUs, untilUs, deadtimeMs: 1000 } } };
+    expect([asked(restarted), asked(restarted, ceded)?.request]).toEqual([undefined, 'check']);
   });
 
   it('waits for the pending one until that counts as failed', () => {
@@ -130,6 +153,14 @@ describe('an answer', () => {
   const answered = (request: WitnessRequest, answer: WitnessAnswer, ...changes: Change[]) =>
     applied((step) => readAnswer(step, 1, answer), { witness: { pending: { id: 1, request, askedUs } } }, ...changes);
   const claimed = (answer: WitnessAnswer, ...changes: Change[]) => answered('claim', answer, ...changes).state.witness;
+
+  it('gives no vote to a node that has begun to abstain', () => {
+    expect(claimed(won, { witness: { abstention: { reason: 'carrier', placementInput: '' } } }).vote).toBeUndefined();
+  });
+
+  it("does not outvote a node that holds the peer's vote", () => {
+    expect([claimed(lost).wasOutvoted, claimed(lost, holdsCession).wasOutvoted]).toEqual([true, false]);
+  });
 
   it('gives a vote only for the pending claim', () => {
     expect(claimed(won)).toMatchObject({
