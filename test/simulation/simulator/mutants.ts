@@ -6,6 +6,7 @@
  * - `--short` runs a few of them, from both modes and with a witness.
  * - `--generated [--file PART] [--only PART] [--budget-seconds B] [--seeds N] [--turns LIST]` mutates every condition
  *   of the safety-critical files, one at a time. A survivor needs a judgement in `mutation/survivors.ts`.
+ * - `--judged` takes the judged survivors through all stages, to check their judgements.
  * - `--continue OUTPUT` skips the mutants that an earlier output for the same sources lists as killed.
  * - `--json` prints the result as JSON on the last line.
  *
@@ -33,6 +34,7 @@ const { values, positionals } = parseArguments({
     seeds: { type: 'string' },
     turns: { type: 'string', default: allStages.join(',') },
     continue: { type: 'string' },
+    judged: { type: 'boolean', default: false },
     measure: { type: 'boolean', default: false },
     short: { type: 'boolean', default: false },
     jobs: { type: 'string', default: '2' },
@@ -86,6 +88,7 @@ async function generated(): Promise<number> {
     seedsMax: Number(values.seeds ?? 60),
     turns: allStages.filter((turn) => values.turns.split(',').includes(turn)),
     scratch,
+    spared: new Set(values.judged ? [] : survivors.map(({ mutant }) => mutant)),
     known: (all) => (before === undefined ? [] : killedBefore(readFileSync(before, 'utf8'), all)),
     onVerdict: (verdict) => console.log(lineOf(verdict)),
     onProgress: (words) => console.log(words),

@@ -8,11 +8,13 @@ import { join } from 'node:path';
 export const batchVariable = 'PAIRBEAT_MUTANT_BATCH';
 /** The prefix of a marker file, followed by a process ID. The file exists while a mutant is active in that process. */
 export const beganPrefix = 'began-';
+export const bundleFolder = 'bundled-tests';
 
 export interface BatchPlan {
-  readonly mutants: readonly { readonly id: number; readonly site: number }[];
-  /** Only tests whose CPU time is between `fromMs` and `toMs` are run against mutants. */
-  readonly fromMs: number;
+  readonly mutants: readonly { readonly id: number; readonly site: number; readonly file: string }[];
+  /** How many tests a process tries for each mutant, apart from those that are named after the mutant's file. */
+  readonly otherTestsMax: number;
+  /** Only tests whose CPU time is below `toMs` are run against mutants. */
   readonly toMs: number;
 }
 

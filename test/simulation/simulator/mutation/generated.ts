@@ -1,6 +1,7 @@
 /**
- * Runs the generated mutants through four stages, each with the mutants that are still alive: scenarios, quick unit
- * tests, simulator seeds and slow unit tests. A test that does not reach a mutant's code is skipped for that mutant.
+ * Runs the generated mutants through five stages, each with the mutants that are still alive: the unit tests nearest to
+ * the mutated file, scenarios, quick unit tests, simulator seeds and slow unit tests. A test in which a mutated
+ * expression never differs from the original is skipped for that mutant.
  */
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -11,10 +12,10 @@ import { guardedFiles, mutantsOf } from './guarded-files.ts';
 import type { GuardMutant } from './guards.ts';
 import { inParallel, Worker } from './pool.ts';
 import { runUnitBatch } from './unit-batch.ts';
-import { UnitTests } from './unit-tests.ts';
+import { isBreakdown, UnitTests } from './unit-tests.ts';
 import type { Job } from './worker.ts';
 
-export const allStages = ['scenarios', 'quick', 'seeds', 'slow'] as const;
+export const allStages = ['near', 'scenarios', 'quick', 'seeds', 'slow'] as const;
 export type Stage = (typeof allStages)[number];
 
 export interface GeneratedOptions {
@@ -27,6 +28,8 @@ export interface GeneratedOptions {
   readonly seedsMax: number;
   /** The stages to run. `seeds` alone shows what the simulator's checkers catch by themselves. */
   readonly turns: readonly Stage[];
+  /** The keys of mutants that take only the first stage, because a survivor is expensive in the others. */
+  readonly spared: ReadonlySet<string>;
   readonly scratch: string;
   /** Returns the verdicts that are already known. Those mutants are not run again. */
   readonly known: (mutants: readonly GuardMutant[]) => readonly GeneratedVerdict[];
@@ -48,6 +51,8 @@ export interface GeneratedVerdict {
   readonly reached: boolean;
 }
 
+type Catch = Pick<GeneratedVerdict, 'by' | 'objector' | 'seeds'>;
+
 interface Bench {
   readonly options: GeneratedOptions;
   readonly changed: ReadonlyMap<string, string>;
@@ -62,6 +67,16 @@ const width = 2;
 export const jobTimeoutMs = 120_000;
 /** The CPU time below which a test counts as quick. */
 const quickMs = 300;
+const unlimited = Number.MAX_SAFE_INTEGER;
+const unitRounds = {
+  direct: { toMs: 10, otherTestsMax: 0 },
+  instant: { toMs: 5, otherTestsMax: unlimited },
+  named: { toMs: quickMs, otherTestsMax: 0 },
+  first: { toMs: quickMs, otherTestsMax: 4 },
+  quick: { toMs: quickMs, otherTestsMax: unlimited },
+  // The time of a test varies, so this round repeats the quick ones. Otherwise a test could miss both rounds.
+  slow: { toMs: unlimited, otherTestsMax: unlimited },
+};
 const cannotJudge = 'FAILS WITHOUT ANY MUTANT, so it is not used';
 
 export async function tryGenerated(options: GeneratedOptions): Promise<readonly GeneratedVerdict[]> {
@@ -72,24 +87,32 @@ export async function tryGenerated(options: GeneratedOptions): Promise<readonly 
   const bundle = join(options.scratch, 'worker.mjs');
   const changed = new Map(guarded.map(({ file, instrumented }) => [file, instrumented]));
   await bundleWorker(bundle, changed);
-  const workers = Array.from({ length: width }, () => new Worker<Job>(bundle, { timeoutMs: jobTimeoutMs }));
+  const workers = Array.from(
+    { length: width },
+    () => new Worker<Job>(bundle, { timeoutMs: jobTimeoutMs, countsCpuTime: true }),
+  );
   const alive = new Map(mutants.map((mutant) => [mutant.id, mutant]));
   const bench: Bench = { options, changed, workers, alive, verdicts: [], reached: new Set(), untilMs };
   for (const verdict of options.known(mutants)) if (alive.delete(verdict.mutant.id)) record(bench, verdict);
   try {
     const { turns: stages } = options;
+    if (stages.includes('near'))
+      for (const round of ['direct', 'instant', 'named', 'first'] as const) await tryUnitTests(bench, round);
+    for (const mutant of alive.values()) if (options.spared.has(mutant.key)) giveUp(bench, mutant);
     if (stages.includes('scenarios')) await tryScenarios(bench);
-    if (stages.includes('quick')) await tryUnitTests(bench, 0, quickMs);
+    if (stages.includes('quick')) await tryUnitTests(bench, 'quick');
     if (stages.includes('seeds')) await trySeeds(bench);
-    if (stages.includes('slow')) await tryUnitTests(bench, quickMs, Number.MAX_SAFE_INTEGER);
+    if (stages.includes('slow')) await tryUnitTests(bench, 'slow');
   } finally {
     for (const worker of workers) worker.end();
   }
-  for (const mutant of alive.values()) {
-    const outcome = isLate(bench) ? 'not run' : 'survived';
-    record(bench, { mutant, outcome, reached: bench.reached.has(mutant.site) });
-  }
+  for (const mutant of alive.values()) giveUp(bench, mutant);
   return bench.verdicts;
+}
+
+function giveUp(bench: Bench, mutant: GuardMutant): void {
+  bench.alive.delete(mutant.id);
+  record(bench, { mutant, outcome: isLate(bench) ? 'not run' : 'survived', reached: bench.reached.has(mutant.site) });
 }
 
 function record({ options, verdicts }: Bench, verdict: GeneratedVerdict): void {
@@ -97,7 +120,7 @@ function record({ options, verdicts }: Bench, verdict: GeneratedVerdict): void {
   options.onVerdict(verdict);
 }
 
-function kill(bench: Bench, mutant: GuardMutant, how: Pick<GeneratedVerdict, 'by' | 'objector' | 'seeds'>): void {
+function kill(bench: Bench, mutant: GuardMutant, how: Catch): void {
   if (!bench.alive.delete(mutant.id)) return;
   record(bench, { mutant, outcome: 'killed', ...how, reached: true });
 }
@@ -105,40 +128,58 @@ function kill(bench: Bench, mutant: GuardMutant, how: Pick<GeneratedVerdict, 'by
 const isLate = ({ untilMs }: Bench): boolean => performance.now() > untilMs;
 
 async function tryScenarios(bench: Bench): Promise<void> {
-  const { workers, options, reached, alive } = bench;
+  const { options, alive } = bench;
   const folder = join(root, 'test/simulation/scenarios');
   const names = readdirSync(folder).filter((name) => name.endsWith('.txt'));
   options.onProgress(`${alive.size} mutants, ${names.length} scenarios`);
-  const scenarios: { readonly name: string; readonly text: string; readonly sites: ReadonlySet<number> }[] = [];
-  await inParallel(names, width, async (name, lane) => {
-    const text = readFileSync(join(folder, name), 'utf8');
-    const result = await workers[lane]!.run({ awake: 0, scenario: text });
-    if (result.objection === undefined)
-      scenarios.push({ name: basename(name, '.txt'), text, sites: new Set(result.reached) });
-    else options.onProgress(`${cannotJudge}: scenario ${name}: ${result.objection} ${result.text}`);
-    for (const site of result.reached) reached.add(site);
-  });
+  const scenarios = names.map((name) => ({
+    name: basename(name, '.txt'),
+    text: readFileSync(join(folder, name), 'utf8'),
+  }));
   scenarios.sort((left, right) => left.text.length - right.text.length);
-  await inParallel([...alive.values()], width, async (mutant, lane) => {
-    for (const { name, text, sites } of scenarios) {
-      if (!sites.has(mutant.site) || isLate(bench)) continue;
-      const { objection } = await workers[lane]!.run({ awake: mutant.id, scenario: text });
-      if (objection !== undefined) return kill(bench, mutant, { by: 'scenario', objector: `${name}: ${objection}` });
-    }
+  for (const { name, text } of scenarios)
+    await trySimulation(bench, `scenario ${name}`, { scenario: text }, [...alive.values()], (objection) => ({
+      by: 'scenario',
+      objector: `${name}: ${objection}`,
+    }));
+}
+
+async function trySimulation(
+  bench: Bench,
+  name: string,
+  job: Pick<Job, 'scenario' | 'seed'>,
+  mutants: readonly GuardMutant[],
+  catchOf: (objection: string) => Catch,
+): Promise<void> {
+  const { workers, options, reached } = bench;
+  if (mutants.length === 0 || isLate(bench)) return;
+  const [unchanged, survey] = await Promise.all([
+    workers[0]!.run({ ...job, awake: 0 }),
+    workers[1]!.run({ ...job, awake: 0, surveyed: mutants.map(({ id }) => id) }),
+  ]);
+  if (unchanged.objection !== undefined)
+    return options.onProgress(`${cannotJudge}: ${name}: ${unchanged.objection} ${unchanged.text}`);
+  for (const site of unchanged.reached) reached.add(site);
+  const agreeing = new Set(survey.objection === undefined ? survey.agreeing : []);
+  const due = mutants.filter(({ id, site }) => unchanged.reached.includes(site) && !agreeing.has(id));
+  await inParallel(due, width, async (mutant, lane) => {
+    if (isLate(bench)) return;
+    const { objection } = await workers[lane]!.run({ ...job, awake: mutant.id });
+    if (objection !== undefined) kill(bench, mutant, catchOf(objection));
   });
 }
 
-async function tryUnitTests(bench: Bench, fromMs: number, toMs: number): Promise<void> {
+async function tryUnitTests(bench: Bench, round: keyof typeof unitRounds): Promise<void> {
   const { options, changed, alive, reached } = bench;
   if (isLate(bench) || alive.size === 0) return;
-  options.onProgress(`${alive.size} alive, ${fromMs === 0 ? 'quick' : 'slow'} unit tests`);
-  const directory = join(options.scratch, `unit-from-${fromMs}`);
-  const batch = { directory, changed, mutants: [...alive.values()], tests: unitTestFiles(), fromMs, toMs };
+  options.onProgress(`${alive.size} alive, ${round} unit tests`);
+  const directory = join(options.scratch, `unit-${round}`);
+  const batch = { directory, changed, mutants: [...alive.values()], tests: unitTestFiles(), ...unitRounds[round] };
   const result = await runUnitBatch(batch);
   for (const text of result.unsound) options.onProgress(`${cannotJudge}: ${text}`);
   for (const site of result.reached) reached.add(site);
   for (const [id, test] of result.killed) kill(bench, alive.get(id)!, { by: 'unit test', objector: test });
-  await tryOneByOne(bench, result.suspects, join(options.scratch, `alone-from-${fromMs}`));
+  await tryOneByOne(bench, result.suspects, join(options.scratch, `alone-${round}`));
 }
 
 async function tryOneByOne(bench: Bench, suspects: ReadonlyMap<number, string>, directory: string): Promise<void> {
@@ -147,7 +188,7 @@ async function tryOneByOne(bench: Bench, suspects: ReadonlyMap<number, string>, 
     const mutant = bench.alive.get(id);
     if (mutant === undefined) continue;
     const objector = await unitTests.objection(id, [file]);
-    if (objector !== undefined) kill(bench, mutant, { by: 'unit test', objector });
+    if (objector !== undefined && !isBreakdown(objector)) kill(bench, mutant, { by: 'unit test', objector });
   }
   unitTests.end();
 }
@@ -163,19 +204,9 @@ async function trySeeds(bench: Bench): Promise<void> {
 const seedBaseOf = ({ file }: GuardMutant): number => (file.startsWith('src/core/lease/') ? witnessSeedsFrom : 0);
 
 async function trySeed(bench: Bench, base: number, count: number): Promise<void> {
-  const { workers, options, reached, alive } = bench;
   const seed = base + count;
-  const result = await workers[0]!.run({ awake: 0, seed });
-  if (result.objection !== undefined)
-    return options.onProgress(`${cannotJudge}: seed ${seed}: ${result.objection} ${result.text}`);
-  const sites = new Set(result.reached);
-  for (const site of sites) reached.add(site);
-  const reachable = [...alive.values()].filter((mutant) => seedBaseOf(mutant) === base && sites.has(mutant.site));
-  await inParallel(reachable, width, async (mutant, lane) => {
-    if (isLate(bench)) return;
-    const { objection } = await workers[lane]!.run({ awake: mutant.id, seed });
-    if (objection !== undefined) kill(bench, mutant, { by: 'seed', objector: objection, seeds: count });
-  });
+  const mutants = [...bench.alive.values()].filter((mutant) => seedBaseOf(mutant) === base);
+  await trySimulation(bench, `seed ${seed}`, { seed }, mutants, (objector) => ({ by: 'seed', objector, seeds: count }));
 }
 
 /** Returns the unit tests of the core, except those of the configuration parsers. */

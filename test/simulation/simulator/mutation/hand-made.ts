@@ -12,7 +12,7 @@ import { Bundler } from './bundle.ts';
 import { replaceCode } from './code-pattern.ts';
 import { inParallel, Worker } from './pool.ts';
 import { jobTimeoutMs, UnchangedProduct } from './unchanged-product.ts';
-import { UnitTests } from './unit-tests.ts';
+import { isBreakdown, UnitTests } from './unit-tests.ts';
 import type { Job, JobResult } from './worker.ts';
 
 interface Finding {
@@ -52,8 +52,6 @@ const widening = {
   replace: 'return applies || _name === globalThis.widenedException;',
 };
 
-/** These results show that the mutant or the machine is broken, and not that a check works. */
-const isBreakdown = (objection: string): boolean => /^(?:hangs$|dies$|vitest: )|cannot be loaded$/.test(objection);
 const missed = (detail: string): Finding => ({ isCaught: false, detail });
 
 export async function tryHandMade(mutants: readonly Mutant[], options: HandMadeOptions): Promise<void> {

@@ -1,6 +1,9 @@
 /**
  * Instruments a source file so that it contains all its mutants, each behind a switch. One build then holds every
  * mutant, and a process selects one by its number without reloading. An inactive site costs only a few comparisons.
+ *
+ * A survey is a run of the unchanged program that also evaluates the mutated expressions. A mutant whose value never
+ * differs in it is not tried with that test. A side effect of such an expression can only hide a catch, not invent one.
  */
 import type { Site } from './guards.ts';
 
@@ -12,6 +15,10 @@ export interface Switchboard {
   readonly reached: Uint8Array;
   /** The number of site visits that remain before the run counts as endless and throws. */
   fuel: number;
+  /** The CPU time of the process at which the fuel is taken away. */
+  untilCpuUs: number | undefined;
+  /** During a survey, the mutants that have so far had the same value as the original expression. */
+  agreeing: Set<number> | undefined;
   visit(site: number): void;
 }
 
@@ -23,7 +30,23 @@ const limit = 20_000;
 const madeHere = `{
   reached: new Uint8Array(${limit}),
   fuel: Infinity,
-  visit(site) { this.reached[site] = 1; if (--this.fuel < 0) throw new Error('does not end'); },
+  visit(site) {
+    this.reached[site] = 1;
+    if (this.untilCpuUs && (this.fuel & 255) === 0 && process.cpuUsage().user > this.untilCpuUs) this.fuel = 0;
+    if (--this.fuel < 0) throw new Error('does not end');
+  },
+  compare(site, value, mutants) {
+    if (mutants === undefined) return value;
+    const { agreeing } = this;
+    this.agreeing = undefined;
+    for (let index = 0; index < mutants.length; index++) {
+      if (!agreeing.has(site + index)) continue;
+      try { if (mutants[index]() === value) continue; } catch {}
+      agreeing.delete(site + index);
+    }
+    this.agreeing = agreeing;
+    return value;
+  },
 }`.replaceAll('\n', ' ');
 
 export function instrument(text: string, sites: readonly Site[]): string {
@@ -62,7 +85,8 @@ function render(text: string, start: number, end: number, sites: readonly Site[]
 
 function renderSite(text: string, site: Site, inner: readonly Site[]): string {
   const first = site.mutants[0]!.id;
-  const asleep = `(${render(text, site.start, site.end, inner)})`;
+  const surveyed = `pairbeatMutants.agreeing && [${site.mutants.map(({ code }) => `() => (${code})`).join(', ')}]`;
+  const asleep = `pairbeatMutants.compare(${first}, (${render(text, site.start, site.end, inner)}), ${surveyed})`;
   const choices = site.mutants.map(({ id, code }) => `pairbeatMutants.awake === ${id} ? (${code}) : `);
   return `(pairbeatMutants.visit(${first}), ${choices.join('')}${asleep})`;
 }

@@ -103,7 +103,7 @@ describe('an instrumented file', () => {
   const made = instrument(text, sites);
   const all = sites.flatMap(({ mutants: found }) => found);
   const reached = new Uint8Array(100);
-  const switches = { awake: 0, reached, visit: (site: number) => void reached.fill(1, site, site + 1) };
+  const switches = { ...switchboard(), reached };
   const f = evaluate(made, switches);
 
   it('behaves like the original while no mutant is active', () => {
@@ -125,6 +125,14 @@ describe('an instrumented file', () => {
     const codes = all.filter(({ site }) => reached[site] === 1).map(({ code }) => code);
     expect(codes).toContain('a >= 1');
     expect(codes).not.toContain('a <= 5');
+  });
+
+  it('finds the mutants whose value differs in a survey, and returns the original value', () => {
+    const agreeing = new Set(all.map(({ id }) => id));
+    switches.agreeing = agreeing;
+    expect([0, 2, 5].map(f)).toEqual([3, 1, 3]);
+    switches.agreeing = undefined;
+    expect(all.filter(({ id }) => agreeing.has(id)).map(({ code }) => code)).toEqual(['a >= 1']);
   });
 
   it('aborts an endless loop', () => {

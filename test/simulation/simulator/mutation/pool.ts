@@ -2,11 +2,14 @@
  * A worker process that runs one mutation job at a time. If a job hangs or the process dies, a new process replaces it.
  */
 import { type ChildProcess, fork } from 'node:child_process';
+import { cpuTimeMs } from './cpu-time.ts';
 import type { JobResult } from './worker.ts';
 
 export interface WorkerOptions {
   /** The timeout of a job. No job takes a tenth of it, even on a busy machine. */
   readonly timeoutMs: number;
+  /** The timeout is one of CPU time. That suits only jobs that never wait. */
+  readonly countsCpuTime?: boolean;
   /** Whether the process sends a first message when it is ready for jobs. */
   readonly saysReady?: boolean;
   readonly variables?: Readonly<Record<string, string>>;
@@ -28,11 +31,15 @@ export class Worker<Job extends object> {
     const child = this.#started();
     await this.#ready;
     return new Promise((resolve) => {
-      const timer = setTimeout(() => end({ objection: 'hangs', reached: [] }), this.#options.timeoutMs);
+      const nowMs = (): number => (this.#options.countsCpuTime === true ? cpuTimeMs(child.pid) : performance.now());
+      const limitMs = nowMs() + this.#options.timeoutMs;
+      const timer = setInterval(() => {
+        if (nowMs() >= limitMs) end({ objection: 'hangs', reached: [] });
+      }, 1000);
       const onMessage = (result: unknown): void => end(result as JobResult);
       const onExit = (): void => end({ objection: 'dies', reached: [] });
       const end = (result: JobResult): void => {
-        clearTimeout(timer);
+        clearInterval(timer);
         child.off('message', onMessage);
         child.off('exit', onExit);
         if (result.objection === 'hangs' || result.objection === 'dies') this.end();

@@ -2,22 +2,21 @@
  * Runs all unit tests against all live mutants in one start of vitest. `mutant-runner.ts` does the work inside vitest.
  */
 import { spawn } from 'node:child_process';
-import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import { appendFileSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot as root } from '../../../support/project-root.ts';
-import { type BatchLine, batchVariable, beganPrefix, readLines } from './batch-files.ts';
+import { type BatchLine, type BatchPlan, batchVariable, beganPrefix, bundleFolder, readLines } from './batch-files.ts';
+import { bundleTests } from './bundle-tests.ts';
+import { cpuTimeMs } from './cpu-time.ts';
 import type { GuardMutant } from './guards.ts';
 import { sourcesVariable } from './unit-tests.ts';
 
-export interface BatchOptions {
+export interface BatchOptions extends Omit<BatchPlan, 'mutants'> {
   /** A scratch directory for this batch alone. */
   readonly directory: string;
   readonly changed: ReadonlyMap<string, string>;
   readonly mutants: readonly GuardMutant[];
   readonly tests: readonly string[];
-  /** Only tests whose CPU time is between `fromMs` and `toMs` are used. */
-  readonly fromMs: number;
-  readonly toMs: number;
 }
 
 export interface BatchResult {
@@ -29,19 +28,20 @@ export interface BatchResult {
   readonly unsound: readonly string[];
 }
 
-/** A mutant that has been active in one test for this long counts as endless. */
+/** A mutant that has used this much CPU time in one test counts as endless. */
 const awakeMaxMs = 60_000;
 const pollIntervalMs = 2000;
 const restartsMax = 20;
 
 export async function runUnitBatch(options: BatchOptions): Promise<BatchResult> {
-  const { directory, changed, mutants, fromMs, toMs } = options;
+  const { directory, changed, mutants, toMs, otherTestsMax } = options;
   mkdirSync(directory, { recursive: true });
   const sources = join(directory, 'sources.json');
   writeFileSync(sources, JSON.stringify(Object.fromEntries(changed)));
-  const plan = { mutants: mutants.map(({ id, site }) => ({ id, site })), fromMs, toMs };
+  const plan = { mutants: mutants.map(({ id, site, file }) => ({ id, site, file })), toMs, otherTestsMax };
   writeFileSync(join(directory, 'plan.json'), JSON.stringify(plan));
   const variables = { [sourcesVariable]: sources, [batchVariable]: directory };
+  await bundleTests(join(directory, bundleFolder), options.tests, changed);
   let tests = options.tests;
   for (let restarts = 0; tests.length > 0 && restarts < restartsMax; restarts++)
     tests = await once(tests, directory, variables);
@@ -77,10 +77,12 @@ function endWhatDoesNotEnd(directory: string): readonly string[] {
     const path = join(directory, name);
     let began: string;
     try {
-      if (Date.now() - statSync(path).mtimeMs < awakeMaxMs) return [];
+      const pid = Number(name.slice(beganPrefix.length));
       began = readFileSync(path, 'utf8');
+      // The file is empty for a moment while it is written.
+      if (began === '' || cpuTimeMs(pid) - Number(began.split(' ')[2]) < awakeMaxMs) return [];
       rmSync(path);
-      process.kill(Number(name.slice(beganPrefix.length)), 'SIGKILL');
+      process.kill(pid, 'SIGKILL');
     } catch {
       // The process has exited in the meantime.
       return [];

@@ -13,6 +13,10 @@ const runner = join(import.meta.dirname, `unit-runner${extname(import.meta.filen
 /** Some tests run many simulations, which takes minutes on a busy machine. */
 const timeoutMs = 1_800_000;
 
+/** These results show that the mutant or the machine is broken, and not that a check works. */
+export const isBreakdown = (objection: string): boolean =>
+  /^(?:hangs$|dies$|vitest: )|cannot be loaded$/.test(objection);
+
 export class UnitTests {
   readonly #worker: Worker<UnitJob>;
   readonly #sources: string;

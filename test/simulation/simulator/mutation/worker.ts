@@ -13,6 +13,8 @@ import { type SituationName, situations } from './situations.ts';
 export interface Job {
   /** The ID of the generated mutant to activate, or 0 for the sources as bundled. */
   readonly awake: number;
+  /** The mutants of a survey (`instrument.ts`). */
+  readonly surveyed?: readonly number[];
   readonly seed?: number;
   /** The whole text of a scenario file. */
   readonly scenario?: string;
@@ -29,6 +31,8 @@ export interface JobResult {
   readonly text?: string;
   /** The IDs of the sites that were reached. */
   readonly reached: readonly number[];
+  /** The surveyed mutants whose value never differed. */
+  readonly agreeing?: readonly number[];
 }
 
 const switches = switchboard();
@@ -42,13 +46,14 @@ process.on('disconnect', () => process.exit(0));
 function perform(job: Job): JobResult {
   switches.awake = job.awake;
   switches.reached.fill(0);
+  switches.agreeing = job.surveyed && new Set(job.surveyed);
   Object.assign(globalThis, { widenedException: job.widened });
   World.prototype.violate = function (checker: string, text: string): void {
     if (checker === (job.only ?? checker) || fatal.includes(checker)) violate.call(this, checker, text);
   };
   const found = attempt(job);
   const reached = [...switches.reached.keys()].filter((id) => switches.reached[id] === 1);
-  return { ...found, reached: job.awake === 0 ? reached : [] };
+  return { ...found, reached: job.awake === 0 ? reached : [], agreeing: [...(switches.agreeing ?? [])] };
 }
 
 function attempt({ seed, scenario, situation }: Job): { readonly objection?: string; readonly text?: string } {
