@@ -96,6 +96,22 @@ async function takeOverWithout(context: LabTestContext, disk: FullDisk): Promise
   expectEqual(await scene.doubleOwnerMs(), 0, 'two owners');
 }
 
+/** Tests that a first start on such a disk logs the reason, and continues when there is space. */
+async function waitForSpace(context: LabTestContext, disk: FullDisk): Promise<void> {
+  const { pair, node1, node2 } = await openScene(context, { start: false });
+  await smallDisk(node2, stateDirectory, disk.options);
+  await disk.exhaust(node2, stateDirectory);
+  await pair.start(node2);
+  await eventually(
+    'the log names the cause',
+    () => node2.exec(['cat', '/var/log/ha-log']),
+    ({ stdout }) => stdout.includes('The disk is full'),
+  );
+  await disk.relieve(node2, stateDirectory);
+  await pair.start(node1);
+  await pair.settled();
+}
+
 /** Tests that a node with such a disk refuses to start, with the reason and the exit code of a failed start. */
 async function refuseToStart(context: LabTestContext, disk: FullDisk, words: string): Promise<void> {
   const { pair, node2 } = await openScene(context, { start: false });
@@ -236,7 +252,7 @@ export const longExhaustionTests: readonly LabTest[] = [
   labTest('few descriptors at the start', fewDescriptorsAtStart, 120_000),
   labTest('out of inodes on the survivor', (context) => takeOverWithout(context, fullDisks.inodes)),
   labTest('a read-only disk on the survivor', (context) => takeOverWithout(context, fullDisks.readOnly)),
-  labTest('a full disk before the start', (context) => refuseToStart(context, fullDisks.full, 'The disk is full')),
-  labTest('no inode before the start', (context) => refuseToStart(context, fullDisks.inodes, 'The disk is full')),
+  labTest('a full disk before the start', (context) => waitForSpace(context, fullDisks.full)),
+  labTest('no inode before the start', (context) => waitForSpace(context, fullDisks.inodes)),
   labTest('a read-only disk before the start', (context) => refuseToStart(context, fullDisks.readOnly, 'read-only')),
 ];
