@@ -28,7 +28,7 @@ export interface GeneratedOptions {
   readonly seedsMax: number;
   /** The stages to run. `seeds` alone shows what the simulator's checkers catch by themselves. */
   readonly turns: readonly Stage[];
-  /** The keys of mutants that take only the first stage, because a survivor is expensive in the others. */
+  /** The keys of mutants that take only the cheapest unit tests, because a survivor is expensive in the rest. */
   readonly spared: ReadonlySet<string>;
   readonly scratch: string;
   /** Returns the verdicts that are already known. Those mutants are not run again. */
@@ -97,8 +97,9 @@ export async function tryGenerated(options: GeneratedOptions): Promise<readonly 
   try {
     const { turns: stages } = options;
     if (stages.includes('near'))
-      for (const round of ['direct', 'instant', 'named', 'first'] as const) await tryUnitTests(bench, round);
+      for (const round of ['direct', 'instant', 'named'] as const) await tryUnitTests(bench, round);
     for (const mutant of alive.values()) if (options.spared.has(mutant.key)) giveUp(bench, mutant);
+    if (stages.includes('near')) await tryUnitTests(bench, 'first');
     if (stages.includes('scenarios')) await tryScenarios(bench);
     if (stages.includes('quick')) await tryUnitTests(bench, 'quick');
     if (stages.includes('seeds')) await trySeeds(bench);

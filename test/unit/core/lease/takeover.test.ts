@@ -108,3 +108,9 @@ it('calls the promise to run only addresses overdue when a service has waited fo
   expect(restriction(true, 1_500_000, leased)).toBe('promised');
   expect(restriction(false, 1_500_000, {})).toBe('promised');
 });
+
+it('is not restricted to addresses if the peer relies on a watchdog, or this node has a lasting vote', () => {
+  const bound = { witness: 'w', deadtimeMs: 1000, reliedOn: { watchdogMs: 0, limitsAddresses: true } };
+  expect(addressRestriction(situation())).toBeUndefined();
+  expect(addressRestriction(situation({ record: { bound } }, vote()))).toBeUndefined();
+});

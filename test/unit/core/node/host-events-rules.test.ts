@@ -1,6 +1,7 @@
 /** What a daemon concludes at boot and from the events of its own side, one situation at a time. */
 import { expect, it } from 'vitest';
 import { groupKey } from '../../../../src/core/base/types.ts';
+import { emptyRecord } from '../../../../src/core/lease/record.ts';
 import type { HostHello, InventoryEntry } from '../../../../src/core/node/agents.ts';
 import { changeAttribute } from '../../../../src/core/node/attributes/attributes.ts';
 import type { Predecessor } from '../../../../src/core/node/fencing/predecessor-state.ts';
@@ -17,7 +18,7 @@ import {
 } from '../../../../src/core/node/host-events.ts';
 import { managerOf } from '../../../../src/core/node/managers.ts';
 import type { NodeState } from '../../../../src/core/node/state.ts';
-import { resourceOf } from './lone-node.ts';
+import { LoneNode, nodeOptions, resourceOf } from './lone-node.ts';
 import {
   after,
   awaitsCib,
@@ -267,4 +268,54 @@ it('does not release an address again when a stall is reported twice', () => {
   const state = nodeWith({ stage: 'paused', state: { rejoinDue: true } }, dbIs('stopping', { resource: '10.0.0.1' }));
   guardianActed(state, []);
   expect(effectsOf(state, 'releaseAddresses')).toEqual([]);
+});
+
+it('boots without a valid lease if it is bound to a witness', () => {
+  expect(booted({ leaseRecord: { ...emptyRecord, bound: { witness: 'w', deadtimeMs: 300 } } }).lease?.isValid).toBe(
+    false,
+  );
+});
+
+it('does not release an address that it is probing', () => {
+  expect(effectsOf(booted({}, {}, dbIs('stopped', { resource: '10.0.0.1' })), 'releaseAddresses')).toEqual([]);
+});
+
+it('adopts a proof after a crash only within the deadtime', () => {
+  const proof = (gapUs: number) =>
+    booted({ predecessor: crashed, fencedPeer: byDevice }, { lastBeatUs: nowUs - gapUs }).fencing.proof;
+  expect([proof(300_000), proof(300_001)]).toEqual([byDevice, undefined]);
+});
+
+it('adopts a guarded resource before there is a CIB', () => {
+  expect(fateOf(booted({}, listing(), awaitsCib))).toBe('running');
+});
+
+it('probes an unmanaged resource that the guardian has spared, or whose inventory is lost', () => {
+  expect(fateOf(booted({}, { ...listing({ isLeftRunning: true }), guardianActed: true }, unmanagedDb))).toBe('probed');
+  expect(fateOf(booted({}, { inventoryLost: true }, unmanagedDb))).toBe('probed');
+});
+
+it('tells the manager of a probe, but not of a result that nothing awaits', () => {
+  const state = booted({});
+  const calls: string[] = [];
+  const manager = {
+    ...managerOf(state),
+    probed: () => calls.push('probed'),
+    operationFinished: () => calls.push('finished'),
+  };
+  for (const id of [...state.probes.keys(), 99]) operationResult(state, { ...done, id }, manager);
+  expect(calls).toEqual(['probed']);
+});
+
+it('passes on the result of a reload of parameters', () => {
+  const reloading = dbIs('running', { set: { newParameters: { operation: 7, resources: [resourceOf('db')] } } });
+  expect(logged(after((state) => operationResult(state, done, managerOf(state)), reloading))).toEqual([
+    'notice parameters-taken-in',
+  ]);
+});
+
+it('passes on the result of a monitor, so that the next one follows', () => {
+  const node = LoneNode.settled({ monitoring: { ...nodeOptions('node1').monitoring, intervalMs: 100 } });
+  node.answer = () => 'running';
+  expect(node.pass(300).forget().pass(200).operations).toContain('status vip#0');
 });

@@ -6,6 +6,7 @@ import {
   after,
   attempting,
   byOperator,
+  byWatchdog,
   type Change,
   confirming,
   departed,
@@ -68,4 +69,17 @@ it('takes a repetition within five minutes as insisting, and continues the runni
 it('reports a failure after insisting only when every device has been tried', () => {
   expect(replies(settled(twoDevices, insisting, waiting(1)))).toEqual([]);
   expect(replies(settled(twoDevices, insisting, waiting(2)))).toEqual(['confirm-off-not-switched-off']);
+});
+
+it('replaces the proof of a witness, unless a device reports ON', () => {
+  expect(forced(silent, leased(), proven(byWatchdog))).toEqual(['ok']);
+  expect(replies(settled(leased(), proven(byWatchdog), answers({ ipmi: 'on' })))).toEqual([
+    'confirm-off-peer-has-power',
+  ]);
+});
+
+it('awaits the attempt after insisting, and counts only a device as a success', () => {
+  expect(replies(settled(insisting, attempting()))).toEqual([]);
+  expect(replies(settled(insisting, leased(), proven()))).toEqual(['ok']);
+  expect(replies(settled(insisting, leased(), proven(byWatchdog)))).toEqual(['confirm-off-not-switched-off']);
 });

@@ -66,3 +66,11 @@ it('believes that a late peer is off only if the device has once reported it as 
   powerAnswered(state, 'ipmi', 'off');
   expect(isLatePeerOff(state)).toBe(true);
 });
+
+it('polls as soon as that is due', () => {
+  expect(after(pollPower, { fencing: { nextPowerPollUs: nowUs } }).effects.length).toBe(1);
+});
+
+it('ignores the answer of a device that is no longer usable', () => {
+  expect(after((state) => powerAnswered(state, 'removed', 'off')).fencing.power).toBeUndefined();
+});

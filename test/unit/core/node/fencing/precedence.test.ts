@@ -1,9 +1,9 @@
 /** Which node delays its first attempt. */
 import { expect, it } from 'vitest';
-import { delayBeforeFirstAttemptMs } from '../../../../../src/core/node/fencing/precedence.ts';
+import { delayBeforeFirstAttemptMs, ownFencePriority } from '../../../../../src/core/node/fencing/precedence.ts';
 import type { CrmReport } from '../../../../../src/core/node/ownership/report-state.ts';
 import type { GroupSituation } from '../groups/situation.ts';
-import { asking, inherited } from '../node-changes.ts';
+import { asking, inherited, nodeWith } from '../node-changes.ts';
 
 const delayMs = asking(delayBeforeFirstAttemptMs, { settings: { delayMs: 2000 } });
 
@@ -24,4 +24,12 @@ it('compares priorities only if both nodes report one', () => {
   const ours = { crm: { fencePriorities: { db: 1 } } };
   const theirs = { report: { crm: { fencePriority: 5 } as CrmReport } };
   expect([delayMs(ours, theirs), delayMs(ours), delayMs(theirs)]).toEqual([2000, 0, 0]);
+});
+
+it('adds up the priorities of the held groups that have one', () => {
+  const state = nodeWith({
+    groups: { db: { is: 'running' }, web: {}, mail: { is: 'running' } },
+    crm: { fencePriorities: { db: 1, web: 2 } },
+  });
+  expect(ownFencePriority(state)).toEqual({ fencePriority: 1 });
 });

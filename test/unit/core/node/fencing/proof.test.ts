@@ -92,3 +92,7 @@ it('stores the generation from the disk only for a peer that was not heard', () 
     JSON.parse(after(recordProof, current, proven(proof)).fencing.recorded).unheardGeneration;
   expect([foundOff, byDevice].map(stored)).toEqual([49, undefined]);
 });
+
+it('writes nothing while the proof is unchanged', () => {
+  expect(after(recordProof).effects).toEqual([]);
+});

@@ -19,6 +19,7 @@ import {
   type Change,
   cutOffPeer,
   dbIs,
+  departed,
   effectsOf,
   leaving,
   logged,
@@ -114,4 +115,29 @@ it('probes only a failing storage device again after the unfencing', () => {
 it('declares a peer that was cut off silent only once', () => {
   const event = asking(silenceOfCutOffPeer, cutOffPeer);
   expect([event()?.type, event(silent)]).toEqual(['peerSilent', undefined]);
+});
+
+it('doubts its access from the boot until a status confirms it', () => {
+  const ownDevices = [{ name: 'scsi', type: 'fence_scsi', isStorage: true, version: '1' }];
+  expect(
+    deviceOf(after((state) => ownDevicesChanged(state, true), { settings: { ownDevices } }))?.isAccessUnknown,
+  ).toBe(true);
+  expect(deviceOf(after(answer('open'), asked('status', { isAccessUnknown: true })))).toMatchObject({
+    hasAccess: true,
+    isAccessUnknown: false,
+  });
+});
+
+it('unfences itself after an inherited shutdown only once that doubt has ended', () => {
+  const action = (isAccessUnknown: boolean) =>
+    requests(ownDevice({ isAccessUnknown }), departed, { peer: { uuid: '' } })[0]?.action;
+  expect([action(true), action(false)]).toEqual(['status', 'on']);
+});
+
+it('ends the frequent checks when the peer is off', () => {
+  expect(requests(ownDevice(open, { contestedUntilUs: nowUs + 1 }), proven())).toEqual([]);
+});
+
+it('does not take a peer that was powered off for one that was cut off', () => {
+  expect(silenceOfCutOffPeer(nodeWith(proven()))).toBeUndefined();
 });

@@ -1,6 +1,6 @@
 /** How a witness changes the fencing rules, one situation at a time. */
 import { expect, it } from 'vitest';
-import { isLeftToWitness, proofByWitness } from '../../../../../src/core/node/fencing/witness.ts';
+import { acceptsUnenforced, isLeftToWitness, proofByWitness } from '../../../../../src/core/node/fencing/witness.ts';
 import {
   asking,
   attempting,
@@ -9,6 +9,7 @@ import {
   leased,
   leftDbRunning,
   noDevices,
+  nodeWith,
   ordered,
   silent,
   witnessOnly,
@@ -44,4 +45,10 @@ it('lets the first attempt of a device finish if the peer has unmanaged resource
 
 it('dates the request from the start of the silence', () => {
   expect(proof({ peer: { silentSinceUs: 5 } })?.requestedUs).toBe(5);
+});
+
+it('still demands enforcement after the devices were removed', () => {
+  expect(
+    acceptsUnenforced(nodeWith(witnessOnly, { fencing: { pairRule: { kind: 'proof', needsEnforcement: true } } })),
+  ).toBe(false);
 });

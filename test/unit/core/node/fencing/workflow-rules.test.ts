@@ -13,6 +13,7 @@ import {
   alarmsOf,
   attempting,
   byDevice,
+  byWatchdog,
   type Change,
   confirming,
   delayed,
@@ -23,6 +24,7 @@ import {
   inherited,
   inMaintenance,
   insisting,
+  joining,
   justBooted,
   later,
   leased,
@@ -177,4 +179,28 @@ it('remembers the last 32 attempts', () => {
   const kept = (length: number) =>
     succeeded(attempting(), { fencing: { history: Array.from({ length }, () => past) } }).history.length;
   expect([kept(31), kept(32)]).toEqual([32, 32]);
+});
+
+it('keeps the proof of a device when the lease of the peer ends', () => {
+  expect(settled(silent, proven(), leaseEnded).fencing).toMatchObject({ proof: byDevice, unrecorded: undefined });
+});
+
+it('does not call a success verified unless the device says so', () => {
+  const state = nodeWith(silent, attempting());
+  fenceResult(state, { type: 'fenceResult', nowUs, attempt: 1, outcome: 'confirmed', verified: false, detail: '' });
+  expect(state.fencing.unrecorded?.verified).toBe(false);
+});
+
+it('replaces the proof of a witness with an unverified confirmation', () => {
+  const state = nodeWith(silent, leased(), proven(byWatchdog));
+  confirmPeerOff(state, { node: 'node2', force: 'seen' }, 1, 'root');
+  expect(state.fencing).toMatchObject({ proof: undefined, unrecorded: { by: 'operator', verified: false } });
+});
+
+it('carries out an order while it is joining', () => {
+  expect(logged(settled(unheard, joining, ordered))).toEqual(['notice fencing-attempt']);
+});
+
+it('begins no request without the vote', () => {
+  expect(logged(settled(silent, leased({ hasVote: false })))).toEqual([]);
 });

@@ -97,3 +97,31 @@ it('keeps an active group marked as taken without fencing until a Pairbeat peer 
     isMarked('running', { report: { ack: 1 } }),
   ]).toEqual([false, false, false]);
 });
+
+it('logs a dispute once, and none for a clone instance or a group that is stopping already', () => {
+  for (const db of [
+    dbIs('running', { atPeer, set: { disputedSinceUs: 5 } }),
+    dbIs('running', { atPeer, set: { isShared: true } }),
+    dbIs('stopping', { atPeer, ...disputed }),
+  ])
+    expect(logged(settled(db))).toEqual([]);
+});
+
+it('ignores an exclusive role that the peer does not list', () => {
+  expect(competitor({ db: { excludes: 'other' } })).toBe('db');
+});
+
+it('leaves a group that yields in crm mode to the stop order', () => {
+  expect(settled(dbIs('running', { atPeer, set: taken })).groups[0]?.ownership).toBe('unknown');
+});
+
+it('yields behind a one-way link to an exclusive role or a renamed copy, but not to another resource', () => {
+  const yieldsTo = (key: string, resource: string) => {
+    const resources = [{ id: resourceId(resourceOf(resource)), reserved: false }];
+    const latestReport = nodeWith(dbIs('stopped', { atPeer: { ...atPeer, key, resources } })).peer.report;
+    return yields(dbIs('running', { excludes: 'role', set: taken }), {
+      peer: { fresh: false, latestReport, notReceivingSinceUs: 0, notReceivingForUs: nowUs },
+    });
+  };
+  expect([yieldsTo('role', 'role'), yieldsTo('renamed', 'db'), yieldsTo('web', 'web')]).toEqual([true, true, false]);
+});

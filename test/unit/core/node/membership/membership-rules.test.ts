@@ -166,3 +166,13 @@ it('logs once that the peer is leaving, also if a serving peer skips that stage'
   expect([isLogged('leaving', wasLeaving), isLogged('left', runsAtPeer, wasLeaving)]).toEqual([false, false]);
   expect([isLogged('left'), isLogged('member', runsAtPeer)]).toEqual([false, false]);
 });
+
+it('counts the peer as up at its first message after a stall', () => {
+  expect(deliver(nodeWith(unheard), {}).peer.presence).toBe('up');
+});
+
+it('distrusts the last report when a newer one comes from a peer that does not receive this node', () => {
+  const isFresh = (version: number, notReceivingSinceUs?: number) =>
+    deliver(nodeWith({ peer: { notReceivingSinceUs } }), {}, { version, ackGeneration: 99 }).peer.fresh;
+  expect([isFresh(2, 5), isFresh(1, 5), isFresh(2)]).toEqual([false, true, true]);
+});
