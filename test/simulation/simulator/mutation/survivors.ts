@@ -73,12 +73,6 @@ export const survivors: readonly Judgement[] = [
   },
   {
     mutant:
-      'src/core/node/host-events.ts wasGuarded: nowUs - hello.lastBeatUs <= options.deadtimeMs * usPerMs => nowUs - hello.lastBeatUs < options.deadtimeMs * usPerMs',
-    judgement: 'harmless',
-    why: 'A tie on one microsecond.',
-  },
-  {
-    mutant:
       "src/core/node/host-events.ts settlePaused: !state.rejoinDue || state.rejoinAsked || stageOf(state) === 'left' => !state.rejoinDue || state.rejoinAsked",
     judgement: 'harmless',
     why: 'A process that has left exits within milliseconds, and one more generation does no harm.',
@@ -124,12 +118,6 @@ export const survivors: readonly Judgement[] = [
   },
   {
     mutant:
-      "src/core/node/groups/split-brain.ts isHeldBehindOneWayLink: ownState !== 'starting' && ownState !== 'running' => ownState !== 'running'",
-    judgement: 'harmless',
-    why: 'The node yields after the start has finished, instead of during it.',
-  },
-  {
-    mutant:
       'src/core/node/fencing/precedence.ts delayBeforeFirstAttemptMs: compareText(state.options.self, state.options.peer) < 0 => compareText(state.options.self, state.options.peer) <= 0',
     judgement: 'equivalent',
     why: 'The two nodes have different names.',
@@ -138,18 +126,6 @@ export const survivors: readonly Judgement[] = [
     mutant: 'src/core/node/fencing/precedence.ts delayBeforeFirstAttemptMs: ours > theirs => ours >= theirs',
     judgement: 'equivalent',
     why: 'This comparison is reached only if the two values differ.',
-  },
-  {
-    mutant:
-      'src/core/node/fencing/workflow.ts settleFencing: state.nowUs >= state.fencing.dueUs => state.nowUs > state.fencing.dueUs',
-    judgement: 'harmless',
-    why: 'A tie on one microsecond.',
-  },
-  {
-    mutant:
-      'src/core/node/fencing/workflow.ts settleWaiting: state.nowUs < fencing.attempt.limitUs => state.nowUs <= fencing.attempt.limitUs',
-    judgement: 'harmless',
-    why: 'A tie on one microsecond.',
   },
   {
     mutant:
@@ -173,18 +149,6 @@ export const survivors: readonly Judgement[] = [
       'src/core/node/fencing/proof.ts namesUsAsFenced: fencedText !== undefined && /^[0-9a-f]{1,12}$/.test(fencedText) => /^[0-9a-f]{1,12}$/.test(fencedText)',
     judgement: 'equivalent',
     why: 'An absent field does not match the pattern.',
-  },
-  {
-    mutant:
-      'src/core/node/fencing/proof.ts namesUsAsFenced: fencedText !== undefined && /^[0-9a-f]{1,12}$/.test(fencedText) => fencedText !== undefined',
-    judgement: 'harmless',
-    why: 'It differs only for a peer that has the key and sends extra characters after the number.',
-  },
-  {
-    mutant:
-      'src/core/node/fencing/proof.ts namesUsAsFenced: fencedText !== undefined && /^[0-9a-f]{1,12}$/.test(fencedText) && Number.parseInt(fencedText, 16) === state.generation => Number.parseInt(fencedText, 16) === state.generation',
-    judgement: 'harmless',
-    why: 'It differs only for a peer that has the key and sends extra characters after the number.',
   },
   {
     mutant:
