@@ -171,6 +171,8 @@ export function peerLeft(state: NodeState, shutdone: Message): boolean {
   // Remembers the unmanaged resources that keep running on the peer, so that they are not started here.
   noteUnmanagedIn(state, decodeReport(shutdone));
   state.peer.presence = 'left';
+  // An attempt may be due in this very step, before the crm manager withdraws its demand.
+  state.fencing.mustFencePeer = false;
   noteDeparture(state);
   state.peer.silentSinceUs = state.nowUs;
   const [{ peer }, groups] = [state.options, unmanagedAtPeer(state).join(' ')];

@@ -8,6 +8,7 @@ import { groupKey } from '../../../../../src/core/base/types.ts';
 import { countFailure } from '../../../../../src/core/node/crm/failures.ts';
 import { crm } from '../../../../../src/core/node/crm/manager.ts';
 import type { FencingSettings } from '../../../../../src/core/node/fencing/settings.ts';
+import { messageOf } from '../../../../../src/core/transport/codec/message.ts';
 import { type GuardianHold, holdOf } from '../../../../../src/core/transport/liveness/guardian-state.ts';
 import { cibOf, dummy } from '../../../planner/cluster.ts';
 import { type Name, other, Pair } from './pair.ts';
@@ -209,3 +210,13 @@ it.each([false, true])(
     expect(fenced(pair, 'node1')).toEqual([]);
   },
 );
+
+it('does not fence a peer whose shutdown arrives just when the next attempt is due', () => {
+  const pair = failToStop('node2', 'node1', true);
+  const survivor = pair.nodes.node1;
+  const { attempt } = fenced(pair, 'node1')[0]!;
+  survivor.dispatch({ type: 'fenceResult', attempt, outcome: 'failed', verified: false, detail: '' });
+  survivor.nowUs = survivor.state.fencing.dueUs;
+  survivor.message(messageOf('shutdone', {}));
+  expect(fenced(pair, 'node1')).toHaveLength(1);
+});
