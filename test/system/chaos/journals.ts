@@ -41,22 +41,22 @@ interface Change {
 const changes: readonly Change[] = [
   {
     name: 'starts what the owner has merely not started',
-    file: 'core/node/holdings/gate.js',
+    file: 'core/node/ownership/gate.js',
     find: 'if (!isOwner && !isOffered(ownership))',
     replace: 'if (false && !isOwner && !isOffered(ownership))',
     onlyBy: 'haresources',
   },
   {
     name: 'does not wait for what comes before in a plan',
-    file: 'core/node/crm/runner.js',
+    file: 'core/node/crm/plan-runner.js',
     find: '!task.after.every((before) => plan.done.has(before))',
     replace: 'false',
     onlyBy: 'crm',
   },
   {
     name: 'takes over on silence although there is a fence device',
-    file: 'core/node/holdings/gate.js',
-    find: 'if (peer.fencingRequired)',
+    file: 'core/node/ownership/gate.js',
+    find: 'if (peer.fencingRequired && !isUnenforced)',
     replace: 'if (false)',
     onlyWith: 'fence',
     onlyBy: 'haresources',
