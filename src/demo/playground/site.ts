@@ -17,6 +17,8 @@ export function runServer(address: string, pidFile: string): void {
 
 /** Sends each result to the parent process, in the order of the requests. */
 export function runClient(address: string): void {
+  // A result cannot be sent once the demo has ended, which would otherwise print a stack trace.
+  process.on('error', () => process.exit());
   let reported: Promise<unknown> = Promise.resolve();
   setInterval(() => {
     const answer = askOnce(address);
