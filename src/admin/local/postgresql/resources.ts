@@ -122,7 +122,11 @@ export const addedIds = (cib: Cib, plan: AddPlan): string[] => [
 ];
 
 /** PAF's permanent scores would compete with those of the new agent. */
-const formerAttributes = ({ resource }: AddPlan): string[] => [`master-${resource}`, `${resource}-data-status`];
+const formerAttributes = ({ resource }: AddPlan): string[] => [
+  `master-${resource}`,
+  `${resource}-data-status`,
+  `${resource}-last-alone`,
+];
 
 /** A converted database keeps its IDs, and so its constraints. */
 export function withDatabase(cib: Cib, plan: AddPlan, password: string): Cib {

@@ -1,10 +1,11 @@
 /** Tests docs/recipes/pgsql with its wrapper, the stock agent and the distribution's PostgreSQL. */
 
-import { existsSync, mkdirSync } from 'node:fs';
+import { existsSync, mkdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, expectEqual } from '../../../../src/demo/lab/expect.ts';
 import type { Host } from '../../../../src/demo/lab/host.ts';
 import { sendSignal } from '../../../../src/demo/lab/machine.ts';
+import { program } from '../../../../src/demo/lab/pair.ts';
 import { seedAddress } from '../../../../src/demo/lab/seed.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
 import {
@@ -14,10 +15,13 @@ import {
   inSync,
   must,
   openDatabase,
+  prepare,
   recipeFile,
   runScript,
   usePrivateAgents,
 } from './database-pair.ts';
+import { outOfSightTest } from './partitioned-primary.ts';
+import { databaseTimeoutMs } from './writers.ts';
 
 const psql = '/usr/lib/postgresql/15/bin/psql';
 const password = 'replication';
@@ -59,6 +63,7 @@ export const postgresql: DatabasePair = {
     await query(primary, "create table ledger (number bigint); create role client login superuser password 'client'");
   },
   write: write(5432),
+  writeHere: `runuser -u postgres -- ${psql} -h /run/postgresql -qc "insert into ledger values ($one)" postgres`,
   read: `runuser -u postgres -- ${psql} -h /run/postgresql -Atc 'select number from ledger' postgres`,
 };
 
@@ -102,7 +107,45 @@ async function stopAndStartPair(context: LabTestContext): Promise<void> {
   expectEqual(await query(next, 'select number from ledger'), '1', 'the data after the start');
 }
 
+const writeOne = (primary: Host): Promise<void> => must(primary, 'sh', '-c', `one=1; ${postgresql.writeHere}`);
+
+/** A replica that was off has a configuration in which it is still synchronous. */
+async function returnWithoutWrite(context: LabTestContext): Promise<void> {
+  for (const needed of postgresql.needs) if (!existsSync(needed)) context.skip(`${needed} is not installed`);
+  const scene = await openDatabase(context, postgresql);
+  const [primary, replica] = await inSync(scene, postgresql);
+  replica.crash();
+  await writeOne(primary);
+  primary.crash();
+  await replica.boot();
+  await prepare(replica, postgresql);
+  await scene.pair.start(replica);
+  const isPromoted = async (): Promise<boolean> => (await query(replica, 'select pg_is_in_recovery()')) === 'f';
+  const refusals = (): number =>
+    readFileSync(join(replica.logDirectory, 'ha-log'), 'utf8').split('may lack writes').length - 1;
+  // The stock agent decides in its fourth monitor.
+  const hasDecided = async (): Promise<boolean> => refusals() > 6 || isPromoted();
+  await eventually('the agent has decided', hasDecided, Boolean, databaseTimeoutMs, 500);
+  expectEqual(await isPromoted(), false, 'whether the node that lacks the write is promoted');
+
+  const override = ['-l', 'forever', '-N', replica.name, '-n', 'db-data-status', '-v', 'LATEST'];
+  await must(replica, ...program('crm_attribute', ...override));
+  await eventually("the recipe's command promotes the node", isPromoted, Boolean, databaseTimeoutMs, 500);
+}
+
+async function cutReplication(context: LabTestContext): Promise<void> {
+  for (const needed of postgresql.needs) if (!existsSync(needed)) context.skip(`${needed} is not installed`);
+  const [primary, replica] = await inSync(await openDatabase(context, postgresql), postgresql);
+  const drop = 'type filter hook input priority 0; iifname != lo meta l4proto tcp drop;';
+  await must(replica, 'nft', `table inet cut { chain input { ${drop} }; }`);
+  await writeOne(primary);
+  expectEqual(await attribute(replica, 'master-db'), '-INFINITY', 'the promotion score of the replica');
+}
+
 export const postgresqlTests: readonly LabTest[] = [
+  outOfSightTest(postgresql),
+  labTest('recipe: pgsql, a replica that returns alone waits for its peer', returnWithoutWrite, 1_800_000),
+  labTest('recipe: pgsql, the primary continues alone when only the replication is cut', cutReplication, 1_800_000),
   labTest('recipe: postgresql starts again after a clean stop of both nodes', stopAndStartPair, 1_800_000),
   labTest('recipe: postgresql keeps running when all processes of Pairbeat are killed', killAllProcesses, 1_800_000),
   databaseTest(postgresql),

@@ -127,11 +127,10 @@ export class WebSite {
     return this.#site.hosts.flatMap((host) => files.map((file) => host.read(file).split('\n')[0] || '-')).join(' ');
   }
 
-  /** A file of the recipe, adapted to these hosts. As the recipe advises, a cut-off primary waits until the fencing is over. */
+  /** A file of the recipe, adapted to these hosts. */
   #recipe(name: string): string {
     return readFileSync(join(projectRoot, 'docs/recipes/pgsql', name), 'utf8')
       .replaceAll(/\/usr\/lib\/postgresql\/\d+\/bin/g, this.#programs)
-      .replaceAll('192.168.1.', '192.168.122.')
-      .replace(/wal_sender_timeout = \w+/, `wal_sender_timeout = ${2.5 * deadtimeMs}ms`);
+      .replaceAll('192.168.1.', '192.168.122.');
   }
 }
