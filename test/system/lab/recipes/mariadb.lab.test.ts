@@ -7,6 +7,7 @@ import { sleep } from '../../../../src/demo/lab/machine.ts';
 import { program } from '../../../../src/demo/lab/pair.ts';
 import { seedAddress } from '../../../../src/demo/lab/seed.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
+import type { Scene } from '../scene.ts';
 import {
   type DatabasePair,
   databaseTest,
@@ -117,6 +118,10 @@ async function writeAlone(context: LabTestContext): Promise<void> {
   // Crash at once, because a server may keep its last commit in memory for a second.
   await must(primary, 'mariadb', '--execute', 'insert into shop.ledger values (1)');
   primary.crash();
+  await returnReplicaFirst(scene, primary, standby);
+}
+
+async function returnReplicaFirst(scene: Scene, primary: Host, standby: Host): Promise<void> {
   for (const host of [standby, primary]) {
     await host.boot();
     await prepareAgain(host, mariadb);
@@ -128,18 +133,24 @@ async function writeAlone(context: LabTestContext): Promise<void> {
   expectEqual(await query(now, 'select number from shop.ledger'), '1', 'the acknowledged write');
 }
 
+const store = '/var/lib/heartbeat/crm';
+
 /** A node that cannot store the configuration has it only in the memory of its daemon. */
-async function writeBesideFailedDisk(context: LabTestContext): Promise<void> {
+async function crashBesideFailedDisk(context: LabTestContext): Promise<[Scene, primary: Host, standby: Host]> {
   if (mariadb.needs.some((needed) => !existsSync(needed))) context.skip('MariaDB or its agent is not installed');
   const scene = await openDatabase(context, mariadb);
   const [primary, standby] = await inSync(scene, mariadb);
-  const store = '/var/lib/heartbeat/crm';
   await must(standby, 'mount', '--bind', '--read-only', store, store);
   const drop = 'type filter hook input priority 0; iifname != lo meta l4proto tcp drop;';
   await must(standby, 'nft', `table inet cut { chain input { ${drop} }; }`);
   await must(primary, 'mariadb', '--execute', 'insert into shop.ledger values (1)');
   primary.crash();
   await runsAlone(standby);
+  return [scene, primary, standby];
+}
+
+async function writeBesideFailedDisk(context: LabTestContext): Promise<void> {
+  const [scene, primary, standby] = await crashBesideFailedDisk(context);
   await must(standby, ...program('heartbeat', '-R'));
   await must(standby, 'mount', '--options', 'remount,bind,rw', store);
   await runsAlone(standby);
@@ -156,6 +167,25 @@ async function writeBesideFailedDisk(context: LabTestContext): Promise<void> {
     'the replica takes over with the write, once it has caught up',
     () => query(standby, 'select @@read_only, number from shop.ledger'),
     (answer) => answer === '0\t1',
+  );
+}
+
+/** After a reboot, the replica has neither the permanent nor the transient attribute. */
+async function rebootWithFailedDisk(context: LabTestContext): Promise<void> {
+  const [scene, primary, standby] = await crashBesideFailedDisk(context);
+  standby.crash();
+  await returnReplicaFirst(scene, primary, standby);
+}
+
+async function giveUpWrites(context: LabTestContext): Promise<void> {
+  const [, , standby] = await crashBesideFailedDisk(context);
+  await must(standby, 'mount', '--options', 'remount,bind,rw', store);
+  for (const lifetime of ['forever', 'reboot'])
+    await must(standby, ...program('crm_attribute', '-l', lifetime, '-N', standby.name, '-n', 'db-behind', '-D'));
+  await eventually(
+    'the replica takes over',
+    () => query(standby, 'select @@read_only'),
+    (answer) => answer === '0',
   );
 }
 
@@ -179,6 +209,8 @@ export const mariadbTests: readonly LabTest[] = [
     writeBesideFailedDisk,
     1_800_000,
   ),
+  labTest('recipe: mariadb, a replica that is rebooted with a failed disk waits', rebootWithFailedDisk, 1_800_000),
+  labTest('recipe: mariadb, a replica takes over once db-behind is deleted', giveUpWrites, 1_800_000),
   databaseTest({
     ...mariadb,
     needs: [...mariadb.needs, '/usr/sbin/haproxy'],
