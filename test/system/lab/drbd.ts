@@ -1,6 +1,6 @@
 /**
- * A fake `drbdadm` for lab hosts. It supports primary, secondary, role and outdate, keeps its state in /run, and logs
- * every call. It replicates no data.
+ * A fake `drbdadm` for lab hosts. It supports primary, secondary, role, dstate and outdate, keeps its state in /run,
+ * and logs every change. It replicates no data.
  */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -27,12 +27,14 @@ const drbdadm = `#!/bin/sh
 state=/run/drbd-$2
 role=Secondary
 [ -r "$state" ] && read -r role < "$state"
-[ "$1" = role ] || echo "$@" >> /var/log/drbdadm-calls
+[ "$1" = role ] || [ "$1" = dstate ] || echo "$@" >> /var/log/drbdadm-calls
 case "$1" in
   role) echo "$role/Unknown" ;;
+  dstate) if [ -e "$state.outdated" ]; then echo Outdated/DUnknown; else echo UpToDate/DUnknown; fi ;;
   primary) echo Primary > "$state" ;;
   secondary) echo Secondary > "$state" ;;
   outdate)
+    : > "$state.outdated"
     if [ -r /etc/ha.d/drbdadm-code ]; then exit "$(cat /etc/ha.d/drbdadm-code)"; fi
     if [ "$role" = Primary ]; then exit 17; fi
     ;;
