@@ -68,3 +68,17 @@ it('sleeps for the whole time while PostgreSQL runs, so that the stop is not esc
   const stock = 'began=$(date +%s%3N); sleep 0.2; echo $(($(date +%s%3N) - began))';
   expect(Number(call('stop', stock, ['postmaster.pid']))).toBeGreaterThanOrEqual(200);
 });
+
+it.each([
+  ['online="false" unclean="false" expected_up="false"', '100', '', true],
+  ['online="false" unclean="true" expected_up="true"', '-INFINITY', '', false],
+  ['online="false" unclean="false" expected_up="true"', '-INFINITY', '', false],
+  ['online="true" unclean="false" expected_up="true"', '-INFINITY', '', true],
+  ['online="true" unclean="false" expected_up="true"', '100', '', false],
+  ['online="true" unclean="false" expected_up="true"', '-INFINITY', 'warning', false],
+])('ends synchronous replication only if the peer cannot take over: %s, score %s %s', (node, score, commit, ends) => {
+  const stock = `crm_mon() { echo '<node name="the-peer" ${node}/>'; }
+    crm_attribute() { case $* in *--query*) echo ${score} ;; *) echo ${commit} ;; esac; }
+    run_if_safe true "synchronous_standby_names = ''" > /dev/null; echo $?`;
+  expect(call('monitor', stock)).toBe(ends ? '0' : '1');
+});

@@ -127,10 +127,35 @@ async function returnWithoutWrite(context: LabTestContext): Promise<void> {
   const hasDecided = async (): Promise<boolean> => refusals() > 6 || isPromoted();
   await eventually('the agent has decided', hasDecided, Boolean, databaseTimeoutMs, 500);
   expectEqual(await isPromoted(), false, 'whether the node that lacks the write is promoted');
+  const namesWait = async (): Promise<boolean> =>
+    /lost\s+for\s+good,\s+see\s+the\s+recipe/.test((await replica.exec(program('pairbeat', 'status'))).stdout);
+  expectEqual(await namesWait(), true, 'whether the status names the reason');
 
   const override = ['-l', 'forever', '-N', replica.name, '-n', 'db-data-status', '-v', 'LATEST'];
   await must(replica, ...program('crm_attribute', ...override));
   await eventually("the recipe's command promotes the node", isPromoted, Boolean, databaseTimeoutMs, 500);
+  expectEqual(await namesWait(), false, 'whether the status still names the wait');
+}
+
+/** A suspended receiver stays in the state `streaming`, like one that lags behind a bulk load. */
+async function lagBehind(context: LabTestContext): Promise<void> {
+  for (const needed of postgresql.needs) if (!existsSync(needed)) context.skip(`${needed} is not installed`);
+  const scene = await openDatabase(context, postgresql);
+  const [primary, replica] = await inSync(scene, postgresql);
+  await query(primary, 'alter system set wal_sender_timeout = 0');
+  await query(primary, 'select pg_reload_conf()');
+  const receiver = await query(replica, 'select pid from pg_stat_wal_receiver');
+  await must(replica, 'kill', '-STOP', receiver);
+  await query(primary, 'set synchronous_commit = local; insert into ledger values (1)');
+  await must(primary, 'sed', '-i', "s/=.*/= ''/", '/var/lib/postgresql/tmp/rep_mode.conf');
+  await query(primary, 'select pg_reload_conf()');
+  await eventually(
+    'the replica is not yet synchronous',
+    async () => `${await attribute(replica, 'db-status')} ${await attribute(replica, 'master-db')}`,
+    (state) => state === 'HS:potential -INFINITY',
+  );
+  await must(replica, 'kill', '-CONT', receiver);
+  await inSync(scene, postgresql);
 }
 
 async function cutReplication(context: LabTestContext): Promise<void> {
@@ -144,6 +169,7 @@ async function cutReplication(context: LabTestContext): Promise<void> {
 
 export const postgresqlTests: readonly LabTest[] = [
   outOfSightTest(postgresql),
+  labTest('recipe: pgsql, a replica that lags gets no promotion score', lagBehind, 1_800_000),
   labTest('recipe: pgsql, a replica that returns alone waits for its peer', returnWithoutWrite, 1_800_000),
   labTest('recipe: pgsql, the primary continues alone when only the replication is cut', cutReplication, 1_800_000),
   labTest('recipe: postgresql starts again after a clean stop of both nodes', stopAndStartPair, 1_800_000),
