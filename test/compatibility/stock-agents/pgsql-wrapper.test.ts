@@ -21,6 +21,7 @@ function call(action: string, stock: string, files: readonly string[] = [], noti
       PATH: process.env['PATH'],
       OCF_ROOT: root,
       OCF_RESKEY_pgdata: root,
+      OCF_RESKEY_tmpdir: root,
       OCF_RESKEY_CRM_meta_notify_type: type,
       OCF_RESKEY_CRM_meta_notify_operation: operation,
     };

@@ -6,8 +6,11 @@ import { eventually, expectEqual } from '../../../../src/demo/lab/expect.ts';
 import type { Host } from '../../../../src/demo/lab/host.ts';
 import { sendSignal } from '../../../../src/demo/lab/machine.ts';
 import { program } from '../../../../src/demo/lab/pair.ts';
+import { installPowerSwitch, type PowerSwitch } from '../../../../src/demo/lab/power-switch.ts';
 import { seedAddress } from '../../../../src/demo/lab/seed.ts';
+import { withDevice } from '../crm-fencing.lab.test.ts';
 import { type LabTest, type LabTestContext, labTest } from '../runner.ts';
+import type { Scene } from '../scene.ts';
 import {
   attribute,
   type DatabasePair,
@@ -110,7 +113,7 @@ async function stopAndStartPair(context: LabTestContext): Promise<void> {
 const writeOne = (primary: Host): Promise<void> => must(primary, 'sh', '-c', `one=1; ${postgresql.writeHere}`);
 
 /** A replica that was off has a configuration in which it is still synchronous. */
-async function returnWithoutWrite(context: LabTestContext): Promise<void> {
+async function returnWithoutWrite(context: LabTestContext): Promise<[Scene, primary: Host, replica: Host]> {
   for (const needed of postgresql.needs) if (!existsSync(needed)) context.skip(`${needed} is not installed`);
   const scene = await openDatabase(context, postgresql);
   const [primary, replica] = await inSync(scene, postgresql);
@@ -120,6 +123,64 @@ async function returnWithoutWrite(context: LabTestContext): Promise<void> {
   await replica.boot();
   await prepare(replica, postgresql);
   await scene.pair.start(replica);
+  return [scene, primary, replica];
+}
+
+/** Of two configurations that were changed separately, that of the node with more resources wins. */
+async function commitWithoutWrite(context: LabTestContext): Promise<void> {
+  const [{ pair }, primary, replica] = await returnWithoutWrite(context);
+  await eventually(
+    'the replica runs',
+    () => attribute(replica, 'db-status'),
+    (status) => status === 'HS:alone',
+  );
+  for (const name of ['a', 'b', 'c', 'd', 'e'])
+    await must(replica, ...program('crm', '-F', '-w', 'configure', 'primitive', name, 'ocf:heartbeat:Dummy'));
+  await primary.boot();
+  await prepare(primary, postgresql);
+  await pair.start(primary);
+  await eventually(
+    "the replica's configuration has won, and says that the replica lacks writes",
+    async () => (await replica.exec(program('cibadmin', '--query', '--scope', 'configuration'))).stdout,
+    (cib) => cib.includes('Dummy') && cib.includes('DISCONNECT'),
+  );
+  await must(primary, ...program('crm_resource', '--wait'));
+  await must(primary, 'rm', '/var/lib/postgresql/tmp/PGSQL.lock');
+  await must(primary, ...program('crm', 'resource', 'cleanup', 'db'));
+  await eventually(
+    'the node with the write is promoted',
+    () => query(primary, 'select pg_is_in_recovery(), number from ledger'),
+    (row) => row === 'f|1',
+    databaseTimeoutMs,
+    500,
+  );
+}
+
+async function probeDuringFencing(context: LabTestContext): Promise<void> {
+  for (const needed of postgresql.needs) if (!existsSync(needed)) context.skip(`${needed} is not installed`);
+  let power: PowerSwitch | undefined;
+  const scene = await openDatabase(context, postgresql, ({ lab }) => {
+    power = installPowerSwitch(lab);
+    return withDevice;
+  });
+  const [primary, replica] = await inSync(scene, postgresql);
+  power!.behave('slow 20000', replica);
+  primary.crash();
+  await eventually(
+    'the primary is lost',
+    async () => (await replica.exec(program('crm_mon', '-1'))).stdout,
+    (status) => status.includes('UNCLEAN'),
+  );
+  await must(replica, ...program('crm_resource', '--refresh', '--resource', 'db', '--node', replica.name));
+  await eventually(
+    'the replica is promoted',
+    () => attribute(replica, 'db-status'),
+    (status) => status === 'PRI',
+  );
+}
+
+async function waitWithoutWrite(context: LabTestContext): Promise<void> {
+  const [, , replica] = await returnWithoutWrite(context);
   const isPromoted = async (): Promise<boolean> => (await query(replica, 'select pg_is_in_recovery()')) === 'f';
   const refusals = (): number =>
     readFileSync(join(replica.logDirectory, 'ha-log'), 'utf8').split('may lack writes').length - 1;
@@ -170,7 +231,9 @@ async function cutReplication(context: LabTestContext): Promise<void> {
 export const postgresqlTests: readonly LabTest[] = [
   outOfSightTest(postgresql),
   labTest('recipe: pgsql, a replica that lags gets no promotion score', lagBehind, 1_800_000),
-  labTest('recipe: pgsql, a replica that returns alone waits for its peer', returnWithoutWrite, 1_800_000),
+  labTest('recipe: pgsql, a replica that returns alone waits for its peer', waitWithoutWrite, 1_800_000),
+  labTest('recipe: pgsql, a commit on an outdated replica does not promote it', commitWithoutWrite, 1_800_000),
+  labTest('recipe: pgsql, a probe during the fencing does not stop the failover', probeDuringFencing, 1_800_000),
   labTest('recipe: pgsql, the primary continues alone when only the replication is cut', cutReplication, 1_800_000),
   labTest('recipe: postgresql starts again after a clean stop of both nodes', stopAndStartPair, 1_800_000),
   labTest('recipe: postgresql keeps running when all processes of Pairbeat are killed', killAllProcesses, 1_800_000),
