@@ -122,7 +122,7 @@ export class Observer {
     return this.#watched.map(({ host, hangs }) => {
       const files = filesIn(host.path('/run/week'));
       const names = files.filter((file) => file.endsWith('.started')).map((file) => file.replace('.started', ''));
-      const healthy = names.filter((name) => !files.includes(`${name}.sick`));
+      const healthy = names.filter((name) => !files.includes(`${name}.sick`) && !files.includes(`${name}.hung`));
       return {
         name: host.name,
         isAlive: host.isUp && !hangs,
