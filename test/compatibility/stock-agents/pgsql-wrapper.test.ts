@@ -1,6 +1,7 @@
 /** The wrapper of docs/recipes/pgsql, around a stand-in for the stock agent. The lab tests run the real one. */
 import { spawnSync } from 'node:child_process';
 import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
@@ -22,6 +23,7 @@ function call(action: string, stock: string, files: readonly string[] = [], noti
       OCF_ROOT: root,
       OCF_RESKEY_pgdata: root,
       OCF_RESKEY_tmpdir: root,
+      OCF_RESKEY_node_list: `${hostname()} The-Peer`,
       OCF_RESKEY_CRM_meta_notify_type: type,
       OCF_RESKEY_CRM_meta_notify_operation: operation,
     };
@@ -78,8 +80,15 @@ it.each([
   ['online="true" unclean="false" expected_up="true"', '100', '', false],
   ['online="true" unclean="false" expected_up="true"', '-INFINITY', 'warning', false],
 ])('ends synchronous replication only if the peer cannot take over: %s, score %s %s', (node, score, commit, ends) => {
-  const stock = `crm_mon() { echo '<node name="the-peer" ${node}/>'; }
+  const stock = `crm_mon() {
+      echo '<node name="former" online="false" unclean="false" expected_up="false"/>'
+      echo '<node name="the-peer" ${node}/>'
+    }
     crm_attribute() { case $* in *--query*) echo ${score} ;; *) echo ${commit} ;; esac; }
     run_if_safe true "synchronous_standby_names = ''" > /dev/null; echo $?`;
   expect(call('monitor', stock)).toBe(ends ? '0' : '1');
+});
+
+it('records before a promotion that the replica may lack writes', () => {
+  expect(call('promote', 'ls catch-up')).toBe('catch-up');
 });
