@@ -58,5 +58,6 @@ export function acrossNodes(byNode: ReadonlyMap<string, Account>): Account | und
     const text = accountText(account);
     return text.split(/[\s,:;()]+/).includes(node) ? text : `on ${node} ${text}`;
   });
-  return { steps: [], root: texts.join('; '), advice };
+  const isRepeated = (text: string): boolean => texts.some((other) => other.endsWith(`; ${text}`));
+  return { steps: [], root: texts.filter((text) => !isRepeated(text)).join('; '), advice };
 }

@@ -10,3 +10,11 @@ it('gives each piece of advice once, also if one reason already covers both node
   const primary = across(offline, advising('Check 10.0.0.1 on node2.'));
   expect(across(offline, primary).advice).toBe('Start the cluster on node1. Check 10.0.0.1 on node2.');
 });
+
+it('gives the reason of a node once, also if the reason of its peer already ends with it', () => {
+  const offline: Account = { steps: [], root: 'node2 is offline' };
+  const primary = across({ steps: [], root: 'node1 is in standby' }, offline);
+  expect(across({ ...primary, steps: ['it needs db, but '] }, offline).root).toBe(
+    'it needs db, but node1 is in standby; node2 is offline',
+  );
+});
