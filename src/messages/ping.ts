@@ -87,7 +87,12 @@ export const pingMessages: MessageTable = {
     },
   },
   'dopd-outdated-here': {
-    what: 'At the request of {peer}, this node ran "drbdadm outdate" for {resource}: it exited with {exitCode}, reported to the peer as {code}.',
+    what: 'At the request of {peer}, this node ran "drbdadm outdate" for {resource} (exit code: {exitCode}), and replied {code}.',
+    values: {
+      code: {
+        20: '20, because the copy is not known to be outdated. Writes on the peer may wait until DRBD reconnects. Check "drbdadm status" on both nodes',
+      },
+    },
   },
   'dopd-refused': {
     what: '{peer} asked this node to mark its copy of {resource} outdated, and the request was refused.',

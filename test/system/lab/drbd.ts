@@ -17,6 +17,11 @@ export function outdateEndsWith(host: Host, code: number): void {
   host.writeFile('drbdadm-code', `${code}\n`);
 }
 
+/** While DRBD takes its link for intact, `drbdadm outdate` succeeds without an effect. */
+export async function setDrbdConnected(host: Host, isConnected: boolean): Promise<void> {
+  await host.exec([isConnected ? 'touch' : 'rm', '/etc/ha.d/drbd-connected']);
+}
+
 /** Returns all calls, oldest first, such as `outdate data0`. */
 export function drbdCalls(host: Host): string[] {
   const file = join(host.logDirectory, 'drbdadm-calls');
@@ -34,6 +39,7 @@ case "$1" in
   primary) echo Primary > "$state" ;;
   secondary) echo Secondary > "$state" ;;
   outdate)
+    if [ -e /etc/ha.d/drbd-connected ]; then exit 0; fi
     : > "$state.outdated"
     if [ -r /etc/ha.d/drbdadm-code ]; then exit "$(cat /etc/ha.d/drbdadm-code)"; fi
     if [ "$role" = Primary ]; then exit 17; fi

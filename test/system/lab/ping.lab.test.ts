@@ -9,7 +9,7 @@ import type { Host } from '../../../src/demo/lab/host.ts';
 import { sleep } from '../../../src/demo/lab/machine.ts';
 import { Pair } from '../../../src/demo/lab/pair.ts';
 import { cib, homeOf, writeCib } from './crm.lab.test.ts';
-import { drbdCalls, installDrbd } from './drbd.ts';
+import { drbdCalls, installDrbd, setDrbdConnected } from './drbd.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, quickTimers, type SceneOptions } from './scene.ts';
 
@@ -178,6 +178,16 @@ export const pingTests: readonly LabTest[] = [
     expectEqual(await outdater(node2, 'node1', 'data0'), 6, 'node1 is primary: it stays as it is');
     expectEqual(await outdater(node1, 'node2', 'data0;reboot'), 20, 'a name that cannot be one');
     expectEqual(await outdater(node1, 'nobody', 'data0'), 5, 'a node that is not of this pair');
+
+    await setDrbdConnected(node2, true);
+    const delayed = pair.run(node1, 'drbd-peer-outdater', '-r', 'data1', '-p', 'node2', '-t', '60');
+    await eventually(
+      'node2 repeats the command while it has no effect',
+      async () => drbdCalls(node2).filter((call) => call === 'outdate data1'),
+      (calls) => calls.length > 1,
+    );
+    await setDrbdConnected(node2, false);
+    expectEqual((await delayed).code, 4, 'node2 has noticed the broken link: outdated');
 
     expectEqual((await pair.run(node1, 'hb_standby', '--wait')).code, 0, 'hb_standby');
     expectEqual(drbdCalls(node1).at(-1), 'secondary data0', 'node1 gives the group away');
