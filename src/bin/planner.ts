@@ -6,7 +6,10 @@
 import { hostname } from 'node:os';
 import { answerFromDisk } from '../planner/offline-request.ts';
 import { runPlanner } from '../planner/planner-process.ts';
+import { handleOutputErrors } from './output-errors.ts';
 
+// After a crash of the daemon, a write can fail before the planner has read the end of its input.
+handleOutputErrors('end');
 const [directory, node, peer] = process.argv.slice(2);
 // In this form the second argument is the directory.
 if (directory === '--stored' && node !== undefined) {
