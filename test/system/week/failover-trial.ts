@@ -2,7 +2,7 @@
 import { readdirSync } from 'node:fs';
 import { Scene } from './scene.ts';
 
-/** Returns whether the power was cut. It throws Overdue if the other node does not take over. */
+/** Returns whether a failover was seen. It throws Overdue if the other node does not take over. */
 export async function tryFailover(event: Scene): Promise<boolean> {
   const { pair } = event;
   // No daemon can know of a fault that is still waiting for the next call of an agent.
@@ -18,10 +18,15 @@ export async function tryFailover(event: Scene): Promise<boolean> {
   trial.struck.add(target);
   pair.unplugged.add(target);
   event.repairLater(() => pair.unplugged.delete(target) && target.powerOn());
+  // The last step of an earlier reset can switch the node on again before its peer has missed it.
+  const { orders } = pair.site.strip;
+  const firstOrder = orders.length;
+  const wasUndone = (): boolean =>
+    orders.slice(firstOrder).find((order) => order.target === target.name)?.order === 'on';
   await target.powerOff();
   await trial.expect(async () => {
-    const missing = await pair.missingService(other);
+    const missing = await pair.missingService(wasUndone() ? undefined : other);
     return missing && `the pair said that it could fail over, but after a power cut of ${target.name}, ${missing}`;
   }, 'claim');
-  return true;
+  return !wasUndone();
 }
