@@ -23,3 +23,5 @@ rm -rf "$home/pair"
 mv "$home/pair.new" "$home/pair"
 # The agent leaves it where a primary has ended without a goodbye.
 rm -f "$home/tmp/PGSQL.lock"
+# The wrapper's record of writes that only this node had belongs to the replaced copy.
+rm -f "$home/tmp/catch-up"

@@ -37,13 +37,17 @@ function steps(site: Site, page: Page): Story {
     },
     'a power cut loses no write': () => client.across(() => node1.powerOff(), node2),
     'the fenced node boots, and its status advises a copy': () => shows(['pairbeat', 'status'], /copy-from-primary/),
-    'a primary that crashes without a replica starts once its lock file is removed': async () => {
+    'of two crashed primaries, the steps start the newer one, whatever the attributes say': async () => {
       await client.across(async () => {
         await node2.powerOff();
         await shows(['pairbeat', 'status'], /INFINITY\s+on\s+node2/);
-        await shows(page.code('crm_mon').split(' '), /Node: node2:.*db-data-status\s*: LATEST/s);
-        await node2.must(['rm', page.code('/var/lib/postgresql/tmp/')]);
-        await page.type(node2, 'crm resource cleanup');
+        // The configuration of node1 has these values if it wins after a separate commit.
+        await page.type(node1, 'crm_attribute', { NODE: 'node1' });
+        await page.type(node1, 'crm_attribute', { NODE: 'node2', LATEST: 'DISCONNECT' });
+        const newest = (await page.type(node2, 'ls ')) > (await page.type(node1, 'ls ')) ? node2 : node1;
+        await newest.must(['rm', page.code('/var/lib/postgresql/tmp/')]);
+        await page.type(newest, 'crm_attribute', { NODE: newest.name });
+        await page.type(newest, 'crm resource cleanup');
       }, node2);
     },
     'a copy repairs the former primary': async () => {
