@@ -1,4 +1,5 @@
 /** docs/recipes/pgsql: PostgreSQL under the stock agent, and pgpool. */
+import assert from 'node:assert/strict';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import type { Story } from '../hosts/steps.ts';
@@ -42,17 +43,19 @@ function steps(site: Site, page: Page): Story {
         await node2.powerOff();
         await shows(['pairbeat', 'status'], /INFINITY\s+on\s+node2/);
         // The configuration of node1 has these values if it wins after a separate commit.
-        await page.type(node1, 'crm_attribute', { NODE: 'node1' });
-        await page.type(node1, 'crm_attribute', { NODE: 'node2', LATEST: 'DISCONNECT' });
+        await page.type(node1, 'crm_attribute -l', { NODE: 'node1' });
+        await page.type(node1, 'crm_attribute -l', { NODE: 'node2', LATEST: 'DISCONNECT' });
+        await shows(['crm_attribute', '-l', 'forever', '-N', 'node1', '-n', 'db-data-status', '-G'], /LATEST/);
         const newest = (await page.type(node2, 'ls ')) > (await page.type(node1, 'ls ')) ? node2 : node1;
         await newest.must(['rm', page.code('/var/lib/postgresql/tmp/')]);
-        await page.type(newest, 'crm_attribute', { NODE: newest.name });
+        await page.type(newest, 'crm_attribute -l', { NODE: newest.name });
         await page.type(newest, 'crm resource cleanup');
       }, node2);
     },
-    'a copy repairs the former primary': async () => {
+    'a copy repairs the former primary, which keeps its old database': async () => {
       await standBy(node1);
-      await page.type(node1, './copy-from-primary.sh');
+      await page.type(node1, 'mv -T');
+      assert.match(await node1.must(['ls', '/var/lib/postgresql']), /^pair\.\d+$/m);
       await page.type(node1, 'crm resource cleanup');
       await bringOnline(node1);
     },
