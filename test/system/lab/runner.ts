@@ -4,6 +4,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { createLab, type Lab, type LabOptions } from '../../../src/demo/lab/lab.ts';
 import { sleep } from '../../../src/demo/lab/machine.ts';
+import { exec } from '../../../src/demo/lab/processes.ts';
 import type { Result } from '../../support/results.ts';
 
 export interface LabTestContext {
@@ -80,8 +81,15 @@ async function runOne(test: LabTest): Promise<Pick<Result, 'outcome' | 'detail'>
     const cause = error instanceof Error ? (error.stack ?? error.message) : String(error);
     return { outcome: 'failed', detail: [cause, ...labs.map(logTails)].join('\n') };
   } finally {
-    for (const lab of labs) await lab.close();
+    for (const lab of labs) await closeAndErase(lab);
   }
+}
+
+/** All labs share one tmpfs, which the databases of a whole suite would fill. */
+async function closeAndErase(lab: Lab): Promise<void> {
+  await lab.close();
+  // A killed process may still create a file, so a remainder is no failure.
+  await exec('rm', ['-rf', '--one-file-system', ...lab.hosts.map((host) => host.storage)]);
 }
 
 async function timeoutOf(test: LabTest): Promise<never> {

@@ -1,13 +1,13 @@
 /** Tests of the lab itself: its measurements are right, it detects a planted fault, and it leaves nothing behind. */
 import { spawn, spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
 import { eventually, expectAtMost, expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
 import type { Host } from '../../../src/demo/lab/host.ts';
 import { sleep } from '../../../src/demo/lab/machine.ts';
 import { neighbourOf } from '../../../src/demo/lab/probe.ts';
 import { seedAddress } from '../../../src/demo/lab/seed.ts';
-import { type LabTest, labTest } from './runner.ts';
+import { type LabTest, labTest, runLabTests } from './runner.ts';
 import { ms } from './scene.ts';
 
 const announceProgram = join(import.meta.dirname, 'announce-main.js');
@@ -15,6 +15,14 @@ const echoProgram = join(import.meta.dirname, 'echo-main.js');
 const leakProgram = join(import.meta.dirname, 'leak-main.js');
 
 export const selfTests: readonly LabTest[] = [
+  labTest('the lab: a finished test frees the disks of its hosts', async () => {
+    let disk = '';
+    const test = labTest('opens a lab', async (context) => {
+      disk = (await context.lab()).host('node1').storage;
+    });
+    await runLabTests([test], 1, ({ outcome }) => expectEqual(outcome, 'passed', 'the outcome of the inner test'));
+    expectEqual(existsSync(disk), false, `whether ${disk} exists`);
+  }),
   labTest('the lab: a known outage is measured correctly', async (context) => {
     const lab = await context.lab();
     const [node1, node2] = [lab.host('node1'), lab.host('node2')];
