@@ -41,7 +41,6 @@ export function fencedContender(name: string, mode: 'haresources' | 'crm', binDi
           if (phase === undefined) throw new Error(`${name} has not reported how long the fencing took`);
           return phase.endMs - phase.startMs;
         },
-        close: async () => power.close(),
       };
     },
   };

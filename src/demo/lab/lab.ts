@@ -35,6 +35,9 @@ export class Lab {
   readonly observer: Machine;
   private readonly bridges: Record<string, string> = {};
   private readonly options: LabOptions;
+  private readonly closing = new AbortController();
+  /** Aborts when the lab closes. Code that outlives the machines must stop then, because their disks may be erased. */
+  readonly closed: AbortSignal = this.closing.signal;
 
   constructor(options: LabOptions) {
     if (currentLabMode() === undefined) throw new Error('a lab exists only inside enterLab');
@@ -85,6 +88,7 @@ export class Lab {
 
   /** Stops every machine and removes the bridges, so that another lab can follow in the same process. */
   async close(): Promise<void> {
+    this.closing.abort();
     for (const machine of [...this.hosts, this.client, this.observer]) if (machine.running) machine.crash();
     const lines = Object.values(this.bridges).map((bridge) => `link delete ${bridge}\n`);
     await execOrThrow('ip', ['-batch', '-'], lines.join(''));

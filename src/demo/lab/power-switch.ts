@@ -6,16 +6,7 @@
  * (`external/lab`). Both follow the real protocols. The file `power/behaviour` sets how it behaves for each requesting
  * host.
  */
-import {
-  type FSWatcher,
-  mkdirSync,
-  readdirSync,
-  readFileSync,
-  renameSync,
-  rmSync,
-  watch,
-  writeFileSync,
-} from 'node:fs';
+import { mkdirSync, readdirSync, readFileSync, renameSync, rmSync, watch, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Host } from './host.ts';
 import type { Lab } from './lab.ts';
@@ -66,14 +57,12 @@ export interface PowerSwitch {
   readonly requests: readonly PowerRequest[];
   /** Called when an outlet is powered on. By default the machine stays off. */
   onPower: (host: Host) => void;
-  close(): void;
 }
 
-/** Installs the switch for the hosts of a lab. They need not be booted. */
+/** Installs the switch for the hosts of a lab. They need not be booted. The switch stops when the lab closes. */
 export function installPowerSwitch(lab: Lab): PowerSwitch {
   const requests: PowerRequest[] = [];
   const liedAbout = new Set<string>();
-  const watchers: FSWatcher[] = [];
   const power: { onPower: (host: Host) => void } = { onPower: () => undefined };
 
   const outlet = (name: string): Host | undefined => lab.hosts.find((host) => host.name === name);
@@ -109,7 +98,7 @@ export function installPowerSwitch(lab: Lab): PowerSwitch {
       case 'slow':
       case 'late':
         await sleep(Number(milliseconds));
-        done();
+        if (!lab.closed.aborted) done();
         return '0 Success: Powered OFF';
       case 'does-and-fails':
         done();
@@ -138,6 +127,7 @@ export function installPowerSwitch(lab: Lab): PowerSwitch {
       const words = readFileSync(file, 'utf8').trim().split(' ');
       rmSync(file);
       void answerTo(machine, words).then((text) => {
+        if (lab.closed.aborted) return;
         const answer = file.replace(/request$/, 'answer');
         writeFileSync(`${answer}.new`, `${text}\n`);
         renameSync(`${answer}.new`, answer);
@@ -149,7 +139,7 @@ export function installPowerSwitch(lab: Lab): PowerSwitch {
   function attach(machine: Machine): void {
     asking.push(machine);
     mkdirSync(mailbox(machine), { recursive: true, mode: 0o700 });
-    watchers.push(watch(mailbox(machine), () => serve(machine)));
+    watch(mailbox(machine), { signal: lab.closed }, () => serve(machine));
   }
   for (const host of lab.hosts) {
     attach(host);
@@ -171,9 +161,6 @@ export function installPowerSwitch(lab: Lab): PowerSwitch {
     },
     set onPower(handle) {
       power.onPower = handle;
-    },
-    close() {
-      for (const watcher of watchers) watcher.close();
     },
   };
 }

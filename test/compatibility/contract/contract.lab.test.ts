@@ -39,7 +39,7 @@ const answersTest = (scenario: Scenario): LabTest =>
 const startTest = ({ name }: Scenario, release: Release): LabTest =>
   labTest(`contract: a ${name} pair starts on the files of release ${release}`, async (context) => {
     const lab = await context.lab();
-    const power = installPowerSwitch(lab);
+    installPowerSwitch(lab);
     const pair = new Pair(lab, { ...commonOptions, haresources: '' });
     const folder = join(lab.host('node1').storage, 'unpacked');
     unpackStoredFiles(release, name, folder);
@@ -58,7 +58,6 @@ const startTest = ({ name }: Scenario, release: Release): LabTest =>
         after.value.generation > before.value.generation;
       expectTrue(isSameNode, `${host.name} keeps its UUID and raises its generation`, before, after);
     }
-    power.close();
   });
 
 export const contractTests: readonly LabTest[] = [

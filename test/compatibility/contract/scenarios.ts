@@ -76,7 +76,7 @@ export async function play(scenario: Scenario, subject: Subject): Promise<Set<Fa
   const ofMode =
     scenario.name === 'crm' ? { extra: ['crm respawn'], haresources: '' } : { extra: [power.line('agent')] };
   const pair = new Pair(lab, { ...commonOptions, ...ofMode, pairbeatConf: 'fence_delay 500ms\n' }, bin);
-  return playOn(pair, scenario, subject).finally(() => power.close());
+  return playOn(pair, scenario, subject);
 }
 
 async function playOn(pair: Pair, { name, stages }: Scenario, subject: Subject): Promise<Set<Fact>> {

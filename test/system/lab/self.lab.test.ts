@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import { eventually, expectAtMost, expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
 import type { Host } from '../../../src/demo/lab/host.ts';
 import { sleep } from '../../../src/demo/lab/machine.ts';
+import { installPowerSwitch } from '../../../src/demo/lab/power-switch.ts';
 import { neighbourOf } from '../../../src/demo/lab/probe.ts';
 import { seedAddress } from '../../../src/demo/lab/seed.ts';
 import { type LabTest, labTest, runLabTests } from './runner.ts';
@@ -22,6 +23,21 @@ export const selfTests: readonly LabTest[] = [
     });
     await runLabTests([test], 1, ({ outcome }) => expectEqual(outcome, 'passed', 'the outcome of the inner test'));
     expectEqual(existsSync(disk), false, `whether ${disk} exists`);
+  }),
+  labTest('the lab: its power switch ends with the test, and drops a pending reset', async () => {
+    const resetDelayMs = 1000;
+    const poweredOn: string[] = [];
+    const test = labTest('ends during a reset', async (context) => {
+      const lab = await context.lab();
+      const power = installPowerSwitch(lab);
+      power.onPower = (host) => poweredOn.push(host.name);
+      power.behave(`late ${resetDelayMs}`);
+      lab.host('node1').writeFile('power/reset.request', 'reset node2\n');
+      await eventually('the switch has the request', () => power.requests.length === 1, Boolean);
+    });
+    await runLabTests([test], 1, ({ outcome }) => expectEqual(outcome, 'passed', 'the outcome of the inner test'));
+    await sleep(resetDelayMs);
+    expectEqual(poweredOn, [], 'the hosts that the switch powered on');
   }),
   labTest('the lab: a known outage is measured correctly', async (context) => {
     const lab = await context.lab();

@@ -26,33 +26,29 @@ export async function playStory({ mode, stages }: Story, lab: Lab, bin: string, 
   // No node fails in a story, so the deadtime can be longer than any stall of a busy machine.
   const pair = new Pair(lab, { ...commonOptions, deadtimeMs: 60_000, ...ofMode }, bin);
   const [first, second] = [new Caller(lab.host('node1'), bin), new Caller(lab.host('node2'), bin)];
-  try {
-    for (const host of lab.hosts) host.writeFile('ha.cf', withoutPingNodes(host));
-    for (const host of lab.hosts) host.writeOcfAgent('Replica', replicaAgent);
-    lab.host('node1').writeFile('first.crm', storyConfiguration);
-    await pair.startBoth();
-    for (const stage of stages) {
-      for (const line of stage.commands)
-        await listener.command(`${stage.name}: ${line}`, { ...(await first.answer(line)), body: '' });
-      for (const host of lab.hosts)
-        await eventually(
-          `${host.name} is in the stage ${stage.name}`,
-          () => pair.status(host),
-          shows(stage),
-          undefined,
-          200,
-        );
-      await listener.reached?.();
-      for (const query of stage.queries) {
-        const request = query.replace(/^node2: /, '');
-        const caller = request === query ? first : second;
-        await listener.query(`${stage.name}: ${query}`, ({ serveOptions, suffix = '' }) =>
-          caller.answer(request + suffix, serveOptions),
-        );
-      }
+  for (const host of lab.hosts) host.writeFile('ha.cf', withoutPingNodes(host));
+  for (const host of lab.hosts) host.writeOcfAgent('Replica', replicaAgent);
+  lab.host('node1').writeFile('first.crm', storyConfiguration);
+  await pair.startBoth();
+  for (const stage of stages) {
+    for (const line of stage.commands)
+      await listener.command(`${stage.name}: ${line}`, { ...(await first.answer(line)), body: '' });
+    for (const host of lab.hosts)
+      await eventually(
+        `${host.name} is in the stage ${stage.name}`,
+        () => pair.status(host),
+        shows(stage),
+        undefined,
+        200,
+      );
+    await listener.reached?.();
+    for (const query of stage.queries) {
+      const request = query.replace(/^node2: /, '');
+      const caller = request === query ? first : second;
+      await listener.query(`${stage.name}: ${query}`, ({ serveOptions, suffix = '' }) =>
+        caller.answer(request + suffix, serveOptions),
+      );
     }
-  } finally {
-    power.close();
   }
 }
 
