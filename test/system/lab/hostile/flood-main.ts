@@ -11,7 +11,7 @@
  *     mixed       all of them in rotation
  *
  * It sends 64 frames per sendmmsg(2) call on a packet socket. It uses its own hardware address, because forging a
- * node's would attack the switch. It runs above the daemons' priority, like an attacker with a machine of its own.
+ * node's would attack the switch.
  *
  * Usage: flood-main DEVICE OWN_MAC OWN_ADDRESS BROADCAST KIND PACKETS_PER_SECOND SECONDS
  */
@@ -29,6 +29,11 @@ const recordedMax = 64;
 const recordingUs = 400_000;
 /** How long to wait for the first packet on a busy machine. */
 const waitTimeoutUs = 20_000_000;
+/**
+ * The daemons' default priority, so that they share the cores with this program. At a higher one, a daemon can wait
+ * behind this program for a whole deadtime, because Linux does not move it to a core where the other daemon runs.
+ */
+const priority = 1;
 const port = 694;
 const noise = randomBytes(60_000);
 const kinds = ['garbage', 'replay', 'spoofed', 'forged', 'strangers'];
@@ -42,7 +47,7 @@ let number = 0;
 const giveUpUs = nowUs() + waitTimeoutUs;
 while (recorded.length === 0 && nowUs() < giveUpUs) record(nowUs() + recordingUs);
 if (recorded.length === 0) throw new Error('nothing of the pair was heard');
-runAtRealTimePriority(60);
+runAtRealTimePriority(priority);
 const beganUs = nowUs();
 const sent = attack(beganUs, beganUs + seconds * 1e6);
 const tookUs = nowUs() - beganUs;

@@ -23,7 +23,7 @@ const broadcast = 'ffffffffffff';
 
 /** Returns the frame of a datagram, or its fragments. */
 export function udpFrames(datagram: UdpFrame): Buffer[] {
-  const udp = Buffer.alloc(udpBytes + datagram.bytes.length);
+  const udp = pooledZeros(udpBytes + datagram.bytes.length);
   udp.writeUInt16BE(datagram.sourcePort, 0);
   udp.writeUInt16BE(datagram.targetPort, 2);
   udp.writeUInt16BE(udp.length, 4);
@@ -41,8 +41,11 @@ export function udpFrames(datagram: UdpFrame): Buffer[] {
 
 let identification = 0;
 
+/** `Buffer.alloc` does not use Node's pool, and is too slow for a flood. */
+const pooledZeros = (length: number): Buffer => Buffer.allocUnsafe(length).fill(0);
+
 function headers({ sourceMac, sourceAddress, targetAddress }: UdpFrame, length: number, flags: number): Buffer {
-  const bytes = Buffer.alloc(ethernetBytes + addressBytes);
+  const bytes = pooledZeros(ethernetBytes + addressBytes);
   bytes.write(`${broadcast}${sourceMac.replaceAll(':', '')}0800`, 'hex');
   const ip = bytes.subarray(ethernetBytes);
   ip[0] = 0x45;
