@@ -48,7 +48,8 @@ async function runJson<Report>(
   options: { timeoutMs: number },
 ): Promise<Report> {
   const script = join(import.meta.dirname, `${name}.js`);
-  const result = await machine.exec([process.execPath, script, ...args], options);
+  // V8's helper threads would get no CPU during a flood, and the real-time program would wait for them.
+  const result = await machine.exec([process.execPath, '--single-threaded', script, ...args], options);
   if (result.code !== 0) throw new Error(`${name} failed: ${result.stderr}`);
   return JSON.parse(result.stdout) as Report;
 }
