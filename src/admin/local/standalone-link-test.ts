@@ -20,7 +20,7 @@ import { createLinkTester } from '../../daemon/control/link-test.ts';
 import { createEngine } from '../../daemon/engine-factory.ts';
 import { createNetwork } from '../../io/network.ts';
 import { createClock } from '../../io/system/clock.ts';
-import { setRealtime } from '../../io/system/realtime.ts';
+import { setMainThreadRealtime } from '../../io/system/realtime.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Network } from '../../ports/network.ts';
 import type { LinkTestReport } from '../../protocol/link-test.ts';
@@ -44,7 +44,7 @@ export async function testLinksAlone(
   options: LinkTestAloneOptions,
 ): Promise<Result<LinkTestReport>> {
   // Without the daemon's priority, load on this machine would be measured as link delay.
-  if (configuration.realtime.enabled) setRealtime(configuration.realtime.priority);
+  if (configuration.realtime.enabled) setMainThreadRealtime(configuration.realtime.priority);
   const links = configuration.links.map((link) => movedTo(link, options.port));
   const clock = createClock();
   // The engine is the daemon's two state machines, of which only `transport` is used. The identity is made up for this

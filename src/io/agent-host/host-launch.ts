@@ -20,9 +20,8 @@ import { raiseStartPriority } from '../system/start-priority.ts';
 import { type HostFiles, hostFiles } from './host-files.ts';
 
 /**
- * The host's V8 flags. As in the daemon (`replace-process.ts`), V8 uses no helper threads, because they run at normal
- * priority and a real-time thread must not wait for them. The heap is kept as small as possible, because its size
- * determines the cost of every fork.
+ * The host's V8 flags. As in the daemon (`replace-process.ts`), V8 uses no helper threads, because the main thread
+ * must not wait for them. The heap is kept as small as possible, because its size determines the cost of every fork.
  */
 const nodeFlags = [
   '--single-threaded',

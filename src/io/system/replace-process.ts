@@ -2,9 +2,9 @@
  * Restarts Node within the daemon's process (execve(2)), with V8 flags that can only be set at start-up. The process ID
  * stays the same, so systemd does not notice. `execAgain` also serves a requested restart of the daemon.
  *
- * The flags keep the garbage collector and the compiler off helper threads. Those run at normal priority, and under
- * load a real-time thread that waits for one misses its keepalive. They also turn off the optimizing compiler, which
- * would block the main thread for up to 17 ms per function (docs/internals/real-time.md).
+ * The flags keep the garbage collector and the compiler off helper threads. Those would compete with the main thread
+ * for a CPU, and it misses its keepalive while it waits for one. The flags also turn off the optimizing compiler,
+ * which would block the main thread for up to 17 ms per function (docs/internals/real-time.md).
  */
 import { noOptimizerFlags } from './compiler-flags.ts';
 import { installedNode } from './installed-node.ts';

@@ -25,6 +25,8 @@ const field = { state: 0, flags: 6, userTicks: 11, systemTicks: 12, realtimePrio
 const usPerTick = 10_000;
 /** PF_FORKNOEXEC: the process has been forked and has not called execve(2) yet. */
 const forkedOnly = 0x40;
+/** PF_IO_WORKER: the kernel runs this thread for io_uring. */
+const ioWorker = 0x10;
 
 /** Returns undefined if the process does not exist or is not visible. */
 export function readScheduling(pid: number): Scheduling | undefined {
@@ -58,6 +60,16 @@ export function readActivity(pid: number): Activity {
   const states = [own, ...[...threads, ...forks].map((stat) => stat[field.state])];
   if (states.includes('R')) return 'runnable';
   return states.includes('D') ? 'blocked' : 'asleep';
+}
+
+/** Returns the IDs of the threads beside the main thread. It omits those of io_uring, which poll without sleeping. */
+export function helperThreads(pid: number): readonly number[] {
+  // In the /proc of another PID namespace, the same IDs belong to other processes.
+  if (Number.parseInt(read('/proc/self/stat'), 10) !== process.pid) return [];
+  const flagsOf = (thread: number): number => Number(statFields(`/proc/${pid}/task/${thread}`)[field.flags]);
+  return listThreads(pid)
+    .map(Number)
+    .filter((thread) => thread !== pid && (flagsOf(thread) & ioWorker) === 0);
 }
 
 function listThreads(pid: number): readonly string[] {

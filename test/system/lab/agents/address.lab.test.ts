@@ -223,6 +223,8 @@ export const addressTests: readonly LabTest[] = [
       Number((await node1.exec(['cut', '-d', ' ', '-f', '41', file])).stdout);
     // sched(7): 0 is SCHED_OTHER, 2 is SCHED_RR.
     expectEqual(await policy(`/proc/${start.hostPid}/stat`), 2, 'scheduling policy of the host');
+    const { stdout: threads } = await node1.exec(['chrt', '--all-tasks', '--pid', String(start.hostPid)]);
+    expectTrue(threads.split('SCHED_RR').length - 1 > 4, "the host's thread pool has the same policy", threads);
     expectEqual(Number((await node1.exec(['cat', '/run/policy'])).stdout), 0, 'scheduling policy of an agent');
     await hand.close();
   }),
