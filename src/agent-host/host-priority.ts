@@ -11,7 +11,7 @@
  * resources if the daemon dies or hangs.
  */
 
-import { setRealtime } from '../io/system/realtime.ts';
+import { setNormalPriority, setRealtime } from '../io/system/realtime.ts';
 import { createRealtimeGuard, repeatChecks } from '../io/system/realtime-guard.ts';
 import { restoreNice } from '../io/system/start-priority.ts';
 import type { GuardianSettings } from '../ports/agents.ts';
@@ -36,17 +36,26 @@ export function createHostPriority(
     dropped: (subject) => log('error', { code: 'realtime-dropped', fields: { subject } }),
   });
   let stopChecks = (): void => {};
+  let latest: GuardianSettings | undefined;
   return {
-    apply({ realtime, realtimePriority }) {
-      // The host was launched with nice -20 so that it starts quickly. Without real-time priority it returns to normal.
-      if (!realtime) return restoreNice();
+    apply(settings) {
+      latest = settings;
+      const { realtime, realtimePriority } = settings;
+      if (!realtime) {
+        // The host has nice -20 from its launch, and may have real-time priority from the previous daemon.
+        stopChecks();
+        setNormalPriority('for this process alone');
+        return restoreNice();
+      }
       const done = setRealtime(realtimePriority);
       if (!done.ok) return log('warning', done.problem);
       // `apply` may be called again with new settings, and only one timer must run the guard.
       stopChecks();
       stopChecks = repeatChecks(guard.check);
       // If this user may not exceed the daemon's priority, the call fails and the host stays at that level.
-      void warmedUp.then(() => setRealtime(Math.min(highestPriority, realtimePriority + 1)));
+      void warmedUp.then(() => {
+        if (latest === settings) setRealtime(Math.min(highestPriority, realtimePriority + 1));
+      });
     },
   };
 }

@@ -1,5 +1,5 @@
 /**
- * Sets real-time or normal scheduling for all threads of the daemon and the agent host. Under CPU load a normal
+ * Sets real-time or normal scheduling for the threads of the daemon and the agent host. Under CPU load a normal
  * process may wait 200 ms for a CPU, which would delay keepalives; a SCHED_RR process does not. SCHED_RESET_ON_FORK
  * gives child processes, such as agents and their services, normal priority again. The agent host is the process that
  * runs resource agents.

@@ -1,10 +1,12 @@
 /** Lab tests of configuration reloads on a running pair, which must interrupt nothing needlessly. */
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { currentLabMode } from '../../../src/demo/lab/enter.ts';
 import { eventually, expectEqual, expectTrue } from '../../../src/demo/lab/expect.ts';
 import type { Host } from '../../../src/demo/lab/host.ts';
 import { sleep } from '../../../src/demo/lab/machine.ts';
 import { seedAddress, seedConfiguration } from '../../../src/demo/lab/seed.ts';
+import { readScheduling } from '../../../src/io/system/scheduling.ts';
 import { watchRemovals } from './address-watch.ts';
 import { type LabTest, labTest } from './runner.ts';
 import { ms, openScene, quickTimers, type Scene } from './scene.ts';
@@ -184,6 +186,27 @@ export const reloadTests: readonly LabTest[] = [
     expectEqual(pair.httpdActions(node1).length, actions, 'actions of the web server');
     expectTrue(!pair.httpdRuns(node2), 'node2 has taken nothing');
     expectEqual(await scene.doubleOwnerMs(), 0, 'two owners');
+  }),
+
+  labTest('heartbeat -R applies realtime and rtprio to the agent host that keeps running', async (context) => {
+    if (currentLabMode() !== 'root') context.skip('real-time priority needs root');
+    const timers = { keepaliveMs: 200, deadtimeMs: 10_000 };
+    const { pair, node1 } = await openScene(context, timers);
+    const hostPid = await pair.agentHostPid(node1);
+    for (const [setting, expected] of [
+      ['realtime off', undefined],
+      ['rtprio 5', 6],
+    ] as const) {
+      node1.writeFile('ha.cf', `${seedConfiguration(timers).haCf}${setting}\n`);
+      const done = await pair.run(node1, 'heartbeat', '-R');
+      expectEqual(done.code, 0, `exit code of heartbeat -R (${done.stderr})`);
+      await pair.settled();
+      await eventually(
+        `the agent host follows "${setting}"`,
+        async () => readScheduling(hostPid),
+        (scheduling) => scheduling !== undefined && scheduling.realtimePriority === expected,
+      );
+    }
   }),
 ];
 
