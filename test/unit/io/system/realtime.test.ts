@@ -22,15 +22,15 @@ async function idleNode(statement = '', env = {}) {
   return Number(child.pid);
 }
 
-function threadsOf(pid) {
+function threadsOf(pid: number) {
   return readdirSync(`/proc/${pid}/task`).map((id) => {
-    const [name, fields] = readFileSync(`/proc/${pid}/task/${id}/stat`, 'latin1').split(') ');
+    const [name = '', fields = ''] = readFileSync(`/proc/${pid}/task/${id}/stat`, 'latin1').split(') ');
     return { id: Number(id), isOfKernel: name.includes('(iou-'), priority: Number(fields.split(' ')[37]) };
   });
 }
 
-const prioritiesOf = (threads) => [...new Set(threads.map(({ priority }) => priority))];
-const ownThreadsOf = (pid) => threadsOf(pid).filter(({ isOfKernel }) => !isOfKernel);
+const prioritiesOf = (threads: { priority: number }[]) => [...new Set(threads.map(({ priority }) => priority))];
+const ownThreadsOf = (pid: number) => threadsOf(pid).filter(({ isOfKernel }) => !isOfKernel);
 
 describe.runIf(mayUseRealtime)('real-time priority', { timeout: 60_000 }, () => {
   it('covers the helper threads, for which the main thread may have to wait', async () => {
