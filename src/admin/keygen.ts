@@ -2,10 +2,11 @@
  * Generates an authkeys file with a random key, for `pairbeat keygen` and `crm cluster init`. The file is created with
  * mode 0600, and an existing one is never overwritten.
  */
+
 import { randomBytes } from 'node:crypto';
-import { closeSync, fsyncSync, openSync, writeSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Result, success } from '../core/base/result.ts';
+import { createDurably } from '../durable/files.ts';
 
 /** `sha256` and `sha512` only sign packets. The other methods also encrypt them. */
 export const keygenMethods = ['sha256', 'sha512', 'aes256gcm', 'chacha20poly1305'] as const;
@@ -38,13 +39,7 @@ export function authkeysText(
 export function writeAuthkeys(haDir: string, text: string): Result<string> {
   const path = join(haDir, 'authkeys');
   try {
-    const file = openSync(path, 'wx', 0o600);
-    try {
-      writeSync(file, text);
-      fsyncSync(file);
-    } finally {
-      closeSync(file);
-    }
+    createDurably(path, text, 0o600);
     return success(path);
   } catch (error) {
     const code = (error as NodeJS.ErrnoException).code ?? String(error);

@@ -2,10 +2,12 @@
  * Changes a file in place, so that a program that holds it open reads the new text. pcs does that with the file of
  * `CIB_file`. The file keeps its owner, mode and links. replace-file.ts is the atomic alternative.
  */
+
 import { closeSync, fsyncSync, ftruncateSync, openSync, readFileSync, statSync, writeSync } from 'node:fs';
 import { createServer, type Server } from 'node:net';
 import { setTimeout as delay } from 'node:timers/promises';
 import { failure, type Result, success } from '../core/base/result.ts';
+import { syncParent } from '../durable/files.ts';
 import { replaceFile } from './replace-file.ts';
 
 /**
@@ -23,7 +25,8 @@ export function rewriteFile(path: string, text: string, mode: number): Result<vo
     } finally {
       closeSync(file);
     }
-    return success(undefined);
+    // The user may have created the file a moment ago.
+    return success(syncParent(path));
   } catch (error) {
     return failure('file-not-writable', { path, error: (error as NodeJS.ErrnoException).code ?? String(error) });
   }

@@ -1,6 +1,5 @@
 /** Reads and changes the file of the web page's accounts, for `pairbeat web-user`. */
 
-import { chownSync, statSync } from 'node:fs';
 import { inputBytesMax, readBounded, reasonOf } from '../client/bounded-input.ts';
 import { failure, type Result, success } from '../core/base/result.ts';
 import { type Account, accountsText, parseAccounts } from '../protocol/web-accounts.ts';
@@ -23,12 +22,6 @@ export function readAccounts(path: string): Result<readonly Account[]> {
 export function writeAccounts(path: string, accounts: readonly Account[], gid: number | undefined): Result<boolean> {
   const isRoot = process.geteuid?.() === 0;
   const isShared = gid !== undefined && (isRoot || process.getgroups?.().includes(gid) === true);
-  const written = replaceFile(path, accountsText(accounts), isShared ? 0o640 : 0o600);
-  if (!written.ok) return written;
-  try {
-    if (isShared) chownSync(path, statSync(path).uid, gid);
-    return success(isShared);
-  } catch (error) {
-    return failure('file-not-writable', { path, error: (error as NodeJS.ErrnoException).code ?? String(error) });
-  }
+  const written = replaceFile(path, accountsText(accounts), isShared ? 0o640 : 0o600, isShared ? gid : undefined);
+  return written.ok ? success(isShared) : written;
 }

@@ -1,11 +1,12 @@
 /** Writes the configuration of a container that starts, and removes what its last run has left. */
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
+
+import { existsSync, readdirSync, readFileSync, rmSync, statSync } from 'node:fs';
 import { join, relative } from 'node:path';
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import { addressIn, isAddressResource, type NetworkView } from '../core/network/view.ts';
 import { loadConfiguration } from '../daemon/configuration/load-configuration.ts';
 import { pidFilesOf, removePidFiles } from '../daemon/pid-files.ts';
-import { replacePlainFile } from '../io/files/plain-file.ts';
+import { makeDirectoryDurably, replaceDurably } from '../durable/files.ts';
 import { generatedMark } from '../messages/in-container.ts';
 import { defaultDirectories, directoriesFrom } from '../protocol/directories.ts';
 import { type ContainerFacts, generateFiles, unusedVariables } from './generated-files.ts';
@@ -36,9 +37,10 @@ export async function prepare(
   const files = generateFiles(facts);
   if (!files.ok) return files;
   try {
-    for (const directory of [haDir, runDir]) mkdirSync(directory, { recursive: true });
+    for (const directory of [haDir, runDir]) makeDirectoryDurably(directory);
+    // A file that a power cut had emptied would lack the mark, and would count as mounted from then on.
     for (const [name, text] of files.value)
-      replacePlainFile(join(haDir, name), `${text}${generatedMark}\n`, name === 'authkeys' ? 0o600 : 0o644);
+      replaceDurably(join(haDir, name), `${text}${generatedMark}\n`, name === 'authkeys' ? 0o600 : 0o644);
     // Unlike a machine, a restarted container keeps /run, and its new processes get the IDs that are recorded there.
     for (const name of readdirSync(runDir)) rmSync(join(runDir, name), { recursive: true });
     removePidFiles(pidFilesOf(runDir));

@@ -8,11 +8,12 @@
  * The draft (`context.editing`) holds the configuration changes that are not yet committed.
  */
 
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { createInterface, type Interface } from 'node:readline';
 import { escapeLine } from '../../core/base/control-characters.ts';
 import { holdsSecret } from '../../core/base/secret.ts';
+import { makeDirectoryDurably } from '../../durable/files.ts';
 import { exitCodes } from '../../protocol/exit-codes.ts';
 import { completionsFor } from './complete.ts';
 import type { SystemAccess } from './context/system-access.ts';
@@ -152,7 +153,7 @@ const mayHoldSecret = (line: string): boolean => holdsSecret(line, line) || /\ba
 /** Saves the history, without the lines that mention a password or secret. */
 function saveHistory(file: string, history: readonly string[]): void {
   try {
-    mkdirSync(dirname(file), { recursive: true, mode: 0o700 });
+    makeDirectoryDurably(dirname(file), 0o700);
     writeFileSync(file, history.filter((line) => !mayHoldSecret(line)).join('\n'), { mode: 0o600 });
   } catch {
     // History is optional, so an unwritable home directory is no error.

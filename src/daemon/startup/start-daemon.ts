@@ -11,7 +11,6 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { type Problem, type Result, success } from '../../core/base/result.ts';
 import { usPerSecond } from '../../core/base/types.ts';
@@ -21,6 +20,7 @@ import { tuningFor } from '../../core/config/tuning.ts';
 import { journalShares } from '../../core/journal/history/event.ts';
 import { packetStarts } from '../../core/transport/auth/packet.ts';
 import { testAuthentication } from '../../core/transport/auth/self-test.ts';
+import { makeDirectoryDurably } from '../../durable/files.ts';
 import { createAgentHost } from '../../io/agent-host/host-client.ts';
 import { isHostRunning } from '../../io/agent-host/host-launch.ts';
 import { createAttributeFiles, forgetPermanentFiles } from '../../io/files/attribute-files.ts';
@@ -71,7 +71,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   // The run directory is secured before any socket in it is used, because it may have belonged to another user.
   const prepared = prepareRunDirectory(directories.runDir);
   if (!prepared.ok) return prepared;
-  mkdirSync(directories.stateDir, { recursive: true, mode: 0o755 });
+  makeDirectoryDurably(directories.stateDir, 0o755);
   // This check precedes the creation of all parts, so that a second daemon never touches the generation, ports or agent
   // host of a running one.
   const free = await findRunningDaemon(directories.runDir);
@@ -235,7 +235,7 @@ async function openCrmMode(
   forgetPermanentFiles(join(directories.runDir, 'known'));
   if (configuration.resourceManager !== 'crm') return undefined;
   const directory = join(directories.stateDir, 'crm');
-  mkdirSync(directory, { recursive: true, mode: 0o700 });
+  makeDirectoryDurably(directory, 0o700);
   const planner = createPlanner({
     directory,
     node: configuration.localNode,

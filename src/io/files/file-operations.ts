@@ -3,10 +3,12 @@
  * that the fake disk of the tests and the simulator can model it exactly: content that is not synced may be lost in a
  * crash, and so may a rename until its directory is synced.
  */
+
 import { constants } from 'node:fs';
 import { mkdir, open, rename, unlink } from 'node:fs/promises';
 import { dirname } from 'node:path';
 import type { Problem } from '../../core/base/result.ts';
+import { directoriesMade } from '../../durable/files.ts';
 import { readingFlags, requireRegularFile } from './plain-file.ts';
 
 /** A failed operation rejects with an error that has a `code` such as `ENOSPC`, as Node's do. */
@@ -98,10 +100,9 @@ async function openUnlessMissing(path: string): Promise<Awaited<ReturnType<typeo
   }
 }
 
-async function makeDirectory(path: string): Promise<void> {
-  const firstMade = await mkdir(path, { recursive: true, mode: 0o755 });
-  // `mkdir` returns the topmost directory that it has created. Syncing its parent makes that name durable.
-  if (firstMade !== undefined) await syncDirectory(dirname(firstMade));
+export async function makeDirectory(path: string, mode = 0o755): Promise<void> {
+  for (const made of directoriesMade(path, await mkdir(path, { recursive: true, mode })))
+    await syncDirectory(dirname(made));
 }
 
 async function syncDirectory(path: string): Promise<void> {

@@ -3,9 +3,11 @@
  * programs as root on both nodes, and the checksums in the files are no protection against that. So the directory gets
  * the user of this process as its owner and mode 0700, and files of other users are renamed to `NAME.foreign-UID`.
  */
-import { chmodSync, chownSync, lchownSync, lstatSync, mkdirSync, readdirSync, renameSync } from 'node:fs';
+
+import { chmodSync, chownSync, lchownSync, lstatSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Problem, type Result, success } from '../../core/base/result.ts';
+import { makeDirectoryDurably, renameDurably } from '../../durable/files.ts';
 import { findUserId, findUserName } from '../system/users.ts';
 
 /**
@@ -18,7 +20,7 @@ const formerOwner = 'hacluster';
 export function preparePrivateDirectory(directory: string): Result<readonly Problem[]> {
   const self = process.geteuid?.() ?? 0;
   try {
-    mkdirSync(directory, { recursive: true, mode: 0o700 });
+    makeDirectoryDurably(directory, 0o700);
     const found = lstatSync(directory);
     if (!found.isDirectory()) return failure('cib-directory-unusable', { directory, error: 'it is not a directory' });
     if (found.uid !== self) chownSync(directory, self, process.getegid?.() ?? 0);
@@ -43,7 +45,7 @@ function renameForeignFiles(directory: string, self: number): readonly Problem[]
       return [];
     }
     const aside = `${name}.foreign-${uid}`;
-    renameSync(path, join(directory, aside));
+    renameDurably(path, join(directory, aside));
     return [{ code: 'configuration-file-of-others', fields: { file: path, user: findUserName(uid) ?? uid, aside } }];
   });
 }

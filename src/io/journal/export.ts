@@ -10,6 +10,7 @@
 import { open } from 'node:fs/promises';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import { type JournalRecord, type SegmentRecord, wallSecondsOf } from '../../core/journal/records.ts';
+import { syncTree } from '../../durable/files.ts';
 import { encodeLine, type Masking } from './line.ts';
 import { openJournal } from './read.ts';
 
@@ -48,6 +49,7 @@ export async function exportJournal(
           written += 1;
         }
       }
+      syncTree(file);
       return success(written);
     } finally {
       await out.close();

@@ -1,9 +1,9 @@
 /** The file with a node's durable record. It lies outside the data directory, so that no rewind or copy carries it over. */
-import { mkdir, open } from 'node:fs/promises';
-import { dirname } from 'node:path';
+
 import type { FromSchema } from 'json-schema-to-ts';
 import { jsonParser } from '../../core/base/json.ts';
 import { createDurableFiles } from '../../io/files/durable-file.ts';
+import { makeDirectory } from '../../io/files/file-operations.ts';
 import { createSpares, withSpares } from '../../io/files/spare-files.ts';
 
 const schema = {
@@ -41,7 +41,7 @@ export async function openRecordFile(directory: string): Promise<RecordFile> {
   };
   const disk = createDurableFiles(directory, { files: withSpares(), onDamage });
   // A directory that cannot be created makes the write fail, which the status reports.
-  const prepare = (): Promise<void> => createDirectory(directory).catch(() => undefined);
+  const prepare = (): Promise<void> => makeDirectory(directory, 0o700).catch(() => undefined);
   await prepare();
   await createSpares(directory, [name]);
   return {
@@ -59,12 +59,4 @@ export async function openRecordFile(directory: string): Promise<RecordFile> {
       return (await store()) && (record.standing === 'alone' || store());
     },
   };
-}
-
-async function createDirectory(directory: string): Promise<void> {
-  if ((await mkdir(directory, { recursive: true, mode: 0o700 })) === undefined) return;
-  for (const parent of [dirname(directory), dirname(dirname(directory))]) {
-    const handle = await open(parent);
-    await handle.sync().finally(() => handle.close());
-  }
 }

@@ -1,6 +1,8 @@
 /** Classifies a data directory, and keeps the durable marker that exists while a rewind or copy changes it. */
-import { mkdir, open, readFile, rename, rm, writeFile } from 'node:fs/promises';
+
+import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
+import { realFileOperations as files, makeDirectory } from '../../io/files/file-operations.ts';
 import { readControlData } from './control-data.ts';
 import { attempt, errorCode, ServerError, unwrap } from './outcome.ts';
 import type { ControlData, DataState, Installation, ServerOptions } from './types.ts';
@@ -32,22 +34,17 @@ export async function readMarker(options: ServerOptions): Promise<Marker | undef
 
 export async function writeMarker(options: ServerOptions, marker: Marker): Promise<void> {
   const file = markerFile(options);
-  await mkdir(options.stateDirectory, { recursive: true, mode: 0o700 });
-  await writeFile(`${file}.new`, `${marker.step} ${marker.systemIdentifier} ${marker.keptName ?? ''}\n`);
-  await flush(`${file}.new`);
-  await rename(`${file}.new`, file);
-  await flush(options.stateDirectory);
-  await flush(dirname(options.stateDirectory));
+  const text = `${marker.step} ${marker.systemIdentifier} ${marker.keptName ?? ''}\n`;
+  await makeDirectory(options.stateDirectory, 0o700);
+  await files.writeSynced(`${file}.new`, Buffer.from(text));
+  await files.rename(`${file}.new`, file);
+  await files.syncDirectory(options.stateDirectory);
+  await files.syncDirectory(dirname(options.stateDirectory));
 }
 
 export async function removeMarker(options: ServerOptions): Promise<void> {
-  await rm(markerFile(options), { force: true });
-  await flush(options.stateDirectory);
-}
-
-async function flush(path: string): Promise<void> {
-  const handle = await open(path, 'r');
-  await handle.sync().finally(() => handle.close());
+  await files.remove(markerFile(options));
+  await files.syncDirectory(options.stateDirectory);
 }
 
 export function dataEntries({ user }: Installation, directory: string): string[] {

@@ -2,8 +2,10 @@
  * Accesses files with the rights of the database's system user. That user can replace any file in its directories by
  * a symbolic link, which root must not follow.
  */
+
 import * as fs from 'node:fs';
 import { dirname } from 'node:path';
+import { makeDirectoryDurably, syncParent, syncTree } from '../../durable/files.ts';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import type { User } from '../../io/system/users.ts';
 import { errorCode, isDiskFull } from './outcome.ts';
@@ -56,20 +58,22 @@ export function replaceFile(user: User, path: string, bytes: Buffer, options: { 
       fs.rmSync(temporary, { force: true });
       if (!isDiskFull(error) || former === undefined) throw error;
       const padding = Buffer.alloc(Math.max(0, former.length - bytes.length), '\n');
-      fs.writeFileSync(path, Buffer.concat([bytes, padding]), { flag: 'r+' });
+      fs.writeFileSync(path, Buffer.concat([bytes, padding]), { ...options, flag: 'r+' });
     }
+    if (options.flush === true) syncParent(path);
   });
 }
 
 /** Creates a directory that belongs to the user. Root helps only where the whole path is beyond other users' control. */
 export function ensureDirectory(user: User, path: string, mode = 0o700): void {
   try {
-    withRightsOf(user, () => fs.mkdirSync(path, { recursive: true, mode }));
+    withRightsOf(user, () => makeDirectoryDurably(path, mode));
   } catch (error) {
     if (errorCode(error) !== 'EACCES' || !isControlledByRoot(dirname(path))) throw error;
     fs.mkdirSync(path);
     fs.chmodSync(path, mode);
     fs.lchownSync(path, user.uid, user.gid);
+    syncTree(path);
   }
 }
 

@@ -18,6 +18,7 @@ export interface Violation extends Omit<Import, 'isType'> {
 /** The layers that each layer may import from. A layer may always import from itself. */
 const allowed: Readonly<Record<string, readonly string[]>> = {
   'src/core': [],
+  'src/durable': [],
   'src/ports': ['src/core'],
   'src/messages': ['src/core'],
   'src/protocol': ['src/messages', 'src/core'],
@@ -94,6 +95,9 @@ const alsoAllowed: Readonly<Record<string, readonly string[]>> = {
   'src/cli/heartbeat/daemon': ['src/daemon', 'src/io'],
 };
 
+/** Every other layer may import `src/durable`. */
+const withoutFiles: readonly string[] = ['src/core', 'src/ports', 'src/messages', 'src/protocol', 'src/web'];
+
 /** The packages that the pure core may import. */
 const corePackages: ReadonlySet<string> = new Set(['xstate', 'ajv', 'json-schema-to-ts']);
 
@@ -164,6 +168,7 @@ export function layeringViolations(imports: readonly Import[]): Violation[] {
     if (!entry.target.startsWith('.')) return packageViolation(entry, layer);
     const target = layerOf(normalize(join(dirname(entry.file), entry.target)));
     if (target === layer) return [];
+    if (target === 'src/durable' && !withoutFiles.includes(layer)) return [];
     if (target !== undefined && allowed[layer]?.includes(target)) return [];
     if (target !== undefined && alsoAllowed[dirname(entry.file)]?.includes(target)) return [];
     return [{ ...entry, rule: `${layer} may not import from ${target ?? 'there'}` }];

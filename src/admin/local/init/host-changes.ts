@@ -1,7 +1,9 @@
 /** The steps of `pairbeat init` that change this host, and their undo. Each change is recorded before it is made. */
-import { existsSync, lstatSync, mkdirSync, readdirSync, realpathSync, rmdirSync, rmSync } from 'node:fs';
+
+import { existsSync, lstatSync, readdirSync, realpathSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { makeDirectoryDurably, removeDurably, removeEmptyDirectoryDurably } from '../../../durable/files.ts';
 import type { Directories } from '../../../protocol/directories.ts';
 import type { Argv, FirewallBlock } from '../../firewall.ts';
 import { replaceFile } from '../../replace-file.ts';
@@ -134,7 +136,7 @@ export class HostChanges {
     );
     if (!noted.ok) return noted;
     for (const { path, text, mode } of all) {
-      mkdirSync(dirname(path), { recursive: true, mode: dirname(path) === this.#cibDir ? 0o700 : 0o755 });
+      makeDirectoryDurably(dirname(path), dirname(path) === this.#cibDir ? 0o700 : 0o755);
       const written = replaceFile(path, text, mode);
       if (!written.ok) return written;
     }
@@ -163,10 +165,7 @@ export class HostChanges {
   async keep(stage: 'tested' | 'done'): Promise<Result<void>> {
     if (this.#record?.stage === 'done') return done;
     if (stage === 'done') return this.#change({ stage }, []);
-    const enabled = await this.#change({ stage }, [systemctl('enable', daemonUnit), systemctl('start', daemonUnit)]);
-    // Many users cut the power next.
-    await this.#run(['sync', join(this.#places.unitDir, 'multi-user.target.wants')]);
-    return enabled;
+    return this.#change({ stage }, [systemctl('enable', daemonUnit), systemctl('start', daemonUnit)]);
   }
 
   async stop(): Promise<Result<void>> {
@@ -200,11 +199,8 @@ export class HostChanges {
       record,
       this.#places,
     );
-    if (kept !== undefined) {
-      await this.#run(['sync', '--file-system', kept]);
-      await logLine(this.#run, { code: 'init-files-kept', fields: { folder: kept } });
-    }
-    for (const path of removed) rmSync(path, { recursive: true, force: true });
+    if (kept !== undefined) await logLine(this.#run, { code: 'init-files-kept', fields: { folder: kept } });
+    for (const path of removed) removeDurably(path, { recursive: true });
     const commands: Argv[] = [
       ...(record.newPaths.includes(join(unitDir, daemonUnit)) ? [['systemctl', 'daemon-reload'] as const] : []),
       ...(record.wasDaemonEnabled && record.newPaths.length > 0 ? [systemctl('enable', daemonUnit)] : []),
@@ -219,10 +215,10 @@ export class HostChanges {
     }
     for (const argv of record.closeFirewall) results.push(await runEach(this.#run, [argv]));
     if (!enabled.ok) return enabled;
-    rmSync(recordPath(stateDir), { force: true });
+    removeDurably(recordPath(stateDir));
     this.#record = undefined;
     for (const folder of [this.#cibDir, haDir, stateDir, runDir])
-      if (isNew(folder) && existsSync(folder) && entriesOf(folder).length === 0) rmdirSync(folder);
+      if (isNew(folder) && existsSync(folder) && entriesOf(folder).length === 0) removeEmptyDirectoryDurably(folder);
     return results.find((result) => !result.ok) ?? success(kept);
   }
 }

@@ -1,8 +1,10 @@
 /** The file in which a host notes each change of `pairbeat init` before making it, so that it can be undone after a crash. */
-import { existsSync, mkdirSync, readFileSync } from 'node:fs';
+
+import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import type { Result } from '../../../core/base/result.ts';
+import { makeDirectoryDurably } from '../../../durable/files.ts';
 import type { Argv } from '../../firewall.ts';
 import { replaceFile } from '../../replace-file.ts';
 import type { Run, UnitFacts } from './host.ts';
@@ -52,7 +54,7 @@ export function readRecord(stateDir: string): InitRecord | undefined {
 }
 
 export function writeRecord(stateDir: string, record: InitRecord): Result<void> {
-  mkdirSync(stateDir, { recursive: true, mode: 0o755 });
+  makeDirectoryDurably(stateDir, 0o755);
   // It has no secret, and `pairbeat status` reads it for any user.
   return replaceFile(recordPath(stateDir), `${JSON.stringify(record)}\n`, 0o644);
 }

@@ -1,7 +1,9 @@
 /** Saves what others have written during `pairbeat init`, before the undo removes it. */
+
 import { cpSync, existsSync, lstatSync, mkdtempSync } from 'node:fs';
 import { basename, dirname, join, relative } from 'node:path';
 import { allFiles, rejectedFile } from '../../../core/cib/store/file-layout.ts';
+import { syncTree } from '../../../durable/files.ts';
 import type { Directories } from '../../../protocol/directories.ts';
 import { type InitRecord, textAt } from './record.ts';
 
@@ -37,6 +39,7 @@ export function setAside(
     const copy = join(folder, relative(dirname(path.startsWith(haDir) ? haDir : stateDir), path));
     cpSync(path, copy, { recursive: true, preserveTimestamps: true, verbatimSymlinks: true, filter: hasContent });
   }
+  syncTree(folder);
   return folder;
 }
 

@@ -1,6 +1,8 @@
 /** Runs the programs with which `pairbeat init` reads and changes the units of a host. */
+
 import { execa } from 'execa';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
+import { syncAfter } from '../../../durable/programs.ts';
 import { describeWithAdvice } from '../../../messages/catalogue.ts';
 import type { Argv } from '../../firewall.ts';
 import { lastLines } from '../../ssh.ts';
@@ -21,7 +23,11 @@ export const runProgram: RunProgram = async ([program, ...args]) => {
     // Ctrl-C must not end a change halfway.
     detached: true,
   });
-  if (exitCode === 0) return success(stdout);
+  if (exitCode === 0) {
+    const sync = syncAfter([program, ...args]);
+    const synced = sync === undefined ? undefined : await runProgram(sync);
+    return synced?.ok === false ? synced : success(stdout);
+  }
   const reason = lastLines(stderr || stdout || shortMessage || '');
   return failure('init-command-failed', { command: [program, ...args].join(' '), reason });
 };

@@ -3,13 +3,14 @@
  * written to their final places, because a node that rebooted would then start both cluster managers.
  */
 
-import { existsSync, mkdirSync, statSync } from 'node:fs';
+import { existsSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readBounded } from '../../../client/bounded-input.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
 import type { QnetdWitness } from '../../../core/migration/pacemaker/import-pacemaker.ts';
+import { makeDirectoryDurably } from '../../../durable/files.ts';
 import { replaceFile } from '../../replace-file.ts';
 
 export interface Conversion {
@@ -48,7 +49,7 @@ export function writeConversion(folder: string, files: Conversion['files'], repl
   const existing = Object.keys(files).find((name) => existsSync(join(folder, name)));
   if (existing !== undefined && !replaces) return failure('pacemaker-output-there', { path: join(folder, existing) });
   try {
-    mkdirSync(folder, { recursive: true });
+    makeDirectoryDurably(folder);
   } catch (error) {
     return failure('file-not-writable', { path: folder, error: (error as NodeJS.ErrnoException).code ?? '' });
   }

@@ -2,10 +2,12 @@
  * Runs programs and writes files on one node, for the switch between Pacemaker and Pairbeat. The peer is reached with
  * ssh. The contents of files travel on standard input, so that no secret appears in a command line.
  */
+
 import { dirname } from 'node:path';
 import { execa } from 'execa';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { DeviceAddress } from '../../../core/migration/pacemaker/interfaces.ts';
+import { syncAfter, syncFileSystemOf } from '../../../durable/programs.ts';
 import { lastLines, ssh } from '../../ssh.ts';
 
 export interface Outcome {
@@ -68,10 +70,13 @@ async function runUpTo(
   return commandFailure(machine.name, argv, lastLines(stderr || stdout) || `exit code ${code}`);
 }
 
-/** Returns the standard output of a program that must succeed. */
+/** Returns the standard output of a program that must succeed. A change of the enabled units is synced. */
 export async function outputOf(machine: Machine, argv: readonly string[], input?: string): Promise<Result<string>> {
   const ran = await runUpTo(0, machine, argv, input);
-  return ran.ok ? success(ran.value.stdout) : ran;
+  if (!ran.ok) return ran;
+  const sync = syncAfter(argv);
+  const synced = sync === undefined ? ran : await runUpTo(0, machine, sync);
+  return synced.ok ? success(ran.value.stdout) : synced;
 }
 
 /** Runs a program whose exit code is an answer. A program that could not run, or was killed, has given none. */
@@ -137,8 +142,23 @@ export function writeFile(
     () => outputOf(machine, ['install', '-D', '-m', mode, '-o', owner[0], '-g', owner[1], '/dev/null', temporary]),
     () => outputOf(machine, ['dd', `of=${temporary}`, 'conv=fsync', 'status=none'], text),
     () => outputOf(machine, ['mv', '-T', '--backup=numbered', temporary, path]),
+    () => outputOf(machine, syncFileSystemOf(path)),
   );
 }
+
+/** Writes a file that only the switch uses, and keeps no backup. */
+export const writeOwnFile = (machine: Machine, path: string, text: string): Promise<Result<void>> =>
+  inOrder(
+    () => outputOf(machine, ['install', '-D', '-m', '644', '/dev/null', path]),
+    () => outputOf(machine, ['dd', `of=${path}`, 'conv=fsync', 'status=none'], text),
+    () => outputOf(machine, syncFileSystemOf(path)),
+  );
+
+export const removeFile = (machine: Machine, path: string): Promise<Result<void>> =>
+  inOrder(
+    () => outputOf(machine, ['rm', '-f', path]),
+    () => ifExists(machine, dirname(path), syncFileSystemOf(dirname(path))),
+  );
 
 /** Runs the commands if the path exists. */
 export async function ifExists(

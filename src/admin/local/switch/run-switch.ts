@@ -7,7 +7,7 @@ import { createServer } from 'node:net';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
-import { type Machine, onEach, outputOf } from './machine.ts';
+import { type Machine, onEach, removeFile } from './machine.ts';
 import { checkInstalled, type ManagerName, managers, otherThan } from './managers.ts';
 import { markerPathIn } from './marker.ts';
 import { type StepContext, steps } from './steps.ts';
@@ -77,7 +77,7 @@ export async function runSwitch(initial: SwitchState, environment: SwitchEnviron
     const done = await steps[step](context);
     if (!done.ok) return interrupted.aborted ? failure('switch-interrupted') : done;
   }
-  const unmarked = await onEach(machines, (machine) => outputOf(machine, ['rm', '-f', markerPathIn()]));
+  const unmarked = await onEach(machines, (machine) => removeFile(machine, markerPathIn()));
   if (!unmarked.ok) return unmarked;
   const removed = environment.save(undefined);
   return removed.ok ? success(to.name) : removed;

@@ -3,7 +3,7 @@
  * drop-ins of the managed units name.
  */
 import { type Result, success } from '../../../core/base/result.ts';
-import { ask, holds, ifExists, inOrder, type Machine, outputOf, runAll } from './machine.ts';
+import { ask, holds, ifExists, inOrder, type Machine, outputOf, removeFile, runAll, writeOwnFile } from './machine.ts';
 import { type Manager, mainServiceOf } from './managers.ts';
 import { qdevice } from './qdevice.ts';
 
@@ -29,8 +29,7 @@ export async function lockOut(machine: Machine, manager: Manager): Promise<Resul
   const enabled = await enabledServices(machine, manager);
   if (!enabled.ok) return enabled;
   return inOrder(
-    () => outputOf(machine, ['install', '-D', '-m', '644', '/dev/null', path]),
-    () => outputOf(machine, ['dd', `of=${path}`, 'conv=fsync', 'status=none'], text),
+    () => writeOwnFile(machine, path, text),
     () =>
       outputOf(
         machine,
@@ -42,7 +41,10 @@ export async function lockOut(machine: Machine, manager: Manager): Promise<Resul
 /** Lets a manager start again, and enables the given services. */
 export function admit(machine: Machine, manager: Manager, enable: readonly string[]): Promise<Result<void>> {
   const reload = enable.length > 0 ? ['systemctl', 'enable', ...enable] : ['systemctl', 'daemon-reload'];
-  return runAll(machine, ['rm', '-f', lockOf(manager)], reload);
+  return inOrder(
+    () => removeFile(machine, lockOf(manager)),
+    () => outputOf(machine, reload),
+  );
 }
 
 /** Stops the services beside the one that runs the resources, which must have ended on both nodes. */

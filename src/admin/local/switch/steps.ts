@@ -19,7 +19,7 @@ import {
   systemdUnitsOf,
   unrestOf,
 } from './cluster-checks.ts';
-import { ifExists, inOrder, type Machine, onEach, outputOf, runAll, writeFile } from './machine.ts';
+import { ifExists, inOrder, type Machine, onEach, outputOf, runAll, writeFile, writeOwnFile } from './machine.ts';
 import { checkConfirmed, command, isChanging, isRunning, type Manager, mainServiceOf, queryCib } from './managers.ts';
 import { markerPathIn } from './marker.ts';
 import { startQdevice } from './qdevice.ts';
@@ -126,17 +126,11 @@ async function unmanage(context: StepContext): Promise<Result<unknown>> {
   return success(undefined);
 }
 
-const mark = (machine: Machine, begunOn: string): Promise<Result<void>> =>
-  inOrder(
-    () => outputOf(machine, ['install', '-D', '-m', '644', '/dev/null', markerPathIn()]),
-    () => outputOf(machine, ['dd', `of=${markerPathIn()}`, 'conv=fsync', 'status=none'], `${begunOn}\n`),
-  );
-
 function stop(context: StepContext): Promise<Result<void>> {
   const { from, to, machines, state } = context;
   const fresh = state.isGoingBack ? [] : machines;
   return inOrder(
-    () => onEach(machines, (machine) => mark(machine, machines[0].name)),
+    () => onEach(machines, (machine) => writeOwnFile(machine, markerPathIn(), `${machines[0].name}\n`)),
     // A node that reboots from now on starts neither manager. Installing Pairbeat has enabled its service.
     () =>
       onEach(machines, (machine) =>

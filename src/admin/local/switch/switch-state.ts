@@ -3,11 +3,13 @@
  * the same command continues after an interruption, and `--back` knows what to undo. It contains the CIB and the new
  * key, so only root may read it.
  */
-import { mkdirSync, readFileSync, rmSync } from 'node:fs';
+
+import { readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { QnetdWitness } from '../../../core/migration/pacemaker/import-pacemaker.ts';
+import { makeDirectoryDurably, removeDurably } from '../../../durable/files.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
 import { replaceFile } from '../../replace-file.ts';
 import type { FileToWrite } from './machine.ts';
@@ -73,7 +75,7 @@ export function loadState(path = statePath): Result<SwitchState | undefined> {
 
 /** Without a state, the record is removed. */
 export function saveState(state: SwitchState | undefined, path = statePath): Result<void> {
-  if (state === undefined) return success(rmSync(path, { force: true }));
-  mkdirSync(dirname(path), { recursive: true });
+  if (state === undefined) return success(removeDurably(path));
+  makeDirectoryDurably(dirname(path));
   return replaceFile(path, JSON.stringify(state), 0o600);
 }

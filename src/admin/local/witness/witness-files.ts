@@ -3,11 +3,13 @@
  * credentials in the folder `witness`. The contents are held as base64, so that they can travel to the peer as JSON and
  * a rollback restores every byte.
  */
-import { mkdirSync, readdirSync, readFileSync, realpathSync, rmdirSync, rmSync, statSync } from 'node:fs';
+
+import { readdirSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { type CredentialName, credentialNames } from '../../../core/config/runtime/witness.ts';
 import { readText } from '../../../core/config/syntax/decode-text.ts';
+import { makeDirectoryDurably, removeDurably, removeEmptyDirectoryDurably } from '../../../durable/files.ts';
 import { replaceFile } from '../../replace-file.ts';
 
 /** In the order of writing: the credentials are in place before the line that needs them. */
@@ -59,13 +61,13 @@ function writeFile(haDir: string, name: FileName, content: string | undefined): 
   const folder = join(haDir, 'witness');
   try {
     if (content === undefined) {
-      rmSync(path);
-      if (isCredential(name) && readdirSync(folder).length === 0) rmdirSync(folder);
+      removeDurably(path);
+      if (isCredential(name) && readdirSync(folder).length === 0) removeEmptyDirectoryDurably(folder);
       return success(undefined);
     }
     const bytes = Buffer.from(content, 'base64');
     if (isCredential(name)) {
-      mkdirSync(folder, { recursive: true });
+      makeDirectoryDurably(folder);
       return replaceFile(path, bytes, name === 'key.pem' || name === 'user' ? 0o600 : 0o644);
     }
     // A configuration file keeps its mode, and stays a symbolic link if it is one.

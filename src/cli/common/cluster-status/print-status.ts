@@ -7,7 +7,7 @@
  * status shows, and its `view` has the nodes and resources.
  */
 
-import { lstatSync, renameSync, rmSync, writeFileSync } from 'node:fs';
+import { lstatSync } from 'node:fs';
 import { readCluster } from '../../../admin/cluster-view.ts';
 import { ask } from '../../../client/connection.ts';
 import { statusInHaresourcesMode } from '../../../client/haresources-status.ts';
@@ -17,6 +17,7 @@ import { maskValue } from '../../../core/base/secret.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { hasWitness } from '../../../core/scheduler/cluster-state/nodes.ts';
+import { createDurably, outputDurably, removeDurably, renameDurably } from '../../../durable/files.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodeOf, exitCodes } from '../../../protocol/exit-codes.ts';
 import { askContactCause, contactCauseText } from '../contact-cause.ts';
@@ -249,11 +250,11 @@ export function writeStatusOutput(call: Call, text: string): boolean {
     // Renaming would replace a device such as /dev/null or /dev/stdout with a regular file.
     const found = lstatSync(file, { throwIfNoEntry: false });
     const isSpecial = found !== undefined && !found.isFile() && !found.isSymbolicLink();
-    if (isSpecial || /^\/(?:dev\/(?!shm\/)|proc\/)/.test(file)) return writeFileSync(file, text);
-    // The directory may be that of a web server's user. `wx` does not follow a link that this user has put there.
-    rmSync(`${file}.new`, { force: true });
-    writeFileSync(`${file}.new`, text, { flag: 'wx' });
-    renameSync(`${file}.new`, file);
+    if (isSpecial || /^\/(?:dev\/(?!shm\/)|proc\/)/.test(file)) return outputDurably(file, text);
+    // The directory may be that of a web server's user. A new file does not follow a link that this user has put there.
+    removeDurably(`${file}.new`);
+    createDurably(`${file}.new`, text, 0o666);
+    renameDurably(`${file}.new`, file);
   });
 }
 

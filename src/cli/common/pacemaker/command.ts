@@ -4,7 +4,7 @@
  * it opens the CIB and prints text or XML.
  */
 
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { CommitRetries } from '../../../admin/commit-retries.ts';
 import { openCib } from '../../../admin/open-cib.ts';
 import { selectedCibFile } from '../../../admin/shadows.ts';
@@ -13,6 +13,7 @@ import { parseMilliseconds } from '../../../core/base/duration.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import type { RawElement } from '../../../core/cib/model.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
+import { outputDurably } from '../../../durable/files.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { directoriesFrom } from '../../../protocol/directories.ts';
 import { exitCodeOf, exitCodes } from '../../../protocol/exit-codes.ts';
@@ -264,10 +265,10 @@ async function withRedirectedOutput(
   if (file === undefined || file === '-') return run(terminal);
   // The file is first opened without truncating it: nothing is changed if it cannot be written, and it may be the
   // command's input.
-  if (!writeOutputFile(name, terminal, () => writeFileSync(file, '', { flag: 'a' }))) return cannotCreateExitCode;
+  if (!writeOutputFile(name, terminal, () => outputDurably(file, '', 0o666, 'a'))) return cannotCreateExitCode;
   const parts: string[] = [];
   const code = await run({ ...terminal, out: (text) => void parts.push(text) });
-  return writeOutputFile(name, terminal, () => writeFileSync(file, parts.join(''))) ? code : cannotCreateExitCode;
+  return writeOutputFile(name, terminal, () => outputDurably(file, parts.join(''))) ? code : cannotCreateExitCode;
 }
 
 /** Pacemaker's CRM_EX_CANTCREAT. */

@@ -3,9 +3,11 @@
  * whenever it reads the CIB, so that the completion scripts need not start a program. Each line holds a kind and a
  * name, such as `resource web`.
  */
-import { mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+
+import { readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import type { Cib, ResourceDefinition } from '../../../core/cib/model.ts';
+import { makeDirectoryDurably } from '../../../durable/files.ts';
 import type { SystemAccess } from './system-access.ts';
 
 export const kindsOfNames = ['resource', 'primitive', 'group', 'node', 'id'] as const;
@@ -24,7 +26,7 @@ export function writeCompletionNames({ terminal: { environment } }: SystemAccess
     .map(([kind, name]) => `${kind} ${name}\n`);
   try {
     if (readIfPresent(path) === text.join('')) return;
-    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+    makeDirectoryDurably(dirname(path), 0o700);
     writeFileSync(path, text.join(''), { mode: 0o600 });
   } catch {
     // A cache that cannot be written only makes completion less helpful.

@@ -3,9 +3,9 @@
  * the start, and changed and saved with the commands of the `options` level.
  */
 
-import { mkdirSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { inputBytesMax, readBounded } from '../../../client/bounded-input.ts';
+import { makeDirectoryDurably } from '../../../durable/files.ts';
 import type { SystemAccess } from './system-access.ts';
 
 interface Preference {
@@ -76,6 +76,6 @@ export function savePreferences(system: SystemAccess, preferences: Preferences) 
   const changed = Object.entries(preferences).filter(
     ([name, value]) => value !== defaultPreferences()[name as PreferenceName],
   );
-  mkdirSync(dirname(path), { recursive: true });
+  makeDirectoryDurably(dirname(path));
   return system.replaceFile(path, changed.map(([name, value]) => `${name} = ${value}\n`).join(''));
 }

@@ -8,7 +8,7 @@
  * detected.
  */
 
-import { existsSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { type CibSnapshot, commitCib, commitEdit, commitTree, parseSnapshot } from '../../../admin/cib-session.ts';
 import type { CommitRetries } from '../../../admin/commit-retries.ts';
 import { shadowFile } from '../../../admin/shadows.ts';
@@ -19,6 +19,7 @@ import { configurationDifferences, differenceLines } from '../../../core/cib/dif
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
 import type { TemporaryStep } from '../../../core/cib/store/version-file.ts';
 import { nearestWord } from '../../../core/config/syntax/nearest.ts';
+import { removeDurably } from '../../../durable/files.ts';
 import { pause } from '../../common/pause.ts';
 import type { Remark } from '../configure/cursor.ts';
 import { WorkingCopy } from '../configure/working-copy.ts';
@@ -159,7 +160,7 @@ export class ShellContext {
   #reportFailedRollback(source: string): void {
     const marker = this.#undo.failedRollbackPath(source);
     if (!existsSync(marker)) return;
-    rmSync(marker, { force: true });
+    removeDurably(marker);
     this.system.terminal.error(
       `WARNING: An unconfirmed commit to ${source} could not be rolled back. See "crm history changes".\n`,
     );

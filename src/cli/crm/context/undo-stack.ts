@@ -5,13 +5,14 @@
  */
 
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import { type Result, success } from '../../../core/base/result.ts';
 import { type CibChange, haveSameConfiguration, revertChanges } from '../../../core/cib/revert/revert-changes.ts';
 import { parseCib, printCib } from '../../../core/cib/xml.ts';
+import { makeDirectoryDurably, removeDurably } from '../../../durable/files.ts';
 import type { SystemAccess } from './system-access.ts';
 
 const parseEntry: JsonParser<UndoEntry> = jsonParser({
@@ -62,15 +63,14 @@ export class UndoStack {
   push(source: string, entry: Omit<UndoEntry, 'at'>): void {
     const folder = this.#folderOf(source);
     try {
-      mkdirSync(folder, { recursive: true, mode: 0o700 });
+      makeDirectoryDurably(folder, 0o700);
       const names = this.#names(source);
       const next = String(Number(names.at(-1)?.slice(0, -'.json'.length) ?? 0) + 1).padStart(8, '0');
       this.#system.replaceFile(
         join(folder, `${next}.json`),
         JSON.stringify({ ...entry, at: new Date().toISOString().replace(/\.\d+Z$/, 'Z') }),
       );
-      for (const old of names.slice(0, Math.max(0, names.length + 1 - maxEntries)))
-        rmSync(join(folder, old), { force: true });
+      for (const old of names.slice(0, Math.max(0, names.length + 1 - maxEntries))) removeDurably(join(folder, old));
     } catch {
       // `crm undo` will report that there is nothing to undo.
     }
@@ -110,8 +110,7 @@ export class UndoStack {
   drop(source: string, entries: readonly UndoEntry[]): void {
     for (const name of this.#names(source)) {
       const stored = this.#read(source, name);
-      if (entries.some((entry) => isDeepStrictEqual(entry, stored)))
-        rmSync(join(this.#folderOf(source), name), { force: true });
+      if (entries.some((entry) => isDeepStrictEqual(entry, stored))) removeDurably(join(this.#folderOf(source), name));
     }
   }
 

@@ -11,6 +11,7 @@ import { basename, resolve } from 'node:path';
 import { readBounded } from '../../../client/bounded-input.ts';
 import { maskXmlText } from '../../../core/cib/secret.ts';
 import { maskFileLine } from '../../../core/config/unparsed-secrets.ts';
+import { remoteReplace } from '../../../durable/remote-files.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
 import { splitWords } from '../configure/tokenize.ts';
@@ -90,20 +91,18 @@ async function copyFile(call: Call): Promise<number> {
     return call.refuse({ code: 'crm-no-such-object', fields: { id: named ?? 'to copy to', kind: 'node' } });
   const path = resolve(file);
   let bytes: Uint8Array;
-  let mode: string;
+  let mode: number;
   try {
     const { size, mode: bits } = statSync(path);
     if (size > copiedBytesMax)
       return call.misuse(`${path} is larger than ${copiedBytesMax >> 20} MiB. Use rsync instead`);
     bytes = readBounded(path, copiedBytesMax);
-    mode = (bits & 0o777).toString(8);
+    mode = bits & 0o777;
   } catch (error) {
     return call.refuse({ code: 'file-not-readable', fields: { path, error: (error as Error).message } });
   }
   if (call.context.options.dryRun) return call.answer({ node, path }, `Would copy ${path} to ${node}.\n`);
-  // The peer writes a uniquely named temporary file and renames it, so that the copy is atomic.
-  const command = `new=$(mktemp ${shellQuote(`${path}.XXXXXX`)}) && { cat > "$new" && chmod ${mode} "$new" && mv -T "$new" ${shellQuote(path)} || { rm -f "$new"; false; }; }`;
-  const { code } = await runOverSsh(call, node, command, bytes);
+  const { code } = await runOverSsh(call, node, remoteReplace(path, mode, bytes.length), bytes);
   if (code !== exitCodes.ok) return call.refuse({ code: 'crm-not-copied', fields: { path, node } });
   return call.answer({ node, path, bytes: bytes.length }, `${path} was copied to ${node}.\n`);
 }

@@ -10,7 +10,7 @@
  * return the exit code.
  */
 
-import { existsSync, mkdirSync, readdirSync, rmSync } from 'node:fs';
+import { existsSync, readdirSync } from 'node:fs';
 import { basename, dirname } from 'node:path';
 import { invalidShadowNameReason, isShadowName } from '../../../admin/shadows.ts';
 import { configurationDifferences, differenceLines } from '../../../core/cib/difference.ts';
@@ -19,6 +19,7 @@ import type { Cib } from '../../../core/cib/model.ts';
 import { latestSchema } from '../../../core/cib/schema-version.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
+import { makeDirectoryDurably, removeDurably } from '../../../durable/files.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { isForced } from '../context/check-call.ts';
 import type { Call, Level } from '../context/command.ts';
@@ -114,7 +115,7 @@ export const cib: Level = {
       run: (call) => {
         const [name = ''] = call.words;
         if (!shadowExists(call, name)) return refuseUnknownShadow(call, name);
-        rmSync(shadowPath(call.context.system, name));
+        removeDurably(shadowPath(call.context.system, name));
         if (call.context.shadow === name) switchTo(call.context, undefined);
         return call.answer({ deleted: name }, '');
       },
@@ -156,7 +157,7 @@ async function create(call: Call): Promise<number> {
 function writeShadow(call: Call, name: string, text: string): number {
   const path = shadowPath(call.context.system, name);
   try {
-    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+    makeDirectoryDurably(dirname(path), 0o700);
   } catch (error) {
     return call.refuse({ code: 'crm-shadow-unwritable', fields: { path, error: (error as Error).message } });
   }

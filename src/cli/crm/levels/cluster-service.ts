@@ -8,6 +8,7 @@
  */
 
 import { ask } from '../../../client/connection.ts';
+import { syncAfter } from '../../../durable/programs.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
@@ -69,7 +70,9 @@ async function controlService(call: Call, verb: Verb): Promise<number> {
     // A stopped service is left to systemctl, because `heartbeat -R` would start a daemon outside systemd.
     const isInPlace =
       verb === 'restart' && system.hasSystemd && (await runOnNode(call, node, isServiceActive)) === exitCodes.ok;
-    return runOnNode(call, node, isInPlace ? restartInPlace : commandLine);
+    const code = await runOnNode(call, node, isInPlace ? restartInPlace : commandLine);
+    const sync = syncAfter(commandLine);
+    return code === exitCodes.ok && sync !== undefined ? runOnNode(call, node, sync) : code;
   };
   // The nodes stop one after the other, so that a failure on the first leaves the second running.
   const isSequential = verb === 'stop' || verb === 'restart';

@@ -6,7 +6,7 @@
  * `call.answer` prints a result, `call.refuse` a failure and `call.misuse` a usage error. Each returns the exit code.
  */
 
-import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { withAttributeChanges } from '../../../admin/attributes.ts';
 import { authkeysText } from '../../../admin/keygen.ts';
@@ -15,13 +15,14 @@ import { haCfText, type Timers } from '../../../admin/setup-files.ts';
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import { copyDurably, makeDirectoryDurably, removeDurably, renameDurably } from '../../../durable/files.ts';
 import { describeWithAdvice } from '../../../messages/catalogue.ts';
 import { isForced } from '../context/check-call.ts';
 import type { Call, Command } from '../context/command.ts';
 import { printWarning } from '../context/output.ts';
 import { commitShellEdit } from '../context/shell-context.ts';
 import { flagsWithoutEffect, forceOption, type OptionSyntax } from '../context/syntax.ts';
-import { localNodeOf } from './pair-nodes.ts';
+import { localNodeOf, runOverSsh } from './pair-nodes.ts';
 
 /**
  * `-y` tells crmsh not to ask questions, and these commands never ask any. It does not overwrite files as `--force`
@@ -154,9 +155,9 @@ async function storeClusterName({ context, request }: Call, name: string): Promi
  * If one file cannot be written, the earlier ones are restored.
  */
 function replaceWithBackups({ context: { system } }: Call, files: ReadonlyMap<string, string>): Result<void> {
-  mkdirSync(system.directories.haDir, { recursive: true });
+  makeDirectoryDurably(system.directories.haDir);
   const existing = [...files.keys()].filter((path) => existsSync(path));
-  for (const path of existing) copyFileSync(path, `${path}.before`);
+  for (const path of existing) copyDurably(path, `${path}.before`);
   const undos: (() => void)[] = [];
   for (const [path, text] of files) {
     const written = system.replaceFile(path, text);
@@ -164,7 +165,7 @@ function replaceWithBackups({ context: { system } }: Call, files: ReadonlyMap<st
       for (const undo of undos) undo();
       return written;
     }
-    undos.push(() => (existing.includes(path) ? renameSync(`${path}.before`, path) : rmSync(path)));
+    undos.push(() => (existing.includes(path) ? renameDurably(`${path}.before`, path) : removeDurably(path)));
   }
   return success(undefined);
 }
@@ -226,7 +227,7 @@ async function joinCluster(call: Call): Promise<number> {
     return call.refuse({ code: 'crm-pair-there', fields: { path: haCfPath } });
   const contents = new Map<string, string>();
   for (const name of ['ha.cf', 'authkeys']) {
-    const { code, output } = await system.programOutput('ssh', [host, 'cat', `/etc/ha.d/${name}`]);
+    const { code, output } = await runOverSsh(call, host, `cat /etc/ha.d/${name}`);
     if (code !== 0) return call.refuse({ code: 'crm-join-failed', fields: { host, name } });
     contents.set(join(haDir, name), output);
   }

@@ -11,13 +11,13 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { commitEdit, readSnapshot } from '../../../admin/cib-session.ts';
 import type { CibSource } from '../../../client/cib-source.ts';
 import { failure, type Result } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { type CibChange, haveSameConfiguration, revertChanges } from '../../../core/cib/revert/revert-changes.ts';
+import { makeDirectoryDurably, outputDurably, removeDurably } from '../../../durable/files.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { pause } from '../../common/pause.ts';
 import type { Call } from '../context/command.ts';
@@ -40,11 +40,11 @@ export interface RollbackTimer {
 export function startRollbackTimer(context: ShellContext, confirmMs: number): RollbackTimer {
   const token = randomBytes(8).toString('hex');
   const path = context.undo.pendingPath(token);
-  mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
-  writeFileSync(path, '', { mode: 0o600 });
+  makeDirectoryDurably(dirname(path), 0o700);
+  outputDurably(path, '', 0o600);
   const file = context.file === undefined ? [] : ['-c', context.file];
   context.system.spawnDetached([...file, 'undo', '--unconfirmed', token, String(confirmMs)]);
-  return { token, cancel: () => rmSync(path, { force: true }) };
+  return { token, cancel: () => removeDurably(path) };
 }
 
 export function deadlineText(leftMs: number, onEitherNode: boolean): string {
@@ -71,7 +71,7 @@ export async function confirm(call: Call): Promise<number> {
     if (done.problem.code !== 'crm-nothing-to-confirm' || pendingTokens.length === 0) return call.refuse(done.problem);
   }
   if (pendingTokens.length === 0) return call.refuse({ code: 'crm-nothing-to-confirm', fields: {} });
-  for (const token of pendingTokens) rmSync(context.undo.pendingPath(token), { force: true });
+  for (const token of pendingTokens) removeDurably(context.undo.pendingPath(token));
   return call.answer({ confirmed: pendingTokens.length }, 'Confirmed: the change stays.\n');
 }
 
@@ -81,7 +81,7 @@ export async function rollBackUnlessConfirmed(call: Call, token: string, afterMs
   await pause(afterMs, system.terminal.interrupted);
   const pending = undo.pending();
   if (!pending.includes(token)) return exitCodes.ok;
-  rmSync(undo.pendingPath(token), { force: true });
+  removeDurably(undo.pendingPath(token));
   // As in the cluster, later commits are reverted with it only if they await confirmation too.
   const select: SelectEntries = (entries) => {
     const at = entries.findIndex((entry) => entry.token === token);
@@ -89,8 +89,7 @@ export async function rollBackUnlessConfirmed(call: Call, token: string, afterMs
   };
   const code = await undoCommits(call, select, { ignoresInterruption: true });
   const source = await call.context.source();
-  if (code !== exitCodes.ok && source.ok)
-    writeFileSync(undo.failedRollbackPath(source.value.name), '', { mode: 0o600 });
+  if (code !== exitCodes.ok && source.ok) outputDurably(undo.failedRollbackPath(source.value.name), '', 0o600);
   return code;
 }
 
@@ -131,7 +130,7 @@ export async function undoCommits(call: Call, select: SelectEntries, options: Co
   if (!context.options.dryRun) {
     const newer = recorded.slice(recorded.findIndex((entry) => selected.includes(entry)));
     context.undo.drop(name, [...selected, ...newer.filter((entry) => rolledBack.has(entry))]);
-    for (const { token } of selected) if (token !== undefined) rmSync(context.undo.pendingPath(token), { force: true });
+    for (const { token } of selected) if (token !== undefined) removeDurably(context.undo.pendingPath(token));
   }
   const lines =
     done.value.difference.map((line) => `  ${line}\n`).join('') ||

@@ -2,7 +2,8 @@
  * `crm_shadow`: manages shadow CIBs, which are named copies of the CIB for experiments. While the variable `CIB_shadow`
  * names one, the other commands work on it instead of the cluster. The files are those of `crm cib`.
  */
-import { existsSync, mkdirSync, rmSync } from 'node:fs';
+
+import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { cibFile } from '../../../admin/cib-file.ts';
 import { ensureSection, type OpenTree, readTree } from '../../../admin/cib-session.ts';
@@ -16,6 +17,7 @@ import { createPatch } from '../../../core/cib/patch/create-patch.ts';
 import { patchLines } from '../../../core/cib/patch/patch-lines.ts';
 import { latestSchema } from '../../../core/cib/schema-version.ts';
 import { writeXml } from '../../../core/cib/xml/write.ts';
+import { makeDirectoryDurably, removeDurably } from '../../../durable/files.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call, CrmCommand } from '../../common/pacemaker/command.ts';
 import { element } from '../../common/pacemaker/element.ts';
@@ -151,7 +153,7 @@ async function copyActive(call: Call, shadow: Shadow): Promise<number> {
 function write(call: Call, shadow: Shadow, root: RawElement): number | Promise<number> {
   const { path } = shadow;
   try {
-    mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
+    makeDirectoryDurably(dirname(path), 0o700);
   } catch (error) {
     return call.failWithProblem({ code: 'crm-shadow-unwritable', fields: { path, error: (error as Error).message } });
   }
@@ -190,7 +192,7 @@ async function runProgram(
 
 function remove(call: Call, { name, path }: Shadow): number {
   try {
-    rmSync(path, { force: true });
+    removeDurably(path);
   } catch (error) {
     return refuse(call, exitCodes['io-error'], `The shadow '${name}' was not deleted: ${(error as Error).message}`);
   }

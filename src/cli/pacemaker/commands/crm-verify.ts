@@ -3,7 +3,6 @@
  * the exit code, and only `-V` lists the errors. Unsupported options leave a CIB valid, and are always warned of.
  */
 
-import { writeFileSync } from 'node:fs';
 import { readConfigurationOption } from '../../../admin/input-text.ts';
 import { md5 } from '../../../admin/preview/prepare-simulation.ts';
 import { utcOffsetS } from '../../../admin/preview/time-zone.ts';
@@ -14,6 +13,7 @@ import type { Cib } from '../../../core/cib/model.ts';
 import { unsupportedSettingsIn, warningAbout } from '../../../core/cib/unsupported-settings.ts';
 import { hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
 import { readClusterState } from '../../../core/scheduler/cluster-state/read-cluster-state.ts';
+import { outputDurably } from '../../../durable/files.ts';
 import { describe, describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
@@ -45,10 +45,7 @@ async function verify(call: Call): Promise<number> {
   if (typeof text === 'number') return text;
   const copy = call.options.get('save-xml');
   // The CIB may contain passwords.
-  if (
-    copy !== undefined &&
-    !writeOutputFile(call.name, call.terminal, () => writeFileSync(copy, text, { mode: 0o600 }))
-  )
+  if (copy !== undefined && !writeOutputFile(call.name, call.terminal, () => outputDurably(copy, text, 0o600)))
     return cannotCreateExitCode;
   const parsed = parseLimitedCib(text);
   const problems: string[] = [];

@@ -4,7 +4,6 @@
  * the output and the requested files.
  */
 
-import { writeFile } from 'node:fs/promises';
 import { type OrderCycle, orderCyclesIn } from '../../../admin/preview/cycles.ts';
 import {
   type PreparedSimulation,
@@ -19,6 +18,7 @@ import { printCib } from '../../../core/cib/xml.ts';
 import { readClusterState } from '../../../core/scheduler/cluster-state/read-cluster-state.ts';
 import type { ClusterState, Resource } from '../../../core/scheduler/model.ts';
 import type { ActionEntry, TransitionEntry } from '../../../core/scheduler/report/report.ts';
+import { outputDurably } from '../../../durable/files.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { exitCodeOf, exitCodes } from '../../../protocol/exit-codes.ts';
 import { printProblem } from '../../common/report.ts';
@@ -99,7 +99,7 @@ async function printResult(
   const result = resultOf(options, prepared, [...errors, ...(isInvalid ? cycles.map(cycleText) : [])]);
   const text = options.xml ? xmlOf(options, result, requestLine(argv), code) : textOf(options, result);
   for (const [file, content] of filesOf(options, prepared, text)) {
-    const written = await write(file, content);
+    const written = write(file, content);
     if (!written.ok) return refuse(terminal, written.problem, options, argv);
   }
   if (options.outputTo === undefined) terminal.out(text);
@@ -196,10 +196,10 @@ function filesOf(options: CrmSimulateOptions, prepared: PreparedSimulation, text
   return files.flatMap(([file, content]) => (file === undefined ? [] : [[file, content()] as [string, string]]));
 }
 
-async function write(file: string, content: string): Promise<Result<void>> {
+function write(file: string, content: string): Result<void> {
   try {
     // A saved CIB or graph has the parameters of the resources in clear text.
-    await writeFile(file, content, { mode: 0o600 });
+    outputDurably(file, content, 0o600);
     return success(undefined);
   } catch (error) {
     const reason = error instanceof Error && 'code' in error ? String(error.code) : String(error);

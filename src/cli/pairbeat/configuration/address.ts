@@ -7,7 +7,7 @@
  * `session.finish` sets it as that of the command.
  */
 
-import { copyFileSync, renameSync, statSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import { readSettingsText } from '../../../admin/input-text.ts';
@@ -17,6 +17,7 @@ import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { maskEmbeddedSecrets } from '../../../core/base/secret.ts';
 import { addAddress, type HaresourcesEdit, removeAddress } from '../../../core/config/edit-haresources.ts';
+import { copyDurably, renameDurably } from '../../../durable/files.ts';
 import { reloadText } from '../../../protocol/reload-text.ts';
 import { fail, succeed } from '../../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
@@ -66,7 +67,7 @@ function addEditCommand(program: Command, session: Session, name: string, descri
     const reloaded = await ask(runDir, 'reload', {}, { timeoutMs: reloadTimeoutMs });
     if (!reloaded.ok && reloaded.problem.code !== 'daemon-not-running') {
       // The daemon has applied nothing, so the file must match the active configuration again.
-      renameSync(backup, path);
+      renameDurably(backup, path);
       return session.finish(fail(invocation, reloaded.problem));
     }
     const peerCommand = `pairbeat ${name} ${address} --group ${group}`;
@@ -102,7 +103,7 @@ function editFile(path: string, edit: (text: string) => Result<HaresourcesEdit>,
     const old = before.split('\n');
     const line = text.split('\n').find((candidate, at) => candidate !== old[at]) ?? '';
     if (!dryRun) {
-      copyFileSync(path, backup);
+      copyDurably(path, backup);
       const replaced = replaceFile(path, text, statSync(path).mode & 0o777);
       if (!replaced.ok) return replaced;
     }

@@ -4,7 +4,7 @@
  * starts and stops nothing, and writes nothing if it refuses.
  */
 
-import { lstatSync, mkdirSync } from 'node:fs';
+import { lstatSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import { keepalivedDirectory, keepalivedFiles, machineFacts } from '../../../admin/keepalived-files.ts';
 import { authkeysText } from '../../../admin/keygen.ts';
@@ -17,6 +17,7 @@ import {
   isNodeName,
 } from '../../../core/migration/keepalived/import-keepalived.ts';
 import { type Step, switchSteps, wayBack } from '../../../core/migration/keepalived/steps.ts';
+import { makeDirectoryDurably } from '../../../durable/files.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { fail, succeed } from '../../common/report.ts';
 import type { Terminal } from '../../common/terminal.ts';
@@ -144,7 +145,7 @@ function write(files: readonly NewFile[], directory: string, mayReplace: boolean
       if (entry !== undefined && !mayReplace) return failure('keepalived-file-there', { path });
       if (entry?.isDirectory() === true) return failure('file-not-writable', { path, error: 'EISDIR' });
     }
-    mkdirSync(directory, { recursive: true });
+    makeDirectoryDurably(directory);
   } catch (error) {
     return failure('file-not-writable', {
       path: directory,

@@ -4,7 +4,6 @@
  * src/admin/local/switch does the work. This file is loaded only when one of the two commands runs.
  */
 
-import { renameSync, rmSync } from 'node:fs';
 import { resolve } from 'node:path';
 import {
   type CibConverter,
@@ -28,6 +27,7 @@ import {
 } from '../../../admin/local/switch/switch-state.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import { maskData } from '../../../core/base/secret.ts';
+import { removeDurably, renameDurably } from '../../../durable/files.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
 import { fail, type Invocation, printProblem, succeed } from '../../common/report.ts';
@@ -210,8 +210,8 @@ async function prepare(
 /** Renames the directory of a finished switch, so that a later switch does not install these files again. */
 function retire(folder: string): void {
   try {
-    rmSync(`${folder}.done`, { recursive: true, force: true });
-    renameSync(folder, `${folder}.done`);
+    removeDurably(`${folder}.done`, { recursive: true });
+    renameDurably(folder, `${folder}.done`);
   } catch {
     // The user has removed it.
   }

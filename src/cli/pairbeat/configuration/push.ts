@@ -13,6 +13,13 @@ import { lastLines, ssh } from '../../../admin/ssh.ts';
 import { InputTooLarge } from '../../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { maskFileLine, maskLikelySecrets } from '../../../core/config/unparsed-secrets.ts';
+import {
+  ifRemoteExists,
+  remoteCopy,
+  remoteRemove,
+  remoteRename,
+  remoteReplace,
+} from '../../../durable/remote-files.ts';
 import { shellQuote } from '../../common/shell-quote.ts';
 
 export const pushedFiles = ['ha.cf', 'haresources', 'authkeys', 'pairbeat.conf'] as const;
@@ -58,24 +65,27 @@ export async function comparePush(haDir: string, target: Target): Promise<Result
  * last two, the old files are restored.
  */
 export async function push(haDir: string, target: Target, names: readonly FileName[]): Promise<Result<string>> {
-  const paths = names.map((name) => shellQuote(join(target.directory, name)));
-  for (const [at, name] of names.entries()) {
+  const paths = names.map((name) => join(target.directory, name));
+  for (const name of names) {
+    const path = join(target.directory, name);
     const read = readLocal(haDir, name);
     if (!read.ok) return read;
     const text = read.value ?? '';
-    const remote = await ssh(target, `stat -L -c %a ${paths[at]} 2>/dev/null || echo 644`);
+    const remote = await ssh(target, `stat -L -c %a ${shellQuote(path)} 2>/dev/null || echo 644`);
     if (!remote.ok) return remote;
-    const mode = modeFor(name, haDir, remote.value.stdout).toString(8);
-    const put = await ssh(target, `umask 077 && cat > ${paths[at]}.new && chmod ${mode} ${paths[at]}.new`, text);
+    const mode = modeFor(name, haDir, remote.value.stdout);
+    const put = await ssh(target, remoteReplace(`${path}.new`, mode, Buffer.byteLength(text)), text);
     if (!put.ok) return put;
   }
   // All old files are saved before any is replaced. Otherwise a restore could lose one.
-  const save = paths.map((path) => `rm -f ${path}.before && { [ ! -e ${path} ] || cp -p ${path} ${path}.before; }`);
+  const save = paths.map((path) =>
+    ifRemoteExists(path, remoteCopy(path, `${path}.before`), remoteRemove(`${path}.before`)),
+  );
   const saved = await ssh(target, save.join(' && '));
   if (!saved.ok) return saved;
-  const placed = await ssh(target, paths.map((path) => `mv ${path}.new ${path}`).join(' && '));
+  const placed = await ssh(target, paths.map((path) => remoteRename(`${path}.new`, path)).join(' && '));
   const restoreCommand = paths
-    .map((path) => `if [ -e ${path}.before ]; then mv ${path}.before ${path}; else rm -f ${path}; fi`)
+    .map((path) => ifRemoteExists(`${path}.before`, remoteRename(`${path}.before`, path), remoteRemove(path)))
     .join('; ');
   if (!placed.ok) {
     await ssh(target, restoreCommand);

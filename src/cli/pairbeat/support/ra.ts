@@ -3,13 +3,14 @@
  * conformance test that really starts and stops the resource, and `new` writes a template for a new agent.
  */
 
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import type { Command } from 'commander';
 import type { ConformanceReport } from '../../../core/agent-kit/conformance.ts';
 import type { AgentMetaData, MetaDataParameter } from '../../../core/agent-kit/meta-data.ts';
 import { agentTemplate, isAgentName, testTemplate } from '../../../core/agent-kit/template.ts';
 import type { Problem } from '../../../core/base/result.ts';
+import { createDurably } from '../../../durable/files.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
@@ -113,8 +114,8 @@ function writeNew(name: string, directory: string, invocation: Invocation): numb
   const taken = [file, test].find((path) => existsSync(path));
   if (taken !== undefined) return fail(invocation, { code: 'ra-file-there', fields: { path: taken } });
   try {
-    writeFileSync(file, agentTemplate(name), { flag: 'wx', mode: 0o755 });
-    writeFileSync(test, testTemplate(name), { flag: 'wx', mode: 0o755 });
+    createDurably(file, agentTemplate(name), 0o755);
+    createDurably(test, testTemplate(name), 0o755);
   } catch (error) {
     const reason = (error as NodeJS.ErrnoException).code ?? String(error);
     return fail(invocation, { code: 'file-not-writable', fields: { path: file, error: reason } });

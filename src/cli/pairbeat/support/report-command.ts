@@ -3,10 +3,11 @@
  * `--peer`, it runs the same command on the peer over ssh, and includes that archive.
  */
 
-import { existsSync, writeFileSync } from 'node:fs';
+import { existsSync } from 'node:fs';
 import type { Command } from 'commander';
 import { execaSync } from 'execa';
 import { ask } from '../../../client/connection.ts';
+import { createDurably } from '../../../durable/files.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import { fail, succeed, warn } from '../../common/report.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session, withCommonOptions } from '../session.ts';
@@ -65,7 +66,7 @@ export function addReport(program: Command, session: Session): void {
       return session.finish(code);
     }
     try {
-      writeFileSync(file, bytes, { flag: 'wx', mode: 0o600 });
+      createDurably(file, bytes, 0o600);
     } catch (error) {
       const fields = { path: file, error: (error as NodeJS.ErrnoException).code ?? String(error) };
       return session.finish(fail(invocation, { code: 'file-not-writable', fields }));

@@ -45,8 +45,10 @@ if [ -s "$certificate" ]; then cp -p "$certificate" "$work/earlier"; fi
 if ! corosync-qnetd-certutil -s -c "$work/request" -n "$name" >/dev/null </dev/null ||
   [ ! -s "$certificate" ] || cmp -s "$certificate" "$work/earlier"; then
   if [ -e "$work/earlier" ]; then cp -p "$work/earlier" "$certificate"; else rm -f "$certificate"; fi
+  sync -f "$database"
   exit 1
 fi
+sync -f "$database"
 report_ca
 report certificate <"$certificate"
 `;

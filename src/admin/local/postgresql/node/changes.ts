@@ -8,11 +8,11 @@ import { ServerError, unwrap } from '../../../../postgresql/server/outcome.ts';
 import { findPostmaster } from '../../../../postgresql/server/processes.ts';
 import { ensureReplicationRole } from '../../../../postgresql/server/replication-role.ts';
 import type { Installation } from '../../../../postgresql/server/types.ts';
-import { ensureDirectory, exists, removeFile } from '../../../../postgresql/server/user-files.ts';
+import { ensureDirectory, exists } from '../../../../postgresql/server/user-files.ts';
 import { readUnit, runProgram } from '../../init/systemd.ts';
 import { examine, valuesOf } from './clusters.ts';
-import { LoggedFiles, userOf } from './files.ts';
-import { mustRun, startService, stopService, unitOf } from './service.ts';
+import { LoggedFiles, removeFile, userOf } from './files.ts';
+import { mustRun, startService, stopService, syncDataVolume, unitOf } from './service.ts';
 import { listeningEverywhere, withAccessRules, withoutListenAddresses, withoutStockIncludes } from './settings-text.ts';
 import {
   keptDataPath,
@@ -61,6 +61,7 @@ export const changingSteps = ({ node, stateDir }: NodeContext): Changes => ({
     noteChange(stateDir, { kind: 'cluster', location });
     const options = [`--port=${port}`, `--datadir=${location.pgdata}`, '--locale=C.UTF-8', '--start-conf=manual'];
     await mustRun(['pg_createcluster', ...options, String(location.version), 'main', '--', '--data-checksums']);
+    await syncDataVolume(location.pgdata);
     return done;
   },
 

@@ -1,6 +1,8 @@
 /** Changes files with the rights of the database's user, and notes each change in the undo log. */
+
 import * as fs from 'node:fs';
 import { dirname, join } from 'node:path';
+import { removeDurably, renameDurably } from '../../../../durable/files.ts';
 import { withRightsOf } from '../../../../io/process/spawn-as-user.ts';
 import { findUser, type User } from '../../../../io/system/users.ts';
 import { managedFileName } from '../../../../postgresql/server/configuration.ts';
@@ -22,16 +24,11 @@ export async function userOf({ systemUser }: Location): Promise<User> {
 export const readFile = (user: User, path: string): { text: string; mode: number } | undefined =>
   ifPresent(user, () => ({ text: fs.readFileSync(path, 'latin1'), mode: fs.statSync(path).mode & 0o777 }));
 
-export function flushParent(user: User, path: string): void {
-  const descriptor = withRightsOf(user, () => fs.openSync(dirname(path), 'r'));
-  fs.fsyncSync(descriptor);
-  fs.closeSync(descriptor);
-}
+export const removeFile = (user: User, path: string): void => withRightsOf(user, () => removeDurably(path));
 
 export function writeFile(user: User, path: string, text: string, mode: number): void {
   const target = ifPresent(user, () => fs.realpathSync(path)) ?? path;
   replaceFile(user, target, Buffer.from(text, 'latin1'), { mode, flush: true });
-  flushParent(user, target);
 }
 
 /** Lists each directory before its contents. */
@@ -78,13 +75,11 @@ export class LoggedFiles {
     this.makeDirectory(dirname(path), 0o755);
     noteChange(this.#stateDir, { kind: 'directory', path });
     ensureDirectory(this.#user, path, mode);
-    flushParent(this.#user, path);
   }
 
   move(path: string, to: string): void {
     this.makeDirectory(dirname(to), 0o755);
     noteChange(this.#stateDir, { kind: 'moved', path, to });
-    withRightsOf(this.#user, () => fs.renameSync(path, to));
-    flushParent(this.#user, to);
+    withRightsOf(this.#user, () => renameDurably(path, to));
   }
 }

@@ -1,6 +1,8 @@
 /** Starts and stops a server that the pair does not manage, in the way of its distribution. */
+
 import { existsSync, readFileSync } from 'node:fs';
 import { dirname } from 'node:path';
+import { syncFileSystemOf } from '../../../../durable/programs.ts';
 import { describe } from '../../../../messages/catalogue.ts';
 import { ServerError } from '../../../../postgresql/server/outcome.ts';
 import { findPostmaster } from '../../../../postgresql/server/processes.ts';
@@ -17,6 +19,10 @@ export async function mustRun(argv: Argv): Promise<string> {
   if (!ran.ok) throw new ServerError('system-error', describe(ran.problem).what);
   return ran.value.trim();
 }
+
+/** Syncs the file system of a data directory that a program has created or removed. */
+export const syncDataVolume = (path: string): Promise<string> =>
+  existsSync(path) ? mustRun(syncFileSystemOf(path)) : syncDataVolume(dirname(path));
 
 export async function unitOf(installation: Installation): Promise<string | undefined> {
   const { version, debianCluster, pgdata } = installation;

@@ -1,7 +1,9 @@
 /** The file in which a node notes each change before making it, so that it can be undone even after a crash. */
-import { existsSync, rmSync } from 'node:fs';
+
+import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 import { type JsonParser, jsonParser } from '../../../../core/base/json.ts';
+import { removeDurably } from '../../../../durable/files.ts';
 import { describe } from '../../../../messages/catalogue.ts';
 import { ServerError } from '../../../../postgresql/server/outcome.ts';
 import { recordDirectory } from '../../../../protocol/postgresql.ts';
@@ -49,7 +51,7 @@ export function writeLog(stateDir: string, log: UndoLog): void {
   if (!written.ok) throw new ServerError('system-error', describe(written.problem).what);
 }
 
-export const removeLog = (stateDir: string): void => rmSync(logPath(stateDir), { force: true });
+export const removeLog = (stateDir: string): void => removeDurably(logPath(stateDir));
 
 export function noteChange(stateDir: string, change: Change): void {
   const log = readLog(stateDir);
@@ -65,4 +67,4 @@ export function unfinishedResource(stateDir: string): string | undefined {
 
 /** The agent's record of an earlier resource would prevent the choice of the first primary. */
 export const removeAgentRecord = (stateDir: string, { pgdata }: Location): void =>
-  rmSync(recordDirectory(stateDir, pgdata), { recursive: true, force: true });
+  removeDurably(recordDirectory(stateDir, pgdata), { recursive: true });

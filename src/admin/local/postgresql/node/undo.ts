@@ -1,16 +1,18 @@
 /** Reverses the changes in this node's undo log, newest first. A change that was noted may not have been made. */
-import { existsSync, renameSync, rmdirSync, rmSync, statSync } from 'node:fs';
+
+import { existsSync, statSync } from 'node:fs';
 import { basename, join } from 'node:path';
+import { removeDurably, removeEmptyDirectoryDurably, renameDurably } from '../../../../durable/files.ts';
 import { withRightsOf } from '../../../../io/process/spawn-as-user.ts';
 import type { User } from '../../../../io/system/users.ts';
 import { findInstallation } from '../../../../postgresql/server/installation.ts';
 import { unwrap } from '../../../../postgresql/server/outcome.ts';
 import { findPostmaster } from '../../../../postgresql/server/processes.ts';
 import { replicaSlot, rewindSlot } from '../../../../postgresql/server/slots.ts';
-import { listDirectory, removeFile } from '../../../../postgresql/server/user-files.ts';
+import { listDirectory } from '../../../../postgresql/server/user-files.ts';
 import { examine, valuesOf } from './clusters.ts';
-import { readFile, userOf, writeFile } from './files.ts';
-import { hasSystemd, mustRun, startService, stopService } from './service.ts';
+import { readFile, removeFile, userOf, writeFile } from './files.ts';
+import { hasSystemd, mustRun, startService, stopService, syncDataVolume } from './service.ts';
 import { replicationRole } from './steps.ts';
 import {
   type Change,
@@ -48,8 +50,8 @@ function keepLaterEdits(user: User, changes: readonly Change[], lastChangeMs: nu
 function removeDirectory(user: User, path: string): void {
   if (!existsSync(path)) return;
   // Only root can remove an entry of a directory such as /srv.
-  if (listDirectory(user, path).length === 0) rmdirSync(path);
-  else withRightsOf(user, () => renameSync(path, `${path}.undone-${Date.now()}`));
+  if (listDirectory(user, path).length === 0) removeEmptyDirectoryDurably(path);
+  else withRightsOf(user, () => renameDurably(path, `${path}.undone-${Date.now()}`));
 }
 
 async function reverse(user: User, change: Change): Promise<void> {
@@ -62,7 +64,7 @@ async function reverse(user: User, change: Change): Promise<void> {
     case 'directory':
       return removeDirectory(user, change.path);
     case 'moved':
-      if (existsSync(change.to)) withRightsOf(user, () => renameSync(change.to, change.path));
+      if (existsSync(change.to)) withRightsOf(user, () => renameDurably(change.to, change.path));
       return;
     case 'disabled':
       await mustRun(['systemctl', 'enable', '--', change.unit]);
@@ -76,7 +78,7 @@ async function reverse(user: User, change: Change): Promise<void> {
       const { pgdata } = change.location;
       if (findPostmaster({ user, pgdata }) !== undefined) return;
       for (const slot of [replicaSlot, rewindSlot])
-        withRightsOf(user, () => rmSync(join(pgdata, 'pg_replslot', slot), { recursive: true, force: true }));
+        withRightsOf(user, () => removeDurably(join(pgdata, 'pg_replslot', slot), { recursive: true }));
       return;
     }
     case 'role': {
@@ -95,8 +97,9 @@ async function reverse(user: User, change: Change): Promise<void> {
       if (!existsSync(change.location.config)) return;
       const installation = unwrap(await findInstallation(change.location));
       await startService(installation, undefined);
-      if ((await examine(installation)).userData === undefined)
-        await mustRun(['pg_dropcluster', '--stop', String(installation.version), 'main']);
+      if ((await examine(installation)).userData !== undefined) return;
+      await mustRun(['pg_dropcluster', '--stop', String(installation.version), 'main']);
+      await syncDataVolume(change.location.pgdata);
     }
   }
 }

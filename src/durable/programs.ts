@@ -1,0 +1,20 @@
+/** Makes the changes of other programs durable. systemctl, the firewalls and Debian's PostgreSQL tools sync nothing. */
+
+type Argv = readonly [string, ...string[]];
+
+const unitFileVerbs: readonly string[] = ['enable', 'disable', 'reenable', 'link', 'mask', 'unmask', 'revert'];
+
+/** Unlike a plain `sync`, this does not wait for other file systems, such as a hung NFS mount. */
+export const syncFileSystemOf = (...paths: readonly string[]): Argv => ['sync', '-f', '--', ...paths];
+
+/** Returns the command that must succeed after `argv`, on the same machine, if `argv` changes its settings. */
+export function syncAfter([program = '', ...words]: readonly string[]): Argv | undefined {
+  const verb = words.find((word) => !word.startsWith('-')) ?? '';
+  // For a unit that also has an init script, systemctl changes /etc/rc?.d too.
+  if (program === 'systemctl')
+    return unitFileVerbs.includes(verb) ? syncFileSystemOf('/etc', '/etc/systemd/system') : undefined;
+  const changesEtc =
+    ['ufw', 'pg_createcluster', 'pg_dropcluster'].includes(program) ||
+    (program === 'firewall-cmd' && words.includes('--permanent'));
+  return changesEtc ? syncFileSystemOf('/etc') : undefined;
+}
