@@ -2,7 +2,7 @@
 
 import { spawnSync } from 'node:child_process';
 import { findCommand } from '../../src/demo/lab/enter.ts';
-import { oldestRelease, previousRelease, whyNoRelease } from '../support/release-sources.ts';
+import { firstStableRelease, oldestRelease, previousRelease, whyNoRelease } from '../support/release-sources.ts';
 import { whyNoHosts } from '../system/hosts/enter.ts';
 import { whyNoLab } from '../system/lab/program.ts';
 import { whyNoHeartbeat3 } from './heartbeat3.ts';
@@ -54,7 +54,7 @@ const table = {
   },
   history: {
     purpose: 'A git clone that has the earlier releases',
-    whyNot: () => whyNoRelease(previousRelease) ?? whyNoRelease(oldestRelease),
+    whyNot: () => whyNoRelease(previousRelease) ?? whyNoRelease(firstStableRelease) ?? whyNoRelease(oldestRelease),
   },
   heartbeat: { purpose: 'Heartbeat 3, which the runner unpacks without installing it', whyNot: whyNoHeartbeat3 },
   utilities: {

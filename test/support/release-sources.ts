@@ -4,8 +4,10 @@ import { existsSync, mkdirSync, mkdtempSync, renameSync, rmSync } from 'node:fs'
 import { join } from 'node:path';
 import { projectRoot } from './project-root.ts';
 
+/** The commit of release 1.1.0. */
+export const previousRelease: string = '17060b89';
 /** The commit of release 1.0.0. */
-export const previousRelease: string = '6159318d';
+export const firstStableRelease: string = '6159318d';
 /** The commit of the first release. */
 export const oldestRelease: string = '838c15b';
 

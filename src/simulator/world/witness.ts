@@ -58,7 +58,8 @@ interface Question {
 type Holder = Extract<WitnessAnswer, { ok: true }>['holder'];
 const noAnswer: WitnessAnswer = { ok: false, problem: { code: 'witness-no-answer', fields: {} } };
 
-const isEarlier = ({ core }: Daemon): boolean => core !== presentCore;
+const runsFirstStableRelease = ({ core, machine }: Daemon): boolean =>
+  core !== presentCore && core !== machine.world.coreOf('previous');
 
 export class SimWitness {
   /** For each node, the number of faults that drop its requests, and the number that drop the answers to it. */
@@ -124,7 +125,7 @@ export class SimWitness {
       const tenure = holder === 'self' ? this.#records.get(name)?.tenure : undefined;
       const record = this.#records.get(name);
       // Release 1.0.0 drops the IDs when it writes.
-      if (record !== undefined && isEarlier(daemon) && record.holder !== before) record.source = undefined;
+      if (record !== undefined && runsFirstStableRelease(daemon) && record.holder !== before) record.source = undefined;
       const source = record && this.#sourceOf(record, daemon, server, question);
       if (this.lostAnswers[index] === 0)
         world.schedule(this.#travelUs(), () => answer({ ok: true, holder, ...(source && { source }) }, tenure));
@@ -177,7 +178,7 @@ export class SimWitness {
   }
 
   #sourceOf(record: PairRecord, daemon: Daemon, server: number, question: Question): VoteSource | undefined {
-    if (isEarlier(daemon)) return undefined;
+    if (runsFirstStableRelease(daemon)) return undefined;
     if (this.#setup.kind === 'qnetd') {
       const rival = record.trialHolder;
       const index = rival?.machine.index ?? 0;
@@ -243,7 +244,9 @@ export class SimWitness {
     const isHeard = powered && !frozen && this.lostRequests[index] === 0;
     if (isHeard && holder.ended) return true;
     // qnetd drops a member that it does not hear. A client leaves by itself when its daemon stops claiming.
-    const { claimGapMs, dropMs } = qnetdTiming(isEarlier(holder) ? 0 : holder.engine.node.options.deadtimeMs);
+    const { claimGapMs, dropMs } = qnetdTiming(
+      runsFirstStableRelease(holder) ? 0 : holder.engine.node.options.deadtimeMs,
+    );
     return this.#world.nowUs - claimedUs > (isHeard ? claimGapMs : dropMs) * usPerMs;
   }
 

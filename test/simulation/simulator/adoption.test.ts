@@ -199,7 +199,7 @@ describe('with auto_failback, a group that is not on its preferred node', () => 
     expect(trial.running(0)).toBe(2);
   });
 
-  describe('in an upgrade from the release before', () => {
+  describe.each(['previous', '1.0.0'] as const)('in an upgrade from the %s release', (version) => {
     beforeEach(skipWithoutEarlierCores);
     const upgrade = (trial: Trial, index: number): string[] => {
       faultKinds.upgrade.inject(trial.world, { node: nodeNames[index]!, to: 'present', inPlace: true, offMs: 50 });
@@ -207,12 +207,12 @@ describe('with auto_failback, a group that is not on its preferred node', () => 
     };
 
     it.each(nodes)('stays if machine %i is first', (first) => {
-      const trial = moved({ versions: ['previous', 'previous'] });
+      const trial = moved({ versions: [version, version] });
       expect([...upgrade(trial, first), ...upgrade(trial, 1 - first)]).toEqual([]);
     });
 
     it('can be handed back by the old node', () => {
-      const trial = moved({ versions: ['previous', 'previous'] });
+      const trial = moved({ versions: [version, version] });
       expect(upgrade(trial, 0)).toEqual([]);
       trial.standby(1, 'foreign');
     });

@@ -11,12 +11,13 @@ beforeEach(skipWithoutEarlierCores);
 /** Returns the release of the running daemon. `machine.version` is only the installed one. */
 function runningOn({ daemon }: Machine): string {
   if (daemon?.core === presentCore) return 'present';
-  return daemon?.core === earlierCore('previous') ? 'previous' : 'none';
+  return (['previous', '1.0.0'] as const).find((version) => daemon?.core === earlierCore(version)) ?? 'none';
 }
 
 describe.each(Object.keys(pairKinds) as PairKind[])('%s', (kind) => {
   it.each([
     ['an upgrade in place interrupts nothing', 'previous', 'present', true, [0, 1]],
+    ['an upgrade in place from 1.0.0 interrupts nothing', '1.0.0', 'present', true, [0]],
     ['a downgrade in place interrupts nothing', 'present', 'previous', true, [0]],
     ['an upgrade with a shutdown of each node needs no fencing', 'previous', 'present', false, [1]],
   ] as const)('%s', (_, from, to, inPlace, firstNodes) => {
@@ -35,6 +36,7 @@ describe.each(Object.keys(pairKinds) as PairKind[])('%s', (kind) => {
   it.each([
     ['present', 'previous'],
     ['previous', 'present'],
+    ['1.0.0', 'present'],
   ] as const)('the %s release takes over from the %s one, which then rejoins', (survivor, lost) => {
     const world = startPair(kind, [lost, survivor]);
     const { groups, fencing } = world.setup;

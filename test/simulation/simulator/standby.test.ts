@@ -129,9 +129,9 @@ it('is stored once a failed disk works again', () => {
   for (const verb of ['disk-works', 'off', 'on']) expect(play(world, `node1 ${verb}`)).toEqual(onNode2);
 });
 
-it('works with a peer of the previous release', (context) => {
+it('works with a peer of release 1.0.0', (context) => {
   skipWithoutEarlierCores(context);
-  const world = pairWithStandby({ versions: ['present', 'previous'] });
+  const world = pairWithStandby({ versions: ['present', '1.0.0'] });
   const stops = recordStops(world);
   for (const step of ['node1 off', 'node1 on', 'node2 standby all']) play(world, step);
   expect(setStandby(world.machines[0], true, true)).toEqual(onNode2);
@@ -140,9 +140,9 @@ it('works with a peer of the previous release', (context) => {
   expect(play(world, 'node2 on')).toEqual(onNode2);
 });
 
-it('ends when a peer of the previous release gives a group up, which that peer never retries', (context) => {
+it('ends when a peer of release 1.0.0 gives a group up, which that peer never retries', (context) => {
   skipWithoutEarlierCores(context);
-  const world = pairWithStandby({ versions: ['present', 'previous'] });
+  const world = pairWithStandby({ versions: ['present', '1.0.0'] });
   expect(play(world, 'node2 breaks vip#1 start', 'node2 dies vip#1')).toEqual(atHome);
 });
 

@@ -76,13 +76,13 @@ describe.each([
     });
 
     it.each([0, 1] as const)('fails over to node %i in the middle of the upgrade', (index) => {
-      const world = startPair(kind, ['previous', 'previous']);
+      const world = startPair(kind, ['1.0.0', '1.0.0']);
       expect(upgradeNode(world.machines[0], 'present', true)).toEqual([]);
       expectTakeover(world.machines[index]);
     });
 
     it('keeps its witness through the upgrade, and then accepts no other', () => {
-      const world = startPair(kind, ['previous', 'previous']);
+      const world = startPair(kind, ['1.0.0', '1.0.0']);
       visitOtherServer(world);
       for (const machine of world.machines) {
         expect(upgradeNode(machine, 'present', true)).toEqual([]);
@@ -94,7 +94,7 @@ describe.each([
 
     it('follows a new server after one node has returned to that release', () => {
       const world = startPair(kind, ['present', 'present']);
-      expect(upgradeNode(world.machines[0], 'previous', true)).toEqual([]);
+      expect(upgradeNode(world.machines[0], '1.0.0', true)).toEqual([]);
       visitOtherServer(world);
       expectTakeover(world.machines[1]);
     });

@@ -7,7 +7,7 @@ import type { Engine, EngineEffect, EngineEvent } from '../../../../src/core/eng
 import { recordedEffects, recordedEvents } from '../../../../src/core/journal/recorded-names.ts';
 import { formerNames } from '../../../../src/core/journal/recording/former-names.ts';
 import { type Core, type EarlierVersion, presentCore } from '../../../../src/simulator/world/versions.ts';
-import { oldestRelease, previousRelease, whyNoRelease } from '../../../support/release-sources.ts';
+import { firstStableRelease, oldestRelease, previousRelease, whyNoRelease } from '../../../support/release-sources.ts';
 import { loadFromRelease } from './load.ts';
 import { createAliaser } from './present-names.ts';
 
@@ -29,20 +29,20 @@ interface ReleaseExports extends Core {
 
 const { createLease, readRecords, restartSteps } = presentCore;
 
+const entryWith = (capabilities: readonly string[]): string => `
+  export { engineDeadline, stepEngine, stepTimers } from './src/core/engine.ts';
+  export { recordedEffects, recordedEvents } from './src/core/journal/recorded-names.ts';
+  export { formerNames } from './src/core/journal/recording/former-names.ts';
+  export { createLease } from './src/core/lease/state.ts';
+  export { createNode } from './src/core/node/state.ts';
+  export { createTransport } from './src/core/transport/state.ts';
+  export { restartSteps } from './src/daemon/reload/restart.ts';
+  export { readRecords } from './src/daemon/state/records.ts';
+  export const capabilities = ${JSON.stringify(capabilities)};`;
+
 const releases: Readonly<Record<EarlierVersion, Release>> = {
-  previous: {
-    commit: previousRelease,
-    entry: `
-      export { engineDeadline, stepEngine, stepTimers } from './src/core/engine.ts';
-      export { recordedEffects, recordedEvents } from './src/core/journal/recorded-names.ts';
-      export { formerNames } from './src/core/journal/recording/former-names.ts';
-      export { createLease } from './src/core/lease/state.ts';
-      export { createNode } from './src/core/node/state.ts';
-      export { createTransport } from './src/core/transport/state.ts';
-      export { restartSteps } from './src/daemon/reload/restart.ts';
-      export { readRecords } from './src/daemon/state/records.ts';
-      export const capabilities = ['guardian', 'parts', 'lease'];`,
-  },
+  previous: { commit: previousRelease, entry: entryWith(['guardian', 'parts', 'lease', 'standby']) },
+  '1.0.0': { commit: firstStableRelease, entry: entryWith(['guardian', 'parts', 'lease']) },
   oldest: {
     commit: oldestRelease,
     entry: `

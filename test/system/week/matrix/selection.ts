@@ -28,7 +28,7 @@ export function planOf(one: RecoveryCase): Plan {
   const hasOnlyWitness = protection === 'etcd' || protection === 'qnetd';
   const hasDevice = protection.startsWith('device');
   const besideDevice = variant % 2 === 0 ? 'etcd' : 'qnetd';
-  // Release 1.0.0 cannot reach its witness past a silent name server, so it must not be the survivor of that accident.
+  // Release 1.0.0, which --from may name, cannot reach its witness past a silent name server, so it must not be the survivor.
   const mixedIn = accident === 'silent-name-server' ? target : 'passive';
   return {
     ...one,

@@ -1,21 +1,24 @@
-/** Tests that the etcd back ends of this release and of 1.0.0 share one vote, as they must during a rolling upgrade. */
+/** Tests that the etcd back ends of this release and of an earlier one share one vote, as they must during a rolling upgrade. */
 import { describe, expect, it } from 'vitest';
 import { openEtcd } from '../../../../../src/io/witness/etcd/etcd-witness.ts';
 import { loadFromRelease } from '../../../../simulation/simulator/previous/load.ts';
 import { needs } from '../../../../support/needs.ts';
-import { previousRelease, whyNoRelease } from '../../../../support/release-sources.ts';
+import { firstStableRelease, previousRelease, whyNoRelease } from '../../../../support/release-sources.ts';
 import { holderAfter } from '../conformance.ts';
 import { ServedPair } from '../served-pair.ts';
 import { etcdPrograms, startEtcd } from './etcd-server.ts';
 
-describe('a record that release 1.0.0 has created', () => {
+describe.each([
+  ['release 1.0.0', firstStableRelease],
+  ['the previous release', previousRelease],
+])('a record that %s has created', (_, commit) => {
   needs(...etcdPrograms);
 
   it('has one vote for both releases, and protects the upgraded pair', async ({ onTestFinished, skip }) => {
-    const reason = whyNoRelease(previousRelease);
+    const reason = whyNoRelease(commit);
     if (reason !== undefined) skip(reason);
     const entry = "export { openEtcd } from './src/io/witness/etcd/etcd-witness.ts';";
-    const release = loadFromRelease(previousRelease, entry) as { openEtcd: typeof openEtcd };
+    const release = loadFromRelease(commit, entry) as { openEtcd: typeof openEtcd };
     const etcd = await startEtcd();
     onTestFinished(etcd.close);
     const line = etcd.configurationFor('pair');
