@@ -32,8 +32,14 @@ const table = {
     whyNot: () => (process.getuid?.() === 0 ? undefined : 'the tests need root'),
   },
   hosts: {
-    purpose: "Root and a Debian mirror, for hosts with systemd and Pairbeat's package",
-    files: { ...labFiles, debootstrap: 'debootstrap', 'dpkg-buildpackage': 'dpkg-dev', dh: 'debhelper' },
+    purpose: "Root, loop devices and a Debian mirror, for hosts with systemd and Pairbeat's package",
+    files: {
+      ...labFiles,
+      'mkfs.ext4': 'e2fsprogs',
+      debootstrap: 'debootstrap',
+      'dpkg-buildpackage': 'dpkg-dev',
+      dh: 'debhelper',
+    },
     whyNot: whyNoHosts,
   },
   rpm: { purpose: 'The tools that build and check an RPM', files: { rpmbuild: 'rpm', rpmlint: 'rpmlint' } },

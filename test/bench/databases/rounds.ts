@@ -116,6 +116,7 @@ async function measure(
 
 export async function* play(site: Site, contender: Contender, trials: readonly Trial[]): AsyncGenerator<Measurement> {
   let primary = await contender.start();
+  await site.syncSetUp();
   await timeRedundancy(contender, primary, site.peerOf(primary), nowMs());
   for (const trial of trials) {
     const replica = site.peerOf(primary);

@@ -34,6 +34,7 @@ export const pacemaker: Manager = {
       const dropIn = '[Service]\nBindReadOnlyPaths=/etc/idle-loadavg:/proc/loadavg\n';
       host.write('/etc/systemd/system/pacemaker.service.d/idle.conf', dropIn);
       await host.must(['systemctl', 'daemon-reload']);
+      await host.syncSetUp();
     });
   },
 };
@@ -52,6 +53,7 @@ export const pairbeat: Manager = {
       host.write('/etc/ha.d/pairbeat.conf', pairbeatConf);
       // As with Pacemaker, a fenced node stays out until a step starts its service.
       await host.must(['systemctl', 'disable', 'heartbeat']);
+      await host.syncSetUp();
     });
   },
 };

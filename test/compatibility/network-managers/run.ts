@@ -107,6 +107,7 @@ async function runTrial(site: Site, { name, manager, isCrm, hasWitness }: Trial)
 
 async function reset(host: Host): Promise<void> {
   await host.must(['systemctl', 'disable', 'heartbeat']);
+  await host.disk.sync();
   await host.powerOff();
   await host.powerOn();
   await host.must(['find', '/var/lib/heartbeat', '/var/log/ha-log', '-type', 'f', '-delete']);

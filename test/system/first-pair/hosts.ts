@@ -54,6 +54,7 @@ async function prepare(site: Site): Promise<void> {
   node1.write('/root/.ssh/known_hosts', `* ${node2.read('/etc/ssh/ssh_host_ed25519_key.pub')}`);
   node2.write('/root/.ssh/authorized_keys', node1.read('/root/.ssh/id_ed25519.pub'));
   await site.both((host) => copyPaths(host, '', savedFolder));
+  await site.both((host) => host.disk.sync());
 }
 
 /** Reboots both hosts into their state after the installation. */

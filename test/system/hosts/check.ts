@@ -2,6 +2,7 @@
 import { once } from 'node:events';
 import { exitCode, reportCheck } from '../../support/results.ts';
 import { within } from './commands.ts';
+import { checkDisk } from './disk-checks.ts';
 import { enterHosts } from './enter.ts';
 import type { Host } from './host.ts';
 
@@ -15,6 +16,7 @@ await enterHosts(import.meta.url, { packageFile: process.argv[2] }, async (site)
     (await node1.run(['timeout', '5', 'bash', '-c', ': </dev/tcp/10.9.9.2/9'])).stderr.includes('refused');
 
   await site.install();
+  await checkDisk(node1);
   site.configure(['realtime off']);
   reportCheck('the package is installed', (await node2.run(['pairbeat', '--version'])).code === 0);
   reportCheck('the hosts reach each other', await within(60_000, reachesPeer));
@@ -27,10 +29,6 @@ await enterHosts(import.meta.url, { packageFile: process.argv[2] }, async (site)
   await site.network.plug(node1, 'eth1');
   await site.network.dropFragments(true);
   reportCheck('small packets pass while fragments are dropped', await within(60_000, reachesPeer));
-  await node1.fillDisk();
-  reportCheck('a full disk takes no file', (await node1.run(['cp', '/usr/bin/bash', '/var/lib/'])).code !== 0);
-  await node1.freeDisk();
-  reportCheck('a freed disk takes files', (await node1.run(['cp', '/usr/bin/bash', '/var/lib/'])).code === 0);
 
   const first = await bootId(node2);
   node2.freeze();

@@ -11,7 +11,7 @@ import { previousRelease, whyNoRelease } from '../../support/release-sources.ts'
 import { exitCode, report } from '../../support/results.ts';
 import { script } from './commands.ts';
 import { ensureImage, hasBaseImage, type System } from './image.ts';
-import { currentPackage, releasedPackage } from './packages.ts';
+import { currentPackage, previousPackage } from './packages.ts';
 import { Site, type SitePlan } from './site.ts';
 
 export interface HostsOptions {
@@ -33,6 +33,7 @@ export function whyNoHosts(system: System = 'debian13'): string | undefined {
   if (lab.mode !== 'root') return 'hosts with systemd do not run in a user namespace';
   if (!hasBaseImage(system) && findCommand('debootstrap') === undefined)
     return 'debootstrap is missing (apt-get install debootstrap)';
+  if (!existsSync('/dev/loop-control')) return "the hosts' disks need loop devices";
   return removeCgroups() ? undefined : 'the kernel refuses to mount cgroup2 here';
 }
 
@@ -64,12 +65,13 @@ export function testedPackage(file: string | undefined): string {
 }
 
 /**
- * Returns the package from which a test upgrades: the named one, or else that of `commit`. Call it before
+ * Returns the package from which a test upgrades: the named one, or else the previous release. Call it before
  * `enterHosts`, because a build needs the machine's network. It skips the test where `enterHosts` would.
  */
-export function earlierPackage(file: string | undefined, commit: string = previousRelease): string {
-  if (currentLabMode() === undefined) skipIf(whyNoHosts() ?? (file === undefined ? whyNoRelease(commit) : undefined));
-  return existing(file ?? releasedPackage(commit));
+export function earlierPackage(file: string | undefined): string {
+  if (currentLabMode() === undefined)
+    skipIf(whyNoHosts() ?? (file === undefined ? whyNoRelease(previousRelease) : undefined));
+  return existing(file ?? previousPackage());
 }
 
 function skipIf(reason: string | undefined): void {

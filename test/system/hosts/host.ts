@@ -1,10 +1,11 @@
-/** One Debian host with systemd as its pid 1. Its disk is an overlay of the image, kept in memory; it survives a power cut. */
+/** One Debian host with systemd as its pid 1. A power cut loses the writes that it has not synced. */
 import { spawn } from 'node:child_process';
 import { randomUUID } from 'node:crypto';
 import { EventEmitter } from 'node:events';
 import * as fs from 'node:fs';
-import { dirname, join } from 'node:path';
-import { must, type Outcome, outputOf, type RunOptions, run, script, within } from './commands.ts';
+import { basename, dirname, join } from 'node:path';
+import { type Outcome, outputOf, type RunOptions, run, script, within } from './commands.ts';
+import { Disk, syncPath } from './disk.ts';
 import { addressOf, type Network } from './network.ts';
 
 export interface HostPlan {
@@ -29,7 +30,6 @@ interface Boot {
   readonly ended: Promise<void>;
 }
 
-const diskSize = '8g';
 const environment = ['HOME=/root', 'LANG=C.UTF-8', 'PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin'];
 /** Units that would change the real machine's kernel, or that only cost time. */
 const maskedUnits = [
@@ -45,32 +45,27 @@ export class Host extends EventEmitter {
   readonly number: number;
   /** The address on eth0. */
   readonly address: string;
+  readonly disk: Disk;
   readonly #plan: HostPlan;
   readonly #network: Network;
-  readonly #root: string;
   #boot: Boot | undefined;
   #hasPower = false;
   #queue: Promise<unknown> = Promise.resolve();
 
-  private constructor(plan: HostPlan, network: Network) {
+  private constructor(plan: HostPlan, network: Network, disk: Disk) {
     super();
     this.name = plan.name;
     this.number = plan.number;
     this.address = addressOf(plan.number, 'eth0');
     this.#plan = plan;
     this.#network = network;
-    this.#root = join(plan.folder, 'root');
+    this.disk = disk;
   }
 
   /** Makes the disk. The host has no power yet. */
   static async create(plan: HostPlan, network: Network): Promise<Host> {
-    const { folder, image } = plan;
-    fs.mkdirSync(folder);
-    await must(['mount', '-t', 'tmpfs', '-o', `size=${diskSize}`, 'disk', folder]);
-    for (const name of ['upper', 'work', 'root']) fs.mkdirSync(join(folder, name));
-    const layers = `lowerdir=${image.join(':')},upperdir=${folder}/upper,workdir=${folder}/work`;
-    await must(['mount', '-t', 'overlay', '-o', layers, 'overlay', join(folder, 'root')]);
-    const host = new Host(plan, network);
+    const disk = await Disk.create(plan.folder, basename(dirname(plan.cgroup)), plan.image);
+    const host = new Host(plan, network, disk);
     for (const name of ['/outside', '/mnt/shared']) fs.mkdirSync(host.path(name), { recursive: true });
     host.write('/etc/hostname', `${plan.name}\n`);
     host.write('/etc/machine-id', `${randomUUID().replaceAll('-', '')}\n`);
@@ -100,7 +95,7 @@ export class Host extends EventEmitter {
     });
   }
 
-  /** Ends all processes at once. None of them sends another packet. */
+  /** Ends all processes at once. None of them sends another packet, and the disk loses its unsynced writes. */
   powerOff(): Promise<void> {
     return this.#inOrder(async () => {
       const boot = this.#boot;
@@ -109,11 +104,13 @@ export class Host extends EventEmitter {
         // The peer may ask the power strip before the processes have been removed.
         this.#hasPower = false;
         await this.#network.detach(this.number);
+        this.disk.fail();
         // Killing pid 1 alone would let the others run for a moment after the thaw.
         if (this.#boot === boot) for (const pid of processesBeside(boot.init)) signal(pid, 'SIGKILL');
         this.thaw();
         await boot.ended;
       }
+      this.disk.recover();
       this.#hasPower = false;
     });
   }
@@ -144,7 +141,7 @@ export class Host extends EventEmitter {
   /** Where the client finds a file of the host. The path must not lead through an absolute link, such as /var/run. */
   path(file: string): string {
     const isVolatile = /^\/(run|tmp)(\/|$)/.test(file) && this.#boot !== undefined;
-    return isVolatile ? `/proc/${this.#boot?.init}/root${file}` : join(this.#root, file);
+    return isVolatile ? `/proc/${this.#boot?.init}/root${file}` : join(this.disk.root, file);
   }
 
   /** Returns the text of a file, or '' if there is none. */
@@ -152,14 +149,17 @@ export class Host extends EventEmitter {
     return textOf(this.path(file));
   }
 
+  /** Writes and syncs a file. */
   write(file: string, text: string, mode = 0o644): void {
     fs.mkdirSync(dirname(this.path(file)), { recursive: true });
-    this.remove(file);
+    fs.rmSync(this.path(file), { force: true });
     fs.writeFileSync(this.path(file), text, { mode });
+    syncPath(this.path(file));
   }
 
   remove(file: string): void {
     fs.rmSync(this.path(file), { force: true });
+    syncPath(dirname(this.path(file)));
   }
 
   /** Returns a file of the host's /proc/net, or '' if the host is down. */
@@ -179,28 +179,31 @@ export class Host extends EventEmitter {
       .map((pid) => ({ pid: Number(pid), command: textOf(`/proc/${pid}/cmdline`).replaceAll('\0', ' ').trim() }));
   }
 
-  /** Leaves no free block on the disk. /run, /tmp and /mnt/shared are not on it. */
+  /** Runs `Disk.syncSetUp` when no power cut is under way. */
+  syncSetUp(): Promise<void> {
+    return this.#inOrder(() => this.disk.syncSetUp());
+  }
+
   async fillDisk(): Promise<void> {
-    const { blocks, bfree, bsize } = fs.statfsSync(this.#plan.folder);
-    const spare = 4 << 20;
-    await must(['mount', '-o', `remount,size=${(blocks - bfree) * bsize + spare}`, this.#plan.folder]);
-    await run(['dd', 'if=/dev/zero', `of=${join(this.#plan.folder, 'ballast')}`, 'bs=64k']);
+    await this.#inOrder(async () => this.disk.fill());
   }
 
   async freeDisk(): Promise<void> {
-    await must(['mount', '-o', `remount,size=${diskSize}`, this.#plan.folder]);
-    fs.rmSync(join(this.#plan.folder, 'ballast'), { force: true });
+    await this.#inOrder(async () => this.disk.free());
   }
 
   async #start(): Promise<void> {
     if (this.#boot !== undefined || !this.#hasPower) return;
     const { cgroup, shared } = this.#plan;
+    this.disk.recover();
+    // This keeps the writes before a clean shutdown, and those of the test while the host was down.
+    await this.disk.sync();
     await this.#network.detach(this.number);
     await run(['find', cgroup, '-depth', '-type', 'd', '-delete']);
     fs.mkdirSync(cgroup, { recursive: true });
     const net = await this.#network.attach(this.number);
     const namespaces = ['nsenter', `--net=${net}`, 'unshare', '-m', '-u', '-i', '-p', '-C', '--fork', '--kill-child'];
-    const argv = [cgroup, ...namespaces, script('boot.sh'), this.#root, this.name, shared, randomUUID()];
+    const argv = [cgroup, ...namespaces, script('boot.sh'), this.disk.root, this.name, shared, randomUUID()];
     const child = spawn(script('in-cgroup.sh'), argv, { stdio: ['ignore', 'ignore', 'pipe'], detached: true });
     let complaints = '';
     child.stderr.on('data', (chunk: Buffer) => {

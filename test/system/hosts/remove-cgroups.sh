@@ -5,6 +5,10 @@ mount -t cgroup2 cgroup2 /mnt || exit 1
 for group in /mnt/pairbeat-hosts-*; do
 	owner=${group##*-}
 	[ -d "$group" ] && { [ "$owner" = "$1" ] || [ ! -d "/proc/$owner" ]; } || continue
+	# A process that waits for a hung disk ends only when the disk continues.
+	for device in $(losetup --list --output NAME,BACK-FILE | awk -v file="/${group##*/}$" '$2 ~ file { print $1 }'); do
+		mount -t ext4 "$device" /media && { fsfreeze --unfreeze /media; umount /media; }
+	done 2>/dev/null
 	for _ in 1 2 3 4 5 6 7 8 9 10; do
 		find "$group" -depth -type d -delete 2>/dev/null && break
 		sleep 0.5

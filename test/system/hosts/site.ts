@@ -80,6 +80,11 @@ export class Site {
     return Promise.all(this.hosts.map(work));
   }
 
+  /** See `Disk.syncSetUp`. It suits tests that type an administrator's commands, which sync nothing. */
+  async syncSetUp(): Promise<void> {
+    await this.both((host) => host.syncSetUp());
+  }
+
   /** Copies a file of the client to /mnt/shared, and returns its path on the hosts. */
   share(file: string): string {
     // A host may be reading an earlier copy.
@@ -98,6 +103,8 @@ export class Site {
     const install = async (host: Host): Promise<void> => {
       await host.must(['dpkg', '--force-confold', '-i', ...shared]);
       if (shared.length === 1) await host.must(['cp', '-srf', '/usr/lib/pairbeat/bin/.', '/usr/local/bin/']);
+      // dpkg syncs the files that it unpacks. On a configured host, a wider sync would include the product's writes.
+      if (host.read('/etc/ha.d/ha.cf') === '') await host.disk.sync();
     };
     await Promise.all(hosts.map(install));
   }

@@ -32,6 +32,7 @@ await enterHosts(import.meta.url, { packageFile: process.argv[2], packages }, as
     ({ page, instruction }): Step => [
       `${basename(page)}:${instruction.line} ${instruction.node}# ${instruction.command.split('\n')[0]}`,
       async (): Promise<undefined> => {
+        await site.syncSetUp();
         await follow(site.hosts[instruction.node === 'node1' ? 0 : 1], instruction);
         if (hadTwoOwners) throw new Error(`Both hosts had ${siteAddress} at the same time.`);
       },

@@ -34,8 +34,9 @@ export const diskStories: readonly Story[] = [
       assert.notDeepEqual(await pidsOn(primary, '-x', 'pg_rewind'), [], 'pg_rewind does not run.');
       const { orders } = database.site.strip;
       const before = orders.length;
-      await primary.powerOff();
+      primary.freeze();
       assert(sizeOf(primary, file) < sizeOf(replica, file), 'The rewind had copied the whole table.');
+      await primary.powerOff();
       await restoreReplication();
       await until(`${primary.name} is fenced`, () => orders.length > before);
       await database.serves(replica);

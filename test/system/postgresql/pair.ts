@@ -66,6 +66,7 @@ export async function createCluster(host: Host): Promise<void> {
   await host.must(['tee', '-a', rules], { input: `host all postgres,client ${clientAddress}/32 trust\n` });
   await host.must(['systemctl', 'enable', '--now', 'postgresql']);
   await host.must(['systemctl', 'start', `postgresql@${versionOn(host)}-main`]);
+  await host.syncSetUp();
 }
 
 /** Starts Pairbeat on both hosts, and loads the configuration. */

@@ -84,11 +84,13 @@ export const powerStories: readonly Story[] = [
     async play(database, { primary, replica }) {
       const rules = `${configFolderOf(primary)}/pg_hba.conf`;
       await primary.must(['tee', '-a', rules], { input: 'mistake\n' });
+      await primary.must(['sync', rules]);
       await cutAllPower(database.site);
       await database.site.both((host) => host.powerOn());
       await database.serves(replica);
       await database.judge(replica);
       await primary.must(['sed', '-i', '/^mistake$/d', rules]);
+      await primary.must(['sync', rules]);
     },
   },
   {

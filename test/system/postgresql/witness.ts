@@ -19,12 +19,26 @@ async function attachWatchdog(host: Host): Promise<void> {
   await host.must(['mkfifo', device]);
   await host.must(['cp', '/mnt/shared/watchdog.so', '/usr/lib/']);
   host.write('/etc/ld.so.preload', '/usr/lib/watchdog.so\n');
+  await host.syncSetUp();
+  listenToWatchdog(host);
+  // A power cut mounts the disk again, which makes the FIFO another one.
+  host.off('up', listenAfterBoot).on('up', listenAfterBoot);
+}
+
+function listenAfterBoot(this: Host): void {
+  listenToWatchdog(this);
+}
+
+function listenToWatchdog(host: Host): void {
   let timer: NodeJS.Timeout | undefined;
-  host.on('down', () => clearTimeout(timer));
   const fd = openSync(host.path(device), constants.O_RDWR | constants.O_NONBLOCK);
-  new Socket({ fd, writable: false }).on('data', (bytes: Buffer) => {
+  const fifo = new Socket({ fd, writable: false }).on('data', (bytes: Buffer) => {
     clearTimeout(timer);
     if (host.isUp && !bytes.toString().endsWith('V')) timer = setTimeout(() => host.powerOff(), timeoutSeconds * 1000);
+  });
+  host.once('down', () => {
+    clearTimeout(timer);
+    fifo.destroy();
   });
 }
 

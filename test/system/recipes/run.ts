@@ -6,7 +6,7 @@ import { currentLabMode } from '../../../src/demo/lab/enter.ts';
 import { exitCode } from '../../support/results.ts';
 import { enterHosts } from '../hosts/enter.ts';
 import type { Site } from '../hosts/site.ts';
-import { reportStory } from '../hosts/steps.ts';
+import { reportStory, type Story } from '../hosts/steps.ts';
 import { copyRecipe, Page } from './page.ts';
 import { startPair } from './pair.ts';
 import type { Recipe } from './recipe.ts';
@@ -20,14 +20,16 @@ function named(name: string): Recipe[] {
 }
 
 async function follow(recipe: Recipe, site: Site): Promise<number> {
-  const hasPassed = await reportStory(nameOf(recipe), {
+  const story: Story = {
     'the package is installed, and a pair runs': async () => {
       await site.install();
       await site.both((host) => copyRecipe(host, recipe.folder));
       await startPair(site, recipe.mode, recipe.hasFencing ?? true);
     },
     ...recipe.steps(site, new Page(site, recipe.page ?? `${recipe.folder}/README.md`)),
-  });
+  };
+  const synced = Object.entries(story).map(([name, run]) => [name, () => site.syncSetUp().then(run)]);
+  const hasPassed = await reportStory(nameOf(recipe), Object.fromEntries(synced));
   if (!hasPassed)
     for (const host of site.hosts)
       console.log((await host.run(['pairbeat', 'status'])).stdout, host.read('/var/log/ha-log').slice(-4000));

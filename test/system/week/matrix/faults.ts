@@ -46,7 +46,8 @@ export async function fillDisk(world: World, host: Host): Promise<void> {
     try {
       appendFileSync(host.path(log), text);
     } catch (error) {
-      if ((error as NodeJS.ErrnoException).code !== 'ENOSPC') throw error;
+      // The disk answers with other errors during a power cut.
+      if (host.hasPower && (error as NodeJS.ErrnoException).code !== 'ENOSPC') throw error;
     }
   }, 200);
   world.repairLater(async () => {

@@ -59,6 +59,7 @@ export class Installation {
       await host.must(['systemctl', '--no-reload', 'enable', 'systemd-networkd']);
       // These would only lengthen each boot.
       await host.must(['systemctl', '--no-reload', 'mask', 'ssh', 'logd', 'systemd-logind']);
+      await host.disk.sync();
     });
     await startNameServer(files.secondNameServer, files.witnessName, clientAddress);
     return new Installation(
@@ -80,6 +81,7 @@ export class Installation {
       if (this.#installed.get(host) === file) return;
       await host.powerOn();
       await this.install(host, file);
+      await host.disk.sync();
       await host.powerOff();
     });
     this.#emptyLogs();

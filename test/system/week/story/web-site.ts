@@ -68,6 +68,7 @@ export class WebSite {
       host.write('/usr/lib/ocf/resource.d/recipe/pgsql', this.#recipe('pgsql'), 0o755);
     }
     await node1.must(['/root/create-database.sh', '192.168.122.0/24', password]);
+    await node1.syncSetUp();
     await site.both((host) => host.must(['systemctl', 'start', 'heartbeat']));
     await this.untilJoined();
     await this.crm(node1, 'node', 'standby', node2.name);
@@ -95,6 +96,7 @@ export class WebSite {
     await host.powerOn();
     await this.untilJoined();
     await host.must(['/root/copy-from-primary.sh', address, password]);
+    await host.syncSetUp();
     await this.crm(primary, 'node', 'online', host.name);
     await until(`${host.name} follows synchronously`, async () => {
       const status = await ask(host.path('/run/heartbeat'), 'status', {});
