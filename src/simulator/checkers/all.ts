@@ -12,6 +12,7 @@ import { createNeedlessStartChecker } from './needless-start.ts';
 import { createPingNodeChecker } from './ping-nodes.ts';
 import { createReferenceChecker } from './reference-checker.ts';
 import { createRetryChecker } from './retries.ts';
+import { Overlaps } from './s1-overlaps.ts';
 import { createSingleOwnerChecker } from './s1-single-owner.ts';
 import { createSilenceChecker } from './s2-silence.ts';
 import { createEvidenceChecker } from './s2-true-evidence.ts';
@@ -31,9 +32,11 @@ import { createMaintenanceChecker } from './s21-maintenance.ts';
 import { createUnmanagedChecker } from './s21-unmanaged.ts';
 import { createSplitBrainChecker } from './split-brain.ts';
 
-export function allCheckers(): readonly Checker[] {
+/** A caller that reports the overlaps of the run passes its own record of them. */
+export function allCheckers(overlaps: Overlaps = new Overlaps()): readonly Checker[] {
   return [
     createSingleOwnerChecker(),
+    overlaps,
     // Every start needs true evidence that the peer does not run the resource.
     createEvidenceChecker(),
     // A peer is declared dead only after a full deadtime without a keepalive.

@@ -47,9 +47,13 @@ export function leaseLeftUs(machine: Machine): number {
   return Math.max(0, (lease?.untilUs ?? 0) - machine.clock());
 }
 
-/** A false confirmation gives the peer a lease of which this node cannot know. */
-export function hasPeerLeaseEnded({ world, other }: Machine): boolean {
-  return leaseLeftUs(other) === 0 || world.machines.some((each) => world.fences.isFalselyConfirmedOff(each));
+/** An operator's confirmation stands in for the vote, so a false one gives a lease. A device's confirmation does not. */
+export function mayHaveUngrantedLease({ world, other }: Machine): boolean {
+  return world.fences.falseConfirmations.has(other, 'operator');
+}
+
+export function hasPeerLeaseEnded({ other }: Machine): boolean {
+  return leaseLeftUs(other) === 0 || mayHaveUngrantedLease(other);
 }
 
 /** Returns whether the daemon claims that its peer's lease has ended, and that is true. */

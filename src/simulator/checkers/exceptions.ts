@@ -25,6 +25,8 @@ export const checkerExceptions = [
   'S1: the last keepalive was lost',
   'S1: the address could not be stopped earlier',
   'S1: an earlier release has overlooked an unmanaged address',
+  'S1: the status has promised no protection',
+  'S1: an assumption of PROTECTED has failed',
   'S2: no report can show the takeover yet',
   "S2: the peer's start was unprotected",
   'S2: an unenforced lease has ended',

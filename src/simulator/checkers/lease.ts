@@ -17,7 +17,7 @@ import type { Machine } from '../world/machine.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 import { areBothMembers } from './contact.ts';
-import { holdsCededVote, leaseLeftUs, outlivesDaemon } from './definitions.ts';
+import { holdsCededVote, leaseLeftUs, mayHaveUngrantedLease, outlivesDaemon } from './definitions.ts';
 import { isExcused } from './exceptions.ts';
 
 const ofLogCode: Readonly<Record<string, CoveragePoint>> = {
@@ -82,16 +82,9 @@ export function createLeaseChecker(): Checker {
   };
 }
 
-/** A false confirmation gives a node a lease that neither the peer nor the witness has granted. */
 function checkLeaseHasEnded(world: World, machine: Machine): void {
   const { other, name } = machine;
-  if (
-    isExcused(
-      'lease: a confirmation was false',
-      world.machines.some((each) => world.fences.isFalselyConfirmedOff(each)),
-    )
-  )
-    return;
+  if (isExcused('lease: a confirmation was false', mayHaveUngrantedLease(other))) return;
   const leftUs = leaseLeftUs(other);
   if (leftUs > 0)
     world.violate('lease', `${name}: declares the lease of ${other.name} ended, which lasts another ${leftUs} us`);

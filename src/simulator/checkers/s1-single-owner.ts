@@ -38,25 +38,22 @@ export function createSingleOwnerChecker(): Checker {
       const other = world.truth.find(1 - node, instance.written);
       if (other === undefined || isExcused('S1: the resource is a clone', isShared(world, instance.group))) return;
       const name = instance.written;
-      if (!isExcused('S1: one of the two starts was unprotected', instance.unprotected || other.unprotected)) {
+      const excuses = [instance.excuse, other.excuse].filter((excuse) => excuse !== undefined);
+      if (!isExcused('S1: one of the two starts was unprotected', excuses.length > 0)) {
         world.violate(
           'S1',
           `${name} runs on both nodes; here on ${instance.evidence}, there on ${other.evidence} since ${other.sinceUs}`,
         );
         return;
       }
-      // Only a suspension of the other machine makes such a start `unprotected`.
-      const wasSuspended = [instance, other].some(
-        ({ evidence, unprotected }) => evidence === 'leaseEnded' && unprotected,
-      );
-      const wasMisled = world.machines.some((each) => world.fences.isFalselyConfirmedOff(each));
+      const wasSuspended = excuses.includes('suspended machine');
+      const wasMisled = excuses.includes('false confirmation');
       if (isExcused('S1: a pair with devices had a suspension', wasSuspended))
         world.count('double running (suspended machine)');
       else if (requirement.holds(world) && !isExcused('S1: a pair with devices had a false confirmation', wasMisled))
         world.violate('S1', `${name} runs on both nodes, although one of them has fence devices that report correctly`);
-      world.count(
-        world.setup.fencing === undefined ? 'double running (unprotected)' : 'double running (false confirmation)',
-      );
+      if (wasMisled) world.count('double running (false confirmation)');
+      else if (!wasSuspended) world.count('double running (unprotected)');
       overlapSinceUs.set(name, world.nowUs);
       checkGuardianWasInTime(world, node, instance, other);
     },
@@ -65,7 +62,7 @@ export function createSingleOwnerChecker(): Checker {
       if (world.truth.find(1 - node, instance.written) !== undefined) overlapSinceUs.delete(name);
     },
     stepped(world, daemon) {
-      clearUnprotectedFlags(world);
+      clearExcuses(world);
       requirement.update(world);
       if (!isOneInContact(world)) contactSinceUs = undefined;
       else contactSinceUs ??= world.nowUs;
@@ -109,20 +106,17 @@ class FencingRequirement {
   }
 }
 
-/**
- * Clears the `unprotected` flag of each instance whose owner both nodes now agree on. A later overlap is then a
- * violation.
- */
-function clearUnprotectedFlags(world: World): void {
+/** Clears the excuse of each instance whose owner both nodes now agree on. A later overlap is then a violation. */
+function clearExcuses(world: World): void {
   for (const machine of world.machines) {
     for (const instance of world.truth.all(machine.index)) {
-      if (!instance.unprotected || !areBothMembers(world)) continue;
+      if (instance.excuse === undefined || !areBothMembers(world)) continue;
       if (world.truth.ofGroup(1 - machine.index, instance.group).length > 0) continue;
       const group = machine.daemon?.engine.node.groups.find(
         (candidate) => candidate.configuration.key === instance.group,
       );
       // The daemon keeps `takenUnfenced` from a takeover without fencing until the peer has agreed to it.
-      if (group !== undefined && ownershipOf(group) === 'running' && !group.takenUnfenced) instance.unprotected = false;
+      if (group !== undefined && ownershipOf(group) === 'running' && !group.takenUnfenced) instance.excuse = undefined;
     }
   }
 }

@@ -3,8 +3,8 @@
  * the evidence is true. The checker compares it with what really runs on the other machine at the moment of the
  * decision, not with the node's own view.
  *
- * `world.truth` is what really runs, as opposed to what the daemons believe. An instance there is `unprotected` if it
- * was started without fencing or on a false confirmation, which excuses an overlap. A report is the list of group
+ * `world.truth` is what really runs, as opposed to what the daemons believe. An instance there has an `excuse` if it
+ * was started without fencing or on a false confirmation, and may then overlap. A report is the list of group
  * states that a node sends in every keepalive. The agent host is the separate process that runs resource agents; its
  * guardian stops the resources if the daemon dies or hangs.
  */
@@ -15,7 +15,7 @@ import type { StartEvidence } from '../../core/node/evidence.ts';
 import { decodeOwnership } from '../../core/node/ownership/state-letters.ts';
 import { isShared } from '../world/clones.ts';
 import type { Daemon } from '../world/daemon.ts';
-import { isUnprotected } from '../world/started-instance.ts';
+import { excuseOf } from '../world/started-instance.ts';
 import type { Instance } from '../world/truth.ts';
 import { ownershipOf } from '../world/versions.ts';
 import type { World } from '../world/world.ts';
@@ -108,7 +108,7 @@ function heldHere(world: World, daemon: Daemon, start: Start): void {
   // The start inherits the excuse of its group, if that was taken over without fencing or on a false confirmation.
   if (
     machine.host !== undefined &&
-    isExcused('S2: the added resource is unprotected', isUnprotected(machine, start.operation, start.evidence))
+    isExcused('S2: the added resource is unprotected', excuseOf(machine, start.operation, start.evidence) !== undefined)
   )
     return;
   const { written } = start.operation.resource;
@@ -134,7 +134,7 @@ function confirmedStopped(world: World, daemon: Daemon, start: Start): void {
     if (
       !isExcused(
         'S2: no report can show the takeover yet',
-        instance.unprotected && world.nowUs - instance.sinceUs <= windowUs,
+        instance.excuse !== undefined && world.nowUs - instance.sinceUs <= windowUs,
       )
     )
       return reportViolation(world, daemon, start, `it runs there on ${instance.evidence} since ${instance.sinceUs}`);
@@ -223,8 +223,8 @@ function silent(world: World, daemon: Daemon, start: Start, peerSeen: boolean): 
     reportViolation(world, daemon, start, `it waited only ${waitedMs} of ${daemon.waitMs} ms for the peer`);
 }
 
-const mayOverlap = ({ unprotected }: Instance): boolean =>
-  isExcused("S2: the peer's start was unprotected", unprotected);
+const mayOverlap = ({ excuse }: Instance): boolean =>
+  isExcused("S2: the peer's start was unprotected", excuse !== undefined);
 
 function reportViolation(world: World, { machine }: Daemon, start: Start, why: string): void {
   world.violate('S2', `${machine.name}: start of ${start.operation.group} on ${start.evidence?.kind}, but ${why}`);

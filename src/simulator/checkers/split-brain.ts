@@ -81,7 +81,7 @@ export function createSplitBrainChecker(linksAreSymmetric = false): Checker {
       )
         return;
       // Only the peer's instance comes from a takeover, so this node ran the group first and should have kept it.
-      if (!ours.unprotected && theirs.unprotected) {
+      if (ours.excuse === undefined && theirs.excuse !== undefined) {
         world.violate('split', `${machine.name}: yields ${group}, which it had before the split`);
       }
       const before = yielded.get(group);
@@ -106,8 +106,8 @@ function isTakenUnfenced(node: NodeState, key: string): boolean {
  * Returns whether a daemon died after an unfenced start, before it had written that fact to disk. `daemon.written` is
  * what the present daemon read from disk at its start.
  */
-function hasForgotten({ daemon }: Machine, { group, sinceUs, unprotected }: Instance): boolean {
+function hasForgotten({ daemon }: Machine, { group, sinceUs, excuse }: Instance): boolean {
   // A machine without a daemon has no flag to compare, so it is treated in the same way.
   if (daemon === undefined) return true;
-  return unprotected && daemon.bootedUs > sinceUs && !daemon.written.takenUnfenced.includes(group);
+  return excuse !== undefined && daemon.bootedUs > sinceUs && !daemon.written.takenUnfenced.includes(group);
 }

@@ -14,6 +14,7 @@ import { peerReportsFailure } from '../failed-stop.ts';
 import { mayFenceOneWayPeer } from '../one-way-peer.ts';
 import type { Daemon } from './daemon.ts';
 import { Draw } from './draw.ts';
+import { FalseConfirmations } from './false-confirmations.ts';
 import type { Machine } from './machine.ts';
 import type { Setup } from './setup.ts';
 import type { World } from './world.ts';
@@ -89,8 +90,7 @@ export class FenceDevices {
   readonly unreachable = new Set<string>();
   /** The current misbehaviour, and its probability per command. */
   behaviour: { readonly is: FenceBehaviour; readonly often: number } | undefined;
-  /** For each machine, whether it was falsely confirmed to be off and has not been off since. */
-  readonly #falselyConfirmed: [boolean, boolean] = [false, false];
+  readonly falseConfirmations = new FalseConfirmations();
   /** The times at which each machine got a confirmation that its peer is off, by its own clock. */
   readonly #confirmed = new Set<string>();
   /** For each machine, the last power state of its peer that a device reported to it. */
@@ -105,26 +105,13 @@ export class FenceDevices {
     this.#draw = new Draw(world.seed, 'fence devices');
   }
 
-  /** Returns whether this machine was falsely confirmed to be off and has not been off since. */
+  /** Returns whether this machine was falsely confirmed to be off, and has neither been off nor rejoined since. */
   isFalselyConfirmedOff(machine: Machine): boolean {
-    return this.#falselyConfirmed[machine.index]!;
+    return this.falseConfirmations.has(machine);
   }
 
   wasConfirmed(machine: Machine, atUs: number): boolean {
     return this.#confirmed.has(`${machine.index} ${atUs}`);
-  }
-
-  /**
-   * Records an operator's confirmation. A mistaken one counts like a false report of a device. `machine` is the one
-   * that is said to be off.
-   */
-  recordConfirmation(machine: Machine): void {
-    if (machine.powered) this.#falselyConfirmed[machine.index] = true;
-  }
-
-  /** Records that the machine has really lost power, which ends any false confirmation about it. */
-  wasOff(machine: Machine): void {
-    this.#falselyConfirmed[machine.index] = false;
   }
 
   /** Cancels an attempt. A device that has already accepted the command may still carry it out. */
@@ -149,7 +136,7 @@ export class FenceDevices {
         'S2',
         `${machine.name}: accepts that ${machine.other.name} is off, although a device has reported ON`,
       );
-    this.recordConfirmation(machine.other);
+    this.falseConfirmations.record(machine.other, 'operator');
   }
 
   /** Returns whether a device has reported the peer as OFF to this machine since its boot. */
@@ -296,8 +283,8 @@ export class FenceDevices {
     const world = this.#world;
     if (outcome === 'confirmed') {
       this.#confirmed.add(`${machine.index} ${machine.clock()}`);
-      if ((detail === 'says yes, does nothing' || detail === 'hits the wrong node') && machine.other.powered)
-        this.#falselyConfirmed[machine.other.index] = true;
+      if (detail === 'says yes, does nothing' || detail === 'hits the wrong node')
+        this.falseConfirmations.record(machine.other, 'device');
     }
     world.count(`fence result ${outcome}`);
     daemon.feed({

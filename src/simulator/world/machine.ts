@@ -152,7 +152,7 @@ export class Machine {
     this.kernel.powerLost();
     this.world.configurations?.powerLost(this);
     // The machine is now really off, so an earlier false confirmation no longer excuses anything.
-    this.world.fences.wasOff(this);
+    this.world.fences.falseConfirmations.powerLost(this);
     // `truth` is the record of what really runs. Nothing runs on this machine any more.
     this.world.truth.clear(this.index);
   }

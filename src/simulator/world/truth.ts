@@ -6,6 +6,15 @@
 import { promotedSuffix } from '../../core/config/crm-configuration.ts';
 import type { StartEvidence } from '../../core/node/evidence.ts';
 
+/** The reason why a start lacked true evidence that the peer does not run the resource. */
+export type Excuse =
+  | 'unprotected start'
+  | 'unenforced lease'
+  | 'added without contact'
+  | 'false confirmation'
+  | 'suspended machine'
+  | 'started by hand';
+
 export interface Instance {
   readonly group: string;
   /** The position of the resource in its group when it was started. */
@@ -19,19 +28,15 @@ export interface Instance {
    * directly.
    */
   readonly evidence: StartEvidence['kind'] | undefined;
-  /**
-   * Whether it was started without fencing and the nodes have not agreed on its owner since. It may then also run on
-   * the peer.
-   */
-  unprotected: boolean;
+  /** Why it may also run on the peer. The excuse ends when the nodes agree on its owner. */
+  excuse: Excuse | undefined;
 }
 
 export class Truth {
   /** For each node (0 or 1), its running resources by `written`. */
   readonly #running: readonly [Map<string, Instance>, Map<string, Instance>] = [new Map(), new Map()];
   /**
-   * The latest instance of each resource, even if it has stopped. A restart on the same node inherits its `unprotected`
-   * flag.
+   * The latest instance of each resource, even if it has stopped. A restart on the same node inherits its excuse.
    */
   readonly #last: readonly [Map<string, Instance>, Map<string, Instance>] = [new Map(), new Map()];
   /** Called at once for every start and stop. */

@@ -16,6 +16,7 @@ import { standbyCapability } from '../../core/node/ownership/report.ts';
 import type { GroupStatement } from '../../core/node/ownership/report-state.ts';
 import { decodeOwnership } from '../../core/node/ownership/state-letters.ts';
 import { createNode, type NodeState } from '../../core/node/state.ts';
+import { protectionOf } from '../../core/node/status/protection.ts';
 import { guardianCapability } from '../../core/transport/liveness/guardian-report.ts';
 import { partsCapability } from '../../core/transport/reliability/parts.ts';
 import { createTransport } from '../../core/transport/state.ts';
@@ -40,6 +41,7 @@ export interface Core {
   readonly stepEngine: typeof stepEngine;
   readonly stepTimers: typeof stepTimers;
   readonly engineDeadline: (engine: Engine) => number | undefined;
+  readonly protectionOf: typeof protectionOf;
   /** Reads the state directory, which another release may have written. */
   readonly readRecords: typeof readRecords;
   /** Prepares a restart in place. */
@@ -55,6 +57,7 @@ export const presentCore: Core = {
   stepEngine,
   stepTimers,
   engineDeadline,
+  protectionOf,
   readRecords,
   restartSteps,
   capabilities: [guardianCapability, partsCapability, leaseCapability, standbyCapability],

@@ -238,6 +238,7 @@ export class World {
       if (daemon.ended) break;
       daemon.carryOut(effect);
     }
+    this.fences.falseConfirmations.endAfterRejoin(this);
     for (const checker of this.#checkers) checker.stepped?.(this, daemon, event, effects);
   }
 

@@ -113,7 +113,7 @@ describe.each(nodes)('a running service that is added to haresources, first on m
       isAddress: false,
       sinceUs: 0,
       evidence: undefined,
-      unprotected: false,
+      excuse: undefined,
     });
     const calls = [machines[first], machines[first].other].flatMap((machine) => {
       machine.write({ ...machine.files, groups: [site, added] });

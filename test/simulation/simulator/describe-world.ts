@@ -11,7 +11,7 @@ export function describeWorld(world: World): string[] {
 
 function describeMachine(world: World, machine: Machine): string[] {
   const runs = [...world.truth.all(machine.index)].map(
-    ({ group, index, unprotected }) => `${group}#${index}${unprotected ? '*' : ''}`,
+    ({ group, index, excuse }) => `${group}#${index}${excuse === undefined ? '' : '*'}`,
   );
   const lines = [
     `${machine.name}: ${machine.powered ? 'on' : 'off'}${machine.frozen ? ', frozen' : ''}; really runs: ${runs.join(' ') || 'nothing'}`,

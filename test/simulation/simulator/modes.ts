@@ -23,11 +23,7 @@ const togglesFencing = (seed: number): boolean => seed % 13 === 9 && crmPlan(see
 
 function crmLife(seed: number): Pick<ModeRuns, 'plan' | 'run'> {
   if (hasStores(seed)) return { plan: commitsPlan, run: runCommits };
-  if (togglesFencing(seed))
-    return {
-      plan: fencingTogglePlan,
-      run: (plan, options) => ({ ...runMaintenance(plan, options), isProtected: false }),
-    };
+  if (togglesFencing(seed)) return { plan: fencingTogglePlan, run: runMaintenance };
   return hasMaintenance(seed) ? { plan: maintenancePlan, run: runMaintenance } : { plan: crmPlan, run: runCrm };
 }
 

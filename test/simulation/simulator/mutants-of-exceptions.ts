@@ -49,6 +49,18 @@ const entries: readonly Entry[] = [
   },
   {
     by: 'S1',
+    change: {
+      name: 'witness: the status counts a lease that nothing enforces as protection',
+      file: 'src/core/node/status/witness-protection.ts',
+      find: "return 'unenforced';",
+      replace: "return 'enforced';",
+    },
+    situation: 'witness: the active node hangs without a watchdog',
+    exceptions: ['S1: the status has promised no protection', 'S1: an assumption of PROTECTED has failed'],
+    isInShortRun: true,
+  },
+  {
+    by: 'S1',
     change: 'neither node yields after a split brain',
     situation: 'a partition ends',
     exceptions: [

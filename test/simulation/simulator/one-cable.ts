@@ -8,13 +8,14 @@ import { argv } from 'node:process';
 import { pathToFileURL } from 'node:url';
 import { linkId } from '../../../src/core/base/types.ts';
 import { allCheckers } from '../../../src/simulator/checkers/all.ts';
-import { DoubleRunning } from '../../../src/simulator/double-running.ts';
+import { Overlaps } from '../../../src/simulator/checkers/s1-overlaps.ts';
 import { type Fault, roundMs } from '../../../src/simulator/faults/fault.ts';
 import { Faults } from '../../../src/simulator/faults/injector.ts';
 import { type FaultName, faultKinds } from '../../../src/simulator/faults/kinds.ts';
 import type { Plan } from '../../../src/simulator/plan.ts';
 import { Draw } from '../../../src/simulator/world/draw.ts';
 import { World } from '../../../src/simulator/world/world.ts';
+import { totalUs } from './overlap-report.ts';
 import { drawPlan } from './swarm.ts';
 
 const ofTheCable: readonly FaultName[] = ['cut', 'cut', 'oneWay', 'flapping', 'loss', 'sizeLoss'];
@@ -49,17 +50,16 @@ export interface CableOutcome {
 }
 
 export function runCable({ seed, setup, boot, faultsForMs, ...plan }: Plan): CableOutcome {
-  const world = new World({ seed, setup, checkers: allCheckers() });
+  const overlaps = new Overlaps();
+  const world = new World({ seed, setup, checkers: allCheckers(overlaps) });
   const faults = new Faults(world);
   world.addChecker(faults.observer);
-  const doubleRunning = new DoubleRunning();
-  world.addChecker(doubleRunning.observer);
   const first = world.machines.find(({ name }) => name === boot.first)!;
   first.powerOn();
   world.schedule(boot.secondMs * 1000, () => first.other.powerOn(), 0);
   faults.begin({ seed, setup, boot, faultsForMs, ...plan });
   world.runUntil(faultsForMs * 1000);
-  const { us } = doubleRunning.total(world);
+  const us = totalUs(overlaps.all(world));
   const takeovers = world.coverage.counts.get('start: unprotected, peer seen')!;
   const problem =
     world.violation !== undefined

@@ -1,5 +1,6 @@
 /** Formats the totals of a simulator batch as text and as JSON. */
 import { byKind, matrixTable } from '../../../src/simulator/matrix.ts';
+import { explanationLines, totalUs } from './overlap-report.ts';
 import type { Share, Totals } from './totals.ts';
 
 /** Returns the object that `--json` prints on the last line. */
@@ -35,8 +36,8 @@ export function textReport(totals: Totals): string[] {
     `${totals.seeds} seeds, ${hours(totals.simulatedUs).toFixed(2)} simulated hours in ${wallS.toFixed(1)} s ` +
       `(${perProcessorSecond(totals)} simulated seconds per second and core, ${Math.round(totals.simulatedUs / 1e6 / wallS)} ` +
       `per second as it passed, ${jobs} at once), ${totals.steps} steps, ${totals.faults} faults, digest ${totals.digest.toString(16)}`,
-    shareLine('without protection', totals.unprotected),
-    shareLine('with protection', totals.protected),
+    ...shareLines('without protection', totals.unprotected),
+    ...shareLines('with fence devices or a witness', totals.protected),
   ];
 }
 
@@ -52,21 +53,22 @@ function perProcessorSecond({ simulatedUs, processorS }: Totals): number {
   return processorS === 0 ? 0 : Math.round(simulatedUs / 1e6 / processorS);
 }
 
-function shareLine(name: string, { runs, simulatedUs, faults, doubleRunningUs, onFalseConfirmationUs }: Share): string {
-  return (
-    `${name}: ${runs} runs, ${hours(simulatedUs).toFixed(2)} hours, ${faults} faults, ${(doubleRunningUs / 1e6).toFixed(1)} s of double running, ` +
-    `${(onFalseConfirmationUs / 1e6).toFixed(1)} s of them after a word that was not true`
-  );
+function shareLines(name: string, { runs, simulatedUs, faults, overlaps }: Share): string[] {
+  return [
+    `${name}: ${runs} runs, ${hours(simulatedUs).toFixed(2)} hours, ${faults} faults, ${(totalUs(overlaps) / 1e6).toFixed(3)} s of overlap`,
+    ...explanationLines(overlaps),
+  ];
 }
 
-function jsonShare({ runs, simulatedUs, faults, doubleRunningUs, onFalseConfirmationUs }: Share): object {
-  const doubleRunningSeconds = doubleRunningUs / 1e6;
+function jsonShare({ runs, simulatedUs, faults, overlaps }: Share): object {
+  const doubleRunningSeconds = totalUs(overlaps) / 1e6;
   return {
     runs,
     hours: hours(simulatedUs),
     faults,
     doubleRunningSeconds,
-    onFalseWordSeconds: onFalseConfirmationUs / 1e6,
+    onFalseWordSeconds: totalUs(overlaps.filter(({ excuse }) => excuse === 'false confirmation')) / 1e6,
+    overlaps: overlaps.map(({ us, ...sum }) => ({ ...sum, seconds: us / 1e6 })),
   };
 }
 

@@ -8,9 +8,9 @@ import type { Hashes } from '../../../src/core/transport/auth/mac.ts';
 import { allCheckers } from '../../../src/simulator/checkers/all.ts';
 import type { Checker } from '../../../src/simulator/checkers/checker.ts';
 import { recoveryBoundUs, unmetConditions } from '../../../src/simulator/checkers/l1-recovers.ts';
+import { type Overlap, Overlaps } from '../../../src/simulator/checkers/s1-overlaps.ts';
 import { countFinalCounters, createCoincidenceObserver } from '../../../src/simulator/coincidences.ts';
 import type { CoverageCounters } from '../../../src/simulator/coverage.ts';
-import { DoubleRunning, type Overlap } from '../../../src/simulator/double-running.ts';
 import { Faults } from '../../../src/simulator/faults/injector.ts';
 import { cleanUp } from '../../../src/simulator/faults/operator.ts';
 import type { Matrix } from '../../../src/simulator/matrix.ts';
@@ -36,9 +36,9 @@ export interface Outcome {
   readonly hash: number;
   /** The digests of the world, one per simulated minute and one at the end. */
   readonly hashes: readonly string[];
-  /** Whether every takeover from a silent node requires fencing. */
+  /** Whether the pair was set up with fence devices or a witness. Each overlap has the verdict of its own time. */
   readonly isProtected: boolean;
-  readonly doubleRunning: Overlap;
+  readonly overlaps: readonly Overlap[];
   readonly sometimes: CoverageCounters;
   /** The final state of both nodes. It is filled only after a violation. */
   readonly ending: readonly string[];
@@ -63,12 +63,11 @@ export function runSeed(seed: number, options: RunOptions = {}): Outcome {
 export function runPlan(plan: Plan, options: RunOptions = {}): Outcome {
   for (const line of describePlan(plan)) options.onTrace?.(line);
   const { seed, setup } = plan;
-  const checkers = [...allCheckers(), ...(options.moreCheckers ?? [])];
+  const overlaps = new Overlaps();
+  const checkers = [...allCheckers(overlaps), ...(options.moreCheckers ?? [])];
   const world = new World({ seed, setup, earlierCore, checkers, ...options });
   const faults = new Faults(world);
   world.addChecker(faults.observer);
-  const doubleRunning = new DoubleRunning();
-  world.addChecker(doubleRunning.observer);
   world.addChecker(createCoincidenceObserver());
   const hashes: string[] = [];
   hashEveryMinute(world, hashes);
@@ -89,8 +88,8 @@ export function runPlan(plan: Plan, options: RunOptions = {}): Outcome {
     matrix: faultCounts.matrix,
     hash: hash >>> 0,
     hashes,
-    isProtected: setup.fencing !== undefined,
-    doubleRunning: doubleRunning.total(world),
+    isProtected: setup.fencing !== undefined || setup.witness !== undefined,
+    overlaps: overlaps.all(world),
     sometimes,
     ending: violation === undefined ? [] : describeWorld(world),
   };

@@ -101,7 +101,7 @@ const actions: Readonly<Record<string, Action>> = {
       isAddress,
       sinceUs: nowUs,
       evidence: undefined,
-      unprotected: true,
+      excuse: 'started by hand',
     });
   },
   'start-daemon': (machine) => machine.startDaemon(),

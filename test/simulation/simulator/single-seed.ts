@@ -7,6 +7,7 @@ import type { Hashes } from '../../../src/core/transport/auth/mac.ts';
 import { byKind } from '../../../src/simulator/matrix.ts';
 import { describePlan, editedPlan, type Plan, writtenPlan } from '../../../src/simulator/plan.ts';
 import type { ModeRuns } from './modes.ts';
+import { overlapLine } from './overlap-report.ts';
 import type { Outcome } from './run-seed.ts';
 import { shrink } from './shrink.ts';
 
@@ -29,6 +30,7 @@ export function runOne(seed: number, lives: ModeRuns, options: OneOptions): numb
     ...(options.trace ? { onTrace: (line: string) => console.log(line) } : {}),
   });
   if (options.listHashes) for (const [minute, hash] of outcome.hashes.entries()) console.log(`${minute + 1}  ${hash}`);
+  for (const overlap of outcome.overlaps) console.log(overlapLine(overlap));
   for (const line of describeOutcome(outcome)) console.log(line);
   return outcome.violation === undefined ? 0 : 1;
 }

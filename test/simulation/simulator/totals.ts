@@ -6,6 +6,7 @@
 import { coveragePoints } from '../../../src/simulator/coverage.ts';
 import { addMatrix, emptyMatrix, type Matrix } from '../../../src/simulator/matrix.ts';
 import type { Violation } from '../../../src/simulator/world/world.ts';
+import { type OverlapSum, sumsOf } from './overlap-report.ts';
 import type { Outcome } from './run-seed.ts';
 
 /** The outcome of a run in a form that can be sent between processes. */
@@ -17,14 +18,12 @@ export interface FoundViolation extends Violation {
   readonly seed: number;
 }
 
-/** The totals of the runs with fencing, or of those without. */
+/** The totals of the runs with fence devices or a witness, or of those without. */
 export interface Share {
   runs: number;
   simulatedUs: number;
   faults: number;
-  doubleRunningUs: number;
-  /** The part of that time which followed a false confirmation. */
-  onFalseConfirmationUs: number;
+  overlaps: OverlapSum[];
 }
 
 export interface Totals {
@@ -77,8 +76,7 @@ export function noTotals(first: number): Totals {
 export function brokenRun(seed: number, checker: string, text: string): Result {
   const { matrix, sometimes } = noTotals(seed);
   const nothing = { simulatedUs: 0, faultPhaseUs: 0, steps: 0, faults: 0, isProtected: false, hash: 0, hashes: [] };
-  const doubleRunning = { us: 0, onFalseConfirmationUs: 0 };
-  return { seed, matrix, sometimes, ...nothing, doubleRunning, violation: { checker, atUs: 0, text } };
+  return { seed, matrix, sometimes, ...nothing, overlaps: [], violation: { checker, atUs: 0, text } };
 }
 
 export function addResult(totals: Totals, result: Result): void {
@@ -95,8 +93,7 @@ export function addResult(totals: Totals, result: Result): void {
     runs: 1,
     simulatedUs,
     faults,
-    doubleRunningUs: result.doubleRunning.us,
-    onFalseConfirmationUs: result.doubleRunning.onFalseConfirmationUs,
+    overlaps: sumsOf(seed, result.overlaps),
   });
   // A run that ended early with a violation says nothing about the rate of faults.
   if (violation === undefined)
@@ -128,15 +125,14 @@ export function mergeTotals(left: Totals, right: Totals): Totals {
 }
 
 function noShare(): Share {
-  return { runs: 0, simulatedUs: 0, faults: 0, doubleRunningUs: 0, onFalseConfirmationUs: 0 };
+  return { runs: 0, simulatedUs: 0, faults: 0, overlaps: [] };
 }
 
 function addShare(sum: Share, more: Share): void {
   sum.runs += more.runs;
   sum.simulatedUs += more.simulatedUs;
   sum.faults += more.faults;
-  sum.doubleRunningUs += more.doubleRunningUs;
-  sum.onFalseConfirmationUs += more.onFalseConfirmationUs;
+  for (const each of more.overlaps) sum.overlaps.push(each);
 }
 
 function addCounts(sum: Record<string, number>, more: Readonly<Record<string, number>>): void {

@@ -77,7 +77,7 @@ function result(seed: number): Result {
     hash: seed * 7919,
     hashes: [],
     isProtected: seed % 2 === 0,
-    doubleRunning: { us: 10, onFalseConfirmationUs: 0 },
+    overlaps: [{ sinceUs: 0, us: 10, resource: 'web', excuse: 'false confirmation', verdict: 'PROTECTED' }],
     sometimes: { 'power lost': 1 },
   };
 }

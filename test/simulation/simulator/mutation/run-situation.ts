@@ -6,6 +6,7 @@ import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
 import { allCheckers } from '../../../../src/simulator/checkers/all.ts';
 import { unmetConditions } from '../../../../src/simulator/checkers/l1-recovers.ts';
 import { usesReferenceModel } from '../../../../src/simulator/checkers/reference-checker.ts';
+import type { Overlaps } from '../../../../src/simulator/checkers/s1-overlaps.ts';
 import type { Machine } from '../../../../src/simulator/world/machine.ts';
 import type { Setup } from '../../../../src/simulator/world/setup.ts';
 import { World } from '../../../../src/simulator/world/world.ts';
@@ -59,7 +60,7 @@ const actions: Readonly<Record<string, Action>> = {
   },
 };
 
-export function runSituation(situation: Situation, onTrace?: (line: string) => void): World {
+export function runSituation(situation: Situation, onTrace?: (line: string) => void, overlaps?: Overlaps): World {
   const { script, scene, ...devices } = situation;
   const { setup, steps, untilUs } = parseScenario(script.replaceAll(';', '\n'));
   let seed = 1;
@@ -67,7 +68,7 @@ export function runSituation(situation: Situation, onTrace?: (line: string) => v
   const world = new World({
     seed,
     setup: { ...setup, ...devices, ...(scene === undefined ? {} : { ...filesOf(scene), crm: true }) },
-    checkers: allCheckers(),
+    checkers: allCheckers(overlaps),
     ordered: true,
     isPlannerReliable: true,
     ...(scene === undefined ? {} : { planner: plannerFor(scene, devices.fencing !== undefined) }),

@@ -115,6 +115,10 @@ export const situations = {
     script: 'at 0s cut; at 1ms node2 kill-daemon; at 2.1s node1 waits-for-all; until 4s',
   },
   'witness: the active node hangs': { witness, script: `${web}; at 3s node1 hang; until 10s` },
+  'witness: the active node hangs without a watchdog': {
+    witness: unenforced,
+    script: `${web}; at 3s node1 hang; until 10s`,
+  },
   'witness: the active node is cut off': { witness, script: `${web}; at 3s node1 loses-witness; at 3s cut; until 10s` },
   'witness: the active node is cut off without a watchdog': {
     witness: unenforced,

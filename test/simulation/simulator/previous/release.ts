@@ -28,6 +28,8 @@ interface ReleaseExports extends Core {
 }
 
 const { createLease, readRecords, restartSteps } = presentCore;
+/** The oldest release runs only without fencing. */
+const protectionOf: Core['protectionOf'] = () => ({ state: 'UNPROTECTED', code: 'protection-none', fields: {} });
 
 const entryWith = (capabilities: readonly string[]): string => `
   export { engineDeadline, stepEngine, stepTimers } from './src/core/engine.ts';
@@ -35,6 +37,7 @@ const entryWith = (capabilities: readonly string[]): string => `
   export { formerNames } from './src/core/journal/recording/former-names.ts';
   export { createLease } from './src/core/lease/state.ts';
   export { createNode } from './src/core/node/state.ts';
+  export { protectionOf } from './src/core/node/status/protection.ts';
   export { createTransport } from './src/core/transport/state.ts';
   export { restartSteps } from './src/daemon/reload/restart.ts';
   export { readRecords } from './src/daemon/state/records.ts';
@@ -51,7 +54,7 @@ const releases: Readonly<Record<EarlierVersion, Release>> = {
       export { createTransport } from './src/core/transport/state.ts';
       export const capabilities = [];
       export const formerNames = [];`,
-    substitutes: { createLease, readRecords, restartSteps },
+    substitutes: { createLease, protectionOf, readRecords, restartSteps },
   },
 };
 
