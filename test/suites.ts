@@ -159,6 +159,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'power-cut',
+    purpose: 'A pair from init and add postgresql loses no row and no commit in power cuts',
+    tier: 'ci',
+    program: program('system/power-cuts/story.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'integration',
     purpose: 'The slower unit tests, and those with real servers',
     tier: 'ci',
@@ -397,6 +405,14 @@ export const suites: readonly Suite[] = [
     tier: 'release',
     program: resumable('system/postgresql/run.ts', '17'),
     needs: ['hosts', 'witnesses', 'compiler'],
+    load: 'waits',
+  },
+  {
+    name: 'blackouts',
+    purpose: 'Both daemons return after each of thirty power cuts of both hosts',
+    tier: 'release',
+    program: program('system/power-cuts/repeated.ts'),
+    needs: ['hosts'],
     load: 'waits',
   },
   {
