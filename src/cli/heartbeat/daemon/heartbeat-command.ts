@@ -112,8 +112,15 @@ async function start(options: HeartbeatOptions, services: HeartbeatServices): Pr
     logging: { ...logging, debug: logging.debug + options.debug },
   };
   const started = await services.startDaemon(options, configuration);
-  return started.ok ? lsb.ok : refuseStart(services, started.problem);
+  if (started.ok) return lsb.ok;
+  const code = refuseStart(services, started.problem);
+  if (started.problem.code === 'no-link-opens' && code === lsb.error && services.environment['NOTIFY_SOCKET'])
+    await services.pause(failedLinksPauseMs);
+  return code;
 }
+
+/** At boot, a port may be taken for a while. After five failed starts in 25 s, systemd would never try again. */
+const failedLinksPauseMs: number = 5500;
 
 /** Reports a failed start. If another daemon was faster, that is a success, as LSB requires. */
 function refuseStart(services: HeartbeatServices, problem: Problem): number {

@@ -1,6 +1,6 @@
 import { type ChildProcess, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, onTestFinished } from 'vitest';
@@ -10,6 +10,7 @@ import { failure, success } from '../../../../src/core/base/result.ts';
 import type { Configuration } from '../../../../src/core/config/configuration.ts';
 import type { ReloadReport } from '../../../../src/protocol/schemas.ts';
 import { expectGolden } from '../../../support/golden.ts';
+import { projectRoot } from '../../../support/project-root.ts';
 import { until } from '../../../support/soon.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
 import { parseAdded } from '../../core/config/parsing.ts';
@@ -246,6 +247,27 @@ describe('heartbeat', () => {
     const answer = await heartbeat('-f', { startDaemon: () => Promise.resolve(failure(code, fields)) });
     expect(answer.code).toBe(expected);
     golden(`heartbeat-start-${code}`, transcribe('heartbeat -f', answer));
+  });
+
+  it("that opens no link fails too slowly for systemd's start limit, but at once by hand", async () => {
+    const unit = readFileSync(join(projectRoot, 'systemd/heartbeat.service'), 'utf8');
+    const setting = (name: string): number => Number(new RegExp(`^${name}=(\\d+)s?$`, 'm').exec(unit)?.[1]);
+    const failsAfterMs = async (environment: HeartbeatServices['environment']): Promise<number> => {
+      let pausedMs = 0;
+      const { code } = await heartbeat('-f', {
+        environment,
+        startDaemon: async () =>
+          failure('no-link-opens', { links: 1, first: 'port-in-use', device: 'eth0', port: 694 }),
+        pause: async (ms) => {
+          pausedMs += ms;
+        },
+      });
+      expect(code).toBe(1);
+      return pausedMs;
+    };
+    const burstMs = setting('StartLimitBurst') * (await failsAfterMs({ NOTIFY_SOCKET: '/notify' }));
+    expect(burstMs).toBeGreaterThan(setting('StartLimitIntervalSec') * 1000);
+    expect(await failsAfterMs({})).toBe(0);
   });
 });
 
