@@ -11,6 +11,7 @@ export const tools: Readonly<Record<string, Tool>> = {
   demo: { file: 'bin/pairbeat.js', args: ['demo'], needs: ['namespaces'] },
   screenshots: { file: 'test/system/web/screenshots.ts', needs: ['namespaces', 'chromium'] },
   'contract:record': { file: 'test/compatibility/contract/record.ts', needs: ['namespaces', 'witnesses'] },
+  'contract:record-hosts': { file: 'test/compatibility/contract/record-hosts.ts', needs: ['hosts', 'compiler'] },
 };
 
 /** Returns the program's exit code. */

@@ -42,15 +42,21 @@ function listenToWatchdog(host: Host): void {
   });
 }
 
-/** The server and the FIFOs end with the lab. */
-export async function startPairWithWitness(site: Site): Promise<WeekWitness> {
+/** Gives both hosts a watchdog, and returns its line for ha.cf. */
+export async function attachWatchdogs(site: Site): Promise<string> {
   const source = join(projectRoot, 'test/system/postgresql/watchdog.c');
   const library = join(site.shared, 'watchdog.so');
   await must(['gcc', '-shared', '-fPIC', `-DTIMEOUT_SECONDS=${timeoutSeconds}`, '-o', library, source]);
   await site.both(attachWatchdog);
+  return `watchdog ${device}`;
+}
+
+/** The server and the FIFOs end with the lab. */
+export async function startPairWithWitness(site: Site): Promise<WeekWitness> {
+  const watchdog = await attachWatchdogs(site);
   const witness = await startWeekWitness(site, 'etcd');
   const { argv, input = '' } = witness.add;
-  await startPair(site, 'property stonith-enabled=false\n', [`watchdog ${device}`]);
+  await startPair(site, 'property stonith-enabled=false\n', [watchdog]);
   for (const host of site.hosts) await host.must(argv, { input });
   return witness;
 }

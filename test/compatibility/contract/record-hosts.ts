@@ -1,0 +1,90 @@
+/**
+ * `npm run contract:record-hosts -- RELEASE PACKAGE` freezes the records that a release writes only on whole hosts. Some
+ * exist only during a command, so the archive has every version that was seen, as NODE-NUMBER/PATH.
+ */
+import { mkdirSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { Argument, Command } from 'commander';
+import { recordDirectory } from '../../../src/protocol/postgresql.ts';
+import { must } from '../../system/hosts/commands.ts';
+import { enterHosts } from '../../system/hosts/enter.ts';
+import type { Host } from '../../system/hosts/host.ts';
+import type { Site } from '../../system/hosts/site.ts';
+import { Database, until } from '../../system/postgresql/database.ts';
+import { cutAllPower, cutReplication, restoreReplication } from '../../system/postgresql/faults.ts';
+import { dataDirectoryOf, sql } from '../../system/postgresql/pair.ts';
+import { attachWatchdogs } from '../../system/postgresql/witness.ts';
+import { addFenceDevice, addPostgresql, bothReturn, init, install, packages } from '../../system/power-cuts/pair.ts';
+import { type Release, releases, storedFilesArchive } from './releases.ts';
+
+const [release, packageFile] = new Command('npm run contract:record-hosts --')
+  .addArgument(new Argument('<release>').choices(releases))
+  .argument('<package>', 'the Debian package of that release')
+  .parse().processedArgs as [Release, string];
+const stateDir: string = '/var/lib/heartbeat';
+
+function keepVersions(host: Host, folder: string): NodeJS.Timeout {
+  const ofAgent = ['record.json', 'unfinished-rejoin'].map((name) =>
+    join(recordDirectory('.', dataDirectoryOf(host)), name),
+  );
+  const seen = new Set<string>(['']);
+  return setInterval(() => {
+    for (const name of ['init.json', 'postgresql-setup.json', 'watchdog-tests.json', ...ofAgent]) {
+      const text = host.read(join(stateDir, name));
+      if (seen.has(text)) continue;
+      const copy = join(folder, `${host.name}-${String(seen.size).padStart(3, '0')}`, name);
+      mkdirSync(dirname(copy), { recursive: true });
+      writeFileSync(copy, text);
+      seen.add(text);
+    }
+  }, 5);
+}
+
+async function rewind(database: Database): Promise<void> {
+  const { primary } = await database.redundant();
+  await cutReplication();
+  await sql(primary, 'set synchronous_commit = local; create table diverged (n integer)');
+  await database.survivesLossOf(primary);
+  await restoreReplication();
+  await database.recovers();
+}
+
+async function testWatchdog(database: Database): Promise<void> {
+  const { site } = database;
+  const line = await attachWatchdogs(site);
+  for (const host of site.hosts) host.write('/etc/ha.d/ha.cf', `${host.read('/etc/ha.d/ha.cf')}${line}\n`);
+  await cutAllPower(site);
+  await bothReturn(site);
+  const { replica } = await database.redundant();
+  await replica.must(['pairbeat', 'standby']);
+  await replica.must(['pairbeat', 'watchdog-test', '--dry-run']);
+  await replica.run(['pairbeat', 'watchdog-test', '--yes']);
+  await until('the test has an outcome', () => replica.read(`${stateDir}/watchdog-tests.json`).includes('outcome'));
+  await replica.must(['pairbeat', 'online']);
+}
+
+await enterHosts(import.meta.url, { packageFile, packages }, async (site: Site): Promise<number> => {
+  const folder = join(site.shared, 'records');
+  await install(site);
+  const timers = site.hosts.map((host) => keepVersions(host, folder));
+  await init(site);
+  await addFenceDevice(site);
+  await site.hosts[0].must(addPostgresql);
+  const database = new Database(site, undefined);
+  await rewind(database);
+  await testWatchdog(database);
+  for (const timer of timers) clearInterval(timer);
+  await must([
+    'tar',
+    '-c',
+    '-I',
+    'gzip -9',
+    '--sort=name',
+    '-f',
+    storedFilesArchive(release, 'hosts'),
+    '-C',
+    folder,
+    '.',
+  ]);
+  return 0;
+});
