@@ -19,6 +19,7 @@ import { tuningFor } from '../core/config/tuning.ts';
 import type { Engine } from '../core/engine.ts';
 import { leaseCapability } from '../core/lease/message.ts';
 import { createLease } from '../core/lease/state.ts';
+import { intentCapability } from '../core/node/fencing/intent-report.ts';
 import type { FencingSettings, OwnDeviceSettings } from '../core/node/fencing/settings.ts';
 import { configurationCapability } from '../core/node/membership/configuration-difference.ts';
 import { standbyCapability } from '../core/node/ownership/report.ts';
@@ -79,6 +80,7 @@ export function createEngine(configuration: Configuration, inputs: EngineInputs)
       historyCapability,
       leaseCapability,
       standbyCapability,
+      intentCapability,
       setupCapability,
     ],
     wallSeconds: inputs.wallSeconds,

@@ -56,6 +56,25 @@ export const fencingMessages: MessageTable = {
     what: '{node} restarted and rejoined before a device confirmed that it was off.',
     meaning: 'The fence request is cancelled, because it applied to the previous incarnation of {node}.',
   },
+  'fence-order-crossed': {
+    what: '{node} was not fenced, because it is still trying to fence this node.',
+    meaning: 'Both nodes could have been powered off.',
+    advice: '"pairbeat status" on {node} shows why it fences. Repeat the command when that has ended.',
+  },
+  'fencing-waits-for-peer': {
+    what: 'The fencing of {peer} waits, because {peer} is fencing this node or has just tried to.',
+    meaning: 'Both nodes could otherwise be powered off. If this node keeps running, the fencing continues by itself.',
+  },
+  'fencing-unacknowledged': {
+    what: '{peer} has not acknowledged that this node is about to fence it.',
+    meaning: '{peer} hangs or receives no packets, so it is fenced without its answer.',
+  },
+  'fence-wait-over': {
+    what: 'No fence device has confirmed within {seconds} s that {peer} is off, so the end of its lease permits the takeover.',
+    meaning: 'If {peer} is a paused virtual machine, it still has its resources when it resumes.',
+    advice:
+      'Test the devices with "pairbeat fence-status". If they work but need longer, raise fence_wait in pairbeat.conf.',
+  },
   'fencing-attempt': { what: 'Fencing {peer} with {device}: {action}, attempt {attempt}.' },
   'fencing-failed': {
     what: '{peer} could not be fenced: {device} {outcome}[ ({detail})].',

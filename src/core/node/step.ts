@@ -28,6 +28,7 @@ import { runCommand } from './commands.ts';
 import type { NodeEffect } from './effects.ts';
 import type { NodeEvent } from './events.ts';
 import { fenceDeviceProbed, fenceDevicesChanged, probeFenceDevices } from './fencing/devices.ts';
+import { noteIntent } from './fencing/intent.ts';
 import { askAboutLatePeer, askAboutLivePeer } from './fencing/late-peer.ts';
 import { keepRule, liftRuleIfDisabled, recordRule } from './fencing/pair-rule.ts';
 import { silenceOfPoweredOffPeer } from './fencing/powered-off-peer.ts';
@@ -35,7 +36,7 @@ import { recordContact } from './fencing/predecessor.ts';
 import { heardFencedPeer, isOfFencedIncarnation, recordProof } from './fencing/proof.ts';
 import { noteSbdObservation, settleSbd } from './fencing/sbd.ts';
 import { ownDevicesChanged, settleUnfencing, silenceOfCutOffPeer, unfenceResult } from './fencing/unfencing.ts';
-import { fenceRecordWritten, fenceResult, settleFencing } from './fencing/workflow.ts';
+import { acceptLeaseEnd, fenceRecordWritten, fenceResult, settleFencing } from './fencing/workflow.ts';
 import { announceAddresses, armPeriodicAnnounce } from './groups/addresses.ts';
 import { findGroup } from './groups/find-group.ts';
 import { sendToGroup } from './groups/group-driver.ts';
@@ -132,6 +133,7 @@ export function stepInFull(state: NodeState, event: NodeEvent): NodeEffect[] {
   // The peer is sent what has changed: attributes, the ping count for Heartbeat's ipfail, and the group states.
   publishAttributes(state);
   publishIpfailCount(state);
+  noteIntent(state);
   publish(state, manager);
   // These write what a restarted daemon must know: takeovers without fencing and failed stops on the peer, the groups
   // under `pairbeat unmanage`, and the unmanaged resources that the peer may have left running.
@@ -322,7 +324,10 @@ function settle(state: NodeState, manager: Manager): void {
 
 function settleUnresponsivePeer(state: NodeState): void {
   const loss = lossOfUnresponsivePeer(state);
-  if (loss !== undefined && peerSilent(state, loss, 'peer-unresponsive')) handlePeerGone(state);
+  if (loss === undefined || !peerSilent(state, loss, 'peer-unresponsive')) return;
+  handlePeerGone(state);
+  // A peer whose packets arrive is not paused, so no device has to end it.
+  acceptLeaseEnd(state);
 }
 
 function settlePoweredOffPeer(state: NodeState): void {

@@ -9,6 +9,7 @@
 import { type Engine, engineDeadline, stepEngine, stepTimers } from '../../core/engine.ts';
 import { leaseCapability } from '../../core/lease/message.ts';
 import { createLease } from '../../core/lease/state.ts';
+import { intentCapability } from '../../core/node/fencing/intent-report.ts';
 import { ownershipOfMachineState } from '../../core/node/groups/group-machine.ts';
 import type { GroupState } from '../../core/node/groups/group-state.ts';
 import type { OwnershipState } from '../../core/node/ownership/ownership-state.ts';
@@ -60,7 +61,7 @@ export const presentCore: Core = {
   protectionOf,
   readRecords,
   restartSteps,
-  capabilities: [guardianCapability, partsCapability, leaseCapability, standbyCapability],
+  capabilities: [guardianCapability, partsCapability, leaseCapability, standbyCapability, intentCapability],
 };
 
 /**

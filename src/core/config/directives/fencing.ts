@@ -9,6 +9,8 @@ import type { Directive } from '../directives.ts';
 
 const common = { file: 'pairbeat.conf', chapter: 'pairbeat.conf', status: 'active', nodeLocal: true } as const;
 
+export const defaultFenceWaitMs = 45_000;
+
 export const fencingDirectives = [
   {
     ...common,
@@ -38,7 +40,18 @@ export const fencingDirectives = [
     usage: 'time',
     default: '2',
     summary:
-      'If the links fail while both nodes are alive, the node that runs fewer resources waits this long before its first fencing attempt, so that the nodes do not fence each other. Use the same value on both nodes. It has no effect with a witness.',
+      'If the links fail while both nodes are alive, the node that runs fewer resources waits this long before its first fencing attempt, so that the nodes do not fence each other. Use the same value on both nodes. With a witness, the vote decides in a split, and the delay applies only if contact is lost during the fencing of a live peer.',
+  },
+  {
+    ...common,
+    name: 'fence_wait',
+    setting: 'fenceWaitMs',
+    passedTo: ['fencing'],
+    shape: { kind: 'time', minimumMs: 0 },
+    usage: 'time',
+    default: String(defaultFenceWaitMs / 1000),
+    summary:
+      "With a witness and a fence device: the longest time for which a takeover waits for devices that are still working, counted from the start of the fencing. After that, the end of the peer's lease is enough. Only a device ends a paused virtual machine, so choose it longer than the hypervisor takes. On physical machines, 0 gives the fastest takeover when a BMC has lost its power.",
   },
   {
     ...common,

@@ -10,7 +10,7 @@ import { endAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeState } from '../state.ts';
 
 /** How long a device may still carry out an attempt that was cancelled. */
-const lateEffectUs = 30 * usPerSecond;
+export const lateEffectUs = 30 * usPerSecond;
 
 /** Cancels the running attempt: S6 (no fencing without a reason). The device may already have accepted the request. */
 export function cancelAttempt(state: NodeState): void {

@@ -10,6 +10,7 @@ import { begin, type StoredSnapshot } from '../../base/machine.ts';
 import type { Microseconds } from '../../base/types.ts';
 import type { FenceProof } from '../evidence.ts';
 import type { PeerFencingReport } from './fencing-report.ts';
+import type { IntentState } from './intent-state.ts';
 import { noContact, type PeerContact } from './predecessor-state.ts';
 import { fenceRequestMachine } from './request-machine.ts';
 import type { SbdState } from './sbd-state.ts';
@@ -162,6 +163,8 @@ export interface FencingState {
   wrongOutlets?: Set<string>;
   /** Such a device of the peer, as its last keepalive has named it. */
   wrongOutletAtPeer?: string | undefined;
+  /** Present once a peer that announces its intent to fence has been heard (intent.ts). */
+  intents?: IntentState;
   /** Present once either node has had an SBD device. */
   sbd?: SbdState;
   /** Present once either node has had a device that may fence storage. */

@@ -13,6 +13,7 @@ import { type Message, messageOf, textOf } from '../../transport/codec/message.t
 import { replyToCommand } from '../manager.ts';
 import { type NodeState, stageOf } from '../state.ts';
 import { fencePhaseOf } from './fencing-state.ts';
+import { isIntentOverdue } from './intent.ts';
 import { hasDisabledDevices } from './policy.ts';
 import { trustedDevices } from './power.ts';
 import { canResetByWatchdog, isResetOverdue } from './self-reset.ts';
@@ -67,6 +68,7 @@ export function settleOrder(state: NodeState): void {
     return;
   }
   if (!takesOrders(state)) return endOrder(state, { code: 'not-a-member', fields: { stage: stageOf(state) } });
+  if (isIntentOverdue(state)) return endOrder(state, { code: 'fence-order-crossed', fields: { node: options.peer } });
   if (phase === 'waiting' && trustedDevices(state).length === 0) {
     if (state.lease !== undefined && !isResetOverdue(state)) return;
     const detail =

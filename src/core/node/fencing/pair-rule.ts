@@ -20,6 +20,7 @@ import { distrustDevice, distrustedDevices } from './devices.ts';
 import type { FencingReport, FencingRule, PeerFencingReport } from './fencing-report.ts';
 import { abilities } from './fencing-report.ts';
 import { healthOf, needsEnforcement, type PairRule } from './fencing-state.ts';
+import { intentFields, readIntent } from './intent-report.ts';
 import { fencingPolicyOf, hasDisabledDevices, isFencingDisabled, type PolicySettings } from './policy.ts';
 import { readSbdFields, sbdFields, sbdObstacleOf } from './sbd.ts';
 import { readUnfencingField, unfencingFields } from './unfencing.ts';
@@ -71,6 +72,7 @@ const deviceFields = (state: NodeState): Field[] => [
   ...sbdFields(state),
   ...unfencingFields(state),
   ...wrongOutletFields(state),
+  ...intentFields(state),
 ];
 
 /**
@@ -105,6 +107,7 @@ export function readFencingRule(state: NodeState, status: Message): void {
   // The peer is heard, which ends a wait for it that was carried across a reload.
   fencing.waitsOn = false;
   readSurvivedGeneration(state, status);
+  readIntent(state, status);
   const text = textOf(status, 'pbprot');
   if (text !== fencing.peerReportText || fencing.peerReport === undefined) {
     fencing.peerReportText = text;

@@ -1,8 +1,8 @@
 /**
  * How a witness changes the fencing rules (workflow.ts). Only the node with the witness's vote may fence a lost peer, so
- * there is no race and no delay. If no device confirms the fencing in time, the end of the peer's lease serves as the
- * proof: the confirmation that permits starting the peer's resources. The lease machine (core/lease) says when it has
- * ended.
+ * there is no race and no delay. If no device confirms the fencing in time (device-wait.ts), the end of the peer's lease
+ * serves as the proof: the confirmation that permits starting the peer's resources. The lease machine (core/lease) says
+ * when it has ended.
  */
 
 import type { FenceProof } from '../evidence.ts';

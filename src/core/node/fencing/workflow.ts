@@ -21,13 +21,16 @@ import { type Microseconds, usPerMs, usPerSecond } from '../../base/types.ts';
 import { messageOf } from '../../transport/codec/message.ts';
 import { endAlarm, hasAlarm, raiseAlarm } from '../alarms.ts';
 import type { NodeEvent } from '../events.ts';
+import type { FenceProof } from '../evidence.ts';
 import { isStalePeerAlive } from '../ownership/facts.ts';
 import { isGuardianStoppingAll } from '../ownership/peer-guardian.ts';
 import { type NodeState, needsProof, stageOf, waitsUntilUs } from '../state.ts';
 import { cutsOnlyStorage } from '../storage-access.ts';
 import { cancelAttempt, settleCancelledAttempt } from './cancelled-attempt.ts';
+import { awaitsDevices, deviceWaitMs } from './device-wait.ts';
 import { noteHealth } from './devices.ts';
 import { type FenceAttempt, type FencePhase, fencePhaseOf, type SeenPower } from './fencing-state.ts';
+import { beginToAct, endIntent, mustYield } from './intent.ts';
 import { askAgainIfPeerWasOn, isLatePeerOff } from './late-peer.ts';
 import { hasLeftResourcesRunning, isFencingSuspended, noteSparedPeer } from './maintenance.ts';
 import { type ConfirmOff, confirmOff, settleConfirmation } from './manual-confirmation.ts';
@@ -64,6 +67,7 @@ export function settleFencing(state: NodeState): void {
   settleConfirmation(state, confirmationActions);
   settleOrder(state);
   if (isFencingForbidden(state)) endAutomaticRequest(state);
+  if (fencePhaseOf(state.fencing) === 'attempting' && mustYield(state)) yieldToPeer(state);
   const phase = fencePhaseOf(state.fencing);
   // The peer is spared if it would be fenced, but maintenance mode or unmanaged resources forbid that.
   const isSpared = phase !== 'recording' && phase !== 'confirmed' && isTarget(state) && isFencingSuspended(state);
@@ -71,7 +75,7 @@ export function settleFencing(state: NodeState): void {
   noteSparedPeer(state, isSpared && needsProof(state));
   if (!isTarget(state)) return resetFencing(state);
   if (isSpared) return giveUpRequest(state, phase);
-  if (phase !== 'recording' && phase !== 'confirmed' && acceptLeaseEnd(state)) return;
+  if (phase !== 'recording' && phase !== 'confirmed' && settleLeaseEnd(state)) return;
   if (phase === 'idle') settleIdle(state);
   else if (!isInCluster(state)) giveUpRequest(state, phase);
   else if (phase === 'waiting') settleWaiting(state);
@@ -92,6 +96,7 @@ export function resetFencing(state: NodeState): void {
   // A manual confirmation, or the end of the peer's lease, may have overtaken an attempt that is still running.
   const isOvertaken = fencing.attempt?.requestId === fencing.requestId;
   if (phase === 'attempting' || (isOvertaken && state.nowUs < fencing.attempt!.limitUs)) cancelAttempt(state);
+  endIntent(state);
   step(state, { type: 'notNeeded' });
   fencing.unrecorded = undefined;
   fencing.proof = undefined;
@@ -99,6 +104,13 @@ export function resetFencing(state: NodeState): void {
   endAlarm(state, 'fencing-no-device');
   endAlarm(state, 'fencing-no-watchdog');
   endAlarm(state, 'fenced-peer-heard');
+}
+
+/** Cancels the attempt. Its reason remains, so a new request follows, which waits for the peer. */
+function yieldToPeer(state: NodeState): void {
+  const { fencing } = state;
+  resetFencing(state);
+  if (fencing.ordered !== undefined) fencing.ordered = { ...fencing.ordered, before: 0 };
 }
 
 /** Handles the result of an attempt. It is only logged if the attempt has timed out or its request has ended. */
@@ -109,6 +121,7 @@ export function fenceResult(state: NodeState, event: EventOf<'fenceResult'>): vo
   // The device is free again, so a request that waits for it can proceed before the timeout.
   if (state.fencing.heldUpUs !== undefined) wakeAt(state, Math.max(state.nowUs, state.fencing.heldUpUs));
   const isCurrent = attempt.requestId === state.fencing.requestId && fencePhaseOf(state.fencing) === 'attempting';
+  if (!isCurrent && attempt.requestId === state.fencing.requestId) endIntent(state, event.outcome);
   if (!isCurrent) return logLate(state, event.outcome, event.detail);
   const msgwait = msgwaitSecondsOf(state, attempt.device);
   const isEarly = event.outcome === 'confirmed' && state.nowUs < attempt.startedUs + msgwait * usPerSecond;
@@ -165,14 +178,38 @@ function acceptConfirmation(
   step(state, { type: 'operatorConfirmed' });
 }
 
-/** Takes the end of the peer's lease as the proof, if it has ended. A device still carries out an order to fence. */
-function acceptLeaseEnd(state: NodeState): boolean {
+/** Returns the proof from the end of the peer's lease, if it has ended. A device still carries out an order to fence. */
+function leaseEndOf(state: NodeState): FenceProof | undefined {
   const isOrderOpen = state.fencing.ordered !== undefined && trustedDevices(state).length > 0;
-  const proof = isInCluster(state) && !isOrderOpen ? proofByWitness(state) : undefined;
-  if (proof === undefined || !isPeerGone(state)) return false;
+  return isInCluster(state) && !isOrderOpen && isPeerGone(state) ? proofByWitness(state) : undefined;
+}
+
+/** Gives the devices their time before the end of the lease counts. Returns true if it has changed the phase. */
+function settleLeaseEnd(state: NodeState): boolean {
+  if (leaseEndOf(state) === undefined) return false;
+  const phase = fencePhaseOf(state.fencing);
+  if (mayFence(state) && !isLeftToWitness(state) && awaitsDevices(state)) {
+    if (phase !== 'idle') return false;
+    begin(state, 0);
+    // This arms the timer for the bound of the new request.
+    settleLeaseEnd(state);
+    return true;
+  }
+  const seconds = deviceWaitMs(state) / 1000;
+  if (phase === 'attempting' && seconds > 0) {
+    const message = { code: 'fence-wait-over', fields: { peer: state.options.peer, seconds } };
+    state.effects.push({ type: 'log', level: 'warning', message });
+  }
+  acceptLeaseEnd(state);
+  return true;
+}
+
+/** Takes the end of the peer's lease as the proof, without waiting for a device. */
+export function acceptLeaseEnd(state: NodeState): void {
+  const proof = leaseEndOf(state);
+  if (proof === undefined) return;
   record(state, proof);
   step(state, { type: 'operatorConfirmed' });
-  return true;
 }
 
 /** Makes an attempt at once, regardless of the back-off, because an administrator insists. */
@@ -335,7 +372,7 @@ function settleWaiting(state: NodeState): void {
     if (state.nowUs < fencing.attempt.limitUs) return holdUp(state, fencing.attempt.limitUs);
     fencing.attempt = undefined;
   }
-  startAttempt(state);
+  if (beginToAct(state, 'device')) startAttempt(state);
 }
 
 function skipDelay(state: NodeState): void {
@@ -350,8 +387,10 @@ function withoutDevice(state: NodeState): void {
   // A peer that is in contact must be fenced because of a failure or an order, and can reset itself.
   if (canResetByWatchdog(state)) {
     endAlarm(state, 'fencing-no-watchdog');
-    return askPeerToReset(state);
+    if (state.peer.presence === 'up' && beginToAct(state, 'watchdog')) askPeerToReset(state);
+    return;
   }
+  endIntent(state);
   const code = state.lease !== undefined && state.peer.presence === 'up' ? 'fencing-no-watchdog' : 'fencing-no-device';
   if (hasAlarm(state, code)) return;
   const problem = { code, fields: { peer: state.options.peer } };
@@ -392,6 +431,8 @@ function settleAttempting(state: NodeState): void {
   if (attempt.earlySuccess !== undefined)
     return takeResult(state, attempt, { outcome: 'confirmed', verified: false, ...attempt.earlySuccess });
   attemptEnded(state, attempt, 'unknown', false, 'no answer');
+  // The end of the lease may have waited for this attempt.
+  settleLeaseEnd(state);
 }
 
 function attemptEnded(
@@ -404,6 +445,7 @@ function attemptEnded(
   const { fencing, options, nowUs } = state;
   const { device, action } = attempt;
   const isConfirmed = outcome === 'confirmed';
+  endIntent(state, outcome);
   // The outcome also marks the device as working or failing, as a probe would.
   noteHealth(state, device, isConfirmed, detail);
   state.effects.push({
@@ -466,6 +508,8 @@ function tryAgain(state: NodeState, { device }: FenceAttempt, outcome: FenceOutc
  */
 function record(state: NodeState, proof: NonNullable<NodeState['fencing']['proof']>): void {
   state.fencing.unrecorded = proof;
+  // An attempt that this proof has overtaken keeps its intent until it ends.
+  if (state.fencing.attempt === undefined) endIntent(state, 'confirmed');
   // For a device's proof, this logs the fencing and remembers the device, in case the peer turns out to be alive.
   takeProof(state, proof);
   wakeAt(state, state.nowUs + recordWaitUs);

@@ -20,7 +20,7 @@ export const shortField: Field = { name: 'pbshort', value: '1' };
  */
 const keptNames: ReadonlySet<string> = new Set([
   't', 'st', 'dt', 'protocol', 'pbdig', 'pbprot', 'pbalive', 'pbver', 'pbcaps', 'pbto', 'pblife', 'pbsees', 'pbkeys', 'pbinc',
-  'pbold', 'pbread', 'src', 'srcuuid', 'seq', 'hg', 'ts', 'ld', 'ttl',
+  'pbold', 'pbread', 'pbintent', 'src', 'srcuuid', 'seq', 'hg', 'ts', 'ld', 'ttl',
 ]);
 
 /** Returns the short form of a status: only the kept fields, with the marker `pbshort` after the type. */

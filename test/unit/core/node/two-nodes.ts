@@ -18,6 +18,7 @@ import type { HostHello, InventoryEntry, Operation, OperationOutcome } from '../
 import type { NodeCommand, NodeEvent } from '../../../../src/core/node/events.ts';
 import type { FenceProof } from '../../../../src/core/node/evidence.ts';
 import type { FencingRule } from '../../../../src/core/node/fencing/fencing-report.ts';
+import { intentCapability } from '../../../../src/core/node/fencing/intent-report.ts';
 import type { FencePower } from '../../../../src/core/node/fencing/settings.ts';
 import type { UnfenceAction, UnfenceOutcome } from '../../../../src/core/node/fencing/unfencing-state.ts';
 import type { NodeOptions } from '../../../../src/core/node/settings.ts';
@@ -207,7 +208,10 @@ export class TwoNodes {
     const { keepaliveMs, deadtimeMs, initdeadMs } = options;
     const timing = { keepaliveMs, deadtimeMs, warntimeMs: 200, initdeadMs, deadpingMs: deadtimeMs };
     const usual = optionsFor(name, { generation, persistedPeers: peers, timing, entropy });
-    const transport = createTransport({ ...usual, capabilities: [...usual.capabilities, leaseCapability] });
+    const transport = createTransport({
+      ...usual,
+      capabilities: [...usual.capabilities, leaseCapability, intentCapability],
+    });
     return {
       engine: { transport, node: createNode(options, generation), lease: createLease() },
       generation,
