@@ -26,6 +26,8 @@ export interface WitnessReport {
   readonly certificateExpires?: string;
   /** Present if both nodes have a watchdog that can enforce the lease, even while address lifetimes do that. */
   readonly hasWatchdogs?: true;
+  /** The longest time that this node adds to `failoverMs` while a fence device is at work. Absent without such a wait. */
+  readonly fenceWaitMs?: number;
   /** This node first, then the peer. */
   readonly nodes: readonly WitnessNodeReport[];
 }

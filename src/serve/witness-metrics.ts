@@ -45,7 +45,7 @@ export function witnessFamilies(witness: WitnessReport): Family[] {
     },
     {
       name: 'pairbeat_lease_takeover_seconds',
-      help: 'Longest time from the failure of the node until its peer begins to take over.',
+      help: 'Longest time from the failure of the node until its peer begins to take over, without fence_wait.',
       rows: byNode(({ failoverMs }) => failoverMs && failoverMs / 1000),
     },
   ];

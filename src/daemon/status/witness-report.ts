@@ -10,6 +10,7 @@ import { pairLacksWatchdog } from '../../core/lease/reliance.ts';
 import type { LeaseState } from '../../core/lease/state.ts';
 import type { LeaseTerms } from '../../core/lease/terms.ts';
 import { isActiveNode } from '../../core/lease/turn.ts';
+import { deviceWaitMs } from '../../core/node/fencing/device-wait.ts';
 import { leaseFacts } from '../../core/node/lease-facts.ts';
 import { wouldKeepLease } from '../../core/node/status/witness-protection.ts';
 import { describeLine } from '../../messages/catalogue.ts';
@@ -32,6 +33,7 @@ export function witnessReport(
   const holder = witness.holder === 'peer' ? peer : witness.vote && self;
   const cededBy = record.hasCeded ? self : record.holdsCession ? peer : undefined;
   const splitSurvivor = splitSurvivorOf(engine);
+  const fenceWaitMs = deviceWaitMs(node);
   return {
     ...(configuration && { kind: configuration.kind, addresses: configuration.addresses, name: configuration.name }),
     ...(reachable === undefined ? {} : { reachable }),
@@ -42,6 +44,7 @@ export function witnessReport(
     ...(splitSurvivor === undefined ? {} : { splitSurvivor }),
     ...(certificateExpiry && { certificateExpires: certificateExpiry.toISOString() }),
     ...(hasWatchdogs(engine.lease) && { hasWatchdogs: true }),
+    ...(fenceWaitMs > 0 && { fenceWaitMs }),
     nodes: [
       {
         ...nodeReport(engine, self, record.bound && (exchange.terms ?? 'ending'), reachable),

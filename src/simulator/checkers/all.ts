@@ -7,6 +7,7 @@
 
 import type { Checker } from './checker.ts';
 import { createCoverageObserver } from './coverage-observer.ts';
+import { createDeviceWaitChecker } from './device-wait.ts';
 import { createLeaseChecker } from './lease.ts';
 import { createNeedlessStartChecker } from './needless-start.ts';
 import { createPingNodeChecker } from './ping-nodes.ts';
@@ -16,6 +17,7 @@ import { Overlaps } from './s1-overlaps.ts';
 import { createSingleOwnerChecker } from './s1-single-owner.ts';
 import { createSilenceChecker } from './s2-silence.ts';
 import { createEvidenceChecker } from './s2-true-evidence.ts';
+import { createMutualFencingChecker } from './s5-mutual-fencing.ts';
 import { createOneSurvivorChecker } from './s5-one-survivor.ts';
 import { createNeedlessFencingChecker } from './s6-needless-fencing.ts';
 import { createWaitForAllChecker } from './s7-waits-for-all.ts';
@@ -43,6 +45,7 @@ export function allCheckers(overlaps: Overlaps = new Overlaps()): readonly Check
     createSilenceChecker(),
     // In a partition, exactly one node delays its fencing, so that they do not both go down.
     createOneSurvivorChecker(),
+    createMutualFencingChecker(),
     createNeedlessFencingChecker(),
     // A daemon that starts alone neither fences nor starts anything until it knows the state of its peer.
     createWaitForAllChecker(),
@@ -71,6 +74,7 @@ export function allCheckers(overlaps: Overlaps = new Overlaps()): readonly Check
     // The status claims no protection that is missing, and shows no running group as stopped.
     createHonestStatusChecker(),
     createLeaseChecker(),
+    createDeviceWaitChecker(),
     createCoverageObserver(),
   ];
 }

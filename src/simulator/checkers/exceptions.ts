@@ -42,6 +42,7 @@ export const checkerExceptions = [
   'S5: the state changed just before the partition',
   'S5: an operator has ordered the fencing',
   'S5: the peer has ceded its vote',
+  'S6: an operator has ordered the fencing',
   'S6: an operator fences a peer that left resources running',
   "S6: a resource that the peer's guardian left is managed again",
   'S6: the peer reports a failure',

@@ -23,6 +23,7 @@ import { ownershipOf } from '../world/versions.ts';
 import type { World } from '../world/world.ts';
 import type { Checker } from './checker.ts';
 import { areBothMembers, isOneInContact } from './contact.ts';
+import { hasDeviceAtWork } from './device-wait.ts';
 import { isExcused } from './exceptions.ts';
 import { hasFencingDisabled } from './fencing-disabled.ts';
 
@@ -48,7 +49,9 @@ export function createSingleOwnerChecker(): Checker {
       }
       const wasSuspended = excuses.includes('suspended machine');
       const wasMisled = excuses.includes('false confirmation');
-      if (isExcused('S1: a pair with devices had a suspension', wasSuspended))
+      const { daemon } = world.machines[node]!;
+      const hasOvertakenDevice = daemon !== undefined && hasDeviceAtWork(daemon);
+      if (isExcused('S1: a pair with devices had a suspension', wasSuspended && !hasOvertakenDevice))
         world.count('double running (suspended machine)');
       else if (requirement.holds(world) && !isExcused('S1: a pair with devices had a false confirmation', wasMisled))
         world.violate('S1', `${name} runs on both nodes, although one of them has fence devices that report correctly`);

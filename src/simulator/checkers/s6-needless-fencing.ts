@@ -34,6 +34,8 @@ export function createNeedlessFencingChecker(): Checker {
       if (hasFencingDisabled(daemon) && !isOrdered && daemon.core === presentCore)
         reportViolation('although stonith-enabled is false');
       if (isExcused('S6: an operator fences a peer that left resources running', hasLeftSome && isOrdered)) return;
+      if (isExcused('S6: an operator has ordered the fencing', machine.history.ofDaemon.openFenceOrders.size > 0))
+        return;
       // `presence` is the membership logic's view of the peer, which unlike `heard` knows of a clean shutdown.
       if (engine.node.peer.presence === 'left') reportViolation('which has shut down cleanly');
       const unmanaged = machine.files.maintenance?.[machine.other.name]?.unmanaged ?? [];

@@ -12,7 +12,7 @@
 import { type FenceBehaviour, fenceBehaviours } from '../world/fence-devices.ts';
 import type { Machine } from '../world/machine.ts';
 import { nodeNames, type Setup } from '../world/setup.ts';
-import { deadtimes, type FaultKind } from './fault.ts';
+import { deadtimes, drawNodes, type FaultKind, toUs } from './fault.ts';
 import { allPaths, episode } from './network.ts';
 
 const insistsAfterUs = 2_000_000;
@@ -124,3 +124,25 @@ export const operatorConfirms: FaultKind<{
     return () => other.powerOn();
   },
 };
+
+/** An operator on each of these nodes orders the fencing of its live peer, one `gapMs` after the other. */
+export const fenceOrders: FaultKind<{ readonly nodes: readonly string[]; readonly gapMs: number }> = {
+  share: 1,
+  applies: hasFencing,
+  draw: (draw, pair) => ({
+    nodes: drawNodes(draw, { ...pair, together: 0.7 }),
+    gapMs: draw.chance(0.3) ? 0 : deadtimes(draw, pair, 0.001, 3),
+  }),
+  inject: (world, { nodes, gapMs }) => {
+    for (const [at, node] of nodes.entries()) {
+      const machine = world.machines.find(({ name }) => name === node)!;
+      world.schedule(at * toUs(gapMs), () => orderFencing(machine), 0);
+    }
+    return undefined;
+  },
+};
+
+export function orderFencing({ daemon, other }: Machine): void {
+  if (daemon?.runs === true && daemon.engine.node.peer.presence === 'up')
+    daemon.command({ verb: 'fence', node: other.name, action: 'reset' });
+}

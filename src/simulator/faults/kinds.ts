@@ -19,7 +19,7 @@ import { attributeChange } from './attributes.ts';
 import { bitRot, plugPulled } from './disk.ts';
 import { failedStarts } from './failed-starts.ts';
 import type { FaultKind } from './fault.ts';
-import { fenceLines, fenceMisbehaves, fenceUnreachable, operatorConfirms } from './fence.ts';
+import { fenceLines, fenceMisbehaves, fenceOrders, fenceUnreachable, operatorConfirms } from './fence.ts';
 import { keyRotation, wallJump } from './keys.ts';
 import {
   cut,
@@ -84,6 +84,7 @@ const table = {
   fenceUnreachable,
   fenceMisbehaves,
   fenceLines,
+  fenceOrders,
   operatorConfirms,
   operator,
   workByHand,

@@ -76,6 +76,10 @@ export interface Attempt {
   readonly id: number;
   /** The world time at which the device cut the power, if it has. */
   doneUs: number | undefined;
+  /** The world time at which the device is going to cut the power. */
+  dueUs?: number;
+  /** The world time of the answer, if the device works and answers within the timeout. */
+  confirmsUs?: number;
   isCancelled: boolean;
 }
 
@@ -112,6 +116,14 @@ export class FenceDevices {
 
   wasConfirmed(machine: Machine, atUs: number): boolean {
     return this.#confirmed.has(`${machine.index} ${atUs}`);
+  }
+
+  /** Returns this machine's attempts that a device is still going to carry out. */
+  pendingOf({ index }: Machine): Attempt[] {
+    return this.recent.filter(
+      ({ by, dueUs = 0, isCancelled, behaviour }) =>
+        by === index && dueUs > this.#world.nowUs && (!isCancelled || behaviour === 'says nothing, does it later'),
+    );
   }
 
   /** Cancels an attempt. A device that has already accepted the command may still carry it out. */
@@ -195,7 +207,7 @@ export class FenceDevices {
    */
   #checkTargetIsLost(machine: Machine, daemon: Daemon, host: Machine['host'], hit: Machine): void {
     if (machine.daemon !== daemon || !daemon.runs || machine.host !== host || host?.alive !== true) return;
-    if (hit === machine) return;
+    if (hit === machine || machine.history.ofDaemon.openFenceOrders.size > 0) return;
     const { node } = daemon.engine;
     // A live peer may be fenced while it reports a failure, such as a failed stop.
     if (node.peer.presence === 'up' && !peerReportsFailure(daemon) && !mayFenceOneWayPeer(daemon))
@@ -235,6 +247,8 @@ export class FenceDevices {
     const { boots, host } = machine;
     // The power goes shortly before the device answers.
     const effectInUs = waitsUs + Math.round(tookUs * 0.9);
+    if (hasEffect(behaviour)) attempt.dueUs = world.nowUs + effectInUs + laterUs;
+    if (behaviour === 'works' && waitsUs + tookUs < limitUs) attempt.confirmsUs = world.nowUs + waitsUs + tookUs;
     const judge = (): void => {
       if (laterUs === 0 && !attempt.isCancelled) this.#checkTargetIsLost(machine, daemon, host, hit);
     };

@@ -13,6 +13,8 @@ export class DaemonHistory {
   hasVote = false;
   /** The request numbers of the operator's `fence` and `confirm-off` commands that have no final reply yet. */
   readonly openOrders = new Set<number>();
+  /** Those among them that are `fence` commands, which may name a live peer. */
+  readonly openFenceOrders = new Set<number>();
   /** The numbers of the fence attempts that a device has confirmed. */
   readonly confirmedAttempts = new Set<number>();
   /** The groups that this daemon last started as a whole without fencing. */
@@ -53,13 +55,17 @@ export class MachineHistory {
       ofDaemon.confirmedAttempts.add(event.attempt);
     } else if (event.type === 'command' && ['fence', 'confirmOff'].includes(event.command.verb)) {
       ofDaemon.openOrders.add(event.requestId);
+      if (event.command.verb === 'fence') ofDaemon.openFenceOrders.add(event.requestId);
       this.hasOperatorConfirmed ||= event.command.verb === 'confirmOff';
     }
   }
 
   carriedOut(effect: EngineEffect): void {
     const { openOrders, startedUnfenced } = this.ofDaemon;
-    if (effect.type === 'reply' && effect.final) openOrders.delete(effect.requestId);
+    if (effect.type === 'reply' && effect.final) {
+      openOrders.delete(effect.requestId);
+      this.ofDaemon.openFenceOrders.delete(effect.requestId);
+    }
     if (effect.type === 'log' && effect.message.code === 'witness-vote-ceded') this.#hasCededVote = true;
     if (effect.type !== 'operation' || effect.evidence === undefined) return;
     if (effect.evidence.kind === 'unprotected') startedUnfenced.add(effect.operation.group);

@@ -41,7 +41,7 @@ export interface DrawnFaults {
 export function drawFaults(seed: number, pair: Pair, faultsForMs: number, meanMsMin: number): DrawnFaults {
   const draw = new Draw(seed, 'faults');
   const meanMs = Math.min(meanMsMax, Math.max(meanMsMin, draw.logUniform(0.5, 30) * pair.setup.deadtimeMs));
-  const fitting = faultNames.filter((name) => fits(name, pair));
+  const fitting = faultNames.filter((name) => name !== 'fenceOrders' && fits(name, pair));
   const chosen = fitting.filter((name) => new Draw(seed, `whether ${name}`).chance(0.5));
   const names = chosen.length > 0 ? chosen : [draw.pick(fitting)];
   const shares = names.reduce((sum, name) => sum + faultKinds[name].share, 0);
@@ -49,6 +49,9 @@ export function drawFaults(seed: number, pair: Pair, faultsForMs: number, meanMs
     drawKind(seed, name, pair, faultsForMs, (meanMs * shares) / faultKinds[name].share),
   );
   faults.push(...atLeast(draw, names, pair, faultsForMs, faults));
+  // Each order takes a node away for a whole boot, so orders have a low rate of their own.
+  if (fits('fenceOrders', pair) && new Draw(seed, 'whether fenceOrders').chance(0.3))
+    faults.push(...drawKind(seed, 'fenceOrders', pair, faultsForMs, faultsForMs / 6));
   const theme = draw.chance(themed) ? drawTheme(new Draw(seed, 'theme'), pair, faultsForMs) : undefined;
   const all = [...faults, ...(theme?.faults ?? [])].sort((left, right) => left.atMs - right.atMs);
   return { faults: all, ...(theme === undefined ? {} : { theme: theme.name }) };

@@ -10,6 +10,7 @@
 import type { CheckerException } from '../../../src/simulator/checkers/exceptions.ts';
 import { mutantsOfClones } from './mutants-of-clones.ts';
 import { mutantsOfExceptions } from './mutants-of-exceptions.ts';
+import { mutantsOfFenceRaces } from './mutants-of-fence-races.ts';
 import { mutantsOfUpgrades } from './mutants-of-upgrades.ts';
 import { mutantsOfWitness } from './mutants-of-witness.ts';
 import type { SituationName } from './mutation/situations.ts';
@@ -881,6 +882,7 @@ const mutantsOfRules: readonly Mutant[] = [
     test: 'test/unit/core/transport/liveness/stale-incarnation.test.ts',
   },
   ...mutantsOfClones,
+  ...mutantsOfFenceRaces,
   ...mutantsOfUpgrades,
   ...mutantsOfWitness,
 ];

@@ -165,7 +165,10 @@ const entries: readonly Entry[] = [
       replace: "return peer.presence !== 'left' && managedAgainAtPeer(state).length === 0;",
     },
     situation: 'crm: a node with unmanaged resources shuts down',
-    exceptions: ['S6: an operator fences a peer that left resources running'],
+    exceptions: [
+      'S6: an operator has ordered the fencing',
+      'S6: an operator fences a peer that left resources running',
+    ],
   },
   {
     by: 'S6',

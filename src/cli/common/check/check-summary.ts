@@ -81,8 +81,12 @@ function takeoverTimeText(configuration: Configuration): string {
   const fencing = enabledFencing(configuration);
   if (witness !== undefined && fencing !== undefined && configuredEnforcement(configuration).kind === 'none')
     return `after ${duration(timing.deadtimeMs)} of silence, with the vote of the witness, once the peer is fenced`;
+  const awaitsDevice = (fencing?.devices.length ?? 0) > 0 && tuning.fenceWaitMs > 0;
+  const later = awaitsDevice
+    ? `; up to ${duration(tuning.fenceWaitMs)} later while a fence device is still working`
+    : '';
   if (witness !== undefined)
-    return `at most ${duration(configuredFailoverMs(configuration, witness))} after a node fails, with the vote of the witness`;
+    return `at most ${duration(configuredFailoverMs(configuration, witness))} after a node fails, with the vote of the witness${later}`;
   const silence = `after ${duration(timing.deadtimeMs)} of silence`;
   const boot = `at boot after ${duration(timing.initdeadMs)}`;
   if (fencing === undefined) return `${silence}; ${boot}`;

@@ -41,6 +41,9 @@ export function nodeDownOutcome(status: StatusReport, witness: WitnessReport, lo
     hasDevice
       ? `${survivor} has the deciding vote and fences ${node.name}.${isEnforced ? ` If that fails, it waits ${wait}.` : ''}`
       : `${survivor} has the deciding vote, and waits ${wait}.`,
+    ...(hasDevice && isEnforced && witness.fenceWaitMs !== undefined
+      ? [`A device that is still working delays that by up to ${witness.fenceWaitMs / 1000} s (fence_wait).`]
+      : []),
     ...(hasDevice || isEnforced
       ? []
       : [`Nothing enforces that lease: if ${node.name} only hangs, its resources run on both nodes.`]),

@@ -50,7 +50,9 @@ function protectionRows({ protection: { state, reason, advice }, witness }: Stat
   if (state !== 'PROTECTED' && advice !== '') rows.push(['to improve', advice]);
   if (times.length === 0 || state === 'CANNOT FAIL OVER') return rows;
   const seconds = Math.ceil(Math.max(...times) / 100) / 10;
-  return [...rows, ['failover', `begins at most ${seconds} s after a node fails`]];
+  const waitMs = witness?.fenceWaitMs;
+  const later = waitMs === undefined ? '' : `, or up to ${waitMs / 1000} s later while a fence device is still working`;
+  return [...rows, ['failover', `begins at most ${seconds} s after a node fails${later}`]];
 }
 
 function rowsText(rows: readonly Row[], columns: number): string {

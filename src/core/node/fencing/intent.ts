@@ -61,7 +61,8 @@ function askLivePeer(state: NodeState, intents: IntentState, theirs: IntentState
   const waitMs = hasAnnounced(theirs)
     ? Math.max(announcedFencingMs, 2 * (options.fencing?.delayMs ?? 0))
     : unansweredWaitMs(state);
-  if (hasPassed(state, asking.sinceUs + waitMs * usPerMs)) {
+  const sinceUs = Math.max(asking.sinceUs, asking.hasLoggedWait ? (peer.notReceivingSinceUs ?? 0) : 0);
+  if (hasPassed(state, sinceUs + waitMs * usPerMs)) {
     log(state, 'fencing-unacknowledged');
     return true;
   }

@@ -2,11 +2,13 @@
  * Runs a situation: a script in the language of the scenarios (`../scenario.ts`) for a pair that may have fence devices,
  * a witness or a CIB. It has no recorded trace, so only the checkers judge it. Both nodes boot at its beginning.
  */
+
 import { nonEmpty } from '../../../../src/core/base/non-empty.ts';
 import { allCheckers } from '../../../../src/simulator/checkers/all.ts';
 import { unmetConditions } from '../../../../src/simulator/checkers/l1-recovers.ts';
 import { usesReferenceModel } from '../../../../src/simulator/checkers/reference-checker.ts';
 import type { Overlaps } from '../../../../src/simulator/checkers/s1-overlaps.ts';
+import { orderFencing } from '../../../../src/simulator/faults/fence.ts';
 import type { Machine } from '../../../../src/simulator/world/machine.ts';
 import type { Setup } from '../../../../src/simulator/world/setup.ts';
 import { World } from '../../../../src/simulator/world/world.ts';
@@ -26,6 +28,7 @@ type Action = (machine: Machine, words: readonly string[], situation: Situation)
 /** The actions that a situation has in addition to those of a scenario. */
 const actions: Readonly<Record<string, Action>> = {
   hang: (machine) => machine.hang(),
+  'orders-fencing': orderFencing,
   commits: (machine, words, { scene }) =>
     machine.write({ ...machine.files, ...filesWith(words.join(' ') as MaintenanceKind, scene!) }),
   /** `moves a b` moves the last resource of group `a` to the end of group `b`, or removes it if there is no `b`. */

@@ -114,6 +114,19 @@ export const situations = {
     fencing: { ...slowFencing, waitForAll: false, delayMs: 0 },
     script: 'at 0s cut; at 1ms node2 kill-daemon; at 2.1s node1 waits-for-all; until 4s',
   },
+  'fencing: both nodes get an order at once': {
+    fencing,
+    script: `${web}; at 3s node1 orders-fencing; at 3s node2 orders-fencing; until 5s`,
+  },
+  "fencing: an order arrives during the peer's attempt": {
+    fencing,
+    script: `${web}; at 3s node2 orders-fencing; at 3.1s node1 orders-fencing; until 5s`,
+  },
+  'witness: a slow device fences a suspended node': {
+    witness,
+    fencing: { ...fencing, timeoutMs: 20_000, latencyUs: [10_000_000, 10_000_000] },
+    script: `${web}; at 3s node1 freeze; until 15s`,
+  },
   'witness: the active node hangs': { witness, script: `${web}; at 3s node1 hang; until 10s` },
   'witness: the active node hangs without a watchdog': {
     witness: unenforced,

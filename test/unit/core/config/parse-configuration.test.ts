@@ -88,6 +88,7 @@ describe('the configuration from ha.cf', () => {
       twoNode: true,
       waitForAll: true,
       fenceProbeIntervalMs: 3_600_000,
+      fenceWaitMs: 45_000,
       conflictCheck: false,
       networkCheck: true,
       strictCheck: false,

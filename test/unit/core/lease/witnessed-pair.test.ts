@@ -232,8 +232,8 @@ describe.each([
       expect(pair.run(10_000).operations.filter((line) => line.startsWith('node2'))).toEqual([]);
     });
 
-    it('takes over at the end of the lease if the device does not answer', () => {
-      const pair = started({ fencing });
+    it('takes over at the end of the lease if the device does not answer and fence_wait is 0', () => {
+      const pair = started({ fencing: { ...fencing, fenceWaitMs: 0 } });
       pair.device = () => ({ kills: false, says: 'never', afterMs: 0 });
       pair.answers = () => false;
       expect(takeoverMs(pair.powerOff('node1'))).toBeLessThan(3900);

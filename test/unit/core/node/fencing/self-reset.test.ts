@@ -41,3 +41,9 @@ it.each(['lifetime', 'none', 'ceded', 'unreachable'] as const)('refuses the orde
   const pair = pairWithWitness({ ability }).command('node2', order).run(500);
   expect([requests(pair), pair.members.node2.problems]).toMatchObject([[], [{ code: 'fence-order-no-device' }]]);
 });
+
+it('resets only one node if each gets an order against the other', () => {
+  const pair = pairWithWitness().command('node2', order);
+  pair.command('node1', { ...order, node: 'node2' }).run(5000);
+  expect(requests(pair)).toEqual(['node2 stops feeding its watchdog']);
+});

@@ -1,0 +1,158 @@
+/** Tests a fence device against the end of a lease and against the peer's device, also beside the previous release. */
+import { describe, expect, it } from 'vitest';
+import { allCheckers } from '../../../src/simulator/checkers/all.ts';
+import type { Checker } from '../../../src/simulator/checkers/checker.ts';
+import type { FenceSetup } from '../../../src/simulator/world/fence-devices.ts';
+import type { Machine } from '../../../src/simulator/world/machine.ts';
+import { makeGroup, nodeNames, plainSetup, type Setup } from '../../../src/simulator/world/setup.ts';
+import { World } from '../../../src/simulator/world/world.ts';
+import { chain, filesOf } from './crm-configurations.ts';
+import { plannerFor } from './crm-maintenance.ts';
+import { earlierCore } from './previous/release.ts';
+import { skipWithoutEarlierCores } from './previous/skip.ts';
+
+const modes = ['haresources', 'crm'] as const;
+const bootUs = [900_000_000, 900_000_000] as const;
+const witness = { kind: 'etcd', hasWatchdog: true, latencyUs: [200, 2000], bootUs } as const;
+
+function device(seconds: number, changes: Partial<FenceSetup> = {}): FenceSetup {
+  const times = { timeoutMs: 300_000, delayMs: 2000, probeIntervalMs: 0, bootUs };
+  const latencyUs = [seconds * 1_000_000, seconds * 1_000_000] as const;
+  return { devices: 1, shared: false, action: 'off', waitForAll: true, ...times, latencyUs, ...changes };
+}
+
+class Pair {
+  readonly world: World;
+  readonly active: Machine;
+  readonly standby: Machine;
+  readonly fencers: string[] = [];
+
+  constructor(mode: (typeof modes)[number], changes: Partial<Setup>) {
+    const scene = { ...chain(2), constraints: '<rsc_location id="l" rsc="all" node="node1" score="100"/>' };
+    const groups = [makeGroup('vip', nodeNames[0], ['address', 'service'], 0)];
+    const watcher: Checker = {
+      effect: (_world, { machine }, { type }) => type === 'fence' && this.fencers.push(machine.name),
+    };
+    this.world = new World({
+      seed: 1,
+      setup: {
+        ...plainSetup,
+        ...{ keepaliveMs: 500, warntimeMs: 1000, deadtimeMs: 2000, initdeadMs: 10_000, guardianMarginMs: 500 },
+        ...(mode === 'crm' ? { ...filesOf(scene), crm: true } : { groups }),
+        ...changes,
+      },
+      earlierCore,
+      checkers: [...allCheckers(), watcher],
+      planner: plannerFor(scene, true),
+      isPlannerReliable: true,
+    });
+    [this.active, this.standby] = this.world.machines;
+    for (const machine of this.world.machines) machine.powerOn();
+    expect(this.pass(10).servers).toEqual(['node1']);
+  }
+
+  get servers(): string[] {
+    const { machines, truth } = this.world;
+    return machines.filter(({ index }) => [...truth.all(index)].length > 0).map(({ name }) => name);
+  }
+
+  get powered(): string[] {
+    return this.world.machines.filter(({ powered }) => powered).map(({ name }) => name);
+  }
+
+  pass(seconds: number): this {
+    this.world.runUntil(this.world.nowUs + seconds * 1_000_000);
+    expect(this.world.violation).toBeUndefined();
+    return this;
+  }
+
+  order(...machines: Machine[]): this {
+    for (const { daemon, other } of machines) daemon!.command({ verb: 'fence', node: other.name, action: 'off' });
+    return this;
+  }
+
+  /** The standby must be the only node with resources as soon as it has any. */
+  expectTakeover(withinSeconds: number): void {
+    for (let seconds = 0; seconds < withinSeconds && !this.servers.includes('node2'); seconds++) this.pass(1);
+    expect(this.servers).toEqual(['node2']);
+  }
+}
+
+describe.each(modes)('in %s mode', (mode) => {
+  describe('a paused node is off before the takeover', () => {
+    it.each(['etcd', 'qnetd'] as const)('with %s and a device that takes 40 s', (kind) => {
+      const pair = new Pair(mode, { witness: { ...witness, kind }, fencing: device(40) });
+      pair.active.freeze();
+      pair.expectTakeover(45);
+    });
+
+    it('if only the second device works', () => {
+      const pair = new Pair(mode, { witness, fencing: device(15, { devices: 2 }) });
+      pair.world.fences.behaviour = { is: 'says no, does nothing', often: 1 };
+      pair.active.freeze();
+      pair.pass(5).world.fences.heal();
+      pair.expectTakeover(30);
+    });
+
+    it('if the vote arrives only after the end of its lease', () => {
+      const pair = new Pair(mode, { witness, fencing: device(15) });
+      pair.world.witness!.lostRequests[1] = 1;
+      pair.active.freeze();
+      pair.pass(60).world.witness!.lostRequests[1] = 0;
+      pair.expectTakeover(30);
+    });
+
+    it("if the survivor's daemon restarts during the attempt", () => {
+      const pair = new Pair(mode, { witness, fencing: device(20) });
+      pair.active.freeze();
+      pair.pass(4).standby.killDaemon();
+      pair.standby.startDaemon();
+      pair.expectTakeover(45);
+    });
+
+    it('if it runs the previous release', (context) => {
+      skipWithoutEarlierCores(context);
+      const pair = new Pair(mode, { witness, fencing: device(20), versions: ['previous', 'present'] });
+      pair.active.freeze();
+      pair.expectTakeover(25);
+    });
+  });
+
+  it.each([
+    ['says nothing, does nothing', 49],
+    ['says no, does nothing', 13],
+  ] as const)('a node without power whose device %s is taken over within %d s', (is, seconds) => {
+    const pair = new Pair(mode, { witness, fencing: device(1, { devices: 2 }) });
+    pair.world.fences.behaviour = { is, often: 1 };
+    pair.active.crash();
+    pair.expectTakeover(seconds);
+  });
+
+  it.each<[string, Partial<Setup>]>([
+    ['devices', { fencing: device(2) }],
+    ['devices and a witness', { fencing: device(2), witness }],
+  ])('two orders leave one node of a pair with %s', (_name, setup) => {
+    const pair = new Pair(mode, setup);
+    pair.order(pair.standby, pair.active).pass(20);
+    expect([pair.fencers.length, pair.powered.length, pair.servers]).toEqual([1, 1, pair.powered]);
+  });
+
+  it.for([0, 1])('an order on node %d waits for nothing if the releases differ', (index, context) => {
+    skipWithoutEarlierCores(context);
+    const pair = new Pair(mode, { fencing: device(2), versions: ['previous', 'present'] });
+    const machine = pair.world.machines[index]!;
+    expect(pair.order(machine).pass(0.1).fencers).toEqual([machine.name]);
+    expect(pair.pass(10).servers).toEqual([machine.name]);
+  });
+});
+
+it.each(['before', 'after'])('an order just %s a failed stop on the same node leaves one node', (when) => {
+  const pair = new Pair('crm', { fencing: device(20) });
+  const { active } = pair;
+  if (when === 'before') pair.order(active);
+  active.agents.broken.set('r1#0', 'stop');
+  active.daemon!.command({ verb: 'standby', scope: 'all' });
+  expect(pair.pass(10).standby.daemon!.engine.node.fencing.mustFencePeer).toBe(true);
+  if (when === 'after') pair.order(active);
+  expect(pair.pass(30).powered).toEqual([when === 'before' ? 'node1' : 'node2']);
+});
