@@ -7,6 +7,7 @@
  * countdown, and its terms may change. All times are relative, so the number of states is finite.
  */
 import { nodeName } from '../../../../../src/core/base/types.ts';
+import type { FenceProof } from '../../../../../src/core/node/evidence.ts';
 import { evidenceFor } from '../../../../../src/core/node/ownership/gate.ts';
 
 export const allRules = {
@@ -151,7 +152,7 @@ function normalized(world: World): World {
   return world;
 }
 
-function pathTo(key: string, cameFrom: Map<string, readonly [string, string] | undefined>): string[] {
+export function pathTo(key: string, cameFrom: Map<string, readonly [string, string] | undefined>): string[] {
   const step = cameFrom.get(key);
   return step === undefined ? [] : [...pathTo(step[0], cameFrom), step[1]];
 }
@@ -477,7 +478,7 @@ function termsMoves(model: LeaseModel, { terms, resource }: Node): Move[] {
 }
 
 /** Asks the real gate about a silent peer. */
-function isStartPermitted(hasLease: boolean, hasEnded: boolean): boolean {
+export function isStartPermitted(hasLease: boolean, hasEnded: boolean, fenced?: FenceProof): boolean {
   const times = { peerGeneration: 1, requestedUs: 0, confirmedUs: 0 };
   return evidenceFor({
     mayAct: hasLease,
@@ -490,7 +491,7 @@ function isStartPermitted(hasLease: boolean, hasEnded: boolean): boolean {
       ...{ presence: 'silent', generation: 1, fresh: false, reportVersion: 0, ack: 0, statement: undefined },
       ...{ failedStop: false, guardian: 'unknown', guardianIncarnation: '', silentSinceUs: 0, deadtimeMs: 1000 },
       ...{ linkViewVersion: 0, initdeadPassed: true, fencingRequired: true },
-      proof: hasEnded ? { by: 'witness', name: 'witness', action: 'watchdog', verified: false, ...times } : undefined,
+      proof: hasEnded ? { by: 'witness', name: 'witness', action: 'watchdog', verified: false, ...times } : fenced,
     },
   }).ok;
 }
