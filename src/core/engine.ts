@@ -198,9 +198,10 @@ function fromLease(
   for (const effect of produced) {
     if (effect.type === 'send')
       queue.push({ to: 'transport', event: { type: 'send', nowUs, message: effect.message } });
-    else if (effect.type === 'view')
-      views.push({ to: 'node', event: { type: 'lease', nowUs, ...(effect.view && { view: effect.view }) } });
-    else effects.push(effect);
+    else if (effect.type === 'view') {
+      const { view, fallback } = effect;
+      views.push({ to: 'node', event: { type: 'lease', nowUs, ...(view && { view }), ...(fallback && { fallback }) } });
+    } else effects.push(effect);
   }
   // No event that is already waiting may be handled under an outdated view.
   queue.unshift(...views);

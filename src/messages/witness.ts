@@ -19,8 +19,20 @@ const obstacle = {
 export const witnessMessages: MessageTable = {
   'witness-lost': {
     what: '{node} cannot reach the witness.',
-    meaning: 'Nothing moves while the nodes hear each other. But {node} could not take over if its peer failed now.',
+    meaning:
+      'Nothing moves while the nodes hear each other. But {node} could not take over if its peer failed, unless the pair has fallen back on fence devices.',
     advice: checkWitness,
+  },
+  'witness-fallback': {
+    what: 'The witness stays away, so the nodes give up their leases and rely on their fence devices.',
+    meaning: 'A takeover now needs a device that answers. The pair returns to the witness by itself.',
+    advice: 'Repair the witness. "pairbeat witness status" shows which node does not reach it.',
+  },
+  'witness-fallback-ended': {
+    what: 'The nodes return to the witness, because {cause}.',
+    values: {
+      cause: { witness: 'both reach it again', devices: 'they can no longer rely on their fence devices alone' },
+    },
   },
   'witness-back': { what: 'The witness answers again.' },
   'witness-no-answer': { what: 'The process that talks to the witness did not answer in time.' },
@@ -95,6 +107,10 @@ export const witnessMessages: MessageTable = {
     what: 'The nodes have not agreed on a witness, so {node} would not take over if {other} failed.',
     advice:
       'Give both nodes this release and the same "witness" line in pairbeat.conf, then run "pairbeat reload" on both.',
+  },
+  'protection-witness-changing': {
+    what: 'The nodes are changing between the witness and their fence devices, so {node} might not take over if {other} failed.',
+    advice: 'This takes a moment. If it lasts, check that both nodes can write to their disks.',
   },
   'protection-witness-ceded': {
     what: '{node} has ceded its vote to {other} while the witness is unreachable. {other} would survive the loss of {node}, but {node} would not take over.',

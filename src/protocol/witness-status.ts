@@ -28,6 +28,8 @@ export interface WitnessReport {
   readonly hasWatchdogs?: true;
   /** The longest time that this node adds to `failoverMs` while a fence device is at work. Absent without such a wait. */
   readonly fenceWaitMs?: number;
+  /** `active`: the witness is away, and the pair relies on its fence devices. `available`: it would do that. */
+  readonly fallback?: 'available' | 'active';
   /** This node first, then the peer. */
   readonly nodes: readonly WitnessNodeReport[];
 }
@@ -51,7 +53,8 @@ export const isPeerEnforced = ({ nodes }: WitnessReport, node: string): boolean 
   nodes.some(({ name, enforcement = 'none' }) => name !== node && enforcement !== 'none');
 
 /** Returns in a few words which nodes reach the witness and who has the deciding vote. */
-export function witnessSummary({ nodes, voteHolder, cededBy }: WitnessReport): string {
+export function witnessSummary({ nodes, voteHolder, cededBy, fallback }: WitnessReport): string {
+  const unused = fallback === 'active' ? 'the pair relies on its fence devices' : 'not in effect';
   const namesWith = (reaches: boolean): string =>
     nodes
       .flatMap(({ name, reachesWitness }) => (reachesWitness === reaches ? [name] : []))
@@ -63,7 +66,7 @@ export function witnessSummary({ nodes, voteHolder, cededBy }: WitnessReport): s
     ...(reaching === '' ? [] : [`reached by ${reaching}`]),
     ...(voteHolder === undefined ? [] : [`${voteHolder} has its vote`]),
     ...(cededBy === undefined ? [] : [`${cededBy} has ceded its own vote`]),
-    ...(nodes.every(({ bound }) => bound) ? [] : ['not in effect']),
+    ...(nodes.every(({ bound }) => bound) ? [] : [unused]),
   ];
   return parts.length === 0 ? 'no answer yet' : parts.join('; ');
 }

@@ -61,6 +61,8 @@ export interface NodeFacts {
 export interface WorldFacts extends Pick<RecoveryCase, 'mode' | 'protection'> {
   /** The kind of witness under `device-and-witness`. The default is etcd. */
   readonly witness?: 'etcd' | 'qnetd';
+  /** Under `device-and-witness`: the witness had been away for some time when the nodes last had contact. */
+  readonly hasFallenBack?: boolean;
   readonly isInMaintenance: boolean;
   /** The links carry packets in both directions. */
   readonly linksWork: boolean;
@@ -107,7 +109,7 @@ function exceptionOf(world: WorldFacts, node: NodeFacts, peer: NodeFacts): Recov
 function exceptionAlone(world: WorldFacts, node: NodeFacts, peer: NodeFacts): RecoveryException | undefined {
   const { protection } = world;
   if (protection === 'none' || node.knowsPeerIsOff) return undefined;
-  if (protection === 'device') {
+  if (protection === 'device' || world.hasFallenBack === true) {
     if (!node.reachesFenceDevice) return 'peer-may-run';
     return node.startedAlone && peer.hasPower ? 'peer-may-be-newer' : undefined;
   }

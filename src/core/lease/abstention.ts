@@ -6,7 +6,7 @@
 import { pauseAfter } from '../base/back-off.ts';
 import { type Microseconds, usPerMs, usPerSecond } from '../base/types.ts';
 import type { Obstacle } from './events.ts';
-import { isLeaseValid, type LeaseStep, timingOf, wakeAt } from './state.ts';
+import { isFree, isLeaseValid, type LeaseStep, timingOf, wakeAt } from './state.ts';
 import { isTogether } from './turn.ts';
 
 /** A waiting peer claims the vote every second. */
@@ -56,7 +56,7 @@ export const mayReleaseAlone = ({ state }: LeaseStep): boolean =>
 
 function mayAbstain(step: LeaseStep): boolean {
   const { state, facts } = step;
-  if (isTogether(step) || !facts.service.isIdle || hasOtherRight(step)) return false;
+  if (isTogether(step) || isFree(state) || !facts.service.isIdle || hasOtherRight(step)) return false;
   // Otherwise two nodes that cannot serve would boot, win the vote and reset each other without end.
   if (facts.service.hasFencedPeer === true && state.exchange.grantedUs === 0) return false;
   return state.witness.changes.kind !== 'possible';

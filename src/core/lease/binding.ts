@@ -1,12 +1,13 @@
 /**
  * Decides whether this node is bound to a lease, and which terms it announces. A node binds itself when the peer has
  * the same witness. It is free again only when the peer has stored that it promises nothing. So a witness can be added
- * or removed node by node, and the peer never relies on a lease that this node ignores.
+ * or removed node by node, and the peer never relies on a lease that this node ignores. A pair that falls back on its
+ * fence devices (fallback.ts) takes the same steps.
  */
 import type { Enforcement } from '../config/runtime/lease-timing.ts';
 import { emptyRecord, type LeaseRecord } from './record.ts';
 import { alsoRelyingOn, noReliance } from './reliance.ts';
-import { extendLease, type LeaseStep } from './state.ts';
+import { commonWitness, extendLease, type LeaseStep } from './state.ts';
 import { encodeTerms, type LeaseTerms } from './terms.ts';
 
 export function settleBinding(step: LeaseStep): void {
@@ -16,7 +17,7 @@ export function settleBinding(step: LeaseStep): void {
     state.record = emptyRecord;
     state.exchange.received = undefined;
   }
-  const witness = commonWitness(step);
+  const witness = wantedWitness(step);
   if (witness !== undefined && state.record.bound === undefined && facts.peerIs === 'up') {
     state.record = { ...state.record, bound: { witness, deadtimeMs: facts.deadtimeMs, reliedOn: noReliance } };
     // The first lease needs no grant, because the peer's wait begins only when it receives the terms.
@@ -25,7 +26,8 @@ export function settleBinding(step: LeaseStep): void {
   }
   // An absent peer relies on no lease if it has ceded its vote, or is off.
   const isPeerHarmless = state.record.holdsCession || facts.peerConfirmedOffBy === 'operator';
-  if (witness === undefined && facts.peerIs !== 'up' && isPeerHarmless) state.record = withoutBinding(state.record);
+  const isRemoved = commonWitness(step) === undefined;
+  if (isRemoved && facts.peerIs !== 'up' && isPeerHarmless) state.record = withoutBinding(state.record);
   if (witness === undefined) return announce(step, undefined);
   const wanted = { witness, deadtimeMs: facts.deadtimeMs, enforcement: enforcementOf(step) };
   const terms = termsOnDisk(step, wanted);
@@ -65,11 +67,9 @@ function termsOnDisk({ state: { record, disk, host } }: LeaseStep, wanted: Lease
   return { ...wanted, deadtimeMs, enforcement };
 }
 
-/** Returns the ID of the witness if both nodes have it. Until the peer is heard, the stored agreement counts. */
-function commonWitness({ state, facts }: LeaseStep): string | undefined {
-  const peerWitness = state.exchange.received?.witness ?? state.record.bound?.witness;
-  return facts.witness?.id === peerWitness ? peerWitness : undefined;
-}
+/** Returns the ID of the witness to which this node should be bound. */
+const wantedWitness = (step: LeaseStep): string | undefined =>
+  step.state.record.awayWitness === undefined ? commonWitness(step) : undefined;
 
 /** Returns the quickest enforcement that covers all resources. */
 function enforcementOf({ state: { host }, facts }: LeaseStep): Enforcement {
@@ -112,7 +112,7 @@ export function termsAgreed(step: LeaseStep): void {
       },
     };
   // There are also no terms while the binding is being written to disk, and that must not end it.
-  else if (commonWitness(step) === undefined) state.record = unbound;
+  else if (wantedWitness(step) === undefined) state.record = unbound;
 }
 
 const withoutBinding = ({ bound: _bound, ...record }: LeaseRecord): LeaseRecord => record;

@@ -38,9 +38,11 @@ export function settleCession(step: LeaseStep): void {
 
 function shouldCede(step: LeaseStep): boolean {
   const { state, facts } = step;
-  if (state.exchange.terms === undefined || facts.isPeerLeaving) return false;
-  if (facts.isLeaving) return facts.serves === 0;
   const flags = state.exchange.received?.flags ?? [];
+  // During a fallback, the peer needs the vote until it is free, which a hung disk here can delay.
+  const isPeerStillBound = state.record.awayWitness !== undefined && !flags.includes('free');
+  if ((state.exchange.terms === undefined && !isPeerStillBound) || facts.isPeerLeaving) return false;
+  if (facts.isLeaving) return facts.serves === 0;
   // The witness is also of no use to the peer while it names this node, which cannot reach it to release the vote.
   const isBlocked = flags.includes('outvoted') && !hasUnknownExemption(step);
   const isWitnessLost = state.witness.problem !== undefined && (flags.includes('noWitness') || isBlocked);

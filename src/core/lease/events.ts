@@ -9,7 +9,7 @@ import type { WitnessSettings } from '../config/runtime/witness.ts';
 import type { Message } from '../transport/codec/message.ts';
 import type { HostEnforcement, HostLease } from './host-lease.ts';
 import type { LeaseRecord } from './record.ts';
-import type { LeaseView, ObstacleReason } from './view.ts';
+import type { FallbackStage, LeaseView, ObstacleReason } from './view.ts';
 import type { WitnessAnswer, WitnessRequest } from './witness-request.ts';
 
 export type LeaseEvent = {
@@ -36,7 +36,7 @@ export type LeaseEvent = {
 export type LeaseEffect =
   | { readonly type: 'send'; readonly message: Message }
   /** The view has changed, and the node machine must learn that before it does anything else. */
-  | { readonly type: 'view'; readonly view: LeaseView | undefined }
+  | { readonly type: 'view'; readonly view: LeaseView | undefined; readonly fallback?: FallbackStage }
   /** `witnessAnswer` follows, with the same ID. The port `Witness` explains `agreedId`. */
   | {
       readonly type: 'askWitness';
@@ -73,6 +73,9 @@ export interface ServiceFacts {
   readonly placementInput: string;
 }
 
+/** `unfit`: the node has no enabled fence device, or none that it may trust to stop the peer. `unknown`: not probed yet. */
+export type DeviceFitness = 'working' | 'failing' | 'unknown' | 'unfit';
+
 /** What the node machine knows. A group is a line of haresources, or one resource in crm mode. */
 export interface LeaseFacts {
   readonly self: string;
@@ -104,6 +107,7 @@ export interface LeaseFacts {
   /** An unmanaged group of that kind runs here. */
   readonly servesUnmanaged: boolean;
   readonly service: ServiceFacts;
+  readonly devices: DeviceFitness;
   /** This node has lost its carrier or its ping nodes, so the peer would serve the clients better. */
   readonly isCutOff: boolean;
   /** Absent while the configuration is unknown. */

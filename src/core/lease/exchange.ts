@@ -8,6 +8,7 @@ import { compareText, usPerMs } from '../base/types.ts';
 import type { Message } from '../transport/codec/message.ts';
 import { termsAgreed } from './binding.ts';
 import { isOffering, mayHoldCession, readCession } from './cession.ts';
+import { fallbackFlags } from './fallback.ts';
 import {
   decodeLeaseMessage,
   encodeLeaseMessage,
@@ -118,7 +119,7 @@ function ownStatement(step: LeaseStep): LeaseStatement {
     terms,
     serves: facts.serves,
     ability: takeoverAbility(step),
-    flags,
+    flags: [...flags, ...fallbackFlags(step)],
     source: sourceStatement(state),
   };
 }

@@ -23,6 +23,10 @@ const flags = [
   'noWatchdog',
   'unmanaged',
   'outvoted',
+  'hasDevice',
+  'deviceWorks',
+  'witnessAway',
+  'free',
 ] as const;
 /**
  * - `stored`: the terms of the echoed message are on the sender's disk.
@@ -34,6 +38,9 @@ const flags = [
  * - `noWatchdog`: the sender's terms name address lifetimes, and it has no watchdog that could take their place.
  * - `unmanaged`: the sender runs an unmanaged resource that may run on only one node.
  * - `outvoted`: the witness has last told the sender that the receiver has the vote.
+ * - `hasDevice`: the sender has fence devices on which the pair may fall back. `deviceWorks`: one of them answers.
+ * - `witnessAway`: it has been without the witness for long enough to do that.
+ * - `free`: it has done that, and needs no lease.
  */
 export type LeaseFlag = (typeof flags)[number];
 

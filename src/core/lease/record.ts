@@ -32,6 +32,8 @@ export interface LeaseRecord {
   readonly exemptGroups?: readonly string[];
   /** The source of this node's votes (source.ts). Absent if the peer's release compares none, and then any counts. */
   readonly source?: SourceChoice;
+  /** The ID of the witness, while this node announces no terms because the pair relies on its devices (fallback.ts). */
+  readonly awayWitness?: string;
 }
 
 export const emptyRecord: LeaseRecord = { promiseMs: 0, hasCeded: false, holdsCession: false };
@@ -50,6 +52,7 @@ export function recordText({
   source,
   survivorSinceUs,
   isSeizing,
+  awayWitness,
 }: LeaseRecord): string {
   return JSON.stringify({
     bound,
@@ -61,5 +64,6 @@ export function recordText({
     source,
     survivorSinceUs,
     isSeizing,
+    awayWitness,
   });
 }

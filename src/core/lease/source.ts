@@ -6,7 +6,7 @@
  * when the peer has since stated the same choice. docs/internals/safety.md has the argument.
  */
 import { chosenId, type Observation, type SourceChoice, type SourceStatement } from './source-statement.ts';
-import { hasUnknownExemption, isOnDisk, type LeaseState, type LeaseStep } from './state.ts';
+import { agreedWitness, hasUnknownExemption, isOnDisk, type LeaseState, type LeaseStep } from './state.ts';
 import { isTogether } from './turn.ts';
 import type { VoteSource } from './witness-request.ts';
 
@@ -75,13 +75,13 @@ export function settleSourceUse({ state, facts }: LeaseStep): void {
   const { received } = state.exchange;
   if (received === undefined) return;
   if (received.source === undefined) choose(state, undefined);
-  else if (state.record.bound === undefined) choose(state, facts.witness && { kind: 'none' });
+  else if (agreedWitness(state) === undefined) choose(state, facts.witness && { kind: 'none' });
 }
 
 export function settleSource(step: LeaseStep): void {
   const { state } = step;
   const ofPeer = state.exchange.received?.source;
-  if (ofPeer === undefined || state.record.bound === undefined || !isTogether(step)) return;
+  if (ofPeer === undefined || agreedWitness(state) === undefined || !isTogether(step)) return;
   // Another choice frees the vote for the peer, which must first know what outlives this node's lease.
   if (hasUnknownExemption(step)) return;
   const { observed, problem } = state.witness;

@@ -11,7 +11,7 @@ import type { LeaseMessage } from './message.ts';
 import { emptyRecord, type LeaseRecord } from './record.ts';
 import type { Observation } from './source-statement.ts';
 import type { LeaseTerms } from './terms.ts';
-import type { LeaseView } from './view.ts';
+import type { FallbackStage, LeaseView } from './view.ts';
 import type { WitnessAnswer, WitnessRequest } from './witness-request.ts';
 
 export interface LeaseState {
@@ -38,6 +38,7 @@ export interface LeaseState {
   host: HostState;
   /** What the node machine was last told. */
   view: LeaseView | undefined;
+  fallback: FallbackStage | undefined;
 }
 
 /** The agent host's order. It is the previous daemon's until this one gives its own, which the host answers with a report. */
@@ -81,6 +82,14 @@ export interface Vote {
   readonly isLasting: boolean;
 }
 
+/** A period in which this node could not depend on the witness (fallback.ts). */
+interface Outage {
+  readonly sinceUs: Microseconds;
+  readonly isLong: boolean;
+  /** Since when every answer has shown a free vote at the agreed source. */
+  readonly usableSinceUs: Microseconds | undefined;
+}
+
 export interface WitnessState {
   /** The ID of the witness to which the rest applies. */
   id: string;
@@ -96,6 +105,7 @@ export interface WitnessState {
   /** The number of requests in a row that have failed, and why the witness counts as unreachable. */
   failures: number;
   problem: { readonly cause: Problem; readonly sinceUs: Microseconds } | undefined;
+  outage: Outage | undefined;
   vote: Vote | undefined;
   /** When this node stopped using its last vote. */
   droppedUs: Microseconds;
@@ -121,6 +131,7 @@ export const createWitnessState = (id: string, nextId: number): WitnessState => 
   observedByPeer: undefined,
   failures: 0,
   problem: undefined,
+  outage: undefined,
   vote: undefined,
   droppedUs: 0,
   wasOutvoted: false,
@@ -155,6 +166,7 @@ export function createLease(): LeaseState {
     sourceSinceUs: 0,
     host: { kind: 'inherited', lease: undefined },
     view: undefined,
+    fallback: undefined,
   };
 }
 
@@ -173,6 +185,20 @@ export interface LeaseStep {
 }
 
 export const isLeaseValid = ({ nowUs, untilUs }: LeaseState): boolean => nowUs < untilUs;
+
+/** Returns whether this node has given up its lease to rely on the fence devices. */
+export const isFree = ({ record }: LeaseState): boolean =>
+  record.bound === undefined && record.awayWitness !== undefined;
+
+/** Returns the ID of the witness that the nodes have agreed on. The agreement outlasts a fallback on the devices. */
+export const agreedWitness = ({ record }: LeaseState): string | undefined =>
+  record.bound?.witness ?? record.awayWitness;
+
+/** Returns the ID of the witness if both nodes have it. Until the peer is heard, the stored agreement counts. */
+export function commonWitness({ state, facts }: LeaseStep): string | undefined {
+  const peerWitness = state.exchange.received?.witness ?? agreedWitness(state);
+  return facts.witness?.id === peerWitness ? peerWitness : undefined;
+}
 
 /** Returns the timeouts in force. A longer deadtime applies only once the peer has stored it. */
 export function timingOf({ state, facts }: LeaseStep): LeaseTiming {

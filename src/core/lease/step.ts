@@ -14,6 +14,7 @@ import { canCede, settleCession } from './cession.ts';
 import { recordWritten, writeRecord } from './disk.ts';
 import type { LeaseEffect, LeaseEvent, LeaseFacts } from './events.ts';
 import { receiveLeaseMessage, sendLeaseMessage } from './exchange.ts';
+import { fallbackStage, settleFallback } from './fallback.ts';
 import type { HostLease } from './host-lease.ts';
 import { emptyRecord, type LeaseRecord } from './record.ts';
 import { withInheritedReliance } from './reliance.ts';
@@ -44,6 +45,7 @@ export function stepLease(state: LeaseState, event: LeaseEvent, facts: LeaseFact
   resetTurnAtShorterDeadtime(step);
   const replies = applyEvent(step, event);
   settleSourceUse(step);
+  settleFallback(step);
   settleBinding(step);
   settleCession(step);
   settleVote(step);
@@ -63,7 +65,12 @@ export function stepLease(state: LeaseState, event: LeaseEvent, facts: LeaseFact
 
 /** Returns false for a pair without a witness. The machine then needs no events other than the peer's messages. */
 export function isInUse({ record }: LeaseState, hasWitness: boolean): boolean {
-  return hasWitness || record.bound !== undefined || record.hasCeded || record.peerTerms !== undefined;
+  return (
+    hasWitness ||
+    (record.bound ?? record.awayWitness) !== undefined ||
+    record.hasCeded ||
+    record.peerTerms !== undefined
+  );
 }
 
 /** Returns the view with which the node machine boots. */
@@ -133,6 +140,11 @@ function boot(step: LeaseStep, event: Extract<LeaseEvent, { type: 'boot' }>): vo
   // A survivor's lease came from a vote, which it must claim again at once.
   if (record.bound !== undefined && record.survivorSinceUs === undefined && isLeaseValid(state))
     state.turnReset = { atUs: nowUs, deadtimeMs: record.bound.deadtimeMs, untilUs: state.untilUs };
+  // The outage goes on until this daemon has seen the witness work.
+  if (record.awayWitness !== undefined) {
+    state.witness.id = record.awayWitness;
+    state.witness.outage = { sinceUs: nowUs, isLong: true, usableSinceUs: undefined };
+  }
   state.view = viewAtBoot(record, hostLease, nowUs);
 }
 
@@ -180,8 +192,11 @@ function currentView(step: LeaseStep): LeaseView {
   };
 }
 
-function publishView({ state, effects }: LeaseStep, view: LeaseView | undefined): void {
-  if (JSON.stringify(view) === JSON.stringify(state.view)) return;
+function publishView(step: LeaseStep, view: LeaseView | undefined): void {
+  const { state, effects } = step;
+  const fallback = fallbackStage(step);
+  if (fallback === state.fallback && JSON.stringify(view) === JSON.stringify(state.view)) return;
   state.view = view;
-  effects.push({ type: 'view', view });
+  state.fallback = fallback;
+  effects.push({ type: 'view', view, ...(fallback && { fallback }) });
 }

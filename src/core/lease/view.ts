@@ -51,3 +51,11 @@ export interface LeaseView {
   readonly ability: TakeoverAbility;
   readonly peerAbility: TakeoverAbility;
 }
+
+/**
+ * How far the pair has fallen back on its fence devices (fallback.ts).
+ * - `pending`: it will, unless the witness returns within seconds.
+ * - `changing`: one node may be bound while the other is free.
+ * - `active`: this node is free, and so is a peer that it hears.
+ */
+export type FallbackStage = 'pending' | 'changing' | 'active';

@@ -18,8 +18,10 @@ import {
 } from './source.ts';
 import { chosenId, encodeObservation } from './source-statement.ts';
 import {
+  agreedWitness,
   createWitnessState,
   hasUnknownExemption,
+  isFree,
   isLeaseValid,
   type LeaseStep,
   timingOf,
@@ -43,8 +45,8 @@ const failuresUntilUnreachable = 3;
 const timeoutMsOf = (step: LeaseStep): number => 2 * timingOf(step).renewMs;
 
 /** Returns whether the peer is known to use the same witness, so that only one of the nodes can have its vote. */
-export function isWitnessAgreed({ state: { record }, facts: { witness } }: LeaseStep): boolean {
-  return witness !== undefined && record.bound?.witness === witness.id;
+export function isWitnessAgreed({ state, facts: { witness } }: LeaseStep): boolean {
+  return witness !== undefined && agreedWitness(state) === witness.id;
 }
 
 /** A witness without state may give its vote to the peer later, which would then take over before this node is reset. */
@@ -111,10 +113,17 @@ function nextRequest(step: LeaseStep): WitnessRequest | undefined {
       ? requestWithoutRecord(step)
       : 'release';
   }
+  if (isFree(state)) return recordsSurvivor(step) ? 'claim' : 'check';
   if (facts.peerConfirmedOffBy === 'operator') return state.witness.vote === undefined ? 'seize' : 'claim';
   if (seizesCededVote(step)) return 'seize';
   if (mayReleaseAlone(step)) return 'release';
   return mayCompete(step) && !isBarredFromVote(step) ? 'claim' : 'check';
+}
+
+/** A free node needs no vote. It keeps a lasting one from a peer that may return with an older record of the terms. */
+function recordsSurvivor({ state, facts }: LeaseStep): boolean {
+  const isAlone = facts.peerConfirmedOffBy !== undefined || facts.peerIs === 'ended';
+  return isAlone && facts.witness?.keepsState === true && !state.record.hasCeded && !lacksSource(state);
 }
 
 /**
@@ -187,6 +196,7 @@ export function readAnswer(step: LeaseStep, id: number, given: WitnessAnswer): v
   if (!asksForVote(pending.request) || witness.abstention !== undefined) return;
   witness.vote = voteAfter(step, answer, pending.askedUs);
   if (answer.ok && answer.holder === 'peer' && !state.record.holdsCession) witness.wasOutvoted = true;
+  if (isFree(state)) return;
   const fields = { peer: facts.peer };
   if (vote === undefined && witness.vote !== undefined) log(step, 'notice', { code: 'witness-vote-won', fields });
   if (witness.wasOutvoted && !wasOutvoted) log(step, 'warning', { code: 'witness-vote-lost', fields });

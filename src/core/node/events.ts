@@ -14,7 +14,7 @@
 
 import type { Microseconds } from '../base/types.ts';
 import type { LeaseRecord } from '../lease/record.ts';
-import type { LeaseView } from '../lease/view.ts';
+import type { FallbackStage, LeaseView } from '../lease/view.ts';
 import type { NetworkReachability } from '../network/reachability.ts';
 import type { Message } from '../transport/codec/message.ts';
 import type { PeerEvent } from '../transport/events.ts';
@@ -94,7 +94,12 @@ export type NodeEvent =
   /** The transport's events about the peer, such as its messages, its first keepalive and its silence. */
   | PeerEvent
   /** From the lease machine, in a pair with a witness. Without a view, this node is no longer bound to a lease. */
-  | { readonly type: 'lease'; readonly nowUs: Microseconds; readonly view?: LeaseView }
+  | {
+      readonly type: 'lease';
+      readonly nowUs: Microseconds;
+      readonly view?: LeaseView;
+      readonly fallback?: FallbackStage;
+    }
   // From the operating system:
   /**
    * The machine's addresses on all devices, including service addresses, and the port on which the peer can reach it.

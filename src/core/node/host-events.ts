@@ -28,6 +28,7 @@ import { handleNotifyResult } from './crm/notifications.ts';
 import type { NodeEvent } from './events.ts';
 import { adoptDeparture } from './fencing/departure.ts';
 import { probeFenceDevices } from './fencing/devices.ts';
+import { askAboutLivePeer } from './fencing/late-peer.ts';
 import { adoptRule } from './fencing/pair-rule.ts';
 import { inheritPeer, isPromptRestart } from './fencing/predecessor.ts';
 import { adoptProof } from './fencing/proof.ts';
@@ -359,9 +360,14 @@ export function declaredDead(state: NodeState): void {
 }
 
 /** Takes the lease machine's new view. Once the lease has ended, the peer may take over, as after a stall. */
-export function leaseChanged(state: NodeState, { view }: EventOf<'lease'>): void {
+export function leaseChanged(state: NodeState, { view, fallback }: EventOf<'lease'>): void {
   const hasEnded = view?.isValid === false && state.lease?.isValid !== false;
   state.lease = view;
+  if (fallback !== state.fallback) {
+    state.fallback = fallback;
+    // A device that watches the wrong outlet must be found before the pair relies on it.
+    if (fallback === 'pending' || fallback === 'active') askAboutLivePeer(state);
+  }
   updateLeaseTermsAlarm(state);
   if (hasEnded && stageOf(state) !== 'left') leaseEnded(state);
 }

@@ -30,7 +30,8 @@ export const votes = { expected: 2 } as const;
 export function quorumOf(state: NodeState): QuorumView {
   const { peer, options } = state;
   const isPeerHere = peer.presence === 'up';
-  const isTwoNode = options.isTwoNode !== false;
+  // `two_node off` has no effect in a pair with a witness, so it must not stop the survivor of a fallback.
+  const isTwoNode = options.isTwoNode !== false || state.fallback === 'active';
   // `needsProof` means that the pair uses fencing.
   const waitsForAll = isTwoNode && needsProof(state) && options.fencing?.waitForAll !== false;
   const view = { isPeerHere, isTwoNode, waitsForAll };

@@ -19,7 +19,7 @@ import { createTimers, type Timers } from '../base/timers.ts';
 import { type Microseconds, usPerMs } from '../base/types.ts';
 import type { ResourceConfiguration } from '../config/configuration.ts';
 import type { StopOrderTable } from '../config/resources/stop-order.ts';
-import type { LeaseView } from '../lease/view.ts';
+import type { FallbackStage, LeaseView } from '../lease/view.ts';
 import type { Field } from '../transport/codec/message.ts';
 import { type AttributeStore, createAttributes } from './attributes/attributes-state.ts';
 import { type ClientQueries, createClientQueries } from './clients/client-queries-state.ts';
@@ -147,6 +147,8 @@ export interface NodeState {
   readonly fencing: FencingState;
   /** Present while this node runs resources only under a lease, because the pair has a witness. */
   lease?: LeaseView | undefined;
+  /** Present while a pair with a witness falls back on its fence devices. */
+  fallback?: FallbackStage | undefined;
   /** When this leaving node began to wait for the peer to take its vote. */
   cedingSinceUs?: Microseconds;
   /** Present only in crm mode. */

@@ -82,7 +82,7 @@ export function* restartSteps(parts: StepParts): Steps<Result<void>> {
 function wouldLoseVote(engine: Engine): boolean {
   const { witness, record } = engine.lease;
   const needsVote = witness.vote !== undefined && !record.holdsCession && engine.node.fencing.proof?.by !== 'operator';
-  return needsVote && witness.problem !== undefined && !holdsNothing(engine);
+  return record.bound !== undefined && needsVote && witness.problem !== undefined && !holdsNothing(engine);
 }
 
 /** Returns whether this node has finished joining (`member`) and its peer is not up. */

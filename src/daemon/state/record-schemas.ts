@@ -202,6 +202,7 @@ export const parseLease: JsonParser<WrittenInBoot & LeaseRecord> = jsonParser({
     holdsCession: { type: 'boolean' },
     survivorSinceUs: safeInteger,
     isSeizing: { type: 'boolean' },
+    awayWitness: text,
     exemptGroups: texts,
     source: {
       type: 'object',

@@ -6,6 +6,7 @@ import { type Microseconds, usPerMs } from '../../core/base/types.ts';
 import { worstFailoverMs } from '../../core/config/runtime/lease-timing.ts';
 import type { WitnessConfiguration } from '../../core/config/runtime/witness.ts';
 import type { Engine } from '../../core/engine.ts';
+import { canFallBack } from '../../core/lease/fallback.ts';
 import { pairLacksWatchdog } from '../../core/lease/reliance.ts';
 import type { LeaseState } from '../../core/lease/state.ts';
 import type { LeaseTerms } from '../../core/lease/terms.ts';
@@ -45,6 +46,7 @@ export function witnessReport(
     ...(certificateExpiry && { certificateExpires: certificateExpiry.toISOString() }),
     ...(hasWatchdogs(engine.lease) && { hasWatchdogs: true }),
     ...(fenceWaitMs > 0 && { fenceWaitMs }),
+    ...fallbackOf(engine),
     nodes: [
       {
         ...nodeReport(engine, self, record.bound && (exchange.terms ?? 'ending'), reachable),
@@ -53,6 +55,11 @@ export function witnessReport(
       nodeReport(engine, peer, record.peerTerms, peerFlags && !peerFlags.includes('noWitness')),
     ],
   };
+}
+
+function fallbackOf({ node, lease }: Engine): Pick<WitnessReport, 'fallback'> {
+  if (node.fallback === 'active') return { fallback: 'active' };
+  return canFallBack({ state: lease, facts: leaseFacts(node, true), effects: [] }) ? { fallback: 'available' } : {};
 }
 
 const hasWatchdogs = (lease: LeaseState): boolean =>

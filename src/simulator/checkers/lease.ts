@@ -26,6 +26,8 @@ const ofLogCode: Readonly<Record<string, CoveragePoint>> = {
   'witness-vote-ceded': 'vote ceded',
   'witness-vote-recalled': 'vote recalled',
   'witness-lost': 'witness unreachable',
+  'witness-fallback': 'fallback on the devices',
+  'witness-fallback-ended': 'return to the witness',
   'lease-ended': 'own lease ended',
 };
 

@@ -71,6 +71,28 @@ describe.each(modes)('in %s mode, with a witness', (mode) => {
     }),
   );
 
+  it('a pair with fence devices shows that it relies on them while the witness is away', () =>
+    withSite(mode, { witness: 'etcd' }, async (site) => {
+      expect(await site.crm('what-if witness-down')).toContain('would agree to rely on their fence devices');
+      await inTurn(loseWitness)(site);
+      for (const node of nodeNames) {
+        const { protection, cluster, witness } = await statusOf(site, node);
+        expect([protection.state, witness?.fallback, witness?.cededBy]).toEqual(['PROTECTED', 'active', undefined]);
+        expect(cluster?.resources[0]?.survivesLossOf).toMatchObject({
+          node1: { answer: 'yes' },
+          node2: { answer: 'yes' },
+        });
+      }
+      expect(await output(site, 'node1', 'status')).toContain('ALARM: node1 cannot reach the witness.');
+      for (const command of ['status', 'witness status'])
+        expect((await output(site, 'node1', command)).replace(/\s+/g, ' ')).toContain('relies on its fence devices');
+      expect(await site.crm('what-if witness-down')).toContain('already relies on its fence devices');
+      expect(await site.crm('what-if split')).toContain('Each node would try to fence the other');
+      const nodeDown = await site.crm('what-if node-down node1');
+      expect(nodeDown).toContain('moves from node1 to node2');
+      expect(nodeDown).not.toMatch(/vote|lease/);
+    }));
+
   it('a ceded vote counts for the active node', () =>
     withSite(mode, qnetd, async (site) => {
       await inTurn(loseWitness)(site);

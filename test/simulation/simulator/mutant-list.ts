@@ -10,6 +10,7 @@
 import type { CheckerException } from '../../../src/simulator/checkers/exceptions.ts';
 import { mutantsOfClones } from './mutants-of-clones.ts';
 import { mutantsOfExceptions } from './mutants-of-exceptions.ts';
+import { mutantsOfFallback } from './mutants-of-fallback.ts';
 import { mutantsOfFenceRaces } from './mutants-of-fence-races.ts';
 import { mutantsOfUpgrades } from './mutants-of-upgrades.ts';
 import { mutantsOfWitness } from './mutants-of-witness.ts';
@@ -885,6 +886,7 @@ const mutantsOfRules: readonly Mutant[] = [
   ...mutantsOfFenceRaces,
   ...mutantsOfUpgrades,
   ...mutantsOfWitness,
+  ...mutantsOfFallback,
 ];
 
 export const mutants: readonly Mutant[] = [...mutantsOfRules, ...mutantsOfExceptions(mutantsOfRules)];

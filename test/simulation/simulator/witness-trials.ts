@@ -105,7 +105,13 @@ export function killHostBeforeReset(machine: Machine, boots: number): void {
   world.schedule(Math.max(1000, kernel.watchdogDueUs - world.nowUs - 1000), () => killHostBeforeReset(machine, boots));
 }
 
-/** Nothing moves, and the status admits that the pair cannot fail over. */
+/** Returns whether both nodes have a release and devices with which they can do without the witness. */
+const canFallBack = ({ machines }: World): boolean =>
+  machines.every(
+    ({ daemon }) => daemon?.core === presentCore && ownFencingReport(daemon.engine.node).ability === 'works',
+  );
+
+/** Nothing moves. Unless its devices protect the pair, the status admits that it cannot fail over. */
 function witnessOutage(trial: Trial): void {
   const { world, draw } = trial;
   const generationOf = ({ daemon }: Machine): number | undefined => daemon?.engine.node.generation;
@@ -117,17 +123,39 @@ function witnessOutage(trial: Trial): void {
     trial.expectUninterrupted(machine);
     trial.expect(generationOf(machine) === generations[machine.index], `${machine.name} has lost its lease`);
     const state = machine.daemon && protectionOf(machine.daemon.engine.node).state;
-    trial.expect(state === 'CANNOT FAIL OVER', `${machine.name} reports ${state} without its witness`);
+    const expected = canFallBack(world) ? 'PROTECTED' : 'CANNOT FAIL OVER';
+    trial.expect(state === expected, `${machine.name} reports ${state} without its witness`);
   }
 }
 
-/** The standby has ceded its vote, so the active node survives its loss. */
+/** The standby has ceded its vote, or the pair relies on its devices, so the active node survives its loss. */
 function witnessThenStandbyLost(trial: Trial): void {
   witnessOutage(trial);
   trial.keepOff(trial.active.other);
   trial.wait(3);
   trial.expectServes(trial.active);
   trial.expectUninterrupted(trial.active);
+}
+
+/** A device permits the takeover. The lost node gains nothing from a witness that only it reaches after its boot. */
+function witnessThenAnyNodeLost(trial: Trial): void {
+  const { world, draw } = trial;
+  const { lostRequests } = world.witness!;
+  for (const index of draw.pick([[0], [1], [0, 1]])) lostRequests[index] = 1;
+  trial.wait(3);
+  const lost = draw.pick(world.machines);
+  trial.keepOff(lost);
+  trial.expectServes(lost.other);
+  if (world.setup.fencing?.waitForAll === true) {
+    trial.wait(1);
+    cutLinks(world);
+    lostRequests[lost.index] = 0;
+    lost.hasPowerSupply = true;
+    lost.powerOn();
+    trial.wait(10);
+    trial.expect(trial.exclusiveOn(lost).length === 0, `${lost.name} serves too`);
+  }
+  trial.expectUninterrupted(lost.other);
 }
 
 function peerLeftThenWitnessLost(trial: Trial): void {
@@ -268,9 +296,15 @@ const trials = {
 } satisfies Record<string, (trial: Trial) => unknown>;
 
 /** These apply only to some pairs, so they are drawn first. */
-const conditionalTrials = { 'active node suspended': activeSuspended, 'separate servers': separateServers };
+const conditionalTrials = {
+  'active node suspended': activeSuspended,
+  'separate servers': separateServers,
+  'witness and then any node lost': witnessThenAnyNodeLost,
+};
 
-function drawConditionalTrial({ seed, machines }: World): keyof typeof conditionalTrials | undefined {
+function drawConditionalTrial(world: World): keyof typeof conditionalTrials | undefined {
+  const { seed, machines } = world;
+  if (new Draw(seed, 'fallback trial').chance(0.25) && canFallBack(world)) return 'witness and then any node lost';
   const draw = new Draw(seed, 'conditional trial');
   if (draw.chance(0.12) && machines.every(isEnforced)) return 'active node suspended';
   // Release 1.0.0 does not compare the servers.

@@ -13,12 +13,13 @@ const settledByWitness: ReadonlySet<string> = new Set([
   'quorum-ignored-without-fencing',
   'no-takeover-without-quorum',
   'node-without-fence-device',
-  'fence-race',
 ]);
 
 export function withWitness(found: readonly Finding[], { witness, protection }: StatusReport): readonly Finding[] {
   if (witness === undefined || !witness.nodes.every(({ bound }) => bound)) return found;
-  const kept = found.filter(({ id }) => !settledByWitness.has(id));
+  // The nodes race to fence each other only after a fallback on their devices.
+  const mayRace = witness.fallback !== undefined;
+  const kept = found.filter(({ id }) => !settledByWitness.has(id) && (mayRace || id !== 'fence-race'));
   if (protection.state !== 'UNPROTECTED') return kept;
   const data = found.find(({ id }) => id === 'fencing-off-with-data');
   const unenforced: Finding = {

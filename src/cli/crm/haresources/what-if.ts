@@ -61,7 +61,8 @@ function nodeOutcome(status: StatusReport, lost: string): Outcome {
   if (isOffline(status, lost)) return { lines: [`${lost} is already offline.`] };
   const survivor = otherNode(status, lost);
   if (isOffline(status, survivor)) return { lostNode: lost, lines: [`${survivor} is offline.`] };
-  if (status.witness !== undefined) return nodeDownOutcome(status, status.witness, lost);
+  if (status.witness !== undefined && status.witness.fallback !== 'active')
+    return nodeDownOutcome(status, status.witness, lost);
   const fencing = status.fencing === undefined ? noFencingWarning : `${survivor} would have to fence ${lost} first.`;
   return { lostNode: lost, lines: [fencing] };
 }

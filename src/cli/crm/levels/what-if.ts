@@ -112,7 +112,11 @@ async function outcomeOf({ context }: Call, event: string, subject: string): Pro
       : failure('what-if-needs-cluster', { event });
   const witness = status.ok ? status.value.witness : undefined;
   if (event === 'node-down')
-    return success(status.ok && witness ? nodeDownOutcome(status.value, witness, subject) : undefined);
+    return success(
+      status.ok && witness && witness.fallback !== 'active'
+        ? nodeDownOutcome(status.value, witness, subject)
+        : undefined,
+    );
   if (event === 'link-down') {
     const hasLinks = status.ok && status.value.nodes.some(({ links }) => links.length > 0);
     return hasLinks ? linkDownOutcome(status.value, subject) : success(anyLinkOutcome(subject));

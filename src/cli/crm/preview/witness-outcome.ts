@@ -77,6 +77,12 @@ export function splitOutcome(status: StatusReport): Outcome {
 export function witnessDownOutcome(status: StatusReport, witness: WitnessReport): Outcome {
   const { node, cluster, fencing } = status;
   const unchanged = 'Nothing would be started, stopped or moved';
+  if (witness.fallback === 'active') return { lines: [`${unchanged}. The pair already relies on its fence devices.`] };
+  if (witness.fallback === 'available') {
+    const next =
+      'They would agree to rely on their fence devices until the witness is back. If a node failed before that agreement, the service could stay down.';
+    return { lines: [`${unchanged} while the nodes hear each other.`, next] };
+  }
   if (cluster?.nodes.every(({ online }) => online)) {
     const active = witness.splitSurvivor ?? node;
     const other = witness.nodes.find(({ name }) => name !== active)!.name;

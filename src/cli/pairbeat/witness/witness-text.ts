@@ -27,7 +27,8 @@ function connectionText({ problem, reachable, answerMs = 0 }: WitnessReport): st
   return reachable ? `answered in ${Math.ceil(answerMs)} ms` : 'no answer yet';
 }
 
-function voteText({ voteHolder, cededBy }: WitnessReport): string {
+function voteText({ voteHolder, cededBy, fallback }: WitnessReport): string {
+  if (fallback === 'active') return 'not used; the pair relies on its fence devices until both nodes reach the witness';
   if (cededBy !== undefined) return `${cededBy} has ceded its vote, so only the other node may continue alone`;
   return voteHolder === undefined ? 'not given; it is needed only when the nodes lose contact' : `${voteHolder} has it`;
 }

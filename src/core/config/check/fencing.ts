@@ -104,8 +104,7 @@ export function checkFencing(
   checkHosts(haCf, host, reporter);
   checkDevices(haCf, tuning, host, reporter);
   checkSecrets(haCf, host, reporter);
-  // With a witness, only the node that has the vote may fence.
-  if (tuning.witness === undefined) checkRiskyOptions(tuning, reporter);
+  checkRiskyOptions(tuning, reporter);
 }
 
 function checkHosts({ fenceLines, nodes }: ParsedDirectives, host: HostFacts, reporter: Reporter): void {
@@ -166,7 +165,7 @@ function checkDeviceTimes({ type, parameters, place }: FenceLine, tuning: Parsed
   }
   const delayMs = numberValue(tuning, 'fence_delay');
   // One node waits for `fence_delay` so that the other fences first. That fails if the device takes longer.
-  if (tuning.witness === undefined && delayMs > 0 && times.usualSeconds * 1000 >= delayMs) {
+  if (delayMs > 0 && times.usualSeconds * 1000 >= delayMs) {
     const fields = { delay: printTime(delayMs), type, needed: times.usualSeconds, by: times.usualBy };
     reporter.report('fence-delay-short', written('fence_delay'), fields);
   }

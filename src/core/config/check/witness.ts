@@ -31,7 +31,7 @@ export function checkWitness(
   if (service !== undefined && haCf.watchdog === undefined && haCf.fenceLines.length === 0)
     reporter.report('witness-no-watchdog', witness.place, { resource: service });
   const delay = scalars.get('fence_delay');
-  if (delay !== undefined) reporter.report('witness-fence-delay', delay.place);
+  if (delay !== undefined && haCf.fenceLines.length === 0) reporter.report('witness-fence-delay', delay.place);
   const twoNode = scalars.get('two_node');
   if (twoNode?.value === false) reporter.report('witness-two-node', twoNode.place);
 }

@@ -40,7 +40,7 @@ export const fencingDirectives = [
     usage: 'time',
     default: '2',
     summary:
-      'If the links fail while both nodes are alive, the node that runs fewer resources waits this long before its first fencing attempt, so that the nodes do not fence each other. Use the same value on both nodes. With a witness, the vote decides in a split, and the delay applies only if contact is lost during the fencing of a live peer.',
+      'If the links fail while both nodes are alive, the node that runs fewer resources waits this long before its first fencing attempt, so that the nodes do not fence each other. Use the same value on both nodes. With a witness, the vote decides in a split, and the delay applies only while the pair has fallen back on its devices, or if contact is lost during the fencing of a live peer.',
   },
   {
     ...common,

@@ -87,7 +87,7 @@ function takeNewVersion(intents: IntentState): number {
 
 /** The links may have failed just now, with an order on each node, so one node waits longer, as in a split. */
 function unansweredWaitMs(state: NodeState): number {
-  const isRace = state.fencing.attempts === 0 && state.lease?.hasVote !== true;
+  const isRace = state.fencing.attempts === 0 && (state.lease?.hasVote !== true || state.fallback === 'changing');
   return Math.min(answerWithinMs, state.options.deadtimeMs) + (isRace ? delayBeforeFirstAttemptMs(state) : 0);
 }
 

@@ -283,8 +283,8 @@ function settleIdle(state: NodeState): void {
   if (!isInCluster(state)) return;
   if (isLeftToWitness(state)) return;
   // When both nodes try to fence each other, one delays its first attempt, so that the other survives. By default that
-  // is the node with fewer resources. With a witness, only one node has got this far.
-  const isRace = !isFencingDemanded(state) && state.lease === undefined;
+  // is the node with fewer resources. With a witness, only one node has got this far, unless the other is free.
+  const isRace = !isFencingDemanded(state) && (state.lease === undefined || state.fallback === 'changing');
   if (mayFence(state)) return begin(state, isRace ? delayBeforeFirstAttemptMs(state) : 0);
   // This node may not fence the peer, so it waits for it. Meanwhile `pollPower` asks the devices now and then for the
   // peer's power state, and `power` holds the last reply.

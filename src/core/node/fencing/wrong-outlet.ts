@@ -7,9 +7,10 @@ import type { NodeState } from '../state.ts';
 import { fencePhaseOf } from './fencing-state.ts';
 
 /** Returns whether the devices are asked for the power of a peer that is up (late-peer.ts). */
-export function asksAboutLivePeer({ options, peer, lease }: NodeState): boolean {
+export function asksAboutLivePeer({ options, peer, lease, fallback }: NodeState): boolean {
   const { delayMs = 0, fixedDelayMs = 0 } = options.fencing ?? {};
-  return peer.presence === 'up' && lease === undefined && delayMs + fixedDelayMs > 0;
+  const isRace = lease === undefined && delayMs + fixedDelayMs > 0;
+  return peer.presence === 'up' && (isRace || fallback === 'pending' || fallback === 'active');
 }
 
 export function noteOutlet(state: NodeState, device: string, power: 'on' | 'off'): void {

@@ -17,13 +17,14 @@ import type { NodeState } from '../state.ts';
  */
 export type WitnessVerdict = 'enforced' | 'unenforced' | 'needsDevice' | Problem;
 
-/** Returns how `survivor` would fare if the other node were lost now, or `undefined` if this node has no witness. */
+/** Returns how `survivor` would fare if the other node were lost now, or `undefined` if this node uses no witness. */
 export function witnessVerdict(state: NodeState, survivor: string): WitnessVerdict | undefined {
   const { lease, options } = state;
-  if (lease === undefined && options.witness === undefined) return undefined;
+  if (lease === undefined && (options.witness === undefined || state.fallback === 'active')) return undefined;
   const isSelf = survivor === options.self;
   const ability: TakeoverAbility = (isSelf ? lease?.ability : lease?.peerAbility) ?? 'unbound';
   const fields = { node: survivor, other: isSelf ? options.peer : options.self };
+  if (ability === 'unbound' && state.fallback === 'changing') return { code: 'protection-witness-changing', fields };
   if (ability === 'watchdog' || ability === 'lifetime') return 'enforced';
   if (ability !== 'none') return { code: `protection-witness-${ability}`, fields };
   if (acceptsUnenforced(state)) return 'unenforced';

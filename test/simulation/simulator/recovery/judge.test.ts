@@ -84,6 +84,7 @@ it.each<[RecoveryException, Facts, Facts[]]>([
     { protection: 'qnetd', own: { startedAlone: true } },
     [contact, peerIsOff, { protection: 'etcd' }],
   ],
+  ['peer-may-run', { protection: 'device-and-witness', own: { reachesWitness: false } }, [{ hasFallenBack: true }]],
   ['peer-may-be-newer', { own: { wasOutlived: true } }, [contact, peerIsOff, { protection: 'none' }]],
 ])('%s excuses a wait with %j, and not in the neighbouring cases', (exception, facts, changes) => {
   expect(expectationOf(worldOf(facts))).toEqual({ kind: 'may-wait', exception, node: 0 });
@@ -95,6 +96,7 @@ it.each<[RecoveryException, Facts, Facts[]]>([
 it.each([
   'peer-stopped@passive service-restart@active haresources device accident-first node1 addresses',
   'witness-away@both power-cut@passive haresources etcd accident-first node1 addresses',
+  'witness-away@both power-cut@active haresources device-and-witness accident-first node1 addresses',
 ])(
   'finds no needless wait in %s',
   (name) => {

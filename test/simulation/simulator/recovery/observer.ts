@@ -27,6 +27,8 @@ class NodeHistory {
 const meetingUs = usPerSecond;
 /** A restart in place is covered by a lease that is this much longer. */
 const longLeaseUs = 40 * usPerSecond;
+/** Nodes in contact need this long to notice the loss of the witness, and to fall back on their devices. */
+export const fallbackS = 12;
 const agentsMs = 1500;
 
 export class Observer {
@@ -36,6 +38,8 @@ export class Observer {
   readonly #kind: SimulatedCase;
   readonly #histories = [new NodeHistory(), new NodeHistory()] as const;
   #apartUs = 0;
+  #witnessReachedUs = 0;
+  #hasFallenBack = false;
   #longLeaseUntilUs = 0;
 
   constructor(world: World, kind: SimulatedCase) {
@@ -69,6 +73,7 @@ export class Observer {
   sample(): void {
     const { machines, nowUs } = this.#world;
     if (!this.areInContact) this.#apartUs = nowUs;
+    this.#sampleFallback();
     for (const machine of machines) {
       const own = this.of(machine);
       if (machine.daemon !== undefined && machine.daemon !== own.daemon) this.#daemonStarted(machine);
@@ -92,6 +97,7 @@ export class Observer {
     return {
       mode: this.#kind.mode,
       protection: this.#kind.protection,
+      hasFallenBack: this.#hasFallenBack,
       isInMaintenance: running.some(({ edits, isUnmanaged }) => isUnmanaged || edits.isInMaintenance),
       linksWork: this.#linksWork,
       nodes: [this.#factsOf(machines[0]), this.#factsOf(machines[1])],
@@ -109,10 +115,24 @@ export class Observer {
       deadtime: deadtimeMs,
       initdead: nodes.some(({ isRunning, startedAlone }) => isRunning && startedAlone) ? initdeadMs : 0,
       fencing: fencing && isExcluding ? 2 * fencing.delayMs + fencing.latencyUs[1] / usPerMs : 0,
-      lease: witness && isExcluding ? worstFailoverMs(deadtimeMs, enforcement, witness.kind === 'etcd') + restartMs : 0,
+      lease:
+        witness && isExcluding && !this.#hasFallenBack
+          ? worstFailoverMs(deadtimeMs, enforcement, witness.kind === 'etcd') + restartMs
+          : 0,
       agents: agentsMs,
     };
     return recoveryBound(times) * usPerMs;
+  }
+
+  /** No case has an accident after the return of the witness, so the end of a fallback needs no delay here. */
+  #sampleFallback(): void {
+    const { machines, nowUs } = this.#world;
+    if (this.#kind.protection !== 'device-and-witness') return;
+    if (machines.every((each) => this.#reachesWitness(each))) {
+      this.#witnessReachedUs = nowUs;
+      this.#hasFallenBack &&= !this.areInContact;
+    }
+    this.#hasFallenBack ||= nowUs - Math.max(this.#apartUs, this.#witnessReachedUs) >= fallbackS * usPerSecond;
   }
 
   #daemonStarted(machine: Machine): void {

@@ -5,6 +5,7 @@ import type { Machine } from '../../../../src/simulator/world/machine.ts';
 import { restartInPlace } from '../../../../src/simulator/world/restart-in-place.ts';
 import { nodeNames } from '../../../../src/simulator/world/setup.ts';
 import type { SimulatedCase } from './cases.ts';
+import { fallbackS } from './observer.ts';
 import { type Site, together } from './site.ts';
 
 type Step = (site: Site, machine: Machine) => Repair | undefined;
@@ -79,7 +80,7 @@ export const stateSteps: Readonly<Record<SimulatedCase['state'], Step>> = {
     const { machines, witness } = site.world;
     const affected = site.kind.holder === 'both' ? machines : [machine];
     const repairs = affected.map((each) => (witness === undefined ? site.cutDevices(each) : site.cutWitness(each)));
-    site.wait(4);
+    site.wait(site.kind.protection === 'device-and-witness' ? fallbackS : 4);
     return together(repairs);
   },
   'one-way-link': (site, machine) => site.cutLinks([machine.other]),

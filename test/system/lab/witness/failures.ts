@@ -66,6 +66,25 @@ export const witnessThenStandbyLost: Failure = ({ trial, active, standby, number
     await bringBack(trial, standby);
   });
 
+/** The pair has a fence device. The round ends only when the witness protects the pair again. */
+export const witnessThenActiveLost: Failure = async ({ trial, active, standby }) => {
+  await trial.undisturbed(active, async () => {
+    await trial.server.stop();
+    for (const host of [active, standby])
+      await trial.until(host, 'the pair relies on its devices', ({ fallback }) => fallback === 'active');
+    await trial.outlastLease();
+  });
+  expectEqual(await trial.isPermanent(active), true, 'the address has no lifetime');
+  const tookMs = await trial.takeover(standby, active.crash());
+  expectEqual(trial.power?.requests.at(-1)?.target, active.name, 'the node that was fenced');
+  await trial.undisturbed(standby, async () => {
+    await trial.server.start();
+    await bringBack(trial, active);
+  });
+  expectEqual(await trial.isPermanent(standby), false, 'the address has no lifetime');
+  return tookMs;
+};
+
 /**
  * In every other round the restart falls at a random moment before or around the claim. A lease may then end, as it may
  * whenever qnetd restarts, but one node must serve again while the split lasts.

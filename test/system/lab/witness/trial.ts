@@ -8,6 +8,7 @@ import type { Host } from '../../../../src/demo/lab/host.ts';
 import type { Lab } from '../../../../src/demo/lab/lab.ts';
 import { sleep } from '../../../../src/demo/lab/machine.ts';
 import { Pair } from '../../../../src/demo/lab/pair.ts';
+import { installPowerSwitch, type PowerSwitch } from '../../../../src/demo/lab/power-switch.ts';
 import type { Observer } from '../../../../src/demo/lab/probe.ts';
 import { installSeed, seedAddress } from '../../../../src/demo/lab/seed.ts';
 import type { WitnessReport } from '../../../../src/protocol/witness-status.ts';
@@ -20,6 +21,8 @@ export interface TrialOptions {
   readonly kind: WitnessKind;
   readonly mode: 'haresources' | 'crm';
   readonly deadtimeMs: number;
+  /** The nodes can also fence each other with the lab's power switch. */
+  readonly hasDevice?: boolean;
 }
 
 export const link = { device: 'eth1' } as const;
@@ -27,6 +30,8 @@ export const pathToWitness = { device: witnessDevice } as const;
 
 /** Several pairs run at once, so the observer asks less often than in other tests. */
 const observeEveryMs = 10;
+
+const fenceLine = 'stonith_host * fence_lab password=secret';
 
 const addressCib = `<cib admin_epoch="0" epoch="1" num_updates="0" validate-with="pacemaker-3.9"><configuration>
 <crm_config/><nodes><node id="1" uname="node1"/><node id="2" uname="node2"/></nodes>
@@ -43,6 +48,7 @@ export class Trial {
   readonly lab: Lab;
   readonly server: WitnessServer;
   readonly pair: Pair;
+  readonly power: PowerSwitch | undefined;
   readonly observer: Observer;
   /** The longest time from a failure until the other node begins to start the address. */
   readonly failoverMs: number;
@@ -64,9 +70,10 @@ export class Trial {
       links: [`bcast ${link.device}`],
       authkeys: 'auth 1\n1 sha256 a-key-for-the-lab-of-some-length\n',
       haresources: mode === 'crm' ? '' : `node1 IPaddr::${seedAddress}/24/eth0\n`,
-      extra: mode === 'crm' ? ['crm respawn'] : [],
-      pairbeatConf: `detour off\n${line}`,
+      extra: [...(mode === 'crm' ? ['crm respawn'] : []), ...(options.hasDevice ? [fenceLine] : [])],
+      pairbeatConf: `detour off\n${options.hasDevice ? 'fence_action off\n' : ''}${line}`,
     });
+    this.power = options.hasDevice ? installPowerSwitch(lab) : undefined;
     if (mode === 'crm') for (const host of lab.hosts) writeCib(host, addressCib);
   }
 

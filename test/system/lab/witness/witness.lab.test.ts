@@ -26,6 +26,7 @@ const cases = {
   'one-way loss to the active node': failures.linkFails('in'),
   'the active node loses its peer and the witness': failures.activeIsCutOff,
   'the witness is lost, and then the standby': failures.witnessThenStandbyLost,
+  'the witness is lost, and then a device fences the active node': failures.witnessThenActiveLost,
   'the witness restarts during a split': failures.witnessRestartsInSplit,
   'all processes of the active node are killed': failures.processesKilled,
   'all processes of the active node are frozen': failures.processesFrozen,
@@ -86,7 +87,7 @@ function caseTest(name: Case, options: TrialOptions): LabTest {
     note(`${rounds} ${rounds === 1 ? 'round' : 'rounds'}, deadtime ${deadtimeMs} ms`);
     if (takeoversMs.length > 0) note(`moved after ${Math.min(...takeoversMs)} to ${Math.max(...takeoversMs)} ms`);
   };
-  return trialTest(name, { ...options, deadtimeMs }, play);
+  return trialTest(name, { ...options, deadtimeMs, hasDevice: failure === failures.witnessThenActiveLost }, play);
 }
 
 /** Shows that the other tests can fail: without the lifetime, the same observer sees two owners. */

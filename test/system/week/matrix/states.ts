@@ -39,6 +39,7 @@ export async function enterState(world: World): Promise<void> {
       return fillDisk(world, passive);
     case 'witness-away':
       await stopWitness(world);
+      if (world.plan.hasDevice) return awaitFallback(world);
       world.historyOf(active).hasCededVote = true;
       return world.untilStatus(
         active,
@@ -73,4 +74,11 @@ async function beginCommand(world: World): Promise<void> {
     target === active ? crm('resource', 'restart', 'web') : crm('resource', 'move', 'web', passive.name);
   void target.run(plan.mode === 'crm' ? inCrmMode.argv : [target === active ? 'hb_standby' : 'hb_takeover', '--wait']);
   await waitUntil('the command stops the group', stepTimeoutMs, () => !runsGroup(active, plan), 5);
+}
+
+async function awaitFallback(world: World): Promise<void> {
+  world.hasFallenBack = true;
+  await world.site.both((host) =>
+    world.untilStatus(host, 'the pair relies on its fence devices', ({ witness }) => witness?.fallback === 'active'),
+  );
 }

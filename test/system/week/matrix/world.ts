@@ -44,6 +44,7 @@ export class World {
   readonly other: Host;
   linksWork = true;
   isWitnessUp = true;
+  hasFallenBack = false;
   isInMaintenance = false;
   fullDisk: Host | undefined;
   /** The failover time that the daemons have announced for a pair with a witness. */
@@ -75,7 +76,7 @@ export class World {
   }
 
   facts(): WorldFacts {
-    const { site, plan, isInMaintenance, linksWork } = this;
+    const { site, plan, hasFallenBack, isInMaintenance, linksWork } = this;
     const { mode, protection, witness } = plan;
     const factsOf = (host: Host): NodeFacts => ({
       ...this.historyOf(host),
@@ -84,7 +85,7 @@ export class World {
       reachesWitness: this.isWitnessUp,
     });
     const nodes = [factsOf(site.hosts[0]), factsOf(site.hosts[1])] as const;
-    return { mode, protection, ...(witness && { witness }), isInMaintenance, linksWork, nodes };
+    return { mode, protection, ...(witness && { witness }), hasFallenBack, isInMaintenance, linksWork, nodes };
   }
 
   noteStart(host: Host): void {

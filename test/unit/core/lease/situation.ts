@@ -56,6 +56,7 @@ export function situation(...changes: readonly Change[]): LeaseStep {
     isPeerUnresponsive: false,
     servesUnmanaged: false,
     service: { isIdle: true, mayWriteData: false, configuration: '', obstacle: undefined, placementInput: '' },
+    devices: 'unfit',
     serves: 0,
     isCutOff: false,
   };

@@ -94,8 +94,8 @@ export const witnessTexts = {
   },
   'witness-fence-delay': {
     ...note,
-    problem: () => 'fence_delay has no effect with a witness, because only the node that has the vote may fence',
-    advice: () => 'Remove the line.',
+    problem: () => 'fence_delay has no effect in a pair that has only a witness, because the vote decides a split',
+    advice: () => 'Remove the line, unless the CIB has fence devices.',
   },
   'witness-two-node': {
     ...warning,
