@@ -22,6 +22,14 @@ function sleeper(environment: Record<string, string> = {}): number {
 
 const startTimeOf = (pid: number): number => processRecord(pid)!.startTime;
 
+/** A killed process may look alive for a moment. The signal that ends it shows whether SIGKILL came first. */
+async function expectNotKilled(pid: number): Promise<void> {
+  const child = children.find((each) => each.pid === pid)!;
+  child.kill('SIGTERM');
+  await until(() => child.signalCode !== null);
+  expect(child.signalCode).toBe('SIGTERM');
+}
+
 it('kills the recorded process of an operation in progress', async () => {
   const pid = sleeper();
   expect(reap([{ key: 'k', token: 't', process: { pid, startTime: startTimeOf(pid) } }])).toEqual([
@@ -30,18 +38,19 @@ it('kills the recorded process of an operation in progress', async () => {
   await until(() => !isAlive(pid));
 });
 
-it('never kills another process that has reused the ID', () => {
+it('never kills another process that has reused the ID', async () => {
   const pid = sleeper();
   expect(reap([{ key: 'k', token: 't', process: { pid, startTime: startTimeOf(pid) - 1 } }])).toEqual([
     { token: 't', pids: [] },
   ]);
-  expect(isAlive(pid)).toBe(true);
+  await expectNotKilled(pid);
 });
 
-it('does not kill the processes of a finished operation', () => {
+it('does not kill the processes of a finished operation', async () => {
   const pid = sleeper();
-  expect(reap([{ key: 'k', entry: {} as never }])).toEqual([]);
-  expect(isAlive(pid)).toBe(true);
+  const reaped = reap([{ key: 'k', process: { pid, startTime: startTimeOf(pid) } }]);
+  await expectNotKilled(pid);
+  expect(reaped).toEqual([]);
 });
 
 it('finds a process by its marker when the host died between fork and record', async () => {
@@ -49,7 +58,7 @@ it('finds a process by its marker when the host died between fork and record', a
   const other = sleeper({ PAIRBEAT_OPERATION: '1.2.30' });
   await until(() => reap([{ key: 'k', token: '1.2.3' }]).some(({ pids }) => pids.includes(pid)));
   await until(() => !isAlive(pid));
-  expect(isAlive(other)).toBe(true);
+  await expectNotKilled(other);
 });
 
 it('kills the children of a recorded process that has already exited', () => {
