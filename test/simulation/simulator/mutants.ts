@@ -4,7 +4,7 @@
  * - `[NAME-PART...] [--jobs N]` runs the hand-written mutants (`mutant-list.ts`). One that needs a seed is tried with the
  *   seed that caught it last time, and then with up to `--seeds N` others. `--measure` stores the seeds and tests that it finds.
  * - `--short` runs a few of them, from both modes and with a witness.
- * - `--generated [--file PART] [--only PART] [--budget-seconds B] [--seeds N] [--turns LIST]` mutates every condition
+ * - `--generated [--file PARTS] [--only PART] [--budget-seconds B] [--seeds N] [--turns LIST]` mutates every condition
  *   of the safety-critical files, one at a time. A survivor needs a judgement in `mutation/survivors.ts`.
  * - `--judged` takes the judged survivors through all stages, to check their judgements.
  * - `--continue OUTPUT` skips the mutants that an earlier output for the same sources lists as killed.

@@ -1,7 +1,7 @@
 /**
- * Runs the generated mutants through five stages, each with the mutants that are still alive: the unit tests nearest to
- * the mutated file, scenarios, quick unit tests, simulator seeds and slow unit tests. A test in which a mutated
- * expression never differs from the original is skipped for that mutant.
+ * Runs the generated mutants through six stages, each with the mutants that are still alive: the unit tests that are
+ * named after the mutated file, the nearest others, scenarios, quick unit tests, simulator seeds and slow unit tests.
+ * A test in which a mutated expression never differs from the original is skipped for that mutant.
  */
 import { mkdirSync, readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
@@ -11,15 +11,16 @@ import { bundleWorker } from './bundle.ts';
 import { guardedFiles, mutantsOf } from './guarded-files.ts';
 import type { GuardMutant } from './guards.ts';
 import { inParallel, Worker } from './pool.ts';
+import { isNamedAfter } from './test-names.ts';
 import { runUnitBatch } from './unit-batch.ts';
 import { isBreakdown, UnitTests } from './unit-tests.ts';
 import type { Job } from './worker.ts';
 
-export const allStages = ['near', 'scenarios', 'quick', 'seeds', 'slow'] as const;
+export const allStages = ['named', 'near', 'scenarios', 'quick', 'seeds', 'slow'] as const;
 export type Stage = (typeof allStages)[number];
 
 export interface GeneratedOptions {
-  /** Only files whose path contains this text are mutated. */
+  /** Only files whose path contains one of these comma-separated texts are mutated. */
   readonly file: string;
   /** Only mutants whose key contains this text are run. */
   readonly only: string;
@@ -96,8 +97,8 @@ export async function tryGenerated(options: GeneratedOptions): Promise<readonly 
   for (const verdict of options.known(mutants)) if (alive.delete(verdict.mutant.id)) record(bench, verdict);
   try {
     const { turns: stages } = options;
-    if (stages.includes('near'))
-      for (const round of ['direct', 'instant', 'named'] as const) await tryUnitTests(bench, round);
+    if (stages.includes('named')) for (const round of ['direct', 'named'] as const) await tryUnitTests(bench, round);
+    if (stages.includes('near')) await tryUnitTests(bench, 'instant');
     for (const mutant of alive.values()) if (options.spared.has(mutant.key)) giveUp(bench, mutant);
     if (stages.includes('near')) await tryUnitTests(bench, 'first');
     if (stages.includes('scenarios')) await tryScenarios(bench);
@@ -175,7 +176,12 @@ async function tryUnitTests(bench: Bench, round: keyof typeof unitRounds): Promi
   if (isLate(bench) || alive.size === 0) return;
   options.onProgress(`${alive.size} alive, ${round} unit tests`);
   const directory = join(options.scratch, `unit-${round}`);
-  const batch = { directory, changed, mutants: [...alive.values()], tests: unitTestFiles(), ...unitRounds[round] };
+  const mutants = [...alive.values()];
+  // Loading a test file takes longer than most tests, so a round loads only those that it uses.
+  const tests = unitTestFiles().filter(
+    (test) => unitRounds[round].otherTestsMax > 0 || mutants.some(({ file }) => isNamedAfter(test, file)),
+  );
+  const batch = { directory, changed, mutants, tests, ...unitRounds[round] };
   const result = await runUnitBatch(batch);
   for (const text of result.unsound) options.onProgress(`${cannotJudge}: ${text}`);
   for (const site of result.reached) reached.add(site);

@@ -2,27 +2,59 @@
  * Lists the safety-critical files whose conditions are mutated one by one: ownership, fencing, membership, the start
  * gate, promotion, probes and the lease.
  */
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { projectRoot as root } from '../../../support/project-root.ts';
 import { findGuards, type GuardMutant, type Site } from './guards.ts';
 import { instrument } from './instrument.ts';
 
-const files = [
-  'src/core/node/ownership/gate.ts',
-  'src/core/node/membership/membership.ts',
+/** A file with one of these words in its path is guarded from its first commit, unless `unguardedFiles` lists it. */
+const criticalPath = /^src\/core\/(lease\/|node\/.*(\blease|fenc|device|ownership|membership))/;
+
+export const otherCriticalFiles: readonly string[] = [
   'src/core/node/host-events.ts',
-  'src/core/node/ownership/facts.ts',
   'src/core/node/groups/split-brain.ts',
   'src/core/node/groups/start-facts.ts',
   'src/core/node/groups/exclusive-roles.ts',
   'src/core/node/groups/roles.ts',
   'src/core/node/groups/probe-verdict.ts',
-  'src/core/lease/takeover.ts',
-  'src/core/lease/vote.ts',
-  'src/core/lease/cession.ts',
 ];
-const folders = ['src/core/node/fencing'];
+
+/** The critical files that are not mutated, by reason. */
+export const unguardedFiles: Readonly<Record<string, readonly string[]>> = {
+  'It only encodes and decodes': [
+    'src/core/lease/message.ts',
+    'src/core/lease/record.ts',
+    'src/core/lease/source-statement.ts',
+    'src/core/lease/terms.ts',
+    'src/core/node/ownership/crm-report.ts',
+    'src/core/node/ownership/network-report.ts',
+    'src/core/node/ownership/notification-fields.ts',
+    'src/core/node/ownership/report.ts',
+    'src/core/node/ownership/report-state.ts',
+  ],
+  'It only feeds the log and the status': [
+    'src/core/node/membership/configuration-difference.ts',
+    'src/core/node/status/disk-fencing.ts',
+  ],
+  'It should be guarded, but its mutants have not been judged': [
+    'src/core/lease/state.ts',
+    'src/core/lease/step.ts',
+    'src/core/lease/witness-request.ts',
+    'src/core/node/crm/fence-live-peer.ts',
+    'src/core/node/crm/fenced-plan.ts',
+    'src/core/node/groups/group-driver.ts',
+    'src/core/node/groups/lease-terms.ts',
+    'src/core/node/lease-facts.ts',
+    'src/core/node/leave.ts',
+    'src/core/node/membership/one-way-link.ts',
+    'src/core/node/membership/stale-incarnation.ts',
+    'src/core/node/ownership/ownership-record.ts',
+    'src/core/node/ownership/ownership-state.ts',
+    'src/core/node/ownership/peer-guardian.ts',
+    'src/core/node/ownership/unmanaged-at-peer.ts',
+  ],
+};
 
 export interface GuardedFile {
   readonly file: string;
@@ -30,11 +62,12 @@ export interface GuardedFile {
   readonly instrumented: string;
 }
 
-/** Returns the instrumented files whose path contains `part`. Mutant IDs are unique among the returned files. */
-export function guardedFiles(part = ''): readonly GuardedFile[] {
+/** Returns the instrumented files whose path contains one of the comma-separated `parts`, with unique mutant IDs. */
+export function guardedFiles(parts = ''): readonly GuardedFile[] {
   let firstId = 1;
-  const guarded = listed()
-    .filter((file) => file.includes(part))
+  const guarded = coreFiles()
+    .filter(isGuarded)
+    .filter((file) => parts.split(',').some((part) => file.includes(part)))
     .map((file) => {
       const text = readFileSync(join(root, file), 'utf8');
       const sites = findGuards(file, text, firstId);
@@ -48,9 +81,14 @@ export function mutantsOf(guarded: readonly GuardedFile[]): readonly GuardMutant
   return guarded.flatMap(({ sites }) => sites.flatMap(({ mutants }) => mutants));
 }
 
-function listed(): string[] {
-  const inFolders = folders
-    .filter((folder) => existsSync(join(root, folder)))
-    .flatMap((folder) => readdirSync(join(root, folder)).map((name) => join(folder, name)));
-  return [...files, ...inFolders.filter((file) => file.endsWith('.ts')).sort()];
+export function isGuarded(file: string): boolean {
+  const isCritical = criticalPath.test(file) || otherCriticalFiles.includes(file);
+  return isCritical && !Object.values(unguardedFiles).flat().includes(file);
+}
+
+export function coreFiles(): string[] {
+  return readdirSync(join(root, 'src/core'), { recursive: true, encoding: 'utf8' })
+    .filter((name) => name.endsWith('.ts'))
+    .map((name) => join('src/core', name))
+    .sort();
 }

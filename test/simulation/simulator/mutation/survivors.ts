@@ -15,6 +15,50 @@ export interface Judgement {
 
 export const survivors: readonly Judgement[] = [
   {
+    mutant: 'src/core/lease/binding.ts keepTo: bound === undefined => false',
+    judgement: 'equivalent',
+    why: 'It is called only with a witness and a peer that is up, and then the node has bound itself.',
+  },
+  {
+    mutant: 'src/core/lease/binding.ts announce: bound === undefined || terms === undefined => terms === undefined',
+    judgement: 'equivalent',
+    why: 'A node that is not bound has no terms.',
+  },
+  {
+    mutant:
+      'src/core/lease/source.ts hasPeerChosen: received === undefined || chosenId(received.source?.choice) !== id => chosenId(received.source?.choice) !== id',
+    judgement: 'equivalent',
+    why: 'The only caller has returned already if no message was received.',
+  },
+  {
+    mutant: 'src/core/lease/survivor.ts endSeizure: isSeizing === true => true',
+    judgement: 'equivalent',
+    why: 'Without the flag, the record is replaced by an equal one.',
+  },
+  {
+    mutant: 'src/core/lease/turn.ts isActiveNode: facts.serves > peerServes => facts.serves >= peerServes',
+    judgement: 'equivalent',
+    why: 'The numbers are compared only if they differ.',
+  },
+  {
+    mutant:
+      'src/core/lease/turn.ts isActiveNode: compareText(facts.self, facts.peer) < 0 => compareText(facts.self, facts.peer) <= 0',
+    judgement: 'equivalent',
+    why: 'The two nodes never have the same name.',
+  },
+  {
+    mutant:
+      'src/core/lease/exchange.ts sendLeaseMessage: compareText(facts.self, facts.peer) < 0 => compareText(facts.self, facts.peer) <= 0',
+    judgement: 'equivalent',
+    why: 'The two nodes never have the same name.',
+  },
+  {
+    mutant:
+      "src/core/node/unresponsive-fencing.ts settleUnresponsiveFencing: fencing.unresponsivePeer === 'due' && peer.presence !== 'silent' => peer.presence !== 'silent'",
+    judgement: 'equivalent',
+    why: 'In this branch, a demand that is not due is absent already.',
+  },
+  {
     mutant: 'src/core/node/ownership/gate.ts effectiveOwner: ownerByUs < ownerByPeer => ownerByUs <= ownerByPeer',
     judgement: 'equivalent',
     why: 'If both names are the same, it does not matter which one is returned.',

@@ -1,0 +1,58 @@
+/** When a peer whose packets still arrive counts as unresponsive, and when it counts as lost. */
+import { expect, it } from 'vitest';
+import {
+  isPeerUnresponsive,
+  lossOfUnresponsivePeer,
+} from '../../../../../src/core/node/membership/unresponsive-peer.ts';
+import {
+  attempting,
+  type Change,
+  dbIs,
+  disabled,
+  inMaintenance,
+  joining,
+  leased,
+  leaving,
+  leftDbRunning,
+  nodeWith,
+  nowUs,
+  ordered,
+  silent,
+  stalePeer,
+  witnessOnly,
+} from '../node-changes.ts';
+
+const heard = (agoUs: number): Change => ({ peer: { lastHeardUs: nowUs - agoUs } });
+const oneWay: Change = { peer: { notReceivingSinceUs: 1, notReceivingForUs: nowUs } };
+const reports = (ownership: 'running' | 'stopped'): Change => ({
+  peer: { latestReport: nodeWith(dbIs('stopped', { atPeer: { ownership } })).peer.report },
+});
+
+it.each<[boolean, string, Change[]]>([
+  [false, 'was accepted a deadtime ago', [heard(300_000)]],
+  [true, 'was last accepted before that', [heard(300_001)]],
+  [false, 'is silent', [heard(300_001), silent]],
+  [true, 'receives nothing', [oneWay, reports('stopped')]],
+  [false, 'receives nothing, but still runs a resource', [oneWay, reports('running')]],
+  [true, 'receives nothing, and runs only an unmanaged one', [oneWay, reports('running'), leftDbRunning]],
+])('a peer is unresponsive (%s) if it %s', (isUnresponsive, _why, changes) => {
+  expect(isPeerUnresponsive(nodeWith(heard(0), ...changes))).toBe(isUnresponsive);
+});
+
+it.each<[boolean, string, Change[]]>([
+  [true, 'its watchdog has ended its lease', []],
+  [false, 'it responds', [heard(0)]],
+  [false, 'its lease lasts', [leased()]],
+  [false, 'this node has no lease', [leased({ isValid: false, peerEndedBy: 'watchdog' })]],
+  [false, 'nothing enforces its lease', [leased({ peerEndedBy: 'none' })]],
+  [true, 'the pair accepts an unenforced lease', [leased({ peerEndedBy: 'none' }), witnessOnly, disabled]],
+  [true, 'this node is joining', [joining]],
+  [false, 'this node is leaving', [leaving]],
+  [false, 'a device is at work', [attempting()]],
+  [false, 'an operator has ordered its fencing', [ordered]],
+  [false, 'the pair is in maintenance', [inMaintenance]],
+  [false, 'a rejected incarnation is alive', [stalePeer]],
+])('such a peer is lost (%s) if %s', (isLost, _why, changes) => {
+  const state = nodeWith(heard(300_001), leased({ peerEndedBy: 'watchdog' }), ...changes);
+  expect(lossOfUnresponsivePeer(state)?.type).toBe(isLost ? 'peerSilent' : undefined);
+});
