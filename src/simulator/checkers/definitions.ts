@@ -47,9 +47,15 @@ export function leaseLeftUs(machine: Machine): number {
   return Math.max(0, (lease?.untilUs ?? 0) - machine.clock());
 }
 
-/** An operator's confirmation stands in for the vote, so a false one gives a lease. A device's confirmation does not. */
-export function mayHaveUngrantedLease({ world, other }: Machine): boolean {
-  return world.fences.falseConfirmations.has(other, 'operator');
+/**
+ * Returns whether the machine may have a lease of which its peer cannot know. An operator's confirmation stands in for
+ * the vote, so after a false one both nodes may have that. A device's confirmation gives no lease.
+ */
+export function mayHaveUngrantedLease(machine: Machine): boolean {
+  const { world, other, history, daemon } = machine;
+  const { falseConfirmations } = world.fences;
+  const hasVote = history.ofDaemon.hasVote || (daemon !== undefined && holdsCededVote(daemon));
+  return falseConfirmations.has(other, 'operator') || (hasVote && falseConfirmations.has(machine, 'operator'));
 }
 
 export function hasPeerLeaseEnded({ other }: Machine): boolean {
