@@ -426,6 +426,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'units',
+    purpose: 'Only the cluster starts a managed systemd unit, in both modes and after an upgrade',
+    tier: 'release',
+    program: program('system/units/run.ts'),
+    needs: ['hosts', 'history'],
+    load: 'waits',
+  },
+  {
     name: 'pcs',
     purpose: 'The commands of pcs, Ansible and Checkmk',
     tier: 'release',

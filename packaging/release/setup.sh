@@ -61,6 +61,12 @@ remove)
 	fi
 	! has_systemd || systemctl stop heartbeat.service pairbeat-serve.service pairbeat-web.service || true
 	! has systemctl || systemctl --quiet disable heartbeat.service pairbeat-serve.service pairbeat-web.service pairbeat-sbd.service || true
+	# The managed units return to systemd, which is reloaded after the removal.
+	for file in /etc/systemd/system/*.d/zz-only-the-cluster-starts-this-unit.conf /run/systemd/system/*.d/zz-pairbeat*.conf; do
+		rm -f "$file"
+		rmdir "${file%/*}" 2>/dev/null || true
+	done
+	rm -f /etc/systemd/system/pairbeat-free-units.service
 	/usr/lib/pairbeat/crm-links remove
 	;;
 *)

@@ -13,7 +13,7 @@
  */
 
 import { randomBytes } from 'node:crypto';
-import { mkdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Problem } from '../core/base/result.ts';
 import type { StopOrderTable } from '../core/config/resources/stop-order.ts';
@@ -27,6 +27,7 @@ import { agentEnvironment } from '../io/agents/agent-environment.ts';
 import { createBuiltInRunner } from '../io/agents/built-in/runner.ts';
 import { type HostSettings, initialHostSettings } from '../io/agents/host-settings.ts';
 import { inventoryKey } from '../io/agents/inventory-key.ts';
+import { systemctlWith } from '../io/agents/systemctl.ts';
 import { runtimeUnitDirectory } from '../io/agents/unit-drop-in.ts';
 import { readPlainFile, replacePlainFile } from '../io/files/plain-file.ts';
 import { promoteSecondaries } from '../io/netlink/address-lifetimes.ts';
@@ -67,6 +68,7 @@ import { runOutdate } from './runners/drbd-outdate.ts';
 import { createExecutor } from './runners/executor.ts';
 import { createHookRunner } from './runners/hook-runner.ts';
 import { createNetworkRefresher } from './runners/network-refresher.ts';
+import { RunningUnits } from './runners/running-units.ts';
 import { createSessions, type Session } from './sessions.ts';
 import { warmUp } from './warm-up.ts';
 
@@ -97,13 +99,13 @@ export async function runAgentHost(runDir: string, runtimeUnitDir = runtimeUnitD
   killFenceProgramsOfPredecessor(files, log);
   // A daemon finds this process through this file. The start time tells it from a later process with the same ID.
   replacePlainFile(files.identity, JSON.stringify({ pid: process.pid, startTime: startTime() }), 0o600);
-  serve(files, runtimeUnitDir, predecessor, log);
+  serve(files, existsSync(runtimeUnitDir) ? { runtimeUnitDir, runDir } : undefined, predecessor, log);
 }
 
 /** Creates the host's components, and serves daemons on the socket until the process exits. */
 function serve(
   files: HostFiles,
-  runtimeUnitDir: string,
+  systemd: HostSettings['systemd'],
   predecessor: InheritedInventory,
   writeLog: (level: LogLevel, message: Problem) => void,
 ): void {
@@ -160,7 +162,7 @@ function serve(
     builtIn,
     admit: (operation) => enforcer.admit(operation),
     tokenPrefix: `${process.pid}.${startTime()}`,
-    settings: () => ({ ...(settings ?? initialHostSettings), runtimeUnitDir }),
+    settings: () => ({ ...(settings ?? initialHostSettings), systemd }),
   });
   const hooks = createHookRunner(() => settings ?? initialHostSettings, log);
   const watchdog = createWatchdog({
@@ -238,8 +240,11 @@ function serve(
       if (isNeeded()) return;
       rmSync(files.socket, { force: true });
       if (!enforcer.hostExits()) recordLease(undefined);
+      const manager = systemctlWith(agentEnvironment(settings ?? initialHostSettings, 'hook'));
+      const units = systemd && new RunningUnits(systemd.runtimeUnitDir, systemd.runDir, manager);
+      const restored = units?.restoreRestarts().catch(() => undefined);
       // The lock is free once the last order has been applied, which may have made addresses permanent.
-      const finalTasks = Promise.all([builtIn.end(), builtIn.exclusive(async () => undefined)]);
+      const finalTasks = Promise.all([builtIn.end(), builtIn.exclusive(async () => undefined), restored]);
       void Promise.race([finalTasks, delay(finalTasksTimeoutMs)]).then(() => endProcess(0));
     });
   /**

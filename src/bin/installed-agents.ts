@@ -9,6 +9,8 @@ import { agentNamed, defaultAgentSearch } from '../io/agent-kit/callable-agents.
 import { agentMetadata, fenceAgentFile, installedAgents } from '../io/agents/agent-catalogue.ts';
 import { agentEnvironment } from '../io/agents/agent-environment.ts';
 import { findService } from '../io/agents/service-metadata.ts';
+import { markerOf, setMarker } from '../io/agents/start-markers.ts';
+import { hasSystemd } from '../io/agents/unit-drop-in.ts';
 import { productFile } from '../io/system/product-files.ts';
 import type { Directories } from '../protocol/directories.ts';
 
@@ -19,6 +21,10 @@ export const agentsOfThisMachine = (ocfRoot = defaultAgentSearch.ocfRoot): Insta
   command: (provider, type) => agentNamed(provider, type, { ...defaultAgentSearch, ocfRoot })?.command,
   environment: environmentOfAgents,
   service: findService,
+  allowStart({ runDir }, standard, type) {
+    const marker = markerOf({ kind: 'call', type: `${standard}:${type}`, args: [] });
+    if (marker !== undefined && hasSystemd(runDir)) setMarker(runDir, marker, true);
+  },
   fenceAgent: fenceAgentFile,
 });
 

@@ -34,6 +34,7 @@ import type { PersistedPeer } from '../core/transport/settings.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
 import { nodeZlib } from '../io/system/zlib.ts';
 import { setupCapability } from '../protocol/postgresql-setup.ts';
+import { unitGuardCapability } from '../protocol/unit-guard.ts';
 import { notifiedTargets } from './checks/targets.ts';
 import { linesForPeer } from './configuration/shown-digest.ts';
 
@@ -82,6 +83,7 @@ export function createEngine(configuration: Configuration, inputs: EngineInputs)
       standbyCapability,
       intentCapability,
       setupCapability,
+      unitGuardCapability,
     ],
     wallSeconds: inputs.wallSeconds,
     loadAverage: inputs.loadAverage,

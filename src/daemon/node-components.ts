@@ -9,6 +9,7 @@
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import type { EngineEvent } from '../core/engine.ts';
 import { peerStatus } from '../core/node/cluster-events.ts';
+import { hasSystemd } from '../io/agents/unit-drop-in.ts';
 import { createDurableFiles } from '../io/files/durable-file.ts';
 import { readLoadAverage } from '../io/system/load.ts';
 import { withoutStartTimeout } from '../io/system/notify.ts';
@@ -46,6 +47,8 @@ import { createHostCache, type HostCache } from './state/host-cache.ts';
 import { buildStatus } from './status/status-report.ts';
 import { TroubleWatch } from './status/trouble-watch.ts';
 import { createMachineSupervision, type MachineSupervision } from './supervision/machine-supervision.ts';
+import { ManagedUnits } from './units/managed-units.ts';
+import { unitPrograms } from './units/unit-programs.ts';
 import { productVersion } from './version.ts';
 import { createNodeWatchdog, type NodeWatchdog } from './watchdog/node-watchdog.ts';
 import { witnessContext } from './witness-context.ts';
@@ -83,6 +86,8 @@ export class NodeComponents {
   readonly watchdog: NodeWatchdog;
   readonly troubleWatch: TroubleWatch;
   readonly setupRelay: SetupRelay;
+  /** It is undefined on a machine without systemd. */
+  readonly units: ManagedUnits | undefined;
   readonly fenceProber: FenceProber;
   /** Observes the `sbd` daemon, and unfences this node. */
   readonly diskFencing: DiskFencing;
@@ -128,6 +133,13 @@ export class NodeComponents {
     );
     const { self, peer } = parts.engine.node.options;
     this.setupRelay = createSetupRelay(parts, (event) => this.driver.feed(event));
+    if (hasSystemd(parts.directories.runDir))
+      this.units = new ManagedUnits({
+        ...parts,
+        activity,
+        programs: unitPrograms(parts.host),
+        feed: (event) => this.driver.feed(event),
+      });
     this.fenceProber = createFenceProber(parts.configuration, peer, parts.host);
     this.diskFencing = createDiskFencing({
       ...parts,
@@ -168,12 +180,20 @@ export class NodeComponents {
     const writePairFacts = parts.crm && pairFactsWriter(parts.directories.runDir);
     this.driver = createDriver(parts.engine, {
       ...parts,
+      host: {
+        ...parts.host,
+        run: (operation) => {
+          this.units?.beforeOperation(operation);
+          parts.host.run(operation);
+        },
+      },
       witness: this.witness,
       // Alerts, the debug log and crm mode observe the core by wrapping the recorder that writes the journal.
       journal: afterSteps(alerts.wrapJournal(withDebugTrace(parts.recorder, parts.log)), () => {
         parts.history.afterStep();
         if (!activity.afterStep(parts.engine)) return;
         writePairFacts?.(parts.engine.node);
+        this.units?.afterStep();
         parts.crm?.afterStep();
         this.notifier.afterStep();
       }),
@@ -190,6 +210,7 @@ export class NodeComponents {
         if (!this.troubleWatch.receive(message)) parts.crm?.fromPeer(message);
       },
       historyMessage: (message) => {
+        if (this.units?.exchange.receive(message) === true) return;
         if (!this.watchdog.receive(message) && !this.setupRelay.receive(message)) parts.history.fromPeer(message);
       },
       attributeChanged: alerts.wrapAttributeListener(parts.attributeChanged),
@@ -208,6 +229,7 @@ export class NodeComponents {
       driver: this.driver,
       alarms: () =>
         [
+          ...(this.units?.alarms.list() ?? []),
           ...this.supervision.report().alarms,
           ...parts.history.lostCommits.alarms(),
           ...(parts.crm?.alarms ?? []),
@@ -350,12 +372,14 @@ export class NodeComponents {
       hostPid: this.hostPid,
       failedLinks: this.#failedLinks,
       lastDrill: this.#parts.history.lastDrill.report(),
+      unitGuard: this.units?.report(),
       lastFailover: recorder.lastFailover(nowUs),
       counters: { ...this.#lifeCycle.control()?.counters(), kernelDropped: network.dropped?.() ?? 0 },
       weightAndSiteOf: (node) => this.#hostCache.weightAndSiteOf(node),
       supervision: {
         ...supervision,
         alarms: [
+          ...(this.units?.alarms.list() ?? []),
           ...supervision.alarms,
           ...this.#parts.history.lostCommits.alarms(),
           ...this.notifier.alarms,

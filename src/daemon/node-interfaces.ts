@@ -68,6 +68,7 @@ export function openControlSockets(
     reloadKeys: (options) => components.reloadKeys(options),
     probeFence: () => components.fenceProber.run(),
     setupRelay: components.setupRelay,
+    unitGuard: components.units?.exchange,
     watchdogTest: components.watchdog.test,
     switchOnPeer: () => components.fenceProber.switchOn(),
   });

@@ -96,6 +96,7 @@ export class RunningNode {
     components.hostEvents.begin();
     this.#parts.crm?.connect({ ...this.#parts, driver: components.crmDriver, activity: components.activity });
     components.troubleWatch.begin();
+    components.units?.begin();
     components.diskFencing.open();
     void components.watchdog.test.resume();
     this.#closeFifo = openFifo(this.#parts, components);
@@ -150,6 +151,7 @@ export class RunningNode {
     const { host, network } = this.#parts;
     notifyServiceManager('STOPPING=1');
     components.checks.close();
+    components.units?.close();
     components.notifier.stop();
     await Promise.all([components.supervision.end(), components.alerts.finish(), components.watchdog.test.close()]);
     // The agent host runs this hook to its end even after it has been dismissed.

@@ -60,6 +60,7 @@ import { shellMessages } from './shell.ts';
 import { simulateMessages } from './simulate.ts';
 import { storageMessages } from './storage.ts';
 import type { MessageTemplate } from './template.ts';
+import { unitGuardMessages } from './unit-guard.ts';
 import { watchdogTestMessages } from './watchdog-test.ts';
 import { webServerMessages } from './web-server.ts';
 import { witnessMessages } from './witness.ts';
@@ -100,6 +101,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Address lifetimes': leaseEnforcementMessages,
   'Respawn programs, watchdog and log': respawnMessages,
   'Setting up and promoting PostgreSQL': postgresqlCommandMessages,
+  'The unit guard': unitGuardMessages,
   'Testing the watchdog': watchdogTestMessages,
   Monitoring: monitoringMessages,
   'The web server and its accounts': webServerMessages,

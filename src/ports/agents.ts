@@ -89,6 +89,8 @@ export interface HostChanges extends Partial<TuningFor<'agentHost'>> {
 export const contactProbeQueue: string = 'contact probe';
 /** The queue of the program `postgresql-setup`. */
 export const postgresqlSetupQueue: string = 'postgresql setup';
+/** The queue of the program `unit-guard`. */
+export const unitGuardQueue: string = 'unit guard';
 
 /** A request to run a hook: an rc.d script or an alert program. */
 export interface HookCall {

@@ -6,10 +6,25 @@ export interface ServiceManager {
   start(unit: string): Promise<JobResult>;
   stop(unit: string): Promise<JobResult>;
   state(unit: string): Promise<UnitState | UnitUnknown>;
-  /** Returns the units that this unit is ordered after, or undefined if they cannot be read. */
-  orderedAfter(unit: string): Promise<readonly string[] | undefined>;
+  /** Returns undefined if the service manager does not answer. */
+  definition(unit: string): Promise<UnitDefinition | undefined>;
+  /** Starts or stops a target without waiting for any other job. Returns whether it did. */
+  setTarget(target: string, isActive: boolean): Promise<boolean>;
   /** Makes the service manager read all unit files and drop-ins again. Returns whether it did. */
   reload(): Promise<boolean>;
+}
+
+export interface UnitDefinition {
+  /** The main name, which differs from the requested one for an alias. */
+  readonly id: string;
+  readonly restartsItself: boolean;
+  /** The units that it is ordered after. */
+  readonly after: readonly string[];
+  readonly requires: readonly string[];
+  /** The units that it triggers, and those that both start and stop with it. */
+  readonly subunits: readonly string[];
+  /** For a socket that starts a service for each connection: the beginning of their names, such as `echo@`. */
+  readonly instancePrefix?: string;
 }
 
 export interface JobResult {

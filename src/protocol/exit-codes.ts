@@ -226,6 +226,8 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'drill-not-ready': 'unsafe',
   'drill-manual-rejoin': 'unsafe',
   'drill-not-confirmed': 'unsafe',
+  'unit-guard-no-systemd': 'not-configured',
+  'unit-guard-unconfirmed': 'try-again',
   'watchdog-test-no-device': 'not-configured',
   'watchdog-test-old-host': 'unimplemented',
   'watchdog-test-node-busy': 'unsafe',

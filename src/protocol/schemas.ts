@@ -12,6 +12,7 @@ import type { LinkTestReport } from './link-test.ts';
 import { type SetupAnswer, type SetupRequest, setupRequestSchema } from './postgresql-setup.ts';
 import type { FailoverReport, MembershipReport, StatusReport } from './status.ts';
 import type { WatchdogTestPlan } from './supervision-report.ts';
+import type { UnitGuardAnswer } from './unit-guard.ts';
 import type { Verb } from './verbs.ts';
 import type { LinkQuality } from './web-api.ts';
 
@@ -195,6 +196,12 @@ export const argumentSchemas = {
   },
   // A real test is answered only if the machine was not reset. Closing the connection cancels it.
   postgresqlSetup: setupRequestSchema,
+  guardUnits: {
+    type: 'object',
+    properties: { isOn: { type: 'boolean' } },
+    required: ['isOn'],
+    additionalProperties: false,
+  },
   watchdogTest: { type: 'object', properties: { dryRun: { type: 'boolean' } }, additionalProperties: false },
   // Clears the record of a past split brain.
   acknowledgeSplit: nothing,
@@ -240,6 +247,7 @@ export interface VerbArguments {
   readonly confirmOff: FromSchema<Schemas['confirmOff']>;
   readonly fence: FromSchema<Schemas['fence']>;
   readonly postgresqlSetup: SetupRequest;
+  readonly guardUnits: FromSchema<Schemas['guardUnits']>;
   readonly watchdogTest: FromSchema<Schemas['watchdogTest']>;
   readonly acknowledgeSplit: FromSchema<Schemas['acknowledgeSplit']>;
   readonly configuration: FromSchema<Schemas['configuration']>;
@@ -280,6 +288,7 @@ export interface VerbResults {
   readonly confirmOff: CommandReport;
   readonly fence: CommandReport;
   readonly postgresqlSetup: SetupAnswer;
+  readonly guardUnits: UnitGuardAnswer;
   readonly watchdogTest: WatchdogTestPlan;
   readonly acknowledgeSplit: CommandReport;
   readonly configuration: ConfigurationReport;

@@ -10,6 +10,7 @@
 import type { FailoverReport } from '../core/journal/waterfall.ts';
 import type { ClusterModel } from './cluster-model.ts';
 import type { RespawnReport, WatchdogReport } from './supervision-report.ts';
+import type { UnitGuardReport } from './unit-guard.ts';
 import type { WitnessReport } from './witness-status.ts';
 
 export type { FailoverReport };
@@ -80,6 +81,8 @@ export interface StatusReport {
   readonly lastFailover?: FailoverReport;
   /** The last `pairbeat drill` on either node. */
   readonly lastDrill?: DrillReport;
+  /** It is absent on a machine without systemd. */
+  readonly unitGuard?: UnitGuardReport;
 }
 
 export interface DrillReport {

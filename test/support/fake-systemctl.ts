@@ -1,6 +1,6 @@
 /**
  * A fake `systemctl` for tests and the lab, where systemd does not run. Each unit is a file `<directory>/NAME.unit`
- * with six properties, one per line, and the behaviour of its jobs. It supports only the calls that the product makes.
+ * with its properties, one per line, and the behaviour of its jobs. It supports only the calls that the product makes.
  */
 import { chmodSync, mkdirSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
@@ -51,7 +51,7 @@ for unit; do :; done
 if [ "$unit" = --property=SystemState ]; then echo "SystemState=$(cat ${directory}/system 2>/dev/null || echo running)"; exit 0; fi
 if [ "$verb" = daemon-reload ] && [ -e ${directory}/reload-hangs ]; then exec sleep 600; fi
 if [ "$verb" = daemon-reload ]; then [ ! -e ${directory}/reload-fails ]; exit; fi
-if [ "$2" = --property=After ]; then echo "After=$(cat ${directory}/after 2>/dev/null)"; exit 0; fi
+case "$unit" in pairbeat-order@*) exit 0 ;; esac
 file="${directory}/$unit.unit"
 if [ ! -f "$file" ]; then
   [ "$verb" = show ] && { echo LoadState=not-found; echo ActiveState=inactive; echo SubState=dead; exit 0; }

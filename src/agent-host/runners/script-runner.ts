@@ -20,8 +20,8 @@ import { explainLookupFailure } from '../../io/agents/lookup-failures.ts';
 import { readOcfParameters } from '../../io/agents/ocf-parameters.ts';
 import { type AgentFile, findAgentFile, findCalledAgent } from '../../io/agents/script-lookup.ts';
 import { explainShebangFault } from '../../io/agents/shebang.ts';
-import { createSystemctl, unitName } from '../../io/agents/systemctl.ts';
-import { unitDropIn } from '../../io/agents/unit-drop-in.ts';
+import { markerOf, setMarker } from '../../io/agents/start-markers.ts';
+import { createSystemctl } from '../../io/agents/systemctl.ts';
 import { type AgentProcess, type ProcessResult, runAgentProcess } from '../../io/process/agent-process.ts';
 import { summarizeOutput } from '../../io/process/output-summary.ts';
 import type { Operation, OperationOutcome } from '../../ports/agents.ts';
@@ -30,6 +30,7 @@ import { maskedUnitOf } from './masked-unit.ts';
 import { runReload } from './reload-runner.ts';
 import { verdictForScriptVersion } from './replaced-script.ts';
 import { runRole } from './role-runner.ts';
+import { RunningUnits } from './running-units.ts';
 import { judgeStatus, type StatusVerdict } from './script-status.ts';
 import { runUnit } from './unit-runner.ts';
 
@@ -161,6 +162,10 @@ async function perform(
       (end) => actionResult(operation, end),
     );
   }
+  const { systemd } = settings;
+  const marker = markerOf(operation.resource);
+  if (systemd !== undefined && marker !== undefined && ['start', 'stop'].includes(operation.action))
+    setMarker(systemd.runDir, marker, operation.action === 'start');
   if (convention === 'lsb') {
     // If its systemd unit is masked, Debian's init script does nothing and exits with 0. So systemctl is asked
     // directly.
@@ -171,13 +176,11 @@ async function perform(
     if (unit !== undefined) return runUnit(operation, unit, manager);
   }
   if (convention === 'unit') {
-    const { file } = found.value;
-    const { runtimeUnitDir } = settings;
-    // In crm mode the name may lack its suffix, which systemctl adds but the drop-in's directory needs.
-    const dropIn = runtimeUnitDir === undefined ? undefined : unitDropIn(runtimeUnitDir, unitName(file) ?? file);
-    const manager = createSystemctl((args) => call(agent, args));
+    const systemctl = createSystemctl((args) => call(agent, args));
     // The timeout is meant for the unit. A slow reload of systemd must not fail its stop, for which a node is fenced.
-    return runUnit(operation, file, { ...manager, reload: () => uncounted(manager.reload) }, dropIn);
+    const manager = { ...systemctl, reload: () => uncounted(systemctl.reload) };
+    const running = systemd && new RunningUnits(systemd.runtimeUnitDir, systemd.runDir, manager);
+    return runUnit(operation, found.value.file, manager, running);
   }
   if (convention === 'ocf' && isRole(operation)) {
     // The Promoted role is managed like a resource of its own: start is `promote`, and stop is `demote`.

@@ -3,66 +3,55 @@
  * unit is active after its job, and a stop if it is inactive or failed, and has no main or control process left. A unit
  * in transition (`activating` or `deactivating`) counts as neither running nor stopped
  * (docs/configure/systemd-units.md).
- *
- * A unit has a runtime drop-in (`unit-drop-in.ts`) from the moment it is started or found running until its stop
- * begins. The drop-in orders it against heartbeat.service, and ordered jobs wait for each other. So it must be absent
- * during the stop, which would wait for a `systemctl stop heartbeat` that waits for this stop. It is written only after
- * the start, because a slow start would delay the restart of a crashed daemon.
  */
-import type { UnitDropIn } from '../../io/agents/unit-drop-in.ts';
+import { unitName } from '../../io/agents/systemctl.ts';
 import type { Operation } from '../../ports/agents.ts';
 import type { JobResult, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
+import type { RunningUnits } from './running-units.ts';
 import type { ScriptResult } from './script-runner.ts';
 
-/** Without `dropIn`, the unit's configuration is left as it is. */
+/** Without `running`, the configuration of systemd is left as it is. */
 export async function runUnit(
   { action }: Operation,
   unit: string,
   manager: ServiceManager,
-  dropIn?: UnitDropIn,
+  running?: RunningUnits,
 ): Promise<ScriptResult> {
-  if (dropIn?.exists() && (action === 'stop' || (action === 'start' && !(await canStay(dropIn, unit, manager)))))
-    await removeDropIn(dropIn, unit, manager);
-  if (action === 'stop') return stopUnit(unit, manager);
+  // In crm mode the name may lack its suffix.
+  const fullName = unitName(unit) ?? unit;
+  if (action === 'stop') {
+    await running?.remove(fullName);
+    return stopWithSubunits(unit, manager, running);
+  }
   const result = action === 'start' ? await startUnit(unit, manager) : statusOf(await manager.state(unit));
-  const isUp = result.outcome === 'done' || result.outcome === 'running';
-  if (!isUp || dropIn === undefined || dropIn.exists()) return result;
-  // The unit runs, so a missing drop-in is no failure. The next monitor tries again.
-  const fault = await addDropIn(dropIn, unit, manager);
-  return fault === undefined ? result : { ...result, reason: `${unit} runs without its drop-in: ${fault}` };
+  if (result.outcome === 'not-running') await running?.remove(fullName);
+  if (result.outcome !== 'done' && result.outcome !== 'running') return result;
+  // The unit runs, so this is no failure. The next monitor tries again.
+  const fault = await running?.add(fullName);
+  return fault === undefined ? result : { ...result, reason: `systemd may stop or restart ${unit} itself: ${fault}` };
 }
 
 /**
- * A start finds a drop-in if the unit has ended without a stop by the cluster, as during maintenance. If that is still
- * right for the unit, it stays, which saves two reloads of systemd.
+ * systemd leaves the service of a socket or timer running, and does not wait for the parts of a unit. A subunit that
+ * the cluster runs as a resource of its own gets its own stop.
  */
-async function canStay(dropIn: UnitDropIn, unit: string, manager: ServiceManager): Promise<boolean> {
-  const after = await manager.orderedAfter(unit);
-  return after !== undefined && dropIn.isCurrent(after);
-}
-
-/** Returns the reason if it fails. No file is left then, because its presence means that systemd has read it. */
-async function addDropIn(dropIn: UnitDropIn, unit: string, manager: ServiceManager): Promise<string | undefined> {
-  const after = await manager.orderedAfter(unit);
-  if (after === undefined) return 'systemctl show failed';
-  try {
-    dropIn.write(after);
-    if (await manager.reload()) return undefined;
-    dropIn.remove();
-    return 'systemctl daemon-reload failed';
-  } catch (error) {
-    return String(error);
+async function stopWithSubunits(root: string, manager: ServiceManager, running?: RunningUnits): Promise<ScriptResult> {
+  const units = new Set([root]);
+  for (const unit of units) {
+    const stopped = await stopUnit(unit, manager);
+    if (stopped.outcome !== 'done') return stopped;
+    let definition = await manager.definition(unit);
+    if (definition?.instancePrefix !== undefined && !unit.includes('@')) {
+      // One command ends all connections. The instances of a socket template share their prefix, and cannot use it.
+      await manager.stop(`${definition.instancePrefix}*.service`);
+      definition = await manager.definition(unit);
+    }
+    if (definition === undefined)
+      return { outcome: 'failed', reason: `systemctl did not show which units ${unit} has started` };
+    const resources = definition.subunits.length === 0 ? [] : (running?.list() ?? []);
+    for (const subunit of definition.subunits) if (!resources.includes(subunit)) units.add(subunit);
   }
-}
-
-async function removeDropIn(dropIn: UnitDropIn, unit: string, manager: ServiceManager): Promise<void> {
-  try {
-    dropIn.remove();
-    // systemd still applies the drop-in if the reload fails. The file is restored, so that the next job tries again.
-    if (!(await manager.reload())) dropIn.write((await manager.orderedAfter(unit)) ?? []);
-  } catch {
-    // The job is attempted anyway. It waits only if heartbeat.service is stopping.
-  }
+  return { outcome: 'done' };
 }
 
 async function startUnit(unit: string, manager: ServiceManager): Promise<ScriptResult> {

@@ -46,6 +46,8 @@ export interface InstalledAgents {
   command(provider: string, type: string): readonly [file: string, ...args: string[]] | undefined;
   /** Returns the systemd unit or the script that serves an agent of a class such as `systemd` or `lsb`. */
   service(standard: string, type: string): { readonly file: string; readonly isUnit: boolean } | undefined;
+  /** Lets a guarded unit start on this node. A running daemon ends that within a minute. */
+  allowStart?(directories: Directories, standard: string, type: string): void;
   /** Returns the variables that the cluster gives to every agent, so that a direct call finds the same state files. */
   environment(directories: Directories): Readonly<Record<string, string>>;
   /** Returns the path of a `fence_*` program, or undefined if it is not installed. */

@@ -33,6 +33,7 @@ const tasks = {
     { name: 'push-config', summary: "compare the files with the peer's, and copy them" },
     { name: 'add-address', summary: 'add an address to a running group' },
     { name: 'remove-address', summary: 'remove an address from a running group' },
+    { name: 'guard-units', summary: 'let only the cluster start its systemd units' },
     { name: 'rotate-key', summary: 'replace the key of a running pair' },
     { name: 'reload-keys', summary: 'reload authkeys' },
   ],

@@ -31,6 +31,7 @@ import type { CommandProgress } from '../driver/pending-commands.ts';
 import type { EventHistory } from '../history/event-history.ts';
 import type { ChangeKeysOptions } from '../reload/change-keys.ts';
 import type { ReloadOptions } from '../reload/reload.ts';
+import type { GuardExchange } from '../units/guard-exchange.ts';
 import type { ResetTest } from '../watchdog/reset-test.ts';
 import type { Administration } from './cluster-administration.ts';
 import type { Caller, RequestHandler } from './control-server.ts';
@@ -49,6 +50,7 @@ export interface ControlHandlerOptions {
   readonly linkQuality: () => readonly LinkQuality[];
   readonly probeFence: () => Promise<Result<FenceProbeReport>>;
   readonly watchdogTest?: Pick<ResetTest, 'run'>;
+  readonly unitGuard?: Pick<GuardExchange, 'change'> | undefined;
   readonly setupRelay?: Pick<SetupRelay, 'run'>;
   readonly switchOnPeer: () => Promise<Result<void>>;
   readonly reloadKeys: (options: ChangeKeysOptions) => Promise<Result<KeysReport>>;
@@ -178,6 +180,8 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
           options.watchdogTest?.run(args.dryRun === true, caller.who, caller.gone) ??
           Promise.resolve(failure('watchdog-test-no-device', { node: options.self }))
         );
+      case 'guardUnits':
+        return options.unitGuard?.change(args.isOn) ?? Promise.resolve(failure('unit-guard-no-systemd'));
       case 'postgresqlSetup':
         return options.setupRelay?.run(args) ?? Promise.resolve(failure('postgresql-needs-crm'));
       case 'probeFence':

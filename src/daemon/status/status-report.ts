@@ -59,6 +59,7 @@ export interface StatusInputs {
   readonly failedLinks: ReadonlySet<string>;
   readonly lastFailover: FailoverReport | undefined;
   readonly lastDrill?: StatusReport['lastDrill'];
+  readonly unitGuard?: StatusReport['unitGuard'];
   readonly counters: Readonly<Record<string, number>>;
   readonly weightAndSiteOf: (node: string) => WeightAndSite;
   /** The state of the respawn programs and the watchdog, and the daemon's own alarms. */
@@ -147,6 +148,7 @@ export function buildStatus(inputs: StatusInputs): StatusReport {
     ...(node.split === undefined ? {} : { split: splitReport(node, nowUs) }),
     ...(inputs.lastFailover === undefined ? {} : { lastFailover: inputs.lastFailover }),
     ...(inputs.lastDrill === undefined ? {} : { lastDrill: inputs.lastDrill }),
+    ...(inputs.unitGuard === undefined ? {} : { unitGuard: inputs.unitGuard }),
   };
 }
 

@@ -44,10 +44,10 @@ export interface HostSettings extends Partial<TuningFor<'agentHost'>> {
   /** The directory for the helper tools that fence scripts expect. It must allow execution. */
   readonly fenceToolsDir?: string;
   /**
-   * The directory for the drop-ins of systemd resources. The agent host adds it itself. Commands that only probe
-   * resources leave it out, and so change no unit.
+   * The directories for the drop-ins and the start markers of units. The agent host adds them itself if systemd runs.
+   * Commands that only probe resources leave them out, and so change no unit.
    */
-  readonly runtimeUnitDir?: string;
+  readonly systemd?: { readonly runtimeUnitDir: string; readonly runDir: string } | undefined;
 }
 
 /** The settings of a host to which no daemon has connected yet. */

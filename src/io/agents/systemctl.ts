@@ -9,8 +9,9 @@
  */
 import { isUnitName } from '../../core/config/parse/resource.ts';
 import type { JobResult, ServiceManager, UnitState, UnitUnknown } from '../../ports/service-manager.ts';
-import type { ProcessResult } from '../process/agent-process.ts';
+import { type ProcessResult, runAgentProcess } from '../process/agent-process.ts';
 import { summarizeOutput } from '../process/output-summary.ts';
+import { definitionProperties, parseUnitDefinition } from './unit-definition.ts';
 
 const nonInteractive = ['--no-ask-password', '--no-pager'] as const;
 const properties = ['LoadState', 'ActiveState', 'SubState', 'Result', 'MainPID', 'ControlPID'] as const;
@@ -46,20 +47,24 @@ export function createSystemctl(run: (args: readonly string[]) => Promise<Proces
         end.kind === 'not-started' ? end.reason : (summarizeOutput(end.output, end.errorOutput) ?? end.kind);
       return { kind: 'unknown', timedOut, reason };
     },
-    async orderedAfter(unit) {
-      const end = await run([...nonInteractive, 'show', '--property=After', '--', unit]);
-      if (end.kind !== 'exited' || end.exitCode !== 0) return undefined;
-      return end.output
-        .replace(/^After=/, '')
-        .trim()
-        .split(/\s+/);
+    async definition(unit) {
+      const end = await run([...nonInteractive, 'show', `--property=${definitionProperties}`, '--', unit]);
+      return end.kind === 'exited' && end.exitCode === 0 ? parseUnitDefinition(unit, end.output) : undefined;
     },
+    setTarget: async (target, isActive) =>
+      (await job(isActive ? 'start' : 'stop', target, ['--job-mode=ignore-dependencies'])).ok,
     async reload() {
       const end = await run([...nonInteractive, 'daemon-reload']);
       return end.kind === 'exited' && end.exitCode === 0;
     },
   };
 }
+
+/** Returns the service manager for work outside an operation on a resource. */
+export const systemctlWith = (environment: Readonly<Record<string, string>>): ServiceManager =>
+  createSystemctl(
+    (args) => runAgentProcess({ file: 'systemctl', args, environment, timeoutMs: 90_000, started() {} }).ended,
+  );
 
 /** Parses `Name=value` lines in any order. Without `ActiveState` the state is unknown. */
 function parseUnitState(output: string): UnitState | UnitUnknown {

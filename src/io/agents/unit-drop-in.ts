@@ -1,66 +1,45 @@
 /**
- * Writes and removes the runtime drop-in of a systemd unit that the cluster runs, for `unit-runner.ts`. The drop-in
- * orders the unit before heartbeat.service, so that at a shutdown systemd waits until the cluster has stopped the unit
- * in its turn. It also turns off `Restart=`, so that the cluster sees each failure and decides what follows.
- *
- * The file lies below /run, so a reboot removes it. systemd reads it at the next `systemctl daemon-reload`.
+ * The runtime drop-in that turns off `Restart=` of a managed service, so that the cluster sees each failure and decides
+ * what follows. It stays while the unit is configured, because each change costs a reload of systemd.
  */
-import { existsSync, mkdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, rmdirSync, rmSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { replacePlainFile } from '../files/plain-file.ts';
 
 /** This directory exists only on a machine that was booted with systemd. */
 export const runtimeUnitDirectory = '/run/systemd/system';
 
+/** A daemon with a private run directory, as in a test, finds no systemd there and leaves the machine's units alone. */
+export const systemdDirectory = (runDir: string): string => join(dirname(runDir), 'systemd');
+
+export const hasSystemd = (runDir: string): boolean => existsSync(join(systemdDirectory(runDir), 'system'));
+
 /** Drop-ins apply in the order of their names, and this one must follow the `override.conf` of `systemctl edit`. */
-const fileName = 'zz-pairbeat.conf';
+export const restartDropIn: string = 'zz-pairbeat-restart.conf';
+/** An agent host of release 1.1 or earlier gives this drop-in to a running unit. */
+export const formerDropIn: string = 'zz-pairbeat.conf';
 
-/** The units that start after heartbeat.service. A unit that follows one of them cannot also precede heartbeat. */
-const notBeforeHeartbeat = ['heartbeat.service', 'multi-user.target', 'graphical.target'];
+export const dropInPath = (directory: string, unit: string, name: string): string => join(directory, `${unit}.d`, name);
 
-export interface UnitDropIn {
-  exists(): boolean;
-  /** Returns whether the file has the text that `write` would give it. */
-  isCurrent(after: readonly string[]): boolean;
-  /** `after` lists the units that this unit is ordered after. Throws the errors of the file system. */
-  write(after: readonly string[]): void;
-  /** Throws the errors of the file system. */
-  remove(): void;
+export function unitsWithDropIn(directory: string, name: string): string[] {
+  if (!existsSync(directory)) return [];
+  return readdirSync(directory)
+    .filter((folder) => folder.endsWith('.d') && existsSync(join(directory, folder, name)))
+    .map((folder) => folder.slice(0, -'.d'.length));
 }
 
-/** `unit` is the full name, with its suffix. Returns undefined if `directory` does not exist. */
-export function unitDropIn(directory: string, unit: string): UnitDropIn | undefined {
-  if (!existsSync(directory)) return undefined;
-  const path = join(directory, `${unit}.d`, fileName);
-  return {
-    exists: () => existsSync(path),
-    isCurrent(after) {
-      try {
-        return readFileSync(path, 'utf8') === dropInText(unit, after);
-      } catch {
-        return false;
-      }
-    },
-    write(after) {
-      mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
-      replacePlainFile(path, dropInText(unit, after), 0o644);
-    },
-    remove() {
-      rmSync(path, { force: true });
-      try {
-        rmdirSync(dirname(path));
-      } catch {
-        // The directory has other drop-ins, which stay.
-      }
-    },
-  };
+export function writeRestartDropIn(directory: string, unit: string): void {
+  const path = dropInPath(directory, unit, restartDropIn);
+  mkdirSync(dirname(path), { recursive: true, mode: 0o755 });
+  replacePlainFile(path, '# Written by Pairbeat, which restarts this unit itself.\n[Service]\nRestart=no\n', 0o644);
 }
 
-function dropInText(unit: string, after: readonly string[]): string {
-  const lines = ['# Written by Pairbeat while the cluster runs this unit, and removed when it stops the unit.'];
-  // systemd breaks an ordering cycle by dropping one of its jobs, which could be the stop of heartbeat itself.
-  const wouldFormCycle = after.some((name) => notBeforeHeartbeat.includes(name));
-  if (!wouldFormCycle) lines.push('[Unit]', 'Before=heartbeat.service');
-  if (unit.endsWith('.service')) lines.push('[Service]', 'Restart=no');
-  return `${lines.join('\n')}\n`;
+export function removeRuntimeDropIn(directory: string, unit: string, name: string): void {
+  const path = dropInPath(directory, unit, name);
+  rmSync(path, { force: true });
+  try {
+    rmdirSync(dirname(path));
+  } catch {
+    // The directory has other drop-ins, which stay.
+  }
 }

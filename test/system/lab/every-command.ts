@@ -38,6 +38,7 @@ const argumentsOf: Readonly<Record<string, string>> = {
   'pairbeat fence-status': '--json',
   'pairbeat confirm-off': 'node2',
   'pairbeat witness': 'status',
+  'pairbeat guard-units': '--help',
   'pairbeat watchdog-test': '--help',
   'pairbeat unmanage': 'absent',
   'pairbeat manage': 'absent',

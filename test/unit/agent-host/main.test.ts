@@ -100,12 +100,12 @@ it('asks an R1 script for its status before a start, gives it its arguments, and
   expect(noted('calls')).toEqual(['a b status']);
 });
 
-it('gives a systemd unit a drop-in from its start to its stop', async () => {
+it('gives a systemd unit a drop-in from its start until the cluster ends', async () => {
   const { directory } = harness;
   const units = join(directory, 'units');
   mkdirSync(units);
   installFakeSystemctl(join(directory, 'bin'), directory);
-  setUnit(directory, 'web.service', {});
+  setUnit(directory, 'web.service', { Restart: 'always' });
   // This entry point differs from the real one only in the directory, so that the machine's units are not touched.
   const hostEntry = join(directory, 'host.mjs');
   const main = new URL('../../../dist/src/agent-host/main.js', import.meta.url);
@@ -117,9 +117,10 @@ it('gives a systemd unit a drop-in from its start to its stop', async () => {
   const client = await daemon(longDeadtime.deadtimeMs, harness.createHost({ hostEntry, environment }));
   const web: ResourceConfiguration = { written: 'systemd::web', kind: 'script', type: 'systemd', args: ['web'] };
   expect(await client.run('start', web)).toMatchObject({ outcome: 'done' });
-  expect(readFileSync(join(units, 'web.service.d/zz-pairbeat.conf'), 'utf8')).toContain('Restart=no');
+  expect(readFileSync(join(units, 'web.service.d/zz-pairbeat-restart.conf'), 'utf8')).toContain('Restart=no');
   expect(await client.run('stop', web)).toMatchObject({ outcome: 'done' });
-  expect(existsSync(join(units, 'web.service.d'))).toBe(false);
+  client.host.dismiss(false);
+  await until(() => !existsSync(join(units, 'web.service.d')));
 });
 
 it('calls an LSB script with the action alone', async () => {

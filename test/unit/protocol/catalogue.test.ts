@@ -50,6 +50,7 @@ const otherHyphenatedWords = new Set(
   `
     a-z
     acknowledge-split
+    list-units
     pairbeat-serve
     catching-up
     lag-bytes
@@ -63,6 +64,7 @@ const otherHyphenatedWords = new Set(
     program-refused
     env-reaches-user
     msgwait-short
+    started-on-this-node-by-pairbeat
     timeout-short
     aes-256-gcm
     agent-host

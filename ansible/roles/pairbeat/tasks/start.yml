@@ -10,6 +10,15 @@
   changed_when: pairbeat_unit is changed and pairbeat_unit.status.UnitFileState | default('') not in ['static', 'generated']
   when: pairbeat_node.installed or not ansible_check_mode
 
+- name: Stop the services that the sockets and timers of a new node have started
+  ansible.builtin.systemd:
+    name: "{{ item }}"
+    state: stopped
+  loop: >-
+    {{ (pairbeat_unit.results | selectattr('status', 'defined') | map(attribute='status') | selectattr('Triggers', 'defined')
+       | map(attribute='Triggers') | join(' ')).split() }}
+  when: not pairbeat_node.configured
+
 # A new node gets its resources only after it has met its peer. Otherwise a blocked port would let both nodes start them.
 - name: Prepare a stopped node
   when: not pairbeat_node.running and not ansible_check_mode
@@ -30,6 +39,15 @@
     enabled: true
     state: started
   when: pairbeat_node.installed or not ansible_check_mode
+
+# A node that joins an existing pair adopts the setting of its peer instead.
+- name: Let only the cluster start the units of a new pair
+  ansible.builtin.command: pairbeat guard-units
+  register: pairbeat_guard
+  changed_when: pairbeat_guard.rc == 0
+  # Release 1.1 does not know the command.
+  failed_when: pairbeat_guard.rc not in [0, 64]
+  when: not ansible_check_mode and __pairbeat_hosts | map('extract', hostvars, ['pairbeat_node', 'configured']) | select | list | length == 0
 
 - name: Form the pair
   when: not ansible_check_mode

@@ -8,10 +8,11 @@ import type { Directories } from '../../../protocol/directories.ts';
 import type { Argv, FirewallBlock } from '../../firewall.ts';
 import { replaceFile } from '../../replace-file.ts';
 import { unitFile } from '../unit-file.ts';
+import { guardChanges } from '../unit-guard/guard-files.ts';
 import type { Host, NewFiles, UnitFacts } from './host.ts';
 import { type InitRecord, readRecord, recordPath, textAt, writeRecord } from './record.ts';
 import { setAside } from './set-aside.ts';
-import { daemonUnit, logLine, type RunProgram, readUnit, readUnits, runEach } from './systemd.ts';
+import { daemonUnit, logLine, type RunProgram, readUnit, readUnits, runEach, runningTriggered } from './systemd.ts';
 
 export interface HostPlaces extends Omit<Directories, 'logDir'> {
   readonly unitDir: string;
@@ -153,7 +154,12 @@ export class HostChanges {
       const relink = isLinked ? [systemctl('link', realpathSync(link))] : [];
       return [systemctl('stop', id), ...(isEnabled ? [systemctl('disable', id), ...relink] : [])];
     });
-    const released = await this.#change({ units: units.value }, commands);
+    const triggered = await runningTriggered(this.#run, units.value);
+    if (!triggered.ok) return triggered;
+    commands.push(...triggered.value.map(({ id }) => systemctl('stop', id)));
+    // The undo must neither repeat the job of a timer, nor start the instance of a closed connection.
+    const lasting = triggered.value.filter(({ id, endsAtOnce }) => !endsAtOnce && !id.includes('@'));
+    const released = await this.#change({ units: [...units.value, ...lasting] }, commands);
     for (const { id } of units.value) await this.#run(systemctl('reset-failed', id));
     return released;
   }
@@ -201,8 +207,11 @@ export class HostChanges {
     );
     if (kept !== undefined) await logLine(this.#run, { code: 'init-files-kept', fields: { folder: kept } });
     for (const path of removed) removeDurably(path, { recursive: true });
+    const guardRemovals = guardChanges(unitDir, new Map());
+    for (const remove of guardRemovals) remove();
+    const needsReload = guardRemovals.length > 0 || record.newPaths.includes(join(unitDir, daemonUnit));
     const commands: Argv[] = [
-      ...(record.newPaths.includes(join(unitDir, daemonUnit)) ? [['systemctl', 'daemon-reload'] as const] : []),
+      ...(needsReload ? [['systemctl', 'daemon-reload'] as const] : []),
       ...(record.wasDaemonEnabled && record.newPaths.length > 0 ? [systemctl('enable', daemonUnit)] : []),
       ...record.units.filter(({ isEnabled }) => isEnabled).map(({ id }) => systemctl('enable', id)),
     ];

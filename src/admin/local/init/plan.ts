@@ -2,6 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { cibText, haCfText, haresourcesText, type Mode, type ServiceAddress, type Timers } from '../../setup-files.ts';
+import { neededOnBoth } from '../unit-guard/survey.ts';
 import type { Both, HostFacts, HostNetworks, NewFiles, Purpose, UnitFacts } from './host.ts';
 import { timersFor } from './link-choice.ts';
 import { findLinks, type Link, linkLines, type Placement, placeAddress } from './networks.ts';
@@ -52,9 +53,6 @@ export const isPair = (hosts: Both<HostFacts>): boolean =>
   hosts.every(({ run }) => run !== undefined && run.stage !== 'begun' && run.id === hosts[0].run?.id);
 
 export const isUnfinished = ({ run }: HostFacts): boolean => run !== undefined && run.stage !== 'done';
-
-const neededOnBoth =
-  /^(heartbeat|pacemaker|corosync|sshd?|dbus|networking|NetworkManager|systemd-(networkd|journald))\./;
 
 function unitObstacle({ id, load, endsAtOnce }: UnitFacts): string | undefined {
   if (neededOnBoth.test(id)) return 'both nodes need it all the time';

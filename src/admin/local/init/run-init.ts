@@ -30,6 +30,7 @@ export interface InitParts {
   showPlan(plan: InitPlan, steps: readonly string[]): void;
   confirm(question: string): Promise<boolean>;
   awaitService(): Promise<Result<unknown>>;
+  guardUnits(): Promise<Result<unknown>>;
   readonly drill?: (() => Promise<Result<unknown>>) | undefined;
   readonly addWitness?: ((plan: InitPlan) => Promise<PairResult<unknown>>) | undefined;
 }
@@ -192,14 +193,15 @@ function stepsOf(setup: Setup, parts: InitParts): Step[] {
   ]);
   if (purpose.units.length > 0)
     steps.push([
-      `Stop and disable ${purpose.units.join(', ')} on both hosts, so that the cluster has control`,
+      `Stop and disable ${purpose.units.join(', ')} on both hosts, and refuse later starts outside the cluster`,
       () => onBoth(pair, (host) => host.releaseUnits()),
     ]);
   steps.push([
     'Start both nodes, and wait for the service',
     async () => {
       const started = await onBoth(pair, (host) => host.start());
-      return started.ok ? parts.awaitService() : started;
+      const served = started.ok ? await parts.awaitService() : started;
+      return served.ok ? parts.guardUnits() : served;
     },
   ]);
   if (drill !== undefined) steps.push(['Run a drill: move the service to the other node and back', drill]);

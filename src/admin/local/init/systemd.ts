@@ -3,6 +3,7 @@
 import { execa } from 'execa';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import { syncAfter } from '../../../durable/programs.ts';
+import { parseUnitDefinition } from '../../../io/agents/unit-definition.ts';
 import { describeWithAdvice } from '../../../messages/catalogue.ts';
 import type { Argv } from '../../firewall.ts';
 import { lastLines } from '../../ssh.ts';
@@ -60,6 +61,19 @@ export async function readUnit(run: RunProgram, name: string): Promise<Result<Un
 export async function readUnits(run: RunProgram, names: readonly string[]): Promise<Result<UnitFacts[]>> {
   const units = await Promise.all(names.map((name) => readUnit(run, name)));
   return units.find((unit) => !unit.ok) ?? success(units.flatMap((unit) => (unit.ok ? unit.value : [])));
+}
+
+/** Returns the other units that these sockets or timers have started. Stopping a trigger leaves them running. */
+export async function runningTriggered(run: RunProgram, units: readonly UnitFacts[]): Promise<Result<UnitFacts[]>> {
+  const names = new Set<string>();
+  for (const { id } of units) {
+    const shown = await run(['systemctl', 'show', '--property=Triggers', '--', id]);
+    if (!shown.ok) return shown;
+    for (const name of parseUnitDefinition(id, shown.value).subunits) names.add(name);
+  }
+  for (const { id } of units) names.delete(id);
+  const triggered = await readUnits(run, [...names]);
+  return triggered.ok ? success(triggered.value.filter(({ isActive }) => isActive)) : triggered;
 }
 
 /** Returns the last lines of a unit's log if the unit has failed. */

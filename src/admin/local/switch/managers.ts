@@ -5,6 +5,7 @@
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { parseCib } from '../../../core/cib/xml.ts';
+import { formerDropIn, restartDropIn } from '../../../io/agents/unit-drop-in.ts';
 import { productFile } from '../../../io/system/product-files.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
 import { allHold, holds, type Machine, outputOf } from './machine.ts';
@@ -23,8 +24,8 @@ export interface Manager {
   readonly cibOwner: readonly [user: string, group: string];
   /** `HA_RSCTMP`, where agents keep the files by which they know that a resource runs. */
   readonly agentDirectory: string;
-  /** The drop-in that the manager gives to a systemd unit that it runs. */
-  readonly unitDropIn: string;
+  /** The drop-ins that the manager gives to a systemd unit that it runs. */
+  readonly unitDropIns: readonly [string, ...string[]];
 }
 
 export const managers: Readonly<Record<ManagerName, Manager>> = {
@@ -36,7 +37,7 @@ export const managers: Readonly<Record<ManagerName, Manager>> = {
     cibDirectory: '/var/lib/pacemaker/cib',
     cibOwner: ['hacluster', 'haclient'],
     agentDirectory: '/run/resource-agents',
-    unitDropIn: '50-pacemaker.conf',
+    unitDropIns: ['50-pacemaker.conf'],
   },
   Pairbeat: {
     name: 'Pairbeat',
@@ -46,7 +47,7 @@ export const managers: Readonly<Record<ManagerName, Manager>> = {
     cibDirectory: `${defaultDirectories.stateDir}/crm`,
     cibOwner: ['root', 'root'],
     agentDirectory: `${defaultDirectories.runDir}/agents`,
-    unitDropIn: 'zz-pairbeat.conf',
+    unitDropIns: [restartDropIn, formerDropIn],
   },
 };
 

@@ -3,7 +3,8 @@
  * drop-ins of the managed units name.
  */
 import { type Result, success } from '../../../core/base/result.ts';
-import { ask, holds, ifExists, inOrder, type Machine, outputOf, removeFile, runAll, writeOwnFile } from './machine.ts';
+import { dropInPath, runtimeUnitDirectory } from '../../../io/agents/unit-drop-in.ts';
+import { ask, holds, inOrder, type Machine, outputOf, removeFile, runAll, writeOwnFile } from './machine.ts';
 import { type Manager, mainServiceOf } from './managers.ts';
 import { qdevice } from './qdevice.ts';
 
@@ -70,13 +71,16 @@ export async function handOverUnits(
   to: Manager,
 ): Promise<Result<void>> {
   for (const unit of units) {
-    const folder = `/run/systemd/system/${unit}.d`;
-    const [former, present] = [`${folder}/${from.unitDropIn}`, `${folder}/${to.unitDropIn}`];
-    const rename = [
-      ['sed', '-i', '-e', '/^#/d', '-e', `s/${mainServiceOf(from)}/${mainServiceOf(to)}/`, former],
-      ['mv', former, present],
-    ];
-    const done = await ifExists(machine, former, ...(to.name === 'Pacemaker' ? rename : [['rm', former]]));
+    const pathOf = (name: string): string => dropInPath(runtimeUnitDirectory, unit, name);
+    const isActive = await holds(machine, ['systemctl', '--quiet', 'is-active', '--', unit]);
+    if (!isActive.ok) return isActive;
+    const restart = unit.endsWith('.service') ? '[Service]\nRestart=no\n' : '';
+    const text = `[Unit]\nBefore=${mainServiceOf(to)}\n${restart}`;
+    const write = (): Promise<Result<void>> => writeOwnFile(machine, pathOf(to.unitDropIns[0]), text);
+    const done = await inOrder(
+      () => outputOf(machine, ['rm', '-f', ...from.unitDropIns.map(pathOf)]),
+      ...(to.name === 'Pacemaker' && isActive.value ? [write] : []),
+    );
     if (!done.ok) return done;
   }
   return units.length === 0 ? success(undefined) : runAll(machine, ['systemctl', 'daemon-reload']);

@@ -72,6 +72,14 @@ export function clusterFindings(status: StatusReport): readonly Finding[] {
       'The authentication method is weak. Anyone on the network can forge heartbeats.',
       'pairbeat rotate-key',
     );
+  if (status.unitGuard?.isOn === false && status.unitGuard.units.length > 0)
+    add(
+      'warning',
+      'units-unguarded',
+      status.unitGuard.units.join(', '),
+      'An administrator, a package or a boot can start these units on the passive node, so that they run twice.',
+      'pairbeat guard-units',
+    );
   if (split !== undefined)
     add(
       'error',

@@ -172,7 +172,7 @@ async function runAgent(call: Call, target: Target, option: AgentOption): Promis
   const outcome =
     target.standard === 'ocf'
       ? runOcfAgent(call, installed, target, option, timeoutMs)
-      : runService(installed, target, option, timeoutMs);
+      : runService(call, installed, target, option, timeoutMs);
   const { id, standard, provider, type } = target;
   const agent = [standard, provider, type].filter((part) => part !== undefined).join(':');
   const code = outcome?.code ?? exitCodes['not-installed'];
@@ -247,6 +247,7 @@ function runOcfAgent(
 
 /** Runs an init script or `systemctl`, and converts the result to an OCF code. Returns undefined if there is neither. */
 function runService(
+  call: Call,
   installed: InstalledAgents,
   { standard, type }: Target,
   option: AgentOption,
@@ -260,6 +261,7 @@ function runService(
   if (option === 'validate') return { code: exitCodes.ok, stdout: '', stderr: '' };
   if (option === 'force-promote' || option === 'force-demote')
     return { code: exitCodes.unimplemented, stdout: '', stderr: '' };
+  if (option === 'force-start') installed.allowStart?.(directoriesFrom({}, call.terminal.environment), standard, type);
   const isCheck = option === 'force-check';
   const command: [string, ...string[]] = service.isUnit
     ? ['systemctl', '--no-ask-password', isCheck ? 'is-active' : actions[option], '--', service.file]

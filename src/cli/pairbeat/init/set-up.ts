@@ -14,6 +14,7 @@ import { unicastLines } from '../../../admin/local/init/unicast-lines.ts';
 import { type AddOptions, addWitness } from '../../../admin/local/witness/add.ts';
 import type { NodeProblem, PairResult } from '../../../admin/local/witness/pair-change.ts';
 import { connectedNode } from '../../../admin/local/witness/remote-node.ts';
+import { setUnitGuard } from '../../../admin/unit-guard.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { describe, describeLine } from '../../../messages/catalogue.ts';
@@ -117,6 +118,7 @@ function partsOf({ invocation, flags, request, given, question, progress, moves 
     showPlan: (plan, steps) => (json ? undefined : terminal.out(planText(terminal.columns, plan, steps))),
     confirm: async (text) => flags.yes === true || /^y(es)?$/i.test((await question?.(`${text} [y/N] `)) ?? ''),
     awaitService: () => awaitService(runDir, interrupted),
+    guardUnits: () => setUnitGuard(runDir, true),
     drill: flags.drill ? () => drill(interrupted, progress, moves) : undefined,
     addWitness:
       server &&

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { runScript, type ScriptResult } from '../../../../src/agent-host/runners/script-runner.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
+import { markerDirectory } from '../../../../src/io/agents/start-markers.ts';
 import type { AgentAction } from '../../../../src/ports/agents.ts';
 import { installFakeSystemctl, setSystemState, setUnit } from '../../../support/fake-systemctl.ts';
 import { temporaryDirectory } from '../../../support/temporary-directory.ts';
@@ -21,7 +22,9 @@ function run(action: AgentAction, written = 'systemd::web', timeoutMs = 20_000):
     ocfRoot: '/nonexistent',
     agentStateDir: directory,
     environment: { PATH: `${join(directory, 'bin')}:/usr/bin:/bin` },
-    runtimeUnitDir: join(directory, 'run'),
+    systemd: existsSync(join(directory, 'run'))
+      ? { runtimeUnitDir: join(directory, 'run'), runDir: directory }
+      : undefined,
     calls: { web: { resource: 'web', class: 'systemd', type: 'web', parameters: {} } },
     conflictCheck: false,
     stopTimeoutMs: 5000,
@@ -120,100 +123,101 @@ describe('a unit', () => {
   });
 });
 
-describe('the runtime drop-in', () => {
+describe('under systemd', () => {
   beforeEach(() => mkdirSync(join(directory, 'run')));
-  const path = (unit = 'web.service'): string => join(directory, 'run', `${unit}.d`, 'zz-pairbeat.conf');
-  const lines = (unit?: string): string[] => readFileSync(path(unit), 'utf8').trim().split('\n').slice(1);
-  const changes = (): string[] =>
+  const dropIn = (name = 'zz-pairbeat-restart.conf', unit = 'web.service') => join(directory, 'run', `${unit}.d`, name);
+  const order = 'pairbeat-order@web.service.target';
+  const changes = () =>
     calls()
-      .map((call) => call.split(' ')[2]!)
-      .filter((verb) => verb !== 'show');
+      .map((call) => call.replace(/--\S* /g, ''))
+      .filter((call) => !call.startsWith('show'));
+  const leaveFormerDropIn = () => {
+    mkdirSync(dropIn(''));
+    writeFileSync(dropIn('zz-pairbeat.conf'), '[Unit]\nBefore=heartbeat.service\n');
+    setUnit(directory, 'web.service', { ActiveState: 'active' });
+  };
 
-  it.each(['systemd::web', 'systemd:web'])(
-    'of %s is loaded after its start and unloaded before its stop',
-    async (name) => {
-      setUnit(directory, 'web.service', {});
-      setUnit(directory, 'web', {});
-      expect(await run('start', name)).toEqual({ outcome: 'done' });
-      expect(lines()).toEqual(['[Unit]', 'Before=heartbeat.service', '[Service]', 'Restart=no']);
-      await run('status', name);
-      expect(await run('stop', name)).toEqual({ outcome: 'done' });
-      expect(changes()).toEqual(['start', 'daemon-reload', 'daemon-reload', 'stop']);
-      expect(readdirSync(join(directory, 'run'))).toEqual([]);
-    },
-  );
+  it.each([
+    ['systemd::web', 'web.service'],
+    ['systemd:web', 'web'],
+  ])('%s has its marker and its order from its start to its stop, without a reload', async (name, unit) => {
+    for (const known of ['web', 'web.service']) setUnit(directory, known, {});
+    expect(await run('start', name)).toEqual({ outcome: 'done' });
+    expect(readdirSync(markerDirectory(directory))).toEqual(['web.service']);
+    expect(readFileSync(join(directory, 'run/pairbeat-order@.target'), 'utf8')).toContain('Before=heartbeat.service');
+    await run('status', name);
+    expect(await run('stop', name)).toEqual({ outcome: 'done' });
+    expect(readdirSync(markerDirectory(directory))).toEqual([]);
+    expect(changes()).toEqual([`start ${unit}`, `start ${order}`, `stop ${order}`, `stop ${unit}`]);
+  });
 
-  it('is written for a unit that is found running, and not for a stopped one', async () => {
+  it('a unit that is found running gets its order, but no marker', async () => {
     setUnit(directory, 'web.service', {});
     await run('status');
-    expect(existsSync(path())).toBe(false);
+    expect(changes()).toEqual([]);
     setUnit(directory, 'web.service', { ActiveState: 'active' });
     await run('status');
-    expect(lines()).toContain('Restart=no');
+    expect(changes()).toEqual([`start ${order}`]);
+    expect(existsSync(markerDirectory(directory))).toBe(false);
   });
 
-  it.each(['data.mount', 'web.socket', 'backup@daily.timer'])('of %s has no Service section', async (unit) => {
-    setUnit(directory, unit, {});
-    await run('start', `systemd::${unit}`);
-    expect(lines(unit)).toEqual(['[Unit]', 'Before=heartbeat.service']);
-    await run('stop', `systemd::${unit}`);
-    expect(readdirSync(join(directory, 'run'))).toEqual([]);
-  });
-
-  it('applies to one instance of a template, and not to the others', async () => {
-    for (const instance of ['a', 'b.c']) {
-      setUnit(directory, `web@${instance}.service`, {});
-      await run('start', `systemd::web@${instance}`);
-    }
-    await run('stop', 'systemd::web@a');
-    expect(readdirSync(join(directory, 'run'))).toEqual(['web@b.c.service.d']);
-    expect(lines('web@b.c.service')).toContain('Restart=no');
-  });
-
-  it('causes no reload at a start if it is in place, and is replaced if it is outdated', async () => {
-    setUnit(directory, 'web.service', {});
+  it('the order forms no cycle', async () => {
+    setUnit(directory, 'web.service', { After: 'multi-user.target basic.target' });
     await run('start');
-    setUnit(directory, 'web.service', {});
-    expect(await run('start')).toEqual({ outcome: 'done' });
-    expect(changes()).toEqual(['start', 'daemon-reload', 'start']);
-    writeFileSync(join(directory, 'after'), 'multi-user.target');
-    await run('start');
-    expect(changes().slice(3)).toEqual(['daemon-reload', 'start', 'daemon-reload']);
-    expect(lines()).toEqual(['[Service]', 'Restart=no']);
+    expect(changes()).toEqual(['start web.service']);
   });
 
-  it('forms no ordering cycle', async () => {
-    setUnit(directory, 'web.service', {});
-    writeFileSync(join(directory, 'after'), 'multi-user.target basic.target');
-    await run('start');
-    expect(lines()).toEqual(['[Service]', 'Restart=no']);
+  it('Restart= is turned off for one instance of a template, and stays off after the stop', async () => {
+    setUnit(directory, 'web@b.c.service', { Restart: 'always' });
+    await run('start', 'systemd::web@b.c');
+    await run('stop', 'systemd::web@b.c');
+    expect(readFileSync(dropIn(undefined, 'web@b.c.service'), 'utf8')).toContain('Restart=no');
+    expect(changes().filter((change) => change === 'daemon-reload')).toHaveLength(1);
   });
 
-  it('fails no start or stop when systemd does not reload, and is tried again', async () => {
-    setUnit(directory, 'web.service', {});
+  it('a failed reload fails no start, and the monitor repeats it', async () => {
+    setUnit(directory, 'web.service', { Restart: 'always' });
     writeFileSync(join(directory, 'reload-fails'), '');
-    expect(await run('start')).toEqual({ outcome: 'done', reason: expect.stringContaining('without its drop-in') });
-    expect(existsSync(path())).toBe(false);
+    expect(await run('start')).toEqual({ outcome: 'done', reason: expect.stringContaining('daemon-reload failed') });
     rmSync(join(directory, 'reload-fails'));
     await run('status');
-    expect(existsSync(path())).toBe(true);
-    writeFileSync(join(directory, 'reload-fails'), '');
-    expect(await run('stop')).toEqual({ outcome: 'done' });
-    expect(existsSync(path())).toBe(true);
+    await run('status');
+    expect(changes().filter((change) => change === 'daemon-reload')).toHaveLength(2);
   });
 
-  it('leaves a stop its whole timeout when the reload hangs', async () => {
-    setUnit(directory, 'web.service', {});
-    await run('start');
+  it('the drop-in of an earlier release is unloaded before the stop, and others stay', async () => {
+    leaveFormerDropIn();
+    writeFileSync(dropIn('limits.conf'), '');
+    await run('stop');
+    expect(changes()).toEqual(['daemon-reload', 'stop web.service']);
+    expect(readdirSync(dropIn(''))).toEqual(['limits.conf']);
+  });
+
+  it('a stop keeps its whole timeout when that reload hangs, and the next one tries again', async () => {
+    leaveFormerDropIn();
     writeFileSync(join(directory, 'reload-hangs'), '');
     expect(await run('stop', 'systemd::web', 5000)).toEqual({ outcome: 'done' });
+    expect(existsSync(dropIn('zz-pairbeat.conf'))).toBe(true);
   });
 
-  it('leaves other drop-ins of the unit in place', async () => {
+  it.each([
+    ['web.socket', { Triggers: 'web.service' }],
+    ['web.timer', { Triggers: 'web.service' }],
+    ['web.target', { Wants: 'web.service network.target', ConsistsOf: 'web.service' }],
+  ])('the stop of %s ends its service, and fails if that keeps running', async (unit, relations) => {
+    setUnit(directory, unit, { ActiveState: 'active', ...relations });
+    setUnit(directory, 'web.service', { ActiveState: 'activating' });
+    expect(await run('stop', `systemd::${unit}`)).toEqual({ outcome: 'done' });
+    expect(changes()).toEqual([`stop ${unit}`, 'stop web.service']);
+    setUnit(directory, 'web.service', { ActiveState: 'active' }, { afterStop: 'active' });
+    expect(await run('stop', `systemd::${unit}`)).toMatchObject({ outcome: 'failed' });
+  });
+
+  it('the stop of a socket spares a service that the cluster runs as its own resource', async () => {
+    setUnit(directory, 'web.socket', { ActiveState: 'active', Triggers: 'web.service' });
     setUnit(directory, 'web.service', {});
     await run('start');
-    writeFileSync(join(directory, 'run', 'web.service.d', 'limits.conf'), '');
-    await run('stop');
-    expect(readdirSync(join(directory, 'run', 'web.service.d'))).toEqual(['limits.conf']);
+    await run('stop', 'systemd::web.socket');
+    expect(await run('status')).toMatchObject({ outcome: 'running' });
   });
 });

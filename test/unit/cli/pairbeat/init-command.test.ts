@@ -20,7 +20,12 @@ import { FakeMachine } from '../../admin/local/init/fake-hosts.ts';
 import { healthy } from '../fixtures.ts';
 import { type Run, run } from '../run-command.ts';
 
-const { awaitService, ask } = vi.hoisted(() => ({ awaitService: vi.fn(), ask: vi.fn() }));
+const { awaitService, ask, setUnitGuard } = vi.hoisted(() => ({
+  awaitService: vi.fn(),
+  ask: vi.fn(),
+  setUnitGuard: vi.fn(),
+}));
+vi.mock('../../../../src/admin/unit-guard.ts', () => ({ setUnitGuard }));
 vi.mock('../../../../src/admin/local/init/await-service.ts', () => ({ awaitService }));
 vi.mock('../../../../src/client/connection.ts', async (original) => ({ ...(await original<object>()), ask }));
 vi.mock('../../../../src/admin/local/init/connect.ts');
@@ -48,6 +53,7 @@ beforeEach(() => {
   vi.mocked(localHost).mockImplementation(() => beta.open(real.localHost));
   vi.mocked(askLine).mockResolvedValue('code');
   awaitService.mockResolvedValue(success(undefined));
+  setUnitGuard.mockResolvedValue(success(undefined));
   ask.mockResolvedValue(failure('not-running'));
 });
 afterEach(() => vi.restoreAllMocks());
@@ -196,4 +202,15 @@ it('check explains the crm line of init only if it hides a haresources', async (
   expect(await check()).not.toContain('note: crm mode');
   beta.write('ha.d/haresources', 'beta 192.0.2.100\n');
   expect(await check()).toContain('note: crm mode');
+});
+
+it('undoes the set-up, with the drop-ins, if the unit guard fails', async () => {
+  const dropIn = 'units/nginx.service.d/zz-only-the-cluster-starts-this-unit.conf';
+  setUnitGuard.mockImplementation(async () => {
+    beta.write(dropIn, '');
+    return failure('unit-guard-unconfirmed', { node: 'alpha' });
+  });
+  expect(await init(setUp)).toMatchObject({ problem: { code: 'unit-guard-unconfirmed' } });
+  expect(setUnitGuard).toHaveBeenLastCalledWith('/run/heartbeat', true);
+  expect(() => beta.read(dropIn)).toThrow('ENOENT');
 });

@@ -38,6 +38,7 @@ const partsOf = (hosts: InitParts['hosts']): InitParts => ({
   showPlan() {},
   confirm: async () => true,
   awaitService: async () => success(undefined),
+  guardUnits: async () => success(undefined),
   drill: async () => success(undefined),
 });
 

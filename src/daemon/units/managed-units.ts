@@ -1,0 +1,124 @@
+/** Connects the start markers, the unit guard and the alarms about units to the running daemon. */
+import { statSync } from 'node:fs';
+import type { Engine, EngineEvent } from '../../core/engine.ts';
+import { markerOf, setMarker } from '../../io/agents/start-markers.ts';
+import { systemdDirectory } from '../../io/agents/unit-drop-in.ts';
+import type { Operation } from '../../ports/agents.ts';
+import { type UnitGuardReport, unitGuardCapability } from '../../protocol/unit-guard.ts';
+import type { Activity } from '../activity.ts';
+import { GuardExchange } from './guard-exchange.ts';
+import { type GuardUpdateParts, GuardUpdates } from './guard-updates.ts';
+import { MarkerUpdates } from './marker-updates.ts';
+import { type UnitAlarmParts, UnitAlarms } from './unit-alarms.ts';
+import type { UnitPrograms } from './unit-programs.ts';
+import { startRulesOf, unitResourcesOf } from './unit-resources.ts';
+
+export interface ManagedUnitParts extends Pick<UnitAlarmParts, 'clock' | 'log'>, Pick<GuardUpdateParts, 'directories'> {
+  readonly engine: Pick<Engine, 'node' | 'transport'>;
+  readonly activity: Activity;
+  readonly programs: UnitPrograms;
+  readonly feed: (event: EngineEvent) => void;
+}
+
+const followIntervalMs = 250;
+const checkIntervalMs = 15_000;
+
+export class ManagedUnits {
+  readonly #parts: ManagedUnitParts;
+  readonly #markers: MarkerUpdates;
+  readonly #updates: GuardUpdates;
+  readonly exchange: GuardExchange;
+  readonly alarms: UnitAlarms;
+  /** It is defined between `begin` and `close`. */
+  #stopTimers: (() => void) | undefined;
+  #reloadedMs: number | undefined;
+
+  constructor(parts: ManagedUnitParts) {
+    this.#parts = parts;
+    const { engine, clock, feed } = parts;
+    const { self, peer: dest } = engine.node.options;
+    this.#markers = new MarkerUpdates(parts.directories.runDir);
+    this.#updates = new GuardUpdates({
+      ...parts,
+      resources: () => (this.#isActive() && engine.node.hostReady ? unitResourcesOf(engine.node) : undefined),
+      finished: () => {
+        this.afterStep();
+        if (this.#isActive()) this.exchange.announce();
+      },
+    });
+    this.alarms = new UnitAlarms({ ...parts, self, updates: this.#updates });
+    this.exchange = new GuardExchange({
+      self,
+      updates: this.#updates,
+      peerName: dest,
+      peer: () => {
+        const { presence, generation } = engine.node.peer;
+        const hasGuard = engine.transport.peer?.capabilities.split(',').includes(unitGuardCapability) === true;
+        return presence === 'up' ? { generation, hasGuard } : undefined;
+      },
+      send: (message) => feed({ to: 'transport', event: { type: 'send', nowUs: clock.nowUs(), message, dest } }),
+    });
+  }
+
+  /** Called once the node has booted. */
+  begin(): void {
+    const run = (): undefined => {
+      this.#updates.update();
+      this.exchange.announce();
+    };
+    const stopFollowing = this.#parts.activity.follow({ intervalMs: followIntervalMs, run });
+    const timer = setInterval(() => this.#check(), checkIntervalMs).unref();
+    this.#stopTimers = () => {
+      stopFollowing();
+      clearInterval(timer);
+    };
+    this.#reloadedMs = this.#lastReloadMs();
+    this.afterStep();
+  }
+
+  close(): void {
+    this.#stopTimers?.();
+    this.#stopTimers = undefined;
+  }
+
+  /** The agent host does the same, unless it is from an earlier release. */
+  beforeOperation({ action, resource }: Operation): void {
+    const marker = action === 'start' || action === 'stop' ? markerOf(resource) : undefined;
+    if (marker !== undefined) setMarker(this.#parts.directories.runDir, marker, action === 'start');
+  }
+
+  afterStep(): void {
+    if (!this.#isActive()) return;
+    const rules = startRulesOf(this.#parts.engine.node);
+    // The unit of a deleted resource is free at once, although its drop-in is removed only later.
+    for (const { marker } of this.#updates.applied?.resources ?? [])
+      if (!rules.has(marker)) rules.set(marker, 'allowed');
+    this.#markers.update(rules);
+    this.alarms.update(rules);
+  }
+
+  report(): UnitGuardReport | undefined {
+    const { applied } = this.#updates;
+    return applied && { isOn: applied.setting.isOn, units: applied.units.map(({ unit }) => unit) };
+  }
+
+  #isActive(): boolean {
+    return this.#stopTimers !== undefined && this.#parts.engine.node.options.awaitsCib !== true;
+  }
+
+  #check(): void {
+    const { progress, applied } = this.#updates;
+    const reloadedMs = this.#lastReloadMs();
+    const mayHaveChanged = reloadedMs !== this.#reloadedMs && applied?.resources.length !== 0;
+    this.#reloadedMs = reloadedMs;
+    this.#markers.repair();
+    this.exchange.repeat();
+    void this.alarms.search();
+    if (mayHaveChanged || progress.kind === 'failed') this.#updates.repeat();
+  }
+
+  /** At each reload, systemd creates the output directories of its generators anew. */
+  #lastReloadMs(): number | undefined {
+    return statSync(systemdDirectory(this.#parts.directories.runDir), { throwIfNoEntry: false })?.mtimeMs;
+  }
+}

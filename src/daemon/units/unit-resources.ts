@@ -1,0 +1,64 @@
+/** Derives from the node's state which resources may be units, and which of them may start on this node. */
+import type { ResourceConfiguration } from '../../core/config/configuration.ts';
+import { heldStoppingBefore } from '../../core/config/resources/stop-order.ts';
+import type { GroupState } from '../../core/node/groups/group-state.ts';
+import { isUnmanaged } from '../../core/node/groups/maintenance.ts';
+import { peerStatementOf } from '../../core/node/ownership/facts.ts';
+import { isHeld } from '../../core/node/ownership/ownership-state.ts';
+import type { NodeState } from '../../core/node/state.ts';
+import { markerOf } from '../../io/agents/start-markers.ts';
+import type { UnitResource } from './guard-request.ts';
+
+interface MarkedResource {
+  readonly marker: string;
+  readonly resource: ResourceConfiguration;
+}
+
+/** This is read after each step of the core. */
+const markedByList = new WeakMap<readonly ResourceConfiguration[], readonly MarkedResource[]>();
+
+function markedIn({ configuration: { resources } }: GroupState): readonly MarkedResource[] {
+  const marked =
+    markedByList.get(resources) ??
+    resources.flatMap((resource) => {
+      const marker = markerOf(resource);
+      return marker === undefined ? [] : [{ marker, resource }];
+    });
+  markedByList.set(resources, marked);
+  return marked;
+}
+
+export function unitResourcesOf({ groups, options }: NodeState): UnitResource[] {
+  const firstMarkers = new Map<string, string>();
+  for (const group of groups) for (const { marker } of markedIn(group).slice(0, 1)) firstMarkers.set(group.key, marker);
+  const keys = new Set(firstMarkers.keys());
+  return groups.flatMap((group) =>
+    markedIn(group).map(({ marker, resource }, at, line) => {
+      const dependents = heldStoppingBefore(group.key, keys, options.crm?.stopOrder);
+      const before = [line[at + 1]?.marker, ...dependents.map((key) => firstMarkers.get(key))];
+      const isShared = group.configuration.isShared === true;
+      return { marker, resource, isShared, before: before.filter((next) => next !== undefined) };
+    }),
+  );
+}
+
+/** While a group is `changing`, the start and the stop of each resource set its marker. */
+export type StartRule = 'refused' | 'changing' | 'allowed';
+
+/** Returns the rule for each marker. If several resources name one unit, the most permissive rule applies. */
+export function startRulesOf(node: NodeState): Map<string, StartRule> {
+  const rules = new Map<string, StartRule>();
+  for (const group of node.groups)
+    for (const { marker } of markedIn(group)) {
+      const rule = ruleOf(node, group);
+      if (rule === 'allowed' || (rules.get(marker) ?? 'refused') === 'refused') rules.set(marker, rule);
+    }
+  return rules;
+}
+
+function ruleOf(node: NodeState, group: GroupState): StartRule {
+  const isUnmanagedAtPeer = node.peer.presence === 'up' && peerStatementOf(node, group)?.unmanaged === true;
+  const isLeftToAdministrator = isUnmanaged(node, group) || group.unmanaged !== undefined || isUnmanagedAtPeer;
+  if (isLeftToAdministrator || group.ownership === 'running') return 'allowed';
+  return isHeld(group.ownership) ? 'changing' : 'refused';
+}

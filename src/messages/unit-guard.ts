@@ -1,0 +1,34 @@
+/** The messages about systemd units that start outside the cluster, and those of `pairbeat guard-units`. */
+import type { MessageTable } from './template.ts';
+
+const secondCopy = {
+  what: '{unit} runs on {node} although the cluster has not started it there, so it may be running on both nodes.',
+  meaning: 'Two copies can damage shared or replicated data. The cluster neither monitors nor stops this copy.',
+};
+
+export const unitGuardMessages = {
+  'unit-runs-unguarded': {
+    ...secondCopy,
+    advice:
+      'Run "systemctl stop {unit}" on {node}. Then run "pairbeat guard-units", so that systemd refuses such starts.',
+  },
+  'unit-runs-outside-cluster': { ...secondCopy, advice: 'Run "systemctl stop {unit}" on {node}.' },
+  'unit-unordered': {
+    what: '{unit} requires {required}, but the cluster does not start {required} first.',
+    meaning: 'Only the cluster may start {required}, so {unit} may start without it.',
+    advice: 'Put both units into one group or haresources line, with {required} before {unit}.',
+  },
+  'unit-guard-failed': {
+    what: 'The drop-ins of the managed systemd units could not be updated: {reason}.',
+    meaning: 'systemd may start a managed unit outside the cluster, or refuse a unit that is no longer managed.',
+    advice: 'Check that /etc and /var/lib are writable, and that systemctl answers. The daemon tries again by itself.',
+  },
+  'unit-guard-unconfirmed': {
+    what: '{node} has not confirmed the new setting of the unit guard.',
+    advice: 'Run "pairbeat status" on {node} to see the cause, and then repeat the command.',
+  },
+  'unit-guard-no-systemd': {
+    what: 'The daemon has found no systemd, so it cannot guard any unit.',
+    advice: 'The unit guard needs a host that was booted with systemd, and a run directory directly below /run.',
+  },
+} satisfies MessageTable;

@@ -1,0 +1,173 @@
+import { existsSync, mkdirSync } from 'node:fs';
+import { join } from 'node:path';
+import { afterEach, beforeEach, expect, it, vi } from 'vitest';
+import { failure, success } from '../../../../src/core/base/result.ts';
+import { Activity } from '../../../../src/daemon/activity.ts';
+import { ManagedUnits } from '../../../../src/daemon/units/managed-units.ts';
+import { markerDirectory, setMarker } from '../../../../src/io/agents/start-markers.ts';
+import { temporaryDirectory } from '../../../support/temporary-directory.ts';
+
+beforeEach(() => void vi.useFakeTimers());
+afterEach(() => void vi.useRealTimers());
+const pass = (seconds: number) => vi.advanceTimersByTimeAsync(seconds * 1000);
+
+const resource = { written: 'systemd::web', kind: 'script', type: 'systemd', args: ['web'] };
+
+class TestNode {
+  readonly runDir = join(temporaryDirectory(), 'heartbeat');
+  readonly group = { key: 'g', ownership: 'stopped', configuration: { resources: [resource] } };
+  readonly node = {
+    options: { self: 'here', peer: 'there', awaitsCib: false },
+    groups: [this.group],
+    hostReady: true,
+    peer: { presence: 'up', generation: 1 },
+  };
+  readonly transport = { peer: { capabilities: 'unitguard' } };
+  peer: TestNode | undefined;
+  isDiskFull = false;
+  running = async (): Promise<string[] | undefined> => [];
+  readonly units: ManagedUnits = new ManagedUnits({
+    engine: this as never,
+    activity: new Activity(),
+    clock: { nowUs: () => Date.now() * 1000 },
+    log: { write: () => undefined },
+    directories: { runDir: this.runDir, haDir: '', stateDir: '' },
+    feed: ({ event }) => event.type === 'send' && setTimeout(() => this.peer?.units.exchange.receive(event.message)),
+    programs: {
+      findRunning: () => this.running(),
+      applyGuard: async ({ setting, resources }) =>
+        this.isDiskFull
+          ? failure('unit-guard-failed', { reason: 'ENOSPC' })
+          : success({
+              setting,
+              unordered: [],
+              units: resources.map(({ marker }) => ({ unit: marker, markers: [marker] })),
+            }),
+    },
+  });
+
+  constructor() {
+    mkdirSync(this.runDir);
+    this.units.begin();
+  }
+
+  mayStart = () => existsSync(join(markerDirectory(this.runDir), 'web.service'));
+  alarms = () => this.units.alarms.list().map(({ problem }) => problem.code);
+
+  become(changes: object) {
+    Object.assign(this.group, changes);
+    this.units.afterStep();
+  }
+
+  async command(isOn: boolean) {
+    const answer = this.units.exchange.change(isOn);
+    await pass(130);
+    return answer;
+  }
+}
+
+function pair() {
+  const [one, other] = [new TestNode(), new TestNode()];
+  [one.peer, other.peer] = [other, one];
+  return [one, other] as const;
+}
+
+it('lets a unit start from its start operation until its stop operation', async () => {
+  const one = new TestNode();
+  one.become({ ownership: 'starting' });
+  expect(one.mayStart()).toBe(false);
+  one.units.beforeOperation({ action: 'start', resource } as never);
+  await pass(90);
+  expect(one.mayStart()).toBe(true);
+  one.become({ ownership: 'stopping' });
+  one.units.beforeOperation({ action: 'stop', resource } as never);
+  expect(one.mayStart()).toBe(false);
+});
+
+it.each([{ ownership: 'running' }, { unmanaged: {} }])(
+  'lets the unit of a group with %o start, and no longer',
+  (state) => {
+    const one = new TestNode();
+    one.become(state);
+    expect(one.mayStart()).toBe(true);
+    one.become({ ownership: 'offered', unmanaged: undefined });
+    expect(one.mayStart()).toBe(false);
+  },
+);
+
+it("keeps an administrator's marker long enough for a start, and restores a lost one", async () => {
+  const one = new TestNode();
+  setMarker(one.runDir, 'web.service', true);
+  one.become({});
+  await pass(16);
+  expect(one.mayStart()).toBe(true);
+  await pass(15);
+  expect(one.mayStart()).toBe(false);
+  one.become({ ownership: 'running' });
+  setMarker(one.runDir, 'web.service', false);
+  await pass(15);
+  expect(one.mayStart()).toBe(true);
+});
+
+it('frees a deleted unit at once, but none while the CIB is unknown', async () => {
+  const one = new TestNode();
+  await pass(1);
+  one.node.groups = [];
+  one.node.options.awaitsCib = true;
+  one.become({});
+  await pass(1);
+  expect([one.mayStart(), one.units.report()?.units]).toEqual([false, ['web.service']]);
+  one.node.options.awaitsCib = false;
+  one.become({});
+  expect(one.mayStart()).toBe(true);
+});
+
+it('raises an alarm for a second copy, and keeps it while systemd is silent', async () => {
+  const one = new TestNode();
+  for (const found of [['web.service'], undefined]) {
+    one.running = async () => found;
+    await pass(30);
+    expect(one.alarms()).toEqual(['unit-runs-unguarded']);
+  }
+  one.running = async () => [];
+  await pass(15);
+  expect(one.alarms()).toEqual([]);
+});
+
+it('raises no alarm for a unit that the cluster ran during the search', async () => {
+  const one = new TestNode();
+  one.running = async () => {
+    for (const ownership of ['running', 'stopped']) one.become({ ownership });
+    return ['web.service'];
+  };
+  await pass(60);
+  expect(one.alarms()).toEqual([]);
+});
+
+it('changes both nodes with one command, from either node', async () => {
+  const [one, other] = pair();
+  expect(await one.command(true)).toMatchObject({ value: { changed: true, peer: { state: 'applied' } } });
+  expect(await other.command(true)).toMatchObject({ value: { changed: false } });
+  await other.command(false);
+  expect(one.units.report()?.isOn).toBe(false);
+});
+
+it('sends nothing to an earlier release, which adopts the setting after its upgrade', async () => {
+  const [one, other] = pair();
+  one.transport.peer.capabilities = 'history';
+  expect(await one.command(true)).toMatchObject({ value: { peer: { state: 'outdated' } } });
+  expect(other.units.report()?.isOn).toBe(false);
+  one.transport.peer.capabilities = 'history,unitguard';
+  await pass(16);
+  expect(other.units.report()?.isOn).toBe(true);
+});
+
+it('fails the command if the peer cannot write, and completes the change when it can', async () => {
+  const [one, other] = pair();
+  other.isDiskFull = true;
+  expect(await one.command(true)).toEqual(failure('unit-guard-unconfirmed', { node: 'there' }));
+  expect(other.alarms()).toEqual(['unit-guard-failed']);
+  other.isDiskFull = false;
+  await pass(16);
+  expect([other.alarms(), other.units.report()?.isOn]).toEqual([[], true]);
+});
