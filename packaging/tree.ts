@@ -75,14 +75,21 @@ function arrangeProduct({ tree, product, documentation }: Staging, arch: string)
   for (const [file, path] of Object.entries(firewallFiles)) cpSync(join(product, file), join(tree, path));
 }
 
-function addPrograms({ bin, tree, product }: Staging, node: string): void {
+export const anyNode: string = '#!/usr/bin/env node';
+
+/** Every file of dist/bin with a `#!` line stays executable, because scripts and links use the paths of earlier releases. */
+export function addPrograms({ bin, tree, product }: Pick<Staging, 'bin' | 'tree' | 'product'>, node: string): void {
+  for (const program of readdirSync(join(product, 'dist/bin')).map((name) => join(product, 'dist/bin', name))) {
+    const text = readFileSync(program, 'utf8');
+    if (!text.startsWith(anyNode)) continue;
+    // Use the Node.js of the package, whatever is first in the user's PATH.
+    writeFileSync(program, `#!${node}${text.slice(anyNode.length)}`);
+    chmodSync(program, 0o755);
+  }
   for (const [name, path] of Object.entries(bin)) {
     const folders = foldersOf[name];
     if (folders === undefined) throw new Error(`packaging/layout.ts does not say where ${name} goes`);
     const program = join(product, path);
-    // Use the Node.js of the package, whatever is first in the user's PATH.
-    writeFileSync(program, readFileSync(program, 'utf8').replace('#!/usr/bin/env node', `#!${node}`));
-    chmodSync(program, 0o755);
     for (const folder of folders) {
       const file = join(tree, folder, name);
       mkdirSync(dirname(file), { recursive: true });

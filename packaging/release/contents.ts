@@ -8,7 +8,7 @@ import type { Licenses } from '../runtime/licenses.ts';
 import { copyRuntime } from '../runtime/relocate.ts';
 import { type Runtime, readBinary, type SystemNeeds, systemNeeds } from '../runtime/runtime.ts';
 import { BuildError, edit, filesBelow, root, run, template, versionOf, write } from '../tools.ts';
-import { libraryLicenses, type Staging, stage, unitsOf } from '../tree.ts';
+import { anyNode, libraryLicenses, type Staging, stage, unitsOf } from '../tree.ts';
 
 export interface Release {
   readonly work: string;
@@ -64,12 +64,11 @@ export function stageRelease(archive: string, work: string, runtime: Runtime, of
   };
 }
 
-function usePrivateNode(product: string): void {
+export function usePrivateNode(product: string): void {
   // During an upgrade, agents still get the previous daemon's value of this variable.
   for (const name of readdirSync(join(product, 'dist/commands')).filter((file) => !file.endsWith('.pl')))
     edit(join(product, 'dist/commands', name), (text) => text.replace(/^(#.*\n)*/, `$&PAIRBEAT_NODE=${privateNode}\n`));
-  // The commands already name the private Node.js. The other files are only imported, or passed to it.
-  const anyNode = '#!/usr/bin/env node';
+  // No program outside dist/bin is run by its path, and the nodes may have no other Node.js.
   for (const file of filesBelow(join(product, 'dist')).map((name) => join(product, 'dist', name))) {
     if (!readFileSync(file, 'latin1').startsWith(anyNode)) continue;
     edit(file, (text) => text.slice(anyNode.length));

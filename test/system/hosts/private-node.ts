@@ -3,11 +3,13 @@
  * removes Pairbeat from the active node. The Debian package begins with the previous release on Debian 13. The others
  * run on Debian 12, beside its Node.js 18. An agent calls Pairbeat's commands all the time.
  */
+
 import assert from 'node:assert/strict';
 import { execFileSync } from 'node:child_process';
 import { existsSync, readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 import { noOptimizerFlags } from '../../../src/io/system/compiler-flags.ts';
+import { programPaths } from '../../support/program-paths.ts';
 import { projectRoot } from '../../support/project-root.ts';
 import { exitCode } from '../../support/results.ts';
 import { addressChangesDuring, startClient } from './address-watch.ts';
@@ -144,6 +146,8 @@ async function checkRuntime({ hosts: [node1, node2] }: Site): Promise<undefined>
   assert.doesNotMatch(node1.read('/run/caller'), /^LD_/m);
   await node2.must(['systemctl', 'restart', 'heartbeat', 'pairbeat-serve']);
   await node2.must(['crm', 'status']);
+  assert.equal(await node2.must(['find', '-L', ...programPaths, '!', '-perm', '-555']), '');
+  await node2.must(['/usr/lib/pairbeat/dist/bin/pairbeat.js', '--version']);
   const processes = ['heartbeat.service', 'pairbeat-serve.service']
     .flatMap((unit) => node2.processesOf(unit))
     .filter(({ command }) => /heartbeat -f|agent-host|pairbeat serve/.test(command));
