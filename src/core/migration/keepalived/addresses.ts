@@ -24,6 +24,15 @@ export function ipOf(text: string, place: Place, report: Report): string {
   return text;
 }
 
+/** Where keepalived expects one host, it ignores a prefix, a netmask or the end of a range after the address. */
+export function withoutSuffix(text: string): string {
+  const bare = text.replace(/[/-][\da-f.]*$/i, '');
+  return isIPv4Address(bare) || readIPv6(bare) !== undefined ? bare : text;
+}
+
+export const hostIpOf = (text: string, place: Place, report: Report): string =>
+  ipOf(withoutSuffix(text), place, report);
+
 /** haresources separates arguments with `::`, so an IPv6 address must neither begin nor end with it. */
 export const asArgument = (ip: string): string => ip.replace(/^::/, '0::').replace(/::$/, '::0');
 

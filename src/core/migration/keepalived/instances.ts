@@ -3,7 +3,7 @@
  * becomes one line of haresources: a sync group with its members, or an instance that is in none.
  */
 import { checksMax } from '../../config/runtime/checks.ts';
-import { type Address, addressOf, ipOf } from './addresses.ts';
+import { type Address, addressOf, hostIpOf } from './addresses.ts';
 import type { Place, Report } from './report.ts';
 import { type Route, routeOf } from './routes.ts';
 import {
@@ -110,7 +110,7 @@ export function instanceOf(block: Statement, context: TrackerContext): Group {
     else if (keyword === 'nopreempt') nopreempt = statement;
     else if (keyword === 'preempt') nopreempt = undefined;
     else if (keyword === 'state') settings.startsAsMaster = isMaster(statement, settings.startsAsMaster, report);
-    else if (keyword === 'unicast_src_ip') source = ipOf(value(), statement, report);
+    else if (keyword === 'unicast_src_ip') source = hostIpOf(value(), statement, report);
     else if (keyword === 'unicast_peer') peers.push(...list.flatMap((entry) => peersOf(entry, context)));
     else if (keyword === 'virtual_routes') routes.push(...list.flatMap((entry) => routeOf(entry, report) ?? []));
     else if (isList) (keyword === 'virtual_ipaddress' ? entries : excluded).push(...list);
@@ -187,7 +187,7 @@ function addressesOf(
 function peersOf({ file, line, keyword, values }: Statement, { report }: TrackerContext): Link['peers'] {
   const more = values.filter((value) => /[.:]/.test(value));
   if (more.length < values.length) report.remark('keepalived-surplus', { file, line }, { keyword: 'unicast_peer' });
-  return [keyword, ...more].map((text) => ({ file, line, ip: ipOf(text, { file, line }, report) }));
+  return [keyword, ...more].map((text) => ({ file, line, ip: hostIpOf(text, { file, line }, report) }));
 }
 
 function isMaster(statement: Statement, wasMaster: boolean, report: Report): boolean {

@@ -1,4 +1,5 @@
 /** Reads the whole keepalived configuration of one node: its groups, and the settings of `global_defs`. */
+import { withoutSuffix } from './addresses.ts';
 import { type Context, type MachineFacts, userOf } from './commands.ts';
 import { type Group, instanceOf, syncGroupOf } from './instances.ts';
 import { type KeepalivedFiles, readLines } from './lines.ts';
@@ -125,7 +126,7 @@ function readGlobals(statements: readonly Statement[], { report, machine, untran
     else if (keyword === 'smtp_connect_timeout')
       add(statement, 'alert_timeout', String(millisecondsOf(statement, report) / 1000), /^[1-9]\d*$/);
     else if (keyword === 'smtp_server') {
-      const [host = '', port] = values;
+      const [host, port] = [withoutSuffix(values[0] ?? ''), values[1]];
       const server = host.split(':').length > 2 ? `[${host}]` : host;
       add(
         statement,

@@ -93,6 +93,33 @@ describe('addresses and priorities', () => {
   });
 });
 
+describe('the address of a single host', () => {
+  it.each([
+    ['10.0.0.', '/32', 'ucast'],
+    ['10.0.0.', '/24', 'ucast'],
+    ['10.0.0.', '/255.255.255.0', 'ucast'],
+    ['10.0.0.', '-5', 'ucast'],
+    ['fd00::', '/64', 'ucast6'],
+  ])('is the same in %s1%s as without the suffix', (network, suffix, kind) => {
+    const node = (own: string, peer: string): string =>
+      instance(`unicast_src_ip ${network}${own}\nunicast_peer {\n${network}${peer}\n}`, `${network}9`);
+    const { haCf } = imported(node(`1${suffix}`, `2${suffix}`), node('2', '1'));
+    expect(haCf[0].match(/^.cast.*/gm)).toEqual([`${kind} eth0 ${network}1`, `${kind} eth0 ${network}2`]);
+  });
+
+  it.each([
+    ['10.0.0.25/32', '10.0.0.25'],
+    ['mail-1', 'mail-1'],
+  ])('is read from smtp_server %s', (written, server) => {
+    const mail = `global_defs {\nnotification_email {\nroot@example.org\n}\nsmtp_server ${written}\n}\n`;
+    expect(lines(imported(mail + instance('smtp_alert')).pairbeatConf)).toContain(`alert_smtp ${server}`);
+  });
+
+  it('is refused as written if it is no address', () => {
+    expect(refusal(instance('unicast_peer {\n10.0.0/24\n}'))).toContain('10.0.0/24');
+  });
+});
+
 describe('the order of the files and names', () => {
   const installed = '/etc/keepalived/keepalived.conf';
   const from = (ip: string): string => instance(`unicast_src_ip ${ip}`);
