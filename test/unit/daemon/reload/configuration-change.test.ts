@@ -21,7 +21,13 @@ it.each([
   const configuration = { resourceManager: from, links: [], groups: [] };
   files.configuration = { ...configuration, resourceManager: to };
   const engine = { node: { groups: [{ ownership, configuration: { resources: [] } }] }, lease: {} };
-  const parts = { configuration, live: { configuration }, directories: { haDir: '' }, engine };
+  const parts = {
+    configuration,
+    live: { configuration },
+    syncFiles: async () => {},
+    directories: { haDir: '' },
+    engine,
+  };
   const change = createConfigurationChange(parts as unknown as ConfigurationChangeParts);
   expect(await change.restart('root')).toMatchObject({ problem: { code } });
 });
