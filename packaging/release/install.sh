@@ -87,11 +87,13 @@ if [ "${0##*/}" = uninstall ]; then
 	[ ! -x "$product/setup" ] || "$product/setup" remove
 	{ echo "$product/setup"; grep -vxF "$product/uninstall" "$record"; echo "$record"; echo "$product/uninstall"; } | delete
 	[ ! -d /run/systemd/system ] || systemctl daemon-reload
+	sync -f /usr/lib /etc/
 	echo "pairbeat: removed. The files in /etc, /var/lib/heartbeat and the logs were kept."
 else
 	if [ -f "$record" ]; then check "$record"; else check /dev/null; fi
 	replace_files
 	mkdir -p /etc/ha.d/resource.d
 	"$product/setup" configure
+	sync -f /usr/lib /etc/
 	echo "pairbeat: installed. To remove it, run: $product/uninstall"
 fi

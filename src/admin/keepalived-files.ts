@@ -5,7 +5,7 @@
  */
 
 import { existsSync, readdirSync, realpathSync, statSync } from 'node:fs';
-import { hostname, networkInterfaces } from 'node:os';
+import { hostname } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 import { readBounded } from '../client/bounded-input.ts';
 import { type Result, success } from '../core/base/result.ts';
@@ -128,7 +128,7 @@ function namesIn(directory: string): string[] {
   }
 }
 
-export function machineFacts(): MachineFacts {
+export function machineFacts(): Omit<MachineFacts, 'addressesOf'> {
   const textOf = (path: string): string => {
     const file = read(path);
     return file.ok ? file.value.text : '';
@@ -143,6 +143,5 @@ export function machineFacts(): MachineFacts {
       const text = path.startsWith('/') ? textOf(path).slice(0, 16_384) : '';
       return text === '' || text.includes('\0') ? undefined : text;
     },
-    addressesOf: (device) => (networkInterfaces()[device] ?? []).map(({ address }) => address),
   };
 }

@@ -5,7 +5,7 @@
 
 import { spawn } from 'node:child_process';
 import { existsSync } from 'node:fs';
-import { hostname, networkInterfaces } from 'node:os';
+import { hostname } from 'node:os';
 import { execa } from 'execa';
 import { openCib } from '../admin/open-cib.ts';
 import { replaceFile } from '../admin/replace-file.ts';
@@ -103,12 +103,18 @@ const environment: SystemAccess = {
   localNode: hostname(),
   hasSystemd: existsSync('/run/systemd/system'),
   // The default devices for the heartbeat links when crm sets up a new cluster.
-  interfaces: () =>
-    Object.entries(networkInterfaces()).flatMap(([name, addresses = []]) => {
-      // Only devices with an IPv4 address count, and not those of containers, bridges for guests, or tunnels.
-      const isOutside = addresses.some(({ family, internal }) => family === 'IPv4' && !internal);
-      return isOutside && !/^(docker|veth|virbr|br-|tun|tap|wg)/.test(name) ? [name] : [];
-    }),
+  async interfaces() {
+    const { assignedAddresses } = await import('../io/netlink/assigned-addresses.ts');
+    // Only devices with an IPv4 address count, and not those of containers, bridges for guests, or tunnels. A direct
+    // cable has no carrier while the peer is off, and still counts.
+    const names = assignedAddresses()
+      .filter(
+        ({ address, device }) =>
+          !address.includes(':') && !device.loopback && (device.carrier || device.kind !== 'bridge'),
+      )
+      .map(({ device }) => device.name);
+    return [...new Set(names)].filter((name) => !/^(docker|veth|virbr|br-|tun|tap|wg)/.test(name));
+  },
   // Without a file, this opens `$CIB_file`, or else the running cluster, or else the CIB stored on this node.
   // The shell selects a shadow itself, because `cib use` can leave that of `$CIB_shadow`.
   openCib: (file) => openCib({ environment: { ...process.env, CIB_shadow: undefined }, file }),

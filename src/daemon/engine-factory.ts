@@ -26,7 +26,7 @@ import { standbyCapability } from '../core/node/ownership/report.ts';
 import { reachOptions } from '../core/node/ping/reach-options.ts';
 import type { NodeSettings } from '../core/node/settings.ts';
 import { createNode } from '../core/node/state.ts';
-import { historyCapability } from '../core/transport/codec/history-message.ts';
+import { historyCapability, syncCapability } from '../core/transport/codec/history-message.ts';
 import { guardianCapability } from '../core/transport/liveness/guardian-report.ts';
 import { createTransport, type TransportSettings } from '../core/transport/machine.ts';
 import { partsCapability } from '../core/transport/reliability/parts.ts';
@@ -79,6 +79,7 @@ export function createEngine(configuration: Configuration, inputs: EngineInputs)
       guardianCapability,
       partsCapability,
       historyCapability,
+      syncCapability,
       leaseCapability,
       standbyCapability,
       intentCapability,

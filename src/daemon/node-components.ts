@@ -9,6 +9,7 @@
 import { failure, type Problem, type Result, success } from '../core/base/result.ts';
 import type { EngineEvent } from '../core/engine.ts';
 import { peerStatus } from '../core/node/cluster-events.ts';
+import { syncCapability } from '../core/transport/codec/history-message.ts';
 import { hasSystemd } from '../io/agents/unit-drop-in.ts';
 import { createDurableFiles } from '../io/files/durable-file.ts';
 import { readLoadAverage } from '../io/system/load.ts';
@@ -23,10 +24,12 @@ import { AlertWatcher } from './alerts/watcher.ts';
 import { Checks } from './checks/checks.ts';
 import { Notifier } from './checks/notifier.ts';
 import { guardianCredentialsOf, guardianSettingsOf } from './configuration/guardian-settings.ts';
+import { configurationSyncer } from './configuration/sync-files.ts';
 import { ContactWatch } from './contact/contact-watch.ts';
 import { runContactProbe } from './contact/run-probe.ts';
 import { type Administration, createAdministration } from './control/cluster-administration.ts';
 import type { ControlServer } from './control/control-server.ts';
+import { DurableAnswers } from './control/durable-answers.ts';
 import { createFenceProber, type FenceProber } from './control/fence-probe.ts';
 import type { SetupRelay } from './control/setup-relay.ts';
 import { createSetupRelay } from './control/setup-steps.ts';
@@ -88,6 +91,8 @@ export class NodeComponents {
   readonly setupRelay: SetupRelay;
   /** It is undefined on a machine without systemd. */
   readonly units: ManagedUnits | undefined;
+  readonly answers: DurableAnswers;
+  readonly syncFiles: () => Promise<void>;
   readonly fenceProber: FenceProber;
   /** Observes the `sbd` daemon, and unfences this node. */
   readonly diskFencing: DiskFencing;
@@ -140,6 +145,18 @@ export class NodeComponents {
         programs: unitPrograms(parts.host),
         feed: (event) => this.driver.feed(event),
       });
+    this.syncFiles = configurationSyncer(parts.directories);
+    this.answers = new DurableAnswers({
+      self,
+      peer,
+      writes: parts.writes,
+      canAskPeer: () =>
+        parts.engine.node.peer.presence === 'up' &&
+        parts.engine.transport.peer?.capabilities.split(',').includes(syncCapability) === true,
+      awaitsMessages: () => (parts.engine.transport.peer?.window.missing.size ?? 0) > 0,
+      send: (message) =>
+        this.driver.feed({ to: 'transport', event: { type: 'send', nowUs: parts.clock.nowUs(), message, dest: peer } }),
+    });
     this.fenceProber = createFenceProber(parts.configuration, peer, parts.host);
     this.diskFencing = createDiskFencing({
       ...parts,
@@ -151,6 +168,7 @@ export class NodeComponents {
     this.#hostCache = createHostCache({
       stateDir: parts.directories.stateDir,
       nodes: [self, peer],
+      onSave: (saved) => void parts.writes.note('hostcache', saved),
       uuidOf: (node) => (node === self ? parts.engine.node.options.uuid : parts.engine.node.peer.uuid),
       log: parts.log,
     });
@@ -211,13 +229,12 @@ export class NodeComponents {
       },
       historyMessage: (message) => {
         if (this.units?.exchange.receive(message) === true) return;
-        if (!this.watchdog.receive(message) && !this.setupRelay.receive(message)) parts.history.fromPeer(message);
+        if (![this.watchdog, this.setupRelay, this.answers].some((part) => part.receive(message)))
+          parts.history.fromPeer(message);
       },
       attributeChanged: alerts.wrapAttributeListener(parts.attributeChanged),
-      clusterEvent: (event) => {
-        this.#hostCache.onClusterEvent(event);
-        this.#hooks.onClusterEvent(event);
-      },
+      clusterEventAtOnce: (event) => this.#hostCache.onClusterEvent(event),
+      clusterEvent: (event) => this.#hooks.onClusterEvent(event),
       keepaliveSent: () => this.supervision.keepaliveSent(),
       exit: lifeCycle.leave,
       fault: lifeCycle.fault,
@@ -255,6 +272,8 @@ export class NodeComponents {
       ...parts,
       driver: { ...this.driver, feed: (event) => this.#feedChange(event) },
       hooks: this.#hooks,
+      networkView: () => this.networkEvents.view(),
+      syncFiles: this.syncFiles,
       pidFiles: this.pidFiles,
       reloadKeys: (options) => this.reloadKeys(options),
       openPing: () => this.openPing(),

@@ -38,7 +38,7 @@ export function openControlSockets(
     components.driver.feed({ to: 'transport', event: { type: 'linkTest', nowUs: clock.nowUs(), durationMs } });
   const meter = new LinkQualityMeter({ transport: engine.transport, begin, nowMs: () => clock.nowUs() / 1000 });
   const linkTester = createLinkTester(configuration, engine.transport, begin, meter);
-  const handle = createControlHandler({
+  const perform = createControlHandler({
     driver: { ...components.driver, requestStop: node.stop },
     administration: components.administration,
     self: engine.node.options.self,
@@ -65,13 +65,14 @@ export function openControlSockets(
       isRoot ? configurationReport(parts.engine.node) : shownConfigurationReport(parts.engine),
     linkTest: (durationMs) => linkTester.run(durationMs),
     linkQuality: () => meter.report(),
-    reloadKeys: (options) => components.reloadKeys(options),
+    reloadKeys: (options) => components.syncFiles().then(() => components.reloadKeys(options)),
     probeFence: () => components.fenceProber.run(),
     setupRelay: components.setupRelay,
     unitGuard: components.units?.exchange,
     watchdogTest: components.watchdog.test,
     switchOnPeer: () => components.fenceProber.switchOn(),
   });
+  const handle = components.answers.wrap(perform);
   return createControlServer({
     runDir: directories.runDir,
     node: configuration.localNode,

@@ -1,4 +1,5 @@
 /** The parts that `startup/start-daemon.ts` creates before the node starts. */
+
 import type { Configuration } from '../core/config/configuration.ts';
 import type { Engine } from '../core/engine.ts';
 import type { Journal } from '../io/journal/journal.ts';
@@ -14,6 +15,7 @@ import type { CrmMode } from './crm/crm-mode.ts';
 import type { DriverPorts } from './driver/driver-ports.ts';
 import type { EventHistory } from './history/event-history.ts';
 import type { FlightRecorder } from './journal/flight-recorder.ts';
+import type { PendingWrites } from './state/pending-writes.ts';
 import type { Records } from './state/records.ts';
 import type { RunRecord } from './state/run-record.ts';
 
@@ -31,6 +33,7 @@ export interface NodeParts {
   readonly host: AgentHost;
   readonly ping: Ping;
   readonly records: Records;
+  readonly writes: PendingWrites;
   readonly runRecord: RunRecord;
   readonly engine: Engine;
   readonly journal: Journal;

@@ -49,6 +49,7 @@ export class RunningNode {
     const components = this.#components;
     process.on('uncaughtException', (error) => this.#fault(error));
     process.on('unhandledRejection', (error) => this.#fault(error));
+    const syncing = components.syncFiles();
     // A new agent host is slow to start, so it is started first. A running one is contacted only when the sockets are
     // open, because the guardian of an earlier release stops reporting to the peer at that moment, even if this start
     // then fails.
@@ -74,7 +75,7 @@ export class RunningNode {
     this.#handleSignals();
     // `adopted`: the agent host is that of an earlier daemon, so resources may be running.
     if (connected.value.adopted) warmUp.continueInBackground();
-    else await Promise.all([warmUp.done, components.startStop.run('pre-start')]);
+    else await Promise.all([warmUp.done, syncing, components.startStop.run('pre-start')]);
     const reachability = connected.value.adopted
       ? components.networkEvents.open()
       : await prepareBoot(components, this.#parts.network);
@@ -95,6 +96,7 @@ export class RunningNode {
     // The agent host's reports were queued until the boot, and are delivered now.
     components.hostEvents.begin();
     this.#parts.crm?.connect({ ...this.#parts, driver: components.crmDriver, activity: components.activity });
+    components.networkEvents.follow(() => components.change.reviewLinks());
     components.troubleWatch.begin();
     components.units?.begin();
     components.diskFencing.open();

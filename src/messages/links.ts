@@ -23,6 +23,10 @@ const links: MessageTable = {
     meaning: 'The links are not affected. If all of them fail, each node declares the other dead.',
     advice: 'Find the program that uses the port ("ss -ulpn").',
   },
+  'links-follow-addresses': {
+    what: 'The addresses of this machine have changed, and the heartbeat links are now {links}.',
+    meaning: "A ucast line with one of this machine's addresses is meant for the peer, and makes no link here.",
+  },
   'link-recovered': { what: 'The link {link} works again.' },
   'link-send-failed': {
     what: 'Packets cannot be sent on {link}: {error} ({lost} lost).',

@@ -27,6 +27,11 @@ export const storageMessages: MessageTable = {
     meaning: 'Takeovers and stops still work, but state that must survive a crash is not saved.',
     advice: 'Check the kernel log and the health of the disk.',
   },
+  'change-not-stored': {
+    what: '{node} has not confirmed that the change is on its disk ({reason}).',
+    meaning: 'The change takes effect all the same, but a power cut or a restart of that node may undo it.',
+    advice: 'Check the disk and the log of {node}, and then repeat the command.',
+  },
   'disk-busy': {
     what: 'The disk does not respond: {pending} writes are queued before {file}.',
     meaning: 'Takeovers and stops still work, but state that must survive a crash is not saved.',

@@ -267,6 +267,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'import-nodes': 'not-configured',
   'import-haresources-invalid': 'not-configured',
   'file-not-writable': 'cannot-create',
+  'change-not-stored': 'io-error',
   'file-not-readable': 'no-input',
   'authkeys-invalid': 'not-configured',
   'keys-drop-peers-key': 'unsafe',

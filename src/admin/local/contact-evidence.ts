@@ -1,24 +1,23 @@
 /** Collects the evidence for the daemon's diagnosis of a peer that it has not met (daemon/contact/diagnosis.ts). */
+
 import { lookup } from 'node:dns/promises';
-import { networkInterfaces } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import { packetStarts } from '../../core/transport/auth/packet.ts';
 import type { Arrival, ContactEvidence, ProbeRequest, Target } from '../../daemon/contact/evidence.ts';
 import { type CapturedDatagram, openCapture } from '../../io/capture/capture.ts';
+import { type AssignedAddress, assignedAddresses } from '../../io/netlink/assigned-addresses.ts';
 import { firewallHere } from '../firewall.ts';
 import { contains } from '../firewall-rules.ts';
 import { answersPing, reactionToUdp } from './reachability.ts';
-
-type Devices = ReturnType<typeof networkInterfaces>;
 
 const lookupTimeoutMs = 2000;
 const entriesMax = 16;
 
 export async function gatherEvidence(request: ProbeRequest): Promise<ContactEvidence> {
   const { links, peer } = request;
-  // The list has only the devices that are up, with a carrier and an address.
-  const devices = networkInterfaces();
-  const own = Object.values(devices).flatMap((entries = []) => entries.map(({ address }) => address));
+  const assigned = assignedAddresses();
+  const usable = assigned.filter(({ device }) => device.carrier);
+  const own = assigned.map(({ address }) => address);
   const found = await Promise.race([lookup(peer, { all: true }).catch(() => []), delay(lookupTimeoutMs, [])]);
   const named = found.map(({ address }) => address).filter((address) => !own.includes(address));
   const known = [...named, ...links.flatMap(({ peerAddress }) => peerAddress ?? [])];
@@ -26,22 +25,30 @@ export async function gatherEvidence(request: ProbeRequest): Promise<ContactEvid
     !own.includes(source) &&
     (known.includes(source) || /[\n)]src=([^\n,]*)/.exec(Buffer.from(bytes).toString('latin1'))?.[1] === peer);
   const [targets, arrivals, firewall] = await Promise.all([
-    probeTargets(request, named, devices),
+    probeTargets(request, named, usable),
     listen(request, isOfPeer),
     firewallHere(links),
   ]);
-  const devicesDown = devicesOf(request).filter((device) => devices[device] === undefined);
+  const devicesDown = devicesOf(request).filter((device) => onDevice(usable, device).length === 0);
   return { targets, arrivals, devicesDown, ...(firewall && { firewall }) };
 }
+
+/** A link may name its device by a label such as `eth0:1`. */
+const onDevice = (addresses: readonly AssignedAddress[], name: string): AssignedAddress[] =>
+  addresses.filter(({ device }) => device.name === name.split(':')[0]);
 
 const devicesOf = ({ links }: ProbeRequest): string[] => [...new Set(links.map(({ device }) => device))];
 
 /** An address of the peer's name is tried only if it is on a link's network, because the name may mean another machine. */
-function probeTargets(request: ProbeRequest, named: readonly string[], devices: Devices): Promise<Target[]> {
+function probeTargets(
+  request: ProbeRequest,
+  named: readonly string[],
+  usable: readonly AssignedAddress[],
+): Promise<Target[]> {
   const { links, detourPort, listenMs } = request;
   const targets = links.flatMap(({ kind, device, port, peerAddress }) => {
     const ownFor = (address: string): string =>
-      devices[device]?.find(({ cidr }) => contains(cidr ?? '', address))?.address ?? '';
+      onDevice(usable, device).find((own) => contains(`${own.address}/${own.prefixLength}`, address))?.address ?? '';
     const addresses = new Set([...(peerAddress ? [peerAddress] : []), ...named.filter((one) => ownFor(one) !== '')]);
     return [...addresses].slice(0, entriesMax).map(async (address): Promise<Target> => {
       // Only the detour's socket would receive what the link's own socket does not.

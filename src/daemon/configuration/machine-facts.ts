@@ -6,11 +6,9 @@
  */
 
 import { accessSync, constants, readdirSync, readFileSync, type Stats, statSync } from 'node:fs';
-import { networkInterfaces } from 'node:os';
 import { join } from 'node:path';
 import type { FileKind, HostFacts, ScriptFault } from '../../core/config/host-facts.ts';
 import { builtInAgentTypes } from '../../core/config/parse/resource.ts';
-import { printIPv6, readIPv6 } from '../../core/config/syntax/ipv6.ts';
 import { routeRefusals } from '../../core/network/route-refusals.ts';
 import { addressRefusal } from '../../io/agents/address-check.ts';
 import { installedFallbackFor, missingOcfAgent, parameterFaults } from '../../io/agents/parameter-check.ts';
@@ -18,6 +16,7 @@ import { explainShebangFault, shebangFault } from '../../io/agents/shebang.ts';
 import { missingFenceProgram } from '../../io/fencing/find-device.ts';
 import { readSbdSettings } from '../../io/fencing/sbd-settings.ts';
 import { otherWriter } from '../../io/files/path-writers.ts';
+import { assignedAddresses, deviceNames } from '../../io/netlink/assigned-addresses.ts';
 import { machineAddresses, machineNetwork } from '../../io/netlink/machine-addresses.ts';
 import { rebootWatchdog } from '../../io/system/watchdog-facts.ts';
 import { refusalOf } from '../checks/program-call.ts';
@@ -62,7 +61,7 @@ export function machineFacts(haDirectory: string): MachineFacts {
   const groups = readNames(readLines('/etc/group'));
   return {
     interfaces: readInterfaces(),
-    addresses: readAddresses(),
+    addresses: assignedAddresses().map(({ address }) => address),
     ...(servicePort === undefined ? {} : { servicePort }),
     addressOf: (name) => hosts.get(name.toLowerCase()),
     fileKind: readFileKind,
@@ -140,19 +139,9 @@ function haCfMode(haDirectory: string): Pick<HostFacts, 'haCfMode' | 'haCfWritab
   };
 }
 
-/** Returns this machine's addresses, with IPv6 in the form of `printIPv6` and without a zone. */
-function readAddresses(): string[] {
-  const entries = Object.values(networkInterfaces()).flatMap((some) => some ?? []);
-  return entries.flatMap(({ family, address }) => {
-    if (family === 'IPv4') return [address];
-    const groups = readIPv6(address.split('%')[0]!);
-    return groups === undefined ? [] : [printIPv6(groups)];
-  });
-}
-
-/** Returns the network devices. /sys also lists those without an address, which os.networkInterfaces omits. */
+/** Returns the network devices. Without netlink, only /sys lists those that have no address. */
 function readInterfaces(): string[] {
-  const names = new Set(Object.keys(networkInterfaces()));
+  const names = new Set(deviceNames());
   try {
     for (const name of readdirSync('/sys/class/net')) {
       // /sys shows the network namespace in which it was mounted, so it only supplements the list. Entries without
@@ -160,7 +149,7 @@ function readInterfaces(): string[] {
       if (statSync(join('/sys/class/net', name, 'ifindex'), { throwIfNoEntry: false }) !== undefined) names.add(name);
     }
   } catch {
-    // Without /sys, only the devices that have an address are known.
+    // /sys is not mounted.
   }
   return [...names].sort();
 }

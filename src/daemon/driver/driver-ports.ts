@@ -37,6 +37,8 @@ export interface DriverPorts {
   readonly loadAverage: () => string;
   /** Passes a cluster event, such as a change of a node's status, to the hooks in rc.d and other listeners. */
   readonly clusterEvent: (event: ClusterEvent) => void;
+  /** Gets the same events without deferral, so that the answer to `hb_setweight` can wait for its write. */
+  readonly clusterEventAtOnce?: (event: ClusterEvent) => void;
   /** Reports a changed node attribute, for scripts and alerts. */
   readonly attributeChanged?: ((attribute: AttributeValue) => void) | undefined;
   /** Runs a fence agent on behalf of this node itself, for storage fencing. */

@@ -184,6 +184,7 @@ class EventLoop {
     // A deferred effect is recorded now, so that alerts, which watch the journal, keep the order in which things
     // happened. Pings are routine, and are not recorded.
     if (effect.type !== 'ping') this.#executor.record(effect);
+    if (effect.type === 'clusterEvent') this.#ports.clusterEventAtOnce?.(effect.event);
     this.#deferred.add(effect);
   }
 

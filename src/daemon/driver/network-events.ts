@@ -35,6 +35,8 @@ export interface NetworkEvents {
   reevaluate(): void;
   /** The kernel's latest devices, addresses and routes. It is empty if the network cannot be watched. */
   view(): NetworkView;
+  /** Calls the listener now, and after each change of the view. */
+  follow(listener: () => void): void;
   close(): void;
 }
 
@@ -44,6 +46,7 @@ export function createNetworkEvents({ watch, configuration, driver, clock, log }
   let lastReachability = '';
   let lastAddresses = '';
   let isOpen = false;
+  let follower: (() => void) | undefined;
   const usualDevices: UsualDevices = new Map();
 
   /**
@@ -68,6 +71,7 @@ export function createNetworkEvents({ watch, configuration, driver, clock, log }
     view = now;
     // No event is sent before `open` has succeeded or after `close`.
     if (!isOpen) return;
+    follower?.();
     reportAddresses();
     // The reachability says which of the devices that the links and resources need are usable.
     const reachability = evaluate();
@@ -93,6 +97,10 @@ export function createNetworkEvents({ watch, configuration, driver, clock, log }
     },
     reevaluate: () => changed(view),
     view: () => view,
+    follow(listener) {
+      follower = listener;
+      listener();
+    },
     close() {
       isOpen = false;
       watch.close();

@@ -13,6 +13,7 @@ import { failure, type Result, success } from '../../core/base/result.ts';
 import { addsMasks } from '../../core/config/check/masked-secrets.ts';
 import type { Configuration } from '../../core/config/configuration.ts';
 import { hasErrors } from '../../core/config/findings.ts';
+import type { NetworkView } from '../../core/network/view.ts';
 import { isHeld } from '../../core/node/ownership/ownership-state.ts';
 import type { Journal } from '../../io/journal/journal.ts';
 import { setNormalPriority } from '../../io/system/realtime.ts';
@@ -30,8 +31,9 @@ import { nodeSettings, transportSettings } from '../engine-factory.ts';
 import type { Hooks } from '../hooks/hooks.ts';
 import type { RunRecord } from '../state/run-record.ts';
 import { dropsWitnessTooEarly, findObstacle } from './obstacles.ts';
+import { linksToPeer } from './own-links.ts';
 import { warnOfLowerProtection } from './protection-warnings.ts';
-import { type ReloadOptions, type ReloadParts, reload } from './reload.ts';
+import { apply, type ReloadOptions, type ReloadParts, reload } from './reload.ts';
 import { prepareRestart } from './restart.ts';
 import { createStartCheck } from './start-check.ts';
 
@@ -45,6 +47,9 @@ export interface ConfigurationChangeParts
   readonly journal: Journal;
   readonly driver: Driver;
   readonly hooks: Hooks;
+  readonly networkView: () => NetworkView;
+  /** Puts the administrator's edits on the disk. */
+  readonly syncFiles: () => Promise<void>;
   readonly runRecord: Pick<RunRecord, 'end'>;
   readonly pidFiles: readonly string[];
   readonly crm?: Pick<CrmMode, 'apply' | 'reload'>;
@@ -60,6 +65,8 @@ export interface ConfigurationChange {
   advertise(deadtimeMs: number): void;
   /** Restarts the daemon in place. On success the answer is sent first, and then the process is replaced. */
   restart(who: string): Promise<Result<RestartReport>>;
+  /** Closes the links that have turned out to lead to this machine's own addresses. */
+  reviewLinks(): void;
 }
 
 /** The time allowed for the answer to reach the client before the process is replaced. */
@@ -70,6 +77,11 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
   // This function checks a resource without starting it, and returns the reason if it could not start here.
   const whyCannotStart = createStartCheck(directories.haDir);
   let before: Promise<void> = Promise.resolve();
+  let loadedLinks = configuration.links;
+  let isReviewQueued = false;
+  let isRestarting = false;
+  const nowUs = (): number => clock.nowUs();
+  const environmentOf = (wanted: Configuration) => agentEnvironment(wanted, directories);
 
   /** Runs `work` after all earlier requests have ended. An exception in it ends the daemon, through `fault`. */
   function serialized<Value>(work: () => Promise<Value>): Promise<Value> {
@@ -90,14 +102,24 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
   }
 
   async function reloadNow(options: ReloadOptions): Promise<Result<ReloadReport>> {
-    const nowUs = (): number => clock.nowUs();
-    const environmentOf = (wanted: Configuration) => agentEnvironment(wanted, directories);
+    if (options.dryRun !== true) await parts.syncFiles();
     const done = await reload({ ...parts, nowUs, load, environmentOf, whyCannotStart }, options);
     if (done.ok && options.dryRun !== true) {
+      loadedLinks = configuration.links;
       parts.hooks.reload();
       parts.crm?.reload();
     }
     return done;
+  }
+
+  async function reviewLinksNow(): Promise<void> {
+    isReviewQueued = false;
+    const links = linksToPeer(loadedLinks, parts.networkView());
+    const [wanted = '', open] = [links, configuration.links].map((list) => list.map(({ id }) => id).join(', '));
+    // New settings would withdraw the longer deadtime that a restart has announced.
+    if (wanted === open || isRestarting) return;
+    parts.log.write('notice', { code: 'links-follow-addresses', fields: { links: wanted } });
+    apply({ ...parts, nowUs, environmentOf }, configuration, { ...configuration, links });
   }
 
   function advertise(deadtimeMs: number): void {
@@ -109,6 +131,7 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
 
   /** Checks the files first, because the daemon must not exit if it could not start again with them. */
   async function restartNow(who: string): Promise<Result<RestartReport>> {
+    await parts.syncFiles();
     const loaded = await load();
     const errors = loaded.findings.filter(({ severity }) => severity === 'error').length;
     if (loaded.configuration === undefined || hasErrors(loaded.findings))
@@ -135,6 +158,7 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
     });
     if (!ready.ok) return ready;
     parts.log.write('notice', { code: 'restarting', fields: { who } });
+    isRestarting = true;
     setTimeout(() => reexecute(parts), lastAnswerMs);
     return success({
       state: 'accepted',
@@ -146,6 +170,10 @@ export function createConfigurationChange(parts: ConfigurationChangeParts): Conf
     reload: (options) => serialized(() => reloadNow(options)),
     advertise,
     restart: (who) => serialized(() => restartNow(who)),
+    reviewLinks() {
+      if (!isReviewQueued) void serialized(reviewLinksNow);
+      isReviewQueued = true;
+    },
   };
 }
 

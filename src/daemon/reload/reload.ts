@@ -121,7 +121,11 @@ export async function reload(parts: ReloadParts, options: ReloadOptions): Promis
   return success(report);
 }
 
-function apply(parts: ReloadParts, before: Configuration, after: Configuration): void {
+export function apply(
+  parts: Omit<ReloadParts, 'load' | 'whyCannotStart'>,
+  before: Configuration,
+  after: Configuration,
+): void {
   const { driver, network, live, host, log } = parts;
   // The links that the new configuration drops stay open until the end of this function.
   const dropped = before.links.filter((link) => !after.links.some(({ id }) => id === link.id));

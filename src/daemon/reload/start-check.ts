@@ -3,8 +3,8 @@
  * address, a missing or broken script, or an unknown systemd unit. `obstacles.ts` uses it to refuse a reload that adds
  * such a resource.
  */
+
 import { execFile } from 'node:child_process';
-import { networkInterfaces } from 'node:os';
 import type { ResourceConfiguration } from '../../core/config/configuration.ts';
 import { addressFault, builtInAgentTypes } from '../../core/config/parse/resource.ts';
 import { addressTypes } from '../../core/config/resources/address-types.ts';
@@ -16,6 +16,7 @@ import { installedFallbackFor } from '../../io/agents/parameter-check.ts';
 import { type AgentFile, findAgentFile } from '../../io/agents/script-lookup.ts';
 import { explainShebangFault } from '../../io/agents/shebang.ts';
 import { loadStateArguments, refusedLoadState } from '../../io/agents/systemctl.ts';
+import { assignedAddresses } from '../../io/netlink/assigned-addresses.ts';
 import { machineFacts } from '../configuration/machine-facts.ts';
 import { missingDependency } from '../configuration/script-dependencies.ts';
 import type { StartCheck } from './obstacles.ts';
@@ -46,12 +47,10 @@ function whyNoAddress({ args }: ResourceConfiguration, isHeldHere: boolean): str
   const fault = addressFault(args.join('::') || undefined) ?? addressRefusal(args)?.replace(/\.$/, '');
   if (fault !== undefined || isHeldHere) return fault;
   const bare = args.join('::').split('/')[0] ?? '';
-  const own = Object.entries(networkInterfaces()).find(([, entries]) =>
-    entries?.some(({ address }) => address === bare),
-  );
+  const own = assignedAddresses().find(({ address }) => address === bare);
   return own === undefined
     ? undefined
-    : `${bare} is already an address of this machine (${own[0]}), and stopping the group would remove it. If it was added manually, remove it first`;
+    : `${bare} is already an address of this machine (${own.device.name}), and stopping the group would remove it. If it was added manually, remove it first`;
 }
 
 function whyNoScript({ file }: AgentFile): string | undefined {

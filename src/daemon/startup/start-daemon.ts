@@ -53,6 +53,7 @@ import { EventHistory } from '../history/event-history.ts';
 import { observedLog } from '../history/observed-log.ts';
 import { createFlightRecorder } from '../journal/flight-recorder.ts';
 import { RunningNode } from '../running-node.ts';
+import { PendingWrites } from '../state/pending-writes.ts';
 import { openRecords, readBootId } from '../state/records.ts';
 import { createRunRecord } from '../state/run-record.ts';
 import { productVersion } from '../version.ts';
@@ -120,10 +121,13 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
   );
   if (!identity.ok) return refuse(log, identity.problem);
   await createSpares(directories.stateDir, essentialFiles);
-  const disk = createDurableFiles(directories.stateDir, {
-    files,
-    onDamage: (problem) => log.child('disk').write('error', problem),
-  });
+  const writes = new PendingWrites();
+  const disk = writes.watching(
+    createDurableFiles(directories.stateDir, {
+      files,
+      onDamage: (problem) => log.child('disk').write('error', problem),
+    }),
+  );
   await history.lostCommits.open(disk, log);
   await history.lastDrill.open(disk, log);
   // The records are what earlier daemons stored, such as failed stops. The callback is for later: a running daemon
@@ -200,6 +204,7 @@ export async function startDaemon(options: DaemonOptions): Promise<Result<void>>
     networkWatch: createNetworkWatch(),
     host,
     ping: createPing(),
+    writes,
     // `inherited` has this node's attributes as an earlier daemon of this boot left them.
     records: { ...records.value, firstStart, attributes: attributes.inherited },
     // The run record is a file from which the next daemon learns whether this one crashed or ended on purpose.

@@ -4,7 +4,9 @@
  * since. The values affect no decision in a pair; they exist for commands and scripts that query them. They are updated
  * from the `setweight` and `setsite` messages of either node.
  */
+
 import { join } from 'node:path';
+import { type Result, success } from '../../core/base/result.ts';
 import type { ClusterEvent } from '../../core/node/effects.ts';
 import { type FileOperations, fileProblem, realFileOperations } from '../../io/files/file-operations.ts';
 import { readPlainFile } from '../../io/files/plain-file.ts';
@@ -33,6 +35,7 @@ export interface HostCacheOptions {
   readonly uuidOf: (node: string) => string;
   readonly log: Log;
   readonly files?: FileOperations;
+  readonly onSave?: (saved: Promise<Result<void>>) => void;
 }
 
 /** Heartbeat's defaults. */
@@ -82,18 +85,25 @@ export function createHostCache(options: HostCacheOptions): HostCache {
       [path, kept.map(line).join('')],
       [removedPath, [...removed].map(line).join('')],
     ];
-    writing = writing.then(async () => {
-      for (const [file, text] of contents) await replace(file, text);
+    const saved = writing.then(async () => {
+      const results: Result<void>[] = [];
+      for (const [file, text] of contents) results.push(await replace(file, text));
+      return results.find(({ ok }) => !ok) ?? success(undefined);
     });
+    writing = saved.then(() => undefined);
+    options.onSave?.(saved);
   }
 
-  async function replace(file: string, text: string): Promise<void> {
+  async function replace(file: string, text: string): Promise<Result<void>> {
     try {
       await files.writeSynced(`${file}.new`, Buffer.from(text));
       await files.rename(`${file}.new`, file);
       await files.syncDirectory(stateDir);
+      return success(undefined);
     } catch (error) {
-      log.write('error', fileProblem(error, file));
+      const problem = fileProblem(error, file);
+      log.write('error', problem);
+      return { ok: false, problem };
     }
   }
 

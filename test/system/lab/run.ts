@@ -28,6 +28,7 @@ import { floodTests } from './hostile/flood.lab.test.ts';
 import { socketTests } from './hostile/sockets.lab.test.ts';
 import { stateTests } from './hostile/state.lab.test.ts';
 import { keysTests } from './keys.lab.test.ts';
+import { lateNetworkTests } from './late-network.lab.test.ts';
 import { linkTests } from './links.lab.test.ts';
 import { monitoringTests } from './monitoring.lab.test.ts';
 import { networkTests } from './network.lab.test.ts';
@@ -55,6 +56,7 @@ const sliceTests = [
   ...alone(selfTests),
   ...contractTests,
   ...failureTests,
+  ...lateNetworkTests,
   ...dyingTests,
   ...networkTests,
   ...fencingTests,

@@ -23,7 +23,7 @@ export interface SystemAccess {
   readonly localNode: string;
   readonly hasSystemd: boolean;
   /** Returns the network interfaces that can reach other machines. */
-  interfaces(): readonly string[];
+  interfaces(): Promise<readonly string[]>;
   /** Opens the named file, or the CIB of the cluster if there is none. */
   openCib(file: string | undefined): Promise<Result<CibSource>>;
   /** Returns the parameters and actions that an installed agent declares. */

@@ -97,7 +97,7 @@ async function initCluster(call: Call): Promise<number> {
   if (thirdNode !== undefined)
     return call.misuse(`A pair has two nodes, but ${localNode}, ${peer} and ${thirdNode} were named`);
   const isUnicast = options.has('--unicast');
-  const devices = options.get('--interface') ?? (isUnicast ? [] : system.interfaces());
+  const devices = options.get('--interface') ?? (isUnicast ? [] : await system.interfaces());
   if (devices.length === 0 && !isUnicast)
     return call.misuse('No interface of this machine has an address. Name one, such as -i eth0');
   const invalidName = [peer, ...devices].find((name) => !isPlainName(name));
@@ -174,7 +174,7 @@ async function warnOfFirewall(call: Call, haCf: string, peer: string): Promise<v
   const { firewallHere } = await import('../../../admin/firewall.ts');
   const port = Number(/^\s*udpport\s+(\d+)/m.exec(haCf)?.[1] ?? 694);
   const words = (haCf.match(/^\s*[bmu]cast6?\s.*/gm) ?? []).flatMap((line) => line.split(/\s+/));
-  const devices = call.context.system.interfaces().filter((device) => words.includes(device));
+  const devices = (await call.context.system.interfaces()).filter((device) => words.includes(device));
   const block = await firewallHere(devices.map((device) => ({ device, port })));
   if (block !== undefined)
     printWarning(

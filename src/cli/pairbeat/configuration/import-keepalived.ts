@@ -64,7 +64,8 @@ async function run(session: Session, paths: readonly string[], options: Keepaliv
 
   const own = keepalivedFiles(paths[0] ?? keepalivedDirectory);
   const { whyNotRun } = await import('../../../admin/local/program-refusal.ts');
-  const machine = { ...machineFacts(), whyNotRun };
+  const { addressesOn } = await import('../../../admin/local/device-addresses.ts');
+  const machine = { ...machineFacts(), whyNotRun, addressesOf: addressesOn };
   const peer = paths[1] === undefined ? undefined : keepalivedFiles(paths[1]);
   const result = importKeepalived(peer === undefined ? [own] : [own, peer], names && [names[0]!, names[1]!], machine);
   if (!result.ok) return fail(invocation, result.problem);

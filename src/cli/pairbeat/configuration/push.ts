@@ -6,13 +6,14 @@
  * Differences never show secrets.
  */
 
-import { statSync } from 'node:fs';
+import { realpathSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { readSettingsText } from '../../../admin/input-text.ts';
 import { lastLines, ssh } from '../../../admin/ssh.ts';
-import { InputTooLarge } from '../../../client/bounded-input.ts';
+import { InputTooLarge, reasonOf } from '../../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { maskFileLine, maskLikelySecrets } from '../../../core/config/unparsed-secrets.ts';
+import { syncTree } from '../../../durable/files.ts';
 import {
   ifRemoteExists,
   remoteCopy,
@@ -61,7 +62,7 @@ export async function comparePush(haDir: string, target: Target): Promise<Result
 }
 
 /**
- * Copies the files, and activates them. Problem codes: ssh-failed, push-check-failed, push-reload-failed. After the
+ * Copies the files, and activates them. Problem codes: ssh-failed, file-not-writable, push-check-failed, push-reload-failed. After the
  * last two, the old files are restored.
  */
 export async function push(haDir: string, target: Target, names: readonly FileName[]): Promise<Result<string>> {
@@ -71,6 +72,8 @@ export async function push(haDir: string, target: Target, names: readonly FileNa
     const read = readLocal(haDir, name);
     if (!read.ok) return read;
     const text = read.value ?? '';
+    const synced = read.value === undefined ? read : syncLocal(join(haDir, name));
+    if (!synced.ok) return synced;
     const remote = await ssh(target, `stat -L -c %a ${shellQuote(path)} 2>/dev/null || echo 644`);
     if (!remote.ok) return remote;
     const mode = modeFor(name, haDir, remote.value.stdout);
@@ -122,6 +125,15 @@ function modeFor(name: FileName, haDir: string, remote: string): number {
   if (name === 'authkeys') return 0o600;
   const local = statSync(join(haDir, name), { throwIfNoEntry: false })?.mode ?? 0o644;
   return (local & Number.parseInt(remote.trim() || '644', 8) & 0o644) | 0o600;
+}
+
+/** The administrator's edit must survive here too, or a power cut would leave the nodes with different files. */
+function syncLocal(path: string): Result<void> {
+  try {
+    return success(syncTree(realpathSync(path)));
+  } catch (error) {
+    return failure('file-not-writable', { path, error: reasonOf(error) });
+  }
 }
 
 /** A file that cannot be opened counts as missing. One that is too large is an error. */

@@ -67,7 +67,7 @@ export class ShellFixture {
       directories: { haDir: join(home, 'ha.d'), stateDir: home, runDir: this.runDir, logDir: home },
       localNode: 'alpha',
       hasSystemd: this.hasSystemd,
-      interfaces: () => ['eth0'],
+      interfaces: async () => ['eth0'],
       openCib: async (file) => success(cibFile(file ?? this.cib)),
       askAgent: agents,
       agents: {

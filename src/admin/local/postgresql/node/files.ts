@@ -1,6 +1,6 @@
 /** Changes files with the rights of the database's user, and notes each change in the undo log. */
 
-import * as fs from 'node:fs';
+import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { removeDurably, renameDurably } from '../../../../durable/files.ts';
 import { withRightsOf } from '../../../../io/process/spawn-as-user.ts';
@@ -22,12 +22,12 @@ export async function userOf({ systemUser }: Location): Promise<User> {
 
 /** Latin-1 keeps the bytes of a file in any encoding. */
 export const readFile = (user: User, path: string): { text: string; mode: number } | undefined =>
-  ifPresent(user, () => ({ text: fs.readFileSync(path, 'latin1'), mode: fs.statSync(path).mode & 0o777 }));
+  ifPresent(user, () => ({ text: readFileSync(path, 'latin1'), mode: statSync(path).mode & 0o777 }));
 
 export const removeFile = (user: User, path: string): void => withRightsOf(user, () => removeDurably(path));
 
 export function writeFile(user: User, path: string, text: string, mode: number): void {
-  const target = ifPresent(user, () => fs.realpathSync(path)) ?? path;
+  const target = ifPresent(user, () => realpathSync(path)) ?? path;
   replaceFile(user, target, Buffer.from(text, 'latin1'), { mode, flush: true });
 }
 
@@ -36,7 +36,7 @@ export function readFolder(user: User, root: string, folder = ''): SettingsFile[
   return listDirectory(user, join(root, folder)).flatMap((name): SettingsFile[] => {
     const path = join(folder, name);
     if (path === managedFileName || name.startsWith('.') || path.split('/').length > depthMax) return [];
-    const status = ifPresent(user, () => fs.statSync(join(root, path)));
+    const status = ifPresent(user, () => statSync(join(root, path)));
     if (status?.isDirectory()) return [{ path, mode: status.mode & 0o777 }, ...readFolder(user, root, path)];
     const file = status?.isFile() ? readFile(user, join(root, path)) : undefined;
     if (file === undefined) return [];
@@ -71,7 +71,7 @@ export class LoggedFiles {
   }
 
   makeDirectory(path: string, mode: number): void {
-    if (fs.existsSync(path)) return;
+    if (existsSync(path)) return;
     this.makeDirectory(dirname(path), 0o755);
     noteChange(this.#stateDir, { kind: 'directory', path });
     ensureDirectory(this.#user, path, mode);

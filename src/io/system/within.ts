@@ -1,0 +1,7 @@
+/** Resolves with undefined if the work has not ended in time. The work itself goes on. */
+export function withinMs<Value>(timeoutMs: number, work: Promise<Value>): Promise<Value | undefined> {
+  return new Promise((resolve, reject) => {
+    const timer = setTimeout(() => resolve(undefined), timeoutMs).unref();
+    void work.then(resolve, reject).finally(() => clearTimeout(timer));
+  });
+}
