@@ -67,6 +67,7 @@ const table = {
     purpose: 'Common commands and shells',
     files: {
       ps: 'procps',
+      strace: 'strace',
       ping: 'iputils-ping',
       openssl: 'openssl',
       perl: 'perl-base',

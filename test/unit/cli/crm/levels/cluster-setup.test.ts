@@ -30,6 +30,13 @@ it('join finds the local node in an ha.cf that spells it in capitals', async () 
   expect(haCf()).toContain('node BETA ALPHA');
 });
 
+it('join limits the time to connect, and gives ssh none of its own input', async () => {
+  const ssh = vi.fn(async () => ({ code: 255, output: '' }));
+  cluster.shell.programOutput = ssh;
+  expect((await cluster.run('crm cluster join -c beta')).code).not.toBe(0);
+  expect(ssh).toHaveBeenCalledWith('ssh', ['-o', 'ConnectTimeout=10', '--', 'beta', 'cat /etc/ha.d/ha.cf'], '');
+});
+
 it('init keeps its broadcasts and its deadtime, and names the option for a cloud network', async () => {
   expect((await cluster.run('crm cluster init -N beta')).out).toContain('--unicast');
   expect(haCf()).toMatch(/^bcast eth0$[\s\S]*^deadtime 10$/m);

@@ -1,0 +1,111 @@
+/** Files are changed only through the durable writers, unless there is a listed reason why a power cut does no harm. */
+import { readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { describe, expect, it } from 'vitest';
+import { sourceFiles } from './imports.ts';
+
+const root = join(import.meta.dirname, '../../..');
+const sources = sourceFiles(root, ['src', 'resource-agents'])
+  .filter((file) => !/^src\/(durable|demo|core|messages|web)\//.test(file))
+  .map((file) => ({
+    name: file.replace(/^src\/|\.ts$/g, ''),
+    text: readFileSync(join(root, file), 'utf8').replace(/^\s*(\/\/|\/?\*).*$/gm, ''),
+  }));
+const matching = (rule: (text: string) => boolean): string[] =>
+  sources.flatMap(({ name, text }) => (rule(text) ? [name] : [])).sort();
+
+const changing =
+  /\b(writeFile|appendFile|rename|unlink|rm|rmdir|mkdir|mkdtemp|copyFile|cp|symlink|link|[fl]?ch(mod|own)|f?truncate|createWriteStream)(Sync)?\b/;
+
+function writesDirectly(text: string): boolean {
+  if (/\b(replacePlainFile|appendingFlags)\b/.test(text)) return true;
+  if (!/'(node:)?fs(\/promises)?'/.test(text)) return false;
+  const named = [...text.matchAll(/import \{([^}]*)\} from '(?:node:)?fs(?:\/promises)?';/g)]
+    .map(([, names]) => names)
+    .join();
+  const hasWholeModule = /(\w from |\()'(node:)?fs(\/promises)?'/.test(text) || named.includes('promises');
+  return (
+    changing.test(hasWholeModule ? text : named) || /O_(WRONLY|RDWR|CREAT)|\bopen(Sync)?\(.*, '(r\+|[wa])/.test(text)
+  );
+}
+
+const direct: Readonly<Record<string, string>> = {
+  'syncs by itself': `
+    admin/local/init/set-aside admin/rewrite-file io/files/file-operations io/files/spare-files io/journal/export
+    postgresql/rejoin/diverged-wal postgresql/rejoin/full-copy postgresql/rejoin/rewind postgresql/rejoin/storage
+    postgresql/server/settings postgresql/server/user-files`,
+  'describes processes of this boot, mostly in /run': `
+    admin/local/postgresql/node/command-lock admin/pid-file agent-host/inventory/call-store agent-host/lease/lease-record
+    agent-host/main agent-host/respawn/respawn-record agent-host/sessions bin/contact-probe bin/postgresql-setup
+    cli/common/pacemaker/fence-history cli/heartbeat/cl-respawn cli/pacemaker/crm-mon/crm-mon container/prepare
+    daemon/contact/run-probe daemon/control/control-server daemon/control/setup-steps daemon/crm/pair-facts
+    daemon/node-interfaces daemon/pid-files daemon/reload/configuration-change daemon/state/run-record
+    io/agent-host/host-client io/agent-host/inventory-file io/agent-host/keepalive-timestamp
+    io/agents/built-in/machine-tools io/agents/built-in/resident-tools io/agents/fallback-markers io/agents/unit-drop-in
+    io/fencing/fence-run io/files/alert-receipt io/files/attribute-files io/files/pending-attributes io/files/plain-file
+    io/planner/last-configured io/system/listen planner/cib-server planner/permanent-files planner/query-server
+    postgresql/manager/cluster-link postgresql/manager/main`,
+  'is repeated at each start':
+    'daemon/startup/full-disk io/files/fifo io/files/private-directory io/files/trusted-path',
+  'is temporary': `
+    admin/local/report-archive admin/local/witness/server-access cli/crm/levels/configure-edit
+    io/agent-kit/conformance-test io/fencing/stonith-plugin`,
+  'is a log or a cache, for which nothing may wait': `
+    agent-host/host-log cli/crm/context/completion-names cli/crm/interactive io/agents/built-in/program-log
+    io/journal/history-store io/journal/journal io/journal/segment-writer io/journal/segments postgresql/server/server-log
+    io/agent-host/host-files io/agent-host/host-launch io/log/log-file`,
+  'goes to a device or the kernel': `
+    admin/local/script-log io/netlink/address-lifetimes io/process/oom-score io/system/reboot io/system/start-priority
+    io/system/watchdog-device io/serial/tty`,
+};
+
+const writesByProgram = (text: string): boolean =>
+  /(?<!aliases: )\[\s*'(mv|cp|rm|dd|tee|ln|mkdir|install|sed)',|execa\w*\('(mv|cp|rm|dd|tee|ln|mkdir|install|scp|rsync)'|\bcat ?>|\b(mv|cp|rm|tee) (-\w+ )*"?\$/.test(
+    text,
+  );
+
+const byProgram: Readonly<Record<string, string>> = {
+  'syncs the file system afterwards':
+    'admin/local/switch/machine admin/local/switch/steps io/witness/qnetd/enrolment-scripts',
+  'is in /run, or temporary':
+    'admin/local/switch/prepare-switch admin/local/switch/services admin/local/switch/witness',
+};
+
+describe.each([
+  {
+    way: 'with node:fs',
+    rule: writesDirectly,
+    reasons: direct,
+    planted: [
+      "import { readFileSync, rmSync as remove } from 'node:fs';",
+      "import {\n  writeFile,\n} from 'node:fs/promises';",
+      "import * as files from 'node:fs';\nfiles.mkdirSync(path);",
+      "const { rename } = await import('fs/promises');",
+      "import { openSync } from 'node:fs';\nopenSync(path, 'wx');",
+      'replacePlainFile(path, text, mode);',
+    ],
+  },
+  {
+    way: 'by another program',
+    rule: writesByProgram,
+    reasons: byProgram,
+    planted: [
+      "ssh(target, 'cat > file')",
+      "ssh(target, 'mv -f $new $old')",
+      "run(['rm', path])",
+      "execa('scp', words)",
+    ],
+  },
+])('a write $way', ({ rule, reasons, planted }) => {
+  it('uses src/durable, or has a reason in this test', () => {
+    expect(matching(rule)).toEqual(Object.values(reasons).join(' ').trim().split(/\s+/).sort());
+  });
+
+  it.each(planted)('is noticed in: %s', (text) => {
+    expect(rule(text)).toBe(true);
+  });
+});
+
+it('os.networkInterfaces, which omits devices without a carrier, is only the fallback of assignedAddresses', () => {
+  expect(matching((text) => text.includes('networkInterfaces'))).toEqual(['io/netlink/assigned-addresses']);
+});
