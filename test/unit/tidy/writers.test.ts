@@ -67,8 +67,8 @@ const writesByProgram = (text: string): boolean =>
 const byProgram: Readonly<Record<string, string>> = {
   'syncs the file system afterwards':
     'admin/local/switch/machine admin/local/switch/steps io/witness/qnetd/enrolment-scripts',
-  'is in /run, or temporary':
-    'admin/local/switch/prepare-switch admin/local/switch/services admin/local/switch/witness',
+  'is in /run, or temporary': 'admin/local/switch/prepare-switch admin/local/switch/services',
+  'is synced by the reload that follows': 'admin/local/switch/witness',
 };
 
 describe.each([
