@@ -184,7 +184,7 @@ export const suites: readonly Suite[] = [
       'compatibility/scheduler/twice.test.ts',
     ),
     someNeed: ['namespaces', 'utilities', 'witnesses', 'agents'],
-    load: 'waits',
+    load: 'mixed',
   },
   {
     name: 'deb',

@@ -6,21 +6,25 @@ import { fixedVariables, removeInheritedVariables } from '../support/environment
 import { projectRoot } from '../support/project-root.ts';
 import { currentPackage, packageVariable } from '../system/hosts/packages.ts';
 import { builtCommand, ensureBuild } from './build.ts';
+import { builtVariable } from './built-modules.ts';
 import { withHeartbeat3 } from './heartbeat3.ts';
 import { installRequirements, type RequirementName, requirementsOfOptions, whyUnmet } from './requirements.ts';
 import type { Launch } from './run-job.ts';
 import { type Job, namedFiles } from './selection.ts';
-import type { Program, Tier } from './suite.ts';
+import type { Tier } from './suite.ts';
 
 /** Installs the packages and builds. Returns false if the build fails. */
 export async function prepare(jobs: readonly Job[], tier: Tier): Promise<boolean> {
   if (tier !== 'quick') await installRequirements(jobs.flatMap(requirementsOf));
-  if (jobs.some(({ suite }) => suite.program.kind !== 'script') && !ensureBuild()) return false;
-  // Packaging replaces dist, so it must not happen while another suite runs.
+  // Packaging builds dist anew, so it needs no other build, and must not happen while a suite runs.
   const needsPackage = jobs.length > 1 && jobs.flatMap(requirementsOf).includes('hosts');
   try {
-    if (needsPackage && whyUnmet(['hosts']) === undefined) process.env[packageVariable] = currentPackage();
-    return true;
+    if (needsPackage && whyUnmet(['hosts']) === undefined) {
+      const builds = !process.env[packageVariable];
+      process.env[packageVariable] = currentPackage();
+      if (builds) return true;
+    }
+    return jobs.every(({ suite }) => suite.program.kind === 'script') || ensureBuild();
   } catch (error) {
     console.error((error as Error).message);
     return false;
@@ -38,14 +42,16 @@ export function launchOf(job: Job): Launch {
   const skipReason = whyUnmet(job.suite.needs ?? []);
   if (skipReason !== undefined) return { skipReason };
   const argv = commandOf(job);
-  const env = environmentOf(job.suite.program);
+  const env = environmentOf(job);
   return { argv: requirementsOf(job).includes('heartbeat') ? withHeartbeat3(argv) : argv, env };
 }
 
-function environmentOf({ kind }: Program): NodeJS.ProcessEnv {
+function environmentOf({ suite, args }: Job): NodeJS.ProcessEnv {
   const env = { ...process.env, ...fixedVariables };
+  // Coverage is measured on the sources, and a watching vitest must see their changes.
+  const built = args.some((arg) => /^--(coverage|watch)/.test(arg)) ? '' : '1';
   // Vitest's workers remove the inherited variables themselves. Colours would clutter the log files.
-  if (kind !== 'node') return { ...env, NO_COLOR: '1' };
+  if (suite.program.kind !== 'node') return { ...env, [builtVariable]: built, NO_COLOR: '1' };
   removeInheritedVariables(env);
   return { ...env, PAIRBEAT_LAB_USE: process.env['PAIRBEAT_LAB_USE'] };
 }

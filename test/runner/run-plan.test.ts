@@ -53,6 +53,21 @@ async function run(jobs: Job[], context: Partial<RunContext> = {}, tier: Tier = 
 
 const onlyFailed = { continuation: { unfinished: false, failed: true } };
 
+it.each([
+  ['computes', 'waits'],
+  ['waits', 'computes'],
+] as const)('a mixed suite follows the one that %s, if the one that %s takes longer', async (short, long) => {
+  const untilMixed = `const timer = setInterval(() => {
+    if (fs.readFileSync(TRACE, 'utf8').includes('mixed')) { clearInterval(timer); check('long'); }
+  }, 20)`;
+  const jobs = [
+    job('mixed', "check('mixed')", 'mixed'),
+    job('long', untilMixed, long),
+    job('short', "check('short')", short),
+  ];
+  expect(await run(jobs)).toMatchObject({ hasPassed: true, ran: 'short mixed long' });
+});
+
 describe('a skip', () => {
   const skipping = [job('one', "check('a'); check('b', 'skipped', 'no etcd'); check('c', 'skipped', 'no etcd')")];
 

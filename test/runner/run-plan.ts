@@ -43,7 +43,8 @@ export async function runPlan(plan: Plan, context: RunContext): Promise<void> {
 
   for (const job of plan.jobs) if (!due.includes(job)) progress?.kept(job.suite.name);
   try {
-    await Promise.all([runInTurn('computes'), runInTurn('waits')]);
+    const lanes = [runInTurn('computes'), runInTurn('waits')];
+    await Promise.all([...lanes, Promise.race(lanes).then(() => runInTurn('mixed'))]);
     await runInTurn('alone');
   } finally {
     progress?.stop();

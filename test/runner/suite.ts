@@ -25,8 +25,11 @@ export interface Suite {
   readonly needs?: readonly RequirementName[];
   /** If one of these is missing, the suite runs, and only the tests that need it are skipped. */
   readonly someNeed?: readonly RequirementName[];
-  /** One suite that computes runs beside one that mostly waits. The others run afterwards, one at a time. */
-  readonly load: 'computes' | 'waits' | 'alone';
+  /**
+   * One suite that computes runs beside one that mostly waits. The mixed ones follow whichever kind finishes first. The
+   * others run afterwards, one at a time.
+   */
+  readonly load: 'computes' | 'waits' | 'mixed' | 'alone';
   /** Further names. Every suite also has the name `test:NAME`. */
   readonly aliases?: readonly string[];
 }

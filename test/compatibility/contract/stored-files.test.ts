@@ -70,6 +70,14 @@ async function openRecord({ path, stateDir }: StoredFile): Promise<void> {
   records[basename(path)]!(contentOf(next.value), written);
 }
 
+const stores = new Map<string, ReturnType<typeof loadVersions>>();
+
+/** Loading a store parses all its versions, so its files share one result. */
+function storeIn(folder: string): ReturnType<typeof loadVersions> {
+  if (!stores.has(folder)) stores.set(folder, loadVersions(createPlainFiles(folder)));
+  return stores.get(folder)!;
+}
+
 /** Each pattern matches paths below the folder of a node. The first match counts. */
 const readers: readonly (readonly [RegExp, (file: StoredFile) => void | Promise<void>])[] = [
   [
@@ -162,7 +170,7 @@ const readers: readonly (readonly [RegExp, (file: StoredFile) => void | Promise<
   [
     /^state\/crm\/cib(-\d\d)?\.xml$/,
     async ({ path }) => {
-      const loaded = contentOf(await loadVersions(createPlainFiles(dirname(path))));
+      const loaded = contentOf(await storeIn(dirname(path)));
       expect(loaded).toMatchObject({ condition: 'loaded', problems: [], skipped: 0, isCurrentFileStale: false });
       expect([...loaded.files.keys(), 'cib.xml']).toContain(basename(path));
       expect(parseCib(textOf(path))).toMatchObject({ ok: true });

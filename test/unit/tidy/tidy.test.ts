@@ -10,6 +10,7 @@ import { importsOf, impurities, layeringViolations, readImports, sourceFiles } f
 
 const root = join(import.meta.dirname, '../../..');
 const files = sourceFiles(root, ['src', 'resource-agents']);
+const imports = readImports(root, files);
 
 describe('layering', () => {
   it('finds the files of every layer', () => {
@@ -30,13 +31,11 @@ describe('layering', () => {
     ]) {
       expect(files.filter((file) => file.startsWith(`${layer}/`)).length, layer).toBeGreaterThan(0);
     }
-    expect(readImports(root, files).length).toBeGreaterThan(files.length);
+    expect(imports.length).toBeGreaterThan(files.length);
   });
 
   it('has only imports that point downward', () => {
-    expect(
-      layeringViolations(readImports(root, files)).map((found) => `${found.file}:${found.line} ${found.rule}`),
-    ).toEqual([]);
+    expect(layeringViolations(imports).map((found) => `${found.file}:${found.line} ${found.rule}`)).toEqual([]);
   });
 
   it.each([
@@ -54,7 +53,6 @@ describe('layering', () => {
 });
 
 describe('import cycles', () => {
-  const imports = readImports(root, files);
   const all = fileGraph(imports);
   const atRunTime = fileGraph(imports.filter(({ isType }) => !isType));
 
