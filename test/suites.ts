@@ -1,5 +1,6 @@
 /** The table of test suites, which `npm test -- --list` prints. Suites with the same `load` run in this order. */
 import type { Program, Suite } from './runner/suite.ts';
+import { slowFiles } from './slow-files.ts';
 
 const vitest = (...paths: string[]): Program => ({ kind: 'vitest', paths });
 const program = (file: string, ...args: string[]): Program => ({ kind: 'node', file: `test/${file}`, args });
@@ -27,14 +28,14 @@ export const suites: readonly Suite[] = [
   },
   {
     name: 'safety',
-    purpose: 'The ownership gate, the lease model and the layer rules',
+    purpose: 'The ownership gate and the layer rules',
     tier: 'quick',
     program: vitest('unit/core/node/ownership/', 'unit/tidy/tidy.test.ts', 'unit/tidy/command-layer.test.ts'),
     load: 'computes',
   },
   {
     name: 'unit',
-    purpose: "Quick unit tests, scenarios and Pacemaker's recorded stories",
+    purpose: 'Quick unit tests, scenarios and the contract',
     tier: 'quick',
     program: vitest(
       'unit/core/',
@@ -65,6 +66,14 @@ export const suites: readonly Suite[] = [
     purpose: 'The linter and the formatter',
     tier: 'ci',
     program: { kind: 'script', name: 'lint' },
+    load: 'computes',
+  },
+  {
+    name: 'unit-slow',
+    purpose: "The lease models, Pacemaker's recorded stories and the slower unit tests",
+    tier: 'ci',
+    program: vitest(...slowFiles),
+    someNeed: ['utilities'],
     load: 'computes',
   },
   {
@@ -168,21 +177,9 @@ export const suites: readonly Suite[] = [
   },
   {
     name: 'integration',
-    purpose: 'The slower unit tests, and those with real servers',
+    purpose: 'The unit tests of adapters and processes, and those with real servers',
     tier: 'ci',
-    program: vitest(
-      everyOtherFile,
-      'unit/cli/crm/configure/growth.test.ts',
-      'unit/cli/input-limits.test.ts',
-      'unit/cli/interruption.test.ts',
-      'unit/core/lease/fallback.test.ts',
-      'unit/core/lease/witnessed-pair.test.ts',
-      'unit/core/node/ownership/fallback-model.test.ts',
-      'unit/core/node/groups/group-machine.test.ts',
-      'unit/core/node/haresources/heartbeat3/mixed-pair.test.ts',
-      'compatibility/differential/virtual/',
-      'compatibility/scheduler/twice.test.ts',
-    ),
+    program: vitest(everyOtherFile),
     someNeed: ['namespaces', 'utilities', 'witnesses', 'agents'],
     load: 'mixed',
   },

@@ -38,13 +38,15 @@ it('the release tier runs every suite', () => {
   expect(jobsOf('release').map(({ suite }) => suite)).toEqual(suites);
 });
 
-it.each(['/gate.test.ts', '/lease-model.test.ts', '/tidy.test.ts', '/differential/recorded.test.ts'])(
-  'the quick tier runs %s',
-  (end) => {
-    const found = files.filter((file) => file.endsWith(end));
-    expect(found.map((file) => suiteOfFile(suites, file)?.tier)).toEqual(['quick']);
-  },
-);
+it.each([
+  ['quick', '/gate.test.ts'],
+  ['quick', '/tidy.test.ts'],
+  ['ci', '/lease-model.test.ts'],
+  ['ci', '/differential/recorded.test.ts'],
+])('the %s tier runs %s', (tier, end) => {
+  const found = files.filter((file) => file.endsWith(end));
+  expect(found.map((file) => suiteOfFile(suites, file)?.tier)).toEqual([tier]);
+});
 
 it('a named suite gets the arguments of a tier only if that tier is named too', () => {
   const week = { kind: 'suite', name: 'week', args: ['--json'] } as const;

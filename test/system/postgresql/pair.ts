@@ -95,7 +95,9 @@ export async function dumpLogs(site: Site, folder: string): Promise<void> {
     const logs = '/var/log/postgresql';
     const serverLogs = existsSync(host.path(logs)) ? readdirSync(host.path(logs)).map((name) => `${logs}/${name}`) : [];
     for (const file of ['/var/log/ha-log', ...serverLogs])
-      console.log(`--- ${host.name}: ${file}\n${host.read(file).split('\n').slice(-25).join('\n')}`);
+      console.log(
+        `--- ${host.name}: ${file}\n${host.read(file).replaceAll('\0', '').split('\n').slice(-25).join('\n')}`,
+      );
   }
   console.log(`The whole logs are in ${folder}.`);
 }
