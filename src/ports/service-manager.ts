@@ -18,6 +18,8 @@ export interface UnitDefinition {
   /** The main name, which differs from the requested one for an alias. */
   readonly id: string;
   readonly restartsItself: boolean;
+  readonly isEnabled: boolean;
+  readonly triggeredBy: readonly string[];
   /** The units that it is ordered after. */
   readonly after: readonly string[];
   readonly requires: readonly string[];

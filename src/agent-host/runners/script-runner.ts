@@ -32,7 +32,7 @@ import { verdictForScriptVersion } from './replaced-script.ts';
 import { runRole } from './role-runner.ts';
 import { RunningUnits } from './running-units.ts';
 import { judgeStatus, type StatusVerdict } from './script-status.ts';
-import { runUnit } from './unit-runner.ts';
+import { runUnit, stopUnitOfScript } from './unit-runner.ts';
 
 export interface ScriptResult {
   readonly outcome: OperationOutcome;
@@ -166,21 +166,16 @@ async function perform(
   const marker = markerOf(operation.resource);
   if (systemd !== undefined && marker !== undefined && ['start', 'stop'].includes(operation.action))
     setMarker(systemd.runDir, marker, operation.action === 'start');
+  const systemctl = createSystemctl((args) => call({ ...agent, found: { file: '', convention: 'unit' } }, args));
+  // The timeout is meant for the unit. A slow reload of systemd must not fail its stop, for which a node is fenced.
+  const manager = { ...systemctl, reload: () => uncounted(systemctl.reload) };
+  const running = systemd && new RunningUnits(systemd.runtimeUnitDir, systemd.runDir, manager);
+  if (convention === 'unit') return runUnit(operation, found.value.file, manager, running);
   if (convention === 'lsb') {
     // If its systemd unit is masked, Debian's init script does nothing and exits with 0. So systemctl is asked
     // directly.
     const unit = maskedUnitOf(found.value.file);
-    const manager = createSystemctl((args) =>
-      call({ ...agent, found: { file: unit ?? '', convention: 'unit' } }, args),
-    );
     if (unit !== undefined) return runUnit(operation, unit, manager);
-  }
-  if (convention === 'unit') {
-    const systemctl = createSystemctl((args) => call(agent, args));
-    // The timeout is meant for the unit. A slow reload of systemd must not fail its stop, for which a node is fenced.
-    const manager = { ...systemctl, reload: () => uncounted(systemctl.reload) };
-    const running = systemd && new RunningUnits(systemd.runtimeUnitDir, systemd.runDir, manager);
-    return runUnit(operation, found.value.file, manager, running);
   }
   if (convention === 'ocf' && isRole(operation)) {
     // The Promoted role is managed like a resource of its own: start is `promote`, and stop is `demote`.
@@ -203,6 +198,10 @@ async function perform(
   }
   const result = actionResult(operation, await call(agent, operation.action));
   if (convention === 'ocf' && result.exitCode === notInstalled) return { ...result, notCalled: true };
+  if (convention === 'lsb' && operation.action === 'stop' && result.outcome === 'done' && running !== undefined) {
+    const rest = await stopUnitOfScript(`${basename(found.value.file, '.sh')}.service`, manager, running);
+    if (rest.outcome !== 'done') return rest;
+  }
   const mayCheckStatus = operation.action === 'stop' && convention !== 'ocf' && statusSeenRunning;
   return mayCheckStatus && result.outcome === 'failed' ? recheckFailedStop(agent, result, call) : result;
 }

@@ -21,7 +21,7 @@ export async function runUnit(
   const fullName = unitName(unit) ?? unit;
   if (action === 'stop') {
     await running?.remove(fullName);
-    return stopWithSubunits(unit, manager, running);
+    return stopWithSubunits([unit], manager, running);
   }
   const result = action === 'start' ? await startUnit(unit, manager) : statusOf(await manager.state(unit));
   if (result.outcome === 'not-running') await running?.remove(fullName);
@@ -32,11 +32,30 @@ export async function runUnit(
 }
 
 /**
+ * Completes the successful stop of an init script, which may only have asked systemd to stop its unit. A script that
+ * works without systemd must not fail because systemd does not answer.
+ */
+export async function stopUnitOfScript(
+  unit: string,
+  manager: ServiceManager,
+  running?: RunningUnits,
+): Promise<ScriptResult> {
+  const state = await manager.state(unit);
+  if (state.kind === 'unknown') return { outcome: 'done' };
+  const subunits = (await manager.definition(unit))?.subunits ?? [];
+  return stopWithSubunits(isStopped(state) ? subunits : [unit], manager, running);
+}
+
+/**
  * systemd leaves the service of a socket or timer running, and does not wait for the parts of a unit. A subunit that
  * the cluster runs as a resource of its own gets its own stop.
  */
-async function stopWithSubunits(root: string, manager: ServiceManager, running?: RunningUnits): Promise<ScriptResult> {
-  const units = new Set([root]);
+async function stopWithSubunits(
+  roots: readonly string[],
+  manager: ServiceManager,
+  running?: RunningUnits,
+): Promise<ScriptResult> {
+  const units = new Set(roots);
   for (const unit of units) {
     const stopped = await stopUnit(unit, manager);
     if (stopped.outcome !== 'done') return stopped;
@@ -62,7 +81,7 @@ async function startUnit(unit: string, manager: ServiceManager): Promise<ScriptR
   if (isRunning(state)) return { outcome: 'done' };
   const hint =
     state.active === 'inactive' && state.result === 'success'
-      ? '; a unit of Type=oneshot needs RemainAfterExit=yes to count as running'
+      ? '; a unit of Type=oneshot needs RemainAfterExit=yes to count as running, and "systemctl status" shows an unmet condition'
       : '';
   return { outcome: 'failed', reason: `${unit} was started and is ${describeState(state)}${hint}` };
 }

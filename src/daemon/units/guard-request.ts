@@ -38,11 +38,18 @@ export interface GuardRequest {
 export interface ExclusiveUnit {
   readonly unit: string;
   readonly markers: readonly string[];
+  /** Its enabled sockets and path units outside the cluster. Refused starts make them fail, so a start revives them. */
+  readonly triggers: readonly string[];
 }
 
 export interface GuardResult {
   readonly setting: GuardSetting;
   readonly units: readonly ExclusiveUnit[];
+  /**
+   * The markers of subunits that are resources too. The start of the `first` resource creates the marker `next`, because
+   * a client may trigger that unit at once. Its own stop removes the marker, so that no client can undo the stop.
+   */
+  readonly earlyStarts: readonly { readonly first: string; readonly next: string }[];
   /** Managed units that require another one, which the cluster does not start first. */
   readonly unordered: readonly { readonly unit: string; readonly required: string }[];
 }
@@ -63,6 +70,11 @@ export const parseGuardRequest: JsonParser<GuardRequest> = jsonParser({
 
 export const parseGuardResult: JsonParser<GuardResult> = jsonParser({
   type: 'object',
-  properties: { setting: settingSchema, units: { type: 'array' }, unordered: { type: 'array' } },
-  required: ['setting', 'units', 'unordered'],
+  properties: {
+    setting: settingSchema,
+    units: { type: 'array' },
+    earlyStarts: { type: 'array' },
+    unordered: { type: 'array' },
+  },
+  required: ['setting', 'units', 'earlyStarts', 'unordered'],
 });

@@ -81,10 +81,15 @@ export class ManagedUnits {
     this.#stopTimers = undefined;
   }
 
-  /** The agent host does the same, unless it is from an earlier release. */
+  /** The agent host sets the resource's own marker too, unless it is from an earlier release. */
   beforeOperation({ action, resource }: Operation): void {
     const marker = action === 'start' || action === 'stop' ? markerOf(resource) : undefined;
-    if (marker !== undefined) setMarker(this.#parts.directories.runDir, marker, action === 'start');
+    if (marker === undefined) return;
+    const { directories, engine } = this.#parts;
+    setMarker(directories.runDir, marker, action === 'start');
+    for (const { first, next } of this.#updates.applied?.earlyStarts ?? [])
+      if (first === marker && (action === 'start' || startRulesOf(engine.node).get(next) === 'refused'))
+        setMarker(directories.runDir, next, action === 'start');
   }
 
   afterStep(): void {

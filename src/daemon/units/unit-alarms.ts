@@ -37,7 +37,9 @@ export class UnitAlarms {
   update(rules: ReadonlyMap<string, StartRule>): void {
     const { applied, progress } = this.#parts.updates;
     const isRefused = (marker: string): boolean => (rules.get(marker) ?? 'refused') === 'refused';
-    this.#refused = new Set(applied?.units.filter(({ markers }) => markers.every(isRefused)).map(({ unit }) => unit));
+    const early = new Set(applied?.earlyStarts.filter(({ first }) => !isRefused(first)).map(({ next }) => next));
+    const isStopped = (marker: string): boolean => isRefused(marker) && !early.has(marker);
+    this.#refused = new Set(applied?.units.filter(({ markers }) => markers.every(isStopped)).map(({ unit }) => unit));
     this.#searched &&= this.#searched.filter((unit) => this.#refused.has(unit));
     this.#running = this.#running.filter((unit) => this.#refused.has(unit));
     if (progress.kind !== 'pending') this.#failure = progress.kind === 'failed' ? progress.problem : undefined;

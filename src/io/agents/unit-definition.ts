@@ -2,7 +2,7 @@
 import type { UnitDefinition } from '../../ports/service-manager.ts';
 
 export const definitionProperties: string =
-  'Id,LoadState,Restart,After,Requires,BindsTo,Wants,Upholds,Triggers,Accept,ConsistsOf,BoundBy';
+  'Id,UnitFileState,TriggeredBy,Restart,After,Requires,BindsTo,Wants,Upholds,Triggers,Accept,ConsistsOf,BoundBy';
 
 export function parseUnitDefinition(unit: string, output: string): UnitDefinition {
   const value = (property: string): string => new RegExp(`^${property}=(.*)$`, 'm').exec(output)?.[1] ?? '';
@@ -16,6 +16,8 @@ export function parseUnitDefinition(unit: string, output: string): UnitDefinitio
   return {
     id,
     restartsItself: !['', 'no'].includes(value('Restart')),
+    isEnabled: value('UnitFileState') === 'enabled',
+    triggeredBy: units('TriggeredBy'),
     after: units('After'),
     requires: units('Requires', 'BindsTo'),
     subunits: [...new Set([...triggered, ...parts])].filter((name) => name !== 'heartbeat.service'),

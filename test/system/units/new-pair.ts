@@ -54,7 +54,7 @@ export function newPairStory(site: Site, mode: 'crm' | 'haresources'): Story {
     'refused starts use up no start limit, and a move ends the triggered units without a reload': async () => {
       await pairbeat(node2, 'guard-units');
       for (let count = 0; count < 8; count += 1) await systemctl(node2, 'start', 'nginx');
-      for (const port of [8002, 8003, 8003]) await connect(node1, port);
+      for (const port of [8002, 8003, 8003, 8004]) await connect(node1, port);
       await until('the subunits run', async () => (await runningOn(node1, [...subunits, 'echo@*'])).length === 5);
       const before = await site.both(lastReload);
       await pairbeat(node1, 'move');

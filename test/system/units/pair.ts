@@ -15,6 +15,9 @@ const unitFiles = {
   'queue.service': `[Unit]\nConditionPathExists=|/etc\n${sleeper}Restart=always\n${noteStop(0)}${atBoot}`,
   'shop.socket': '[Socket]\nListenStream=8002\n',
   'shop.service': sleeper + atBoot,
+  // The service accepts no connection, so a waiting client triggers it again after each stop.
+  'api.socket': '[Socket]\nListenStream=8004\n',
+  'api.service': `[Unit]\nRequires=api.socket\n${sleeper}`,
   'echo.socket': '[Socket]\nListenStream=8003\nAccept=yes\n',
   'echo@.service': sleeper,
   'job.timer': '[Timer]\nOnActiveSec=1ms\nAccuracySec=1ms\n',
@@ -31,7 +34,18 @@ mkdir -p "$1/multi-user.target.wants"
 ln -s /etc/systemd/system/front.service "$1/multi-user.target.wants/"
 `;
 
-export const managed = [mount, 'nginx', 'queue', 'shop.socket', 'echo.socket', 'job.timer', 'workers.target', 'front'];
+export const managed = [
+  mount,
+  'nginx',
+  'queue',
+  'shop.socket',
+  'api.socket',
+  'api',
+  'echo.socket',
+  'job.timer',
+  'workers.target',
+  'front',
+];
 export const subunits = ['shop.service', 'job.service', 'worker@a\\x2db.service'];
 
 export const until = (what: string, holds: () => boolean | Promise<boolean>): Promise<unknown> =>

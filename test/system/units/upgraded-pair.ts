@@ -46,7 +46,7 @@ export function upgradedPairStory(site: Site, previous: string): Story {
     },
     'the guard can be turned off, and once on survives a power cut': async () => {
       await pairbeat(node2, 'guard-units', '--off');
-      assert.doesNotMatch(await systemctl(node1, 'cat', 'nginx'), /Condition/);
+      assert.doesNotMatch(await systemctl(node1, 'cat', 'nginx'), /Pairbeat/);
       await systemctl(node1, 'disable', 'heartbeat');
       await node1.disk.sync();
       await pairbeat(node2, 'guard-units');

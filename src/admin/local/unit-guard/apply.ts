@@ -31,14 +31,14 @@ export async function applyGuard(request: GuardRequest, machine: GuardMachine): 
   const { manager, unitDir, runtimeUnitDir } = machine;
   const places = { ...request, ...machine };
   const setting = storeSetting(request, unitDir);
-  const { units, unordered, controlled } = await surveyUnits(request.resources, places, async (unit) => {
+  const { controlled, ...found } = await surveyUnits(request.resources, places, async (unit) => {
     const definition = await manager.definition(unit);
     if (definition === undefined) throw new Error(`"systemctl show ${unit}" failed`);
     return definition;
   });
   const changes = [
     ...restartChanges(runtimeUnitDir, controlled),
-    ...guardChanges(unitDir, guardFiles(setting.isOn ? units : [], places)),
+    ...guardChanges(unitDir, guardFiles(setting.isOn ? found.units : [], places)),
   ];
   const reloadDue = join(request.runDir, 'unit-reload-due');
   if (changes.length > 0) replaceDurably(reloadDue, '', 0o600);
@@ -47,7 +47,7 @@ export async function applyGuard(request: GuardRequest, machine: GuardMachine): 
     if (!(await manager.reload())) throw new Error('"systemctl daemon-reload" failed');
     removeDurably(reloadDue);
   }
-  return { setting, units, unordered };
+  return { setting, ...found };
 }
 
 /** Returns the newer of the requested and the stored setting. The loss of the record does not turn the guard off. */

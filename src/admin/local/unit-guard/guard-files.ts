@@ -30,7 +30,7 @@ const escaped = (path: string): string => path.replaceAll('%', '%%');
 const markerCommand = (runDir: string, unit: string): string =>
   `install -D -m 644 /dev/null ${join(markerDirectory(runDir), markerOfUnit(unit))}`;
 
-function dropInText({ unit, markers }: ExclusiveUnit, { runDir }: GuardPlaces): string {
+function dropInText({ unit, markers, triggers }: ExclusiveUnit, { runDir }: GuardPlaces): string {
   const folder = markerDirectory(runDir);
   // Several conditions with `|` would join those of the unit itself, and any one of them would then permit a start.
   const condition =
@@ -40,7 +40,7 @@ function dropInText({ unit, markers }: ExclusiveUnit, { runDir }: GuardPlaces): 
 # If Pairbeat is broken, make sure that the peer does not run the unit, and first run:
 #   ${markerCommand(runDir, unit)}
 [Unit]
-Wants=${releaseUnit}
+Wants=${[releaseUnit, ...triggers].join(' ')}
 After=${releaseUnit}
 Condition${condition}
 `;

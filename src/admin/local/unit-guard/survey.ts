@@ -1,8 +1,7 @@
 /** Finds the units behind the configured resources, and the subunits that start and stop with them. */
-import { readFileSync } from 'node:fs';
 import { basename } from 'node:path';
 import type { ResourceConfiguration } from '../../../core/config/configuration.ts';
-import type { GuardResult, UnitResource } from '../../../daemon/units/guard-request.ts';
+import type { ExclusiveUnit, GuardResult, UnitResource } from '../../../daemon/units/guard-request.ts';
 import { builtInAgentFor } from '../../../io/agents/built-in/lookup.ts';
 import { type AgentDirectories, findAgentFile, findCalledAgent } from '../../../io/agents/script-lookup.ts';
 import { markerOfUnit } from '../../../io/agents/start-markers.ts';
@@ -10,6 +9,7 @@ import { unitName } from '../../../io/agents/systemctl.ts';
 import type { UnitDefinition } from '../../../ports/service-manager.ts';
 
 type ReadDefinition = (unit: string) => Promise<UnitDefinition>;
+type StartOrder = (first: UnitResource, then: UnitResource) => boolean;
 
 interface ManagedUnit extends UnitResource {
   readonly definition: UnitDefinition;
@@ -25,9 +25,6 @@ export interface UnitSurvey extends Omit<GuardResult, 'setting'> {
 export const neededOnBoth: RegExp =
   /^(heartbeat|pacemaker|corosync|sshd?|dbus|networking|NetworkManager|systemd-(networkd|journald))\./;
 
-/** An init script that loads one of these files passes its actions to systemctl. */
-const redirectsToSystemd = /\/lsb\/init-functions|\/init\/init-d-script|\/init\.d\/functions/;
-
 export async function surveyUnits(
   resources: readonly UnitResource[],
   places: AgentDirectories,
@@ -42,30 +39,53 @@ export async function surveyUnits(
   const startsBefore = startOrder(resources);
   const markers = new Map<string, Set<string>>();
   const shared = new Set<string>();
-  for (const owner of managed) {
-    const mayStart = (unit: string): boolean => {
-      const other = byId.get(unit);
-      // A subunit that is a resource of its own may be running on the peer, unless it waits for this one.
-      return other === undefined || (!owner.isShared && startsBefore(owner, other));
-    };
-    for (const unit of await withSubunits(owner.definition, mayStart, read))
-      if (owner.isShared || neededOnBoth.test(unit)) shared.add(unit);
+  const earlyStarts: GuardResult['earlyStarts'][number][] = [];
+  for (const owner of managed)
+    for (const unit of await withSubunits(owner.definition, (name) => byId.has(name), read)) {
+      const other = unit === owner.definition.id ? undefined : byId.get(unit);
+      if (other !== undefined) {
+        // A subunit that is a resource of its own may be running on the peer, unless it waits for this one.
+        if (!owner.isShared && startsBefore(owner, other))
+          earlyStarts.push({ first: owner.marker, next: other.marker });
+      } else if (owner.isShared || neededOnBoth.test(unit)) shared.add(unit);
       else markers.set(unit, (markers.get(unit) ?? new Set([markerOfUnit(unit)])).add(owner.marker));
+    }
+  const units: ExclusiveUnit[] = [];
+  for (const [unit, accepted] of markers) {
+    if (shared.has(unit)) continue;
+    const triggers: string[] = [];
+    for (const trigger of byId.get(unit)?.definition.triggeredBy ?? [])
+      if (/\.(socket|path)$/.test(trigger) && !byId.has(trigger) && (await read(trigger)).isEnabled)
+        triggers.push(trigger);
+    units.push({ unit, markers: [...accepted].sort(), triggers: triggers.sort() });
   }
-  for (const unit of shared) markers.delete(unit);
-  const unordered = managed.flatMap((owner) =>
-    owner.definition.requires.flatMap((required) => {
-      const accepted = markers.get(required);
-      const startsIt = (other: ManagedUnit): boolean =>
-        accepted?.has(other.marker) === true && (other === owner || startsBefore(other, owner));
-      return accepted === undefined || managed.some(startsIt) ? [] : [{ unit: owner.definition.id, required }];
-    }),
-  );
   return {
-    units: [...markers].map(([unit, accepted]) => ({ unit, markers: [...accepted].sort() })),
-    unordered,
+    units,
+    earlyStarts,
+    unordered: unorderedAmong(managed, { units, earlyStarts }, startsBefore),
     controlled: managed.filter(({ usesInitScript }) => !usesInitScript).map(({ definition }) => definition),
   };
+}
+
+function unorderedAmong(
+  managed: readonly ManagedUnit[],
+  { units, earlyStarts }: Pick<GuardResult, 'units' | 'earlyStarts'>,
+  startsBefore: StartOrder,
+): GuardResult['unordered'] {
+  const guarded = new Map(units.map(({ unit, markers }) => [unit, markers]));
+  return managed.flatMap((owner) =>
+    owner.definition.requires.flatMap((required) => {
+      const markers = guarded.get(required);
+      if (markers === undefined) return [];
+      const starters = [
+        ...markers,
+        ...earlyStarts.filter(({ next }) => markers.includes(next)).map(({ first }) => first),
+      ];
+      const isInTime = (other: ManagedUnit): boolean =>
+        starters.includes(other.marker) && (other === owner || startsBefore(other, owner));
+      return managed.some(isInTime) ? [] : [{ unit: owner.definition.id, required }];
+    }),
+  );
 }
 
 function unitOf(
@@ -78,7 +98,7 @@ function unitOf(
   const found = resource.kind === 'call' ? findCalledAgent(resource, call, places) : findAgentFile(resource, places);
   if (!found.ok) return undefined;
   const { convention, file } = found.value;
-  const usesInitScript = convention === 'lsb' && redirectsToSystemd.test(readFileSync(file, 'latin1'));
+  const usesInitScript = convention === 'lsb';
   if (!usesInitScript && convention !== 'unit') return undefined;
   const unit = unitName(usesInitScript ? basename(file, '.sh') : file);
   return unit === undefined ? undefined : { unit, usesInitScript };
@@ -87,18 +107,19 @@ function unitOf(
 /** The instances that a socket starts for its connections are left out, because nothing else can start them. */
 async function withSubunits(
   root: UnitDefinition,
-  isWanted: (unit: string) => boolean,
+  isResource: (unit: string) => boolean,
   read: ReadDefinition,
 ): Promise<Set<string>> {
   const units = new Set([root.id]);
   for (const unit of units) {
+    if (unit !== root.id && isResource(unit)) continue;
     const { subunits, instancePrefix } = unit === root.id ? root : await read(unit);
-    if (instancePrefix === undefined) for (const subunit of subunits.filter(isWanted)) units.add(subunit);
+    if (instancePrefix === undefined) for (const subunit of subunits) units.add(subunit);
   }
   return units;
 }
 
-function startOrder(resources: readonly UnitResource[]): (first: UnitResource, then: UnitResource) => boolean {
+function startOrder(resources: readonly UnitResource[]): StartOrder {
   const next = new Map<string, readonly string[]>();
   for (const { marker, before } of resources) next.set(marker, [...(next.get(marker) ?? []), ...before]);
   return (first, then) => {

@@ -18,7 +18,7 @@ function run(action: AgentAction, written = 'systemd::web', timeoutMs = 20_000):
   const [type = '', ...args] = written.split('::');
   const settings = {
     haDir: '/nonexistent',
-    initDir: '/nonexistent',
+    initDir: directory,
     ocfRoot: '/nonexistent',
     agentStateDir: directory,
     environment: { PATH: `${join(directory, 'bin')}:/usr/bin:/bin` },
@@ -211,6 +211,14 @@ describe('under systemd', () => {
     expect(changes()).toEqual([`stop ${unit}`, 'stop web.service']);
     setUnit(directory, 'web.service', { ActiveState: 'active' }, { afterStop: 'active' });
     expect(await run('stop', `systemd::${unit}`)).toMatchObject({ outcome: 'failed' });
+  });
+
+  it('the stop of an init script waits for the parts of its unit', async () => {
+    writeFileSync(join(directory, 'db'), '#!/bin/sh\n', { mode: 0o755 });
+    setUnit(directory, 'db.service', { Wants: 'db@a.service', ConsistsOf: 'db@a.service' });
+    setUnit(directory, 'db@a.service', { ActiveState: 'deactivating' });
+    expect(await run('stop', 'db')).toMatchObject({ outcome: 'done' });
+    expect(changes()).toEqual(['stop db@a.service']);
   });
 
   it('the stop of a socket spares a service that the cluster runs as its own resource', async () => {

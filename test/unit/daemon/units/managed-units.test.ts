@@ -41,6 +41,7 @@ class TestNode {
           : success({
               setting,
               unordered: [],
+              earlyStarts: [{ first: 'web.socket', next: 'web.service' }],
               units: resources.map(({ marker }) => ({ unit: marker, markers: [marker] })),
             }),
     },
@@ -94,6 +95,15 @@ it.each([{ ownership: 'running' }, { unmanaged: {} }])(
     expect(one.mayStart()).toBe(false);
   },
 );
+
+it('lets a client trigger a managed service once its socket starts, but not once the service stops', async () => {
+  const one = new TestNode();
+  await pass(1);
+  one.units.beforeOperation({ action: 'start', resource: { ...resource, args: ['web.socket'] } } as never);
+  expect(one.mayStart()).toBe(true);
+  one.units.beforeOperation({ action: 'stop', resource } as never);
+  expect(one.mayStart()).toBe(false);
+});
 
 it("keeps an administrator's marker long enough for a start, and restores a lost one", async () => {
   const one = new TestNode();

@@ -111,10 +111,17 @@ it('guards an alias under the main name', async () => {
 
 it('lets a socket start a managed service only if the cluster starts the socket first', async () => {
   shown['a.socket'] = 'Triggers=a.service';
-  await apply(['systemd:a.socket', 'systemd:other', 'systemd:a']);
-  expect(guards()['a.service']).toBe('{a.service,a.socket}');
-  await apply(['systemd:a', 'systemd:a.socket']);
+  const { earlyStarts } = await apply(['systemd:a.socket', 'systemd:other', 'systemd:a']);
+  expect(earlyStarts).toEqual([{ first: 'a.socket', next: 'a.service' }]);
   expect(guards()['a.service']).toBe('a.service');
+  expect((await apply(['systemd:a', 'systemd:a.socket'])).earlyStarts).toEqual([]);
+});
+
+it('starts a service together with its enabled socket, which refused starts may have made fail', async () => {
+  shown = { 'a.service': 'TriggeredBy=a.socket unused.socket', 'a.socket': 'UnitFileState=enabled' };
+  await apply(['systemd:a']);
+  const dropIn = readFileSync(at('etc/a.service.d/zz-only-the-cluster-starts-this-unit.conf'), 'utf8');
+  expect(dropIn).toContain('Wants=pairbeat-free-units.service a.socket\n');
 });
 
 it('reports a required unit that the cluster starts too late', async () => {
@@ -125,11 +132,11 @@ it('reports a required unit that the cluster starts too late', async () => {
   ]);
 });
 
-it('guards the unit of an init script only if the script uses systemd', async () => {
+it('guards the unit of an init script, which systemd can start whatever the script contains', async () => {
   writeFileSync(at('init/web'), '. /lib/lsb/init-functions\n', { mode: 0o755 });
   writeFileSync(at('init/plain'), 'exit 0\n', { mode: 0o755 });
   await apply(['lsb:web', 'service:plain']);
-  expect(guards()).toEqual({ 'web.service': 'web.service' });
+  expect(guards()).toEqual({ 'plain.service': 'plain.service', 'web.service': 'web.service' });
 });
 
 it('leaves a clone free to run on both nodes', async () => {
