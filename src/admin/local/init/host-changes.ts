@@ -165,6 +165,8 @@ export class HostChanges {
   }
 
   start(): Promise<Result<void>> {
+    // The unacknowledged crashes of a removed pair would keep the new one from becoming ready.
+    removeDurably(join(this.#places.runDir, 'daemon.json'));
     return this.#change({ hasStarted: true }, [systemctl('start', daemonUnit)]);
   }
 

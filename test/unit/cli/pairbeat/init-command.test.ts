@@ -214,3 +214,9 @@ it('undoes the set-up, with the drop-ins, if the unit guard fails', async () => 
   expect(setUnitGuard).toHaveBeenLastCalledWith('/run/heartbeat', true);
   expect(() => beta.read(dropIn)).toThrow('ENOENT');
 });
+
+it('forgets the crashes of a removed pair', async () => {
+  beta.write('run/daemon.json', '{"crashes":{"count":1}}');
+  await init(setUp);
+  expect(() => beta.read('run/daemon.json')).toThrow('ENOENT');
+});
