@@ -120,6 +120,7 @@ function fencingOf([first, second]: readonly [Configuration, Configuration]): Fe
     action: tuning.fenceAction,
     timeoutMs: tuning.fenceTimeoutMs,
     delayMs: tuning.fenceDelayMs,
+    fenceWaitMs: tuning.fenceWaitMs,
     // If set, a node that boots without hearing its peer waits for it instead of fencing it.
     waitForAll: tuning.waitForAll,
     probeIntervalMs: tuning.fenceProbeIntervalMs,

@@ -18,6 +18,9 @@ const noticedMs = 30_000;
 const takeoverMs = ({ pair }: FailureContext): number =>
   (pair.setup.witness?.watchdogDriver === undefined ? 6 : 9) * pair.setup.deadtimeMs + 30_000;
 
+const fenceWaitMs = ({ pair: { setup } }: FailureContext): number =>
+  (setup.daemonSettings?.[0] ?? setup).fencing?.fenceWaitMs ?? 0;
+
 const witnessLost: FailureKind = {
   name: 'witness-lost',
   title: 'the witness failed',
@@ -71,8 +74,8 @@ const powerCut: FailureKind = {
   title: 'a node lost power for long, and no fence device confirmed it',
   applies,
   draw: (_draw, context) => {
-    const forMs = takeoverMs(context);
     const devices = context.fenceDevicesOf(context.standbyNode);
+    const forMs = takeoverMs(context) + (devices.length > 0 ? fenceWaitMs(context) : 0);
     return {
       description: `${context.nameOf(context.activeNode)}${devices.length > 0 ? ' and its fence device' : ''} had no power for ${seconds(forMs)}`,
       faults: [

@@ -97,7 +97,8 @@ function fencingSettings({ fencing }: Setup, lines: FenceLines): FencingSettings
     type: 'simulated',
     ...isNew,
   }));
-  return { devices, action, timeoutMs, delayMs, waitForAll, probeIntervalMs };
+  const wait = fencing.fenceWaitMs === undefined ? {} : { fenceWaitMs: fencing.fenceWaitMs };
+  return { devices, action, timeoutMs, delayMs, waitForAll, probeIntervalMs, ...wait };
 }
 
 /** Returns the node settings. In crm mode, a daemon may have to start before it has a CIB. */

@@ -27,6 +27,7 @@ export interface FenceSetup {
   readonly action: FenceAction;
   readonly timeoutMs: number;
   readonly delayMs: number;
+  readonly fenceWaitMs?: number;
   readonly waitForAll: boolean;
   /** If this is set, only this node's ha.cf has fence lines at the start of the run. */
   readonly onlyOn?: string;

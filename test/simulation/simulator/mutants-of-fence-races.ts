@@ -106,7 +106,7 @@ const mutants: readonly Mutant[] = [
     file: `${folder}/device-wait.ts`,
     find: 'return boundMs > 0 && state.groups.length > 0;',
     replace: 'return false;',
-    test: racesTest,
+    test: 'test/unit/core/node/fencing/workflow-rules.test.ts',
   },
   {
     name: 'a device without power delays the takeover for its whole timeout',

@@ -40,6 +40,11 @@ it('shows a working witness with the protection and the failover time', async ()
   expect(out).toMatch(/PROTECTED +A witness decides.\nfailover +begins at most 2.9 s after a node fails\n$/);
 });
 
+it('adds the wait for a fence device to the failover time', async () => {
+  const { out } = await witnessCommand('status', { ...working, fenceWaitMs: 45_000 });
+  expect(out.replace(/\s+/g, ' ')).toContain('2.9 s after a node fails, or up to 45 s later while a fence device');
+});
+
 it('exits with 190 if the peer does not reach the witness', async () => {
   const nodes = [working.nodes[0]!, { ...node, name: 'node2', reachesWitness: false }];
   const { code, out } = await witnessCommand('status --json', { ...working, nodes });
