@@ -15,6 +15,18 @@ export interface Judgement {
 
 export const survivors: readonly Judgement[] = [
   {
+    mutant:
+      'src/core/lease/fallback.ts settleFallback: awayWitness !== undefined && awayWitness !== witness => awayWitness !== witness',
+    judgement: 'equivalent',
+    why: 'Without a fallback, the record is replaced by an equal one.',
+  },
+  {
+    mutant:
+      'src/core/lease/fallback.ts trackOutage: usableSinceUs !== undefined && nowUs >= usableSinceUs + backAfterUs => nowUs >= usableSinceUs + backAfterUs',
+    judgement: 'equivalent',
+    why: 'Without that time the sum is NaN, so the comparison is false too.',
+  },
+  {
     mutant: 'src/core/lease/binding.ts keepTo: bound === undefined => false',
     judgement: 'equivalent',
     why: 'It is called only with a witness and a peer that is up, and then the node has bound itself.',

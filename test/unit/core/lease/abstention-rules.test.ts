@@ -41,6 +41,7 @@ it.each<[boolean, string, Change[]]>([
   [true, 'it cannot serve', [unable()]],
   [false, 'it can serve', []],
   [false, 'the nodes are together', [unable(), together]],
+  [false, 'the pair relies on its devices', [unable(), { record: { bound: undefined, awayWitness: 'w' } }]],
   [false, 'it runs a resource', [unable({ isIdle: false })]],
   [false, 'it holds a ceded vote', [unable(), holdsCession]],
   [false, 'an operator has confirmed that the peer is off', [unable(), confirmedOff]],
