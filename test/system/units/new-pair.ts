@@ -109,7 +109,10 @@ export function newPairStory(site: Site, mode: 'crm' | 'haresources'): Story {
         for (const host of site.hosts) await pairbeat(host, 'reload');
       }
       for (const host of site.hosts)
-        await until('the drop-in is gone', async () => !/Pairbeat/.test(await systemctl(host, 'cat', 'front')));
+        await until(
+          'the drop-in is gone',
+          async () => !/only-the/.test(await systemctl(host, 'show', '-P', 'DropInPaths', 'front')),
+        );
       assert.ok(await starts(node2, 'front'));
       await systemctl(node2, 'stop', 'front');
       assert.doesNotMatch(await statusOn(node2), /although/);
