@@ -42,7 +42,7 @@ class TestNode {
               setting,
               unordered: [],
               earlyStarts: [{ first: 'web.socket', next: 'web.service' }],
-              units: resources.map(({ marker }) => ({ unit: marker, markers: [marker] })),
+              units: resources.map(({ marker }) => ({ unit: marker, markers: [marker], triggers: [] })),
             }),
     },
   });
