@@ -16,6 +16,18 @@ export interface Judgement {
 export const survivors: readonly Judgement[] = [
   {
     mutant:
+      'src/core/node/fencing/intent-state.ts answerTo: own.attempts < theirs.intent.attempts => own.attempts <= theirs.intent.attempts',
+    judgement: 'equivalent',
+    why: 'Equal numbers take the other branch.',
+  },
+  {
+    mutant:
+      'src/core/node/fencing/intent.ts hasLowerName: compareText(options.self, options.peer) < 0 => compareText(options.self, options.peer) <= 0',
+    judgement: 'equivalent',
+    why: 'The two nodes never have the same name.',
+  },
+  {
+    mutant:
       'src/core/lease/fallback.ts settleFallback: awayWitness !== undefined && awayWitness !== witness => awayWitness !== witness',
     judgement: 'equivalent',
     why: 'Without a fallback, the record is replaced by an equal one.',

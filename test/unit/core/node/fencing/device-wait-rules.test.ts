@@ -1,0 +1,57 @@
+/** Asks whether the end of a lease waits for the fence devices in one situation. */
+import { expect, it } from 'vitest';
+import { awaitsDevices, deviceWaitMs } from '../../../../../src/core/node/fencing/device-wait.ts';
+import {
+  after,
+  attempting,
+  type Change,
+  disabled,
+  later,
+  noDevices,
+  nodeWith,
+  nowUs,
+  sbdDevice,
+  twoDevices,
+  waiting,
+} from '../node-changes.ts';
+
+const fenceWait = (fenceWaitMs: number): Change => ({ settings: { fenceWaitMs } });
+const requested: Change = { fencing: { requestedUs: nowUs } };
+const sbdAndIpmi: Change = {
+  ...sbdDevice(),
+  settings: {
+    devices: [
+      { name: 'sbd', type: 'external/sbd' },
+      { name: 'ipmi', type: 'external/ipmi' },
+    ],
+  },
+};
+
+it.each<[number, string, Change]>([
+  [45_000, 'by default', {}],
+  [7000, 'with that fence_wait', fenceWait(7000)],
+  [0, 'without a device', noDevices],
+  [0, 'if fencing is disabled', disabled],
+  [0, 'with only an SBD device', sbdDevice()],
+  [45_000, 'with another device beside SBD', sbdAndIpmi],
+])('waits for at most %i ms %s', (ms, _when, change) => {
+  expect(deviceWaitMs(nodeWith(change))).toBe(ms);
+});
+
+it.each<[boolean, string, Change[]]>([
+  [true, 'no request has begun, however old the last one is', [later(45_000_000)]],
+  [false, 'fence_wait is 0', [fenceWait(0)]],
+  [false, 'there is nothing to take over', [{ state: { groups: [] } }]],
+  [true, 'the device has not been tried', [waiting()]],
+  [false, 'the only device has failed', [waiting(1)]],
+  [true, 'a second device has not been tried', [waiting(1), twoDevices]],
+  [true, 'an attempt runs just before the bound', [attempting(), later(44_999_999)]],
+  [false, 'an attempt still runs at the bound', [attempting(), later(45_000_000)]],
+])('the end of a lease waits (%s) if %s', (waits, _why, changes) => {
+  expect(awaitsDevices(nodeWith(requested, ...changes))).toBe(waits);
+});
+
+it('wakes at the bound, which counts from the request', () => {
+  const { timers } = after(awaitsDevices, requested, attempting(), later(1_000_000));
+  expect(timers.armed.get('fence wait')).toBe(nowUs + 45_000_000);
+});
