@@ -62,7 +62,7 @@ function askLivePeer(state: NodeState, intents: IntentState, theirs: IntentState
     ? Math.max(announcedFencingMs, 2 * (options.fencing?.delayMs ?? 0))
     : unansweredWaitMs(state);
   const sinceUs = Math.max(asking.sinceUs, asking.hasLoggedWait ? (peer.notReceivingSinceUs ?? 0) : 0);
-  if (hasPassed(state, sinceUs + waitMs * usPerMs)) {
+  if (hasPassed(state, Math.max(sinceUs + waitMs * usPerMs, intents.peerActsLateUntilUs))) {
     log(state, 'fencing-unacknowledged');
     return true;
   }

@@ -95,6 +95,11 @@ it.each<[number, string, Change[]]>([
   [11_000, 'went first, and stopped receiving after 1 s', [answered(acts, heldBack), notReceiving(1_000_000)]],
   [2000, 'never answered, and stopped receiving after 1 s', [unanswered, notReceiving(1_000_000)]],
   [7000, 'has restarted during an attempt', [answered({}, { peerActsLateUntilUs: nowUs + 7_000_000 })]],
+  [
+    7000,
+    'has restarted during an attempt, and does not answer',
+    [answered({ ack: 0 }, { peerActsLateUntilUs: nowUs + 7_000_000 })],
+  ],
   [30_000, 'has left during an attempt', [intents(acts), justLeft]],
   [4000, 'fell silent while it was asked', [unanswered, delayed, silent]],
   [9000, 'fell silent during an attempt', [intents(acts), silent, fenceDelay(5000)]],
