@@ -56,7 +56,8 @@ export async function standby(pair: Pair, node: string, isForced: boolean): Prom
   if (obstacle !== undefined && changed && !isForced) return failure('standby-refused', { ...obstacle, node });
   for (const unsafe of unsafeMoves(before.resources, node)) pair.note(describe(unsafe).what);
   const asked = await mode.setStandby(node, true);
-  if (!asked.ok) return asked;
+  // A node with a sick disk still hands its resources over, and the outcome of that matters more.
+  if (!asked.ok && asked.problem.code !== 'change-not-stored') return asked;
   // The peer may lack room for every instance of a unique clone.
   const expected = obstacle === undefined ? leaving.filter(({ members }) => !members.some(isUniqueInstance)) : [];
   const unmoved = (now: ClusterModel): Unit[] => {
@@ -70,7 +71,7 @@ export async function standby(pair: Pair, node: string, isForced: boolean): Prom
   const stuck = await failedStopsOn(pair, node);
   if (!stuck.ok) return stuck;
   const resources = stuck.value.join(', ') || namesOf(unmoved(cluster));
-  if (resources === '') return success({ changed, cluster });
+  if (resources === '') return asked.ok ? success({ changed, cluster }) : asked;
   return failure('standby-move-failed', { node, resources, reason: firstReason(cluster) });
 }
 
