@@ -82,10 +82,16 @@ const wantsFallback = (step: LeaseStep): boolean => hasUsableDevices(step) && co
 export const canFallBack = (step: LeaseStep): boolean =>
   step.facts.peerIs === 'up' && commonWitness(step) !== undefined && hasUsableDevices(step);
 
+const mayPeerHaveSurvived = ({ state: { witness }, facts }: LeaseStep): boolean =>
+  facts.peerIs !== 'up' &&
+  facts.witness?.keepsState === true &&
+  (witness.last === undefined || witness.holder === 'peer');
+
 export function fallbackStage(step: LeaseStep): FallbackStage | undefined {
   const { state, facts } = step;
   const { record, witness, exchange } = state;
   const isPeerBound = facts.peerIs === 'up' && exchange.received?.flags.includes('free') === false;
+  if (isFree(state) && mayPeerHaveSurvived(step)) return 'deferring';
   if (isFree(state)) return isPeerBound ? 'changing' : 'active';
   if (record.bound === undefined || commonWitness(step) === undefined) return undefined;
   const mayPeerBeFree = record.peerTerms === undefined && facts.devices !== 'unfit';

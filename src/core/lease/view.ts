@@ -57,5 +57,9 @@ export interface LeaseView {
  * - `pending`: it will, unless the witness returns within seconds.
  * - `changing`: one node may be bound while the other is free.
  * - `active`: this node is free, and so is a peer that it hears.
+ * - `deferring`: it is free and alone, and the witness names the peer as the last survivor or has not been asked yet.
  */
-export type FallbackStage = 'pending' | 'changing' | 'active';
+export type FallbackStage = 'pending' | 'changing' | 'active' | 'deferring';
+
+export const reliesOnDevices = (stage: FallbackStage | undefined): boolean =>
+  stage === 'active' || stage === 'deferring';

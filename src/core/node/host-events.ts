@@ -365,6 +365,8 @@ export function leaseChanged(state: NodeState, { view, fallback }: EventOf<'leas
   state.lease = view;
   if (fallback !== state.fallback) {
     state.fallback = fallback;
+    // The devices may have failed together with the witness, as behind one switch.
+    if (fallback === 'pending') probeFenceDevices(state);
     // A device that watches the wrong outlet must be found before the pair relies on it.
     if (fallback === 'pending' || fallback === 'active') askAboutLivePeer(state);
   }

@@ -4,6 +4,8 @@
  * configured, a node that starts alone has no quorum until it has seen the peer or knows it to be off (`wait_for_all`).
  * Without `two_node`, both nodes are needed. With a witness, a node that is alone has quorum as long as it has a lease.
  */
+
+import { reliesOnDevices } from '../lease/view.ts';
 import { isHeld } from './ownership/ownership-state.ts';
 import { type NodeState, needsProof } from './state.ts';
 
@@ -31,7 +33,7 @@ export function quorumOf(state: NodeState): QuorumView {
   const { peer, options } = state;
   const isPeerHere = peer.presence === 'up';
   // `two_node off` has no effect in a pair with a witness, so it must not stop the survivor of a fallback.
-  const isTwoNode = options.isTwoNode !== false || state.fallback === 'active';
+  const isTwoNode = options.isTwoNode !== false || reliesOnDevices(state.fallback);
   // `needsProof` means that the pair uses fencing.
   const waitsForAll = isTwoNode && needsProof(state) && options.fencing?.waitForAll !== false;
   const view = { isPeerHere, isTwoNode, waitsForAll };

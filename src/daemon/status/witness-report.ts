@@ -11,6 +11,7 @@ import { pairLacksWatchdog } from '../../core/lease/reliance.ts';
 import type { LeaseState } from '../../core/lease/state.ts';
 import type { LeaseTerms } from '../../core/lease/terms.ts';
 import { isActiveNode } from '../../core/lease/turn.ts';
+import { reliesOnDevices } from '../../core/lease/view.ts';
 import { deviceWaitMs } from '../../core/node/fencing/device-wait.ts';
 import { leaseFacts } from '../../core/node/lease-facts.ts';
 import { wouldKeepLease } from '../../core/node/status/witness-protection.ts';
@@ -58,7 +59,7 @@ export function witnessReport(
 }
 
 function fallbackOf({ node, lease }: Engine): Pick<WitnessReport, 'fallback'> {
-  if (node.fallback === 'active') return { fallback: 'active' };
+  if (reliesOnDevices(node.fallback)) return { fallback: 'active' };
   return canFallBack({ state: lease, facts: leaseFacts(node, true), effects: [] }) ? { fallback: 'available' } : {};
 }
 

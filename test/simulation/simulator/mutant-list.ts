@@ -744,7 +744,7 @@ const mutantsOfRules: readonly Mutant[] = [
   {
     name: 'after both nodes were powered off, neither serves without an operator',
     file: 'src/core/node/fencing/workflow.ts',
-    find: "if (off?.is === 'off') return foundOff(state, off);",
+    find: "if (off?.is === 'off' && state.fallback !== 'deferring') return foundOff(state, off);",
     replace: '',
     test: 'test/unit/core/node/fencing/manual-confirmation.test.ts',
   },

@@ -24,6 +24,20 @@ const mutants: readonly Mutant[] = [
     find: "countNodesWith(step, 'hasDevice') === 2",
     replace: "countNodesWith(step, 'hasDevice') > 0",
   },
+  {
+    name: 'a node ignores that its peer was the last survivor',
+    file,
+    find: "witness.holder === 'peer'",
+    replace: 'false',
+    test: simulated,
+  },
+  {
+    name: 'the devices are not probed again',
+    file: 'src/core/node/host-events.ts',
+    find: "if (fallback === 'pending') probeFenceDevices(state);",
+    replace: '',
+    test: simulated,
+  },
   { name: 'no device needs to work', file, find: "'deviceWorks') > 0", replace: "'deviceWorks') >= 0" },
   { name: 'a short outage is enough', file, find: 'awayAfterUs = 5 *', replace: 'awayAfterUs = 0 *' },
   { name: 'an outage during a split counts', file, find: 'outage.sinceUs : nowUs', replace: 'outage.sinceUs : 0' },
@@ -74,7 +88,7 @@ const mutants: readonly Mutant[] = [
   {
     name: 'two_node off stops the survivor',
     file: 'src/core/node/quorum.ts',
-    find: "|| state.fallback === 'active'",
+    find: '|| reliesOnDevices(state.fallback)',
     replace: '',
   },
   {

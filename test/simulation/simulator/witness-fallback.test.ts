@@ -139,6 +139,28 @@ describe('a node with etcd', { timeout: 0 }, () => {
     expect([serves(survivor), reasons(world)[1]]).toEqual([true, 'protection-alone-outvoted']);
   });
 
+  it('does not serve alone after a boot if its peer was the last survivor', () => {
+    const world = fallenBack(withEtcd);
+    const [stale, survivor] = world.machines;
+    stale.crash();
+    cutLinks(world);
+    restoreWitness(world);
+    wait(world);
+    expect(serves(survivor)).toBe(true);
+    for (const machine of world.machines) machine.crash();
+    stale.powerOn();
+    wait(world, 60);
+    expect(serves(stale)).toBe(false);
+  });
+
+  it('does not rely on devices that have failed together with the witness', () => {
+    const world = startPair(withEtcd, ['present', 'present']);
+    world.fences.unreachable.add('fence0');
+    world.witness!.lostRequests.fill(1);
+    wait(world, 60);
+    expect(reasons(world)).not.toContain('protection-fenced');
+  });
+
   /** Runs until the nodes have begun this many writes of their lease records since a change began. */
   function runIntoChange(world: World, writes: number): boolean {
     const seen = watch(world);

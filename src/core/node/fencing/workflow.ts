@@ -289,7 +289,8 @@ function settleIdle(state: NodeState): void {
   // This node may not fence the peer, so it waits for it. Meanwhile `pollPower` asks the devices now and then for the
   // peer's power state, and `power` holds the last reply.
   const off = state.fencing.power;
-  if (off?.is === 'off') return foundOff(state, off);
+  // A peer that was the last survivor may have newer data, even though it is off.
+  if (off?.is === 'off' && state.fallback !== 'deferring') return foundOff(state, off);
   pollPower(state);
   if (hasAlarm(state, 'waiting-for-peer')) return;
   const problem = { code: 'waiting-for-peer', fields: { peer: options.peer } };
@@ -312,7 +313,7 @@ function settleJoining(state: NodeState): void {
   // A report of OFF counts only after this node has listened for a few keepalives, since the device may watch the wrong
   // outlet.
   const off = offWhileJoining(state);
-  if (off === undefined) pollPower(state);
+  if (off === undefined || state.fallback === 'deferring') pollPower(state);
   else foundOff(state, off);
 }
 

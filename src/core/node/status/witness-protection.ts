@@ -5,7 +5,7 @@
  */
 
 import type { Problem } from '../../base/result.ts';
-import type { LeaseView, TakeoverAbility } from '../../lease/view.ts';
+import { type LeaseView, reliesOnDevices, type TakeoverAbility } from '../../lease/view.ts';
 import { hasEnabledDevices } from '../fencing/policy.ts';
 import { acceptsUnenforced } from '../fencing/witness.ts';
 import type { NodeState } from '../state.ts';
@@ -20,7 +20,7 @@ export type WitnessVerdict = 'enforced' | 'unenforced' | 'needsDevice' | Problem
 /** Returns how `survivor` would fare if the other node were lost now, or `undefined` if this node uses no witness. */
 export function witnessVerdict(state: NodeState, survivor: string): WitnessVerdict | undefined {
   const { lease, options } = state;
-  if (lease === undefined && (options.witness === undefined || state.fallback === 'active')) return undefined;
+  if (lease === undefined && (options.witness === undefined || reliesOnDevices(state.fallback))) return undefined;
   const isSelf = survivor === options.self;
   const ability: TakeoverAbility = (isSelf ? lease?.ability : lease?.peerAbility) ?? 'unbound';
   const fields = { node: survivor, other: isSelf ? options.peer : options.self };

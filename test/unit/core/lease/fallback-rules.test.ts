@@ -17,6 +17,9 @@ const outage = (more: Partial<WitnessState['outage']>): Change => ({
 const host = (more: Partial<HostEnforcement>): Change => ({
   state: { host: { kind: 'reported', lease: undefined, enforcement: { limitsAddresses: false, ...more } } },
 });
+const answered = (holder: WitnessState['holder']): Change => ({
+  witness: { holder, last: { request: 'check', askedUs: 0 } },
+});
 const away = outage({ isLong: true });
 const armed = host({ watchdogMs: 1000 });
 const decided: Change = { record: { awayWitness: 'w' } };
@@ -117,7 +120,15 @@ it.each<[string | undefined, string, Change[]]>([
   [undefined, 'no fallback can be the reason for that', [{ record: { peerTerms: undefined } }, devices('unfit')]],
   ['changing', 'only this node is free', [free]],
   ['active', 'both are free', [free, peer(['free'])]],
-  ['active', 'it is free and the peer is lost', [free, apart]],
+  ['active', 'it is free and the peer is lost', [free, apart, answered('nobody')]],
+  ['deferring', 'the witness then names the peer', [free, apart, answered('peer')]],
+  ['deferring', 'the witness has not been asked', [free, apart]],
+  [
+    'active',
+    'the witness keeps no state',
+    [free, apart, { facts: { witness: { ...pair().facts.witness!, keepsState: false } } }],
+  ],
+  [undefined, 'a bound node is outvoted', [apart, answered('peer')]],
 ])('the stage is %s if %s', (stage, _why, changes) => {
   expect(fallbackStage(pair(...changes))).toBe(stage);
 });
