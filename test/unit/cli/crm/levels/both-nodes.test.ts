@@ -70,8 +70,9 @@ it('changes no other file on the peer, even if the copy fails', async () => {
   await fixture.crm(['cluster', 'copy', file]);
   const command = asked[0]?.words.at(-1) ?? '';
   const there = (input: string) => spawnSync('sh', ['-c', command], { input }).status;
-  expect(there('other content')).toBe(0);
-  expect(readFileSync(file, 'utf8')).toBe('other content');
+  expect(there('cut')).not.toBe(0);
+  expect(there('changed')).toBe(0);
+  expect(readFileSync(file, 'utf8')).toBe('changed');
   expect(statSync(file).mode & 0o777).toBe(0o640);
   rmSync(file);
   mkdirSync(file);

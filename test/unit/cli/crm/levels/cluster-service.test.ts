@@ -29,24 +29,28 @@ beforeEach(() => {
 afterEach(() => fixture.remove());
 
 const verbs = ['start', 'stop', 'enable', 'disable'];
+const commandsOf = (verb: string, prefix = '') =>
+  [`systemctl ${verb} heartbeat`, ...(verb.endsWith('able') ? ['sync -f -- /etc /etc/systemd/system'] : [])].map(
+    (command) => prefix + command,
+  );
 
 it.each(verbs)('%s acts on this node without arguments, or when it is named', async (verb) => {
   expect((await cluster(verb)).code).toBe(0);
   expect((await cluster(`${verb} ALPHA alpha`)).code).toBe(0);
-  expect(fixture.started).toEqual([`systemctl ${verb} heartbeat`, `systemctl ${verb} heartbeat`]);
+  expect(fixture.started).toEqual([...commandsOf(verb), ...commandsOf(verb)]);
   expect(overSsh).toEqual([]);
 });
 
 it.each(verbs)('%s acts only on the peer when the peer is named', async (verb) => {
   expect((await cluster(`${verb} beta`)).code).toBe(0);
   expect(fixture.started).toEqual([]);
-  expect(overSsh).toEqual([`beta: systemctl ${verb} heartbeat`]);
+  expect(overSsh).toEqual(commandsOf(verb, 'beta: '));
 });
 
 it.each(verbs)('%s --all acts on both nodes', async (verb) => {
   expect((await cluster(`${verb} --all`)).code).toBe(0);
-  expect(fixture.started).toEqual([`systemctl ${verb} heartbeat`]);
-  expect(overSsh).toEqual([`beta: systemctl ${verb} heartbeat`]);
+  expect(fixture.started).toEqual(commandsOf(verb));
+  expect(overSsh).toEqual(commandsOf(verb, 'beta: '));
 });
 
 const isActive = 'systemctl is-active --quiet heartbeat';
