@@ -4,6 +4,7 @@ import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import type { Story } from '../hosts/steps.ts';
 import {
+  canFailOver,
   init,
   managed,
   pairbeat,
@@ -46,6 +47,7 @@ export function newPairStory(site: Site, mode: 'crm' | 'haresources'): Story {
       await node2.disk.sync();
       await node2.powerOff();
       await node2.powerOn();
+      await canFailOver(node2);
       await serves(node1);
       const log = await node2.must(['journalctl', '-b', '-o', 'cat', '-u', 'nginx', '-u', 'queue', '-u', 'front']);
       assert.match(log, /front.*skipped/);
@@ -75,6 +77,7 @@ export function newPairStory(site: Site, mode: 'crm' | 'haresources'): Story {
       await node2.run(['systemctl', 'reboot']);
       await serves(node1);
       assert.equal(await node1.must(['cat', '/mnt/shared/stops']), 'front\nqueue\n');
+      await canFailOver(node2);
     },
     'maintenance permits a start by hand on both nodes, until it ends': async () => {
       await pairbeat(node1, 'maintenance', 'on');
@@ -83,6 +86,7 @@ export function newPairStory(site: Site, mode: 'crm' | 'haresources'): Story {
       await systemctl(node2, 'stop', 'nginx');
       assert.ok(await starts(node1, 'nginx'));
       await pairbeat(node1, 'maintenance', 'off');
+      await canFailOver(node2);
       await serves(node1);
       assert.equal(await starts(node2, 'nginx'), false);
     },
@@ -99,6 +103,7 @@ export function newPairStory(site: Site, mode: 'crm' | 'haresources'): Story {
       assert.ok(await starts(node2, 'nginx'));
       await systemctl(node2, 'stop', 'nginx');
       await systemctl(node2, 'start', 'heartbeat');
+      await canFailOver(node2);
       await serves(node1);
       assert.equal(await starts(node2, 'nginx'), false);
     },

@@ -61,9 +61,12 @@ export async function runningOn(host: Host, units = [...managed, ...subunits, 'e
   return (await systemctl(host, 'list-units', '--plain', '--no-legend', states, ...names)).match(/^\S+/gm) ?? [];
 }
 
+export const canFailOver = (host: Host): Promise<unknown> =>
+  until('the pair can fail over', async () => (await host.run(['pairbeat', 'drill', '--dry-run'])).code === 0);
+
 export async function serves(host: Host, units = managed): Promise<void> {
   await until(`${host.name} runs the units`, async () => (await runningOn(host, units)).length === units.length);
-  await until('the pair can fail over', async () => (await host.run(['pairbeat', 'drill', '--dry-run'])).code === 0);
+  await canFailOver(host);
 }
 
 /** Asserts that the start succeeds as a command, and returns whether the unit runs. */
