@@ -146,6 +146,7 @@ describe('a removal', () => {
       'heartbeat -s',
       'heartbeat -k',
       'systemctl stop heartbeat.service',
+      'systemctl daemon-reload',
     ]);
     expect(output).toContain('The resources move to the peer');
   });
