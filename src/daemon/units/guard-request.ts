@@ -31,7 +31,8 @@ export interface GuardRequest {
   readonly stateDir: string;
   readonly runDir: string;
   readonly setting: GuardSetting;
-  readonly resources: readonly UnitResource[];
+  /** They are `unknown` until there is a CIB. Only the setting is stored then, because an empty list frees every unit. */
+  readonly resources: readonly UnitResource[] | 'unknown';
 }
 
 /** A unit that must run on one node only. Any of its markers lets it start. */
@@ -64,7 +65,7 @@ export const parseGuardSetting: JsonParser<GuardSetting> = jsonParser(settingSch
 
 export const parseGuardRequest: JsonParser<GuardRequest> = jsonParser({
   type: 'object',
-  properties: { setting: settingSchema, resources: { type: 'array' } },
+  properties: { setting: settingSchema, resources: { anyOf: [{ type: 'array' }, { const: 'unknown' }] } },
   required: ['haDir', 'stateDir', 'runDir', 'setting', 'resources'],
 });
 

@@ -2,6 +2,7 @@
 import type { Problem } from '../../core/base/result.ts';
 import type { Directories } from '../../protocol/directories.ts';
 import {
+  type GuardRequest,
   type GuardResult,
   type GuardSetting,
   initialSetting,
@@ -14,8 +15,8 @@ import type { UnitPrograms } from './unit-programs.ts';
 export interface GuardUpdateParts {
   readonly directories: Pick<Directories, 'haDir' | 'stateDir' | 'runDir'>;
   readonly programs: Pick<UnitPrograms, 'applyGuard'>;
-  /** Returns undefined until the configuration is known, because an empty list would free every unit. */
-  readonly resources: () => readonly UnitResource[] | undefined;
+  /** Returns undefined while no program can run. */
+  readonly resources: () => GuardRequest['resources'] | undefined;
   readonly finished: () => void;
 }
 
@@ -71,14 +72,14 @@ export class GuardUpdates {
     void this.#run(resources);
   }
 
-  async #run(resources: readonly UnitResource[]): Promise<void> {
+  async #run(resources: GuardRequest['resources']): Promise<void> {
     const { directories, programs, finished } = this.#parts;
     this.#isRunning = true;
     this.#progress = { kind: 'pending' };
     const result = await programs.applyGuard({ ...directories, setting: this.#setting, resources });
     this.#isRunning = false;
     if (result.ok) {
-      this.#applied = { ...result.value, resources };
+      this.#applied = { ...result.value, resources: resources === 'unknown' ? [] : resources };
       this.#setting = newerSetting(this.#setting, result.value.setting);
     }
     this.#progress = result.ok ? { kind: 'applied' } : { kind: 'failed', problem: result.problem };

@@ -40,7 +40,10 @@ export class ManagedUnits {
     this.#markers = new MarkerUpdates(parts.directories.runDir);
     this.#updates = new GuardUpdates({
       ...parts,
-      resources: () => (this.#isActive() && engine.node.hostReady ? unitResourcesOf(engine.node) : undefined),
+      resources: () => {
+        if (!this.#isActive() || !engine.node.hostReady) return undefined;
+        return engine.node.options.awaitsCib === true ? 'unknown' : unitResourcesOf(engine.node);
+      },
       finished: () => {
         this.afterStep();
         if (this.#isActive()) this.exchange.announce();
@@ -93,7 +96,7 @@ export class ManagedUnits {
   }
 
   afterStep(): void {
-    if (!this.#isActive()) return;
+    if (!this.#isActive() || this.#parts.engine.node.options.awaitsCib === true) return;
     const rules = startRulesOf(this.#parts.engine.node);
     // The unit of a deleted resource is free at once, although its drop-in is removed only later.
     for (const { marker } of this.#updates.applied?.resources ?? [])
@@ -108,7 +111,7 @@ export class ManagedUnits {
   }
 
   #isActive(): boolean {
-    return this.#stopTimers !== undefined && this.#parts.engine.node.options.awaitsCib !== true;
+    return this.#stopTimers !== undefined;
   }
 
   #check(): void {

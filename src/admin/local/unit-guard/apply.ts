@@ -31,6 +31,7 @@ export async function applyGuard(request: GuardRequest, machine: GuardMachine): 
   const { manager, unitDir, runtimeUnitDir } = machine;
   const places = { ...request, ...machine };
   const setting = storeSetting(request, unitDir);
+  if (request.resources === 'unknown') return { setting, units: [], earlyStarts: [], unordered: [] };
   const { controlled, ...found } = await surveyUnits(request.resources, places, async (unit) => {
     const definition = await manager.definition(unit);
     if (definition === undefined) throw new Error(`"systemctl show ${unit}" failed`);

@@ -42,7 +42,11 @@ class TestNode {
               setting,
               unordered: [],
               earlyStarts: [{ first: 'web.socket', next: 'web.service' }],
-              units: resources.map(({ marker }) => ({ unit: marker, markers: [marker], triggers: [] })),
+              units: (resources === 'unknown' ? [] : resources).map(({ marker }) => ({
+                unit: marker,
+                markers: [marker],
+                triggers: [],
+              })),
             }),
     },
   });
@@ -125,11 +129,18 @@ it('frees a deleted unit at once, but none while the CIB is unknown', async () =
   one.node.groups = [];
   one.node.options.awaitsCib = true;
   one.become({});
-  await pass(1);
-  expect([one.mayStart(), one.units.report()?.units]).toEqual([false, ['web.service']]);
+  expect(one.mayStart()).toBe(false);
   one.node.options.awaitsCib = false;
   one.become({});
   expect(one.mayStart()).toBe(true);
+});
+
+it('takes the command on both nodes at once, before the pair has a CIB', async () => {
+  const nodes = pair();
+  for (const { node } of nodes) node.options.awaitsCib = true;
+  const answers = Promise.all(nodes.map(({ units }) => units.exchange.change(true)));
+  await pass(130);
+  expect(await answers).toMatchObject([{ value: { units: [] } }, { value: { units: [] } }]);
 });
 
 it('raises an alarm for a second copy, and keeps it while systemd is silent', async () => {

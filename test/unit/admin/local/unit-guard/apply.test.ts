@@ -19,7 +19,7 @@ beforeEach(() => {
 });
 
 /** The agents form a group in this order. */
-function apply(agents: string[], { serial = 1, isOn = true, isShared = false } = {}) {
+function apply(agents: string[], { serial = 1, isOn = true, isShared = false, hasCib = true } = {}) {
   const entries = agents.map((type) => ({ written: type, kind: 'call' as const, type, args: [] }));
   const markers = entries.map((resource) => markerOf(resource)!);
   const resources = entries.map((resource, i) => ({
@@ -30,7 +30,7 @@ function apply(agents: string[], { serial = 1, isOn = true, isShared = false } =
   }));
   const manager = { reload, definition: async (unit: string) => parseUnitDefinition(unit, shown[unit] ?? '') };
   return applyGuard(
-    { haDir: root, stateDir: root, runDir: root, setting: { serial, isOn }, resources },
+    { haDir: root, stateDir: root, runDir: root, setting: { serial, isOn }, resources: hasCib ? resources : 'unknown' },
     { initDir: at('init'), ocfRoot: root, unitDir: at('etc'), runtimeUnitDir: at('run'), program: '/p', manager },
   );
 }
@@ -76,6 +76,12 @@ it('keeps the guard after a restart and after the loss of its record, until a co
   expect(Object.keys(guards())).toEqual(['web.service']);
   await apply(['systemd:web'], { serial: 4, isOn: false });
   expect(readdirSync(at('etc'))).toEqual([]);
+});
+
+it('frees no unit while the CIB is unknown', async () => {
+  await apply(['systemd:web']);
+  await apply([], { hasCib: false });
+  expect(Object.keys(guards())).toEqual(['web.service']);
 });
 
 it('repeats a reload that has failed', async () => {
