@@ -56,6 +56,12 @@ export function createWaitForAllChecker(): Checker {
     if (hasKnownEnd && nowUs - node.nowUs <= Math.max(deadtimeUs, restartWithinUs)) return true;
     return wasPending || (lastBeatUs > 0 && nowUs - lastBeatUs <= deadtimeUs);
   };
+  /** A prompt restart keeps a device's report that the peer was off. The peer may have booted since, but then waits. */
+  const inheritsReport = ({ machine }: Daemon): boolean => {
+    const before = machine.lastBooted;
+    if (before === undefined || !mayStart.has(before) || before.engine.node.fencing.proof === undefined) return false;
+    return machine.clock() - before.engine.node.nowUs <= Math.max(machine.files.deadtimeMs * usPerMs, restartWithinUs);
+  };
   return {
     effect(world, daemon, effect) {
       const { machine, engine } = daemon;
@@ -104,6 +110,7 @@ export function createWaitForAllChecker(): Checker {
       if ((proof ?? unrecorded) !== undefined && world.fences.hasReportedOff(daemon.machine)) mayStart.add(daemon);
       const { presence } = daemon.engine.node.peer;
       const what = event?.to === 'node' ? event.event : undefined;
+      if (what?.type === 'boot' && what.fencedPeer !== undefined && inheritsReport(daemon)) mayStart.add(daemon);
       const isConfirmation = what?.type === 'command' && what.command.verb === 'confirmOff';
       // A booting daemon is released if it inherits the release, or if it finds on disk that the peer was fenced
       // (`fencedPeer`) and its predecessor sent a keepalive within the last deadtime.
