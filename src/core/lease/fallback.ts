@@ -46,7 +46,8 @@ function trackOutage(step: LeaseStep): void {
   const isUsable = failures === 0 && holder === 'nobody' && acceptsSource(state, observed);
   const usableSinceUs = isUsable ? (outage.usableSinceUs ?? nowUs) : undefined;
   const isLong = outage.isLong || (problem !== undefined && nowUs >= sinceUs + awayAfterUs);
-  const isOver = usableSinceUs !== undefined && nowUs >= usableSinceUs + backAfterUs;
+  // The time since the last answered request does not count, because the witness may have failed in it.
+  const isOver = usableSinceUs !== undefined && (witness.last?.askedUs ?? 0) >= usableSinceUs + backAfterUs;
   witness.outage = isOver ? undefined : { sinceUs, isLong, usableSinceUs };
 }
 

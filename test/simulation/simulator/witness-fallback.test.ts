@@ -155,6 +155,9 @@ describe('a node with etcd', { timeout: 0 }, () => {
 
   it('does not rely on devices that have failed together with the witness', () => {
     const world = startPair(withEtcd, ['present', 'present']);
+    // The next regular probe may be an hour away.
+    for (const { daemon } of world.machines)
+      expect(daemon!.engine.node.timers.armed.delete('fence devices')).toBe(true);
     world.fences.unreachable.add('fence0');
     world.witness!.lostRequests.fill(1);
     wait(world, 60);

@@ -72,7 +72,11 @@ it.each<[boolean, string, Change[]]>([
 });
 
 const usableFor = (us: number): Change => ({
-  witness: { ...outage({ isLong: true, usableSinceUs: nowUs - us }).witness, holder: 'nobody' },
+  witness: {
+    ...outage({ isLong: true, usableSinceUs: nowUs - us }).witness,
+    holder: 'nobody',
+    last: { request: 'check', askedUs: nowUs },
+  },
 });
 
 it.each<[boolean | undefined, string, Change[]]>([
@@ -83,6 +87,7 @@ it.each<[boolean | undefined, string, Change[]]>([
   [false, 'it answers again', [outage({})]],
   [true, 'it has been usable for less than 10 s', [usableFor(10e6 - 1)]],
   [undefined, 'it has been usable for 10 s', [usableFor(10e6)]],
+  [true, 'its last answer is older than that', [usableFor(10e6), answered('nobody')]],
   [true, 'a request then fails', [usableFor(10e6), { witness: { failures: 1 } }]],
   [true, 'the vote is not free', [usableFor(10e6), { witness: { holder: 'peer' } }]],
   [true, 'its source is not agreed', [usableFor(10e6), source('proposed')]],
