@@ -12,6 +12,10 @@ export const replicationMessages: MessageTable = {
     what: `{resource} is promoted on no node: ${cause}`,
     advice: 'If the node with the latest data is down, bring it back. Otherwise see "crm explain {resource}".',
   },
+  'agent-finding': {
+    what: '{resource} on {nodes}: {text}.',
+    advice: 'The finding ends by itself when its cause is gone.',
+  },
   'replication-move-unsafe': {
     what: `A move of {resource} can lose writes, or leave it without a primary: ${cause}`,
     advice: 'Wait until "pairbeat status" shows a current replica, or repair the replication.',

@@ -5,6 +5,8 @@
  *
  * Any user may read it, so it holds no resource parameters except addresses.
  */
+
+import type { Finding } from '../core/findings/report.ts';
 import type { ReplicationReport } from '../core/replication/report.ts';
 
 export interface ClusterModel {
@@ -56,6 +58,8 @@ export interface ClusterResource {
   readonly survivesLossOf: Readonly<Record<string, Survival>>;
   /** Present while the agent of a running instance reports on its replication. */
   readonly replication?: Replication;
+  /** What the agent of a running instance has found. The warnings are also reasons of the verdict. */
+  readonly findings?: readonly (Finding & { readonly node: string })[];
 }
 
 /** The worse of the two nodes' reports. */

@@ -2,8 +2,7 @@
  * The format in which an agent reports the replication of its instance (docs/configure/replication.md). A report is a
  * private transient attribute, so a change reaches the peer but not the scheduler.
  */
-import { escapeLine } from '../base/control-characters.ts';
-import { maskEmbeddedSecrets } from '../base/secret.ts';
+import { publicText } from '../base/public-text.ts';
 
 /** From best to worst. Only the first two mean that the replica is as current as the service promises. */
 export const replicationStates = [
@@ -87,8 +86,4 @@ export function parseReplicationReport(value: string, mask = (detail: string): s
 
 const numberOf = (text = ''): number | undefined => (/^\d{1,15}(\.\d{1,9})?$/.test(text) ? Number(text) : undefined);
 
-/** Secrets are masked first, because a shortened one might not be recognized. */
-function cleanDetail(text: string): string {
-  const characters = [...escapeLine(maskEmbeddedSecrets(text.replace(/\s+/g, ' ').trim()))];
-  return characters.length > detailMax ? `${characters.slice(0, detailMax - 3).join('')}...` : characters.join('');
-}
+const cleanDetail = (text: string): string => publicText(text, detailMax);

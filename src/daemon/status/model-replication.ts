@@ -1,8 +1,6 @@
 /** Adds the agents' replication reports to the resources of the cluster's model, and derives their reasons for the verdict. */
 import type { Problem } from '../../core/base/result.ts';
 import { compareText } from '../../core/base/types.ts';
-import { findGroup } from '../../core/node/groups/find-group.ts';
-import { replicationAttributeOf } from '../../core/node/groups/replication-reports.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import {
   isRedundant,
@@ -15,6 +13,7 @@ import {
 import type { Outlook } from '../../ports/outlook.ts';
 import type { Replication, ResourceOnNode } from '../../protocol/cluster-model.ts';
 import { replicationFields } from '../../protocol/replication.ts';
+import { isActive, reportOn } from './agent-reports.ts';
 import { alternativesOf, type ListedResource } from './model-resources.ts';
 
 /** Hides the configured secrets in a text. */
@@ -35,26 +34,12 @@ export function withReplication(
   });
 }
 
-const isActive = ({ state }: ResourceOnNode): boolean => state === 'running' || state === 'starting';
-
 function withReports(node: NodeState, resource: ListedResource, mask: Mask): ListedResource {
   const on = Object.entries(resource.on).map(([name, there]): [string, ResourceOnNode] => {
-    const value = isActive(there) ? valueOn(node, resource, name) : undefined;
+    const value = isActive(there) ? reportOn(node, resource, name, replicationAttribute) : undefined;
     return [name, value === undefined ? there : { ...there, replication: parseReplicationReport(value, mask) }];
   });
   return { ...resource, on: Object.fromEntries(on) };
-}
-
-function valueOn(node: NodeState, { id, key }: ListedResource, name: string): string | undefined {
-  const isHere = name === node.options.self;
-  const values = isHere ? node.attributes.hidden : node.attributes.peerHidden;
-  // After a rename, the peer's agent may have another name than the local one.
-  if (!isHere && node.crm !== undefined)
-    return values.get(replicationAttribute(node.peer.report?.crm?.formerNames?.[key] ?? key));
-  const entry = findGroup(node, key)?.configuration.resources.find(
-    ({ kind, written }) => kind === 'call' || written === id,
-  );
-  return entry && values.get(replicationAttributeOf(entry));
 }
 
 type View = Pick<Replication, 'state' | 'detail' | 'reportedBy'>;

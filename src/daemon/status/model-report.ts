@@ -14,6 +14,7 @@ import type { Survival, VerdictReason } from '../../protocol/cluster-model.ts';
 import type { GroupReport, NodeReport, StatusReport } from '../../protocol/status.ts';
 import { presentTroubles } from './condition-report.ts';
 import { limitedReasons } from './limited-reasons.ts';
+import { warningsOf, withFindings } from './model-findings.ts';
 import { type Mask, missingPrimaries, withReplication, withReplicationObstacle } from './model-replication.ts';
 import { alternativesOf, type ListedResource, modelNodes, modelResources } from './model-resources.ts';
 import { clauseOf, type NodeTrouble } from './peer-troubles.ts';
@@ -38,7 +39,8 @@ const outageAlarms: ReadonlySet<string> = new Set(['address-unreachable', 'no-ca
 export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'cluster' | 'condition' | 'protection'>> {
   const { engine, groups, alarms, outline, outlook, troubles } = inputs;
   const { node } = engine;
-  const listed = withReplication(node, modelResources(node, groups, outline), inputs.mask);
+  const replicated = withReplication(node, modelResources(node, groups, outline), inputs.mask);
+  const listed = withFindings(node, replicated, inputs.mask);
   const { self, peer } = node.options;
   const takeoverObstacles = new Map([self, peer].map((name) => [name, takeoverObstacle(node, name)]));
   const losses = lossesOf({ node, outline, outlook, troubles, takeoverObstacles }, listed);
@@ -57,6 +59,7 @@ export function modelReport(inputs: ModelInputs): Required<Pick<StatusReport, 'c
     ...(troubles?.contact === undefined ? [] : [reasonOf('degraded', troubles.contact)]),
     ...blockers.map((reason) => ({ ...reason, blocksFailover: true as const })),
     ...(blockers.length > 0 ? [] : unmanagedOf(listed)).map((problem) => reasonOf('degraded', problem)),
+    ...listed.flatMap(warningsOf).map((problem) => reasonOf('degraded', problem)),
     ...uncheckedOf(listed).map((problem) => reasonOf('degraded', problem)),
     ...(troubles?.witness?.warnings ?? []).map((problem) => reasonOf('degraded', problem)),
     ...[...split, ...alarms].map((alarm) => reasonOf(outageAlarms.has(alarm.code) ? 'down' : 'degraded', alarm)),

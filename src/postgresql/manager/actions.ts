@@ -41,6 +41,7 @@ export class Actions {
       await previous?.ended;
       if (type === 'start') return this.#start();
       instance.isInAction = true;
+      instance.parts.checks?.abort();
       await instance.keeper.cancel();
       const result = await (type === 'promote'
         ? this.#promote(abort.signal, timeoutMs)

@@ -122,10 +122,18 @@ export class Instance {
     keeper.hosts = hosts === '' ? ofLinks : hostsOf(hosts, situation.pair.peer);
     keeper.port = this.local.data.kind === 'present' ? undefined : situation.peer?.port;
     if (!this.isInAction) keeper.update(situation);
+    this.#runChecks(situation);
     const message = { ...driver.message(situation), port: this.#port };
     this.publisher.publish(situation, message, this.#score(situation), this.report(situation));
     const gist = JSON.stringify([message, situation.peer]);
     if (gist !== this.#change.gist) this.#change = { gist, atMs: performance.now() };
+  }
+
+  #runChecks({ instance: { isManaged } }: Situation): void {
+    const { keeper, watch, parts } = this;
+    if (this.isInAction || keeper.task !== undefined) parts.checks?.abort();
+    else if (watch.latest !== undefined)
+      parts.checks?.run({ seen: watch.latest, upstream: { hosts: keeper.hosts, port: keeper.port }, isManaged });
   }
 
   async #inspectIfDue(): Promise<void> {

@@ -1,6 +1,7 @@
 /** The adapters with which the manager of one instance works, and the snapshot from which it decides. */
 import type { InstanceFacts, PairFacts } from '../../core/agent-kit/resident.ts';
 import type { View } from '../eligibility/rules.ts';
+import type { CheckRunner } from '../findings/runner.ts';
 import type { RejoinRequest } from '../rejoin/types.ts';
 import type { Outcome, Server, ServerOptions } from '../server/types.ts';
 import type { ClusterLink } from './cluster-link.ts';
@@ -16,6 +17,7 @@ export interface ManagerParts {
   readonly link: ClusterLink;
   readonly recordFile: RecordFile;
   readonly server: Server;
+  readonly checks?: Pick<CheckRunner, 'run' | 'abort' | 'findings'>;
   readonly inspect: () => Promise<Inspection>;
   readonly rejoin: (request: RejoinRequest) => Promise<Outcome<unknown>>;
   readonly log: ServerOptions['log'];

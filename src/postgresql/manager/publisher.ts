@@ -1,4 +1,6 @@
-/** Publishes the three attributes of an instance: its message to the peer, its promotion score and its replication report. */
+/** Publishes the attributes of an instance: its message to the peer, its promotion score, its replication report and its findings. */
+
+import { findingsAttribute, formatFindings } from '../../core/findings/report.ts';
 import {
   formatReplicationReport,
   type ReplicationReport,
@@ -53,6 +55,7 @@ export class Publisher {
     if (performance.now() >= this.#heldUntilMs || message.grant !== undefined) this.#score = score ?? this.#score;
     this.hasScore = this.#score !== undefined && link.publish(self, `master-${resource}`, scores[this.#score], false);
     link.publish(self, replicationAttribute(resource), this.#textOf(report), true);
+    link.publish(self, findingsAttribute(resource), formatFindings(this.#parts.checks?.findings ?? []), true);
     this.#log(report);
   }
 

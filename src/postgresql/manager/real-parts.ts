@@ -5,6 +5,8 @@ import { join } from 'node:path';
 import { megabytesOf, type Values } from '../../../resource-agents/postgresql/parameters.ts';
 import { success } from '../../core/base/result.ts';
 import { recordDirectory } from '../../protocol/postgresql.ts';
+import { createChecks } from '../findings/checks.ts';
+import { CheckRunner } from '../findings/runner.ts';
 import { rejoin } from '../rejoin/rejoin.ts';
 import { findInstallation } from '../server/installation.ts';
 import { attempt } from '../server/outcome.ts';
@@ -47,6 +49,7 @@ export async function createParts(
     replicaTimeoutMs,
     recordFile,
     server,
+    checks: new CheckRunner(server, createChecks()),
     inspect: () => inspect(server, pgdata),
     runningPort: () =>
       attempt(() => findPostmaster(server.installation)?.port).then((port) => (port.ok && port.value) || undefined),

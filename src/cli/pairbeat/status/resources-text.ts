@@ -40,7 +40,16 @@ export function resourcesText(terminal: Terminal, status: StatusReport): string 
   const replications = (status.cluster?.resources ?? []).flatMap(({ id, replication }) =>
     replication === undefined ? [] : [note(terminal, `${id}: replication is ${replicationText(replication)}`)],
   );
-  return table(terminal, [head, ...rows]) + replications.join('') + failCounts.join('') + notes(terminal, status);
+  const agentNotes = (status.cluster?.resources ?? []).flatMap(({ id, findings = [] }) =>
+    findings
+      .filter(({ level }) => level === 'note')
+      .map(({ node, text }) => note(terminal, `${id} on ${node}: ${text}`)),
+  );
+  return (
+    table(terminal, [head, ...rows]) +
+    [...replications, ...agentNotes, ...failCounts].join('') +
+    notes(terminal, status)
+  );
 }
 
 const indent = (depth: number): string => '  '.repeat(depth);

@@ -1,0 +1,38 @@
+/** Adds the agents' findings to the resources of the cluster's model, and derives their reasons for the verdict. */
+import type { Problem } from '../../core/base/result.ts';
+import { compareText } from '../../core/base/types.ts';
+import { findingsAttribute, isFindingsAttribute, parseFindings } from '../../core/findings/report.ts';
+import type { NodeState } from '../../core/node/state.ts';
+import { isActive, reportOn } from './agent-reports.ts';
+import type { Mask } from './model-replication.ts';
+import type { ListedResource } from './model-resources.ts';
+
+export function withFindings(
+  node: NodeState,
+  resources: readonly ListedResource[],
+  mask?: Mask,
+): readonly ListedResource[] {
+  const { hidden, peerHidden } = node.attributes;
+  if (![...hidden.keys(), ...peerHidden.keys()].some(isFindingsAttribute)) return resources;
+  return resources.map((resource) => {
+    const findings = Object.entries(resource.on)
+      .filter(([, there]) => isActive(there))
+      .sort(([left], [right]) => compareText(left, right))
+      .flatMap(([name]) =>
+        parseFindings(reportOn(node, resource, name, findingsAttribute) ?? '', mask).map((finding) => ({
+          node: name,
+          ...finding,
+        })),
+      );
+    return findings.length === 0 ? resource : { ...resource, findings };
+  });
+}
+
+/** A warning that both nodes give is one reason. */
+export function warningsOf({ id, findings = [] }: ListedResource): Problem[] {
+  const warnings = findings.filter(({ level }) => level === 'warning');
+  return [...new Set(warnings.map(({ text }) => text))].map((text) => {
+    const nodes = new Set(warnings.filter((warning) => warning.text === text).map(({ node }) => node));
+    return { code: 'agent-finding', fields: { resource: id, nodes: [...nodes].join(' and '), text } };
+  });
+}

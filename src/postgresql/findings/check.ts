@@ -1,0 +1,31 @@
+/** The interface of the work that an instance manager repeats in the background, and whose findings reach the status. */
+import type { Finding } from '../../core/findings/report.ts';
+import type { LocalServer } from '../server/server.ts';
+import type { Observation, Upstream } from '../server/types.ts';
+
+export interface InstanceState {
+  readonly seen: Observation;
+  readonly upstream: Upstream;
+  /** False in maintenance, in which a check repairs nothing that the administrator may have changed on purpose. */
+  readonly isManaged: boolean;
+}
+
+export interface CheckContext extends InstanceState {
+  readonly server: LocalServer;
+  /** Aborts when the manager begins to start, stop, promote or rejoin the server. */
+  readonly signal: AbortSignal;
+}
+
+export interface Check {
+  readonly intervalMs: number;
+  /** If this throws, the previous findings stay. */
+  run(context: CheckContext): Promise<readonly Finding[]> | readonly Finding[];
+}
+
+export const warning = (text: string): Finding => ({ level: 'warning', text });
+export const note = (text: string): Finding => ({ level: 'note', text });
+
+const namesShown = 4;
+
+export const listOf = (names: readonly string[]): string =>
+  names.slice(0, namesShown).join(', ') + (names.length > namesShown ? ` and ${names.length - namesShown} more` : '');

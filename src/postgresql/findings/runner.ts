@@ -1,0 +1,57 @@
+/** Runs each check at its interval, independently of the others, and keeps its last findings. */
+import type { Finding } from '../../core/findings/report.ts';
+import { attempt } from '../server/outcome.ts';
+import type { LocalServer } from '../server/server.ts';
+import type { Check, CheckContext, InstanceState } from './check.ts';
+
+/** Single failures are normal around a failover. */
+const loggedFailure = 10;
+
+interface Entry {
+  readonly check: Check;
+  dueMs: number;
+  failures: number;
+  findings: readonly Finding[];
+}
+
+export class CheckRunner {
+  readonly #server: LocalServer;
+  readonly #entries: readonly Entry[];
+  #abort = new AbortController();
+  #role: 'primary' | 'standby' | undefined;
+
+  constructor(server: LocalServer, checks: readonly Check[]) {
+    this.#server = server;
+    this.#entries = checks.map((check) => ({ check, dueMs: 0, failures: 0, findings: [] }));
+  }
+
+  get findings(): readonly Finding[] {
+    return this.#entries.flatMap(({ findings }) => findings);
+  }
+
+  /** Starts the checks that are due, and returns at once. A change of role makes all of them due. */
+  run(state: InstanceState): void {
+    const { kind } = state.seen;
+    if (this.#abort.signal.aborted) this.#abort = new AbortController();
+    const isNewRole = (kind === 'primary' || kind === 'standby') && kind !== this.#role;
+    if (isNewRole) this.#role = kind;
+    for (const entry of this.#entries)
+      if (performance.now() >= entry.dueMs || (isNewRole && Number.isFinite(entry.dueMs)))
+        void this.#runOne(entry, { ...state, server: this.#server, signal: this.#abort.signal });
+  }
+
+  abort(): void {
+    this.#abort.abort();
+  }
+
+  async #runOne(entry: Entry, context: CheckContext): Promise<void> {
+    entry.dueMs = Number.POSITIVE_INFINITY;
+    const result = await attempt(() => entry.check.run(context));
+    entry.dueMs = context.signal.aborted ? 0 : performance.now() + entry.check.intervalMs;
+    if (context.signal.aborted) return;
+    entry.failures = result.ok ? 0 : entry.failures + 1;
+    if (result.ok) entry.findings = result.value;
+    else if (entry.failures === loggedFailure)
+      this.#server.options.log('warning', `A check of the database keeps failing. ${result.problem.message}`);
+  }
+}
