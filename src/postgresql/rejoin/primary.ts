@@ -1,6 +1,4 @@
 /** Queries the peer's server. It uses psql, so that authentication and TLS work exactly as they do for replication. */
-import { join } from 'node:path';
-import { readConfiguration } from '../server/configuration.ts';
 import { limitSettings } from '../server/control-data.ts';
 import { formatLsn, parseLsn } from '../server/lsn.ts';
 import { ServerError } from '../server/outcome.ts';
@@ -8,7 +6,7 @@ import { lastLines, runProgram } from '../server/programs.ts';
 import { checkpointMs } from '../server/server.ts';
 import { replicaSlot, rewindSlot } from '../server/slots.ts';
 import type { ControlData, Lsn, ServerOptions, Upstream } from '../server/types.ts';
-import { ensureDirectory, replaceFile } from '../server/user-files.ts';
+import { type ConnectionParameters, connectionParameters, conninfo } from './conninfo.ts';
 import { type History, parseHistory } from './timelines.ts';
 
 export interface PrimaryFacts {
@@ -26,14 +24,6 @@ export interface WalRange {
 }
 
 const queryMs = 30_000;
-const toolTimeoutMs = 30_000;
-const sessionSettings = [
-  'tcp_keepalives_idle=5',
-  'tcp_keepalives_interval=5',
-  'statement_timeout=0',
-  'idle_session_timeout=0',
-  'search_path=pg_catalog',
-];
 
 const factsSql = `
   SELECT system_identifier, current_setting('server_version_num'), timeline, pg_current_wal_lsn(),
@@ -51,55 +41,25 @@ const endStaleSenderSql = `
   SELECT pg_terminate_backend(pid) FROM pg_replication_slots JOIN pg_stat_replication ON pid = active_pid
   WHERE slot_name = '${replicaSlot}' AND usename = current_user`;
 
-function passwordFile({ installation, passfile, replicationPassword }: ServerOptions): string | undefined {
-  if (replicationPassword === undefined) return passfile;
-  const file = join(installation.workDirectory, 'passfile');
-  const line = `*:*:*:*:${replicationPassword.replace(/[:\\]/g, '\\$&')}\n`;
-  replaceFile(installation.user, file, Buffer.from(line), { mode: 0o600 });
-  return file;
-}
-
 /** The methods throw `primary-unavailable` if a query fails. */
 export class Primary {
   readonly #options: ServerOptions;
   readonly #signal: AbortSignal;
-  readonly #parameters: Readonly<Record<string, string | number | undefined>>;
+  readonly #parameters: ConnectionParameters;
   #hosts: readonly string[];
 
   constructor(options: ServerOptions, upstream: Upstream, signal: AbortSignal) {
     // With an empty host, libpq would connect to the local server.
     if (upstream.hosts.length === 0)
       throw new ServerError('bad-configuration', 'No address of the peer is known. Set the parameter hosts.');
-    ensureDirectory(options.installation.user, options.installation.workDirectory);
     this.#options = options;
     this.#signal = signal;
     this.#hosts = upstream.hosts;
-    this.#parameters = {
-      port: upstream.port ?? readConfiguration(options.installation).port,
-      user: options.replicationUser,
-      dbname: 'postgres',
-      passfile: passwordFile(options),
-      connect_timeout: 3,
-      // A rewind or copy survives a short network fault, but does not wait for ever for a dead primary.
-      keepalives_idle: 5,
-      keepalives_interval: 5,
-      tcp_user_timeout: toolTimeoutMs,
-    };
+    this.#parameters = connectionParameters(options, upstream);
   }
 
-  /** Only the WAL receiver gets the name whose confirmations count for synchronous commits. */
   conninfo(client: 'replica' | 'tool'): string {
-    const name = client === 'replica' ? replicaSlot : 'pairbeat_rejoin';
-    // A server process that is told to exit blocks while it sends that error to a dead client, and keeps its slot.
-    const deadClientMs = client === 'replica' ? 2 * this.#options.replicaTimeoutMs : toolTimeoutMs;
-    const options = [`tcp_user_timeout=${deadClientMs}`, ...sessionSettings]
-      .map((setting) => `-c ${setting}`)
-      .join(' ');
-    const quote = (text: string): string => (/^[\w./:,-]+$/.test(text) ? text : `'${text.replace(/['\\]/g, '\\$&')}'`);
-    return Object.entries({ host: this.#hosts.join(','), ...this.#parameters, application_name: name, options })
-      .filter(([, value]) => value !== undefined)
-      .map(([key, value]) => `${key}=${quote(String(value))}`)
-      .join(' ');
+    return conninfo(this.#options, { host: this.#hosts.join(','), ...this.#parameters }, client);
   }
 
   async facts(): Promise<PrimaryFacts> {
