@@ -22,6 +22,7 @@ export const attributeMessages: MessageTable = {
         failures: 'the failures of a resource',
         pingd: 'the ping nodes',
         cluster: 'its own state',
+        replication: 'the replication of the database',
       },
     },
     advice:

@@ -11,10 +11,10 @@ import { canonicalText } from '../core/cib/digest.ts';
 import { ExpandedSizes } from '../core/cib/limits/expanded-size.ts';
 import { clusterLimits } from '../core/cib/limits/limits.ts';
 import type { Cib, RawElement } from '../core/cib/model.ts';
-import { resolveReferences } from '../core/cib/resolve-references.ts';
+import { elementsIn, resolveReferences } from '../core/cib/resolve-references.ts';
 import { isMaskedFormOf, maskTree, shownValueOf } from '../core/cib/secret.ts';
 import { cibFromTree, cibToTree } from '../core/cib/xml.ts';
-import { isRootAttribute } from '../core/node/attributes/attributes-state.ts';
+import { isRootAttribute, scoredResourceOf } from '../core/node/attributes/attributes-state.ts';
 import { addsIndirection } from './operator-indirection.ts';
 
 /** Returns the submitted configuration with its masked secrets restored, or undefined if the change needs root. */
@@ -87,14 +87,23 @@ function rootOnlyText(written: RawElement): string {
   const sections = root.children.flatMap(({ name, children }) => (name === 'configuration' ? children : []));
   const fixed = sections.map((section) => canonicalText(without(section, operatorElements[section.name])));
   const nodes = sections.flatMap(({ name, children }) => (name === 'nodes' ? children : []));
+  const databases = sections
+    .flatMap((section) => elementsIn(section))
+    .filter(({ attributes: { provider, type } }) => provider === 'pairbeat' && type === 'PostgreSQL')
+    .map(idOf);
   // A higher `admin_epoch` beats every version of the peer, and `execution-date` replaces the clock in rules.
   const { admin_epoch: adminEpoch = '0', 'execution-date': date } = root.attributes;
-  return [JSON.stringify([adminEpoch, date]), ...fixed, ...nodes.flatMap(rootAttributesOf)].join('\n');
+  return [
+    JSON.stringify([adminEpoch, date]),
+    ...fixed,
+    ...nodes.flatMap((node) => rootAttributesOf(node, databases)),
+  ].join('\n');
 }
 
 /** Returns the node's attributes that need root, such as `terminate`, with the score and rule that make them apply. */
-function rootAttributesOf(node: RawElement): string[] {
-  const isRoots = ({ attributes }: RawElement): boolean => isRootAttribute(attributes['name'] ?? '');
+function rootAttributesOf(node: RawElement, databases: readonly string[]): string[] {
+  const isRoots = ({ attributes: { name = '' } }: RawElement): boolean =>
+    isRootAttribute(name) || databases.some((id) => id === scoredResourceOf(name));
   return node.children
     .filter(({ name, children }) => name === 'instance_attributes' && children.some(isRoots))
     .map((set) => {

@@ -11,10 +11,14 @@ export const fencingAttribute = 'terminate';
 
 /**
  * Returns whether only root may set or delete this node attribute. Besides `terminate`, these are the ones by which the
- * scheduler learns the state of a node: `shutdown`, and all that begin with `#`.
+ * scheduler learns the state of a node: `shutdown`, and all that begin with `#`. In the others, agents report which
+ * copy of the data is current and whether a failover is safe.
  */
 export const isRootAttribute = (name: string): boolean =>
-  name === fencingAttribute || name === 'shutdown' || name.startsWith('#');
+  name === fencingAttribute || name === 'shutdown' || /^(#|pairbeat-(postgresql|replication|findings)-)/.test(name);
+
+/** Returns the resource whose promotion score this attribute is. The scheduler accepts any instance number. */
+export const scoredResourceOf = (name: string): string | undefined => /^master-([^:]+)/.exec(name)?.[1];
 
 export interface AttributeStore {
   /** This node's effective attributes, which the scheduler and the status use. */

@@ -6,13 +6,13 @@
 import { failure, type Problem } from '../../base/result.ts';
 import { isInternalCheckAttribute, readCheckReport, stateAttribute } from '../../checks/report.ts';
 import type { NodeState } from '../state.ts';
-import type { AttributeChange } from './attributes-state.ts';
+import { type AttributeChange, scoredResourceOf } from './attributes-state.ts';
 
 const internalNames =
   /^#(uname|id|kind|member|quorum|former-node|node-unfenced|passive-fence-devices|has-witness|has-fence-device)$/;
 const internalPrefixes = /^#(pinned|kept-off|kept-on|no-carrier)-/;
 
-const reserved = (name: string, source: 'check' | 'failures' | 'pingd' | 'cluster'): Problem =>
+const reserved = (name: string, source: 'check' | 'failures' | 'pingd' | 'cluster' | 'replication'): Problem =>
   failure('attribute-reserved', { name, source }).problem;
 
 /** `nodes` has the transient attributes of each node. `check-NAME` is reserved only while a node has that check. */
@@ -31,16 +31,37 @@ export function reservationOf(
 
 export const mayBelongToCheck = (name: string): boolean => name.startsWith(stateAttribute(''));
 
+/** A false, delayed or private score would demote the primary, or prevent a failover, with no sign in the status. */
+function isScoreOfDatabase(
+  name: string,
+  groups: NodeState['groups'],
+  namesAtPeer: Readonly<Record<string, string>> = {},
+): boolean {
+  const resource = scoredResourceOf(name);
+  return (
+    resource !== undefined &&
+    groups.some(
+      ({
+        key,
+        configuration: {
+          resources: [agent],
+        },
+      }) => agent?.type === 'ocf:pairbeat:PostgreSQL' && [key, agent.written, namesAtPeer[key]].includes(resource),
+    )
+  );
+}
+
 export type RequestedChange = Pick<AttributeChange, 'name' | 'value'> & { readonly node?: string };
 
 /** Returns why a command, a script or the peer may not make this change. */
 export function attributeRefusal(
-  { attributes: { own, hidden, peer, peerHidden }, options }: NodeState,
+  { attributes: { own, hidden, peer, peerHidden }, options, groups, peer: { report } }: NodeState,
   { name, value, node = options.self }: RequestedChange,
   isRoot: boolean,
 ): Problem | undefined {
   // A ping resource may use the same name, and must not fail for that. pingd restores its own value.
   if (!isRoot && options.reach.pingd.some(({ attribute }) => attribute === name)) return reserved(name, 'pingd');
+  if (!isRoot && isScoreOfDatabase(name, groups, report?.crm?.formerNames)) return reserved(name, 'replication');
   const [shown, unlisted] = node === options.self ? [own, hidden] : [peer, peerHidden];
   // Only checks store reserved names here. Any other was set before it was reserved, and must remain deletable.
   const isLeftover =
