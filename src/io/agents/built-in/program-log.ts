@@ -8,7 +8,7 @@
  */
 import { closeSync, constants, fstatSync, lstatSync, openSync, renameSync, type Stats } from 'node:fs';
 import { isKernelPath, withTrustedPath } from '../../files/trusted-path.ts';
-import { withRightsOf } from '../../process/spawn-as-user.ts';
+import { withEffectiveRightsOf } from '../../process/spawn-as-user.ts';
 import type { User } from '../../system/users.ts';
 
 /** Without O_NONBLOCK, a FIFO at the path would block the agent host. */
@@ -28,11 +28,11 @@ export function openProgramLog(path: string, user: User | undefined): number {
 function openForUser(path: string, user: User): number {
   const open = (): number => openSync(path, flags, mode);
   try {
-    return withRightsOf(user, open);
+    return withEffectiveRightsOf(user, open);
   } catch (error) {
     if ((error as NodeJS.ErrnoException).code !== 'EACCES') throw error;
   }
-  if (withRightsOf(user, () => setAsideLogOfRoot(path))) return withRightsOf(user, open);
+  if (withEffectiveRightsOf(user, () => setAsideLogOfRoot(path))) return withEffectiveRightsOf(user, open);
   return openAsRoot(path, (directories) => directories.every((directory) => isOutOfReach(directory, user)));
 }
 
