@@ -157,8 +157,11 @@ export interface ResidentTools {
   program(): Program;
   /** Sends a line to the program's socket, and returns the reply, which is empty if there is none. */
   ask(line: string, timeoutMs: number): Promise<string>;
-  /** Returns the live processes that have one of these command names. */
-  processes(commands: readonly string[]): readonly ServiceProcess[];
+  /**
+   * Returns the live processes that have one of these command names, and belong to one of these local users or user IDs.
+   * If none of the users is known, every owner counts.
+   */
+  processes(commands: readonly string[], users: readonly string[]): readonly ServiceProcess[];
   signal(pid: number, name: 'SIGINT' | 'SIGQUIT' | 'SIGKILL' | 'SIGCONT'): void;
 }
 

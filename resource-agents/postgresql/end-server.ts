@@ -1,13 +1,17 @@
 /** Ends a server by signals alone, for a stop or demotion that cannot rely on the instance manager. */
 import type { AgentContext, ServiceProcess } from '../context.ts';
-import { residentName } from './markers.ts';
+import { marker, residentName } from './markers.ts';
+import { parameters } from './parameters.ts';
 
 const immediateMs = 1000;
 const killMs = 3000;
 const pollMs = 50;
 
-export const serverProcesses = ({ machine }: AgentContext): readonly ServiceProcess[] =>
-  machine.resident(residentName).processes(['postgres', 'postmaster']);
+export function serverProcesses({ machine, parameters: given }: AgentContext): readonly ServiceProcess[] {
+  const configured = given['system_user'] || parameters.system_user.defaultValue;
+  const users = [configured, marker(machine, 'owner').read() ?? configured];
+  return machine.resident(residentName).processes(['postgres', 'postmaster'], users);
+}
 
 /** Tries a fast shutdown for `fastMs`, then an immediate one, and then SIGKILL. Returns whether no process is left. */
 export async function endServer(context: AgentContext, pgdata: string, fastMs: number): Promise<boolean> {

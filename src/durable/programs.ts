@@ -1,4 +1,4 @@
-/** Makes the changes of other programs durable. systemctl, the firewalls and Debian's PostgreSQL tools sync nothing. */
+/** Makes the changes of other programs durable. systemctl and the firewalls sync nothing. */
 
 type Argv = readonly [string, ...string[]];
 
@@ -13,8 +13,6 @@ export function syncAfter([program = '', ...words]: readonly string[]): Argv | u
   // For a unit that also has an init script, systemctl changes /etc/rc?.d too.
   if (program === 'systemctl')
     return unitFileVerbs.includes(verb) ? syncFileSystemOf('/etc', '/etc/systemd/system') : undefined;
-  const changesEtc =
-    ['ufw', 'pg_createcluster', 'pg_dropcluster'].includes(program) ||
-    (program === 'firewall-cmd' && words.includes('--permanent'));
+  const changesEtc = program === 'ufw' || (program === 'firewall-cmd' && words.includes('--permanent'));
   return changesEtc ? syncFileSystemOf('/etc') : undefined;
 }

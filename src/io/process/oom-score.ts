@@ -6,10 +6,12 @@ import { readFileSync, writeFileSync } from 'node:fs';
 
 let ownScore: string | undefined;
 
-export function resetOutOfMemoryScore(pid: number): void {
+export const resetOutOfMemoryScore = (pid: number): void => setOutOfMemoryScore(pid, 0);
+
+export function setOutOfMemoryScore(pid: number, score: number): void {
   try {
     ownScore ??= readFileSync('/proc/self/oom_score_adj', 'latin1').trim();
-    if (ownScore !== '0') writeFileSync(`/proc/${pid}/oom_score_adj`, '0');
+    if (ownScore !== String(score)) writeFileSync(`/proc/${pid}/oom_score_adj`, String(score));
   } catch {
     // The process has already exited, or the write is not permitted. It keeps its score.
   }

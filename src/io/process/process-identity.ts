@@ -37,6 +37,15 @@ export function parseStat(stat: string): ProcessRecord | undefined {
   return { pid, state, processGroup: Number(processGroup), session: Number(session), startTime };
 }
 
+/** Returns the real user ID. Unlike its name and its paths, a process cannot choose it. */
+export function ownerOfProcess(pid: number): number | undefined {
+  try {
+    return Number(/\nUid:\t(\d+)/.exec(readFileSync(`/proc/${pid}/status`, 'latin1'))?.[1]);
+  } catch {
+    return undefined;
+  }
+}
+
 export function isStillRunning(identity: ProcessIdentity): boolean {
   const record = processRecord(identity.pid);
   return record !== undefined && record.startTime === identity.startTime && record.state !== 'Z';

@@ -30,11 +30,14 @@ export async function createParts(
     systemUser: values.system_user,
   });
   if (!found.ok) return found;
-  const { pgdata } = found.value;
+  const { pgdata, user } = found.value;
+  if (given.link.marker('pgdata') === undefined || given.link.marker('owner') === undefined)
+    given.link.setMarker('owner', String(user.uid));
   const recordFile = await openRecordFile(recordDirectory(stateDir, pgdata));
   const replicaTimeoutMs = Number(values.replica_timeout) * 1000;
   const server = new LocalServer({
     installation: found.value,
+    pgdataParameter: values.pgdata || undefined,
     stateDirectory: recordFile.directory,
     replicationUser: values.replication_user ?? '',
     replicationPassword: values.replication_password || undefined,

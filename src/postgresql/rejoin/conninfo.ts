@@ -1,9 +1,10 @@
 /** Builds the connection string with which the replica and the tools of a rejoin reach the primary. */
 import { join } from 'node:path';
 import { readConfiguration } from '../server/configuration.ts';
+import { ensureWorkDirectory } from '../server/root-directories.ts';
 import { replicaSlot } from '../server/slots.ts';
 import type { ServerOptions, Upstream } from '../server/types.ts';
-import { ensureDirectory, replaceFile } from '../server/user-files.ts';
+import { replaceFile } from '../server/user-files.ts';
 
 export type ConnectionParameters = Readonly<Record<string, string | number | undefined>>;
 
@@ -25,7 +26,7 @@ function passwordFile({ installation, passfile, replicationPassword }: ServerOpt
 }
 
 export function connectionParameters(options: ServerOptions, upstream: Upstream): ConnectionParameters {
-  ensureDirectory(options.installation.user, options.installation.workDirectory);
+  ensureWorkDirectory(options);
   return {
     port: upstream.port ?? readConfiguration(options.installation).port,
     user: options.replicationUser,

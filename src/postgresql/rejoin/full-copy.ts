@@ -16,6 +16,7 @@ import {
 import { ServerError } from '../server/outcome.ts';
 import { toolProcesses } from '../server/processes.ts';
 import { lastLines, runProgram } from '../server/programs.ts';
+import { ensureDataDirectory } from '../server/root-directories.ts';
 import { replicaSlot } from '../server/slots.ts';
 import { killAll } from '../server/stop.ts';
 import type { Installation } from '../server/types.ts';
@@ -54,9 +55,9 @@ function separateWal({ user, pgdata }: Installation): string | undefined {
 
 export async function fullCopy(context: RejoinContext, plan: CopyPlan): Promise<void> {
   const { server, installation, facts } = context;
-  const { user, pgdata } = installation;
+  const { user } = installation;
   await askToChange(context, 'copy');
-  ensureDirectory(user, pgdata);
+  ensureDataDirectory(server.options);
   const staging = stagingDirectory(installation);
   const marker = await readMarker(server.options);
   // An exchange whose copy has disappeared must not be resumed with the incomplete copy that follows.

@@ -8,6 +8,8 @@ import { listDirectory, readText } from './user-files.ts';
 export const managedFileName = 'pairbeat.conf';
 /** PostgreSQL has the same limit. */
 const includeDepthLimit = 10;
+/** Repeated includes multiply at each level. */
+const filesMax = 2000;
 
 export interface Settings {
   /** By lower-case name, without the values of the managed file. */
@@ -33,6 +35,8 @@ export function readSettings(user: User, paths: readonly string[]): Settings {
   const read = (file: string, depth: number): void => {
     if (depth > includeDepthLimit)
       throw new ServerError('bad-configuration', `The includes of ${file} are nested too deeply. Remove the cycle.`);
+    if (files.length === filesMax)
+      throw new ServerError('bad-configuration', `${paths[0]} includes more than ${filesMax} files. Remove some.`);
     const text = readText(user, file);
     if (text === undefined) return;
     files.push(file);

@@ -1,6 +1,7 @@
 /** Finds the data directory, the configuration and the programs of the matching version. */
-import { existsSync, realpathSync } from 'node:fs';
+import { realpathSync } from 'node:fs';
 import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
+import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { findUser, type User } from '../../io/system/users.ts';
 import { readSettings } from './configuration.ts';
 import { attempt, ServerError } from './outcome.ts';
@@ -25,7 +26,8 @@ export function findInstallation(hints: InstallationHints, root = '/'): Promise<
         throw new ServerError('bad-configuration', `${name} must be an absolute path, but is "${hints[name]}".`);
     const user = await findSystemUser(hints.systemUser ?? 'postgres');
     const { pgdata, config } = findCluster(user, hints, root);
-    const [, debianVersion, debianCluster] = /\/etc\/postgresql\/([\d.]+)\/([^/]+)\/[^/]+$/.exec(config) ?? [];
+    // Root passes the cluster's name to systemctl and pg_ctlcluster, so it must be neither a pattern nor an option.
+    const [, debianVersion, debianCluster] = /\/etc\/postgresql\/([\d.]+)\/([\w.][\w.-]*)\/[^/]+$/.exec(config) ?? [];
     const wanted =
       readText(user, join(pgdata, 'PG_VERSION'))?.trim() || debianVersion || /\/pgsql\/(\d+)\//.exec(pgdata)?.[1];
     if (wanted !== undefined) checkVersion(Number(wanted));
@@ -55,8 +57,10 @@ function checkVersion(version: number): void {
   throw new ServerError('unsupported-version', message);
 }
 
-function realPath(path: string): string {
-  return existsSync(path) ? realpathSync(path) : join(realPath(dirname(path)), basename(path));
+function realPath(user: User, path: string): string {
+  return exists(user, path)
+    ? withRightsOf(user, () => realpathSync(path))
+    : join(realPath(user, dirname(path)), basename(path));
 }
 
 function subdirectories(user: User, path: string): string[] {
@@ -66,11 +70,11 @@ function subdirectories(user: User, path: string): string[] {
 
 function clusterOf(user: User, config: string): Cluster {
   const directory = readSettings(user, [config]).values.get('data_directory') ?? '.';
-  return { config, pgdata: realPath(resolve(dirname(config), directory)) };
+  return { config, pgdata: realPath(user, resolve(dirname(config), directory)) };
 }
 
 function findCluster(user: User, hints: InstallationHints, root: string): Cluster {
-  const pgdata = hints.pgdata === undefined ? undefined : realPath(hints.pgdata);
+  const pgdata = hints.pgdata === undefined ? undefined : realPath(user, hints.pgdata);
   if (hints.config !== undefined) return namedCluster(user, hints.config, pgdata);
   const debian = subdirectories(user, join(root, 'etc/postgresql'))
     .flatMap((version) => subdirectories(user, version))
@@ -83,7 +87,7 @@ function findCluster(user: User, hints: InstallationHints, root: string): Cluste
   const others = [...homes, ...subdirectories(user, join(root, 'var/lib/pgsql'))]
     .map((home) => join(home, 'data'))
     .filter((path) => exists(user, path))
-    .map((path) => selfContained(realPath(path)))
+    .map((path) => selfContained(realPath(user, path)))
     .filter((other) => !debian.some((cluster) => cluster.pgdata === other.pgdata));
   // The packages of each version create an empty data directory.
   const isUsed = (cluster: Cluster): boolean =>
@@ -93,7 +97,7 @@ function findCluster(user: User, hints: InstallationHints, root: string): Cluste
 }
 
 function namedCluster(user: User, config: string, pgdata: string | undefined): Cluster {
-  const directory = realPath(dirname(config));
+  const directory = realPath(user, dirname(config));
   const cluster = clusterOf(user, config);
   if (directory === (pgdata ?? cluster.pgdata) && exists(user, directory))
     return { pgdata: directory, config: join(directory, basename(config)) };

@@ -1,6 +1,7 @@
 /** Finds the processes of a data directory by their working directory. The ID in postmaster.pid may have been reused. */
 import { readdirSync, readFileSync, readlinkSync } from 'node:fs';
 import { join } from 'node:path';
+import { ownerOfProcess } from '../../io/process/process-identity.ts';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { errorCode } from './outcome.ts';
 import { toolVariable } from './programs.ts';
@@ -39,13 +40,13 @@ function readProcess(
 
 const allPids = (): number[] => readdirSync('/proc').map(Number).filter(Number.isInteger);
 
-/** In a container, the same path names another directory. */
-const isInOwnNamespace = (directory: DataDirectory, pid: number): boolean =>
+/** In a container or in another user's mount namespace, the same path names another directory. */
+const isOwn = (directory: DataDirectory, pid: number): boolean =>
+  ownerOfProcess(pid) === directory.user.uid &&
   readProcess(directory, pid, 'ns/pid') === readlinkSync('/proc/self/ns/pid');
 
 export function isServerProcess(directory: DataDirectory, pid: number): boolean {
-  if (!/^post(gres|master)\n$/.test(readProcess(directory, pid, 'comm')) || !isInOwnNamespace(directory, pid))
-    return false;
+  if (!/^post(gres|master)\n$/.test(readProcess(directory, pid, 'comm')) || !isOwn(directory, pid)) return false;
   if ([directory.pgdata, `${directory.pgdata} (deleted)`].includes(readProcess(directory, pid, 'cwd'))) return true;
   // A starting postmaster changes to its program directory for a moment.
   return readProcess(directory, pid, 'cmdline').split('\0').includes(`data_directory=${directory.pgdata}`);
@@ -58,7 +59,7 @@ export function serverProcesses(directory: DataDirectory): number[] {
 export function toolProcesses(directory: DataDirectory): number[] {
   return allPids()
     .filter((pid) => /^(pg_rewind|pg_basebackup|cp|rm)\n$/.test(readProcess(directory, pid, 'comm')))
-    .filter((pid) => isInOwnNamespace(directory, pid))
+    .filter((pid) => isOwn(directory, pid))
     .filter((pid) =>
       readProcess(directory, pid, 'environ').split('\0').includes(`${toolVariable}=${directory.pgdata}`),
     );

@@ -1,7 +1,7 @@
 /** Runs PostgreSQL's programs and file utilities as the system user, with untranslated messages. */
 import { setPriority } from 'node:os';
 import { join } from 'node:path';
-import { resetOutOfMemoryScore } from '../../io/process/oom-score.ts';
+import { setOutOfMemoryScore } from '../../io/process/oom-score.ts';
 import { spawnAs } from '../../io/process/spawn-as-user.ts';
 import { ServerError } from './outcome.ts';
 import type { Installation } from './types.ts';
@@ -30,9 +30,9 @@ export function baseEnvironment({ user, bindir }: Context): Record<string, strin
 }
 
 /** A real-time policy needs no reset, because the daemon sets it with SCHED_RESET_ON_FORK. */
-export function resetPriorities(pid: number | undefined): void {
+export function resetPriorities(pid: number | undefined, outOfMemoryScore: number = 0): void {
   if (pid === undefined) return;
-  resetOutOfMemoryScore(pid);
+  setOutOfMemoryScore(pid, outOfMemoryScore);
   try {
     setPriority(pid, 0);
   } catch {

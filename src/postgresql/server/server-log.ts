@@ -1,11 +1,13 @@
 /** Opens the file that receives the server's output, and reads it to explain a failure. */
-import { openSync, renameSync, statSync } from 'node:fs';
+import { constants, openSync, renameSync, statSync } from 'node:fs';
 import { resolve } from 'node:path';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import type { Installation, ServerOptions } from './types.ts';
 import { exists, readBytes, readText } from './user-files.ts';
 
 const rotationBytes = 16 * 1024 * 1024;
+/** Without O_NONBLOCK, a FIFO at the path would block the manager. */
+const appendFlags = constants.O_WRONLY | constants.O_APPEND | constants.O_CREAT | constants.O_NONBLOCK;
 const tailBytes = 16 * 1024;
 
 function sizeOf({ user }: Installation, file: string): number {
@@ -19,7 +21,7 @@ export function openLog({ installation, log }: ServerOptions): number | undefine
     // Debian rotates its own log files.
     if (debianCluster === undefined && sizeOf(installation, logFile) > rotationBytes)
       withRightsOf(user, () => renameSync(logFile, `${logFile}.1`));
-    return withRightsOf(user, () => openSync(logFile, 'a', 0o640));
+    return withRightsOf(user, () => openSync(logFile, appendFlags, 0o640));
   } catch (error) {
     log('warning', `PostgreSQL starts without a log: ${(error as Error).message}.`);
     return undefined;

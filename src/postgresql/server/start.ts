@@ -9,11 +9,12 @@ import { attempt, ServerError, unwrap, waitUntil } from './outcome.ts';
 import { findPostmaster, isServerProcess, startupProcess } from './processes.ts';
 import { baseEnvironment, lastLines, resetPriorities } from './programs.ts';
 import { removeRecycledWal } from './recycled-wal.ts';
+import { ensureSocketDirectory, ensureWorkDirectory } from './root-directories.ts';
 import { openLog, watchLog } from './server-log.ts';
 import { raisedLimits, writeSettings } from './settings.ts';
 import { stopServer } from './stop.ts';
 import type { ControlData, Installation, ServerOptions } from './types.ts';
-import { createEmptyFile, ensureDirectory, exists, readText, removeFile } from './user-files.ts';
+import { createEmptyFile, exists, readText, removeFile } from './user-files.ts';
 
 export interface StartRequest {
   readonly conninfo: string;
@@ -21,6 +22,9 @@ export interface StartRequest {
 }
 
 const idleRecoveryMs = 2000;
+/** As in Debian's unit, the OOM killer ends a backend, from which the server recovers, and not the postmaster. */
+const postmasterScore = -900;
+const backendScore = { PG_OOM_ADJUST_FILE: '/proc/self/oom_score_adj', PG_OOM_ADJUST_VALUE: '0' } as const;
 
 export const hasStandbySignal = ({ user, pgdata }: Installation): boolean =>
   exists(user, join(pgdata, 'standby.signal'));
@@ -71,7 +75,7 @@ async function launch(
   unwrap(await stopServer(installation, { fastMs: 0 }));
   const configuration = readConfiguration(installation);
   // The server can run without this directory.
-  await attempt(() => ensureDirectory(user, installation.workDirectory));
+  await attempt(() => ensureWorkDirectory(options));
   await prepareSockets(installation, configuration);
   if (!configuration.values.has('wal_recycle')) await attempt(() => removeRecycledWal(installation, control, signal));
   signal.throwIfAborted();
@@ -92,7 +96,7 @@ async function launch(
 
 function spawnPostmaster(options: ServerOptions, args: readonly string[]): Promise<number> {
   const { installation } = options;
-  const env = { ...baseEnvironment(installation), ...debianEnvironment(installation) };
+  const env = { ...baseEnvironment(installation), ...backendScore, ...debianEnvironment(installation) };
   const log = openLog(options);
   try {
     const { child } = spawnAs(installation.user, join(installation.bindir, 'postgres'), args, {
@@ -103,7 +107,7 @@ function spawnPostmaster(options: ServerOptions, args: readonly string[]): Promi
     });
     const { pid } = child;
     if (pid === undefined) return new Promise((_, reject) => child.on('error', reject));
-    resetPriorities(pid);
+    resetPriorities(pid, postmasterScore);
     child.unref();
     // The kernel renames the process shortly after `spawn` has returned.
     const isSettled = (): boolean => isServerProcess(installation, pid) || processRecord(pid) === undefined;
@@ -127,7 +131,7 @@ async function prepareSockets({ user, pgdata }: Installation, { values, port }: 
   for (const directory of directories.filter((entry) => entry.startsWith('/'))) {
     // If this fails and matters, the server reports it.
     await attempt(() => {
-      ensureDirectory(user, directory, 0o2775);
+      ensureSocketDirectory(user, directory);
       const lock = join(directory, `.s.PGSQL.${port}.lock`);
       const text = readText(user, lock);
       if (text === '' || text?.split('\n')[1] === pgdata) removeFile(user, lock);

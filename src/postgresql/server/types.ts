@@ -64,6 +64,8 @@ export interface Installation {
 
 export interface ServerOptions {
   readonly installation: Installation;
+  /** The resource's parameter. Unlike the path in `installation`, the database's user has no influence on it. */
+  readonly pgdataParameter?: string | undefined;
   /** A durable directory of this instance that only root can write. It holds the marker of an unfinished rewind or copy. */
   readonly stateDirectory: string;
   readonly replicationUser: string;

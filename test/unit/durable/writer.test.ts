@@ -95,7 +95,6 @@ describe.each([
     ['systemctl', '--no-reload disable a'],
     ['firewall-cmd', '--permanent --add-port=694/udp'],
     ['ufw', 'delete allow 694/udp'],
-    ['pg_createcluster', '17 main'],
   ])('has succeeded only when the sync after it has: %s %s', async (name, words) => {
     fake(name);
     for (const code of [0, 1]) {

@@ -7,8 +7,9 @@ import { connect } from 'node:net';
 import { dirname } from 'node:path';
 import type { ResidentTools, ServiceProcess } from '../../../../resource-agents/context.ts';
 import { residentPath } from '../../../core/agent-kit/resident.ts';
-import { signal } from '../../process/process-identity.ts';
+import { ownerOfProcess, signal } from '../../process/process-identity.ts';
 import { productFile } from '../../system/product-files.ts';
+import { findUserId } from '../../system/users.ts';
 
 const nodeFlags = ['--single-threaded', '--no-opt', '--max-semi-space-size=1', '--no-warnings'];
 const replyMax = 262_144;
@@ -52,13 +53,15 @@ function ask(path: string, line: string, timeoutMs: number): Promise<string> {
 }
 
 /** A container can have the same paths, so only the processes of this PID namespace count. */
-function processes(commands: readonly string[]): ServiceProcess[] {
+function processes(commands: readonly string[], users: readonly string[]): ServiceProcess[] {
+  const owners = users.map(findUserId).filter((uid) => uid !== undefined);
   const namespace = readlinkSync('/proc/self/ns/pid');
   return readdirSync('/proc').flatMap((pid) => {
     if (!/^\d+$/.test(pid)) return [];
     try {
       const [, command = '', parent] = /\((.*)\) \S (\d+)/s.exec(readFileSync(`/proc/${pid}/stat`, 'latin1')) ?? [];
       if (!commands.includes(command) || readlinkSync(`/proc/${pid}/ns/pid`) !== namespace) return [];
+      if (owners.length > 0 && !owners.includes(ownerOfProcess(Number(pid)) ?? -1)) return [];
       const directory = readlinkSync(`/proc/${pid}/cwd`).replace(/ \(deleted\)$/, '');
       return [{ pid: Number(pid), parent: Number(parent), directory }];
     } catch {

@@ -7,12 +7,13 @@ import { findInstallation } from '../../../../postgresql/server/installation.ts'
 import { ServerError, unwrap } from '../../../../postgresql/server/outcome.ts';
 import { findPostmaster } from '../../../../postgresql/server/processes.ts';
 import { ensureReplicationRole } from '../../../../postgresql/server/replication-role.ts';
+import { ensureWorkDirectory, giveDirectory } from '../../../../postgresql/server/root-directories.ts';
 import type { Installation } from '../../../../postgresql/server/types.ts';
-import { ensureDirectory, exists } from '../../../../postgresql/server/user-files.ts';
+import { exists } from '../../../../postgresql/server/user-files.ts';
 import { readUnit, runProgram } from '../../init/systemd.ts';
 import { examine, valuesOf } from './clusters.ts';
 import { LoggedFiles, removeFile, userOf } from './files.ts';
-import { mustRun, startService, stopService, syncDataVolume, unitOf } from './service.ts';
+import { mustRun, runClusterTool, startService, stopService, syncDataVolume, unitOf } from './service.ts';
 import { listeningEverywhere, withAccessRules, withoutListenAddresses, withoutStockIncludes } from './settings-text.ts';
 import {
   keptDataPath,
@@ -56,11 +57,21 @@ export const changingSteps = ({ node, stateDir }: NodeContext): Changes => ({
   },
 
   async create({ location, port }) {
-    // pg_createcluster would give this directory to root, and the agent creates its work directory there.
-    ensureDirectory(await userOf(location), dirname(location.pgdata), 0o755);
+    const user = await userOf(location);
+    // The parents of both directories may belong to root.
+    for (const path of [location.pgdata, dirname(location.config)]) {
+      giveDirectory(user, dirname(path), 0o755);
+      giveDirectory(user, path, 0o755);
+    }
     noteChange(stateDir, { kind: 'cluster', location });
     const options = [`--port=${port}`, `--datadir=${location.pgdata}`, '--locale=C.UTF-8', '--start-conf=manual'];
-    await mustRun(['pg_createcluster', ...options, String(location.version), 'main', '--', '--data-checksums']);
+    await runClusterTool(user, 'pg_createcluster', [
+      ...options,
+      String(location.version),
+      'main',
+      '--',
+      '--data-checksums',
+    ]);
     await syncDataVolume(location.pgdata);
     return done;
   },
@@ -113,7 +124,7 @@ export const changingSteps = ({ node, stateDir }: NodeContext): Changes => ({
     const { user, config, pgdata } = installation;
     const files = new LoggedFiles(stateDir, user);
     // The primary needs this directory only when it rejoins, which would be too late to find that it cannot be created.
-    ensureDirectory(user, installation.workDirectory);
+    ensureWorkDirectory({ installation, pgdataParameter: location.pgdata });
     await release(stateDir, location, installation);
     const unchanged = (text: string): string => text;
     const [editMain, editAuto] = access.setsListenAddresses

@@ -1,13 +1,14 @@
 /** Changes files with the rights of the database's user, and notes each change in the undo log. */
 
-import { existsSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { existsSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { removeDurably, renameDurably } from '../../../../durable/files.ts';
 import { withRightsOf } from '../../../../io/process/spawn-as-user.ts';
 import { findUser, type User } from '../../../../io/system/users.ts';
 import { managedFileName } from '../../../../postgresql/server/configuration.ts';
 import { ServerError } from '../../../../postgresql/server/outcome.ts';
-import { ensureDirectory, ifPresent, listDirectory, replaceFile } from '../../../../postgresql/server/user-files.ts';
+import { giveDirectory } from '../../../../postgresql/server/root-directories.ts';
+import { ifPresent, listDirectory, readText, replaceFile } from '../../../../postgresql/server/user-files.ts';
 import type { Location, SettingsFile } from './steps.ts';
 import { noteChange } from './undo-log.ts';
 
@@ -21,8 +22,10 @@ export async function userOf({ systemUser }: Location): Promise<User> {
 }
 
 /** Latin-1 keeps the bytes of a file in any encoding. */
-export const readFile = (user: User, path: string): { text: string; mode: number } | undefined =>
-  ifPresent(user, () => ({ text: readFileSync(path, 'latin1'), mode: statSync(path).mode & 0o777 }));
+export function readFile(user: User, path: string): { text: string; mode: number } | undefined {
+  const text = readText(user, path, 'latin1');
+  return text === undefined ? undefined : ifPresent(user, () => ({ text, mode: statSync(path).mode & 0o777 }));
+}
 
 export const removeFile = (user: User, path: string): void => withRightsOf(user, () => removeDurably(path));
 
@@ -74,7 +77,7 @@ export class LoggedFiles {
     if (existsSync(path)) return;
     this.makeDirectory(dirname(path), 0o755);
     noteChange(this.#stateDir, { kind: 'directory', path });
-    ensureDirectory(this.#user, path, mode);
+    giveDirectory(this.#user, path, mode);
   }
 
   move(path: string, to: string): void {

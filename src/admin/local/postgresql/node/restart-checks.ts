@@ -2,13 +2,16 @@
 import { join } from 'node:path';
 import { findPostmaster } from '../../../../postgresql/server/processes.ts';
 import { lastLines, runProgram } from '../../../../postgresql/server/programs.ts';
+import { belongsTo } from '../../../../postgresql/server/root-directories.ts';
 import type { Installation } from '../../../../postgresql/server/types.ts';
 import { listDirectory } from '../../../../postgresql/server/user-files.ts';
 import { databasesOf, valuesOf } from './clusters.ts';
 
 /** A running server ignores a mistake in its files, but would not come back from the restart. */
 export async function mistakeInSettings(installation: Installation): Promise<string | undefined> {
-  const { pgdata, config } = installation;
+  const { pgdata, config, user } = installation;
+  // Root creates this path on the peer, so it does not leave the check to a program that runs as the user.
+  if (!belongsTo(user, pgdata)) return `The data directory ${pgdata} does not belong to ${user.name}.`;
   const args = ['-C', 'port', '-D', pgdata, '-c', `config_file=${config}`];
   const { isOk, stderr } = await runProgram(installation, 'postgres', args, { timeoutMs: 30_000 });
   if (!isOk) return lastLines(stderr);

@@ -8,11 +8,12 @@ import type { User } from '../../../../io/system/users.ts';
 import { findInstallation } from '../../../../postgresql/server/installation.ts';
 import { unwrap } from '../../../../postgresql/server/outcome.ts';
 import { findPostmaster } from '../../../../postgresql/server/processes.ts';
+import { pathOfRoot } from '../../../../postgresql/server/root-directories.ts';
 import { replicaSlot, rewindSlot } from '../../../../postgresql/server/slots.ts';
 import { listDirectory } from '../../../../postgresql/server/user-files.ts';
 import { examine, valuesOf } from './clusters.ts';
 import { readFile, removeFile, userOf, writeFile } from './files.ts';
-import { hasSystemd, mustRun, startService, stopService, syncDataVolume } from './service.ts';
+import { hasSystemd, mustRun, runClusterTool, startService, stopService, syncDataVolume, unitOf } from './service.ts';
 import { replicationRole } from './steps.ts';
 import {
   type Change,
@@ -49,9 +50,11 @@ function keepLaterEdits(user: User, changes: readonly Change[], lastChangeMs: nu
 
 function removeDirectory(user: User, path: string): void {
   if (!existsSync(path)) return;
+  if (listDirectory(user, path).length > 0)
+    withRightsOf(user, () => renameDurably(path, `${path}.undone-${Date.now()}`));
   // Only root can remove an entry of a directory such as /srv.
-  if (listDirectory(user, path).length === 0) removeEmptyDirectoryDurably(path);
-  else withRightsOf(user, () => renameDurably(path, `${path}.undone-${Date.now()}`));
+  else if (pathOfRoot(path) !== undefined) removeEmptyDirectoryDurably(path);
+  else withRightsOf(user, () => removeEmptyDirectoryDurably(path));
 }
 
 async function reverse(user: User, change: Change): Promise<void> {
@@ -98,7 +101,8 @@ async function reverse(user: User, change: Change): Promise<void> {
       const installation = unwrap(await findInstallation(change.location));
       await startService(installation, undefined);
       if ((await examine(installation)).userData !== undefined) return;
-      await mustRun(['pg_dropcluster', '--stop', String(installation.version), 'main']);
+      await stopService(installation, await unitOf(installation));
+      await runClusterTool(user, 'pg_dropcluster', [String(installation.version), 'main']);
       await syncDataVolume(change.location.pgdata);
     }
   }
