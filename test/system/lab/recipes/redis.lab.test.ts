@@ -9,8 +9,11 @@ import { seedAddress } from '../../../../src/demo/lab/seed.ts';
 import type { LabTest } from '../runner.ts';
 import { databaseTest, must, recipeFile, usePrivateAgents } from './database-pair.ts';
 
+const password = 'secret4redis';
+const client = ['env', `REDISCLI_AUTH=${password}`, 'redis-cli'];
+
 const say = async (host: Host, ...words: readonly string[]): Promise<string> =>
-  (await host.exec(['redis-cli', ...words])).stdout.trim();
+  (await host.exec([...client, ...words])).stdout.trim();
 
 /**
  * Creates the package's directories, private to this host and kept across a power cut, and installs the recipe's file.
@@ -20,6 +23,7 @@ async function prepare(host: Host): Promise<void> {
   const files = join(host.storage, 'redis-configuration');
   for (const directory of [data, files]) mkdirSync(directory, { recursive: true });
   await must(host, 'sh', '-c', `cp -n /etc/redis/redis.conf ${recipeFile('redis', 'pair.conf')} ${files}`);
+  await must(host, 'sh', '-c', `printf '%s ${password}\\n' requirepass masterauth >> ${files}/pair.conf`);
   await must(host, 'install', '-d', '-o', 'redis', data, '/run/redis', '/var/log/redis');
   await usePrivateAgents(host);
   await must(host, 'install', '-D', recipeFile('redis', 'redis'), '/usr/lib/ocf/resource.d/recipe/redis');
@@ -42,6 +46,7 @@ const eachAnswered = (commands: string, answers: string): string =>
   `timeout 3 bash -c '
     printf -v cr "\\r"
     exec 3<> /dev/tcp/${seedAddress}/6379 || exit
+    printf "AUTH ${password}\\r\\n" >&3 && read -r first <&3 || exit
     for one; do
       printf "${commands}\\r\\n" >&3
       read -r first <&3 && read -r second <&3 || exit
@@ -60,6 +65,6 @@ export const redisTests: readonly LabTest[] = [
     createTable: async () => undefined,
     write: eachAnswered('SADD ledger $one\\r\\nWAIT 1 1000', ':1 :1'),
     writeAlone: eachAnswered('SET last $one\\r\\nPING', '+OK +PONG'),
-    read: 'redis-cli smembers ledger',
+    read: `${client.join(' ')} smembers ledger`,
   }),
 ];
