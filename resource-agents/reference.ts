@@ -23,7 +23,7 @@ export function agentReference(): string {
     '',
     '    crm configure primitive vip ocf:pairbeat:IPaddr params ip=192.168.1.100 cidr_netmask=24 nic=eth0',
     '',
-    'In [haresources](haresources.md), write `OCF::TYPE::INSTANCE`, and put `NAME=VALUE` lines into `/etc/ha.d/conf/OCF/TYPE/INSTANCE`. [Addresses](../configure/addresses.md) also have a short form. `pairbeat ra info TYPE` prints the parameters of an agent.',
+    'In [haresources](haresources.md), write `OCF::TYPE::INSTANCE`, and put `NAME=VALUE` lines into `/etc/ha.d/conf/OCF/TYPE/INSTANCE`. [Addresses](../migrate/haresources.md#add-and-remove-resources) also have a short form. `pairbeat ra info TYPE` prints the parameters of an agent.',
   ];
   for (const agent of [...agents, PostgreSQL, ...fallbacks]) {
     const { name, description, parameters } = agent.description;

@@ -13,7 +13,7 @@ export const initMessages: MessageTable = {
   },
   'init-no-systemd': {
     what: 'This host does not run systemd, with which "pairbeat init" starts the nodes.',
-    advice: 'Write the files yourself (docs/start/tutorial-haresources.md), and start "heartbeat".',
+    advice: 'Write the files yourself (docs/migrate/tutorial-haresources.md), and start "heartbeat".',
   },
   'init-ssh-failed': {
     what: 'The ssh login to {host} failed: {reason}.',

@@ -1,5 +1,5 @@
 /**
- * The promise of docs/operate/recovery.md as a function. It reads only facts that the test has caused or seen from
+ * The promise of docs/reference/recovery.md as a function. It reads only facts that the test has caused or seen from
  * outside, and never a daemon's state.
  */
 

@@ -11,7 +11,7 @@ import { crmCommands } from './all-crm-commands.ts';
 const introduction = `# Commands of crm mode
 
 These commands have the options, output, XML and exit codes (\`crm_error -X -l\`) of Pacemaker 2.1.5. They work on the running cluster, or on
-the file that \`CIB_file\` or the shadow that \`CIB_shadow\` names ([changing the CIB from programs](../operate/cib-from-programs.md)). On Debian, \`pairbeat-crm\` links them into \`/usr/sbin\` from \`/usr/lib/pairbeat/bin\`, which comes first in the PATH of resource agents.
+the file that \`CIB_file\` or the shadow that \`CIB_shadow\` names ([changing the CIB from programs](cib-from-programs.md)). On Debian, \`pairbeat-crm\` links them into \`/usr/sbin\` from \`/usr/lib/pairbeat/bin\`, which comes first in the PATH of resource agents.
 
 Every command accepts these options, unless its own table defines them differently:
 `;

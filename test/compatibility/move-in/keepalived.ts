@@ -1,7 +1,7 @@
 /**
  * The keepalived case of `npm test -- move-in`. A real keepalived pair with HAProxy, a track script and a notify script
  * moves to Pairbeat by the commands that `pairbeat import keepalived` prints, which must also be those of
- * docs/start/from-keepalived.md. Then HAProxy is killed, and the pair goes back and switches a second time. Throughout, a
+ * docs/migrate/from-keepalived.md. Then HAProxy is killed, and the pair goes back and switches a second time. Throughout, a
  * client sends requests, and the address must never be on both nodes.
  */
 import { readFileSync } from 'node:fs';
@@ -148,7 +148,7 @@ await enterHosts(
 
     const output = await node1.must(importCommand.split(' '));
     const [forward = [], back = []] = output.split('To go back').map(commandsIn);
-    const page = commandsIn(readFileSync(join(projectRoot, 'docs/start/from-keepalived.md'), 'utf8')).join('\n');
+    const page = commandsIn(readFileSync(join(projectRoot, 'docs/migrate/from-keepalived.md'), 'utf8')).join('\n');
     reportCheck(
       'the page gives the commands that the import prints',
       [[`node1# ${importCommand}`], forward, back].every(

@@ -1,5 +1,5 @@
 /**
- * Runs the commands of docs/start/from-heartbeat.md as written: two Heartbeat 3 nodes migrate to Pairbeat and back.
+ * Runs the commands of docs/migrate/from-heartbeat.md as written: two Heartbeat 3 nodes migrate to Pairbeat and back.
  * auto_failback is off, so that nothing moves by itself and every command of the page is needed.
  */
 import { readFileSync } from 'node:fs';
@@ -16,13 +16,13 @@ import { overlaps, servicePeriods } from './services.ts';
 import { configurationOf, groupOf } from './setup.ts';
 
 /** The compiled program is one folder deeper than its source. */
-const page = join(import.meta.dirname, '../../../..', 'docs/start/from-heartbeat.md');
+const page = join(import.meta.dirname, '../../../..', 'docs/migrate/from-heartbeat.md');
 
 /** A Heartbeat 3 node may need 10 s and some retries before it carries out a request. */
 const waitTimeoutMs = 240_000;
 
 export const asWrittenTests: readonly LabTest[] = [
-  labTest('docs/start/from-heartbeat.md, as written', (context) => followThePage(context), 600_000),
+  labTest('docs/migrate/from-heartbeat.md, as written', (context) => followThePage(context), 600_000),
 ];
 
 async function followThePage(context: LabTestContext): Promise<void> {

@@ -36,11 +36,10 @@ async function readmeCommand(site: Site): Promise<void> {
 }
 
 async function manualPage(site: Site): Promise<void> {
-  const instructions = instructionsOf(read('docs/start/first-pair.md'));
+  const instructions = ['docs/start/first-pair.md', 'docs/operate/remove.md'].map(read).flatMap(instructionsOf);
   assert.notEqual(instructions.length, 0);
   await site.both((host) => host.must(['cp', site.share(site.packageFile), '/root/']));
   for (const instruction of instructions) await follow(site.hosts[instruction.node === 'node1' ? 0 : 1], instruction);
-  // The page ends with the removal of the pair.
   await succeeds(site, [...initCommand(), '--no-drill']);
   await settledOwner(site);
 }

@@ -1,5 +1,5 @@
 /**
- * `npm test -- manual [PACKAGE]`: types the commands of the tutorials and the maintenance pages, as written, on two
+ * `npm test -- manual [PACKAGE]`: types the commands of the tutorials and the task pages, as written, on two
  * hosts with systemd, and compares their output with the pages. `MANUAL_TRANSCRIPT=1` prints all output.
  */
 import { readFileSync } from 'node:fs';
@@ -13,12 +13,20 @@ import type { Site } from '../hosts/site.ts';
 import { reportSteps, type Step } from '../hosts/steps.ts';
 import { follow } from './follow.ts';
 
-/** Each story begins and ends with empty hosts. Its later pages continue with the cluster of its tutorial. */
+/** Each story begins and ends without a pair. Its later pages continue with the pair of its first. */
 const stories: readonly (readonly string[])[] = [
-  ['docs/start/tutorial-haresources.md'],
-  ['docs/start/tutorial-crm.md', 'docs/operate/maintenance.md', 'docs/operate/backup-and-restore.md'],
+  ['docs/migrate/tutorial-haresources.md'],
+  ['docs/migrate/tutorial-crm.md'],
+  [
+    'docs/start/first-pair.md',
+    'docs/configure/fencing.md',
+    'docs/operate/status.md',
+    'docs/operate/maintenance.md',
+    'docs/operate/replace-node.md',
+    'docs/operate/backup-and-restore.md',
+    'docs/operate/remove.md',
+  ],
 ];
-const undoSection = 'Undo the tutorial';
 const siteAddress = '192.168.122.120';
 
 const packages = ['nginx-light', 'curl', 'openssh-server', 'openssh-client'];
@@ -45,13 +53,11 @@ await enterHosts(import.meta.url, { packageFile: process.argv[2], packages }, as
 });
 
 function stepsOf(pages: readonly string[]): { page: string; instruction: Instruction }[] {
-  const steps = pages.flatMap((page) => {
+  return pages.flatMap((page) => {
     const instructions = instructionsOf(readFileSync(join(projectRoot, page), 'utf8'));
     if (instructions.length === 0) throw new Error(`${page} has no commands.`);
     return instructions.map((instruction) => ({ page, instruction }));
   });
-  const isUndo = ({ instruction }: { instruction: Instruction }): boolean => instruction.section === undoSection;
-  return [...steps.filter((step) => !isUndo(step)), ...steps.filter(isUndo)];
 }
 
 /** Sets up what the tutorials list under "Before you begin". The hosts have no package mirror, so apt gets no sources. */
@@ -61,6 +67,8 @@ async function provideThePrerequisites(site: Site): Promise<void> {
   await site.both(async (host) => {
     await host.must(['cp', ...shared, '/root/']);
     await host.must(['find', '/etc/apt', '(', '-name', '*.list', '-o', '-name', '*.sources', ')', '-delete']);
+    // Unlike the package of a release, that of `npm run deb` does not put `crm` on the path.
+    host.write('/etc/profile.d/crm.sh', 'PATH=$PATH:/usr/lib/pairbeat/bin\n');
     host.write(
       '/usr/sbin/fence_ipmilan',
       readFileSync(join(projectRoot, 'test/system/manual/fence_ipmilan'), 'utf8'),

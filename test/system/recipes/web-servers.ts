@@ -84,7 +84,12 @@ function movingService(site: Site, page: Page, program: string, served: (host: H
 }
 
 export const addressAndNginx: Recipe = webRecipe('address-and-nginx', (site, page) => ({
-  'each node has a page': () => writeIndexPages(site),
+  'each node has a page': async () => {
+    await writeIndexPages(site);
+    // The recipe for the source address runs the unit, so this one takes the page's alternative, the init script.
+    const line = page.file('haresources').replace(page.code('systemd::'), 'nginx');
+    await site.both((host) => host.write(`${workFolder}/haresources`, line));
+  },
   ...movingService(site, page, 'nginx', (host) => answered([host.name])),
   'with nginx on both nodes, the check moves the address away from a dead one': async () => {
     await site.both(async (host) => {
@@ -122,9 +127,6 @@ export const sourceAddress: Recipe = webRecipe('source-address', (site, page) =>
     await startBackend('192.168.122.201', ({ socket }) => socket.remoteAddress);
     const proxy = 'server { listen 80; location / { proxy_pass http://192.168.122.201:8080; } }\n';
     await site.both((host) => host.write('/etc/nginx/sites-available/default', proxy));
-    // The first recipe runs the init script, so this one takes the page's alternative.
-    const line = page.file('haresources').replace(/nginx$/m, page.code('systemd::'));
-    await site.both((host) => host.write(`${workFolder}/haresources`, line));
   },
   ...movingService(site, page, 'nginx', async (host) => {
     await answered([address]);

@@ -40,12 +40,13 @@ describe('pages', () => {
     expect(pages.flatMap((page) => brokenLinks(page, read(page)))).toEqual([]);
   });
 
-  it('are all listed in the index, or in the index of the recipes that it links to', () => {
-    const listed = ['README.md', 'docs/README.md', 'docs/recipes/README.md'].flatMap((index) =>
-      relativeLinks(read(index))
-        .map((link) => normalize(join(dirname(index), link.split('#')[0]!)))
-        // The README repeats some pages of the manual, which does not excuse them from the index.
-        .filter((page) => index !== 'README.md' || dirname(page) === '.' || page === 'docs/README.md'),
+  it('are all listed in the index, or in the index of a chapter that it links to', () => {
+    const listed = ['README.md', 'docs/README.md', 'docs/recipes/README.md', 'docs/migrate/README.md'].flatMap(
+      (index) =>
+        relativeLinks(read(index))
+          .map((link) => normalize(join(dirname(index), link.split('#')[0]!)))
+          // The README repeats some pages of the manual, which does not excuse them from the index.
+          .filter((page) => index !== 'README.md' || dirname(page) === '.' || page === 'docs/README.md'),
     );
     expect(pages.filter((page) => page !== 'README.md' && !listed.includes(page))).toEqual([]);
   });

@@ -1,6 +1,6 @@
 /**
  * The commands that switch a running keepalived pair to Pairbeat, and those that switch it back. The import prints them,
- * docs/start/from-keepalived.md explains them, and test/compatibility/move-in/keepalived.ts runs them.
+ * docs/migrate/from-keepalived.md explains them, and test/compatibility/move-in/keepalived.ts runs them.
  *
  * The switch has no gap because keepalived is killed, and so leaves its addresses in place, and Pairbeat keeps the
  * addresses that it finds when it starts. Pairbeat must start on that node first: the peer alone would add them too.

@@ -22,6 +22,8 @@ const otherBackend = { '192.168.1.201': '192.168.1.203', ':80 gate': ':8080 gate
 /** The script that the ldirectord package installs. */
 const ldirectordScript = '/etc/ha.d/resource.d/ldirectord';
 const nginx = ['/usr/sbin/nginx', '/etc/init.d/nginx'];
+/** The lab's hosts have no systemd. */
+const initScript = { 'systemd::nginx': 'nginx' };
 
 /** Moves the service from node1 by a handover, and back by a power cut of node2. */
 async function moveTwice(context: LabTestContext, { lab, pair, node1, node2 }: Cooked): Promise<void> {
@@ -65,14 +67,18 @@ async function openBackends(client: Machine): Promise<(address: string) => Promi
 
 export const recipeTests: readonly LabTest[] = [
   labTest('recipe: address-and-nginx', async (context) => {
-    await moveTwice(context, await cook(context, 'address-and-nginx', { needs: nginx }));
+    await moveTwice(context, await cook(context, 'address-and-nginx', { needs: nginx, instead: initScript }));
   }),
 
   labTest('recipe: address-and-nginx, with nginx on both nodes all the time', async (context) => {
     const needs = nginx;
     await moveTwice(
       context,
-      await cook(context, 'address-and-nginx', { needs, instead: { 'eth0 nginx': 'eth0' }, prepare: startNginx }),
+      await cook(context, 'address-and-nginx', {
+        needs,
+        instead: { 'eth0 systemd::nginx': 'eth0' },
+        prepare: startNginx,
+      }),
     );
   }),
 
@@ -93,6 +99,7 @@ export const recipeTests: readonly LabTest[] = [
   labTest('recipe: source-address', async (context) => {
     const cooked = await cook(context, 'source-address', {
       needs: nginx,
+      instead: initScript,
       // The agent adds its routes in addition to the default route.
       prepare: async (host) => {
         await host.exec(['ip', 'route', 'add', 'default', 'via', '192.168.1.250', 'dev', 'eth0']);

@@ -32,6 +32,7 @@ export const agents: AskAgent = (standard, _, type) => {
     drbd: ['drbd_resource*'],
     mysql: ['binary', 'datadir'],
     apache: ['configfile'],
+    http: ['url*'],
   };
   const parameters = known[type]?.map((name) => ({ name: name.replace('*', ''), required: name.endsWith('*') }));
   return parameters === undefined ? undefined : { parameters, actions };
