@@ -14,6 +14,8 @@ const sessionSettings = [
   'tcp_keepalives_interval=5',
   'statement_timeout=0',
   'idle_session_timeout=0',
+  // The primary would compile pg_rewind's query for the list of files, which takes far longer than running it.
+  'jit=off',
   'search_path=pg_catalog',
 ];
 
