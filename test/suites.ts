@@ -140,6 +140,22 @@ export const suites: readonly Suite[] = [
     load: 'computes',
   },
   {
+    name: 'sim-postgresql',
+    purpose: 'The real PostgreSQL managers lose no write on simulated servers under random faults',
+    tier: 'ci',
+    program: program('simulation/postgresql/main.ts'),
+    args: { ci: ['--seeds', '200'] },
+    load: 'computes',
+  },
+  {
+    name: 'mutants-postgresql',
+    purpose: "That simulation catches changes of the manager's conditions",
+    tier: 'ci',
+    program: program('simulation/postgresql/mutants.ts'),
+    args: { ci: ['--seeds', '0'], release: ['--judged'] },
+    load: 'computes',
+  },
+  {
     name: 'lab',
     purpose: 'Real daemons in network namespaces',
     tier: 'ci',

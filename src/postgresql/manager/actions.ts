@@ -3,6 +3,7 @@ import { type AgentResult, ocf } from '../../../resource-agents/context.ts';
 import { done, failed, isYes, notRunning } from '../../../resource-agents/define-agent.ts';
 import type { ActionRequest } from '../../core/agent-kit/resident.ts';
 import { afterPromotion, beforeDemotion, isSuperseded, promotionOf } from '../eligibility/rules.ts';
+import { type ManagerClock, sleep } from './clock.ts';
 import type { Instance } from './instance.ts';
 import type { Situation } from './parts.ts';
 import { needsClone, needsProtection } from './report.ts';
@@ -16,14 +17,14 @@ const pollMs = 20;
 /** The time for the rest of a move: the peer's promotion after a demotion, and the addresses after a promotion. */
 const moveMs = { demoted: 1500, promoted: 300 };
 
-const sleep = (milliseconds: number): Promise<void> => new Promise((resolve) => setTimeout(resolve, milliseconds));
-
 export class Actions {
   readonly #instance: Instance;
+  readonly #clock: ManagerClock;
   #current: { readonly abort: AbortController; readonly ended: Promise<AgentResult> } | undefined;
 
   constructor(instance: Instance) {
     this.#instance = instance;
+    this.#clock = instance.parts.clock;
   }
 
   /** An action other than a monitor aborts the previous one, which has then timed out. */
@@ -56,12 +57,12 @@ export class Actions {
 
   /** Runs rounds until the condition holds or the time is over, and returns the last situation. */
   async #until(limitMs: number, isMet: (situation: Situation) => boolean): Promise<Situation | undefined> {
-    const endMs = performance.now() + limitMs;
+    const endMs = this.#clock.nowMs() + limitMs;
     for (;;) {
       const situation = this.#instance.driver.situation();
-      if ((situation !== undefined && isMet(situation)) || performance.now() >= endMs) return situation;
+      if ((situation !== undefined && isMet(situation)) || this.#clock.nowMs() >= endMs) return situation;
       void this.#instance.round();
-      await sleep(pollMs);
+      await sleep(this.#clock, pollMs);
     }
   }
 
@@ -105,7 +106,7 @@ export class Actions {
     watch.hungMs = timeoutMs / 2;
     const isProbe = !instance.isStarted || driver.situation()?.instance.role === 'unknown';
     if (isProbe || watch.latest === undefined) await watch.refresh();
-    else if (driver.session.isPromoted) await Promise.race([watch.refresh(), sleep(observationMs)]);
+    else if (driver.session.isPromoted) await Promise.race([watch.refresh(), sleep(this.#clock, observationMs)]);
     if (!instance.isStarted) {
       const isStopped = watch.latest?.kind === 'stopped' && !watch.latest.hasOrphans;
       // A server that this resource may not manage is not stopped either. The start then reports the reason.
@@ -167,7 +168,7 @@ export class Actions {
       const promoted = await driver.promote(situation, promotion, signal);
       if (!promoted.ok) return failed(promoted.problem.message);
       publisher.holdScore(moveMs.promoted);
-      this.#instance.inspectAtMs = performance.now() + peerMs;
+      this.#instance.inspectAtMs = this.#clock.nowMs() + peerMs;
       return done;
     });
   }
@@ -176,7 +177,7 @@ export class Actions {
     const instance = this.#instance;
     const { driver, watch, parts, keeper, publisher } = instance;
     if (!instance.isStarted && (await this.#begin()) !== undefined) return done;
-    const endMs = performance.now() + 0.8 * timeoutMs;
+    const endMs = this.#clock.nowMs() + 0.8 * timeoutMs;
     const isServing = driver.session.isPromoted && instance.primaryFailure === undefined;
     // The score falls at once, so that the scheduler plans again while clients still write.
     instance.isShuttingDown = true;
@@ -186,12 +187,12 @@ export class Actions {
     else if (action === 'stop') await this.#announceLeave(timeoutMs);
     await instance.exclusively(async () => driver.setSession(beforeDemotion(driver.session)));
     const isSilent = watch.isHung || watch.latest?.kind === 'unresponsive';
-    const stopped = await parts.server.stop({ fastMs: isSilent ? 0 : Math.max(0, endMs - performance.now()) });
+    const stopped = await parts.server.stop({ fastMs: isSilent ? 0 : Math.max(0, endMs - this.#clock.nowMs()) });
     watch.forget();
     instance.isShuttingDown = action === 'stop';
     // Only a peer with a grant can take over, and so make the restart as a plain standby needless.
     const waitMs = driver.situation()?.peer?.isGranted === true ? moveMs.demoted : 0;
-    keeper.startAtMs = performance.now() + waitMs;
+    keeper.startAtMs = this.#clock.nowMs() + waitMs;
     // The record notes the last checkpoint, so that an older snapshot of the directory is recognized.
     if (action === 'stop') await instance.exclusively(() => instance.local.refresh(false));
     return stopped.ok ? done : failed(stopped.problem.message);

@@ -46,7 +46,7 @@ function refusalOf({ local, keeper }: Instance, { pair, instance, peer, view }: 
 
 async function force(instance: Instance, { peer, view }: Situation): Promise<string | undefined> {
   const terms = [view.record?.term ?? 0, peer?.record?.term ?? 0];
-  const written = await instance.driver.write(forcedRecord(terms, Math.floor(Date.now() / 1000)));
+  const written = await instance.driver.write(forcedRecord(terms, instance.parts.clock.wallSeconds()));
   if (!written.ok) return written.problem.message;
   instance.parts.log('warning', 'An administrator has declared this copy the current one.');
   void instance.round();

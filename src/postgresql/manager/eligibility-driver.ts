@@ -1,5 +1,4 @@
 /** Collects the inputs of the eligibility rules, and carries out their steps. The caller runs one change at a time. */
-import { randomBytes } from 'node:crypto';
 import { success } from '../../core/base/result.ts';
 import { areDifferentDatabases, type Copy, firstRecord } from '../eligibility/first-record.ts';
 import {
@@ -22,8 +21,6 @@ import type { ServerWatch } from './server-watch.ts';
 const stepsMax = 12;
 const retryMs = 1000;
 
-const freshId = (): string => randomBytes(9).toString('hex');
-
 export class EligibilityDriver {
   readonly #parts: ManagerParts;
   readonly #local: LocalCopy;
@@ -32,7 +29,7 @@ export class EligibilityDriver {
   #commits: 'waiting' | 'free' | 'unknown' = 'unknown';
   #failed: { readonly type: Step['type']; readonly atMs: number; readonly message: string } | undefined;
   #requiring: AbortController | undefined;
-  #peerStreamedMs = performance.now();
+  #peerStreamedMs: number;
   isStrict = false;
   wantsPromotion = false;
   /** The instance is about to stop. */
@@ -45,9 +42,10 @@ export class EligibilityDriver {
     this.#parts = parts;
     this.#local = local;
     this.#watch = watch;
+    this.#peerStreamedMs = parts.clock.nowMs();
     const run = parts.link.marker('grant');
     const isPromoted = parts.link.marker('promoted') !== undefined;
-    this.#session = { run: run ?? '', nonce: freshId(), isGranted: run !== undefined, isPromoted };
+    this.#session = { run: run ?? '', nonce: parts.freshId(), isGranted: run !== undefined, isPromoted };
   }
 
   get session(): Session {
@@ -95,7 +93,7 @@ export class EligibilityDriver {
       isStreaming,
       hasGrantedPosition:
         peer?.grant !== undefined && position !== undefined && position >= BigInt(peer.grant.position),
-      freshId: freshId(),
+      freshId: this.#parts.freshId(),
     };
     return { pair, instance, peer, view };
   }
@@ -117,10 +115,10 @@ export class EligibilityDriver {
       const situation = this.situation();
       const step = situation && (nextStep(situation.view) ?? this.#firstStep(situation));
       if (situation === undefined || step === undefined) break;
-      if (this.#failed?.type === step.type && performance.now() < this.#failed.atMs + retryMs) return;
+      if (this.#failed?.type === step.type && this.#parts.clock.nowMs() < this.#failed.atMs + retryMs) return;
       if (step.type === 'require') return void this.#require(step.offerTo);
       const done = await this.#perform(step, situation);
-      if (!done.ok) this.#failed = { type: step.type, atMs: performance.now(), message: done.problem.message };
+      if (!done.ok) this.#failed = { type: step.type, atMs: this.#parts.clock.nowMs(), message: done.problem.message };
     }
     this.#failed = undefined;
   }
@@ -163,7 +161,7 @@ export class EligibilityDriver {
     const done = await this.#parts.server.requireSynchronous(signal);
     if (signal.aborted) return;
     this.#requiring = undefined;
-    this.#failed = done.ok ? undefined : { type: 'require', atMs: performance.now(), message: done.problem.message };
+    this.#failed = done.ok ? undefined : { type: 'require', atMs: this.#parts.clock.nowMs(), message: done.problem.message };
     if (!done.ok) return;
     this.#commits = 'waiting';
     if (nonce !== undefined) this.setSession({ ...this.#session, offer: { nonce, position: String(done.value) } });
@@ -213,8 +211,8 @@ export class EligibilityDriver {
   #replica(peer: PeerMessage | undefined): View['replica'] {
     const { latest } = this.#watch;
     const isRefused = latest?.kind === 'refusing' && latest.cause === undefined;
-    if (!isRefused || peer?.nonce !== undefined) this.#peerStreamedMs = performance.now();
-    if (performance.now() - this.#peerStreamedMs >= this.#parts.replicaTimeoutMs) return 'lost';
+    if (!isRefused || peer?.nonce !== undefined) this.#peerStreamedMs = this.#parts.clock.nowMs();
+    if (this.#parts.clock.nowMs() - this.#peerStreamedMs >= this.#parts.replicaTimeoutMs) return 'lost';
     if (latest?.kind === 'primary' && peer?.isOff === true) return 'lost';
     // A short delay of the replica does not abort the change to synchronous commits.
     return this.#watch.replica === 'late' && this.#requiring !== undefined ? 'current' : this.#watch.replica;

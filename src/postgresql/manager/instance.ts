@@ -25,12 +25,12 @@ export class Instance {
   readonly driver: EligibilityDriver;
   readonly keeper: StandbyKeeper;
   readonly publisher: Publisher;
-  readonly #createdMs = performance.now();
+  readonly #createdMs: number;
   #queue: Promise<unknown> = Promise.resolve();
   #nextRound: Promise<void> | undefined;
   #port: number | undefined;
-  #timer: NodeJS.Timeout | undefined;
-  #inspectedMs = performance.now();
+  #cancelTimer: (() => void) | undefined;
+  #inspectedMs: number;
   #change = { gist: '', atMs: 0 };
   /** The data directory has changed, and is read again at this time. */
   inspectAtMs = Number.POSITIVE_INFINITY;
@@ -42,8 +42,9 @@ export class Instance {
 
   private constructor(parts: ManagerParts) {
     this.parts = parts;
+    this.#createdMs = this.#inspectedMs = parts.clock.nowMs();
     this.local = new LocalCopy(parts.recordFile, parts.inspect);
-    this.watch = new ServerWatch(parts.server, parts.replicaTimeoutMs, () => void this.round());
+    this.watch = new ServerWatch(parts, () => void this.round());
     this.driver = new EligibilityDriver(parts, this.local, this.watch);
     this.publisher = new Publisher(parts);
     this.keeper = new StandbyKeeper(parts, this.local, this.watch, {
@@ -98,13 +99,14 @@ export class Instance {
 
   /** A round follows each observation, and also comes while the server does not answer. */
   #schedule(): void {
-    const intervalMs = performance.now() < this.#change.atMs + busyForMs ? busyMs : idleMs;
+    const { clock } = this.parts;
+    const intervalMs = clock.nowMs() < this.#change.atMs + busyForMs ? busyMs : idleMs;
     const observe = (): void => {
       void this.watch.refresh();
-      this.#timer = setTimeout(() => void this.round(), intervalMs);
+      this.#cancelTimer = clock.after(intervalMs, () => void this.round());
     };
-    clearTimeout(this.#timer);
-    this.#timer = setTimeout(observe, Math.max(0, this.watch.observedMs + intervalMs - performance.now()));
+    this.#cancelTimer?.();
+    this.#cancelTimer = clock.after(Math.max(0, this.watch.observedMs + intervalMs - clock.nowMs()), observe);
   }
 
   async #runRound(): Promise<void> {
@@ -126,7 +128,7 @@ export class Instance {
     const message = { ...driver.message(situation), port: this.#port };
     this.publisher.publish(situation, message, this.#score(situation), this.report(situation));
     const gist = JSON.stringify([message, situation.peer]);
-    if (gist !== this.#change.gist) this.#change = { gist, atMs: performance.now() };
+    if (gist !== this.#change.gist) this.#change = { gist, atMs: this.parts.clock.nowMs() };
   }
 
   #runChecks({ instance: { isManaged } }: Situation): void {
@@ -140,8 +142,8 @@ export class Instance {
     const isServing = this.driver.session.isPromoted && this.primaryFailure === undefined;
     const isSteady = this.local.record !== undefined && !this.local.isReplaced && this.watch.latest?.kind !== 'stopped';
     const dueMs = Math.min(this.inspectAtMs, this.#inspectedMs + inspectionMs[isSteady ? 'running' : 'other']);
-    if (performance.now() < dueMs || this.isInAction || this.keeper.task !== undefined) return;
-    this.#inspectedMs = performance.now();
+    if (this.parts.clock.nowMs() < dueMs || this.isInAction || this.keeper.task !== undefined) return;
+    this.#inspectedMs = this.parts.clock.nowMs();
     this.inspectAtMs = Number.POSITIVE_INFINITY;
     await this.local.refresh(isServing);
   }
@@ -186,6 +188,6 @@ export class Instance {
     if (view.record?.standing === 'replica') return 'granted';
     if (mayChallenge) return 'shared';
     const isPeerStarting = peer === undefined && pair.peerIs === 'up' && instance.peerStoppedAtVersion === undefined;
-    return isPeerStarting && performance.now() < this.#createdMs + greetingMs ? 'never' : 'alone';
+    return isPeerStarting && this.parts.clock.nowMs() < this.#createdMs + greetingMs ? 'never' : 'alone';
   }
 }

@@ -4,6 +4,7 @@ import type { View } from '../eligibility/rules.ts';
 import type { CheckRunner } from '../findings/runner.ts';
 import type { RejoinRequest } from '../rejoin/types.ts';
 import type { Outcome, Server, ServerOptions } from '../server/types.ts';
+import type { ManagerClock } from './clock.ts';
 import type { ClusterLink } from './cluster-link.ts';
 import type { Inspection } from './local-copy.ts';
 import type { PeerMessage } from './peer-message.ts';
@@ -14,6 +15,9 @@ export interface ManagerParts {
   readonly runningPort?: () => Promise<number | undefined>;
   readonly pgdata: string;
   readonly replicaTimeoutMs: number;
+  readonly clock: ManagerClock;
+  /** Returns a value that has never been used on either node. */
+  readonly freshId: () => string;
   readonly link: ClusterLink;
   readonly recordFile: RecordFile;
   readonly server: Server;

@@ -37,7 +37,7 @@ export class Publisher {
 
   /** Keeps the score for a moment, because a change would abort the scheduler's plan in the middle of a move. */
   holdScore(milliseconds: number): void {
-    this.#heldUntilMs = performance.now() + milliseconds;
+    this.#heldUntilMs = this.#parts.clock.nowMs() + milliseconds;
   }
 
   /** Without a `score`, the last one stays. */
@@ -52,7 +52,7 @@ export class Publisher {
     this.#id = id;
     link.publish(self, messageAttribute(id), JSON.stringify(message), true);
     // The primary must have its score before the replica can get one.
-    if (performance.now() >= this.#heldUntilMs || message.grant !== undefined) this.#score = score ?? this.#score;
+    if (this.#parts.clock.nowMs() >= this.#heldUntilMs || message.grant !== undefined) this.#score = score ?? this.#score;
     this.hasScore = this.#score !== undefined && link.publish(self, `master-${resource}`, scores[this.#score], false);
     link.publish(self, replicationAttribute(resource), this.#textOf(report), true);
     link.publish(self, findingsAttribute(resource), formatFindings(this.#parts.checks?.findings ?? []), true);
@@ -60,7 +60,7 @@ export class Publisher {
   }
 
   #textOf(report: ReplicationReport): string {
-    const nowMs = performance.now();
+    const nowMs = this.#parts.clock.nowMs();
     const gist = `${report.state} ${report.role} ${report.detail}`;
     const isNew = gist !== this.#report.gist;
     if (isNew || nowMs >= this.#report.atMs + figuresMs)
@@ -75,7 +75,7 @@ export class Publisher {
 
   #log({ state, detail }: ReplicationReport): void {
     const { gist, sinceMs } = this.#report;
-    if (gist === this.#logged || performance.now() < sinceMs + lastingMs) return;
+    if (gist === this.#logged || this.#parts.clock.nowMs() < sinceMs + lastingMs) return;
     this.#logged = gist;
     this.#parts.log(
       state === 'failed' || state === 'waiting' ? 'warning' : 'info',

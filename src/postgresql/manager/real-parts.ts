@@ -1,5 +1,6 @@
 /** Finds the installation that the agent's parameters describe, and creates the adapters for it. */
 
+import { randomBytes } from 'node:crypto';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { megabytesOf, type Values } from '../../../resource-agents/postgresql/parameters.ts';
@@ -13,6 +14,7 @@ import { attempt } from '../server/outcome.ts';
 import { findPostmaster } from '../server/processes.ts';
 import { LocalServer } from '../server/server.ts';
 import type { Outcome, Server } from '../server/types.ts';
+import { systemClock } from './clock.ts';
 import type { Inspection } from './local-copy.ts';
 import type { ManagerParts } from './parts.ts';
 import { openRecordFile } from './record-file.ts';
@@ -50,6 +52,8 @@ export async function createParts(
     ...given,
     pgdata,
     replicaTimeoutMs,
+    clock: systemClock,
+    freshId: () => randomBytes(9).toString('hex'),
     recordFile,
     server,
     checks: new CheckRunner(server, createChecks()),

@@ -1,6 +1,8 @@
 /** Observes the server in the background, so that a hung server never keeps the manager from answering its peer. */
 import type { View } from '../eligibility/rules.ts';
 import type { Lsn, Observation, Server } from '../server/types.ts';
+import type { ManagerClock } from './clock.ts';
+import type { ManagerParts } from './parts.ts';
 
 /** Commits begin to wait for a replica that advances and lags by no more than this. */
 const closeBytes = 16 * 1024 * 1024;
@@ -8,14 +10,15 @@ const steadyMs = 2000;
 
 export class ServerWatch {
   readonly #server: Server;
+  readonly #clock: ManagerClock;
   readonly #replicaTimeoutMs: number;
   readonly #changed: () => void;
   #pending: Promise<void> | undefined;
   #changes = 0;
   #silentSinceMs: number | undefined;
-  #replicaGoodMs = performance.now();
-  #loginWorkedMs = performance.now();
-  #movedMs = performance.now();
+  #replicaGoodMs: number;
+  #loginWorkedMs: number;
+  #movedMs: number;
   /** It is undefined from a change that the manager has made until the next observation. */
   latest: Observation | undefined;
   observedMs = Number.NEGATIVE_INFINITY;
@@ -23,10 +26,12 @@ export class ServerWatch {
   /** A server that gives no answer at all for this long counts as hung. */
   hungMs = 10_000;
 
-  constructor(server: Server, replicaTimeoutMs: number, changed: () => void) {
+  constructor({ server, clock, replicaTimeoutMs }: ManagerParts, changed: () => void) {
     this.#server = server;
     this.#replicaTimeoutMs = replicaTimeoutMs;
     this.#changed = changed;
+    this.#clock = clock;
+    this.#replicaGoodMs = this.#loginWorkedMs = this.#movedMs = clock.nowMs();
   }
 
   get isHung(): boolean {
@@ -64,7 +69,7 @@ export class ServerWatch {
     this.#changes += 1;
     this.#pending = undefined;
     this.#silentSinceMs = undefined;
-    this.#replicaGoodMs = performance.now();
+    this.#replicaGoodMs = this.#clock.nowMs();
     this.latest = undefined;
     this.replica = 'late';
     void this.refresh();
@@ -77,13 +82,13 @@ export class ServerWatch {
 
   async #observe(): Promise<void> {
     const changes = this.#changes;
-    const begunMs = performance.now();
+    const begunMs = this.#clock.nowMs();
     const observation = await this.#server.observe(this.hungMs / 2);
     if (changes !== this.#changes) return;
     const { latest: before, position } = this;
     this.#pending = undefined;
     this.latest = observation;
-    this.observedMs = performance.now();
+    this.observedMs = this.#clock.nowMs();
     // A smart shutdown refuses new clients, and waits for ever for the old ones, including the manager.
     const isStopping = observation.kind === 'refusing' && observation.cause === 'stopping';
     if (isStopping) this.#server.close();

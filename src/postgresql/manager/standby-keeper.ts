@@ -31,8 +31,8 @@ export class StandbyKeeper {
   #wasRunning = false;
   #failures = 0;
   #retryAtMs = 0;
-  #streamedMs = performance.now();
-  #untroubledMs = performance.now();
+  #streamedMs: number;
+  #untroubledMs: number;
   #adoptableSinceMs: number | undefined;
   /** A rejoin starts the server too, so a plain start waits until this time for the peer's promotion. */
   startAtMs = 0;
@@ -46,6 +46,7 @@ export class StandbyKeeper {
     this.#local = local;
     this.#watch = watch;
     this.#hooks = hooks;
+    this.#streamedMs = this.#untroubledMs = parts.clock.nowMs();
   }
 
   get task(): Task | undefined {
@@ -54,7 +55,7 @@ export class StandbyKeeper {
 
   /** Most problems end with the next attempt, and need no administrator. */
   get isProblemLasting(): boolean {
-    return performance.now() - this.#untroubledMs >= lastingMs;
+    return this.#parts.clock.nowMs() - this.#untroubledMs >= lastingMs;
   }
 
   async cancel(): Promise<void> {
@@ -66,9 +67,9 @@ export class StandbyKeeper {
 
   update(situation: Situation): void {
     const { instance, view } = situation;
-    if (this.problem === undefined) this.#untroubledMs = performance.now();
+    if (this.problem === undefined) this.#untroubledMs = this.#parts.clock.nowMs();
     if (!instance.isManaged || view.session.isPromoted || instance.state === 'stopped') return void this.cancel();
-    if (this.#watch.isStreaming) this.#streamedMs = performance.now();
+    if (this.#watch.isStreaming) this.#streamedMs = this.#parts.clock.nowMs();
     if (this.#job !== undefined) {
       if (this.#isObsolete(situation)) this.#job.abort.abort();
       return;
@@ -79,7 +80,7 @@ export class StandbyKeeper {
       this.#parts.log('warning', 'The standby server has ended unexpectedly.');
     this.#wasRunning = kind !== undefined && kind !== 'stopped';
     const task = instance.state === 'started' ? this.#neededTask(situation) : undefined;
-    if (task === undefined || performance.now() < this.#retryAtMs) return;
+    if (task === undefined || this.#parts.clock.nowMs() < this.#retryAtMs) return;
     const abort = new AbortController();
     this.#wasRunning = false;
     this.#job = { task, abort, ended: this.#run(task, abort.signal) };
@@ -106,22 +107,22 @@ export class StandbyKeeper {
     if (isHung || (latest.kind === 'stopped' && latest.hasOrphans)) return 'stop';
     if (latest.kind === 'unresponsive') return undefined;
     // The primary may just have died. A replica with a grant then stays ready for its promotion.
-    const isRecent = performance.now() - this.#streamedMs < 2 * this.#parts.replicaTimeoutMs;
+    const isRecent = this.#parts.clock.nowMs() - this.#streamedMs < 2 * this.#parts.replicaTimeoutMs;
     const staysReady =
       view.session.isGranted && (latest.kind === 'refusing' || (latest.kind === 'standby' && isRecent));
     if (this.#mayRejoin(view)) return staysReady ? undefined : 'rejoin';
     const { copy, isReplaced } = this.#local;
     // A start would turn a primary's directory into a standby's, and so erase the evidence for the first record.
     const isKnown = view.record === undefined ? copy.kind === 'standby' : 'systemId' in copy && !isReplaced;
-    return latest.kind === 'stopped' && isKnown && performance.now() >= this.startAtMs ? 'start' : undefined;
+    return latest.kind === 'stopped' && isKnown && this.#parts.clock.nowMs() >= this.startAtMs ? 'start' : undefined;
   }
 
   /** A database that serves clients is adopted without a restart, unless the pair knows that it may be out of date. */
   #mayStayWritable({ view, peer }: Situation): boolean {
     if (view.record === undefined) return (peer?.record?.term ?? 0) === 0;
     if (view.record.standing !== 'alone' || peer?.isPromoted === true || this.#watch.isHung) return false;
-    this.#adoptableSinceMs ??= performance.now();
-    return performance.now() - this.#adoptableSinceMs < adoptionMs;
+    this.#adoptableSinceMs ??= this.#parts.clock.nowMs();
+    return this.#parts.clock.nowMs() - this.#adoptableSinceMs < adoptionMs;
   }
 
   async #run(task: Task, signal: AbortSignal): Promise<void> {
@@ -129,7 +130,7 @@ export class StandbyKeeper {
     const problem = done.ok || signal.aborted ? undefined : done.problem.message;
     this.#failures = problem === undefined ? 0 : this.#failures + 1;
     // Even after a success there is a pause, in case the server fails again at once.
-    this.#retryAtMs = signal.aborted ? 0 : performance.now() + Math.min(longestPauseMs, 250 * 2 ** this.#failures);
+    this.#retryAtMs = signal.aborted ? 0 : this.#parts.clock.nowMs() + Math.min(longestPauseMs, 250 * 2 ** this.#failures);
     this.problem = problem;
     this.progress = undefined;
     this.#job = undefined;

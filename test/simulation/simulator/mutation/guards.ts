@@ -146,6 +146,7 @@ function isNode(value: unknown): value is Node {
 }
 
 function nameOf(node: Node): string | undefined {
+  if (node.type === 'ClassPrivateMethod') return (node['key'] as { readonly id: { readonly name: string } }).id.name;
   const holder = { FunctionDeclaration: 'id', VariableDeclarator: 'id', ClassMethod: 'key' }[node.type];
   if (holder === undefined) return undefined;
   if (node.type === 'VariableDeclarator' && !/Function/.test((node['init'] as Node | null)?.type ?? ''))

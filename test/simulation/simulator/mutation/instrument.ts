@@ -85,7 +85,9 @@ function render(text: string, start: number, end: number, sites: readonly Site[]
 
 function renderSite(text: string, site: Site, inner: readonly Site[]): string {
   const first = site.mutants[0]!.id;
-  const surveyed = `pairbeatMutants.agreeing && [${site.mutants.map(({ code }) => `() => (${code})`).join(', ')}]`;
+  // A survey cannot wait, so such a mutant always counts as different.
+  const probes = site.mutants.map(({ code }) => `() => (${/\bawait\b/.test(code) ? 'NaN' : code})`);
+  const surveyed = `pairbeatMutants.agreeing && [${probes.join(', ')}]`;
   const asleep = `pairbeatMutants.compare(${first}, (${render(text, site.start, site.end, inner)}), ${surveyed})`;
   const choices = site.mutants.map(({ id, code }) => `pairbeatMutants.awake === ${id} ? (${code}) : `);
   return `(pairbeatMutants.visit(${first}), ${choices.join('')}${asleep})`;

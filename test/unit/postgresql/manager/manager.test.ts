@@ -1,31 +1,38 @@
-import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
+import { beforeEach, describe, expect, it } from 'vitest';
 import { ocf } from '../../../../resource-agents/context.ts';
-import { type FakeNode, newPair, pass, start } from './fake-pair.ts';
+import type { SimulatedNode } from '../../../simulation/postgresql/node.ts';
+import { copyOf, newDatabase } from '../../../simulation/postgresql/server.ts';
+import { World } from '../../../simulation/postgresql/world.ts';
 
 const never = '-INFINITY';
-let a: FakeNode;
-let b: FakeNode;
+let a: SimulatedNode;
+let b: SimulatedNode;
 
 beforeEach(() => {
-  vi.useFakeTimers({ toFake: ['setTimeout', 'clearTimeout', 'performance'] });
-  [a, b] = newPair();
+  [a, b] = new World().nodes;
 });
-afterEach(() => void vi.useRealTimers());
 
-async function expectRedundant(primary: FakeNode): Promise<void> {
-  await pass(15);
-  expect([primary.report.state, primary.peer.report.state]).toEqual(['synchronous', 'synchronous']);
-  expect([primary.score, primary.peer.score, primary.commitsWait]).toEqual(['1000', '100', true]);
+const pass = (seconds: number): Promise<void> => a.world.pass(seconds);
+
+async function start(...nodes: readonly SimulatedNode[]): Promise<void> {
+  for (const node of nodes) await node.run('start');
+  await pass(3);
 }
 
-async function promote(node: FakeNode): Promise<void> {
+async function expectRedundant(primary: SimulatedNode): Promise<void> {
+  await pass(15);
+  expect([primary.report.state, primary.peer.report.state]).toEqual(['synchronous', 'synchronous']);
+  expect([primary.score, primary.peer.score, primary.server.commitsWait]).toEqual(['1000', '100', true]);
+}
+
+async function promote(node: SimulatedNode): Promise<void> {
   expect(await node.run('promote')).toEqual({ exitCode: ocf.success });
 }
 
-async function expectNotPromotable(node: FakeNode): Promise<void> {
+async function expectNotPromotable(node: SimulatedNode): Promise<void> {
   expect(node.score).toBe(never);
   expect((await node.run('promote')).exitCode).toBe(ocf.generic);
-  expect(node.server).not.toBe('primary');
+  expect(node.server.state).not.toBe('primary');
   node.facts.role = 'stopped';
 }
 
@@ -49,18 +56,18 @@ describe('a new pair', () => {
   });
 
   it('never starts or overwrites another database', async () => {
-    b.data = { systemId: '2', checkpoint: 1n, created: '' };
+    b.server.data = newDatabase('2');
     await start(a, b);
     await expectNotPromotable(a);
     expect(await a.force()).toBeUndefined();
     await promote(a);
     await pass(30);
-    expect([b.server, b.data.systemId, b.report.detail]).toEqual([
+    expect([b.server.state, b.server.data.systemId, b.report.detail]).toEqual([
       'stopped',
       '2',
       expect.stringContaining('different databases'),
     ]);
-    b.data = undefined;
+    b.server.data = undefined;
     await expectRedundant(a);
   });
 
@@ -69,10 +76,10 @@ describe('a new pair', () => {
     await start(a, b);
     await promote(a);
     await pass(20);
-    expect([a.commitsWait, b.score]).toEqual([true, never]);
+    expect([a.server.commitsWait, b.score]).toEqual([true, never]);
     b.reboot();
     await pass(2);
-    expect(a.commitsWait).toBe(false);
+    expect(a.server.commitsWait).toBe(false);
     await start(b);
     await pass(50);
     expect(b.score).toBe(never);
@@ -135,9 +142,9 @@ describe('a redundant pair', () => {
   it('continues alone after the timeout when replication is cut', async () => {
     b.faults.add('replication');
     await pass(3);
-    expect([a.commitsWait, b.score]).toEqual([true, '100']);
+    expect([a.server.commitsWait, b.score]).toEqual([true, '100']);
     await pass(4);
-    expect(a.commitsWait).toBe(false);
+    expect(a.server.commitsWait).toBe(false);
     a.reboot();
     await expectNotPromotable(b);
   });
@@ -147,22 +154,22 @@ describe('a redundant pair', () => {
     await a.run('monitor');
     b.faults.add('replication');
     await pass(60);
-    expect([a.commitsWait, b.score]).toEqual([true, '100']);
+    expect([a.server.commitsWait, b.score]).toEqual([true, '100']);
   });
 
   it('keeps commits waiting until a silent peer is fenced', async () => {
     a.pair = { peerIs: 'lost' };
     b.reboot();
     await pass(60);
-    expect([a.commitsWait, a.report.detail]).toEqual([true, expect.stringContaining('confirm-off')]);
+    expect([a.server.commitsWait, a.report.detail]).toEqual([true, expect.stringContaining('confirm-off')]);
     a.pair = { peerIs: 'ended' };
     await pass(2);
-    expect(a.commitsWait).toBe(false);
+    expect(a.server.commitsWait).toBe(false);
   });
 
   it('releases commits before the replica stops', async () => {
     await b.run('stop');
-    expect(a.commitsWait).toBe(false);
+    expect(a.server.commitsWait).toBe(false);
   });
 
   it('does not promote on silence after fencing was disabled', async () => {
@@ -174,12 +181,12 @@ describe('a redundant pair', () => {
 
   it('keeps the grant for a new manager, but not for a new incarnation of the daemon', async () => {
     a.reboot();
-    b.killManager();
-    b.attributes.clear();
+    b.agent.killManager();
+    b.daemon.attributes.clear();
     await b.run('monitor');
     await pass(2);
     expect(b.score).toBe('100');
-    b.generation += 1;
+    b.daemon.generation += 1;
     await pass(2);
     await expectNotPromotable(b);
   });
@@ -200,7 +207,7 @@ describe('a redundant pair', () => {
     a.reboot();
     await promote(b);
     b.reboot();
-    b.record = b.data = undefined;
+    b.record = b.durableRecord = b.server.data = undefined;
     await start(a, b);
     await expectNotPromotable(a);
     expect(await a.force()).toBeUndefined();
@@ -208,17 +215,17 @@ describe('a redundant pair', () => {
     await expectRedundant(a);
   });
 
-  it.each([{ created: 'later' }, { checkpoint: 49n }, { systemId: '2' }])(
+  it.each([{ created: 'later' }, { checkpoint: 1 }, { systemId: '2' }])(
     'does not vouch for a replaced directory (%o)',
     async (change) => {
       b.reboot();
       await pass(2);
       a.reboot();
-      const original = a.data!;
-      a.data = { ...original, ...change };
+      const original = a.server.data!;
+      a.server.data = copyOf(original, change);
       await start(a);
       await expectNotPromotable(a);
-      a.data = original;
+      a.server.data = original;
       await pass(5);
       await promote(a);
     },
@@ -242,7 +249,7 @@ describe('a redundant pair', () => {
     { kind: 'unresponsive', isStandby: false, reason: '' },
     { kind: 'refusing', isStandby: false, reason: '', cause: 'stopping' },
   ] as const)('fails the monitor of a primary that stays $kind, and keeps the replica eligible', async (symptom) => {
-    a.symptom = symptom;
+    a.server.symptom = symptom;
     b.faults.add('replication');
     await pass(8);
     expect((await a.run('monitor')).exitCode).toBe(ocf.promoted);
@@ -254,7 +261,7 @@ describe('a redundant pair', () => {
   });
 
   it('neither fails a primary in a long crash recovery, nor gives up its replica', async () => {
-    a.symptom = { kind: 'refusing', isStandby: false, reason: '', cause: 'starting' };
+    a.server.symptom = { kind: 'refusing', isStandby: false, reason: '', cause: 'starting' };
     b.faults.add('replication');
     await pass(120);
     expect([(await a.run('monitor')).exitCode, b.score]).toEqual([ocf.promoted, '100']);
@@ -266,29 +273,29 @@ describe('a redundant pair', () => {
     b.facts.name = 'shop';
     await start(b);
     await expectRedundant(a);
-    expect(a.attributes.has('pairbeat-postgresql-db')).toBe(false);
+    expect(a.daemon.attributes.has('pairbeat-postgresql-db')).toBe(false);
   });
 
   it('reports a primary that refuses the manager, and still gives up its lost replica', async () => {
-    a.symptom = { kind: 'refusing', isStandby: false, reason: 'No rule in pg_hba.conf.' };
+    a.server.symptom = { kind: 'refusing', isStandby: false, reason: 'No rule in pg_hba.conf.' };
     await pass(3);
     const { detail } = a.report;
     b.faults.add('replication');
     await pass(10);
-    expect([detail, a.commitsWait]).toEqual([expect.stringContaining('pg_hba.conf'), false]);
+    expect([detail, a.server.commitsWait]).toEqual([expect.stringContaining('pg_hba.conf'), false]);
     await pass(60);
     expect((await a.run('monitor')).exitCode).toBe(ocf.promoted);
   });
 
   it('reads a record again that was unreadable when the manager started', async () => {
     const { record } = a;
-    a.killManager();
+    a.agent.killManager();
     a.record = undefined;
     await a.run('monitor');
     a.record = record;
     b.reboot();
     await pass(5);
-    expect(a.commitsWait).toBe(false);
+    expect(a.server.commitsWait).toBe(false);
   });
 
   it("fails a start without the daemon's facts only on that node, so that the primary is not stopped", async () => {
@@ -301,7 +308,7 @@ describe('a redundant pair', () => {
     'fails a primary that nobody can log in to, if a replica can take over: %s',
     async (hasReplica) => {
       if (!hasReplica) b.reboot();
-      a.symptom = { kind: 'refusing', isStandby: false, reason: '', loginFailure: 'could not open file' };
+      a.server.symptom = { kind: 'refusing', isStandby: false, reason: '', loginFailure: 'could not open file' };
       await pass(5);
       expect((await a.run('monitor')).exitCode).toBe(ocf.promoted);
       await pass(15);
@@ -312,7 +319,7 @@ describe('a redundant pair', () => {
   it.each(['start', 'data'])('hands over after a power cut of both, if the primary has no %s', async (lack) => {
     a.reboot();
     b.reboot();
-    if (lack === 'data') a.data = undefined;
+    if (lack === 'data') a.server.data = undefined;
     else a.faults.add('start');
     await start(a, b);
     await pass(20);
@@ -321,16 +328,16 @@ describe('a redundant pair', () => {
     await expectRedundant(b);
   });
 
-  it.each([{ created: 'later' }, { checkpoint: 49n }])(
+  it.each([{ created: 'later' }, { checkpoint: 1 }])(
     'does not hand over to a restored replica (%o)',
     async (change) => {
       a.reboot();
       b.reboot();
       a.faults.add('start');
-      b.data = { ...b.data!, ...change };
+      b.server.data = copyOf(b.server.data!, change);
       await start(a, b);
       // The restored copy replays its WAL, and so passes the recorded checkpoint.
-      b.data.checkpoint = 60n;
+      b.server.checkpoint();
       await pass(60);
       await expectNotPromotable(b);
     },
@@ -353,16 +360,16 @@ describe('a redundant pair', () => {
   });
 
   it('reports an error in the configuration before it matters, and then that commits wait', async () => {
-    a.configurationError = b.configurationError = 'syntax error in line 9';
+    a.server.configurationError = b.server.configurationError = 'syntax error in line 9';
     await pass(2);
     for (const node of [a, b])
       expect(node.report).toMatchObject({ state: 'failed', detail: expect.stringContaining('line 9') });
     b.reboot();
     await pass(3);
     expect(a.report.detail).toMatch(/^Commits wait.*line 9/);
-    a.configurationError = undefined;
+    a.server.configurationError = undefined;
     await pass(3);
-    expect(a.commitsWait).toBe(false);
+    expect(a.server.commitsWait).toBe(false);
   });
 
   it("lets the replica's own reason prevail in the status", async () => {
@@ -372,23 +379,23 @@ describe('a redundant pair', () => {
   });
 
   it('restarts a hung replica', async () => {
-    b.symptom = { kind: 'unresponsive', isStandby: true, reason: '' };
+    b.server.symptom = { kind: 'unresponsive', isStandby: true, reason: '' };
     await pass(10);
     await expectRedundant(a);
   });
 
   it('revokes the grant when synchronous commits are overridden', async () => {
     a.faults.add('slow checkpoint');
-    a.commitsWait = false;
+    a.server.configure('overridden');
     await pass(2);
-    expect([a.commitsWait, b.score]).toEqual([true, never]);
+    expect([a.server.commitsWait, b.score]).toEqual([true, never]);
   });
 
   it('does not adopt an outdated primary that was started at boot', async () => {
     a.reboot();
     await promote(b);
     b.reboot();
-    a.server = 'primary';
+    a.server.becomeWritable();
     Object.assign(a.facts, { state: 'unknown', role: 'unknown' });
     expect((await a.run('monitor')).exitCode).toBe(ocf.success);
     Object.assign(a.facts, { state: 'started', role: 'stopped' });
@@ -400,9 +407,10 @@ describe('a redundant pair', () => {
     'leaves an unmanaged replica %s, and repairs it afterwards',
     async (server) => {
       b.facts.isManaged = false;
-      b.server = server;
+      if (server === 'stopped') b.server.kill();
+      else b.server.becomeWritable();
       await pass(60);
-      expect([b.server, b.score, a.commitsWait]).toEqual([server, never, false]);
+      expect([b.server.state, b.score, a.server.commitsWait]).toEqual([server, never, false]);
       b.facts.isManaged = true;
       await expectRedundant(a);
     },
