@@ -145,7 +145,7 @@ export class Actions {
     if (driver.session.isPromoted) return done;
     if (watch.latest === undefined) await watch.refresh();
     if (watch.latest?.kind !== 'standby' && !watch.isWritable) {
-      await this.#instance.exclusively(() => this.#instance.local.refresh(false));
+      await this.#instance.exclusively(() => driver.inspect(false));
       const mayStart = this.#instance.local.record !== undefined && !this.#instance.local.isReplaced;
       const started = mayStart ? await parts.server.startStandby(signal) : undefined;
       if (started?.ok === false) return failed(started.problem.message);
@@ -194,7 +194,7 @@ export class Actions {
     const waitMs = driver.situation()?.peer?.isGranted === true ? moveMs.demoted : 0;
     keeper.startAtMs = this.#clock.nowMs() + waitMs;
     // The record notes the last checkpoint, so that an older snapshot of the directory is recognized.
-    if (action === 'stop') await instance.exclusively(() => instance.local.refresh(false));
+    if (action === 'stop') await instance.exclusively(() => driver.inspect(false));
     return stopped.ok ? done : failed(stopped.problem.message);
   }
 

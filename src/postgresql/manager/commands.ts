@@ -11,9 +11,9 @@ import { needsProtection } from './report.ts';
 
 /** Returns undefined unless the cluster runs the instance. */
 export function answerCommand(instance: Instance, { type }: ManagerRequest): Promise<ManagerStatus | undefined> {
-  const { driver, local, parts, watch } = instance;
+  const { driver, parts, watch } = instance;
   return instance.exclusively(async () => {
-    if (type === 'force') await local.refresh(driver.session.isPromoted);
+    if (type === 'force') await driver.inspect(driver.session.isPromoted);
     const before = instance.isStarted ? driver.situation() : undefined;
     if (before === undefined) return undefined;
     const refusal = refusalOf(instance, before) ?? (type === 'force' ? await force(instance, before) : undefined);

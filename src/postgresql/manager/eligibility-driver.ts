@@ -46,6 +46,7 @@ export class EligibilityDriver {
     const run = parts.link.marker('grant');
     const isPromoted = parts.link.marker('promoted') !== undefined;
     this.#session = { run: run ?? '', nonce: parts.freshId(), isGranted: run !== undefined, isPromoted };
+    this.#dropUnprovenGrant();
   }
 
   get session(): Session {
@@ -100,12 +101,19 @@ export class EligibilityDriver {
 
   message({ pair, instance, view }: Situation): PeerMessage {
     return {
-      ...messageOf(view),
       generation: pair.generation,
       heldAtVersion: instance.heldAtVersion,
       copy: this.#copy(),
       isOff: this.isLeaving || this.#watch.latest?.kind === 'stopped',
+      ...messageOf(view),
     };
+  }
+
+  /** Reads the data directory again. */
+  async inspect(isServing: boolean): Promise<void> {
+    const hadPeriod = this.#local.hasRecordedPeriod;
+    await this.#local.refresh(isServing);
+    if (hadPeriod) this.#dropUnprovenGrant();
   }
 
   /** Applies the rules until nothing changes, or a step fails. */
@@ -166,6 +174,11 @@ export class EligibilityDriver {
     this.#commits = 'waiting';
     if (nonce !== undefined) this.setSession({ ...this.#session, offer: { nonce, position: String(done.value) } });
     this.#watch.forget();
+  }
+
+  /** An older snapshot of the directory leaves the run as it is, and shows only in the loss of the period. */
+  #dropUnprovenGrant(): void {
+    if (!this.#local.hasRecordedPeriod) this.setSession({ ...this.#session, isGranted: false, nonce: this.#parts.freshId() });
   }
 
   #abortRequiring(): void {

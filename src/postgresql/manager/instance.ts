@@ -40,10 +40,10 @@ export class Instance {
   isShuttingDown = false;
   addresses: { readonly hosts: string; readonly ofLinks: readonly string[] } = { hosts: '', ofLinks: [] };
 
-  private constructor(parts: ManagerParts) {
+  private constructor(parts: ManagerParts, local: LocalCopy) {
     this.parts = parts;
     this.#createdMs = this.#inspectedMs = parts.clock.nowMs();
-    this.local = new LocalCopy(parts.recordFile, parts.inspect);
+    this.local = local;
     this.watch = new ServerWatch(parts, () => void this.round());
     this.driver = new EligibilityDriver(parts, this.local, this.watch);
     this.publisher = new Publisher(parts);
@@ -57,9 +57,9 @@ export class Instance {
   }
 
   static async open(parts: ManagerParts): Promise<Instance> {
-    const instance = new Instance(parts);
-    await instance.local.load();
-    return instance;
+    const local = new LocalCopy(parts.recordFile, parts.inspect);
+    await local.load();
+    return new Instance(parts, local);
   }
 
   /** Runs work between two rounds. */
@@ -82,7 +82,7 @@ export class Instance {
 
   report(situation: Situation): ReplicationReport {
     const { local, watch, keeper, driver, parts } = this;
-    return reportOf({ ...situation, local, watch, keeper, problem: driver.problem, pgdata: parts.pgdata });
+    return reportOf({ local, watch, keeper, problem: driver.problem, pgdata: parts.pgdata, ...situation });
   }
 
   /** Returns why the server of a promoted instance has failed. */
@@ -125,7 +125,7 @@ export class Instance {
     keeper.port = this.local.data.kind === 'present' ? undefined : situation.peer?.port;
     if (!this.isInAction) keeper.update(situation);
     this.#runChecks(situation);
-    const message = { ...driver.message(situation), port: this.#port };
+    const message = { port: this.#port, ...driver.message(situation) };
     this.publisher.publish(situation, message, this.#score(situation), this.report(situation));
     const gist = JSON.stringify([message, situation.peer]);
     if (gist !== this.#change.gist) this.#change = { gist, atMs: this.parts.clock.nowMs() };
@@ -145,7 +145,7 @@ export class Instance {
     if (this.parts.clock.nowMs() < dueMs || this.isInAction || this.keeper.task !== undefined) return;
     this.#inspectedMs = this.parts.clock.nowMs();
     this.inspectAtMs = Number.POSITIVE_INFINITY;
-    await this.local.refresh(isServing);
+    await this.driver.inspect(isServing);
   }
 
   #noticeOutsideChanges(): void {
