@@ -114,7 +114,8 @@ export class LocalCopy {
   }
 
   #describe({ term, standing, period }: CopyRecord, source?: Copy): StoredRecord {
-    const known = [this.copy, source].find((copy) => copy !== undefined && 'systemId' in copy);
+    // A directory that is unreadable for a moment must still match its record afterwards.
+    const known = [this.copy, source].find((copy) => copy !== undefined && 'systemId' in copy) ?? this.#stored;
     return {
       term,
       standing,

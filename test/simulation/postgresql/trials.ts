@@ -276,6 +276,13 @@ export const trials: Readonly<Record<string, Trial>> = {
     a.server.data = copyOf(a.server.data!, { created: 'moved' });
     await checks.throughout(32, 'the pair is redundant', () => checks.redundantPrimary === a);
   }),
+  'a copy that was unreadable during its promotion stays the current one': ofRedundantPair(async ({ a, b, world }) => {
+    b.faults.add('inspect');
+    await world.pass(31);
+    a.powerOff();
+    await world.checks.within(5, 'the replica is promoted', () => b.markers.has('promoted'));
+    b.powerOff();
+  }),
   'a record that was unreadable is read again': ofRedundantPair(async (stage) => {
     blackout(stage, () => stage.a.faults.add('read'));
     await hasNoPrimary(stage.world, 3);

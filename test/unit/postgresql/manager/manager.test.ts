@@ -236,7 +236,9 @@ describe('a redundant pair', () => {
     await pass(10);
     expect(await b.force()).toBe('node1 is the primary.');
     a.reboot();
+    b.faults.clear();
     b.pair = { peerIs: 'lost' };
+    await pass(1);
     expect(await b.force()).toContain('may still be running');
     b.pair = {};
     expect(await b.force()).toBeUndefined();
@@ -249,6 +251,8 @@ describe('a redundant pair', () => {
     { kind: 'unresponsive', isStandby: false, reason: '' },
     { kind: 'refusing', isStandby: false, reason: '', cause: 'stopping' },
   ] as const)('fails the monitor of a primary that stays $kind, and keeps the replica eligible', async (symptom) => {
+    // The first monitor sets the time after which a server counts as hung.
+    await a.run('monitor');
     a.server.symptom = symptom;
     b.faults.add('replication');
     await pass(8);
@@ -325,6 +329,7 @@ describe('a redundant pair', () => {
     await pass(20);
     expect([a.score, b.score]).toEqual([never, '100']);
     await promote(b);
+    a.faults.clear();
     await expectRedundant(b);
   });
 
