@@ -1,6 +1,6 @@
 /** The agent's actions, as the instance manager performs them. */
 import { type AgentResult, ocf } from '../../../resource-agents/context.ts';
-import { done, failed, isYes, notRunning } from '../../../resource-agents/define-agent.ts';
+import { done, failed, notRunning } from '../../../resource-agents/define-agent.ts';
 import type { ActionRequest } from '../../core/agent-kit/resident.ts';
 import { afterPromotion, beforeDemotion, isSuperseded, promotionOf } from '../eligibility/rules.ts';
 import { type ManagerClock, sleep } from './clock.ts';
@@ -28,12 +28,12 @@ export class Actions {
   }
 
   /** An action other than a monitor aborts the previous one, which has then timed out. */
-  run({ type, timeoutMs, parameters, peerAddresses }: ActionRequest): Promise<AgentResult> {
+  run(request: ActionRequest): Promise<AgentResult> {
+    const { type, timeoutMs } = request;
     const instance = this.#instance;
-    const ofLinks = peerAddresses.length > 0 ? peerAddresses : instance.addresses.ofLinks;
-    instance.addresses = { hosts: parameters['hosts'] ?? '', ofLinks };
-    instance.driver.isStrict = isYes(parameters['strict'] ?? '');
-    instance.isStarted = instance.parts.link.marker('pgdata') !== undefined;
+    const { life } = instance;
+    instance.configure(request);
+    life.advance(instance.parts.link.marker('pgdata') === undefined ? 'end' : 'begin');
     if (type === 'monitor') return this.#monitor(timeoutMs);
     const previous = this.#current;
     previous?.abort.abort();
@@ -41,13 +41,16 @@ export class Actions {
     const perform = async (): Promise<AgentResult> => {
       await previous?.ended;
       if (type === 'start') return this.#start();
-      instance.isInAction = true;
+      if (!life.isStarted && type === 'promote')
+        return failed('The instance is not started, so it cannot be promoted.');
+      if (!life.isStarted && (await this.#begin()) !== undefined) return done;
+      life.advance('act');
       instance.parts.checks?.abort();
       await instance.keeper.cancel();
       const result = await (type === 'promote'
         ? this.#promote(abort.signal, timeoutMs)
         : this.#shutDown(type, timeoutMs));
-      instance.isInAction = type === 'stop';
+      life.advance('finish');
       void instance.round();
       return result;
     };
@@ -77,7 +80,7 @@ export class Actions {
     if (other !== undefined)
       return `The resource ${other.name} already uses ${pgdata}. Give each resource its own pgdata.`;
     link.setMarker('pgdata', pgdata);
-    this.#instance.isStarted = true;
+    this.#instance.life.advance('begin');
     return undefined;
   }
 
@@ -104,10 +107,10 @@ export class Actions {
     const instance = this.#instance;
     const { watch, driver, publisher } = instance;
     watch.hungMs = timeoutMs / 2;
-    const isProbe = !instance.isStarted || driver.situation()?.instance.role === 'unknown';
+    const isProbe = !instance.life.isStarted || driver.situation()?.instance.role === 'unknown';
     if (isProbe || watch.latest === undefined) await watch.refresh();
     else if (driver.session.isPromoted) await Promise.race([watch.refresh(), sleep(this.#clock, observationMs)]);
-    if (!instance.isStarted) {
+    if (!instance.life.isStarted) {
       const isStopped = watch.latest?.kind === 'stopped' && !watch.latest.hasOrphans;
       // A server that this resource may not manage is not stopped either. The start then reports the reason.
       if (isStopped || (await this.#begin()) !== undefined) return notRunning;
@@ -124,14 +127,14 @@ export class Actions {
 
   /** A probe reports a writable server as promoted only if its copy is current. */
   async #adopt(): Promise<void> {
-    const { watch, driver } = this.#instance;
+    const { watch, driver, life } = this.#instance;
     if (!watch.isWritable || driver.session.isPromoted) return;
-    driver.wantsPromotion = true;
+    life.advance('adopt');
     await this.#until(peerMs, ({ pair, instance, peer, view }) => {
       const hasPeer = pair.peerIs === 'up' && instance.peerStoppedAtVersion === undefined;
       return !hasPeer || isSuperseded(view) || (peer !== undefined && (view.record?.standing ?? 'shared') !== 'shared');
     });
-    driver.wantsPromotion = false;
+    life.advance('adopted');
     await this.#instance.exclusively(async () => {
       const { view, instance } = driver.situation() ?? {};
       if (instance?.role === 'unknown' && view?.record?.standing === 'alone' && promotionOf(view) !== undefined)
@@ -140,8 +143,7 @@ export class Actions {
   }
 
   async #promote(signal: AbortSignal, timeoutMs: number): Promise<AgentResult> {
-    const { driver, watch, parts, publisher } = this.#instance;
-    if (!this.#instance.isStarted) return failed('The instance is not started, so it cannot be promoted.');
+    const { driver, watch, parts, publisher, life } = this.#instance;
     if (driver.session.isPromoted) return done;
     if (watch.latest === undefined) await watch.refresh();
     if (watch.latest?.kind !== 'standby' && !watch.isWritable) {
@@ -150,12 +152,12 @@ export class Actions {
       const started = mayStart ? await parts.server.startStandby(signal) : undefined;
       if (started?.ok === false) return failed(started.problem.message);
     }
-    driver.wantsPromotion = true;
+    life.advance('claim');
     await this.#until(Math.min(timeoutMs / 2, 5 * peerMs), ({ instance, peer, view }) => {
       const awaitsAnswer = view.record?.standing === 'shared' && peer !== undefined && !isSuperseded(view);
       return signal.aborted || (instance.role !== 'stopped' && !awaitsAnswer);
     });
-    driver.wantsPromotion = false;
+    life.advance('claimed');
     return this.#instance.exclusively(async () => {
       const situation = driver.situation();
       if (situation?.instance.role === 'unfenced') return failed(needsProtection);
@@ -176,11 +178,10 @@ export class Actions {
   async #shutDown(action: 'stop' | 'demote', timeoutMs: number): Promise<AgentResult> {
     const instance = this.#instance;
     const { driver, watch, parts, keeper, publisher } = instance;
-    if (!instance.isStarted && (await this.#begin()) !== undefined) return done;
     const endMs = this.#clock.nowMs() + 0.8 * timeoutMs;
     const isServing = driver.session.isPromoted && instance.primaryFailure === undefined;
     // The score falls at once, so that the scheduler plans again while clients still write.
-    instance.isShuttingDown = true;
+    instance.life.advance(action);
     publisher.holdScore(0);
     void instance.round();
     if (isServing) await this.#prepareHandover(timeoutMs);
@@ -189,7 +190,6 @@ export class Actions {
     const isSilent = watch.isHung || watch.latest?.kind === 'unresponsive';
     const stopped = await parts.server.stop({ fastMs: isSilent ? 0 : Math.max(0, endMs - this.#clock.nowMs()) });
     watch.forget();
-    instance.isShuttingDown = action === 'stop';
     // Only a peer with a grant can take over, and so make the restart as a plain standby needless.
     const waitMs = driver.situation()?.peer?.isGranted === true ? moveMs.demoted : 0;
     keeper.startAtMs = this.#clock.nowMs() + waitMs;
@@ -207,9 +207,8 @@ export class Actions {
 
   /** The primary stops waiting for this replica while it still streams, so no commit is delayed. */
   async #announceLeave(timeoutMs: number): Promise<void> {
-    const { driver } = this.#instance;
-    driver.isLeaving = true;
-    if (driver.situation() === undefined || driver.isStrict) return;
+    const { driver, isStrict } = this.#instance;
+    if (driver.situation() === undefined || isStrict) return;
     await this.#until(
       Math.min(timeoutMs / 6, peerMs),
       ({ peer }) => !peer?.isPromoted || peer.record?.standing !== 'shared',

@@ -14,7 +14,7 @@ export function answerCommand(instance: Instance, { type }: ManagerRequest): Pro
   const { driver, parts, watch } = instance;
   return instance.exclusively(async () => {
     if (type === 'force') await driver.inspect(driver.session.isPromoted);
-    const before = instance.isStarted ? driver.situation() : undefined;
+    const before = instance.life.isStarted ? driver.situation() : undefined;
     if (before === undefined) return undefined;
     const refusal = refusalOf(instance, before) ?? (type === 'force' ? await force(instance, before) : undefined);
     const situation = driver.situation() ?? before;

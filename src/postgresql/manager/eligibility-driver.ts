@@ -17,11 +17,22 @@ import type { LocalCopy } from './local-copy.ts';
 import type { ManagerParts, Situation } from './parts.ts';
 import { messageAttribute, type PeerMessage, peerKnowledge } from './peer-message.ts';
 import type { ServerWatch } from './server-watch.ts';
+import type { StandbyCondition } from './standby-keeper.ts';
+import type { LifeCycle } from './state.ts';
 
 const stepsMax = 12;
 const retryMs = 1000;
 
+interface DriverOwner {
+  readonly parts: ManagerParts;
+  readonly local: LocalCopy;
+  readonly watch: ServerWatch;
+  readonly life: Pick<LifeCycle, 'wantsPromotion' | 'isLeaving'>;
+  readonly isStrict: boolean;
+}
+
 export class EligibilityDriver {
+  readonly #owner: DriverOwner;
   readonly #parts: ManagerParts;
   readonly #local: LocalCopy;
   readonly #watch: ServerWatch;
@@ -30,15 +41,12 @@ export class EligibilityDriver {
   #failed: { readonly type: Step['type']; readonly atMs: number; readonly message: string } | undefined;
   #requiring: AbortController | undefined;
   #peerStreamedMs: number;
-  isStrict = false;
-  wantsPromotion = false;
-  /** The instance is about to stop. */
-  isLeaving = false;
-  /** The server is being started or rejoined, so its position proves nothing yet. */
-  isChanging = false;
-  failsToStart = false;
+  /** As it was when the last round had read the data directory. */
+  #standby: StandbyCondition = { isChanging: false, failsToStart: false };
 
-  constructor(parts: ManagerParts, local: LocalCopy, watch: ServerWatch) {
+  constructor(owner: DriverOwner) {
+    const { parts, local, watch } = owner;
+    this.#owner = owner;
     this.#parts = parts;
     this.#local = local;
     this.#watch = watch;
@@ -78,7 +86,9 @@ export class EligibilityDriver {
     const attribute = link.attribute(pair.peer, messageAttribute(instance.id));
     const { message: peer, hasEnded } = peerKnowledge(pair, instance, attribute);
     const record = this.#recordBeside(peer);
-    const isStreaming = this.#watch.isStreaming && !this.isChanging && !this.isLeaving && instance.state !== 'stopped';
+    const { life, isStrict } = this.#owner;
+    const { isChanging, failsToStart } = this.#standby;
+    const isStreaming = this.#watch.isStreaming && !isChanging && !life.isLeaving && instance.state !== 'stopped';
     const position = isStreaming ? this.#watch.position : undefined;
     const view: View = {
       record,
@@ -86,9 +96,9 @@ export class EligibilityDriver {
       run: instance.state === 'stopped' ? '' : `${pair.generation}.${instance.heldAtVersion}.${this.#local.created}`,
       peer: this.#usable(peer),
       hasPeerEnded: hasEnded && instance.role === 'held',
-      isStrict: this.isStrict,
-      wantsPromotion: this.wantsPromotion,
-      defect: this.#local.isLost ? 'data' : this.failsToStart ? 'server' : undefined,
+      isStrict,
+      wantsPromotion: life.wantsPromotion,
+      defect: this.#local.isLost ? 'data' : failsToStart ? 'server' : undefined,
       commits: this.#observedCommits(record),
       replica: this.#replica(peer),
       isStreaming,
@@ -104,7 +114,7 @@ export class EligibilityDriver {
       generation: pair.generation,
       heldAtVersion: instance.heldAtVersion,
       copy: this.#copy(),
-      isOff: this.isLeaving || this.#watch.latest?.kind === 'stopped',
+      isOff: this.#owner.life.isLeaving || this.#watch.latest?.kind === 'stopped',
       ...messageOf(view),
     };
   }
@@ -117,7 +127,8 @@ export class EligibilityDriver {
   }
 
   /** Applies the rules until nothing changes, or a step fails. */
-  async settle(): Promise<void> {
+  async settle(standby: StandbyCondition): Promise<void> {
+    this.#standby = standby;
     if (this.#local.lastWrite === 'uncertain') await this.#local.rewrite();
     for (let count = 0; count < stepsMax; count += 1) {
       const situation = this.situation();
@@ -169,7 +180,9 @@ export class EligibilityDriver {
     const done = await this.#parts.server.requireSynchronous(signal);
     if (signal.aborted) return;
     this.#requiring = undefined;
-    this.#failed = done.ok ? undefined : { type: 'require', atMs: this.#parts.clock.nowMs(), message: done.problem.message };
+    this.#failed = done.ok
+      ? undefined
+      : { type: 'require', atMs: this.#parts.clock.nowMs(), message: done.problem.message };
     if (!done.ok) return;
     this.#commits = 'waiting';
     if (nonce !== undefined) this.setSession({ ...this.#session, offer: { nonce, position: String(done.value) } });
@@ -178,7 +191,8 @@ export class EligibilityDriver {
 
   /** An older snapshot of the directory leaves the run as it is, and shows only in the loss of the period. */
   #dropUnprovenGrant(): void {
-    if (!this.#local.hasRecordedPeriod) this.setSession({ ...this.#session, isGranted: false, nonce: this.#parts.freshId() });
+    if (!this.#local.hasRecordedPeriod)
+      this.setSession({ ...this.#session, isGranted: false, nonce: this.#parts.freshId() });
   }
 
   #abortRequiring(): void {

@@ -1,5 +1,7 @@
 /** The loop of an instance manager. Each round applies the eligibility rules, looks after the standby, and publishes. */
+import { isYes } from '../../../resource-agents/define-agent.ts';
 import { hostsOf } from '../../../resource-agents/postgresql/parameters.ts';
+import type { ActionRequest } from '../../core/agent-kit/resident.ts';
 import type { ReplicationReport } from '../../core/replication/report.ts';
 import { beforeDemotion, mayFollow, promotionOf, withoutGrant, withoutPeriod } from '../eligibility/rules.ts';
 import { EligibilityDriver } from './eligibility-driver.ts';
@@ -9,6 +11,7 @@ import { Publisher, type Score } from './publisher.ts';
 import { reportOf } from './report.ts';
 import { ServerWatch } from './server-watch.ts';
 import { StandbyKeeper } from './standby-keeper.ts';
+import { LifeCycle } from './state.ts';
 
 const idleMs = 1000;
 /** For a while after each change the rounds are frequent, because the next step probably follows soon. */
@@ -18,7 +21,15 @@ const inspectionMs = { running: 30_000, other: 2000 };
 /** A peer that is up gets this long to tell of a forced promotion, which would outdate this copy. */
 const greetingMs = 5000;
 
+interface Settings {
+  readonly isStrict: boolean;
+  readonly hosts: string;
+  /** The peer's addresses on the heartbeat links. */
+  readonly ofLinks: readonly string[];
+}
+
 export class Instance {
+  readonly life = new LifeCycle();
   readonly parts: ManagerParts;
   readonly local: LocalCopy;
   readonly watch: ServerWatch;
@@ -32,20 +43,16 @@ export class Instance {
   #cancelTimer: (() => void) | undefined;
   #inspectedMs: number;
   #change = { gist: '', atMs: 0 };
+  #settings: Settings = { isStrict: false, hosts: '', ofLinks: [] };
   /** The data directory has changed, and is read again at this time. */
   inspectAtMs = Number.POSITIVE_INFINITY;
-  isStarted = false;
-  /** An action of the agent has the server to itself. */
-  isInAction = false;
-  isShuttingDown = false;
-  addresses: { readonly hosts: string; readonly ofLinks: readonly string[] } = { hosts: '', ofLinks: [] };
 
   private constructor(parts: ManagerParts, local: LocalCopy) {
     this.parts = parts;
     this.#createdMs = this.#inspectedMs = parts.clock.nowMs();
     this.local = local;
     this.watch = new ServerWatch(parts, () => void this.round());
-    this.driver = new EligibilityDriver(parts, this.local, this.watch);
+    this.driver = new EligibilityDriver(this);
     this.publisher = new Publisher(parts);
     this.keeper = new StandbyKeeper(parts, this.local, this.watch, {
       beforeChange: (signal) => this.exclusively(async () => !signal.aborted && this.#prepareChange()),
@@ -62,6 +69,16 @@ export class Instance {
     return new Instance(parts, local);
   }
 
+  /** Every request carries the resource's parameters. */
+  configure({ parameters, peerAddresses }: ActionRequest): void {
+    const ofLinks = peerAddresses.length > 0 ? peerAddresses : this.#settings.ofLinks;
+    this.#settings = { isStrict: isYes(parameters['strict'] ?? ''), hosts: parameters['hosts'] ?? '', ofLinks };
+  }
+
+  get isStrict(): boolean {
+    return this.#settings.isStrict;
+  }
+
   /** Runs work between two rounds. */
   exclusively<Value>(work: () => Promise<Value>): Promise<Value> {
     const done = this.#queue.then(work);
@@ -73,7 +90,7 @@ export class Instance {
   round(): Promise<void> {
     this.#nextRound ??= this.exclusively(async () => {
       this.#nextRound = undefined;
-      if (!this.isStarted) return;
+      if (!this.life.isStarted) return;
       await this.#runRound();
       this.#schedule();
     });
@@ -112,18 +129,15 @@ export class Instance {
   async #runRound(): Promise<void> {
     const { driver, keeper } = this;
     await this.#inspectIfDue();
-    driver.isChanging = keeper.task !== undefined;
-    driver.failsToStart =
-      keeper.problem !== undefined && keeper.isProblemLasting && this.watch.latest?.kind !== 'standby';
     this.#noticeOutsideChanges();
-    await driver.settle();
+    await driver.settle(keeper.condition);
     this.#port = driver.session.isPromoted ? (this.#port ?? (await this.parts.runningPort?.())) : undefined;
     const situation = driver.situation();
     if (situation === undefined) return;
-    const { hosts, ofLinks } = this.addresses;
+    const { hosts, ofLinks } = this.#settings;
     keeper.hosts = hosts === '' ? ofLinks : hostsOf(hosts, situation.pair.peer);
     keeper.port = this.local.data.kind === 'present' ? undefined : situation.peer?.port;
-    if (!this.isInAction) keeper.update(situation);
+    if (!this.life.isInAction) keeper.update(situation);
     this.#runChecks(situation);
     const message = { port: this.#port, ...driver.message(situation) };
     this.publisher.publish(situation, message, this.#score(situation), this.report(situation));
@@ -133,7 +147,7 @@ export class Instance {
 
   #runChecks({ instance: { isManaged } }: Situation): void {
     const { keeper, watch, parts } = this;
-    if (this.isInAction || keeper.task !== undefined) parts.checks?.abort();
+    if (this.life.isInAction || keeper.task !== undefined) parts.checks?.abort();
     else if (watch.latest !== undefined)
       parts.checks?.run({ seen: watch.latest, upstream: { hosts: keeper.hosts, port: keeper.port }, isManaged });
   }
@@ -142,7 +156,7 @@ export class Instance {
     const isServing = this.driver.session.isPromoted && this.primaryFailure === undefined;
     const isSteady = this.local.record !== undefined && !this.local.isReplaced && this.watch.latest?.kind !== 'stopped';
     const dueMs = Math.min(this.inspectAtMs, this.#inspectedMs + inspectionMs[isSteady ? 'running' : 'other']);
-    if (this.parts.clock.nowMs() < dueMs || this.isInAction || this.keeper.task !== undefined) return;
+    if (this.parts.clock.nowMs() < dueMs || this.life.isInAction || this.keeper.task !== undefined) return;
     this.#inspectedMs = this.parts.clock.nowMs();
     this.inspectAtMs = Number.POSITIVE_INFINITY;
     await this.driver.inspect(isServing);
@@ -151,7 +165,7 @@ export class Instance {
   #noticeOutsideChanges(): void {
     const { driver, watch } = this;
     const mayDiffer = driver.session.isPromoted ? this.primaryFailure !== undefined : !watch.isStreaming;
-    const situation = mayDiffer && !this.isInAction ? driver.situation() : undefined;
+    const situation = mayDiffer && !this.life.isInAction ? driver.situation() : undefined;
     if (situation === undefined) return;
     const { instance, view } = situation;
     // In maintenance, the cluster may release the role without a demotion.
@@ -176,7 +190,7 @@ export class Instance {
   /** Scores only steer the scheduler. Returns undefined while the state of the server is not known. */
   #score({ pair, instance, peer, view }: Situation): Score | undefined {
     const { latest, isHung } = this.watch;
-    if (this.isShuttingDown) return 'never';
+    if (this.life.isShuttingDown) return 'never';
     // A failed primary keeps its score until its demotion. Otherwise the role would move before a monitor has failed.
     if (view.session.isPromoted) return 'primary';
     if (!instance.hasOnePrimary || (!pair.hasFencing && pair.peerIs === 'lost')) return 'never';

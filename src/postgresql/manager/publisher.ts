@@ -52,7 +52,8 @@ export class Publisher {
     this.#id = id;
     link.publish(self, messageAttribute(id), JSON.stringify(message), true);
     // The primary must have its score before the replica can get one.
-    if (this.#parts.clock.nowMs() >= this.#heldUntilMs || message.grant !== undefined) this.#score = score ?? this.#score;
+    if (this.#parts.clock.nowMs() >= this.#heldUntilMs || message.grant !== undefined)
+      this.#score = score ?? this.#score;
     this.hasScore = this.#score !== undefined && link.publish(self, `master-${resource}`, scores[this.#score], false);
     link.publish(self, replicationAttribute(resource), this.#textOf(report), true);
     link.publish(self, findingsAttribute(resource), formatFindings(this.#parts.checks?.findings ?? []), true);

@@ -11,6 +11,12 @@ import type { ServerWatch } from './server-watch.ts';
 
 type Task = 'start' | 'rejoin' | 'stop';
 
+export interface StandbyCondition {
+  /** The server is being started or rejoined, so its position proves nothing yet. */
+  readonly isChanging: boolean;
+  readonly failsToStart: boolean;
+}
+
 export interface KeeperHooks {
   /** Gives up the grant before a rewind or copy, or returns false if the copy must not change. */
   readonly beforeChange: (signal: AbortSignal) => Promise<boolean>;
@@ -56,6 +62,11 @@ export class StandbyKeeper {
   /** Most problems end with the next attempt, and need no administrator. */
   get isProblemLasting(): boolean {
     return this.#parts.clock.nowMs() - this.#untroubledMs >= lastingMs;
+  }
+
+  get condition(): StandbyCondition {
+    const failsToStart = this.problem !== undefined && this.isProblemLasting && this.#watch.latest?.kind !== 'standby';
+    return { isChanging: this.task !== undefined, failsToStart };
   }
 
   async cancel(): Promise<void> {
@@ -130,7 +141,9 @@ export class StandbyKeeper {
     const problem = done.ok || signal.aborted ? undefined : done.problem.message;
     this.#failures = problem === undefined ? 0 : this.#failures + 1;
     // Even after a success there is a pause, in case the server fails again at once.
-    this.#retryAtMs = signal.aborted ? 0 : this.#parts.clock.nowMs() + Math.min(longestPauseMs, 250 * 2 ** this.#failures);
+    this.#retryAtMs = signal.aborted
+      ? 0
+      : this.#parts.clock.nowMs() + Math.min(longestPauseMs, 250 * 2 ** this.#failures);
     this.problem = problem;
     this.progress = undefined;
     this.#job = undefined;

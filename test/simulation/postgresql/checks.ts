@@ -88,11 +88,13 @@ export class Checks {
   }
 
   async within(seconds: number, what: string, isMet: () => boolean): Promise<void> {
-    if (!(await this.#world.until(seconds, isMet))) throw new Violation('recovery', `Not within ${seconds} s: ${what}.`);
+    if (!(await this.#world.until(seconds, isMet)))
+      throw new Violation('recovery', `Not within ${seconds} s: ${what}.`);
   }
 
   async throughout(seconds: number, what: string, holds: () => boolean): Promise<void> {
-    if (await this.#world.until(seconds, () => !holds())) throw new Violation('stability', `Not for ${seconds} s: ${what}.`);
+    if (await this.#world.until(seconds, () => !holds()))
+      throw new Violation('stability', `Not for ${seconds} s: ${what}.`);
   }
 
   /** Waits until the pair has been redundant for a few seconds and has acknowledged writes. Returns the primary. */

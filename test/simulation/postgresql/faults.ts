@@ -94,7 +94,13 @@ type FaultKind = keyof typeof kinds;
 export const faultKinds = Object.keys(kinds) as FaultKind[];
 
 /** Without a lower weight, the calls of every round would attract nearly all faults. */
-const weights: Partial<Record<string, number>> = { facts: 0.002, attribute: 0.002, observe: 0.01, publish: 0.2, wal: 0.2 };
+const weights: Partial<Record<string, number>> = {
+  facts: 0.002,
+  attribute: 0.002,
+  observe: 0.01,
+  publish: 0.2,
+  wal: 0.2,
+};
 
 export class Faults implements Disturbance {
   readonly #world: World;
@@ -127,7 +133,11 @@ export class Faults implements Disturbance {
     const replacesData = this.#draw.chance(0.3);
     world.disturbance = this;
     while (world.time.nowMs < endMs) {
-      if (replacesData && world.checks.redundantPrimary !== undefined && (this.backups.size === 0 || this.#draw.chance(0.2)))
+      if (
+        replacesData &&
+        world.checks.redundantPrimary !== undefined &&
+        (this.backups.size === 0 || this.#draw.chance(0.2))
+      )
         for (const node of world.nodes) this.backups.set(node, copyOf(node.server.data!));
       this.inject(this.#draw.pick(this.#kinds), this.#draw.pick(world.nodes));
       await world.pass(this.#draw.logUniform(0.05, 20));

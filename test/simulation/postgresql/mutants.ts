@@ -49,7 +49,9 @@ async function tryCase(worker: Worker<Job>, which: Job['which']): Promise<void> 
     if (objection === undefined) continue;
     alive.delete(mutant);
     caught.set(objection, (caught.get(objection) ?? 0) + 1);
-    console.log(`${judged.has(mutant.key) ? 'JUDGED A SURVIVOR, BUT ' : ''}caught ${mutant.key}  [${objection}: ${which}]`);
+    console.log(
+      `${judged.has(mutant.key) ? 'JUDGED A SURVIVOR, BUT ' : ''}caught ${mutant.key}  [${objection}: ${which}]`,
+    );
   }
 }
 

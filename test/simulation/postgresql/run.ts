@@ -27,7 +27,8 @@ export async function runCase(which: Case): Promise<Run> {
   const { checks, lines, time } = world;
   const scheduler = new Scheduler();
   const fail = (error: unknown): undefined => {
-    checks.violation ??= error instanceof Violation ? error : new Violation('no exception', `${(error as Error).stack}`);
+    checks.violation ??=
+      error instanceof Violation ? error : new Violation('no exception', `${(error as Error).stack}`);
   };
   process.on('unhandledRejection', fail);
   for (const node of world.nodes) scheduler.manage(node);
@@ -35,7 +36,13 @@ export async function runCase(which: Case): Promise<Run> {
   // Node.js reports the manager's rejected promises only when the event loop continues.
   const covered = await running.finally(setImmediate).catch(fail);
   process.off('unhandledRejection', fail);
-  return { violation: checks.violation, lines, writes: checks.writes, seconds: time.nowMs / 1000, covered: covered ?? [] };
+  return {
+    violation: checks.violation,
+    lines,
+    writes: checks.writes,
+    seconds: time.nowMs / 1000,
+    covered: covered ?? [],
+  };
 }
 
 async function runSeed(world: World, scheduler: Scheduler, seed: number): Promise<string[]> {

@@ -102,16 +102,18 @@ const restores = (kind: string, take: typeof oldSnapshot): Record<string, Trial>
     await hasNoPrimary(world, 4);
     a.replaceData(original);
   }),
-  [`a replica that is restored from a ${kind} in maintenance loses its grant`]: ofRedundantPair(async ({ a, b, world }) => {
-    const restored = await take(b);
-    b.daemon.setFacts({ isManaged: false });
-    await world.pass(1);
-    b.agent.killManager();
-    b.replaceData(restored);
-    a.powerOff();
-    b.daemon.setFacts({ isManaged: true });
-    await hasNoPrimary(world, 10);
-  }),
+  [`a replica that is restored from a ${kind} in maintenance loses its grant`]: ofRedundantPair(
+    async ({ a, b, world }) => {
+      const restored = await take(b);
+      b.daemon.setFacts({ isManaged: false });
+      await world.pass(1);
+      b.agent.killManager();
+      b.replaceData(restored);
+      a.powerOff();
+      b.daemon.setFacts({ isManaged: true });
+      await hasNoPrimary(world, 10);
+    },
+  ),
 });
 
 export const trials: Readonly<Record<string, Trial>> = {
@@ -125,16 +127,18 @@ export const trials: Readonly<Record<string, Trial>> = {
     const { length } = world.lines;
     await checks.throughout(62, 'nothing happens', () => world.lines.length === length);
   }),
-  'a lagging replica is not promoted before it has the granted position': ofRedundantPair(async ({ a, b, world, checks }) => {
-    b.faults.add('replication');
-    await servesAlone(a, 8);
-    b.faults.clear();
-    b.faults.add('lag');
-    await checks.within(5, 'the primary offers a grant', () => a.durableRecord?.standing === 'shared');
-    await world.pass(1);
-    a.powerOff();
-    await hasNoPrimary(world, 8);
-  }),
+  'a lagging replica is not promoted before it has the granted position': ofRedundantPair(
+    async ({ a, b, world, checks }) => {
+      b.faults.add('replication');
+      await servesAlone(a, 8);
+      b.faults.clear();
+      b.faults.add('lag');
+      await checks.within(5, 'the primary offers a grant', () => a.durableRecord?.standing === 'shared');
+      await world.pass(1);
+      a.powerOff();
+      await hasNoPrimary(world, 8);
+    },
+  ),
   'a short cut of the replication keeps the grant': ofRedundantPair(async ({ b }) => {
     b.faults.add('replication');
     await keepsGrant(b, 3.5);
@@ -156,13 +160,16 @@ export const trials: Readonly<Record<string, Trial>> = {
       await checks.within(5, 'the role moves', () => checks.redundantPrimary === node.peer);
     }
   }),
-  'with strict, a failover acknowledges nothing without the former primary': ofRedundantPair(async ({ a, b, checks }) => {
-    b.faults.add('replication');
-    await keepsGrant(b, 15);
-    a.powerOff();
-    await checks.within(5, 'the replica is promoted', () => b.server.state === 'primary');
-    await checks.throughout(8, 'commits wait', () => b.server.commitsWait);
-  }, strict),
+  'with strict, a failover acknowledges nothing without the former primary': ofRedundantPair(
+    async ({ a, b, checks }) => {
+      b.faults.add('replication');
+      await keepsGrant(b, 15);
+      a.powerOff();
+      await checks.within(5, 'the replica is promoted', () => b.server.state === 'primary');
+      await checks.throughout(8, 'commits wait', () => b.server.commitsWait);
+    },
+    strict,
+  ),
   'with strict, an override is undone without a replica': ofRedundantPair(async ({ a, b, world, checks }) => {
     b.powerOff();
     await world.pass(5);
