@@ -137,8 +137,9 @@ export class Actions {
     life.advance('adopted');
     await this.#instance.exclusively(async () => {
       const { view, instance } = driver.situation() ?? {};
-      if (instance?.role === 'unknown' && view?.record?.standing === 'alone' && promotionOf(view) !== undefined)
-        driver.setSession(afterPromotion(view));
+      if (instance?.role !== 'unknown' || view?.record?.standing !== 'alone' || promotionOf(view) === undefined) return;
+      driver.note({ type: 'adoption' });
+      driver.setSession(afterPromotion(view));
     });
   }
 
@@ -160,19 +161,24 @@ export class Actions {
     life.advance('claimed');
     return this.#instance.exclusively(async () => {
       const situation = driver.situation();
-      if (situation?.instance.role === 'unfenced') return failed(needsProtection);
+      if (situation?.instance.role === 'unfenced') return this.#refuse(needsProtection);
       if (situation?.instance.role !== 'held' || signal.aborted)
-        return failed('The cluster has not ordered a promotion.');
-      if (!situation.instance.hasOnePrimary) return failed(needsClone);
+        return this.#refuse('The cluster has not ordered a promotion.');
+      if (!situation.instance.hasOnePrimary) return this.#refuse(needsClone);
       const promotion = promotionOf(situation.view);
       if (promotion === undefined)
-        return failed(`This copy may lack acknowledged writes. ${this.#instance.report(situation).detail ?? ''}`);
+        return this.#refuse(`This copy may lack acknowledged writes. ${this.#instance.report(situation).detail ?? ''}`);
       const promoted = await driver.promote(situation, promotion, signal);
       if (!promoted.ok) return failed(promoted.problem.message);
       publisher.holdScore(moveMs.promoted);
       this.#instance.inspectAtMs = this.#clock.nowMs() + peerMs;
       return done;
     });
+  }
+
+  #refuse(reason: string): AgentResult {
+    this.#instance.driver.note({ type: 'refusal', reason });
+    return failed(reason);
   }
 
   async #shutDown(action: 'stop' | 'demote', timeoutMs: number): Promise<AgentResult> {

@@ -13,6 +13,7 @@ import {
 } from '../eligibility/rules.ts';
 import { ServerError } from '../server/outcome.ts';
 import type { Outcome } from '../server/types.ts';
+import { type Decision, DecisionLog } from './decisions.ts';
 import type { LocalCopy } from './local-copy.ts';
 import type { ManagerParts, Situation } from './parts.ts';
 import { messageAttribute, type PeerMessage, peerKnowledge } from './peer-message.ts';
@@ -36,6 +37,7 @@ export class EligibilityDriver {
   readonly #parts: ManagerParts;
   readonly #local: LocalCopy;
   readonly #watch: ServerWatch;
+  readonly #decisions: DecisionLog;
   #session: Session;
   #commits: 'waiting' | 'free' | 'unknown' = 'unknown';
   #failed: { readonly type: Step['type']; readonly atMs: number; readonly message: string } | undefined;
@@ -50,6 +52,7 @@ export class EligibilityDriver {
     this.#parts = parts;
     this.#local = local;
     this.#watch = watch;
+    this.#decisions = new DecisionLog(parts, local, watch);
     this.#peerStreamedMs = parts.clock.nowMs();
     const run = parts.link.marker('grant');
     const isPromoted = parts.link.marker('promoted') !== undefined;
@@ -66,8 +69,13 @@ export class EligibilityDriver {
     return this.#failed?.message;
   }
 
+  note(decision: Decision, situation: Situation | undefined = this.situation()): void {
+    this.#decisions.note(decision, situation);
+  }
+
   /** The markers change first, so that a successor never has a grant that this manager has given up. */
-  setSession(session: Session): void {
+  setSession(session: Session, situation?: Situation): void {
+    this.note({ type: 'session', session }, situation);
     const { link } = this.#parts;
     const { isGranted, isPromoted, run } = session;
     if (isGranted !== this.#session.isGranted) link.setMarker('grant', isGranted ? run : undefined);
@@ -143,6 +151,7 @@ export class EligibilityDriver {
   }
 
   async promote({ view }: Situation, { synchronous, record }: Promotion, signal: AbortSignal): Promise<Outcome> {
+    this.note({ type: 'promotion' });
     const promoted = await this.#parts.server.promote({ synchronous }, signal);
     const recorded = promoted.ok && record.term !== view.record?.term ? await this.write(record) : promoted;
     if (recorded.ok) {
@@ -154,19 +163,21 @@ export class EligibilityDriver {
   }
 
   async write(record: CopyRecord, source?: Copy): Promise<Outcome> {
-    if (await this.#local.write(record, source)) return success(undefined);
+    const before = this.situation();
+    if (await this.#local.write(record, source)) return success(this.note({ type: 'record', record }, before));
     const message = `The record in ${this.#parts.recordFile.directory} cannot be written. Repair that file system.`;
     return { ok: false, problem: new ServerError('system-error', message) };
   }
 
-  async #perform(step: Exclude<Step, { type: 'require' }>, { peer }: Situation): Promise<Outcome> {
-    if (step.type === 'session') return success(this.setSession(step.session));
-    if (step.type === 'record') return this.write(step.record, peer?.copy);
+  async #perform(step: Exclude<Step, { type: 'require' }>, situation: Situation): Promise<Outcome> {
+    if (step.type === 'session') return success(this.setSession(step.session, situation));
+    if (step.type === 'record') return this.write(step.record, situation.peer?.copy);
     this.#abortRequiring();
     this.#commits = 'unknown';
     const done = await this.#parts.server.releaseSynchronous();
     if (!done.ok) return done;
     this.#commits = 'free';
+    this.note({ type: 'release' }, situation);
     this.#watch.forget();
     return done;
   }
@@ -185,6 +196,7 @@ export class EligibilityDriver {
       : { type: 'require', atMs: this.#parts.clock.nowMs(), message: done.problem.message };
     if (!done.ok) return;
     this.#commits = 'waiting';
+    this.note({ type: 'wait', position: done.value, isOffered: nonce !== undefined });
     if (nonce !== undefined) this.setSession({ ...this.#session, offer: { nonce, position: String(done.value) } });
     this.#watch.forget();
   }

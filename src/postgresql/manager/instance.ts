@@ -56,6 +56,7 @@ export class Instance {
     this.publisher = new Publisher(parts);
     this.keeper = new StandbyKeeper(parts, this.local, this.watch, {
       beforeChange: (signal) => this.exclusively(async () => !signal.aborted && this.#prepareChange()),
+      chose: (method) => this.driver.note({ type: 'rejoin', method }),
       changed: (hasTaskEnded) => {
         if (hasTaskEnded) this.inspectAtMs = 0;
         void this.round();

@@ -2,7 +2,7 @@
 import type { InstanceFacts, PairFacts } from '../../core/agent-kit/resident.ts';
 import type { View } from '../eligibility/rules.ts';
 import type { CheckRunner } from '../findings/runner.ts';
-import type { RejoinRequest } from '../rejoin/types.ts';
+import type { RejoinMethod, RejoinRequest } from '../rejoin/types.ts';
 import type { Outcome, Server, ServerOptions } from '../server/types.ts';
 import type { ManagerClock } from './clock.ts';
 import type { ClusterLink } from './cluster-link.ts';
@@ -23,7 +23,7 @@ export interface ManagerParts {
   readonly server: Server;
   readonly checks?: Pick<CheckRunner, 'run' | 'abort' | 'findings'>;
   readonly inspect: () => Promise<Inspection>;
-  readonly rejoin: (request: RejoinRequest) => Promise<Outcome<unknown>>;
+  readonly rejoin: (request: RejoinRequest) => Promise<Outcome<RejoinMethod>>;
   readonly log: ServerOptions['log'];
 }
 

@@ -3,7 +3,7 @@
  * background instead of failing the monitor, because a stopped instance could not answer its peer's challenge.
  */
 import { mayFollow } from '../eligibility/rules.ts';
-import type { RejoinProgress } from '../rejoin/types.ts';
+import type { RejoinMethod, RejoinProgress } from '../rejoin/types.ts';
 import type { Outcome } from '../server/types.ts';
 import type { LocalCopy } from './local-copy.ts';
 import type { ManagerParts, Situation } from './parts.ts';
@@ -20,6 +20,7 @@ export interface StandbyCondition {
 export interface KeeperHooks {
   /** Gives up the grant before a rewind or copy, or returns false if the copy must not change. */
   readonly beforeChange: (signal: AbortSignal) => Promise<boolean>;
+  readonly chose: (method: RejoinMethod) => void;
   readonly changed: (hasTaskEnded: boolean) => void;
 }
 
@@ -151,7 +152,7 @@ export class StandbyKeeper {
     this.#hooks.changed(true);
   }
 
-  #perform(task: Task, signal: AbortSignal): Promise<Outcome<unknown>> {
+  async #perform(task: Task, signal: AbortSignal): Promise<Outcome<unknown>> {
     const { server, rejoin, log } = this.#parts;
     if (task === 'start') return server.startStandby(signal);
     if (task === 'stop') {
@@ -160,10 +161,14 @@ export class StandbyKeeper {
       log('warning', `The server is being stopped, because ${cause}.`);
       return server.stop({ fastMs: isWritable ? 10_000 : 0 });
     }
-    return rejoin({
+    const done = await rejoin({
       upstream: { hosts: this.hosts, port: this.port },
       signal,
-      beforeChange: () => this.#hooks.beforeChange(signal),
+      beforeChange: async (method) => {
+        const isPermitted = await this.#hooks.beforeChange(signal);
+        if (isPermitted) this.#hooks.chose(method);
+        return isPermitted;
+      },
       onProgress: (progress) => {
         this.progress = progress;
         if (progress.phase === 'waiting') this.problem = progress.problem.message;
@@ -171,5 +176,7 @@ export class StandbyKeeper {
         this.#hooks.changed(false);
       },
     });
+    if (done.ok && done.value === 'follow') this.#hooks.chose('follow');
+    return done;
   }
 }

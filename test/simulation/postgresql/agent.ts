@@ -45,7 +45,7 @@ export class SimulatedAgent {
     if (type === 'start' && !markers.has('pgdata')) this.killManager();
     if (type === 'monitor' && !markers.has('pgdata') && server.state === 'stopped') return notRunning;
     for (let launches = 0; launches < 4; launches += 1) {
-      const result = await this.#ask(type);
+      const result = await this.ask(type);
       if (result !== undefined) return result;
     }
     return failed('The manager keeps exiting.');
@@ -53,7 +53,7 @@ export class SimulatedAgent {
 
   async #shutDown(type: 'stop' | 'demote'): Promise<AgentResult> {
     const { markers, server, daemon, facts } = this.#node;
-    const result = this.#manager && (await this.#ask(type));
+    const result = this.#manager && (await this.ask(type));
     if (type === 'demote' && result?.exitCode === ocf.success) return done;
     this.killManager();
     markers.delete('promoted');
@@ -65,7 +65,7 @@ export class SimulatedAgent {
   }
 
   /** Returns undefined if the manager exits. */
-  async #ask(type: Action): Promise<AgentResult | undefined> {
+  async ask(type: Action): Promise<AgentResult | undefined> {
     const { boot, parameters } = this.#node;
     const result = await new Promise<AgentResult | undefined>((resolve) => {
       this.#onExit = () => resolve(undefined);
