@@ -97,7 +97,8 @@ export class EligibilityDriver {
     const { life, isStrict } = this.#owner;
     const { isChanging, failsToStart } = this.#standby;
     const isStreaming = this.#watch.isStreaming && !isChanging && !life.isLeaving && instance.state !== 'stopped';
-    const position = isStreaming ? this.#watch.position : undefined;
+    // The period of a grant can only be recorded for a directory that has been read.
+    const position = isStreaming && this.#local.data.kind === 'present' ? this.#watch.position : undefined;
     const view: View = {
       record,
       session: this.#session,
