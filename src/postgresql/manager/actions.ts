@@ -93,6 +93,7 @@ export class Actions {
     if (situation === undefined) return failed(needsClone);
     const reason = await this.#begin(situation);
     if (reason !== undefined) return { exitCode: ocf.configured, reason };
+    this.#instance.life.advance('resume');
     await this.#instance.round();
     // A command that waits for the cluster then also waits for the promotion, unless the recovery is long.
     const { publisher } = this.#instance;
@@ -116,6 +117,7 @@ export class Actions {
       if (isStopped || (await this.#begin()) !== undefined) return notRunning;
     }
     if (isProbe) {
+      instance.life.advance('resume');
       await this.#adopt();
       await instance.round();
       await this.#until(daemonMs, () => publisher.hasScore);

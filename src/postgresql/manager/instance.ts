@@ -156,7 +156,8 @@ export class Instance {
   async #inspectIfDue(): Promise<void> {
     const isServing = this.driver.session.isPromoted && this.primaryFailure === undefined;
     const { record, data, isReplaced } = this.local;
-    const isSteady = record !== undefined && data.kind === 'present' && !isReplaced && this.watch.latest?.kind !== 'stopped';
+    const isSteady =
+      record !== undefined && data.kind === 'present' && !isReplaced && this.watch.latest?.kind !== 'stopped';
     const dueMs = Math.min(this.inspectAtMs, this.#inspectedMs + inspectionMs[isSteady ? 'running' : 'other']);
     if (this.parts.clock.nowMs() < dueMs || this.life.isInAction || this.keeper.task !== undefined) return;
     this.#inspectedMs = this.parts.clock.nowMs();

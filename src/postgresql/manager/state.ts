@@ -7,7 +7,7 @@
  * - `acting`: an action has the server to itself, as in all the following phases.
  * - `claiming`: a promotion waits for the peer to give up its grant.
  * - `demoting`, `stopping`: the server is about to shut down.
- * - `stopped`: the agent ends this manager next.
+ * - `stopped`: the agent ends this manager next. If the agent has died before that, a probe or a start resumes.
  */
 export type Phase = 'unstarted' | 'running' | 'adopting' | 'acting' | 'claiming' | 'demoting' | 'stopping' | 'stopped';
 
@@ -21,7 +21,8 @@ export type LifeEvent =
   | 'claimed'
   | 'demote'
   | 'stop'
-  | 'finish';
+  | 'finish'
+  | 'resume';
 
 /** Any other event leaves the phase as it is. For example, a probe that ends late does not disturb a later action. */
 const transitions: Readonly<Record<Phase, Partial<Record<LifeEvent, Phase>>>> = {
@@ -32,7 +33,7 @@ const transitions: Readonly<Record<Phase, Partial<Record<LifeEvent, Phase>>>> = 
   claiming: { claimed: 'acting' },
   demoting: { finish: 'running' },
   stopping: { finish: 'stopped' },
-  stopped: { end: 'unstarted' },
+  stopped: { resume: 'running', end: 'unstarted' },
 };
 
 export class LifeCycle {
