@@ -1,7 +1,8 @@
 /** The interface of the work that an instance manager repeats in the background, and whose findings reach the status. */
 import type { Finding } from '../../core/findings/report.ts';
+import { unwrap } from '../server/outcome.ts';
 import type { LocalServer } from '../server/server.ts';
-import type { Observation, Upstream } from '../server/types.ts';
+import type { Observation, Row, Upstream } from '../server/types.ts';
 
 export interface InstanceState {
   readonly seen: Observation;
@@ -24,6 +25,13 @@ export interface Check {
 
 export const warning = (text: string): Finding => ({ level: 'warning', text });
 export const note = (text: string): Finding => ({ level: 'note', text });
+
+/** Uses the kept connection, so the query must be quick. */
+export async function rowsOf({ server, signal }: CheckContext, sql: string): Promise<Row[]> {
+  const answer = await server.connection.query(sql, 30_000);
+  signal.throwIfAborted();
+  return unwrap(answer);
+}
 
 const namesShown = 4;
 

@@ -1,5 +1,23 @@
 /** The checks of an instance manager. */
+
+import { PrimaryArchiveCheck } from '../archive/primary-check.ts';
+import { ReplicaArchiveCheck } from '../archive/replica-check.ts';
+import { FailoverSlotsCheck, localSlotsCheck } from '../slots/checks.ts';
+import { ArchiverCheck, interruptedArchivingCheck } from './archiver.ts';
 import type { Check } from './check.ts';
 import { loginCheck } from './login.ts';
+import { commitsCheck, settingsCheck } from './overrides.ts';
+import { reservedConnectionsCheck } from './reserved-connections.ts';
 
-export const createChecks = (): readonly Check[] => [loginCheck];
+export const createChecks = (): readonly Check[] => [
+  settingsCheck,
+  commitsCheck,
+  loginCheck,
+  reservedConnectionsCheck,
+  new ArchiverCheck(),
+  new PrimaryArchiveCheck(),
+  new ReplicaArchiveCheck(),
+  interruptedArchivingCheck,
+  new FailoverSlotsCheck(),
+  localSlotsCheck,
+];

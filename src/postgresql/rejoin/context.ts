@@ -1,8 +1,7 @@
 /** What the steps of one attempt to rejoin share. */
 
-import { signal as sendSignal } from '../../io/process/process-identity.ts';
-import { ServerError, unwrap, waitUntil } from '../server/outcome.ts';
-import { findPostmaster } from '../server/processes.ts';
+import { shutDownFast } from '../server/fast-shutdown.ts';
+import { ServerError, unwrap } from '../server/outcome.ts';
 import type { LocalServer } from '../server/server.ts';
 import type { Installation } from '../server/types.ts';
 import type { Primary, PrimaryFacts } from './primary.ts';
@@ -28,9 +27,7 @@ export function reportProgress(context: RejoinContext, phase: 'rewinding' | 'cop
 }
 
 /** Waits long for a clean shutdown, which pg_rewind needs, but returns at once after an abort. */
-export async function stopStandby({ server, installation, signal }: RejoinContext): Promise<void> {
-  const postmaster = findPostmaster(installation);
-  if (postmaster !== undefined) sendSignal(postmaster.pid, 'SIGINT');
-  await waitUntil(() => findPostmaster(installation) === undefined, 300_000, signal);
+export async function stopStandby({ server, signal }: RejoinContext): Promise<void> {
+  await shutDownFast(server.options, 300_000, signal);
   unwrap(await server.stop({ fastMs: 0 }));
 }

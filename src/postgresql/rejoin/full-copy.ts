@@ -5,6 +5,7 @@
 import { chmodSync, lstatSync, readFileSync, realpathSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
+import { copyLabel } from '../archive/queue.ts';
 import {
   dataEntries,
   innerStagingName,
@@ -114,7 +115,7 @@ async function receiveCopy(context: RejoinContext, staging: string): Promise<voi
   context.onProgress({ phase: 'copying', percent: 0 });
   await primary.reserveWal([]);
   const options = ['--checkpoint=fast', '--wal-method=stream', '--no-manifest', '--no-password', '--progress'];
-  const args = ['-D', staging, '-d', primary.conninfo('tool'), '--slot', replicaSlot, ...options];
+  const args = ['-D', staging, '-d', primary.conninfo('tool'), '--slot', replicaSlot, '--label', copyLabel, ...options];
   const onOutput = (output: string): void => reportProgress(context, 'copying', output);
   const { isOk, stderr } = await runProgram(installation, 'pg_basebackup', args, { signal, onOutput });
   if (isOk) return;

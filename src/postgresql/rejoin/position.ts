@@ -9,6 +9,7 @@ import { findPostmaster } from '../server/processes.ts';
 import { detached } from '../server/settings.ts';
 import type { Lsn } from '../server/types.ts';
 import { readBytes, readText } from '../server/user-files.ts';
+import { activity, receiver } from '../server/views.ts';
 import type { RejoinContext } from './context.ts';
 import type { WalCheck } from './plan.ts';
 import { type History, historyFileName, parseHistory, segmentFileName } from './timelines.ts';
@@ -20,8 +21,8 @@ const comparedBytes = 64 * 1024;
 /** A WAL receiver that waits between two timelines receives nothing, but outlives the change of primary_conninfo. */
 const replaySql = `
   SELECT CASE WHEN pg_is_wal_replay_paused() THEN pg_wal_replay_resume() END, pg_last_wal_replay_lsn() AS replayed,
-    current_setting('primary_conninfo') = '' AND NOT EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status <> 'waiting') AND EXISTS (
-      SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
+    current_setting('primary_conninfo') = '' AND NOT EXISTS (SELECT FROM ${receiver} WHERE status <> 'waiting') AND EXISTS (
+      SELECT FROM ${activity} WHERE backend_type = 'startup'
       AND wait_event IN ('RecoveryRetrieveRetryInterval', 'RecoveryWalStream')) AS is_idle`;
 
 /** A standby that accepts no connections is judged by its control file. */

@@ -1,11 +1,15 @@
 /** Queries the peer's server. It uses psql, so that authentication and TLS work exactly as they do for replication. */
+
+import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
+import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { limitSettings } from '../server/control-data.ts';
 import { formatLsn, parseLsn } from '../server/lsn.ts';
 import { ServerError } from '../server/outcome.ts';
-import { lastLines, runProgram } from '../server/programs.ts';
+import { lastLines, type ProgramResult, runProgram } from '../server/programs.ts';
 import { checkpointMs } from '../server/server.ts';
 import { replicaSlot, rewindSlot } from '../server/slots.ts';
 import type { ControlData, Lsn, ServerOptions, Upstream } from '../server/types.ts';
+import { senders, slots } from '../server/views.ts';
 import { type ConnectionParameters, connectionParameters, conninfo } from './conninfo.ts';
 import { type History, parseHistory } from './timelines.ts';
 
@@ -24,6 +28,8 @@ export interface WalRange {
 }
 
 const queryMs = 30_000;
+/** The server's own message may be translated, but two spaces always follow its severity. */
+const refusalByServer = /failed: [^:\n]+: {2}/;
 
 const factsSql = `
   SELECT system_identifier, current_setting('server_version_num'), timeline, pg_current_wal_lsn(),
@@ -32,13 +38,13 @@ const factsSql = `
   FROM pg_control_system(), left(pg_walfile_name(pg_current_wal_lsn()), 8) timeline`;
 
 const renewSlotSql = `
-  SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots WHERE slot_name = '${replicaSlot}' AND wal_status = 'lost';
+  SELECT pg_drop_replication_slot(slot_name) FROM ${slots} WHERE slot_name = '${replicaSlot}' AND wal_status = 'lost';
   SELECT pg_create_physical_replication_slot('${replicaSlot}', true)
-    WHERE NOT EXISTS (SELECT FROM pg_replication_slots WHERE slot_name = '${replicaSlot}')`;
+    WHERE NOT EXISTS (SELECT FROM ${slots} WHERE slot_name = '${replicaSlot}')`;
 
 /** The sender of a replica that lost power holds the slot until wal_sender_timeout. */
 const endStaleSenderSql = `
-  SELECT pg_terminate_backend(pid) FROM pg_replication_slots JOIN pg_stat_replication ON pid = active_pid
+  SELECT pg_terminate_backend(pid) FROM ${slots} JOIN ${senders} ON pid = active_pid
   WHERE slot_name = '${replicaSlot}' AND usename = current_user`;
 
 /** The methods throw `primary-unavailable` if a query fails. */
@@ -47,6 +53,7 @@ export class Primary {
   readonly #signal: AbortSignal;
   readonly #parameters: ConnectionParameters;
   #hosts: readonly string[];
+  #isFull = false;
 
   constructor(options: ServerOptions, upstream: Upstream, signal: AbortSignal) {
     // With an empty host, libpq would connect to the local server.
@@ -63,8 +70,7 @@ export class Primary {
   }
 
   async facts(): Promise<PrimaryFacts> {
-    const [systemIdentifier = '', version, timeline = '', position, history = '', ...limits] =
-      await this.#ask(factsSql);
+    const [systemIdentifier = '', version, timeline = '', position, history = '', ...limits] = await this.ask(factsSql);
     const historyText = Buffer.from(history, 'hex').toString();
     return {
       systemIdentifier,
@@ -81,7 +87,7 @@ export class Primary {
       ({ file, offset, length }) =>
         `encode(sha256(pg_read_binary_file('pg_wal/${file}', ${offset}, ${length}, true)), 'hex')`,
     );
-    return this.#ask(`${endStaleSenderSql}; ${renewSlotSql}; SELECT ${digests.join(', ')}`);
+    return this.ask(`${endStaleSenderSql}; ${renewSlotSql}; SELECT ${digests.join(', ')}`);
   }
 
   /**
@@ -90,13 +96,13 @@ export class Primary {
    */
   async prepareRewind(neededFrom: Lsn): Promise<void> {
     const position = `'${formatLsn(neededFrom)}'`;
-    const advance = `SELECT pg_replication_slot_advance(slot_name, ${position}) FROM pg_replication_slots
+    const advance = `SELECT pg_replication_slot_advance(slot_name, ${position}) FROM ${slots}
       WHERE slot_name IN ('${replicaSlot}', '${rewindSlot}') AND NOT active AND restart_lsn < ${position} AND wal_status <> 'lost'`;
-    await this.#ask(`${advance}; CHECKPOINT`, checkpointMs);
+    await this.ask(`${advance}; CHECKPOINT`, checkpointMs);
   }
 
   async contents(): Promise<{ readonly bytes: number; readonly tablespaces: readonly string[] }> {
-    const [bytes, ...tablespaces] = await this.#ask(
+    const [bytes, ...tablespaces] = await this.ask(
       `SELECT (SELECT sum(pg_database_size(oid)) FROM pg_database), string_agg(pg_tablespace_location(oid), '|')
        FROM pg_tablespace WHERE pg_tablespace_location(oid) LIKE '/%'`,
       checkpointMs,
@@ -104,12 +110,38 @@ export class Primary {
     return { bytes: Number(bytes), tablespaces: tablespaces.filter((path) => path !== '') };
   }
 
+  /** Copies a file of the primary's data directory. */
+  async download(source: string, target: string): Promise<void> {
+    await this.ask(`SELECT encode(pg_read_binary_file('${source}'), 'base64')`, checkpointMs, ['-o', target]);
+    withRightsOf(this.#options.installation.user, () => {
+      writeFileSync(target, Buffer.from(readFileSync(target, 'latin1'), 'base64'));
+      chmodSync(target, 0o600);
+    });
+  }
+
+  /** Whether the primary accepts an ordinary session, which pg_rewind needs. */
+  async hasFreeConnection(): Promise<boolean> {
+    this.#isFull = false;
+    await this.ask('SELECT');
+    return !this.#isFull;
+  }
+
   /** Returns the columns of the last row. */
-  async #ask(sql: string, timeoutMs = queryMs): Promise<string[]> {
+  async ask(sql: string, timeoutMs = queryMs, options: readonly string[] = []): Promise<string[]> {
     const { installation, replicationUser } = this.#options;
-    const conninfo = `${this.conninfo('tool')} target_session_attrs=primary`;
-    const args = ['-XAtqw', '-d', conninfo, '-c', '\\echo :HOST', '-c', sql];
-    const { isOk, stdout, stderr } = await runProgram(installation, 'psql', args, { signal: this.#signal, timeoutMs });
+    const run = (asSender: boolean): Promise<ProgramResult> => {
+      const target = `${this.conninfo('tool')} target_session_attrs=primary${asSender ? ' replication=database' : ''}`;
+      const args = ['-XAtqw', ...options, '-d', target, '-c', '\\echo :HOST', '-c', sql];
+      return runProgram(installation, 'psql', args, { signal: this.#signal, timeoutMs });
+    };
+    let result = await run(this.#isFull);
+    // A WAL sender also answers SQL, and does not count against max_connections.
+    if (!result.isOk && !this.#isFull && refusalByServer.test(result.stderr)) {
+      const asSender = await run(true);
+      this.#isFull = asSender.isOk;
+      if (asSender.isOk) result = asSender;
+    }
+    const { isOk, stdout, stderr } = result;
     this.#signal.throwIfAborted();
     if (!isOk) {
       const hint = /permission denied|must be superuser/.test(stderr)

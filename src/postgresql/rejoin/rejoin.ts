@@ -1,14 +1,16 @@
 /** Turns the local data directory into a streaming replica of the peer, by the cheapest method that is safe. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createBackoff } from '../../io/system/backoff.ts';
+import { saveUnarchived } from '../archive/rejoin-steps.ts';
 import { limitSettings, readControlData } from '../server/control-data.ts';
 import { dataEntries } from '../server/data-state.ts';
-import { attempt, ServerError, unwrap } from '../server/outcome.ts';
+import { attempt, ServerError, unwrap, waitUntil } from '../server/outcome.ts';
 import { findPostmaster, toolProcesses } from '../server/processes.ts';
 import type { LocalServer } from '../server/server.ts';
 import { hasStandbySignal, startStandby } from '../server/start.ts';
+import { usesArchiveSql } from '../server/start-settings.ts';
 import { killAll } from '../server/stop.ts';
-import type { ControlData, Outcome } from '../server/types.ts';
+import type { ControlData, Lsn, Outcome } from '../server/types.ts';
 import { type RejoinContext, stopStandby } from './context.ts';
 import { fullCopy, removeIncompleteCopy, resumeExchange } from './full-copy.ts';
 import { adoptHistory, misleadingHistoryFiles } from './history-files.ts';
@@ -17,10 +19,11 @@ import { checkCommonWal, localHistory } from './position.ts';
 import { Primary } from './primary.ts';
 import { rewind } from './rewind.ts';
 import { isStreaming, stream } from './stream.ts';
-import { compareHistories } from './timelines.ts';
+import { compareHistories, type History } from './timelines.ts';
 import type { RejoinMethod, RejoinRequest } from './types.ts';
 
 const queryMs = 10_000;
+const connectionMs = 5000;
 
 /** Repeats attempts until the standby streams or the request is aborted. */
 export async function rejoin(server: LocalServer, request: RejoinRequest): Promise<Outcome<RejoinMethod>> {
@@ -88,7 +91,8 @@ async function reuseCompleteData(context: RejoinContext, control: ControlData): 
   const { server, facts, signal } = context;
   checkIdentifier(context, control.systemIdentifier);
   await removeIncompleteCopy(context);
-  if (await hasLowerLimits(context)) await stopStandby(context);
+  await saveUnarchived(context);
+  if (await needsRestart(context)) await stopStandby(context);
   const started = await attempt(() =>
     startStandby(server.options, { conninfo: '', primaryLimits: facts.limits }, signal),
   );
@@ -100,8 +104,16 @@ async function reuseCompleteData(context: RejoinContext, control: ControlData): 
   const plan = choosePlan(relation, await checkCommonWal(context, local, common, control.segmentBytes), !started.ok);
   if (plan.method === 'copy') return plan;
   if (plan.method === 'follow') await correctHistory(context, local.at(-1)?.timeline ?? 1);
-  const fallback = plan.method === 'rewind' ? await rewind(context, local, common) : undefined;
+  const fallback = plan.method === 'rewind' ? await rewindIfAdmitted(context, local, common) : undefined;
   return fallback ?? ((await stream(context)) ? plan.method : copyBecause(walRemoved, false));
+}
+
+/** A full copy needs no ordinary session. The failed rewind has already saved the diverged WAL. */
+async function rewindIfAdmitted(context: RejoinContext, local: History, common: Lsn): Promise<CopyPlan | undefined> {
+  const rewound = await attempt(() => rewind(context, local, common));
+  if (rewound.ok || rewound.problem.code !== 'rewind-failed') return unwrap(rewound);
+  if (await waitUntil(() => context.primary.hasFreeConnection(), connectionMs, context.signal)) return unwrap(rewound);
+  return copyBecause('clients hold every connection of the primary, and pg_rewind needs one', false);
 }
 
 async function correctHistory(context: RejoinContext, reached: number): Promise<void> {
@@ -119,8 +131,11 @@ function checkIdentifier({ installation, facts }: RejoinContext, own: string): v
 }
 
 /** A standby pauses its replay when it meets a primary's higher limits, so it is restarted with them beforehand. */
-async function hasLowerLimits({ server, facts }: RejoinContext): Promise<boolean> {
+async function needsRestart({ server, facts }: RejoinContext): Promise<boolean> {
   const conditions = limitSettings.map(({ name }) => `current_setting('${name}')::int < ${facts.limits[name]}`);
-  const answer = await server.connection.query(`SELECT 1 WHERE ${conditions.join(' OR ')}`, queryMs);
+  const answer = await server.connection.query(
+    `SELECT 1 WHERE ${[...conditions, usesArchiveSql].join(' OR ')}`,
+    queryMs,
+  );
   return answer.ok && answer.value.length > 0;
 }

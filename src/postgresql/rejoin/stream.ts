@@ -1,5 +1,6 @@
 /** The last step of every rejoin: connects the standby to the primary, and waits until it receives WAL. */
 import { signal as sendSignal } from '../../io/process/process-identity.ts';
+import { adoptQueue } from '../archive/rejoin-steps.ts';
 import { ServerError, waitUntil } from '../server/outcome.ts';
 import { findPostmaster, startupProcess } from '../server/processes.ts';
 import { lastLines } from '../server/programs.ts';
@@ -9,6 +10,8 @@ import { detached } from '../server/settings.ts';
 import { maintainSlots } from '../server/slots.ts';
 import { startStandby } from '../server/start.ts';
 import type { Installation } from '../server/types.ts';
+import { receiver } from '../server/views.ts';
+import { copyFailoverSlots } from '../slots/failover-slots.ts';
 import type { RejoinContext } from './context.ts';
 
 const queryMs = 10_000;
@@ -23,14 +26,16 @@ export async function isStreaming(server: LocalServer): Promise<boolean> {
 export async function stream(context: RejoinContext): Promise<boolean> {
   const { server, installation, facts, signal } = context;
   context.onProgress({ phase: 'starting' });
+  await adoptQueue(context);
+  const syncsSlots = await copyFailoverSlots(context);
   const readLog = watchLog(installation);
   const conninfo = context.primary.conninfo('replica');
   if (findPostmaster(installation) === undefined)
-    await startStandby(server.options, { conninfo, primaryLimits: facts.limits }, signal);
-  else server.apply({ role: 'standby', conninfo });
+    await startStandby(server.options, { conninfo, syncsSlots, primaryLimits: facts.limits }, signal);
+  else server.apply({ role: 'standby', conninfo, syncsSlots });
   const isWalRemoved = (): boolean => /WAL stream: .*has already been removed/.test(readLog());
   const wakeRecovery = recoveryWaker(installation);
-  const isCurrentSql = `SELECT 1 FROM pg_stat_wal_receiver WHERE status = 'streaming' AND receive_start_tli >= ${facts.history.at(-1)?.timeline}`;
+  const isCurrentSql = `SELECT 1 FROM ${receiver} WHERE status = 'streaming' AND receive_start_tli >= ${facts.history.at(-1)?.timeline}`;
   const hasEnded = async (): Promise<boolean> => {
     const postmaster = findPostmaster(installation);
     if (postmaster === undefined || isWalRemoved()) return true;

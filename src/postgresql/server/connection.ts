@@ -4,7 +4,7 @@ import pg from 'pg';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { attempt, errorCode, ServerError } from './outcome.ts';
 import { findPostmaster } from './processes.ts';
-import type { Installation, Outcome, Row } from './types.ts';
+import type { Installation, Outcome, Row, ServerProblemCode } from './types.ts';
 
 export interface SessionOptions {
   readonly database?: string;
@@ -14,16 +14,20 @@ export interface SessionOptions {
 
 interface Session {
   readonly postmaster: number;
+  readonly isReplication: boolean;
   readonly client: pg.Client;
   readonly socket: Socket;
   /** Settles when the connection is established and the earlier queries have ended. */
   idle: Promise<unknown>;
+  isOpen: boolean;
 }
 
 /** These override what the administrator has set for applications. */
 const sessionSettings = [
   'search_path=pg_catalog',
   'jit=off',
+  // A wait for a client's lock must not look like a hung server.
+  'lock_timeout=1000',
   'statement_timeout=0',
   'idle_session_timeout=0',
   'default_transaction_read_only=off',
@@ -35,17 +39,29 @@ const sessionSettings = [
 
 /** The SQLSTATE of a server that starts, recovers or shuts down. */
 const cannotConnectNow = '57P03';
+const tooManyConnections = '53300';
+const lockNotAvailable = '55P03';
+/** A connection occupies a WAL sender for this long, before it tries an ordinary session again. */
+const asSenderMs = 30_000;
 /** The SQLSTATEs of I/O errors, missing files, corruption, a full disk and wrong file permissions. */
 const serverFault = /^(58...|XX...|53100|42501)$/;
 
 export const sqlLiteral = (text: string): string => pg.escapeLiteral(text);
 export const sqlName = (text: string): string => pg.escapeIdentifier(text);
 
-/** A connection that is opened on demand, and closed by any failure. */
+function problemCodeOf(sqlState: string): ServerProblemCode {
+  if (sqlState === cannotConnectNow) return 'not-ready';
+  if (sqlState === tooManyConnections) return 'no-connection';
+  return serverFault.test(sqlState) ? 'server-fault' : 'query-failed';
+}
+
+/** A connection that is opened on demand, and closed by any failure but a lock's timeout. */
 export class Connection {
   readonly #installation: Installation;
   readonly #options: SessionOptions;
   #session: Session | undefined;
+  #asSenderUntilMs = 0;
+  #pending = 0;
 
   constructor(installation: Installation, options: SessionOptions = {}) {
     this.#installation = installation;
@@ -53,7 +69,17 @@ export class Connection {
   }
 
   /** Returns the rows of the last statement. The timeout includes the time to connect. */
-  query(sql: string, timeoutMs: number, signal?: AbortSignal): Promise<Outcome<Row[]>> {
+  async query(sql: string, timeoutMs: number, signal?: AbortSignal): Promise<Outcome<Row[]>> {
+    const answer = await this.#query(sql, timeoutMs, signal);
+    if (answer.ok || answer.problem.code !== 'no-connection') return answer;
+    // A WAL sender also answers SQL, and does not count against max_connections.
+    this.#asSenderUntilMs = performance.now() + asSenderMs;
+    const second = await this.#query(sql, timeoutMs, signal);
+    if (!second.ok) this.#asSenderUntilMs = 0;
+    return second;
+  }
+
+  #query(sql: string, timeoutMs: number, signal: AbortSignal | undefined): Promise<Outcome<Row[]>> {
     return attempt(async () => {
       signal?.throwIfAborted();
       const session = this.#open();
@@ -62,18 +88,26 @@ export class Connection {
       const cancel = (): void => void session.socket.destroy(timeout());
       const timer = setTimeout(cancel, timeoutMs);
       signal?.addEventListener('abort', cancel);
+      this.#pending += 1;
       try {
-        const answer = session.idle.then(() => session.client.query<Row>(sql));
+        const answer = session.idle.then(() => {
+          session.isOpen = true;
+          return session.client.query<Row>(sql);
+        });
         session.idle = answer;
         return [await answer].flat().at(-1)?.rows ?? [];
       } catch (error) {
-        session.socket.destroy();
+        // The same lock could keep a new session from logging in.
+        if (errorCode(error) === lockNotAvailable && session.isOpen) session.idle = Promise.resolve();
+        else session.socket.destroy();
         signal?.throwIfAborted();
         if (error instanceof ServerError) throw error;
-        const failure = serverFault.test(errorCode(error) ?? '') ? 'server-fault' : 'query-failed';
-        const code = errorCode(error) === cannotConnectNow ? 'not-ready' : failure;
-        throw new ServerError(code, `A query to PostgreSQL failed: ${(error as Error).message}.`);
+        throw new ServerError(
+          problemCodeOf(errorCode(error) ?? ''),
+          `A query to PostgreSQL failed: ${(error as Error).message}.`,
+        );
       } finally {
+        this.#pending -= 1;
         clearTimeout(timer);
         signal?.removeEventListener('abort', cancel);
       }
@@ -90,7 +124,9 @@ export class Connection {
     const { user, pgdata } = this.#installation;
     const postmaster = findPostmaster(this.#installation);
     if (postmaster === undefined) throw new ServerError('query-failed', `No server is running on ${pgdata}.`);
-    if (this.#session?.postmaster === postmaster.pid && !this.#session.socket.destroyed) return this.#session;
+    const isReplication = this.#options.isReplication === true || performance.now() < this.#asSenderUntilMs;
+    const fits = this.#session?.isReplication === isReplication || this.#pending > 0;
+    if (this.#session?.postmaster === postmaster.pid && !this.#session.socket.destroyed && fits) return this.#session;
     this.close();
     if (!postmaster.socketDirectory.startsWith('/'))
       throw new ServerError('query-failed', 'PostgreSQL has no Unix socket. Check unix_socket_directories.');
@@ -106,11 +142,18 @@ export class Connection {
       options: sessionSettings.map((setting) => `-c ${setting}`).join(' '),
       types: { getTypeParser: () => String },
       stream: () => socket,
-      ...(this.#options.isReplication ? { replication: 'database' } : {}),
+      ...(isReplication ? { replication: 'database' } : {}),
     });
     client.on('error', () => socket.destroy());
     // Node.js connects a Unix socket synchronously, so the kernel records the user's identity.
-    this.#session = { postmaster: postmaster.pid, client, socket, idle: withRightsOf(user, () => client.connect()) };
+    this.#session = {
+      postmaster: postmaster.pid,
+      isReplication,
+      isOpen: false,
+      client,
+      socket,
+      idle: withRightsOf(user, () => client.connect()),
+    };
     return this.#session;
   }
 }

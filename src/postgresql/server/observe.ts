@@ -6,22 +6,28 @@ import { findPostmaster, serverProcesses } from './processes.ts';
 import { dueSlotsSql, isStreamingSql, replicaSlot } from './slots.ts';
 import { activitySql, type StallDetector } from './stall.ts';
 import { hasStandbySignal } from './start.ts';
+import { usesArchiveSql } from './start-settings.ts';
+import { titledProcesses } from './titles.ts';
 import type { Installation, Observation, Row } from './types.ts';
+import { fileSettings, senders, settings, slots } from './views.ts';
 
-/** A value of synchronous_commit for one role or database says nothing about the server's default. */
-export const isSynchronousSql = `(current_setting('synchronous_standby_names') = '${replicaSlot}' AND (
-  current_setting('synchronous_commit') IN ('on', 'remote_apply') OR
-  (SELECT source IN ('user', 'database', 'database user') FROM pg_settings WHERE name = 'synchronous_commit')))`;
+/** A value of synchronous_commit for the manager's role or database hides the server's default, so the files are read. */
+const commitDefaultSql = `CASE
+  WHEN (SELECT source IN ('global', 'user', 'database', 'database user') FROM ${settings} WHERE name = 'synchronous_commit')
+  THEN coalesce((SELECT lower(setting) FROM ${fileSettings} WHERE lower(name) = 'synchronous_commit' ORDER BY seqno DESC LIMIT 1), 'on')
+  ELSE current_setting('synchronous_commit') END`;
 
-/** A standby whose replay is paused does not count as streaming, so that a rejoin repairs it. */
+export const isSynchronousSql = `(current_setting('synchronous_standby_names') = '${replicaSlot}' AND ${commitDefaultSql} IN ('on', 'remote_apply'))`;
+
+/** A standby whose replay is paused, or that reads the archive, does not count as streaming, so that a rejoin repairs it. */
 const observationSql = `
   SELECT CASE WHEN NOT pg_is_in_recovery() THEN pg_current_wal_flush_lsn() || ' ' || pg_walfile_name(pg_current_wal_lsn()) END AS written,
     pg_last_wal_replay_lsn() AS replayed, greatest(pg_last_wal_receive_lsn(), pg_last_wal_replay_lsn()) AS received,
-    CASE WHEN ${isStreamingSql} THEN NOT pg_is_wal_replay_paused() END AS is_streaming,
+    CASE WHEN ${isStreamingSql} THEN NOT pg_is_wal_replay_paused() AND NOT ${usesArchiveSql} END AS is_streaming,
     ${isSynchronousSql} AS is_synchronous, EXISTS (${dueSlotsSql}) AS are_slots_due,
     state, sync_state, flush_lsn, extract(epoch FROM replay_lag) AS replay_lag, activity.*
-  FROM (${activitySql}) activity LEFT JOIN pg_stat_replication ON application_name = '${replicaSlot}'
-    AND pid = (SELECT active_pid FROM pg_replication_slots WHERE slot_name = '${replicaSlot}')`;
+  FROM (${activitySql}) activity LEFT JOIN ${senders} ON application_name = '${replicaSlot}'
+    AND pid = (SELECT active_pid FROM ${slots} WHERE slot_name = '${replicaSlot}')`;
 
 export async function observe(
   installation: Installation,
@@ -34,12 +40,15 @@ export async function observe(
   if (before !== undefined) return before;
   const answer = await connection.query(observationSql, timeoutMs);
   if (!answer.ok) {
-    const kind = answer.problem.code === 'timeout' ? 'unresponsive' : 'refusing';
+    const isSilent = answer.problem.code === 'timeout';
+    const isLocked = isSilent && doLoginsAwaitLock(installation);
     return (
       observeProcess(installation) ?? {
-        kind,
+        kind: isSilent && !isLocked ? 'unresponsive' : 'refusing',
         isStandby: hasStandbySignal(installation),
-        reason: answer.problem.message,
+        reason: isLocked
+          ? 'New sessions wait for a lock that a client holds on a system catalog. See pg_locks.'
+          : answer.problem.message,
         ...(answer.problem.code === 'not-ready' && { cause: 'starting' as const }),
       }
     );
@@ -50,6 +59,10 @@ export async function observe(
   const reason = stalls.check(row, seen.kind === 'primary' ? seen.flushed : seen.received, timeoutMs);
   return reason === undefined ? seen : { kind: 'unresponsive', isStandby: seen.kind === 'standby', reason };
 }
+
+/** lock_timeout does not apply during a login. */
+const doLoginsAwaitLock = (installation: Installation): boolean =>
+  titledProcesses(installation).some(({ title }) => /\[local\] (startup|authentication) waiting$/.test(title));
 
 /** The kept connection still answers when the postmaster is dead, suspended or shutting down. */
 function observeProcess(installation: Installation): Observation | undefined {

@@ -8,16 +8,18 @@ import { findPostmaster, isServerProcess, serverProcesses, startupProcess } from
 import { lastLines } from './programs.ts';
 import { watchLog } from './server-log.ts';
 import { hasStandbySignal } from './start.ts';
+import { signalWorker } from './titles.ts';
 import type { Installation } from './types.ts';
 import { createEmptyFile, removeFile } from './user-files.ts';
+import { activity } from './views.ts';
 
 const repeatMs = 100;
 
 /** Replay would wait for a conflicting query for max_standby_streaming_delay, and a reload does not end that wait. */
 const endConflictsSql = `
-  SELECT pg_terminate_backend(pid) FROM pg_stat_activity
+  SELECT pg_terminate_backend(pid) FROM ${activity}
   WHERE backend_type = 'client backend' AND state <> 'idle' AND pid <> pg_backend_pid() AND EXISTS (
-    SELECT FROM pg_stat_activity WHERE backend_type = 'startup'
+    SELECT FROM ${activity} WHERE backend_type = 'startup'
     AND (wait_event_type IN ('Lock', 'BufferPin') OR wait_event LIKE 'RecoveryConflict%'))`;
 
 export async function promote(installation: Installation, connection: Connection, signal: AbortSignal): Promise<void> {
@@ -32,6 +34,8 @@ export async function promote(installation: Installation, connection: Connection
     if (requestedMs !== undefined) {
       // Recovery waits for the WAL receiver to exit, which a suspended one never does.
       for (const pid of serverProcesses(installation)) sendSignal(pid, 'SIGCONT');
+      // It also waits for this worker, which may be waiting for the dead primary.
+      signalWorker(installation, 'slotsync worker', 'SIGTERM');
       await connection.query(endConflictsSql, 2000, signal);
     }
     requestedMs = performance.now();

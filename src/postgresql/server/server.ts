@@ -1,7 +1,9 @@
 /** Drives the PostgreSQL server of this node. `Server` in types.ts describes the methods. */
 import { signal as sendSignal } from '../../io/process/process-identity.ts';
+import { offerReceivedWal } from '../archive/promotion.ts';
 import { Connection, queryOnce } from './connection.ts';
 import { inspectData, readMarker, unfinishedError } from './data-state.ts';
+import { shutDownFast } from './fast-shutdown.ts';
 import { parseLsn } from './lsn.ts';
 import { isSynchronousSql, observe } from './observe.ts';
 import { attempt, ServerError, unwrap, waitUntil } from './outcome.ts';
@@ -11,7 +13,7 @@ import { SessionCheck } from './session-check.ts';
 import { type Mode, writeSettings } from './settings.ts';
 import { maintainSlots } from './slots.ts';
 import { StallDetector } from './stall.ts';
-import { startStandby } from './start.ts';
+import { refuseUnfinishedRestore, startStandby } from './start.ts';
 import { stopServer } from './stop.ts';
 import type { DataState, Installation, Lsn, Observation, Outcome, Server, ServerOptions, StopLimits } from './types.ts';
 
@@ -47,7 +49,10 @@ export class LocalServer implements Server {
   }
 
   startStandby(signal: AbortSignal): Promise<Outcome> {
-    return attempt(() => startStandby(this.options, { conninfo: '', primaryLimits: {} }, signal));
+    return attempt(() => {
+      refuseUnfinishedRestore(this.installation);
+      return startStandby(this.options, { conninfo: '', primaryLimits: {} }, signal);
+    });
   }
 
   promote({ synchronous }: { readonly synchronous: boolean }, signal: AbortSignal): Promise<Outcome> {
@@ -55,6 +60,8 @@ export class LocalServer implements Server {
       if ((await readMarker(this.options)) !== undefined) throw unfinishedError(this.options);
       signal.throwIfAborted();
       this.apply({ role: 'primary', isSynchronous: synchronous });
+      // The service comes before the archive. What fails here is repeated or reported after the promotion.
+      await attempt(() => offerReceivedWal(this.installation));
       await promote(this.installation, this.connection, signal);
     });
   }
@@ -95,9 +102,10 @@ export class LocalServer implements Server {
     });
   }
 
-  stop(limits: StopLimits): Promise<Outcome> {
+  async stop({ fastMs }: StopLimits): Promise<Outcome> {
     this.close();
-    return stopServer(this.installation, limits);
+    if (fastMs > 0) await attempt(() => shutDownFast(this.options, fastMs));
+    return stopServer(this.installation);
   }
 
   close(): void {
@@ -111,6 +119,11 @@ export class LocalServer implements Server {
       throw new ServerError('wrong-role', `No server is running on ${this.installation.pgdata}.`);
     writeSettings(this.options, mode);
     sendSignal(postmaster.pid, 'SIGHUP');
+  }
+
+  reload(): void {
+    const postmaster = findPostmaster(this.installation);
+    if (postmaster !== undefined) sendSignal(postmaster.pid, 'SIGHUP');
   }
 
   #notReloaded(): ServerError {

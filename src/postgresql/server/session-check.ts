@@ -4,13 +4,14 @@
  */
 import { queryOnce } from './connection.ts';
 import type { Installation, SessionFindings } from './types.ts';
+import { fileSettings } from './views.ts';
 
 const intervalMs = 5000;
 const timeoutMs = 10_000;
 
 /** A value that cannot be applied, for example before a restart, does not keep the others from being loaded. */
 const errorSql = `
-  SELECT format('%s, line %s: %s', sourcefile, sourceline, error) AS error FROM pg_file_settings
+  SELECT format('%s, line %s: %s', sourcefile, sourceline, error) AS error FROM ${fileSettings}
   WHERE error <> 'setting could not be applied' AND sourcefile IS NOT NULL LIMIT 1`;
 
 export class SessionCheck {

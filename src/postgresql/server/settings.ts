@@ -2,15 +2,16 @@
 import { appendFileSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
-import { managedFileName, parseSetting, readConfiguration } from './configuration.ts';
+import { managedFileName, parseSetting, readConfiguration, readSettings } from './configuration.ts';
 import { limitSettings } from './control-data.ts';
 import { ServerError } from './outcome.ts';
 import { replicaSlot } from './slots.ts';
+import { recoveryTargets } from './start-settings.ts';
 import type { ControlData, Installation, ServerOptions } from './types.ts';
 import { ifPresent, readText, replaceFile } from './user-files.ts';
 
 export type Mode =
-  | { readonly role: 'standby'; readonly conninfo: string }
+  | { readonly role: 'standby'; readonly conninfo: string; readonly syncsSlots?: boolean }
   | { readonly role: 'primary'; readonly isSynchronous: boolean };
 
 export const detached: Mode = { role: 'standby', conninfo: '' };
@@ -44,21 +45,36 @@ export function managedSettings(
     fsync: 'on',
     full_page_writes: 'on',
     wal_log_hints: 'on',
-    // A primary ignores the target that a restore has left behind. A standby would stop there, or promote itself.
-    recovery_target: '',
-    recovery_target_lsn: '',
-    recovery_target_name: '',
-    recovery_target_time: '',
-    recovery_target_xid: '',
     // Version 16 has removed this setting.
     ...(own.has('promote_trigger_file') && { promote_trigger_file: '' }),
-    recovery_target_timeline: 'latest',
     recovery_min_apply_delay: '0',
     max_slot_wal_keep_size: `${maxRetainedWalMb}MB`,
     wal_sender_timeout: `${replicaTimeoutMs}ms`,
     wal_receiver_timeout: `${replicaTimeoutMs}ms`,
     wal_receiver_status_interval: '1s',
   };
+}
+
+/** The consumer of a failover slot must not receive a change that the replica lacks, nor wait for an absent replica. */
+function slotSettings(mode: Mode, own: Values): Record<string, string> {
+  const listed = (own.get('synchronized_standby_slots') ?? '').split(',').map((name) => name.trim());
+  const others = listed.filter((name) => name !== '' && name !== replicaSlot);
+  const waits = (mode.role === 'standby' || mode.isSynchronous) && own.get('wal_level')?.toLowerCase() === 'logical';
+  return {
+    synchronized_standby_slots: [...others, ...(waits ? [replicaSlot] : [])].join(','),
+    ...(mode.role === 'standby' && mode.syncsSlots && { sync_replication_slots: 'on', hot_standby_feedback: 'on' }),
+  };
+}
+
+const managedFile = ({ config }: Installation): string => join(dirname(config), managedFileName);
+
+/** A detached standby has the settings of a synchronous primary, and is returned as that. */
+export function writtenMode(installation: Installation): Mode | undefined {
+  const { values } = readSettings(installation.user, [managedFile(installation)]);
+  const [conninfo, names] = [values.get('primary_conninfo'), values.get('synchronous_standby_names')];
+  if (conninfo === undefined || names === undefined) return undefined;
+  if (conninfo === '') return { role: 'primary', isSynchronous: names !== '' };
+  return { role: 'standby', conninfo, syncsSlots: values.has('sync_replication_slots') };
 }
 
 /** Returns the settings that must be higher than the administrator's, for a standby of a primary with these limits. */
@@ -72,39 +88,41 @@ export function raisedLimits(own: Values, ...primaries: readonly ControlData['li
   return raised;
 }
 
-/** The file is not flushed to disk, because every start writes it again. */
-export function writeSettings(options: ServerOptions, mode: Mode): void {
+/** Returns whether a file has changed. The managed one is not flushed to disk, because every start writes it again. */
+export function writeSettings(options: ServerOptions, mode: Mode): boolean {
   const { installation } = options;
   const own = readConfiguration(installation).values;
-  const settings = managedSettings(mode, own, options);
+  const settings = {
+    ...managedSettings(mode, own, options),
+    ...(installation.version >= 17 && slotSettings(mode, own)),
+  };
   const unset = Object.entries(defaults).filter(([name]) => !own.has(name));
   const lines = [...Object.entries(settings), ...unset].map(
     ([name, value]) => `${name} = '${value.replace(/['\\]/g, '$&$&')}'\n`,
   );
   const text = `# Pairbeat rewrites this file. Put your own settings in postgresql.conf.\n${lines.join('')}`;
-  ensureInclude(installation);
-  replaceFile(installation.user, join(dirname(installation.config), managedFileName), Buffer.from(text), {
-    mode: 0o644,
-  });
-  removeOverrides(options, settings);
+  const wasIncluded = !ensureInclude(installation, settings);
+  const wasCurrent = readText(installation.user, managedFile(installation))?.trimEnd() === text.trimEnd();
+  replaceFile(installation.user, managedFile(installation), Buffer.from(text), { mode: 0o644 });
+  return removeOverrides(options, { ...settings, ...recoveryTargets }) || !wasIncluded || !wasCurrent;
 }
 
 /** The last value of a setting counts, so the include is appended again if a later line could override a managed one. */
-function ensureInclude({ user, config }: Installation): void {
+function ensureInclude({ user, config }: Installation, managed: Readonly<Record<string, string>>): boolean {
   const text = readText(user, config);
   if (text === undefined)
     throw new ServerError('bad-configuration', `${config} does not exist. Restore it, or set config.`);
-  const managed = managedSettings(detached, new Map(), { maxRetainedWalMb: 0, replicaTimeoutMs: 0 });
   const last = text
     .split('\n')
     .map(parseSetting)
     .findLast((setting) => setting !== undefined && (setting[0].startsWith('include') || setting[0] in managed));
-  if (last?.[1] === managedFileName) return;
+  if (last?.[1] === managedFileName) return false;
   const line = `\ninclude_if_exists = '${managedFileName}'\t# Added by Pairbeat. Keep this line last.\n`;
   withRightsOf(user, () => appendFileSync(config, line, { flush: true }));
+  return true;
 }
 
-function removeOverrides({ installation, log }: ServerOptions, settings: Readonly<Record<string, string>>): void {
+function removeOverrides({ installation, log }: ServerOptions, settings: Readonly<Record<string, string>>): boolean {
   const file = join(installation.pgdata, 'postgresql.auto.conf');
   // Latin-1 keeps the bytes of the other lines, whatever their encoding is.
   const lines = ifPresent(installation.user, () => readFileSync(file, 'latin1'))?.split('\n') ?? [];
@@ -113,8 +131,9 @@ function removeOverrides({ installation, log }: ServerOptions, settings: Readonl
     return name in settings && settings[name] !== value.toLowerCase();
   };
   const names = lines.filter(overrides).map((line) => parseSetting(line)?.[0]);
-  if (names.length === 0) return;
+  if (names.length === 0) return false;
   const rest = Buffer.from(lines.filter((line) => !overrides(line)).join('\n'), 'latin1');
   replaceFile(installation.user, file, rest, { mode: 0o600, flush: true });
   log('warning', `Removed settings that Pairbeat manages from ${file}: ${names.join(', ')}.`);
+  return true;
 }

@@ -5,12 +5,13 @@
  */
 import { queryOnce } from './connection.ts';
 import type { Installation, Outcome } from './types.ts';
+import { receiver, senders, slots } from './views.ts';
 
 /** Also the replica's application_name. */
 export const replicaSlot = 'pairbeat_replica';
 export const rewindSlot = 'pairbeat_rewind';
 
-export const isStreamingSql = `EXISTS (SELECT FROM pg_stat_wal_receiver WHERE status = 'streaming' AND slot_name = '${replicaSlot}')`;
+export const isStreamingSql = `EXISTS (SELECT FROM ${receiver} WHERE status = 'streaming' AND slot_name = '${replicaSlot}')`;
 
 /**
  * Selects the slots that need work. A standby that does not stream advances nothing, because it may be ahead of its
@@ -19,10 +20,10 @@ export const isStreamingSql = `EXISTS (SELECT FROM pg_stat_wal_receiver WHERE st
 export const dueSlotsSql = `
   SELECT name, redo_lsn, slot_name IS NOT NULL AS is_present, restart_lsn IS NULL OR wal_status = 'lost' OR xmin IS NOT NULL AS is_useless
   FROM unnest(ARRAY['${replicaSlot}', '${rewindSlot}']) name
-    LEFT JOIN pg_replication_slots ON slot_name = name, pg_control_checkpoint()
+    LEFT JOIN ${slots} ON slot_name = name, pg_control_checkpoint()
   WHERE slot_name IS NULL OR NOT active AND (restart_lsn IS NULL OR restart_lsn < redo_lsn OR xmin IS NOT NULL) AND (
     ${isStreamingSql} OR name = '${rewindSlot}' AND EXISTS (
-      SELECT FROM pg_stat_replication WHERE application_name = '${replicaSlot}' AND replay_lsn > checkpoint_lsn))`;
+      SELECT FROM ${senders} WHERE application_name = '${replicaSlot}' AND replay_lsn > checkpoint_lsn))`;
 
 export function maintainSlots(installation: Installation): Promise<Outcome<unknown>> {
   const sql = `

@@ -2,13 +2,14 @@
 import { processRecord } from '../../io/process/process-identity.ts';
 import { replicaSlot } from './slots.ts';
 import type { Row } from './types.ts';
+import { activity } from './views.ts';
 
 /** Returns one row. The names of the wait events changed their case in version 17. */
 export const activitySql = `
   SELECT bool_or(lower(wait_event) IN ('walwrite', 'walsync', 'walinitwrite', 'walinitsync')) AS is_writing_wal,
     string_agg(pid::text, ' ') FILTER (WHERE application_name = '${replicaSlot}' OR
       backend_type IN ('checkpointer', 'walwriter', 'walreceiver', 'startup')) AS essential_pids
-  FROM pg_stat_activity`;
+  FROM ${activity}`;
 
 export class StallDetector {
   #write: { readonly flushed: bigint; readonly sinceMs: number } | undefined;

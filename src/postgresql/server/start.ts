@@ -12,12 +12,14 @@ import { removeRecycledWal } from './recycled-wal.ts';
 import { ensureSocketDirectory, ensureWorkDirectory } from './root-directories.ts';
 import { openLog, watchLog } from './server-log.ts';
 import { raisedLimits, writeSettings } from './settings.ts';
+import { startSettings } from './start-settings.ts';
 import { stopServer } from './stop.ts';
 import type { ControlData, Installation, ServerOptions } from './types.ts';
 import { createEmptyFile, exists, readText, removeFile } from './user-files.ts';
 
 export interface StartRequest {
   readonly conninfo: string;
+  readonly syncsSlots?: boolean;
   readonly primaryLimits: ControlData['limits'];
 }
 
@@ -28,6 +30,15 @@ const backendScore = { PG_OOM_ADJUST_FILE: '/proc/self/oom_score_adj', PG_OOM_AD
 
 export const hasStandbySignal = ({ user, pgdata }: Installation): boolean =>
   exists(user, join(pgdata, 'standby.signal'));
+
+/** Without restore_command, the recovery of a restored backup would end early, or not at all. */
+export function refuseUnfinishedRestore({ user, pgdata }: Installation): void {
+  if (!['recovery.signal', 'backup_label'].every((name) => exists(user, join(pgdata, name)))) return;
+  throw new ServerError(
+    'unfinished-data',
+    `${pgdata} holds a restored backup that has not been recovered, and Pairbeat reads no archive. Stop the resource, and finish the recovery by hand (docs/recipes/postgresql/README.md).`,
+  );
+}
 
 /** Whether the log of a failed start blames the data, and not the configuration or the machine. */
 export function showsDamage(log: string): boolean {
@@ -65,22 +76,22 @@ export async function startStandby(options: ServerOptions, request: StartRequest
 
 async function launch(
   options: ServerOptions,
-  { conninfo, primaryLimits }: StartRequest,
+  { primaryLimits, ...source }: StartRequest,
   control: ControlData,
   overrides: readonly string[],
   signal: AbortSignal,
 ): Promise<number> {
   const { installation } = options;
   const { user, pgdata, config } = installation;
-  unwrap(await stopServer(installation, { fastMs: 0 }));
+  unwrap(await stopServer(installation));
   const configuration = readConfiguration(installation);
   // The server can run without this directory.
   await attempt(() => ensureWorkDirectory(options));
   await prepareSockets(installation, configuration);
   if (!configuration.values.has('wal_recycle')) await attempt(() => removeRecycledWal(installation, control, signal));
   signal.throwIfAborted();
-  for (const name of ['postmaster.pid', 'promote']) removeFile(user, join(pgdata, name));
-  writeSettings(options, { role: 'standby', conninfo });
+  for (const name of ['postmaster.pid', 'promote', 'recovery.signal']) removeFile(user, join(pgdata, name));
+  writeSettings(options, { role: 'standby', ...source });
   createEmptyFile(user, join(pgdata, 'standby.signal'));
   const raised = Object.entries(raisedLimits(configuration.values, control.limits, primaryLimits)).map(
     ([name, value]) => `${name}=${value}`,
@@ -90,7 +101,13 @@ async function launch(
       'warning',
       `PostgreSQL starts with ${raised.join(', ')}, because the values in ${config} are too low for a standby of this database.`,
     );
-  const settings = [`config_file=${config}`, `data_directory=${pgdata}`, ...raised, ...overrides];
+  const settings = [
+    `config_file=${config}`,
+    `data_directory=${pgdata}`,
+    ...startSettings(installation.version, configuration.values),
+    ...raised,
+    ...overrides,
+  ];
   return spawnPostmaster(options, ['-D', pgdata, ...settings.flatMap((setting) => ['-c', setting])]);
 }
 

@@ -17,6 +17,7 @@ export type ServerProblemCode =
   | 'query-failed'
   | 'server-fault'
   | 'not-ready'
+  | 'no-connection'
   | 'primary-unavailable'
   | 'not-streaming'
   | 'rewind-failed'

@@ -79,6 +79,25 @@ describe.each(modes)('in %s mode', { timeout }, (mode) => {
       }
     }, mode));
 
+  it("shows an agent's note, and is degraded by its warning without refusing a move", () =>
+    withDatabase(async (site) => {
+      const name = `pairbeat-findings-${mode === 'crm' ? 'db' : 'data'}`;
+      const find = async (value: string): Promise<void> => {
+        await site.pair.finish(ask(site.pair.machines.node1.runDir, 'attribute', { name, value, isHidden: true }));
+        await site.pair.pass(1000);
+      };
+      await find('note: The cache is cold.');
+      expect(await output(site, 'pairbeat status', 'node2')).toMatch(/^done.*on node1: The cache is cold\./s);
+      await find('note: The cache is cold. | warning: The spool is full.');
+      for (const node of nodeNames) {
+        expect(await output(site, 'pairbeat status', node)).toMatch(/DEGRADED.*on node1: The spool is full\.\s/s);
+        expect(await output(site, 'pairbeat check-health', node)).toMatch(/^failed.*The spool is full/);
+      }
+      await expectVerdict(site, 'PROTECTED', 'synchronous');
+      expect(await output(site, 'pairbeat standby')).toMatch(/^done/);
+      expect(await output(site, 'pairbeat status')).not.toContain('spool');
+    }, mode));
+
   it('refuses to move without a current replica, unless forced', () =>
     withDatabase(async (site) => {
       await report(site, 'node1', cut);

@@ -1,0 +1,78 @@
+/** Copies of unarchived WAL in the work directory, where no restartpoint, rewind or full copy removes them. */
+import { renameSync, statfsSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { withRightsOf } from '../../io/process/spawn-as-user.ts';
+import { megabyte } from '../rejoin/storage.ts';
+import { ServerError } from '../server/outcome.ts';
+import { runUtility } from '../server/programs.ts';
+import type { ServerOptions } from '../server/types.ts';
+import { ensureDirectory, exists, listDirectory, removeFile } from '../server/user-files.ts';
+import { isWalFile, walPath } from './status-files.ts';
+
+/** `queued` has the files of the queue. `interrupted` has the file on which this node's archiver worked when it ended. */
+type Folder = 'queued' | 'interrupted';
+
+export class Copies {
+  readonly #options: ServerOptions;
+  readonly #signal: AbortSignal;
+  readonly directory: string;
+
+  constructor(options: ServerOptions, folder: Folder, signal: AbortSignal) {
+    this.#options = options;
+    this.#signal = signal;
+    this.directory = join(options.installation.workDirectory, 'unarchived-wal', folder);
+  }
+
+  names(): Set<string> {
+    return new Set(listDirectory(this.#options.installation.user, this.directory).filter(isWalFile));
+  }
+
+  /** Copies the file from pg_wal, unless `produce` writes it to the given path. */
+  async add(name: string, produce?: (path: string) => Promise<void>): Promise<void> {
+    const { installation, maxRetainedWalMb } = this.#options;
+    ensureDirectory(installation.user, this.directory);
+    const { bavail, blocks, bsize } = withRightsOf(installation.user, () => statfsSync(this.directory));
+    // The replica itself matters more than these copies.
+    if (bavail < Math.min(blocks / 5, (2 * maxRetainedWalMb * megabyte) / bsize))
+      throw new ServerError('no-space', `The file system of ${this.directory} is nearly full.`);
+    await this.#install(
+      join(this.directory, name),
+      produce ?? ((path) => this.#copy(walPath(installation, name), path)),
+    );
+  }
+
+  async copyToWal(name: string): Promise<void> {
+    await this.#install(walPath(this.#options.installation, name), (path) =>
+      this.#copy(join(this.directory, name), path),
+    );
+  }
+
+  remove(name: string): void {
+    removeFile(this.#options.installation.user, join(this.directory, name));
+  }
+
+  keepOnly(names: readonly string[]): void {
+    const kept = new Set(names);
+    for (const name of this.names()) if (!kept.has(name)) this.remove(name);
+  }
+
+  async #copy(source: string, target: string): Promise<void> {
+    const { installation } = this.#options;
+    await runUtility(installation, 'cp', ['--', source, target], this.#signal);
+    // The server renames a segment before it overwrites it.
+    if (!exists(installation.user, source)) throw new ServerError('system-error', `${source} was removed meanwhile.`);
+  }
+
+  async #install(target: string, produce: (path: string) => Promise<void>): Promise<void> {
+    const { installation } = this.#options;
+    const temporary = join(dirname(target), 'pairbeat_incomplete');
+    try {
+      await produce(temporary);
+      await runUtility(installation, 'sync', ['--', temporary], this.#signal);
+      withRightsOf(installation.user, () => renameSync(temporary, target));
+      await runUtility(installation, 'sync', ['--', dirname(target)], this.#signal);
+    } finally {
+      removeFile(installation.user, temporary);
+    }
+  }
+}

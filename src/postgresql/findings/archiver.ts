@@ -1,0 +1,56 @@
+/** Finds an archiver that fails or hangs, and a file that it may have archived only in part. */
+import { join } from 'node:path';
+import type { Finding } from '../../core/findings/report.ts';
+import { Copies } from '../archive/copies.ts';
+import { readQueue } from '../archive/queue.ts';
+import { filesWith } from '../archive/status-files.ts';
+import { type Check, type CheckContext, rowsOf, warning } from './check.ts';
+
+/** The statistics count neither a command that hangs, nor one that is missing or exits with a code above 125. */
+const limitMs = { failing: 9000, silent: 45_000 };
+
+const archiverSql = `
+  SELECT archived_count, last_failed_wal FROM pg_stat_get_archiver()
+  WHERE current_setting('archive_mode') = 'always' OR current_setting('archive_mode') = 'on' AND NOT pg_is_in_recovery()`;
+
+export class ArchiverCheck implements Check {
+  readonly intervalMs = 4500;
+  #stall: { readonly state: string; readonly sinceMs: number } | undefined;
+
+  async run(context: CheckContext): Promise<Finding[]> {
+    const { installation } = context.server;
+    const ready = context.seen.kind === 'stopped' ? [] : filesWith(installation, 'ready');
+    const [row] = ready.length === 0 ? [] : await rowsOf(context, archiverSql);
+    if (row === undefined) {
+      this.#stall = undefined;
+      return [];
+    }
+    const state = `${ready[0]} ${row['archived_count']}`;
+    if (this.#stall?.state !== state) this.#stall = { state, sinceMs: performance.now() };
+    const isFailing = ready.includes(row['last_failed_wal'] ?? '');
+    if (performance.now() - this.#stall.sinceMs < limitMs[isFailing ? 'failing' : 'silent']) return [];
+    return [
+      warning(
+        `The WAL archiver ${isFailing ? 'fails' : 'makes no progress'}, so backups lack the writes since ${ready[0]}, and pg_wal grows. Check archive_command and the archive, and see ${installation.logFile}.`,
+      ),
+    ];
+  }
+}
+
+export const interruptedArchivingCheck: Check = {
+  intervalMs: 10_000,
+  run({ server, seen, signal }) {
+    const copies = new Copies(server.options, 'interrupted', signal);
+    const names = [...copies.names()];
+    if (names.length === 0 || (seen.kind !== 'primary' && !(seen.kind === 'standby' && seen.isStreaming))) return [];
+    const { waiting, offered, refused } = readQueue(server.installation);
+    copies.keepOnly([...waiting, ...offered, ...refused]);
+    return names
+      .filter((name) => refused.includes(name))
+      .map((name) =>
+        warning(
+          `The archiving of ${name} was interrupted, and the archive refuses a second copy, so its file may be incomplete. Replace it with ${join(copies.directory, name)}, and then delete that copy.`,
+        ),
+      );
+  },
+};
