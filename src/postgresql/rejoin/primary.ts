@@ -1,6 +1,6 @@
 /** Queries the peer's server. It uses psql, so that authentication and TLS work exactly as they do for replication. */
 
-import { chmodSync, readFileSync, writeFileSync } from 'node:fs';
+import { statSync } from 'node:fs';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { limitSettings } from '../server/control-data.ts';
 import { formatLsn, parseLsn } from '../server/lsn.ts';
@@ -9,6 +9,7 @@ import { lastLines, type ProgramResult, runProgram } from '../server/programs.ts
 import { checkpointMs } from '../server/server.ts';
 import { replicaSlot, rewindSlot } from '../server/slots.ts';
 import type { ControlData, Lsn, ServerOptions, Upstream } from '../server/types.ts';
+import { readBytes, removeFile, replaceFile } from '../server/user-files.ts';
 import { senders, slots } from '../server/views.ts';
 import { type ConnectionParameters, connectionParameters, conninfo } from './conninfo.ts';
 import { type History, parseHistory } from './timelines.ts';
@@ -28,6 +29,8 @@ export interface WalRange {
 }
 
 const queryMs = 30_000;
+/** Enough for a WAL segment of 128 MB in base64. */
+const downloadMaxBytes = 200_000_000;
 /** The server's own message may be translated, but two spaces always follow its severity. */
 const refusalByServer = /failed: [^:\n]+: {2}/;
 
@@ -113,10 +116,13 @@ export class Primary {
   /** Copies a file of the primary's data directory. */
   async download(source: string, target: string): Promise<void> {
     await this.ask(`SELECT encode(pg_read_binary_file('${source}'), 'base64')`, checkpointMs, ['-o', target]);
-    withRightsOf(this.#options.installation.user, () => {
-      writeFileSync(target, Buffer.from(readFileSync(target, 'latin1'), 'base64'));
-      chmodSync(target, 0o600);
-    });
+    const { user } = this.#options.installation;
+    const { size } = withRightsOf(user, () => statSync(target));
+    const encoded = size <= downloadMaxBytes ? readBytes(user, target, 0, size) : undefined;
+    removeFile(user, target);
+    if (encoded === undefined)
+      throw new ServerError('copy-failed', `The primary's ${source} is too large to be copied.`);
+    replaceFile(user, target, Buffer.from(encoded.toString('latin1'), 'base64'), { mode: 0o600 });
   }
 
   /** Whether the primary accepts an ordinary session, which pg_rewind needs. */
