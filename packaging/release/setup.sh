@@ -62,7 +62,7 @@ remove)
 	! has_systemd || systemctl stop heartbeat.service pairbeat-serve.service pairbeat-web.service || true
 	! has systemctl || systemctl --quiet disable heartbeat.service pairbeat-serve.service pairbeat-web.service pairbeat-sbd.service || true
 	# The managed units return to systemd, which is reloaded after the removal.
-	for file in /etc/systemd/system/*.d/zz-only-the-cluster-starts-this-unit.conf /run/systemd/system/*.d/zz-pairbeat*.conf; do
+	for file in /etc/systemd/system/*.d/zz-only-the-cluster-starts-this-unit.conf /etc/systemd/system/*.d/zz-pairbeat-postgresql.conf /run/systemd/system/*.d/zz-pairbeat*.conf; do
 		rm -f "$file"
 		rmdir "${file%/*}" 2>/dev/null || true
 	done

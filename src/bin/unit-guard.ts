@@ -5,6 +5,7 @@ import { systemctlWith } from '../io/agents/systemctl.ts';
 import { runtimeUnitDirectory } from '../io/agents/unit-drop-in.ts';
 import { readPlainFile, replacePlainFile } from '../io/files/plain-file.ts';
 import { productFile } from '../io/system/product-files.ts';
+import { realSystemd } from '../postgresql/units/systemctl.ts';
 
 const [file = ''] = process.argv.slice(2);
 const request = parseGuardRequest(readPlainFile(file, 16 << 20)?.toString() ?? '');
@@ -19,6 +20,7 @@ try {
     unitDir: '/etc/systemd/system',
     runtimeUnitDir: runtimeUnitDirectory,
     program: productFile('dist/bin/unit-guard.js'),
+    systemd: realSystemd,
     manager: systemctlWith({ PATH: process.env['PATH'] ?? '' }),
   });
   replacePlainFile(file, JSON.stringify(result), 0o600);

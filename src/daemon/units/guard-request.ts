@@ -33,6 +33,8 @@ export interface GuardRequest {
   readonly setting: GuardSetting;
   /** They are `unknown` until there is a CIB. Only the setting is stored then, because an empty list frees every unit. */
   readonly resources: readonly UnitResource[] | 'unknown';
+  /** Whether a resource has the agent `ocf:pairbeat:PostgreSQL`. */
+  readonly hasDatabase: boolean;
 }
 
 /** A unit that must run on one node only. Any of its markers lets it start. */

@@ -17,6 +17,7 @@ export interface GuardUpdateParts {
   readonly programs: Pick<UnitPrograms, 'applyGuard'>;
   /** Returns undefined while no program can run. */
   readonly resources: () => GuardRequest['resources'] | undefined;
+  readonly hasDatabase: () => boolean;
   readonly finished: () => void;
 }
 
@@ -67,16 +68,19 @@ export class GuardUpdates {
   /** Starts a run if one is due. */
   update(): void {
     const resources = this.#isRunning ? undefined : this.#parts.resources();
-    if (resources === undefined || JSON.stringify(resources) === this.#requested) return;
-    this.#requested = JSON.stringify(resources);
-    void this.#run(resources);
+    if (resources === undefined) return;
+    const hasDatabase = this.#parts.hasDatabase();
+    const requested = JSON.stringify([resources, hasDatabase]);
+    if (requested === this.#requested) return;
+    this.#requested = requested;
+    void this.#run(resources, hasDatabase);
   }
 
-  async #run(resources: GuardRequest['resources']): Promise<void> {
+  async #run(resources: GuardRequest['resources'], hasDatabase: boolean): Promise<void> {
     const { directories, programs, finished } = this.#parts;
     this.#isRunning = true;
     this.#progress = { kind: 'pending' };
-    const result = await programs.applyGuard({ ...directories, setting: this.#setting, resources });
+    const result = await programs.applyGuard({ ...directories, setting: this.#setting, resources, hasDatabase });
     this.#isRunning = false;
     if (result.ok) {
       this.#applied = { ...result.value, resources: resources === 'unknown' ? [] : resources };

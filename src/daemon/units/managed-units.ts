@@ -11,7 +11,7 @@ import { type GuardUpdateParts, GuardUpdates } from './guard-updates.ts';
 import { MarkerUpdates } from './marker-updates.ts';
 import { type UnitAlarmParts, UnitAlarms } from './unit-alarms.ts';
 import type { UnitPrograms } from './unit-programs.ts';
-import { startRulesOf, unitResourcesOf } from './unit-resources.ts';
+import { hasDatabase, startRulesOf, unitResourcesOf } from './unit-resources.ts';
 
 export interface ManagedUnitParts extends Pick<UnitAlarmParts, 'clock' | 'log'>, Pick<GuardUpdateParts, 'directories'> {
   readonly engine: Pick<Engine, 'node' | 'transport'>;
@@ -44,6 +44,7 @@ export class ManagedUnits {
         if (!this.#isActive() || !engine.node.hostReady) return undefined;
         return engine.node.options.awaitsCib === true ? 'unknown' : unitResourcesOf(engine.node);
       },
+      hasDatabase: () => hasDatabase(engine.node),
       finished: () => {
         this.afterStep();
         if (this.#isActive()) this.exchange.announce();
@@ -117,7 +118,8 @@ export class ManagedUnits {
   #check(): void {
     const { progress, applied } = this.#updates;
     const reloadedMs = this.#lastReloadMs();
-    const mayHaveChanged = reloadedMs !== this.#reloadedMs && applied?.resources.length !== 0;
+    const hasUnits = applied?.resources.length !== 0 || hasDatabase(this.#parts.engine.node);
+    const mayHaveChanged = reloadedMs !== this.#reloadedMs && hasUnits;
     this.#reloadedMs = reloadedMs;
     this.#markers.repair();
     this.exchange.repeat();

@@ -42,6 +42,9 @@ export function unitResourcesOf({ groups, options }: NodeState): UnitResource[] 
   );
 }
 
+export const hasDatabase = ({ groups }: NodeState): boolean =>
+  groups.some(({ configuration }) => configuration.resources[0]?.type === 'ocf:pairbeat:PostgreSQL');
+
 /** While a group is `changing`, the start and the stop of each resource set its marker. */
 export type StartRule = 'refused' | 'changing' | 'allowed';
 

@@ -1,19 +1,26 @@
 /** Finds the installation that the agent's parameters describe, and creates the adapters for it. */
 
 import { randomBytes } from 'node:crypto';
+import { existsSync } from 'node:fs';
 import { stat } from 'node:fs/promises';
 import { join } from 'node:path';
 import { megabytesOf, type Values } from '../../../resource-agents/postgresql/parameters.ts';
 import { success } from '../../core/base/result.ts';
+import { runtimeUnitDirectory } from '../../io/agents/unit-drop-in.ts';
 import { recordDirectory } from '../../protocol/postgresql.ts';
+import { BackupUnitCheck } from '../findings/backup-units.ts';
+import type { Check } from '../findings/check.ts';
 import { createChecks } from '../findings/checks.ts';
 import { CheckRunner } from '../findings/runner.ts';
+import { serverUnitCheck } from '../findings/server-unit.ts';
 import { rejoin } from '../rejoin/rejoin.ts';
 import { findInstallation } from '../server/installation.ts';
 import { attempt } from '../server/outcome.ts';
 import { findPostmaster } from '../server/processes.ts';
 import { LocalServer } from '../server/server.ts';
 import type { Outcome, Server } from '../server/types.ts';
+import { unitExchange } from '../units/peer-units.ts';
+import { realSystemd } from '../units/systemctl.ts';
 import { systemClock } from './clock.ts';
 import type { Inspection } from './local-copy.ts';
 import type { ManagerParts } from './parts.ts';
@@ -41,6 +48,7 @@ export async function createParts(
     installation: found.value,
     pgdataParameter: values.pgdata || undefined,
     stateDirectory: recordFile.directory,
+    recordedCreation: async () => (await recordFile.read())?.created,
     replicationUser: values.replication_user ?? '',
     replicationPassword: values.replication_password || undefined,
     passfile: values.passfile || undefined,
@@ -56,12 +64,17 @@ export async function createParts(
     freshId: () => randomBytes(9).toString('hex'),
     recordFile,
     server,
-    checks: new CheckRunner(server, createChecks()),
+    checks: new CheckRunner(server, [...createChecks(), ...unitChecks(given, recordFile.directory)]),
     inspect: () => inspect(server, pgdata),
     runningPort: () =>
       attempt(() => findPostmaster(server.installation)?.port).then((port) => (port.ok && port.value) || undefined),
     rejoin: (request) => rejoin(server, request),
   } satisfies ManagerParts);
+}
+
+function unitChecks({ link, resource }: Pick<ManagerParts, 'link' | 'resource'>, stateDirectory: string): Check[] {
+  if (!existsSync(runtimeUnitDirectory)) return [];
+  return [serverUnitCheck, new BackupUnitCheck(realSystemd, unitExchange(link, resource, stateDirectory))];
 }
 
 /** PostgreSQL never creates PG_VERSION again, so the file's birth time changes only when the directory is replaced. */

@@ -35,9 +35,9 @@ const parse = jsonParser(schema);
 const name = 'record.json';
 
 export async function openRecordFile(directory: string): Promise<RecordFile> {
-  let isDamaged = false;
+  let damages = 0;
   const onDamage = (): void => {
-    isDamaged = true;
+    damages += 1;
   };
   const disk = createDurableFiles(directory, { files: withSpares(), onDamage });
   // A directory that cannot be created makes the write fail, which the status reports.
@@ -47,9 +47,9 @@ export async function openRecordFile(directory: string): Promise<RecordFile> {
   return {
     directory,
     async read() {
-      isDamaged = false;
+      const before = damages;
       const bytes = await disk.read(name);
-      const record = parse(bytes.ok && !isDamaged ? Buffer.from(bytes.value ?? []).toString() : '');
+      const record = parse(bytes.ok && damages === before ? Buffer.from(bytes.value ?? []).toString() : '');
       return record.ok ? record.value : undefined;
     },
     async write(record) {

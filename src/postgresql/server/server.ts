@@ -13,6 +13,7 @@ import { SessionCheck } from './session-check.ts';
 import { type Mode, writeSettings } from './settings.ts';
 import { maintainSlots } from './slots.ts';
 import { StallDetector } from './stall.ts';
+import { leaveStandbySignal } from './standby-signal.ts';
 import { refuseUnfinishedRestore, startStandby } from './start.ts';
 import { stopServer } from './stop.ts';
 import type { DataState, Installation, Lsn, Observation, Outcome, Server, ServerOptions, StopLimits } from './types.ts';
@@ -105,7 +106,10 @@ export class LocalServer implements Server {
   async stop({ fastMs }: StopLimits): Promise<Outcome> {
     this.close();
     if (fastMs > 0) await attempt(() => shutDownFast(this.options, fastMs));
-    return stopServer(this.installation);
+    const stopped = await stopServer(this.installation);
+    // A failed disk must not fail the stop.
+    if (stopped.ok) await attempt(() => leaveStandbySignal(this.options));
+    return stopped;
   }
 
   close(): void {

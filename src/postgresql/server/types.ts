@@ -69,6 +69,8 @@ export interface ServerOptions {
   readonly pgdataParameter?: string | undefined;
   /** A durable directory of this instance that only root can write. It holds the marker of an unfinished rewind or copy. */
   readonly stateDirectory: string;
+  /** Returns the creation time of the data directory for which this node has a record. */
+  readonly recordedCreation?: () => Promise<string | undefined>;
   readonly replicationUser: string;
   readonly replicationPassword?: string | undefined;
   readonly passfile?: string | undefined;

@@ -90,7 +90,7 @@ const alsoAllowed: Readonly<Record<string, readonly string[]>> = {
   'src/admin/local/postgresql': ['src/postgresql'],
   'src/admin/local/postgresql/node': ['src/io', 'src/postgresql'],
   'src/admin/local/switch': ['src/io'],
-  'src/admin/local/unit-guard': ['src/daemon', 'src/io', 'src/ports'],
+  'src/admin/local/unit-guard': ['src/daemon', 'src/io', 'src/ports', 'src/postgresql'],
   'src/admin/local/witness': ['src/daemon', 'src/io', 'src/ports'],
   'src/cli/common/check': ['src/daemon'],
   'src/cli/heartbeat/daemon': ['src/daemon', 'src/io'],

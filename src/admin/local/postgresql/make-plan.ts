@@ -60,6 +60,7 @@ export async function makePlan(pair: Pair, situation: Situation): Promise<Result
     access: accessOf(situation, description.value, links.value),
     unloggedTable,
     hbaFile: description.value.hbaFile,
+    units: description.value.units,
     bytes: description.value.needs.bytes,
     isStrict: request.isStrict,
     stamp: new Date().toISOString().replace(/[-:]|\..*/g, ''),

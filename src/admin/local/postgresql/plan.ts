@@ -2,7 +2,7 @@
 import type { ServiceAddress } from '../../setup-files.ts';
 import type { Both } from '../init/host.ts';
 import type { Database } from './configured.ts';
-import type { Access, Cluster } from './node/steps.ts';
+import type { Access, Cluster, DependentUnits } from './node/steps.ts';
 
 export interface AddRequest {
   readonly address: ServiceAddress;
@@ -40,6 +40,7 @@ export interface AddPlan extends DataPlan {
   readonly access: Access;
   readonly unloggedTable: string | undefined;
   readonly hbaFile: string;
+  readonly units: DependentUnits | undefined;
   readonly bytes: number;
   readonly isStrict: boolean;
   /** Part of the names of the directories that are set aside. */

@@ -18,12 +18,15 @@ import {
 } from '../../../io/agents/unit-drop-in.ts';
 import { readPlainFile } from '../../../io/files/plain-file.ts';
 import type { ServiceManager, UnitDefinition } from '../../../ports/service-manager.ts';
-import { type GuardPlaces, guardChanges, guardFiles, installedGuardFiles } from './guard-files.ts';
+import type { Systemd } from '../../../postgresql/units/systemctl.ts';
+import { databaseGuard } from './database-guard.ts';
+import { type GuardPlaces, guardChanges, guardFiles, isGuardInstalled } from './guard-files.ts';
 import { surveyUnits } from './survey.ts';
 
 export interface GuardMachine extends Omit<AgentDirectories, 'haDir'>, Pick<GuardPlaces, 'unitDir' | 'program'> {
   readonly runtimeUnitDir: string;
   readonly manager: Pick<ServiceManager, 'definition' | 'reload'>;
+  readonly systemd: Systemd;
 }
 
 /** Throws if systemd or the file system fails. The next call then completes the change. */
@@ -37,9 +40,13 @@ export async function applyGuard(request: GuardRequest, machine: GuardMachine): 
     if (definition === undefined) throw new Error(`"systemctl show ${unit}" failed`);
     return definition;
   });
+  const database = request.hasDatabase ? await databaseGuard(machine.systemd, places) : undefined;
   const changes = [
     ...restartChanges(runtimeUnitDir, controlled),
-    ...guardChanges(unitDir, guardFiles(setting.isOn ? found.units : [], places)),
+    ...guardChanges(
+      unitDir,
+      new Map([...guardFiles(setting.isOn ? found.units : [], places), ...(database?.files ?? [])]),
+    ),
   ];
   const reloadDue = join(request.runDir, 'unit-reload-due');
   if (changes.length > 0) replaceDurably(reloadDue, '', 0o600);
@@ -48,6 +55,7 @@ export async function applyGuard(request: GuardRequest, machine: GuardMachine): 
     if (!(await manager.reload())) throw new Error('"systemctl daemon-reload" failed');
     removeDurably(reloadDue);
   }
+  await database?.startBackupUnits();
   return { setting, ...found };
 }
 
@@ -55,7 +63,7 @@ export async function applyGuard(request: GuardRequest, machine: GuardMachine): 
 function storeSetting({ stateDir, setting }: GuardRequest, unitDir: string): GuardSetting {
   const path = join(stateDir, 'unit-guard.json');
   const parsed = parseGuardSetting(readPlainFile(path, 4096)?.toString() ?? '');
-  const stored = parsed.ok ? parsed.value : { serial: 0, isOn: installedGuardFiles(unitDir).length > 0 };
+  const stored = parsed.ok ? parsed.value : { serial: 0, isOn: isGuardInstalled(unitDir) };
   const newer = newerSetting(stored, setting);
   if (newer !== stored) replaceDurably(path, `${JSON.stringify(newer)}\n`, 0o644);
   return newer;

@@ -24,9 +24,10 @@ export interface GuardPlaces {
 
 /** `systemctl status` shows this name. It sorts after `override.conf`, which could reset the conditions. */
 const guardDropIn = 'zz-only-the-cluster-starts-this-unit.conf';
+export const databaseDropIn: string = 'zz-pairbeat-postgresql.conf';
 const releaseUnit = 'pairbeat-free-units.service';
 
-const escaped = (path: string): string => path.replaceAll('%', '%%');
+export const escaped = (path: string): string => path.replaceAll('%', '%%');
 const markerCommand = (runDir: string, unit: string): string =>
   `install -D -m 644 /dev/null ${join(markerDirectory(runDir), markerOfUnit(unit))}`;
 
@@ -72,9 +73,15 @@ export function guardFiles(units: readonly ExclusiveUnit[], places: GuardPlaces)
   ]);
 }
 
+/** The drop-ins of PostgreSQL's units do not depend on the setting. */
+export const isGuardInstalled = (unitDir: string): boolean =>
+  installedGuardFiles(unitDir).some((path) => !path.endsWith(databaseDropIn));
+
 /** Returns the paths in the order in which they must be removed. */
-export function installedGuardFiles(unitDir: string): string[] {
-  const dropIns = unitsWithDropIn(unitDir, guardDropIn).map((unit) => dropInPath(unitDir, unit, guardDropIn));
+function installedGuardFiles(unitDir: string): string[] {
+  const dropIns = [guardDropIn, databaseDropIn].flatMap((name) =>
+    unitsWithDropIn(unitDir, name).map((unit) => dropInPath(unitDir, unit, name)),
+  );
   return [...dropIns, ...[join(unitDir, releaseUnit)].filter(existsSync)];
 }
 

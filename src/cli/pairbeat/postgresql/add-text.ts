@@ -21,6 +21,21 @@ function addressText({ address: { ip, resource, state }, cluster }: AddPlan): st
   return `${ip}, port ${cluster.port}, ${notes[state]}`;
 }
 
+function unitRows({ units, nodes }: AddPlan): [label: string, text: string][] {
+  const rows: [string, string][] = [];
+  if (units?.backups.length)
+    rows.push([
+      'backups',
+      `Pairbeat keeps ${units.backups.join(', ')} running on ${nodes[0]}; enable the same on ${nodes[1]}`,
+    ]);
+  if (units?.others.length)
+    rows.push([
+      'warning',
+      `${units.server} stops and stays inactive, so check the units that depend on it: ${units.others.join(', ')}`,
+    ]);
+  return rows;
+}
+
 export function planText(columns: number, plan: AddPlan, steps: readonly string[]): string {
   const { cluster, origin, nodes, hosts, access } = plan;
   const row = (label: string, text: string): string => wrap(text, columns, ' '.repeat(14), `  ${label}`.padEnd(14));
@@ -51,6 +66,7 @@ export function planText(columns: number, plan: AddPlan, steps: readonly string[
     plan.unloggedTable === undefined
       ? ''
       : row('warning', `unlogged tables are emptied, such as ${plan.unloggedTable}`),
+    ...unitRows(plan).map((cells) => row(...cells)),
     plan.isStrict ? row('note', 'writes also wait until the first replica is ready') : '',
     ...steps.map((step, at) => wrap(`${step}.`, columns, '     ', `  ${at + 1}. `)),
     wrap(

@@ -15,7 +15,9 @@ export const fencingAttribute = 'terminate';
  * copy of the data is current and whether a failover is safe.
  */
 export const isRootAttribute = (name: string): boolean =>
-  name === fencingAttribute || name === 'shutdown' || /^(#|pairbeat-(postgresql|replication|findings)-)/.test(name);
+  name === fencingAttribute ||
+  name === 'shutdown' ||
+  /^(#|pairbeat-(postgresql|replication|findings|backup-units)-)/.test(name);
 
 /** Returns the resource whose promotion score this attribute is. The scheduler accepts any instance number. */
 export const scoredResourceOf = (name: string): string | undefined => /^master-([^:]+)/.exec(name)?.[1];

@@ -11,6 +11,7 @@ import type { Installation } from '../../../../postgresql/server/types.ts';
 import { exists, listDirectory, readText } from '../../../../postgresql/server/user-files.ts';
 import { runProgram as runAsRoot } from '../../init/systemd.ts';
 import { databasesOf, valuesOf } from './clusters.ts';
+import { dependentUnits } from './dependent-units.ts';
 import { unloggedData } from './restart-checks.ts';
 import { admitsRemoteClients } from './settings-text.ts';
 import type { Description, Needs, NodeSteps } from './steps.ts';
@@ -40,6 +41,7 @@ export async function describe(installation: Installation): Promise<Description>
   const present = [...tls.map((path) => resolve(pgdata, path)), ...contents.libraries].filter(isLeftBehind);
   const identical = [...files, hbaFile, ...setting('ident_file')].filter(isLeftBehind);
   return {
+    units: await dependentUnits(installation),
     unloggedTable: await unloggedData(installation),
     listenAddresses: values.get('listen_addresses') ?? 'localhost',
     hbaFile,

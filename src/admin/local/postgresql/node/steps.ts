@@ -48,7 +48,16 @@ export interface Needs {
   readonly tablespaces: readonly string[];
 }
 
+export interface DependentUnits {
+  /** The distribution's unit, which no longer starts after the set-up. */
+  readonly server: string;
+  /** Pairbeat starts these in its place. */
+  readonly backups: readonly string[];
+  readonly others: readonly string[];
+}
+
 export interface Description {
+  readonly units?: DependentUnits | undefined;
   readonly needs: Needs;
   readonly unloggedTable?: string | undefined;
   readonly listenAddresses: string;

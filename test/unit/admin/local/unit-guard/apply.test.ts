@@ -30,8 +30,23 @@ function apply(agents: string[], { serial = 1, isOn = true, isShared = false, ha
   }));
   const manager = { reload, definition: async (unit: string) => parseUnitDefinition(unit, shown[unit] ?? '') };
   return applyGuard(
-    { haDir: root, stateDir: root, runDir: root, setting: { serial, isOn }, resources: hasCib ? resources : 'unknown' },
-    { initDir: at('init'), ocfRoot: root, unitDir: at('etc'), runtimeUnitDir: at('run'), program: '/p', manager },
+    {
+      haDir: root,
+      stateDir: root,
+      runDir: root,
+      setting: { serial, isOn },
+      resources: hasCib ? resources : 'unknown',
+      hasDatabase: false,
+    },
+    {
+      initDir: at('init'),
+      ocfRoot: root,
+      unitDir: at('etc'),
+      runtimeUnitDir: at('run'),
+      program: '/p',
+      manager,
+      systemd: { root, run: vi.fn() },
+    },
   );
 }
 
