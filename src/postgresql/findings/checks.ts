@@ -5,6 +5,7 @@ import { ReplicaArchiveCheck } from '../archive/replica-check.ts';
 import { FailoverSlotsCheck, localSlotsCheck } from '../slots/checks.ts';
 import { ArchiverCheck, interruptedArchivingCheck } from './archiver.ts';
 import type { Check } from './check.ts';
+import { FilesCheck } from './files.ts';
 import { loginCheck } from './login.ts';
 import { commitsCheck, settingsCheck } from './overrides.ts';
 import { reservedConnectionsCheck } from './reserved-connections.ts';
@@ -13,6 +14,7 @@ export const createChecks = (): readonly Check[] => [
   settingsCheck,
   commitsCheck,
   loginCheck,
+  new FilesCheck(),
   reservedConnectionsCheck,
   new ArchiverCheck(),
   new PrimaryArchiveCheck(),

@@ -1,8 +1,8 @@
 /**
  * Replaces the data directory with a copy of the primary's. The old data stays usable until the copy is complete. Then
- * the entries are exchanged, not the directories, so that mount points and symbolic links stay as they are.
+ * only the database's entries are exchanged, so that mount points, links and the administrator's files stay as they are.
  */
-import { chmodSync, lstatSync, readFileSync, realpathSync, statSync } from 'node:fs';
+import { chmodSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { copyLabel } from '../archive/queue.ts';
@@ -14,31 +14,48 @@ import {
   removeMarker,
   writeMarker,
 } from '../server/data-state.ts';
-import { ServerError } from '../server/outcome.ts';
+import {
+  databaseEntries,
+  databaseFolders,
+  holdsDatabase,
+  linkedTablespaces,
+  linkTarget,
+  tablespaceEntries,
+  walEntries,
+} from '../server/layout.ts';
+import { attempt, ServerError } from '../server/outcome.ts';
 import { toolProcesses } from '../server/processes.ts';
 import { lastLines, runProgram } from '../server/programs.ts';
 import { ensureDataDirectory } from '../server/root-directories.ts';
 import { replicaSlot } from '../server/slots.ts';
 import { killAll } from '../server/stop.ts';
 import type { Installation } from '../server/types.ts';
-import { createEmptyFile, ensureDirectory, exists, ifPresent, listDirectory } from '../server/user-files.ts';
+import { createEmptyFile, ensureDirectory, exists, listDirectory } from '../server/user-files.ts';
+import { mountPoints } from '../server/volumes.ts';
 import { askToChange, type RejoinContext, reportProgress, stopStandby } from './context.ts';
-import { restoreOwnFiles, saveOwnFiles } from './own-files.ts';
+import { remedy } from './obstacles.ts';
+import { adoptMissingFiles, restoreOwnFiles, returnStrays, savedDirectory, separateStrays } from './own-files.ts';
 import type { CopyPlan } from './plan.ts';
+import { preparePrimary } from './primary-files.ts';
+import { returnDatabase } from './rewind-directory.ts';
 import { flush, megabyte, moveEntries, removeTree, requireSpace, timestamp, treeBytes } from './storage.ts';
+import { survey } from './survey.ts';
+import {
+  installTablespaces,
+  linkTablespace,
+  type NeededTablespace,
+  occupiedLocations,
+  requireTablespaces,
+  stagingOf,
+} from './tablespaces.ts';
 
 const keptUniqueLimit = 3;
 const walReserveBytes = 64 * megabyte;
 
 const keptDirectory = ({ workDirectory }: Installation): string => join(workDirectory, 'old-data');
 
-function isMountPoint(path: string): boolean {
-  const mounts = readFileSync('/proc/self/mountinfo', 'utf8').split('\n');
-  return mounts.some((line) => line.split(' ')[4]?.replaceAll('\\040', ' ') === path);
-}
-
 function isOnOtherFileSystem({ user, workDirectory }: Installation, path: string): boolean {
-  return isMountPoint(path) || withRightsOf(user, () => statSync(path).dev !== statSync(workDirectory).dev);
+  return mountPoints().includes(path) || withRightsOf(user, () => statSync(path).dev !== statSync(workDirectory).dev);
 }
 
 function stagingDirectory(installation: Installation): string {
@@ -46,12 +63,45 @@ function stagingDirectory(installation: Installation): string {
   return isOnOtherFileSystem(installation, pgdata) ? join(pgdata, innerStagingName) : join(workDirectory, 'new-data');
 }
 
-/** Returns the real WAL directory if pg_wal is a symbolic link or a mount point. */
-function separateWal({ user, pgdata }: Installation): string | undefined {
-  const path = join(pgdata, 'pg_wal');
-  return ifPresent(user, () =>
-    lstatSync(path).isSymbolicLink() || isMountPoint(path) ? realpathSync(path) : undefined,
-  );
+/** Entries of the database that move together. */
+interface Part {
+  readonly directory: string;
+  readonly names: readonly string[];
+  /** Their folder, relative to the data directory that receives them. */
+  readonly folder: string;
+}
+
+/** pg_wal stays and only its contents move, as do those of another folder that is a link or a mount point. */
+function partsOf(installation: Installation, directory: string): Part[] {
+  const { user, pgdata } = installation;
+  const mounted = mountPoints();
+  const stays = (path: string): boolean => mounted.includes(path) || linkTarget(user, path) !== undefined;
+  const fixed = databaseFolders.filter((name) => name === 'pg_wal' || stays(join(pgdata, name)));
+  const contentsOf = (folder: string): Part => {
+    const path = join(directory, folder);
+    return { directory: path, folder, names: (folder === 'pg_wal' ? walEntries : dataEntries)(installation, path) };
+  };
+  const names = databaseEntries(installation, directory).filter((name) => !fixed.includes(name));
+  return [...fixed.map(contentsOf), { directory, names, folder: '' }];
+}
+
+/** The tablespaces come first, because only the links in the data directory lead to them. */
+function oldParts(installation: Installation): Part[] {
+  const tablespaces = linkedTablespaces(installation, installation.pgdata).map(({ oid, location }) => ({
+    directory: location,
+    names: tablespaceEntries(installation, location),
+    folder: `tablespace-${oid}`,
+  }));
+  return [...tablespaces, ...partsOf(installation, installation.pgdata)].filter(({ names }) => names.length > 0);
+}
+
+async function moveParts(context: RejoinContext, parts: readonly Part[], to: string): Promise<void> {
+  const { user } = context.installation;
+  const mode = withRightsOf(user, () => statSync(to).mode) & 0o777;
+  for (const { directory, names, folder } of parts) {
+    ensureDirectory(user, join(to, folder), mode);
+    await moveEntries(context, names, directory, join(to, folder));
+  }
 }
 
 export async function fullCopy(context: RejoinContext, plan: CopyPlan): Promise<void> {
@@ -63,32 +113,38 @@ export async function fullCopy(context: RejoinContext, plan: CopyPlan): Promise<
   const marker = await readMarker(server.options);
   // An exchange whose copy has disappeared must not be resumed with the incomplete copy that follows.
   if (marker !== undefined) await writeMarker(server.options, { ...marker, step: 'rewind' });
-  await removeTree(context, staging);
-  await checkCopy(context, plan, dirname(staging));
+  if (marker === undefined) await removeTree(context, savedDirectory(installation));
+  else await returnDatabase(context);
+  const tablespaces = await requireTablespaces(context);
+  for (const path of [staging, ...tablespaces.map(stagingOf)]) await removeTree(context, path);
+  await checkCopy(context, plan, dirname(staging), tablespaces);
   server.options.log('info', `Copying the whole database from the primary, because ${plan.reason}.`);
-  await receiveCopy(context, staging);
+  await receiveCopy(context, staging, tablespaces);
   await askToChange(context, 'copy');
   await stopStandby(context);
-  // After an interrupted rewind the directory may hold the primary's files, and this node's are already saved.
-  if (marker === undefined) await saveOwnFiles(context);
+  // A file that cannot be separated is kept with the old data.
+  await attempt(async () => separateStrays(installation, await survey(installation, context.signal)));
   createEmptyFile(user, join(staging, 'standby.signal'));
-  await restoreOwnFiles(context, staging);
   const keptName = `${timestamp()}-${plan.isUnique ? 'diverged' : 'outdated'}`;
   const exchange: Marker = { step: 'set-aside', systemIdentifier: facts.systemIdentifier, keptName };
   await writeMarker(server.options, exchange);
   await exchangeData(context, exchange);
 }
 
-async function checkCopy(context: RejoinContext, plan: CopyPlan, destination: string): Promise<void> {
+async function checkCopy(
+  context: RejoinContext,
+  plan: CopyPlan,
+  destination: string,
+  tablespaces: readonly NeededTablespace[],
+): Promise<void> {
   const { installation, server } = context;
   const { user, pgdata, workDirectory } = installation;
-  const { bytes, tablespaces } = await context.primary.contents();
   const refuse = (obstacle: string): ServerError =>
     new ServerError('copy-refused', `A full copy is needed, because ${plan.reason}. ${obstacle}`);
-  const occupied = tablespaces.filter((path) => dataEntries(installation, path).length > 0);
+  const occupied = occupiedLocations(installation, tablespaces);
   if (occupied.length > 0)
     throw refuse(
-      `It would overwrite the tablespaces in ${occupied.join(', ')}. Put this node into standby, and move their contents and those of ${pgdata} away.`,
+      `It would overwrite the tablespaces in ${occupied.join(', ')}, which ${pgdata} does not use. Move their contents away.`,
     );
   const parent = keptDirectory(installation);
   const kept = listDirectory(user, parent).map((name) => join(parent, name));
@@ -96,25 +152,35 @@ async function checkCopy(context: RejoinContext, plan: CopyPlan, destination: st
     throw refuse(
       `${parent} already holds ${keptUniqueLimit} directories with transactions that the primary may lack. Remove one.`,
     );
-  const hasData = dataEntries(installation, pgdata).length > 0;
-  for (const path of kept.filter((entry) => hasData && entry.endsWith('Z-outdated'))) {
-    await removeTree(context, path);
-    server.options.log('info', `Removed ${path}, which an earlier full copy had kept.`);
+  const obstacle = await preparePrimary(context, 'copy');
+  if (obstacle !== undefined)
+    throw new ServerError('copy-refused', `This node cannot rejoin, because ${obstacle}. ${remedy}`);
+  for (const path of kept.filter((entry) => entry.endsWith('Z-outdated') && holdsDatabase(installation))) {
+    // A folder of root remains.
+    const removed = await attempt(() => removeTree(context, path));
+    if (removed.ok) server.options.log('info', `Removed ${path}, which an earlier full copy had kept.`);
   }
-  let movedBytes = 0;
-  for (const path of [pgdata, separateWal(installation)])
-    if (hasData && path !== undefined && isOnOtherFileSystem(installation, path))
-      movedBytes += await treeBytes(context, path);
+  const copied = oldParts(installation).filter(({ directory }) => isOnOtherFileSystem(installation, directory));
+  const movedBytes = await treeBytes(
+    context,
+    copied.flatMap(({ directory, names }) => names.map((name) => join(directory, name))),
+  );
   requireSpace(context, workDirectory, movedBytes, 'Keeping the old data directory');
-  const copyBytes = bytes * 1.1 + walReserveBytes;
+  const copyBytes = (await context.primary.bytes()) * 1.1 + walReserveBytes;
   requireSpace(context, destination, copyBytes + (destination === workDirectory ? movedBytes : 0), 'A full copy');
 }
 
-async function receiveCopy(context: RejoinContext, staging: string): Promise<void> {
+async function receiveCopy(
+  context: RejoinContext,
+  staging: string,
+  tablespaces: readonly NeededTablespace[],
+): Promise<void> {
   const { installation, primary, signal } = context;
   context.onProgress({ phase: 'copying', percent: 0 });
   await primary.reserveWal([]);
   const options = ['--checkpoint=fast', '--wal-method=stream', '--no-manifest', '--no-password', '--progress'];
+  for (const tablespace of tablespaces)
+    options.push('-T', [tablespace.source, stagingOf(tablespace)].map((path) => path.replaceAll('=', '\\=')).join('='));
   const args = ['-D', staging, '-d', primary.conninfo('tool'), '--slot', replicaSlot, '--label', copyLabel, ...options];
   const onOutput = (output: string): void => reportProgress(context, 'copying', output);
   const { isOk, stderr } = await runProgram(installation, 'pg_basebackup', args, { signal, onOutput });
@@ -126,7 +192,9 @@ async function receiveCopy(context: RejoinContext, staging: string): Promise<voi
 
 /** Removes what an interrupted copy has left, if no marker refers to it. */
 export async function removeIncompleteCopy(context: RejoinContext): Promise<void> {
-  await removeTree(context, stagingDirectory(context.installation));
+  const { installation } = context;
+  const tablespaces = linkedTablespaces(installation, installation.pgdata).map(stagingOf);
+  for (const path of [stagingDirectory(installation), ...tablespaces]) await removeTree(context, path);
 }
 
 /** Completes an exchange that was interrupted. Returns false if there is none. */
@@ -136,6 +204,7 @@ export async function resumeExchange(context: RejoinContext): Promise<boolean> {
   if (marker === undefined || marker.step === 'rewind' || !exists(installation.user, installation.pgdata)) return false;
   if (!exists(installation.user, stagingDirectory(installation))) return false;
   await askToChange(context, 'copy');
+  await restoreOwnFiles(context);
   await exchangeData(context, marker);
   return true;
 }
@@ -144,26 +213,23 @@ async function exchangeData(context: RejoinContext, marker: Marker): Promise<voi
   const { installation, server } = context;
   const { user, pgdata, workDirectory } = installation;
   const staging = stagingDirectory(installation);
-  const hasSeparateWal = separateWal(installation) !== undefined;
-  const moveData = async (from: string, to: string): Promise<void> => {
-    const names = dataEntries(installation, from).filter((name) => !hasSeparateWal || name !== 'pg_wal');
-    await moveEntries(context, names, from, to);
-    if (!hasSeparateWal) return;
-    const [fromWal, toWal] = [join(from, 'pg_wal'), join(to, 'pg_wal')];
-    ensureDirectory(user, toWal);
-    await moveEntries(context, dataEntries(installation, fromWal), fromWal, toWal);
-  };
-  if (marker.step === 'set-aside' && dataEntries(installation, pgdata).length > 0) {
+  if (marker.step === 'set-aside' && oldParts(installation).length > 0) {
     const kept = join(keptDirectory(installation), marker.keptName ?? timestamp());
     ensureDirectory(user, kept);
     await flush(context, [dirname(kept), workDirectory]);
-    await moveData(pgdata, kept);
+    await moveParts(context, oldParts(installation), kept);
+    // A server that is started on the old data must not write to the new tablespaces.
+    for (const { oid } of linkedTablespaces(installation, kept))
+      linkTablespace(installation, kept, { oid, location: `../tablespace-${oid}` });
     server.options.log('info', `The old data directory is kept in ${kept}.`);
   }
   await writeMarker(server.options, { ...marker, step: 'install' });
   // PostgreSQL refuses the mode that mkdir gives a directory.
   withRightsOf(user, () => chmodSync(pgdata, statSync(staging).mode));
-  await moveData(staging, pgdata);
+  await installTablespaces(context, staging);
+  await moveParts(context, partsOf(installation, staging), pgdata);
+  returnStrays(installation);
+  await adoptMissingFiles(context, staging);
   await removeMarker(server.options);
   await removeTree(context, staging);
 }

@@ -3,6 +3,7 @@
 import { statSync } from 'node:fs';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { limitSettings } from '../server/control-data.ts';
+import type { Tablespace } from '../server/layout.ts';
 import { formatLsn, parseLsn } from '../server/lsn.ts';
 import { ServerError } from '../server/outcome.ts';
 import { lastLines, type ProgramResult, runProgram } from '../server/programs.ts';
@@ -104,13 +105,14 @@ export class Primary {
     await this.ask(`${advance}; CHECKPOINT`, checkpointMs);
   }
 
-  async contents(): Promise<{ readonly bytes: number; readonly tablespaces: readonly string[] }> {
-    const [bytes, ...tablespaces] = await this.ask(
-      `SELECT (SELECT sum(pg_database_size(oid)) FROM pg_database), string_agg(pg_tablespace_location(oid), '|')
-       FROM pg_tablespace WHERE pg_tablespace_location(oid) LIKE '/%'`,
-      checkpointMs,
-    );
-    return { bytes: Number(bytes), tablespaces: tablespaces.filter((path) => path !== '') };
+  async bytes(): Promise<number> {
+    return Number(await this.ask('SELECT sum(pg_database_size(oid)) FROM pg_database', checkpointMs));
+  }
+
+  async tablespaces(): Promise<Tablespace[]> {
+    const columns = await this.ask(`SELECT jsonb_agg(spaces) FROM (
+      SELECT oid::text, pg_tablespace_location(oid) AS location FROM pg_tablespace) spaces WHERE location LIKE '/%'`);
+    return JSON.parse(columns.join('|') || '[]') as Tablespace[];
   }
 
   /** Copies a file of the primary's data directory. */
@@ -140,9 +142,10 @@ export class Primary {
       const args = ['-XAtqw', ...options, '-d', target, '-c', '\\echo :HOST', '-c', sql];
       return runProgram(installation, 'psql', args, { signal: this.#signal, timeoutMs });
     };
-    let result = await run(this.#isFull);
+    const wasFull = this.#isFull;
+    let result = await run(wasFull);
     // A WAL sender also answers SQL, and does not count against max_connections.
-    if (!result.isOk && !this.#isFull && refusalByServer.test(result.stderr)) {
+    if (!result.isOk && !wasFull && refusalByServer.test(result.stderr)) {
       const asSender = await run(true);
       this.#isFull = asSender.isOk;
       if (asSender.isOk) result = asSender;

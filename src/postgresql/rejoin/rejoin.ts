@@ -3,7 +3,8 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { createBackoff } from '../../io/system/backoff.ts';
 import { saveUnarchived } from '../archive/rejoin-steps.ts';
 import { limitSettings, readControlData } from '../server/control-data.ts';
-import { dataEntries } from '../server/data-state.ts';
+import { requireMounted } from '../server/data-state.ts';
+import { holdsDatabase } from '../server/layout.ts';
 import { attempt, ServerError, unwrap, waitUntil } from '../server/outcome.ts';
 import { findPostmaster, toolProcesses } from '../server/processes.ts';
 import type { LocalServer } from '../server/server.ts';
@@ -11,6 +12,7 @@ import { hasStandbySignal, startStandby } from '../server/start.ts';
 import { usesArchiveSql } from '../server/start-settings.ts';
 import { killAll } from '../server/stop.ts';
 import type { ControlData, Lsn, Outcome } from '../server/types.ts';
+import { lostTablespace } from '../server/volumes.ts';
 import { type RejoinContext, stopStandby } from './context.ts';
 import { fullCopy, removeIncompleteCopy, resumeExchange } from './full-copy.ts';
 import { adoptHistory, misleadingHistoryFiles } from './history-files.ts';
@@ -19,6 +21,7 @@ import { checkCommonWal, localHistory } from './position.ts';
 import { Primary } from './primary.ts';
 import { rewind } from './rewind.ts';
 import { isStreaming, stream } from './stream.ts';
+import { explainFailure, requireDirectories } from './tablespaces.ts';
 import { compareHistories, type History } from './timelines.ts';
 import type { RejoinMethod, RejoinRequest } from './types.ts';
 
@@ -55,9 +58,11 @@ export function rejoinOnce(server: LocalServer, request: RejoinRequest): Promise
     request.onProgress({ phase: 'checking' });
     // A manager that was killed may have left its rewind or copy running.
     await killAll(() => toolProcesses(installation));
+    await requireMounted(server.options);
     const primary = new Primary(server.options, request.upstream, request.signal);
     const context: RejoinContext = { ...request, server, installation, primary, facts: await primary.facts() };
-    const result = await reuseData(context);
+    await requireDirectories(context);
+    const result = await reuseData(context).catch((error) => explainFailure(context, error));
     if (typeof result === 'string') return result;
     await fullCopy(context, result);
     if (await stream(context)) return 'copy';
@@ -75,13 +80,17 @@ async function reuseData(context: RejoinContext): Promise<RejoinMethod | CopyPla
     );
   const data = await server.inspectData();
   if (data.kind === 'empty') return copyBecause('this node has no data yet', false);
+  if (data.kind === 'unreadable' && lostTablespace(installation) !== undefined) {
+    checkIdentifier(context, unwrap(await readControlData(installation)).systemIdentifier);
+    return copyBecause('a tablespace has lost its files', true);
+  }
   if (data.kind === 'unreadable')
     throw new ServerError('damaged-data', `${data.reason} To get a new copy, move the contents of the directory away.`);
   if (data.kind === 'present') return reuseCompleteData(context, data.control);
   // The administrator may have put another database there since the interruption.
   const control = await readControlData(installation);
   if (control.ok) checkIdentifier(context, control.value.systemIdentifier);
-  if (dataEntries(installation, installation.pgdata).length > 0) checkIdentifier(context, data.systemIdentifier);
+  if (holdsDatabase(installation)) checkIdentifier(context, data.systemIdentifier);
   await stopStandby(context);
   if (!(await resumeExchange(context))) return copyBecause('a rewind or copy was interrupted', false);
   return (await stream(context)) ? 'copy' : copyBecause(walRemoved, false);

@@ -1,9 +1,10 @@
 /** Moves, removes and measures directories as the system user. Each operation can be repeated after an interruption. */
-import { renameSync, statfsSync } from 'node:fs';
+import { accessSync, constants, renameSync, statfsSync } from 'node:fs';
 import { join } from 'node:path';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { errorCode, ServerError } from '../server/outcome.ts';
 import { runUtility } from '../server/programs.ts';
+import type { Installation } from '../server/types.ts';
 import { exists } from '../server/user-files.ts';
 import type { RejoinContext } from './context.ts';
 
@@ -40,10 +41,19 @@ export async function moveEntries(
   await flush(context, [to, from]);
 }
 
-export async function treeBytes({ installation, signal }: RejoinContext, path: string): Promise<number> {
-  return (
-    Number.parseInt(await runUtility(installation, 'du', ['-skx', '--exclude=lost+found', path], signal), 10) * 1024
-  );
+export async function treeBytes({ installation, signal }: RejoinContext, paths: readonly string[]): Promise<number> {
+  if (paths.length === 0) return 0;
+  const sizes = await runUtility(installation, 'du', ['-skxc', '--exclude=lost+found', '--', ...paths], signal);
+  return Number(/(\d+)\s+total\s*$/.exec(sizes)?.[1]) * 1024;
+}
+
+export function isWritable({ user }: Installation, directory: string): boolean {
+  try {
+    withRightsOf(user, () => accessSync(directory, constants.W_OK | constants.X_OK));
+    return true;
+  } catch {
+    return false;
+  }
 }
 
 export function requireSpace({ installation }: RejoinContext, directory: string, bytes: number, purpose: string): void {

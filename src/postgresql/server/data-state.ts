@@ -4,9 +4,12 @@ import { readFile } from 'node:fs/promises';
 import { dirname, join } from 'node:path';
 import { realFileOperations as files, makeDirectory } from '../../io/files/file-operations.ts';
 import { readControlData } from './control-data.ts';
+import { holdsDatabase } from './layout.ts';
 import { attempt, errorCode, ServerError, unwrap } from './outcome.ts';
+import { findPostmaster } from './processes.ts';
 import type { ControlData, DataState, Installation, ServerOptions } from './types.ts';
 import { listDirectory } from './user-files.ts';
+import { areasOf, lostTablespace, rememberVolumes, requireVolumes } from './volumes.ts';
 
 const steps = ['rewind', 'set-aside', 'install'] as const;
 
@@ -51,13 +54,27 @@ export function dataEntries({ user }: Installation, directory: string): string[]
   return listDirectory(user, directory).filter((name) => name !== 'lost+found' && name !== innerStagingName);
 }
 
+export const requireMounted = (options: ServerOptions): Promise<void> =>
+  requireVolumes(options, areasOf(options.installation));
+
 export async function inspectData(options: ServerOptions): Promise<DataState> {
   const { installation } = options;
   const state = await attempt(async (): Promise<DataState> => {
+    await requireMounted(options);
     const marker = await readMarker(options);
     if (marker !== undefined) return { kind: 'unfinished', systemIdentifier: marker.systemIdentifier };
-    if (dataEntries(installation, installation.pgdata).length === 0) return { kind: 'empty' };
-    return { kind: 'present', control: unwrap(await readControlData(installation)) };
+    if (!holdsDatabase(installation)) return { kind: 'empty' };
+    const control = unwrap(await readControlData(installation));
+    const lost = lostTablespace(installation);
+    // A running server may just be dropping the tablespace.
+    if (lost !== undefined && findPostmaster(installation) === undefined)
+      return {
+        kind: 'unreadable',
+        reason: `The tablespace in ${lost} has no files. Mount its volume, or restore them.`,
+      };
+    // A full disk must not make the data unusable.
+    await attempt(() => rememberVolumes(options));
+    return { kind: 'present', control };
   });
   return state.ok ? state.value : { kind: 'unreadable', reason: state.problem.message };
 }

@@ -4,6 +4,7 @@ import { basename, dirname, isAbsolute, join, resolve } from 'node:path';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { findUser, type User } from '../../io/system/users.ts';
 import { readSettings } from './configuration.ts';
+import { linkTarget } from './layout.ts';
 import { attempt, ServerError } from './outcome.ts';
 import { runProgram } from './programs.ts';
 import type { Installation, InstallationHints, Outcome } from './types.ts';
@@ -57,10 +58,13 @@ function checkVersion(version: number): void {
   throw new ServerError('unsupported-version', message);
 }
 
-function realPath(user: User, path: string): string {
-  return exists(user, path)
-    ? withRightsOf(user, () => realpathSync(path))
-    : join(realPath(user, dirname(path)), basename(path));
+/** Also follows a link into a volume that is not mounted yet, so that the result is the same afterwards. */
+export function realPath(user: User, path: string, linksLeft = 4): string {
+  if (exists(user, path)) return withRightsOf(user, () => realpathSync(path));
+  const parent = realPath(user, dirname(path), linksLeft);
+  const entry = join(parent, basename(path));
+  const target = linksLeft > 0 && exists(user, `${parent}/.`) ? linkTarget(user, entry) : undefined;
+  return target === undefined ? entry : realPath(user, target, linksLeft - 1);
 }
 
 function subdirectories(user: User, path: string): string[] {

@@ -92,7 +92,7 @@ async function launch(
   signal.throwIfAborted();
   for (const name of ['postmaster.pid', 'promote', 'recovery.signal']) removeFile(user, join(pgdata, name));
   writeSettings(options, { role: 'standby', ...source });
-  createEmptyFile(user, join(pgdata, 'standby.signal'));
+  if (!hasStandbySignal(installation)) createEmptyFile(user, join(pgdata, 'standby.signal'));
   const raised = Object.entries(raisedLimits(configuration.values, control.limits, primaryLimits)).map(
     ([name, value]) => `${name}=${value}`,
   );

@@ -24,6 +24,7 @@ export type ServerProblemCode =
   | 'copy-failed'
   | 'copy-refused'
   | 'no-space'
+  | 'not-mounted'
   | 'system-error'
   | 'timeout'
   | 'aborted';

@@ -30,12 +30,13 @@ export const diskStories: readonly Story[] = [
       const file = await sql(replica, create, 'checkpoint', "select pg_relation_filepath('bulk')");
       await cutReplicationAfter(15);
       await primary.powerOn();
-      await until('the rewind has written a part of the new table', () => sizeOf(primary, file) > 0);
+      const rewound = `pgsql_tmp.rewind/${file}`;
+      await until('the rewind has written a part of the new table', () => sizeOf(primary, rewound) > 0);
       assert.notDeepEqual(await pidsOn(primary, '-x', 'pg_rewind'), [], 'pg_rewind does not run.');
       const { orders } = database.site.strip;
       const before = orders.length;
       primary.freeze();
-      assert(sizeOf(primary, file) < sizeOf(replica, file), 'The rewind had copied the whole table.');
+      assert(sizeOf(primary, rewound) < sizeOf(replica, file), 'The rewind had copied the whole table.');
       await primary.powerOff();
       await restoreReplication();
       await until(`${primary.name} is fenced`, () => orders.length > before);

@@ -32,7 +32,8 @@ function writesDirectly(text: string): boolean {
 const direct: Readonly<Record<string, string>> = {
   'syncs by itself': `
     admin/local/init/set-aside admin/rewrite-file io/files/file-operations io/files/spare-files io/journal/export
-    postgresql/rejoin/diverged-wal postgresql/rejoin/full-copy postgresql/rejoin/rewind postgresql/rejoin/storage
+    postgresql/rejoin/diverged-wal postgresql/rejoin/full-copy postgresql/rejoin/own-files postgresql/rejoin/storage
+    postgresql/rejoin/rewind-directory postgresql/rejoin/tablespaces
     postgresql/server/settings postgresql/server/root-directories postgresql/server/user-files
     postgresql/archive/copies postgresql/slots/failover-slots`,
   'describes processes of this boot, mostly in /run': `
