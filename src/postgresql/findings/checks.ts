@@ -3,6 +3,7 @@
 import { PrimaryArchiveCheck } from '../archive/primary-check.ts';
 import { ReplicaArchiveCheck } from '../archive/replica-check.ts';
 import { FailoverSlotsCheck, localSlotsCheck } from '../slots/checks.ts';
+import { accessCheck } from './access.ts';
 import { ArchiverCheck, interruptedArchivingCheck } from './archiver.ts';
 import type { Check } from './check.ts';
 import { FilesCheck } from './files.ts';
@@ -15,6 +16,7 @@ export const createChecks = (): readonly Check[] => [
   commitsCheck,
   loginCheck,
   new FilesCheck(),
+  accessCheck,
   reservedConnectionsCheck,
   new ArchiverCheck(),
   new PrimaryArchiveCheck(),

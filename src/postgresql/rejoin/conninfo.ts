@@ -1,5 +1,6 @@
 /** Builds the connection string with which the replica and the tools of a rejoin reach the primary. */
 import { join } from 'node:path';
+import { authenticationOf } from '../access/authentication.ts';
 import { readConfiguration } from '../server/configuration.ts';
 import { ensureWorkDirectory } from '../server/root-directories.ts';
 import { replicaSlot } from '../server/slots.ts';
@@ -34,6 +35,7 @@ export function connectionParameters(options: ServerOptions, upstream: Upstream)
     user: options.replicationUser,
     dbname: 'postgres',
     passfile: passwordFile(options),
+    ...authenticationOf(options, upstream.hosts).parameters,
     connect_timeout: 3,
     // A rewind or copy survives a short network fault, but does not wait for ever for a dead primary.
     keepalives_idle: 5,

@@ -2,6 +2,7 @@
 
 import { statSync } from 'node:fs';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
+import { authenticationHint } from '../access/authentication.ts';
 import { limitSettings } from '../server/control-data.ts';
 import type { Tablespace } from '../server/layout.ts';
 import { formatLsn, parseLsn } from '../server/lsn.ts';
@@ -155,7 +156,7 @@ export class Primary {
     if (!isOk) {
       const hint = /permission denied|must be superuser/.test(stderr)
         ? ` Grant ${replicationUser} the rights that a rejoin needs (docs/recipes/postgresql/rejoin.md).`
-        : '';
+        : authenticationHint(stderr);
       throw new ServerError('primary-unavailable', `The primary cannot be queried: ${lastLines(stderr)}${hint}`);
     }
     const lines = stdout.replace(/\n$/, '').split('\n');

@@ -51,7 +51,7 @@ export function readSettings(user: User, paths: readonly string[]): Settings {
   return { values, files };
 }
 
-function includedFiles(user: User, directive: string, path: string): string[] {
+export function includedFiles(user: User, directive: string, path: string): string[] {
   if (directive !== 'include_dir') return [path];
   const files = listDirectory(user, path).map((name) => join(path, name));
   return files.filter((file) => /^[^.].*\.conf$/.test(basename(file)));

@@ -39,8 +39,16 @@ export function findInstallation(hints: InstallationHints, root = '/'): Promise<
       debianCluster === undefined
         ? join(workDirectory, 'server.log')
         : join(root, `var/log/postgresql/postgresql-${debianVersion}-${debianCluster}.log`);
-    return { version, bindir, pgdata, config, user, logFile, workDirectory, debianCluster };
+    const hasRequireAuth = version >= 16 || (await knowsRequireAuth(user, bindir));
+    return { version, bindir, hasRequireAuth, pgdata, config, user, logFile, workDirectory, debianCluster };
   });
+}
+
+/** The invalid sslmode prevents a connection. libpq reports it only if it knows all the options. */
+async function knowsRequireAuth(user: User, bindir: string): Promise<boolean> {
+  const args = ['-Xw', '-d', 'require_auth=none sslmode=invalid'];
+  const { stderr } = await runProgram({ user, bindir, pgdata: '' }, 'psql', args, { timeoutMs: 30_000 });
+  return stderr.includes('invalid sslmode');
 }
 
 async function findSystemUser(name: string): Promise<User> {

@@ -1,14 +1,12 @@
 /** Writes the managed settings to a file beside postgresql.conf, and ensures that no other file overrides them. */
-import { appendFileSync, readFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { managedFileName, parseSetting, readConfiguration, readSettings } from './configuration.ts';
 import { limitSettings } from './control-data.ts';
 import { ServerError } from './outcome.ts';
 import { replicaSlot } from './slots.ts';
 import { recoveryTargets } from './start-settings.ts';
 import type { ControlData, Installation, ServerOptions } from './types.ts';
-import { ifPresent, readText, replaceFile } from './user-files.ts';
+import { appendText, readText, replaceFile } from './user-files.ts';
 
 export type Mode =
   | { readonly role: 'standby'; readonly conninfo: string; readonly syncsSlots?: boolean }
@@ -118,14 +116,14 @@ function ensureInclude({ user, config }: Installation, managed: Readonly<Record<
     .findLast((setting) => setting !== undefined && (setting[0].startsWith('include') || setting[0] in managed));
   if (last?.[1] === managedFileName) return false;
   const line = `\ninclude_if_exists = '${managedFileName}'\t# Added by Pairbeat. Keep this line last.\n`;
-  withRightsOf(user, () => appendFileSync(config, line, { flush: true }));
+  appendText(user, config, line);
   return true;
 }
 
 function removeOverrides({ installation, log }: ServerOptions, settings: Readonly<Record<string, string>>): boolean {
   const file = join(installation.pgdata, 'postgresql.auto.conf');
   // Latin-1 keeps the bytes of the other lines, whatever their encoding is.
-  const lines = ifPresent(installation.user, () => readFileSync(file, 'latin1'))?.split('\n') ?? [];
+  const lines = readText(installation.user, file, 'latin1')?.split('\n') ?? [];
   const overrides = (line: string): boolean => {
     const [name, value] = parseSetting(line) ?? ['', ''];
     return name in settings && settings[name] !== value.toLowerCase();

@@ -135,7 +135,7 @@ function spawnPostmaster(options: ServerOptions, args: readonly string[]): Promi
 }
 
 /** Reads the variables that Debian passes to a cluster, for example for its archive_command. */
-function debianEnvironment({ user, config, debianCluster }: Installation): Record<string, string> {
+export function debianEnvironment({ user, config, debianCluster }: Installation): Record<string, string> {
   const text = debianCluster === undefined ? '' : (readText(user, join(dirname(config), 'environment')) ?? '');
   const lines = [...text.matchAll(/^ *(\w+).*/gm)];
   return Object.fromEntries(lines.map(([line, name]) => [name, parseSetting(line)?.[1] ?? '']));

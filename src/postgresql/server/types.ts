@@ -52,6 +52,8 @@ export interface Installation {
   /** The major version. */
   readonly version: number;
   readonly bindir: string;
+  /** Whether libpq can restrict the methods of authentication. It can be newer than the server. */
+  readonly hasRequireAuth: boolean;
   /** Has no symbolic links. The directory may be empty or absent. */
   readonly pgdata: string;
   /** The path of postgresql.conf. */

@@ -34,7 +34,7 @@ const direct: Readonly<Record<string, string>> = {
     admin/local/init/set-aside admin/rewrite-file io/files/file-operations io/files/spare-files io/journal/export
     postgresql/rejoin/diverged-wal postgresql/rejoin/full-copy postgresql/rejoin/own-files postgresql/rejoin/storage
     postgresql/rejoin/rewind-directory postgresql/rejoin/tablespaces
-    postgresql/server/settings postgresql/server/root-directories postgresql/server/user-files
+    postgresql/server/root-directories postgresql/server/user-files
     postgresql/archive/copies postgresql/slots/failover-slots`,
   'describes processes of this boot, mostly in /run': `
     admin/local/postgresql/node/command-lock admin/pid-file agent-host/inventory/call-store agent-host/lease/lease-record
