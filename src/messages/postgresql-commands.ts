@@ -80,6 +80,18 @@ export const postgresqlCommandMessages = {
     meaning: 'The database needs it there after a failover.',
     advice: 'Install or copy it, and repeat the command.',
   },
+  'postgresql-collations-differ': {
+    what: 'The database may sort text with {library} {needed}, and {node} has {found}.',
+    meaning: 'After a failover, indexes could miss rows or admit duplicates.',
+    advice:
+      'Install the same release of the operating system on both nodes. If the server is stopped, start it for an exact check.',
+  },
+  'postgresql-open-rule': {
+    what: 'The rule "{rule}" of {file} admits a whole network without a password.',
+    meaning: 'The server now listens only on this host, and the set-up would open it to that network.',
+    advice:
+      "Remove the rule, or change its method to scram-sha-256. If you want this access, first set listen_addresses = '*' yourself.",
+  },
   'postgresql-no-space': {
     what: '{node} has {freeMb} MB of free space for {path}, and the database needs {neededMb} MB.',
     advice: 'Free some space, and repeat the command.',

@@ -3,7 +3,8 @@ import { appendFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
 import { changingSteps } from '../../../src/admin/local/postgresql/node/changes.ts';
-import { examine } from '../../../src/admin/local/postgresql/node/clusters.ts';
+import { examine, valuesOf } from '../../../src/admin/local/postgresql/node/clusters.ts';
+import { checkReplica, describe as describeDatabase } from '../../../src/admin/local/postgresql/node/needs.ts';
 import { mistakeInSettings, unloggedData } from '../../../src/admin/local/postgresql/node/restart-checks.ts';
 import { startService } from '../../../src/admin/local/postgresql/node/service.ts';
 import { undo } from '../../../src/admin/local/postgresql/node/undo.ts';
@@ -24,6 +25,43 @@ describe.each(versions)('PostgreSQL %i', { timeout: 300_000 }, (version) => {
     expect(await unloggedData(node.installation)).toContain('cache');
     await node.shutDown();
     expect(await unloggedData(node.installation)).toMatch(/_init$/);
+  });
+
+  it('names the slots that stay behind, and the rules without a password', async () => {
+    const node = await Node.create(version);
+    await node.initialize();
+    appendFileSync(node.installation.config, 'wal_level = logical\n');
+    await node.becomePrimary();
+    await node.sql(
+      "SELECT pg_create_physical_replication_slot('barman'), pg_create_logical_replication_slot('cdc', 'pgoutput')",
+    );
+    if (version >= 17)
+      await node.sql("SELECT pg_create_logical_replication_slot('moves', 'pgoutput', failover => true)");
+    appendFileSync(join(node.home, 'pg_hba.conf'), '\nhost all all 0.0.0.0/0 trust\n');
+    expect(await describeDatabase(node.installation)).toMatchObject({
+      localSlots: ['barman', 'cdc'],
+      openRules: [{ text: 'host all all 0.0.0.0/0 trust', isForNetwork: true }],
+    });
+    await node.shutDown();
+    expect((await describeDatabase(node.installation)).localSlots).toContain('barman');
+  });
+
+  it('refuses a peer with another version of a library that sorts an index', async () => {
+    const node = await createPrimary(version);
+    const location = await examine((await Node.create(version, { isSelfContained: true })).installation);
+    const needed = async () => (await describeDatabase(node.installation)).needs;
+    expect((await needed()).collationLibraries).toEqual([]);
+    await node.sql("CREATE DATABASE shop ENCODING 'UTF8' TEMPLATE template0");
+    await valuesOf(node.installation, 'CREATE TABLE public.names (name text COLLATE "de-x-icu" PRIMARY KEY)', 'shop');
+    const same = await needed();
+    expect(same.collationLibraries).toMatchObject([{ name: 'ICU' }]);
+    expect(await checkReplica('node2', { location, needs: same, setAside: [] })).toMatchObject({ ok: true });
+    for (const name of ['glibc', 'ICU'] as const) {
+      const other = { ...same, collationLibraries: [{ name, version: '2.17' }] };
+      expect(await checkReplica('node2', { location, needs: other, setAside: [] })).toMatchObject({
+        problem: { code: 'postgresql-collations-differ', fields: { found: expect.stringMatching(/^\d/) } },
+      });
+    }
   });
 
   it("removes the agent's slots in an undo, and then refuses wal_level=minimal", async () => {

@@ -44,7 +44,11 @@ export async function makePlan(pair: Pair, situation: Situation): Promise<Result
   const resource = database?.primitive.id ?? request.name ?? byDefault;
   const [description, address] = [await checkData(pair, data.value), await planAddress(pair, situation, resource)];
   if (!description.ok) return description;
-  const { unloggedTable } = description.value;
+  const { unloggedTable, hbaFile, listenAddresses, openRules = [], localSlots = [] } = description.value;
+  const isClosed = listenAddresses.split(/[\s,"]+/).every((entry) => /^(|localhost|127\..*|::1)$/.test(entry));
+  // With --yes, a warning would come too late.
+  const dormant = isClosed ? openRules.find(({ isForNetwork }) => isForNetwork) : undefined;
+  if (dormant !== undefined) return failure('postgresql-open-rule', { file: hbaFile, rule: dormant.text });
   if (unloggedTable !== undefined && !request.discardsUnlogged)
     return failure('postgresql-unlogged-tables', { table: unloggedTable });
   if (!address.ok) return address;
@@ -59,8 +63,10 @@ export async function makePlan(pair: Pair, situation: Situation): Promise<Result
     hosts: [links.value.map(([near]) => near.ip), links.value.map(([, far]) => far.ip)],
     access: accessOf(situation, description.value, links.value),
     unloggedTable,
-    hbaFile: description.value.hbaFile,
     units: description.value.units,
+    hbaFile,
+    openRules: openRules.map(({ text }) => text),
+    localSlots,
     bytes: description.value.needs.bytes,
     isStrict: request.isStrict,
     stamp: new Date().toISOString().replace(/[-:]|\..*/g, ''),

@@ -41,6 +41,10 @@ export interface AddPlan extends DataPlan {
   readonly unloggedTable: string | undefined;
   readonly hbaFile: string;
   readonly units: DependentUnits | undefined;
+  /** The access rules that admit other hosts without a password. */
+  readonly openRules: readonly string[];
+  /** The replication slots that do not follow the primary. */
+  readonly localSlots: readonly string[];
   readonly bytes: number;
   readonly isStrict: boolean;
   /** Part of the names of the directories that are set aside. */

@@ -57,6 +57,7 @@ export function planText(columns: number, plan: AddPlan, steps: readonly string[
     ),
     row('address', addressText(plan)),
     row('clients', `as ${plan.hbaFile} admits them${added}`),
+    ...plan.openRules.map((rule) => row('warning', `the rule "${rule}" admits other hosts without a password`)),
     row(
       'restart',
       cluster.isRunning
@@ -67,6 +68,12 @@ export function planText(columns: number, plan: AddPlan, steps: readonly string[
       ? ''
       : row('warning', `unlogged tables are emptied, such as ${plan.unloggedTable}`),
     ...unitRows(plan).map((cells) => row(...cells)),
+    plan.localSlots.length === 0
+      ? ''
+      : row(
+          'warning',
+          `these replication slots ${cluster.isRunning ? 'do' : 'may'} not survive a move or failover: ${plan.localSlots.join(', ')}. Only logical slots with failover=true do, from PostgreSQL 17 on`,
+        ),
     plan.isStrict ? row('note', 'writes also wait until the first replica is ready') : '',
     ...steps.map((step, at) => wrap(`${step}.`, columns, '     ', `  ${at + 1}. `)),
     wrap(

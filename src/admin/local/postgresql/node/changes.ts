@@ -2,6 +2,7 @@
 import { existsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { failure, success } from '../../../../core/base/result.ts';
+import { roleRules } from '../../../../postgresql/access/role-rules.ts';
 import { managedFileName, readConfiguration } from '../../../../postgresql/server/configuration.ts';
 import { findInstallation } from '../../../../postgresql/server/installation.ts';
 import { ServerError, unwrap } from '../../../../postgresql/server/outcome.ts';
@@ -132,7 +133,9 @@ export const changingSteps = ({ node, stateDir }: NodeContext): Changes => ({
       : [unchanged, unchanged];
     files.edit(config, (text) => editMain(withoutStockIncludes(text)));
     files.edit(join(pgdata, 'postgresql.auto.conf'), editAuto);
-    files.edit(readConfiguration(installation).hbaFile, (text) => withAccessRules(text, access));
+    const { hbaFile } = readConfiguration(installation);
+    files.edit(hbaFile, (text) => withAccessRules(text, access));
+    files.edit(hbaFile, (text) => roleRules(installation, replicationRole, []).wanted ?? text);
     // The agent creates its slots and these two files.
     noteChange(stateDir, { kind: 'slots', location });
     files.remember(join(dirname(config), managedFileName));

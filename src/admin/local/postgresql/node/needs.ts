@@ -4,6 +4,7 @@ import { existsSync, statfsSync, statSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 import { failure, type Result, success } from '../../../../core/base/result.ts';
 import { findUser, type User } from '../../../../io/system/users.ts';
+import { isForNetwork, readRules, rulesWithoutPassword, ruleText } from '../../../../postgresql/access/rules.ts';
 import { readConfiguration } from '../../../../postgresql/server/configuration.ts';
 import { findPostmaster } from '../../../../postgresql/server/processes.ts';
 import { runProgram, runUtility } from '../../../../postgresql/server/programs.ts';
@@ -11,8 +12,9 @@ import type { Installation } from '../../../../postgresql/server/types.ts';
 import { exists, listDirectory, readText } from '../../../../postgresql/server/user-files.ts';
 import { runProgram as runAsRoot } from '../../init/systemd.ts';
 import { databasesOf, valuesOf } from './clusters.ts';
+import { installedLibraries, usedLibraries } from './collations.ts';
 import { dependentUnits } from './dependent-units.ts';
-import { unloggedData } from './restart-checks.ts';
+import { localSlots, unloggedData } from './restart-checks.ts';
 import { admitsRemoteClients } from './settings-text.ts';
 import type { Description, Needs, NodeSteps } from './steps.ts';
 
@@ -46,7 +48,13 @@ export async function describe(installation: Installation): Promise<Description>
     listenAddresses: values.get('listen_addresses') ?? 'localhost',
     hbaFile,
     admitsRemoteClients: admitsRemoteClients(readText(user, hbaFile) ?? ''),
+    openRules: rulesWithoutPassword(readRules(user, hbaFile)).map((rule) => ({
+      text: ruleText(rule),
+      isForNetwork: isForNetwork(rule),
+    })),
+    localSlots: await localSlots(installation),
     needs: {
+      collationLibraries: await usedLibraries(installation),
       bytes: contents.bytes,
       tablespaces: contents.tablespaces,
       files: [
@@ -111,6 +119,11 @@ export async function checkReplica(
   }
   const locale = await missingLocale(needs.locales);
   if (locale !== undefined) return lacks(`the locale ${locale}`);
+  const installed = await installedLibraries({ ...location, user });
+  for (const { name: library, version: needed } of needs.collationLibraries ?? []) {
+    const found = installed.find(({ name }) => name === library)?.version ?? 'none';
+    if (found !== needed) return failure('postgresql-collations-differ', { node, library, needed, found });
+  }
   const tablespace = needs.tablespaces.find((path) => !exists(user, `${path}/.`));
   if (tablespace !== undefined) return lacks(`the directory ${tablespace}, empty and owned by ${user.name}`);
   const hasFiles = (path: string): boolean =>

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 import { findPostmaster } from '../../../../postgresql/server/processes.ts';
 import { lastLines, runProgram } from '../../../../postgresql/server/programs.ts';
 import { belongsTo } from '../../../../postgresql/server/root-directories.ts';
+import { replicaSlot, rewindSlot } from '../../../../postgresql/server/slots.ts';
 import type { Installation } from '../../../../postgresql/server/types.ts';
 import { listDirectory } from '../../../../postgresql/server/user-files.ts';
 import { databasesOf, valuesOf } from './clusters.ts';
@@ -42,4 +43,15 @@ export async function unloggedData(installation: Installation): Promise<string |
     if (table !== undefined) return `${table} in the database ${database}`;
   }
   return undefined;
+}
+
+/** Names the replication slots that would not survive a move. The files of a stopped server only show the names. */
+export async function localSlots(installation: Installation): Promise<string[]> {
+  const { user, pgdata, version } = installation;
+  const sql = `SELECT slot_name AS value FROM pg_replication_slots WHERE NOT temporary ${version >= 17 ? 'AND NOT failover' : ''} ORDER BY 1`;
+  const names =
+    findPostmaster(installation) === undefined
+      ? listDirectory(user, join(pgdata, 'pg_replslot'))
+      : await valuesOf(installation, sql);
+  return names.filter((name) => name !== replicaSlot && name !== rewindSlot);
 }

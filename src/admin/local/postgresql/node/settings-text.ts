@@ -1,9 +1,10 @@
 /** Edits the texts of postgresql.conf and pg_hba.conf. Repeating an edit changes nothing. */
+
+import { setUpNote as note } from '../../../../postgresql/access/role-rules.ts';
 import { parseSetting } from '../../../../postgresql/server/configuration.ts';
 import { accessRules } from '../../../../postgresql/server/replication-role.ts';
 import { type Access, replicationRole } from './steps.ts';
 
-const note = '\t# Added by "pairbeat add postgresql".';
 const loopback = /^(127\.|::1(\/|$)|localhost$|samehost$)/;
 
 const linesOf = (text: string): string[] => (text === '' ? [] : text.replace(/\n$/, '').split('\n'));

@@ -39,12 +39,19 @@ export interface Survey {
   readonly unfinished?: string | undefined;
 }
 
+export interface CollationLibrary {
+  readonly name: 'glibc' | 'ICU';
+  readonly version: string;
+}
+
 /** What a node needs to run a copy of the database. */
 export interface Needs {
   readonly bytes: number;
   /** Files that are not copied. Those with a digest must also have the same content. */
   readonly files: readonly { readonly path: string; readonly digest?: string | undefined }[];
   readonly locales: readonly string[];
+  /** Release 1.1.0 does not send them. */
+  readonly collationLibraries?: readonly CollationLibrary[];
   readonly tablespaces: readonly string[];
 }
 
@@ -63,6 +70,10 @@ export interface Description {
   readonly listenAddresses: string;
   readonly hbaFile: string;
   readonly admitsRemoteClients: boolean;
+  /** The access rules that admit other hosts without a password. */
+  readonly openRules?: readonly { readonly text: string; readonly isForNetwork: boolean }[];
+  /** The replication slots that do not follow the primary. */
+  readonly localSlots?: readonly string[];
 }
 
 /** The path is relative to the folder of postgresql.conf. The text is in Latin-1, and a directory has none. */

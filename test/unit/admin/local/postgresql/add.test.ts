@@ -5,6 +5,7 @@ import type { Cluster, Survey } from '../../../../../src/admin/local/postgresql/
 import type { AskNode } from '../../../../../src/admin/local/postgresql/pair.ts';
 import type { AddRequest } from '../../../../../src/admin/local/postgresql/plan.ts';
 import { hasBan } from '../../../../../src/admin/local/postgresql/resources.ts';
+import { planText } from '../../../../../src/cli/pairbeat/postgresql/add-text.ts';
 import { failure, success } from '../../../../../src/core/base/result.ts';
 import type { Cib } from '../../../../../src/core/cib/model.ts';
 import { parseCib, printCib } from '../../../../../src/core/cib/xml.ts';
@@ -177,6 +178,7 @@ it.each<[string, Partial<FakePair>, string]>([
   ],
   ['a used ID', { cib: cibWith('<primitive id="postgresql-address" class="lsb" type="x"/>') }, 'id-taken'],
   ['rows in an unlogged table', { description: { unloggedTable: 'cache' } }, 'unlogged-tables'],
+  ['to open a trust rule to a network', { description: { openRules: [{ isForNetwork: true }] } }, 'open-rule'],
   ['no confirmation', { options: { confirm: async () => false } }, 'not-confirmed'],
 ])('refuses %s before any change', async (_, differences, code) => {
   const pair = new FakePair(differences);
@@ -297,3 +299,19 @@ describe.each(['pgsql', 'pgsqlms'])('a conversion from %s', (type) => {
     expect(printCib(pair.cib)).toBe(printCib(cib));
   });
 });
+
+it.each([
+  ['localhost', false],
+  ['localhost, 192.0.2.1', true],
+])(
+  'names rules without a password and local slots in the plan of a server on %s',
+  async (listenAddresses, isForNetwork) => {
+    const description = { listenAddresses, openRules: [{ text: 'host trust', isForNetwork }], localSlots: ['barman'] };
+    let text = '';
+    const showPlan: AddParts['showPlan'] = (plan, steps) => {
+      text = planText(500, plan, steps);
+    };
+    await new FakePair({ description, options: { showPlan } }).add();
+    expect(text).toMatch(/"host trust" admits other hosts without a password.*do not survive.*barman/s);
+  },
+);
