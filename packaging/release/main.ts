@@ -6,6 +6,7 @@ import { Command } from 'commander';
 import { debianTools } from '../debian.ts';
 import { runtimeLicenses } from '../runtime/licenses.ts';
 import { readRuntime } from '../runtime/runtime.ts';
+import { supportWarning } from '../runtime/support.ts';
 import { BuildError, hasProgram, pack, root } from '../tools.ts';
 import { type Artifacts, type Release, stageRelease } from './contents.ts';
 import { buildDeb } from './deb.ts';
@@ -83,6 +84,8 @@ function build(options: Options): void {
     console.log(
       `The nodes need glibc ${release.needs.glibc} or newer. docs/start/install.md has the install commands.`,
     );
+    const warning = supportWarning(runtime.version, new Date());
+    if (warning !== undefined) console.error(warning);
     if (options.format === undefined)
       for (const format of formats) if (!chosen.includes(format)) console.error(whyNot(format));
   } finally {
