@@ -36,7 +36,7 @@ export function refuseUnfinishedRestore({ user, pgdata }: Installation): void {
   if (!['recovery.signal', 'backup_label'].every((name) => exists(user, join(pgdata, name)))) return;
   throw new ServerError(
     'unfinished-data',
-    `${pgdata} holds a restored backup that has not been recovered, and Pairbeat reads no archive. Stop the resource, and finish the recovery by hand (docs/recipes/postgresql/README.md).`,
+    `${pgdata} holds a restored backup that has not been recovered, and Pairbeat reads no archive. Stop the resource, and finish the recovery by hand (docs/recipes/postgresql/pgbackrest.md).`,
   );
 }
 

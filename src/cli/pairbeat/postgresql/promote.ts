@@ -31,7 +31,7 @@ export function addPostgresql(program: Command, session: Session): void {
 }
 
 const warningOf = ({ loss, pgdata }: Promotion): string =>
-  `${loss} When the peer rejoins, it is rewound, and keeps the discarded WAL in ${pgdata}.pairbeat.`;
+  `${loss} When the peer rejoins, it is rewound if possible, and gets a full copy otherwise. It keeps the discarded WAL or its former data in ${pgdata}.pairbeat.`;
 
 async function promote(
   invocation: Invocation,
