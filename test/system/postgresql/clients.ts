@@ -14,6 +14,7 @@ grant all on ledger to client;
 create function node() returns text security definer language sql as $$ select pg_read_file('/etc/hostname') $$`;
 
 const pauseMs: number = 20;
+const poolPauseMs: number = 500;
 const reconnectMs: number = 200;
 const connectTimeoutMs: number = 500;
 
@@ -35,6 +36,12 @@ export class Clients {
     for (const { address, name } of hosts) void this.#stayConnected(address, (session) => this.#probe(session, name));
   }
 
+  /** Adds connections through the service address, which write rarely and reconnect for ever. */
+  addPool(size: number): void {
+    for (let count = 0; count < size; count += 1)
+      void this.#stayConnected(serviceAddress, (session) => this.#write(session, serviceAddress, poolPauseMs));
+  }
+
   stop(): void {
     this.#isStopped = true;
     for (const session of this.#sessions) session.close();
@@ -53,7 +60,7 @@ export class Clients {
     }
   }
 
-  async #write(session: Session, address: string): Promise<void> {
+  async #write(session: Session, address: string, meanPauseMs = pauseMs): Promise<void> {
     while (!session.isClosed && !(await isWritable(session))) await sleep(pauseMs);
     for (;;) {
       const [number, sentAtMs] = [++this.#lastNumber, performance.now()];
@@ -61,7 +68,7 @@ export class Clients {
       const node = (await session.query(`${setting}insert into ledger values (${number}) returning node()`))?.[0];
       if (node === undefined) return;
       this.acknowledged.push({ number, node, address, sentAtMs });
-      await sleep(Math.random() * 2 * pauseMs);
+      await sleep(Math.random() * 2 * meanPauseMs);
     }
   }
 

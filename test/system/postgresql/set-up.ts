@@ -27,12 +27,20 @@ async function removePair(site: Site): Promise<void> {
   });
 }
 
-export async function setUp(site: Site, { hasWitness }: Story): Promise<Database> {
+/** Leaves a running pair, and on each host a server that the pair does not manage yet. */
+export async function prepareHosts(site: Site, hasWitness = false): Promise<Database['witness']> {
   const [node1] = site.hosts;
   if (node1.read('/etc/ha.d/ha.cf') !== '') await removePair(site);
   await site.both(createCluster);
   await sql(node1, schema);
-  const witness = hasWitness ? await startPairWithWitness(site) : void (await startPair(site));
-  await node1.must(['pairbeat', 'add', 'postgresql', '--address', serviceAddress, '--yes']);
+  return hasWitness ? await startPairWithWitness(site) : void (await startPair(site));
+}
+
+export async function addDatabase(site: Site, witness?: Database['witness']): Promise<Database> {
+  await site.hosts[0].must(['pairbeat', 'add', 'postgresql', '--address', serviceAddress, '--yes']);
   return new Database(site, witness);
+}
+
+export async function setUp(site: Site, { hasWitness }: Pick<Story, 'hasWitness'>): Promise<Database> {
+  return addDatabase(site, await prepareHosts(site, hasWitness));
 }
