@@ -75,7 +75,7 @@ export class LocalServer implements Server {
   requireSynchronous(signal: AbortSignal): Promise<Outcome<Lsn>> {
     return attempt(async () => {
       signal.throwIfAborted();
-      this.apply({ role: 'primary', isSynchronous: true });
+      this.apply({ role: 'primary', isSynchronous: true, recyclesWal: true });
       const check = `SELECT pg_current_wal_flush_lsn() AS position WHERE ${isSynchronousSql}`;
       const positionAfter = async (statements: string, timeoutMs: number): Promise<Lsn> =>
         parseLsn(

@@ -10,18 +10,19 @@ import { appendText, readText, replaceFile } from './user-files.ts';
 
 export type Mode =
   | { readonly role: 'standby'; readonly conninfo: string; readonly syncsSlots?: boolean }
-  | { readonly role: 'primary'; readonly isSynchronous: boolean };
+  | { readonly role: 'primary'; readonly isSynchronous: boolean; readonly recyclesWal?: boolean };
 
 export const detached: Mode = { role: 'standby', conninfo: '' };
 
 type Values = ReadonlyMap<string, string>;
 
 /** These shorten a rejoin, and apply unless the administrator has set a value. */
-const defaults: Readonly<Record<string, string>> = {
+const defaultsFor = (mode: Mode): Record<string, string> => ({
   // pg_rewind copies every file in pg_wal, including up to max_wal_size of segments that only await their reuse.
-  wal_recycle: 'off',
+  // But commits stall while a segment is created, so a primary recycles once its peer has joined.
+  wal_recycle: mode.role === 'primary' && mode.recyclesWal ? 'on' : 'off',
   recovery_init_sync_method: 'syncfs',
-};
+});
 
 /** `own` holds the administrator's values. */
 export function managedSettings(
@@ -71,7 +72,8 @@ export function writtenMode(installation: Installation): Mode | undefined {
   const { values } = readSettings(installation.user, [managedFile(installation)]);
   const [conninfo, names] = [values.get('primary_conninfo'), values.get('synchronous_standby_names')];
   if (conninfo === undefined || names === undefined) return undefined;
-  if (conninfo === '') return { role: 'primary', isSynchronous: names !== '' };
+  if (conninfo === '')
+    return { role: 'primary', isSynchronous: names !== '', recyclesWal: values.get('wal_recycle') === 'on' };
   return { role: 'standby', conninfo, syncsSlots: values.has('sync_replication_slots') };
 }
 
@@ -94,7 +96,7 @@ export function writeSettings(options: ServerOptions, mode: Mode): boolean {
     ...managedSettings(mode, own, options),
     ...(installation.version >= 17 && slotSettings(mode, own)),
   };
-  const unset = Object.entries(defaults).filter(([name]) => !own.has(name));
+  const unset = Object.entries(defaultsFor(mode)).filter(([name]) => !own.has(name));
   const lines = [...Object.entries(settings), ...unset].map(
     ([name, value]) => `${name} = '${value.replace(/['\\]/g, '$&$&')}'\n`,
   );
