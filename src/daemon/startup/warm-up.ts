@@ -24,7 +24,7 @@ import { stageOf } from '../../core/node/state.ts';
 import { createEngine } from '../engine-factory.ts';
 import { createFlightRecorder, type FlightRecorder } from '../journal/flight-recorder.ts';
 
-const rounds = 9;
+const repetitions = 3;
 const groupsMax = 3;
 /** The maximum number of events in one round. A round that does not finish is simply abandoned. */
 const eventsMax = 400;
@@ -61,15 +61,17 @@ export async function warmUp(
 ): Promise<void> {
   const other = configuration.nodes.find((node) => node !== configuration.localNode);
   if (other === undefined) return;
-  // In crm mode a handover is just another plan, and every round executes plans anyway.
-  const moves = configuration.crm === undefined ? [commandTrigger('standby'), commandTrigger('takeover')] : [];
-  // The rounds take these in turn. Each lists what happens to the owner, in order.
-  const scenarios = [[...moves, crash], [crash], [stop]];
+  const moves = [commandTrigger('standby'), commandTrigger('takeover')];
+  // The rounds take these in turn. Each lists what happens to the owner, in order. In crm mode a handover or a stop is
+  // just another plan, and every round executes plans anyway.
+  const scenarios = configuration.crm === undefined ? [[...moves, crash], [crash], [stop]] : [[crash], [crash]];
+  // Repetitions delay the start, and save too little for a takeover that waits for a fence device or a lease.
+  const isProtected = configuration.fencing !== undefined || configuration.witness !== undefined;
+  const rounds = scenarios.length * (isProtected ? 1 : repetitions);
+  // In crm mode the lower name coordinates, and `planFor` makes that node the owner.
+  const names = configuration.crm === undefined ? [other, configuration.localNode] : configuration.nodes.toSorted();
   for (let round = 0; round < rounds && !isOverdue(); round++) {
-    const [owner, taker] = [
-      createScratchNode(configuration, other, round),
-      createScratchNode(configuration, configuration.localNode, round),
-    ];
+    const [owner, taker] = names.map((name) => createScratchNode(configuration, name, round));
     if (owner === undefined || taker === undefined) return;
     await runRound([owner, taker], scenarios[round % scenarios.length]!, pause);
   }
@@ -156,6 +158,25 @@ export function answerTo(effect: EngineEffect, nowUs: number): EngineEvent | und
         },
       };
     }
+    case 'persist':
+      return { to: 'node', event: { type: 'recordPersisted', nowUs, recordId: effect.recordId, ok: true } };
+    case 'fence':
+      return {
+        to: 'node',
+        event: {
+          type: 'fenceResult',
+          nowUs,
+          attempt: effect.attempt,
+          outcome: 'confirmed',
+          verified: true,
+          detail: '',
+        },
+      };
+    case 'unfence':
+      return {
+        to: 'node',
+        event: { type: 'unfenceResult', nowUs, id: effect.id, device: effect.device, outcome: 'power', detail: '' },
+      };
     // Crm mode: a request for a plan from the scheduler.
     case 'ask':
       return { to: 'node', event: { type: 'planned', nowUs, plan: planFor(effect.question) } };

@@ -1,7 +1,9 @@
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import type { NodeName } from '../../../../src/core/base/types.ts';
 import type { Configuration } from '../../../../src/core/config/configuration.ts';
+import type { CrmConfiguration } from '../../../../src/core/config/crm-configuration.ts';
 import { type EngineEffect, stepEngine, stepTimers } from '../../../../src/core/engine.ts';
+import { withResources } from '../../../../src/daemon/crm/crm-mode.ts';
 import { warmUp } from '../../../../src/daemon/startup/warm-up.ts';
 import { configurationOf } from '../fake-daemon.ts';
 
@@ -13,6 +15,14 @@ vi.mock('../../../../src/core/engine.ts', async (original) => {
 
 const rounds = 9;
 const eventsMax = 400;
+const oneResource: CrmConfiguration = {
+  digest: 'a'.repeat(64),
+  resources: [{ id: 'web', agent: 'ocf:heartbeat:Dummy', call: 'web', startTimeoutMs: 1000, stopTimeoutMs: 1000 }],
+  defaultTimeoutMs: 1000,
+  requiresFencing: true,
+  isStartFailureFatal: true,
+  noQuorumPolicy: 'stop',
+};
 
 function frozen<Value>(value: Value): Value {
   if (typeof value !== 'object' || value === null || Object.isFrozen(value)) return value;
@@ -62,6 +72,16 @@ describe('the warm-up', () => {
     // In every three rounds, one owner crashes with all three resources, one crashes with its own, and one stops
     // cleanly.
     expect(takeovers).toHaveLength((rounds / 3) * (3 + 1));
+  });
+
+  it.each(['haresources', 'crm'])('completes two takeovers with a fence device in %s mode', async (mode) => {
+    const timing = 'keepalive 100ms\ndeadtime 1000ms\nstonith_host * fence_strip pcmk_host_list=node1,node2';
+    const files = configurationOf('node1', { timing, haresources: 'node2 web\n' });
+    const configuration = mode === 'crm' ? withResources(files, oneResource) : files;
+    const { pauses, effects } = await played(configuration);
+    const takeovers = effects.filter((effect) => effect.type === 'operation' && effect.evidence?.kind === 'peerFenced');
+    expect(takeovers).toHaveLength(2);
+    expect(pauses).toBeLessThan(2 * eventsMax);
   });
 
   it('also covers a standby, a takeover and a clean stop', async () => {
