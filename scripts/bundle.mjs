@@ -78,25 +78,38 @@ writeAgentCommands();
  * readable.
  */
 async function bundlePrograms() {
+  // A booting node starts these one after another. Chunks that are shared with every command would make each of them
+  // resolve hundreds of imports, and compile code that it never calls.
+  const separate = ['heartbeat.ts', 'planner.ts', 'agent-host.ts', 'postgresql-manager.ts'];
+  const others = readdirSync(sources).filter((name) => !separate.includes(name));
+  const metafiles = [];
+  for (const names of [others, ...separate.map((name) => [name])]) metafiles.push(await bundleTogether(names));
+  const pathsOf = (kind) => metafiles.flatMap((metafile) => Object.keys(metafile[kind]));
+  removeStaleFiles(new Set(pathsOf('outputs').map((path) => path.slice(path.lastIndexOf('/') + 1))));
+  await bundleLaunchers();
+  for (const name of Object.keys(manifest.bin)) writeVersionCheck(name, 'js');
+  writeVersionCheck('pairbeat', 'cjs');
+  writeFileSync(`${output}LICENSES.txt`, licensesOf(pathsOf('inputs')));
+}
+
+async function bundleTogether(names) {
   const { metafile } = await build({
     ...common,
-    entryPoints: readdirSync(sources).map((name) => `${sources}${name}`),
+    entryPoints: names.map((name) => `${sources}${name}`),
     outdir: output,
     format: 'esm',
     splitting: true,
     sourcemap: true,
     metafile: true,
     external: ['koffi'],
+    // pg creates a Response to detect its runtime, for which Node.js 20 would load its whole HTTP client.
+    define: names.includes('postgresql-manager.ts') ? { Response: 'undefined' } : {},
     plugins: [lazyExeca, precompiledSchemas],
     banner: {
       js: "import {createRequire as requireFrom} from 'node:module';const require=requireFrom(import.meta.url);",
     },
   });
-  removeStaleFiles(new Set(Object.keys(metafile.outputs).map((path) => path.slice(path.lastIndexOf('/') + 1))));
-  await bundleLaunchers();
-  for (const name of Object.keys(manifest.bin)) writeVersionCheck(name, 'js');
-  writeVersionCheck('pairbeat', 'cjs');
-  writeFileSync(`${output}LICENSES.txt`, licensesOf(Object.keys(metafile.inputs)));
+  return metafile;
 }
 
 /**
