@@ -11,12 +11,15 @@ import {
   writeFileSync,
 } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
+import { allocatorEnvironment } from '../src/io/system/process-environment.ts';
+import { realtimeFlagsOf } from '../src/io/system/replace-process.ts';
 import type { BundledLicenses } from './copyright.ts';
 import {
   crmPathOf,
   firewallFiles,
   foldersOf,
   privateBinFolder,
+  privateNode,
   productFolder,
   queryCommands,
   queryScript,
@@ -36,6 +39,8 @@ export interface Staging extends Manifest {
   readonly crmTree: string;
   readonly product: string;
   readonly documentation: string;
+  /** The path of Node.js on the nodes. */
+  readonly node: string;
 }
 
 /** `arch` is a value of `process.arch`, and `node` is the path of Node.js on the nodes. */
@@ -47,7 +52,16 @@ export function stage(archive: string, work: string, arch: string, node: string)
   run('tar', ['-xzf', archive, '-C', product, '--strip-components=1', '--no-same-owner']);
   const { version, bin } = JSON.parse(readFileSync(join(product, 'package.json'), 'utf8')) as Manifest;
   const documentation = join(tree, 'usr/share/doc/pairbeat');
-  const staging: Staging = { version, bin, source, tree, crmTree: join(source, 'crm-tree'), product, documentation };
+  const staging: Staging = {
+    version,
+    bin,
+    source,
+    tree,
+    crmTree: join(source, 'crm-tree'),
+    product,
+    documentation,
+    node,
+  };
   arrangeProduct(staging, arch);
   addPrograms(staging, node);
   addCompletion(staging);
@@ -158,13 +172,27 @@ export function libraryLicenses({ product }: Staging): BundledLicenses[] {
 }
 
 /** Returns the text of each systemd service by its name. */
-export function unitsOf({ product }: Staging): Record<string, string> {
+export function unitsOf({ product, node }: Pick<Staging, 'product' | 'node'>): Record<string, string> {
+  const heartbeat = unitFor(product, 'heartbeat', '/usr/sbin/heartbeat');
   return {
-    heartbeat: unitFor(product, 'heartbeat', '/usr/sbin/heartbeat'),
+    heartbeat: node === privateNode ? heartbeat : withDaemonFlags(heartbeat, node),
     'pairbeat-serve': unitFor(product, 'pairbeat-serve', '/usr/bin/pairbeat'),
     'pairbeat-web': unitFor(product, 'pairbeat-web', '/usr/bin/pairbeat'),
     'pairbeat-sbd': readFileSync(join(product, 'systemd/pairbeat-sbd.service'), 'utf8'),
   };
+}
+
+/**
+ * Debian's Node.js 20 is slow to start, so the unit spares the daemon its second start. A newer Node.js accepts these
+ * flags too, and the daemon then executes it again with the missing ones.
+ */
+function withDaemonFlags(unit: string, node: string): string {
+  const lines = [
+    'SyslogIdentifier=heartbeat',
+    ...Object.entries(allocatorEnvironment).map(([name, value]) => `Environment=${name}=${value}`),
+    `ExecStart=${node} ${realtimeFlagsOf('20').join(' ')} `,
+  ];
+  return unit.replace(/^ExecStart=/m, lines.join('\n'));
 }
 
 function unitFor(product: string, unit: string, program: string): string {

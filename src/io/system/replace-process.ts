@@ -16,9 +16,9 @@ import { allocatorEnvironment } from './process-environment.ts';
  * may come only once a year. The memory reducer is off, because its repeated collections would be most of an idle
  * node's CPU use. Instead the heap may grow by only a quarter between two collections, and not to four times its size.
  */
-export const realtimeNodeFlags: readonly string[] = [
+export const realtimeFlagsOf = (nodeVersion: string): readonly string[] => [
   '--single-threaded',
-  ...noOptimizerFlags(),
+  ...noOptimizerFlags(nodeVersion),
   '--no-flush-bytecode',
   '--no-memory-reducer',
   '--max-semi-space-size=1',
@@ -27,6 +27,7 @@ export const realtimeNodeFlags: readonly string[] = [
   // This lets `heap.ts` start a garbage collection at a moment of its own choice.
   '--expose-gc',
 ];
+export const realtimeNodeFlags: readonly string[] = realtimeFlagsOf(process.versions.node);
 
 /** F_SETFD of fcntl(2). */
 const setDescriptorFlags = 2;
