@@ -1,13 +1,13 @@
 /**
- * `npm run bench -- databases [--rounds N] [--large-rounds N] [--megabytes N] [--deadtime MS] [--token MS] [--package FILE] [PRODUCT...]`:
- * measures how long PostgreSQL acknowledges no writes and has no replica, after a crash and in a switchover, with Pairbeat,
- * Pacemaker and Patroni. The products run one after another on the same whole hosts (test/system/hosts). It fails if an
- * acknowledged write is lost.
+ * `npm run bench -- databases [--rounds N] [--large-rounds N] [--megabytes N] [--deadtime MS] [--token MS] [--package FILE]
+ * [--previous FILE] [PRODUCT...]`: measures how long PostgreSQL acknowledges no writes and has no replica, after a crash and in a
+ * switchover, with Pairbeat, its previous release, Pacemaker and Patroni. The products run one after another on the same whole
+ * hosts (test/system/hosts). It fails if an acknowledged write is lost.
  */
 import { rmSync } from 'node:fs';
 import { parseArguments } from '../support/arguments.ts';
 import { must } from '../system/hosts/commands.ts';
-import { enterHosts } from '../system/hosts/enter.ts';
+import { earlierPackage, enterHosts } from '../system/hosts/enter.ts';
 import type { Site } from '../system/hosts/site.ts';
 import { cutAllPower } from '../system/postgresql/faults.ts';
 import { recordAgentCalls } from './databases/agent-calls.ts';
@@ -36,6 +36,7 @@ const { values, positionals } = parseArguments({
     deadtime: { type: 'string', default: shortestTokenMs },
     token: { type: 'string', default: shortestTokenMs },
     package: { type: 'string' },
+    previous: { type: 'string' },
   },
 });
 
@@ -44,7 +45,7 @@ function refuse(text: string): never {
   process.exit(2);
 }
 
-function count(option: Exclude<keyof typeof values, 'package'>, least = 1): number {
+function count(option: Exclude<keyof typeof values, 'package' | 'previous'>, least = 1): number {
   const isValid = /^\d+$/.test(values[option]) && Number(values[option]) >= least;
   return isValid ? Number(values[option]) : refuse(`--${option} needs a whole number of at least ${least}.`);
 }
@@ -53,25 +54,40 @@ const trials = trialsOf(count('megabytes'), count('rounds'), count('large-rounds
 
 const products = new Map<string, (site: Site) => Contender>([
   ['pairbeat', (site) => pairbeat(site, deadtimeMs)],
+  ['previous', (site) => ({ ...pairbeat(site, deadtimeMs), name: 'Previous release' })],
   ['pacemaker', (site) => pacemaker(site, tokenMs)],
   ['patroni', patroni],
 ]);
 const unknown = positionals.find((name) => !products.has(name));
 if (unknown !== undefined)
   refuse(`There is no product ${unknown}. The products are: ${[...products.keys()].join(', ')}.`);
-const chosen = [...products].filter(([name]) => positionals.length === 0 || positionals.includes(name));
+const chosen = [...products].filter(([name]) =>
+  positionals.length === 0 ? name !== 'previous' : positionals.includes(name),
+);
+const previousFile = positionals.includes('previous') ? earlierPackage(values.previous) : undefined;
+
+/** The purge removes the state of the release that ran before. */
+async function installAfresh(site: Site, packageFile = site.packageFile): Promise<void> {
+  const shared = site.share(packageFile);
+  await site.both(async (host) => {
+    await host.must(['dpkg', '--purge', 'pairbeat']);
+    host.write('/etc/ha.d/ha.cf', '');
+    await host.must(['dpkg', '-i', shared]);
+    // No service starts at boot, so a power cut removes each product before the next one starts.
+    await host.must(['systemctl', 'disable', 'heartbeat']);
+    await host.disk.sync();
+  });
+}
 
 await enterHosts(import.meta.url, { packages, packageFile: values.package }, async (site) => {
   await site.both(boot);
-  await site.installBesidePacemaker();
-  // No service starts at boot, so a power cut removes each product before the next one starts.
-  await site.both((host) => host.must(['systemctl', 'disable', 'heartbeat']));
   await site.both(installRecipe);
   recordAgentCalls(site);
   const measurements: Measurement[] = [];
   let hasFailed = false;
   for (const [name, create] of chosen) {
     await site.both(boot);
+    await installAfresh(site, name === 'previous' ? previousFile : undefined);
     try {
       for await (const measurement of play(site, create(site), trials)) {
         console.log(progressLines(measurement));
