@@ -1,5 +1,5 @@
 /** Copies of unarchived WAL in the work directory, where no restartpoint, rewind or full copy removes them. */
-import { renameSync, statfsSync } from 'node:fs';
+import { statfsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { megabyte } from '../rejoin/storage.ts';
@@ -47,13 +47,11 @@ export class Copies {
     );
   }
 
-  remove(name: string): void {
-    removeFile(this.#options.installation.user, join(this.directory, name));
-  }
-
-  keepOnly(names: readonly string[]): void {
+  async keepOnly(names: readonly string[]): Promise<void> {
     const kept = new Set(names);
-    for (const name of this.names()) if (!kept.has(name)) this.remove(name);
+    const paths = [...this.names()].filter((name) => !kept.has(name)).map((name) => join(this.directory, name));
+    while (paths.length > 0)
+      await runUtility(this.#options.installation, 'rm', ['-f', '--', ...paths.splice(0, 1000)], this.#signal);
   }
 
   async #copy(source: string, target: string): Promise<void> {
@@ -69,7 +67,7 @@ export class Copies {
     try {
       await produce(temporary);
       await runUtility(installation, 'sync', ['--', temporary], this.#signal);
-      withRightsOf(installation.user, () => renameSync(temporary, target));
+      await runUtility(installation, 'mv', ['-T', '--', temporary, target], this.#signal);
       await runUtility(installation, 'sync', ['--', dirname(target)], this.#signal);
     } finally {
       removeFile(installation.user, temporary);

@@ -43,7 +43,7 @@ export class PrimaryArchiveCheck implements Check {
     if (failed !== undefined && (await withdraw(installation, copies, failed))) refusals.add(failed);
     const missing = await offerWaiting(context, copies, refusals);
     const { waiting, offered } = readQueue(installation);
-    copies.keepOnly(waiting);
+    await copies.keepOnly(waiting);
     this.#run.isFinished = waiting.length + offered.length === 0;
     if (missing.length === 0) return [];
     return [

@@ -5,6 +5,7 @@
 import { join } from 'node:path';
 import type { FromSchema } from 'json-schema-to-ts';
 import { jsonParser } from '../../core/base/json.ts';
+import { runUtility } from '../server/programs.ts';
 import type { Installation } from '../server/types.ts';
 import { readText, replaceFile } from '../server/user-files.ts';
 
@@ -46,4 +47,13 @@ export const readQueue = ({ user, pgdata }: Installation): Queue =>
 
 export function writeQueue({ user, pgdata }: Installation, queue: Queue): void {
   replaceFile(user, join(pgdata, queuePath), Buffer.from(JSON.stringify(queue)), { mode: 0o600, flush: true });
+}
+
+/** Other processes write, because a replica with a hung disk must still answer its peer's challenge. */
+export async function writeReplicaQueue(installation: Installation, queue: Queue, signal: AbortSignal): Promise<void> {
+  const [file, text] = [join(installation.pgdata, queuePath), JSON.stringify(queue)];
+  if (readText(installation.user, file) === text) return;
+  await runUtility(installation, 'dd', [`of=${file}.next`, 'conv=fsync'], signal, text);
+  // After a power cut, a rejoin stores the queue again.
+  await runUtility(installation, 'mv', ['-T', '--', `${file}.next`, file], signal);
 }

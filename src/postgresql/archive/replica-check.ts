@@ -7,7 +7,7 @@ import { attempt, unwrap } from '../server/outcome.ts';
 import { exists, removeFile } from '../server/user-files.ts';
 import { archivesOnlyAsPrimary, type Backlog, readBacklog } from './backlog.ts';
 import { Copies } from './copies.ts';
-import { queuePath, writeQueue } from './queue.ts';
+import { queuePath, writeReplicaQueue } from './queue.ts';
 import { filesWith, walPath } from './status-files.ts';
 
 const idleMs = 30_000;
@@ -35,7 +35,7 @@ export class ReplicaArchiveCheck implements Check {
       removeFile(installation.user, join(installation.pgdata, queuePath));
       return [];
     }
-    writeQueue(installation, backlog.queue);
+    await writeReplicaQueue(installation, backlog.queue, signal);
     // A working archiver has finished a file before the next run, so it causes no copy.
     const overdue = backlog.queue.waiting.filter((name) => !backlog.ready.has(name) || before?.ready.has(name));
     const copied = await attempt(() => copyFiles(context, primary, backlog, overdue));
@@ -57,7 +57,7 @@ async function copyFiles(
 ): Promise<void> {
   const { installation } = server;
   const copies = new Copies(server.options, 'queued', signal);
-  copies.keepOnly(queue.waiting);
+  await copies.keepOnly(queue.waiting);
   const [saved, complete] = [copies.names(), new Set(filesWith(installation, 'ready', 'done'))];
   const needed = names.filter((name) => !saved.has(name) && (complete.has(name) || ready.has(name)));
   for (const name of needed.slice(0, copiesPerRun)) {

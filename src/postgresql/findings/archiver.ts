@@ -39,12 +39,12 @@ export class ArchiverCheck implements Check {
 
 export const interruptedArchivingCheck: Check = {
   intervalMs: 10_000,
-  run({ server, seen, signal }) {
+  async run({ server, seen, signal }) {
     const copies = new Copies(server.options, 'interrupted', signal);
     const names = [...copies.names()];
     if (names.length === 0 || (seen.kind !== 'primary' && !(seen.kind === 'standby' && seen.isStreaming))) return [];
     const { waiting, offered, refused } = readQueue(server.installation);
-    copies.keepOnly([...waiting, ...offered, ...refused]);
+    await copies.keepOnly([...waiting, ...offered, ...refused]);
     return names
       .filter((name) => refused.includes(name))
       .map((name) =>

@@ -9,6 +9,7 @@ import type { Installation } from './types.ts';
 export interface ProgramOptions {
   readonly signal?: AbortSignal | undefined;
   readonly timeoutMs?: number;
+  readonly input?: string | undefined;
   /** Receives the standard error as it arrives. */
   readonly onOutput?: (text: string) => void;
 }
@@ -53,22 +54,28 @@ export function runProgram(
 /** Runs a command of coreutils, for work on files that may take long. Throws if it fails. */
 export async function runUtility(
   context: Context,
-  name: 'cp' | 'rm' | 'sync' | 'du',
+  name: 'cp' | 'mv' | 'dd' | 'rm' | 'sync' | 'du',
   args: readonly string[],
   signal: AbortSignal,
+  input?: string,
 ): Promise<string> {
-  const { isOk, stdout, stderr } = await run(context, name, args, { signal });
+  const { isOk, stdout, stderr } = await run(context, name, args, { signal, input });
   signal.throwIfAborted();
   if (isOk) return stdout;
   throw new ServerError(/No space left/.test(stderr) ? 'no-space' : 'system-error', lastLines(stderr));
 }
 
 function run(context: Context, file: string, args: readonly string[], options: ProgramOptions): Promise<ProgramResult> {
-  const { signal, timeoutMs, onOutput } = options;
+  const { signal, timeoutMs, onOutput, input } = options;
   return new Promise<ProgramResult>((resolve) => {
     signal?.throwIfAborted();
     const env = { ...baseEnvironment(context), LC_ALL: 'C', [toolVariable]: context.pgdata };
-    const { child } = spawnAs(context.user, file, args, { cwd: '/', env, stdio: ['ignore', 'pipe', 'pipe'] });
+    const { child } = spawnAs(context.user, file, args, {
+      cwd: '/',
+      env,
+      stdio: [input === undefined ? 'ignore' : 'pipe', 'pipe', 'pipe'],
+    });
+    child.stdin?.on('error', () => undefined).end(input);
     resetPriorities(child.pid);
     let [stdout, stderr] = ['', ''];
     const kill = (): void => {

@@ -71,7 +71,9 @@ export const listDirectory = (user: User, path: string): string[] =>
 
 export const exists = (user: User, path: string): boolean => withRightsOf(user, () => fs.existsSync(path));
 
-export const removeFile = (user: User, path: string): void => ifPresent(user, () => fs.unlinkSync(path));
+/** Even the removal of an absent file would block on a file system that accepts no writes. */
+export const removeFile = (user: User, path: string): void =>
+  ifPresent(user, () => fs.lstatSync(path, { throwIfNoEntry: false }) && fs.unlinkSync(path));
 
 export const createEmptyFile = (user: User, path: string): void =>
   withRightsOf(user, () => write(path, O_CREAT | O_TRUNC, '', { mode: 0o600 }));
@@ -103,5 +105,5 @@ export function replaceFile(user: User, path: string, bytes: Buffer, options: Wr
 
 /** Creates a directory and its parents. root-directories.ts has the few places in which root helps. */
 export function ensureDirectory(user: User, path: string, mode = 0o700): void {
-  withRightsOf(user, () => makeDirectoryDurably(path, mode));
+  if (!exists(user, `${path}/.`)) withRightsOf(user, () => makeDirectoryDurably(path, mode));
 }

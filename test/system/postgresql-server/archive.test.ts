@@ -1,7 +1,10 @@
 /** The WAL archive of a pair of real servers. */
-import { chmodSync, existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+
+import { execFileSync, spawn, spawnSync } from 'node:child_process';
+import { chmodSync, existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { describe, expect, it } from 'vitest';
+import { describe, expect, it, onTestFinished } from 'vitest';
+import { ReplicaArchiveCheck } from '../../../src/postgresql/archive/replica-check.ts';
 import { unwrap } from '../../../src/postgresql/server/outcome.ts';
 import { runProgram } from '../../../src/postgresql/server/programs.ts';
 import { otherUsers } from '../../support/abilities.ts';
@@ -127,6 +130,35 @@ describe.each(versions)('the WAL archive of PostgreSQL %i', (version) => {
     });
     writeFileSync(join(archive.path, name), readFileSync(copy));
     expect(archive.has(name)).toBe(true);
+  });
+
+  it("does not block the replica's manager while its disk hangs", async () => {
+    const { first, second, archive } = await archivingPair(version);
+    await second.shutDown();
+    const [image, disk, wal] = [join(second.home, 'image'), temporaryDirectory(), join(second.home, 'data/pg_wal')];
+    execFileSync('mkfs.ext4', ['-q', image, '64M']);
+    execFileSync('mount', ['-o', 'loop', image, disk]);
+    // A blocked test could not thaw the disk itself.
+    const rescue = spawn(process.execPath, [
+      '-e',
+      "setTimeout(() => child_process.execFile('fsfreeze', ['-u', process.argv[1]]), 280_000)",
+      disk,
+    ]);
+    onTestFinished(() => {
+      rescue.kill();
+      spawnSync('fsfreeze', ['-u', disk]);
+      execFileSync('umount', ['-l', disk]);
+    });
+    execFileSync('mv', [wal, disk]);
+    symlinkSync(join(disk, 'pg_wal'), wal);
+    await second.join(first);
+    await archive.segment(first);
+    const context = { ...second.request(first), server: second, seen: await second.observe(60_000), isManaged: true };
+    execFileSync('fsfreeze', ['-f', disk]);
+    const checked = new ReplicaArchiveCheck().run(context);
+    await soon(() => execFileSync('pgrep', ['--runstates', 'D', '-f', wal]));
+    execFileSync('fsfreeze', ['-u', disk]);
+    expect(await checked).toEqual([]);
   });
 
   it('names a gap until the next backup', async () => {
