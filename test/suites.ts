@@ -148,6 +148,14 @@ export const suites: readonly Suite[] = [
     load: 'computes',
   },
   {
+    name: 'mutants-postgresql',
+    purpose: "That simulation catches changes of the manager's conditions",
+    tier: 'ci',
+    program: program('simulation/postgresql/mutants.ts'),
+    args: { ci: ['--seeds', '0'], release: ['--judged'] },
+    load: 'computes',
+  },
+  {
     name: 'lab',
     purpose: 'Real daemons in network namespaces',
     tier: 'ci',

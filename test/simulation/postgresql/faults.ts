@@ -49,6 +49,11 @@ const whileOff =
     return repair;
   };
 
+const reinstall: Fault = whileOff((node) => {
+  node.replaceData(undefined);
+  node.record = node.durableRecord = undefined;
+});
+
 const kinds = {
   'manager crash': ({ agent }) => agent.killManager(),
   'server crash': ({ server }) => server.kill(),
@@ -79,10 +84,7 @@ const kinds = {
     return () => daemon.setFacts({ isManaged: true });
   },
   'lost data': whileOff((node) => node.replaceData(undefined)),
-  reinstallation: whileOff((node) => {
-    node.replaceData(undefined);
-    node.record = node.durableRecord = undefined;
-  }),
+  reinstallation: (node, faults) => node === faults.losesRecord && reinstall(node, faults),
   'restored backup': whileOff((node, backup) => node.replaceData(copyOf(backup, { created: node.world.freshId() }))),
   'restored snapshot': whileOff((node, backup) => {
     // The guarantee excludes a snapshot that has the recorded checkpoint.
@@ -110,6 +112,8 @@ export class Faults implements Disturbance {
   readonly #rates: Readonly<Record<'strike' | 'failure' | 'delay', number>>;
   readonly #repairs = new Set<() => void>();
   readonly scheduler: Scheduler;
+  /** Only one node loses its record or fails to read it, because two nodes without records are a new pair. */
+  readonly losesRecord: SimulatedNode;
   readonly backups = new Map<SimulatedNode, DataDirectory>();
   /** The kinds that have struck, and the calls that they have interrupted. */
   readonly covered = new Set<FaultKind | `in ${Call}`>();
@@ -119,6 +123,7 @@ export class Faults implements Disturbance {
     this.#world = world;
     this.#draw = draw;
     this.scheduler = scheduler;
+    this.losesRecord = world.nodes[seed % 2]!;
     this.#kinds = [draw.pick(faultKinds), ...faultKinds.filter(() => draw.chance(0.5))];
     this.#failing = calls.filter(() => draw.chance(0.5));
     const rate = (most: number): number => draw.pick([0, most / 4, most]);
@@ -169,6 +174,7 @@ export class Faults implements Disturbance {
   }
 
   fails(node: SimulatedNode, call: Call): boolean {
+    if (call === 'read' && node !== this.losesRecord) return false;
     const fails = this.#failing.includes(call) && this.#draw.chance(this.#rates.failure);
     if (fails) node.trace(`FAULT ${call} fails`);
     return fails;

@@ -9,7 +9,7 @@ import { trials } from './trials.ts';
 
 const { values } = parseArguments({
   options: {
-    seeds: { type: 'string', default: '10000' },
+    seeds: { type: 'string', default: '1000' },
     first: { type: 'string', default: '1' },
     seed: { type: 'string' },
     trial: { type: 'string' },

@@ -252,6 +252,7 @@ export const trials: Readonly<Record<string, Trial>> = {
     b.faults.add('promotion');
     scheduler.banned.add(a);
     await checks.within(5, 'the promotion begins', () => b.facts.role === 'held');
+    await checks.throughout(0.1, 'the replica does not count as promoted', () => !b.markers.has('promoted'));
     scheduler.reset();
     await servesAlone(a, 10);
   }),
@@ -301,6 +302,109 @@ export const trials: Readonly<Record<string, Trial>> = {
     await reports(b, 'different databases');
     await checks.throughout(5, 'the other database stays stopped', () => b.server.state === 'stopped');
     b.replaceData(undefined);
+  }),
+  'a new manager gives no grant on a record that may not be durable': ofRedundantPair(async ({ a, b, checks }) => {
+    b.faults.add('replication');
+    await servesAlone(a, 8);
+    a.faults.add('fsync');
+    b.faults.clear();
+    await checks.within(5, 'the record is visible', () => a.record?.standing === 'shared');
+    a.agent.killManager();
+    await checks.throughout(6, 'the replica has no grant', () => !b.markers.has('grant'));
+  }),
+  'a new manager releases no commit on a record that may not be durable': ofRedundantPair(async ({ a, b, checks }) => {
+    a.faults.add('fsync');
+    b.powerOff();
+    await checks.within(5, 'the record is visible', () => a.record?.standing === 'alone');
+    a.agent.killManager();
+    await checks.throughout(6, 'commits wait', () => a.server.commitsWait);
+  }),
+  'a replica answers no challenge until its record is certain again': ofRedundantPair(async ({ a, b, world, checks }) => {
+    b.faults.add('fsync');
+    a.server.configure('overridden');
+    await world.pass(3);
+    b.faults.add('replication');
+    await checks.throughout(8, 'commits wait', () => a.server.commitsWait);
+    b.faults.delete('fsync');
+    await servesAlone(a, 2);
+  }),
+  'a replica with a read-only record still answers a challenge': ofRedundantPair(async ({ a, b }) => {
+    b.faults.add('record').add('replication');
+    b.agent.killManager();
+    await servesAlone(a, 8);
+  }),
+  'a new manager of the replica takes over with the grant of the previous one': ofRedundantPair(async ({ a, b }) => {
+    a.powerOff();
+    b.agent.killManager();
+    await servesAlone(b, 5);
+  }),
+  'a new daemon of the replica ends its grant': ofRedundantPair(async ({ a, b, world }) => {
+    a.powerOff();
+    b.daemon.start('unknown');
+    await hasNoPrimary(world, 6);
+  }),
+  'a running manager drops the grant when it finds a snapshot': ofRedundantPair(async ({ a, b, world, checks }) => {
+    const snapshot = await oldSnapshot(b);
+    a.powerOff();
+    b.replaceData(snapshot);
+    await hasNoPrimary(world, 6);
+    b.server.kill();
+    await checks.within(2, 'the restored replica is started', () => b.server.state === 'standby');
+  }),
+  'a database without clients gets its grant': ofNewPair(async ({ a, world, checks }) => {
+    world.hasClient = false;
+    await checks.within(5, 'the pair is redundant', () => checks.redundantPrimary === a);
+    world.hasClient = true;
+  }),
+  'commits do not wait for a replica that is far behind': ofRedundantPair(async ({ a, b, checks }) => {
+    b.faults.add('replication');
+    await servesAlone(a, 8);
+    for (let count = 0; count < 100; count += 1) a.server.commit();
+    b.faults.add('lag').delete('replication');
+    await checks.throughout(8, 'commits do not wait', () => !a.server.commitsWait);
+  }),
+  'a demotion ends a slow change to synchronous commits': ofNewPair(async ({ a, world, scheduler, checks }) => {
+    a.faults.add('slow checkpoint');
+    await world.pass(2);
+    scheduler.banned.add(a);
+    await checks.within(8, 'the primary is demoted', () => a.facts.role === 'stopped');
+  }),
+  'the record of a removed database does not keep a node from joining': ofRedundantPair(async ({ b }) => {
+    b.powerOff();
+    b.replaceData(undefined);
+    b.record = b.durableRecord = { term: 5, standing: 'alone', systemId: '2', created: '', checkpoint: '0' };
+  }),
+  'a primary whose role rests on silence does not continue alone': ofRedundantPair(async ({ a, b, checks }) => {
+    a.daemon.setFacts({ isManaged: false, role: 'unfenced' });
+    b.powerOff();
+    await checks.throughout(6, 'commits wait', () => a.server.commitsWait);
+    a.daemon.setFacts({ isManaged: true, role: 'held' });
+  }),
+  'the replica stays eligible while the primary lacks its facts or its control file': ofRedundantPair(async ({ a, b, checks }) => {
+    a.pair = { instances: [] };
+    await keepsGrant(b, 2);
+    a.pair = {};
+    a.faults.add('inspect');
+    a.agent.killManager();
+    await checks.throughout(5, 'the replica can take over', () => b.score === '100');
+  }),
+  'a primary with an unreadable control file still gives up a lost replica': ofRedundantPair(async ({ a, b, world }) => {
+    a.faults.add('inspect');
+    await world.pass(31);
+    b.powerOff();
+    await servesAlone(a, 5);
+  }),
+  'the only current copy is reported if it is missing or another database': ofRedundantPair(async (stage) => {
+    const { a, b, world } = stage;
+    const original = a.server.data!;
+    b.powerOff();
+    await servesAlone(a, 5);
+    for (const data of [undefined, copyOf(original, { systemId: '2' })]) {
+      blackout(stage, () => a.replaceData(data));
+      await hasNoPrimary(world, 2);
+      await reports(a, data === undefined ? 'is missing' : 'different databases');
+    }
+    a.replaceData(original);
   }),
   'a new pair without fencing gets no primary': ofNewPair(async ({ a, b, world }) => {
     a.pair = b.pair = { isProtected: false };

@@ -22,6 +22,7 @@ export class World {
   readonly nodes: readonly [SimulatedNode, SimulatedNode];
   readonly lines: string[] = [];
   disturbance: Disturbance = calm;
+  hasClient = true;
   #ids = 0;
 
   constructor() {
@@ -60,7 +61,7 @@ export class World {
 
   #write(): void {
     for (const { server } of this.nodes) {
-      server.commit();
+      if (this.hasClient) server.commit();
       server.send();
     }
     this.time.after(commitMs, () => this.#write());
