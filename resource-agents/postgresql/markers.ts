@@ -10,7 +10,8 @@
 import type { MachineTools, TextFile } from '../context.ts';
 
 export const markerNames = ['grant', 'promoted', 'pgdata', 'owner', 'manager'] as const;
-export type MarkerName = (typeof markerNames)[number];
+/** `uncertain` exists while the record on the disk may differ from the one that a read returns. It outlasts a stop. */
+export type MarkerName = (typeof markerNames)[number] | 'uncertain';
 
 export const residentName = 'postgresql';
 

@@ -65,7 +65,7 @@ export class Instance {
   }
 
   static async open(parts: ManagerParts): Promise<Instance> {
-    const local = new LocalCopy(parts.recordFile, parts.inspect);
+    const local = new LocalCopy(parts.recordFile, parts.inspect, parts.link);
     await local.load();
     return new Instance(parts, local);
   }

@@ -3,6 +3,7 @@ import { isDeepStrictEqual } from 'node:util';
 import type { Copy } from '../eligibility/first-record.ts';
 import type { CopyRecord } from '../eligibility/rules.ts';
 import type { DataState } from '../server/types.ts';
+import type { ClusterLink } from './cluster-link.ts';
 import type { RecordFile, StoredRecord } from './record-file.ts';
 
 export interface Inspection {
@@ -14,12 +15,14 @@ export interface Inspection {
 export class LocalCopy {
   readonly #file: RecordFile;
   readonly #inspect: () => Promise<Inspection>;
+  readonly #link: ClusterLink;
   #stored: StoredRecord | undefined;
   #found: Inspection = { data: { kind: 'empty' }, created: '', isStandby: false };
   /** After `uncertain`, the disk may have either version, so the node must promise nothing to its peer. */
   lastWrite: 'done' | 'failed' | 'uncertain' = 'done';
 
-  constructor(file: RecordFile, inspect: () => Promise<Inspection>) {
+  constructor(file: RecordFile, inspect: () => Promise<Inspection>, link: ClusterLink) {
+    this.#link = link;
     this.#file = file;
     this.#inspect = inspect;
   }
@@ -27,7 +30,10 @@ export class LocalCopy {
   async load(): Promise<void> {
     [this.#stored, this.#found] = await Promise.all([this.#file.read(), this.#inspect()]);
     // The previous manager may have died before its write had reached the disk.
+    if (this.#stored !== undefined && this.#link.marker('uncertain') !== undefined) this.lastWrite = 'uncertain';
     await this.rewrite();
+    // A power cut could bring back a version that this manager does not know.
+    if (this.lastWrite === 'uncertain') this.#stored = undefined;
     await this.#dropOutdatedPeriod();
   }
 
@@ -127,13 +133,24 @@ export class LocalCopy {
   }
 
   async #store(record: StoredRecord): Promise<boolean> {
+    this.#markUncertain('1');
     if (await this.#file.write(record)) {
+      this.#markUncertain(undefined);
       this.#stored = record;
       this.lastWrite = 'done';
       return true;
     }
     const isUnchanged = this.lastWrite !== 'uncertain' && isDeepStrictEqual(await this.#file.read(), this.#stored);
     this.lastWrite = isUnchanged ? 'failed' : 'uncertain';
+    if (isUnchanged) this.#markUncertain(undefined);
     return false;
+  }
+
+  #markUncertain(value: string | undefined): void {
+    try {
+      this.#link.setMarker('uncertain', value);
+    } catch {
+      // A full run directory must not keep the primary from continuing alone.
+    }
   }
 }
