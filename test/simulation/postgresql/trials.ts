@@ -316,18 +316,23 @@ export const trials: Readonly<Record<string, Trial>> = {
     a.faults.add('fsync');
     b.powerOff();
     await checks.within(5, 'the record is visible', () => a.record?.standing === 'alone');
+    // The file system becomes read-only after the error, so the former version cannot be put back.
+    a.faults.add('record');
+    await a.world.pass(0.5);
     a.agent.killManager();
     await checks.throughout(6, 'commits wait', () => a.server.commitsWait);
   }),
-  'a replica answers no challenge until its record is certain again': ofRedundantPair(async ({ a, b, world, checks }) => {
-    b.faults.add('fsync');
-    a.server.configure('overridden');
-    await world.pass(3);
-    b.faults.add('replication');
-    await checks.throughout(8, 'commits wait', () => a.server.commitsWait);
-    b.faults.delete('fsync');
-    await servesAlone(a, 2);
-  }),
+  'a replica answers no challenge until its record is certain again': ofRedundantPair(
+    async ({ a, b, world, checks }) => {
+      b.faults.add('fsync');
+      a.server.configure('overridden');
+      await world.pass(3);
+      b.faults.add('replication');
+      await checks.throughout(8, 'commits wait', () => a.server.commitsWait);
+      b.faults.delete('fsync');
+      await servesAlone(a, 2);
+    },
+  ),
   'a replica with a read-only record still answers a challenge': ofRedundantPair(async ({ a, b }) => {
     b.faults.add('record').add('replication');
     b.agent.killManager();
@@ -380,20 +385,24 @@ export const trials: Readonly<Record<string, Trial>> = {
     await checks.throughout(6, 'commits wait', () => a.server.commitsWait);
     a.daemon.setFacts({ isManaged: true, role: 'held' });
   }),
-  'the replica stays eligible while the primary lacks its facts or its control file': ofRedundantPair(async ({ a, b, checks }) => {
-    a.pair = { instances: [] };
-    await keepsGrant(b, 2);
-    a.pair = {};
-    a.faults.add('inspect');
-    a.agent.killManager();
-    await checks.throughout(5, 'the replica can take over', () => b.score === '100');
-  }),
-  'a primary with an unreadable control file still gives up a lost replica': ofRedundantPair(async ({ a, b, world }) => {
-    a.faults.add('inspect');
-    await world.pass(31);
-    b.powerOff();
-    await servesAlone(a, 5);
-  }),
+  'the replica stays eligible while the primary lacks its facts or its control file': ofRedundantPair(
+    async ({ a, b, checks }) => {
+      a.pair = { instances: [] };
+      await keepsGrant(b, 2);
+      a.pair = {};
+      a.faults.add('inspect');
+      a.agent.killManager();
+      await checks.throughout(5, 'the replica can take over', () => b.score === '100');
+    },
+  ),
+  'a primary with an unreadable control file still gives up a lost replica': ofRedundantPair(
+    async ({ a, b, world }) => {
+      a.faults.add('inspect');
+      await world.pass(31);
+      b.powerOff();
+      await servesAlone(a, 5);
+    },
+  ),
   'the only current copy is reported if it is missing or another database': ofRedundantPair(async (stage) => {
     const { a, b, world } = stage;
     const original = a.server.data!;
@@ -405,6 +414,16 @@ export const trials: Readonly<Record<string, Trial>> = {
       await reports(a, data === undefined ? 'is missing' : 'different databases');
     }
     a.replaceData(original);
+  }),
+  'a node joins although its manager has died before its first write': ofRedundantPair(async ({ b }) => {
+    b.powerOff();
+    b.record = b.durableRecord = undefined;
+    b.markers.set('uncertain', '1');
+  }),
+  'a replica without data waits for its peer': ofRedundantPair(async (stage) => {
+    blackout(stage, () => stage.b.replaceData(undefined));
+    stage.a.powerOff();
+    await reports(stage.b, 'has no complete copy');
   }),
   'a new pair without fencing gets no primary': ofNewPair(async ({ a, b, world }) => {
     a.pair = b.pair = { isProtected: false };
