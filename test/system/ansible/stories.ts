@@ -130,6 +130,12 @@ function manualChanges(scene: Scene): Story {
       node1.write('/etc/ha.d/ha.cf', node1.read('/etc/ha.d/ha.cf').replace(/^#.*/, ''));
       await unchanged(site, () => ansible.refuse(/pairbeat_adopt.*lose its witness/));
     },
+    'an adoption prints no line of a private file, and keeps its mode': async () => {
+      node1.write('/etc/ha.d/pairbeat.conf', '# planted-line\n');
+      await node1.must(['chmod', '600', '/etc/ha.d/pairbeat.conf']);
+      assert.doesNotMatch((await ansible.apply({ pairbeat_adopt: true })).output, /planted-line/);
+      assert.equal(statSync(node1.path('/etc/ha.d/pairbeat.conf')).mode & 0o777, 0o600);
+    },
   };
 }
 

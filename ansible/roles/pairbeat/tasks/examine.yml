@@ -53,6 +53,22 @@
   changed_when: false
   failed_when: false
 
+- name: Read the modes of the present files
+  ansible.builtin.stat:
+    path: /etc/ha.d/{{ item }}
+    follow: true
+    get_checksum: false
+  loop: "{{ __pairbeat_files }}"
+  register: pairbeat_present
+
+- name: Find the files that may contain a password
+  ansible.builtin.command:
+    argv: "{{ ['grep', '-sliE', __pairbeat_secret] + __pairbeat_files | map('regex_replace', '^', '/etc/ha.d/') | list }}"
+  register: pairbeat_sensitive
+  check_mode: false
+  changed_when: false
+  failed_when: false
+
 - name: Read the key
   ansible.builtin.command: cat /etc/ha.d/authkeys
   register: pairbeat_key

@@ -26,8 +26,10 @@
     - name: Give a new node no resources yet
       ansible.builtin.copy:
         content: "{{ __pairbeat_header }}\n"
-        dest: /etc/ha.d/haresources
-        mode: "{{ pairbeat_file_mode }}"
+        dest: /etc/ha.d/{{ item }}
+        mode: "{{ __pairbeat_mode }}"
+      loop: [haresources]
+      diff: false
       when: __pairbeat_is_waiting
 
     - name: Write the files of a stopped node

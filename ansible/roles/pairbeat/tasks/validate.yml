@@ -31,7 +31,7 @@
       ansible.builtin.template:
         src: "{{ item }}.j2"
         dest: "{{ __pairbeat_work }}/draft/{{ item }}"
-        mode: "{{ pairbeat_file_mode }}"
+        mode: "{{ __pairbeat_mode }}"
       loop: "{{ __pairbeat_files }}"
       changed_when: false
 

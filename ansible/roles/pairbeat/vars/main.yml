@@ -32,3 +32,9 @@ __pairbeat_obstacle: -(invalid|cannot-start)$|^resource-.*-(missing|refuses|lack
 __pairbeat_order: "- .*, meta:( (target-role|is-managed|maintenance)=[^ ]+)+$"
 __pairbeat_plan: "{{ pairbeat_preview.stdout | default('{}', true) | from_json }}"
 __pairbeat_changes: "{{ __pairbeat_plan.difference | default([]) | reject('match', __pairbeat_order) | list }}"
+
+# These three apply to the file "item". One that not every user can read keeps its mode, and stays out of --diff.
+__pairbeat_stat: "{{ (pairbeat_present.results | selectattr('item', 'eq', item) | first).stat }}"
+__pairbeat_mode: "{{ __pairbeat_stat.mode if pairbeat_file_mode == '0644' and not __pairbeat_stat.roth | default(true) else pairbeat_file_mode }}"
+__pairbeat_shows_diff: "{{ ansible_diff_mode and __pairbeat_mode == '0644' and '/etc/ha.d/' ~ item not in pairbeat_sensitive.stdout_lines }}"
+__pairbeat_secret: ^\s*(stonith_host|env)\s|^[^#]*(pass|pwd|secret|token|cred|community|key|psk|webhook|://[^/]*@)
