@@ -12,6 +12,18 @@ import { isWalFile, walPath } from './status-files.ts';
 /** `queued` has the files of the queue. `interrupted` has the file on which this node's archiver worked when it ended. */
 type Folder = 'queued' | 'interrupted';
 
+/** The server itself matters more than the copies, so they leave it this much space. */
+export function hasRoom({ installation, maxRetainedWalMb }: ServerOptions, directory: string): boolean {
+  const { bavail, blocks, bsize } = withRightsOf(installation.user, () => statfsSync(directory));
+  return bavail >= Math.min(blocks / 5, (2 * maxRetainedWalMb * megabyte) / bsize);
+}
+
+export function requireRoom(options: ServerOptions): void {
+  const { workDirectory } = options.installation;
+  if (!hasRoom(options, workDirectory))
+    throw new ServerError('no-space', `The file system of ${workDirectory} is nearly full.`);
+}
+
 export class Copies {
   readonly #options: ServerOptions;
   readonly #signal: AbortSignal;
@@ -29,12 +41,8 @@ export class Copies {
 
   /** Copies the file from pg_wal, unless `produce` writes it to the given path. */
   async add(name: string, produce?: (path: string) => Promise<void>): Promise<void> {
-    const { installation, maxRetainedWalMb } = this.#options;
+    const { installation } = this.#options;
     ensureDirectory(installation.user, this.directory);
-    const { bavail, blocks, bsize } = withRightsOf(installation.user, () => statfsSync(this.directory));
-    // The replica itself matters more than these copies.
-    if (bavail < Math.min(blocks / 5, (2 * maxRetainedWalMb * megabyte) / bsize))
-      throw new ServerError('no-space', `The file system of ${this.directory} is nearly full.`);
     await this.#install(
       join(this.directory, name),
       produce ?? ((path) => this.#copy(walPath(installation, name), path)),

@@ -1,15 +1,16 @@
 /** On the primary, passes the inherited queue to PostgreSQL's archiver, and reports the files that it lacks. */
 import { join } from 'node:path';
 import type { Finding } from '../../core/findings/report.ts';
-import { type Check, type CheckContext, listOf, rowsOf, warning } from '../findings/check.ts';
-import { type History, historyFileName, parseHistory, segmentFileName } from '../rejoin/timelines.ts';
+import { type Check, type CheckContext, listOf, note, rowsOf, warning } from '../findings/check.ts';
+import { historyFileName, parseHistory } from '../rejoin/timelines.ts';
 import { signalWorker } from '../server/titles.ts';
 import type { Installation } from '../server/types.ts';
 import { exists, listDirectory, readText, removeFile } from '../server/user-files.ts';
-import { Copies } from './copies.ts';
-import { copyLabel, isSegment, type Queue, queueMax, queuePath, readQueue, writeQueue } from './queue.ts';
+import { Copies, hasRoom } from './copies.ts';
+import { completedQueue } from './promotion.ts';
+import { copyLabel, isSegment, queuePath, readQueue, writeQueue } from './queue.ts';
 import { Refusals } from './refusals.ts';
-import { filesWith, isWalFile, setStatus, walPath } from './status-files.ts';
+import { filesWith, setStatus, walPath } from './status-files.ts';
 
 const refusedMax = 32;
 const filesPerRun = 64;
@@ -27,64 +28,31 @@ export class PrimaryArchiveCheck implements Check {
     const { installation } = server;
     if (seen.kind !== 'primary' || (this.#run?.timeline === seen.timeline && this.#run.isFinished)) return [];
     const [row = {}] = await rowsOf(context, archiverSql);
+    const copies = new Copies(server.options, 'queued', signal);
     if (this.#run?.timeline !== seen.timeline) {
       const text = readText(installation.user, walPath(installation, historyFileName(seen.timeline))) ?? '';
       if (row['mode'] === 'off') removeFile(installation.user, join(installation.pgdata, queuePath));
       else
         writeQueue(
           installation,
-          completedQueue(installation, parseHistory(text, seen.timeline, seen.flushed), Number(row['segment_bytes'])),
+          completedQueue(
+            installation,
+            parseHistory(text, seen.timeline, seen.flushed),
+            Number(row['segment_bytes']),
+            copies.names(),
+          ),
         );
       this.#run = { timeline: seen.timeline, refusals: new Refusals(), isFinished: false };
     }
     const { refusals } = this.#run;
-    const copies = new Copies(server.options, 'queued', signal);
     const failed = refusals.update(Number(row['archived_count']), Number(row['failed_count']), row['last_failed_wal']);
     if (failed !== undefined && (await withdraw(installation, copies, failed))) refusals.add(failed);
-    const missing = await offerWaiting(context, copies, refusals);
-    const { waiting, offered } = readQueue(installation);
-    await copies.keepOnly(waiting);
-    this.#run.isFinished = waiting.length + offered.length === 0;
-    if (missing.length === 0) return [];
-    return [
-      warning(
-        `The WAL archive may lack ${listOf(missing)}, which this node did not have at its promotion. A restore of an earlier backup would end there. Take a new backup of the primary. If the archive has these files, delete ${join(installation.pgdata, queuePath)}.`,
-      ),
-    ];
+    const findings = await offerWaiting(context, copies, refusals);
+    const { waiting, offered, refused } = readQueue(installation);
+    await copies.keepOnly([...waiting, ...refused]);
+    this.#run.isFinished = waiting.length + offered.length + refused.length === 0;
+    return findings;
   }
-}
-
-/** Adds the files between the last answer of the former primary and the promotion. */
-function completedQueue(installation: Installation, history: History, segmentBytes: number): Queue {
-  const { from, waiting, offered, refused } = readQueue(installation);
-  const size = BigInt(segmentBytes);
-  const end = ((history.at(-1)?.begin ?? 0n) / size) * size;
-  const startOf = (name: string): bigint =>
-    (BigInt(`0x${name.slice(8, 16)}`) << 32n) + BigInt(`0x${name.slice(16)}`) * size;
-  const isInherited = (name: string): boolean =>
-    startOf(name) < end && segmentFileName(history, startOf(name), segmentBytes) === name;
-  const later = history
-    .slice(1, -1)
-    .map(({ timeline }) => historyFileName(timeline))
-    .filter((name) => from !== undefined && name > from);
-  for (
-    let position = from === undefined ? end : startOf(from);
-    position < end && later.length < queueMax;
-    position += size
-  )
-    later.push(segmentFileName(history, position, segmentBytes));
-  // A power cut can lose the status file of a complete segment.
-  const marked = new Set(filesWith(installation, 'ready', 'done'));
-  const unmarked = listDirectory(installation.user, walPath(installation)).filter(
-    (name) => from === undefined && isWalFile(name) && isSegment(name) && !marked.has(name),
-  );
-  const given = new Set(offered);
-  const names = [...new Set([...waiting, ...later, ...unmarked])].sort();
-  return {
-    waiting: names.filter((name) => !given.has(name) && (!isSegment(name) || isInherited(name))),
-    offered,
-    refused,
-  };
 }
 
 /** Takes an inherited file back from the archiver, which would otherwise never pass it. */
@@ -102,20 +70,26 @@ async function withdraw(installation: Installation, copies: Copies, name: string
   return true;
 }
 
-/** Returns the segments that are neither here nor made needless by a later backup. */
-async function offerWaiting({ server }: CheckContext, copies: Copies, refusals: Refusals): Promise<string[]> {
-  const { installation, log } = server.options;
+/** A later backup makes the missing and refused segments needless. */
+async function offerWaiting({ server }: CheckContext, copies: Copies, refusals: Refusals): Promise<Finding[]> {
+  const { installation } = server;
   const queue = readQueue(installation);
-  if (queue.waiting.length + queue.offered.length === 0) return [];
+  if (queue.waiting.length + queue.offered.length + queue.refused.length === 0) return [];
   const present = new Set(listDirectory(installation.user, walPath(installation)));
   const [saved, ready] = [copies.names(), new Set(filesWith(installation, 'ready'))];
   const backup = lastBackup(installation, [...present]);
   const isHere = (name: string): boolean => present.has(name) || saved.has(name);
   const missing = queue.waiting.filter((name) => !isHere(name) && isSegment(name) && name >= backup);
-  const refused = queue.waiting.filter((name) => refusals.stateOf(name) === 'final');
+  const final = queue.waiting.filter((name) => refusals.stateOf(name) === 'final');
+  const refused = [...queue.refused, ...final].filter((name) => name >= backup).slice(-refusedMax);
   const open = queue.waiting.filter((name) => isHere(name) && refusals.stateOf(name) !== 'final');
   const offered = new Set<string>();
+  const unfitting: string[] = [];
   for (const name of open.filter((entry) => refusals.stateOf(entry) === 'due').slice(0, filesPerRun)) {
+    if (!present.has(name) && !hasRoom(server.options, walPath(installation))) {
+      unfitting.push(name);
+      continue;
+    }
     if (!present.has(name)) await copies.copyToWal(name);
     setStatus(installation, name, 'ready');
     // A checkpoint may have removed the file before it had the new status.
@@ -124,15 +98,17 @@ async function offerWaiting({ server }: CheckContext, copies: Copies, refusals: 
   writeQueue(installation, {
     waiting: [...missing, ...open.filter((name) => !offered.has(name))],
     offered: [...queue.offered.filter((name) => ready.has(name)), ...offered],
-    refused: [...queue.refused, ...refused].slice(-refusedMax),
+    refused,
   });
   if (offered.size > 0) wakeArchiver(installation);
-  if (refused.length > 0)
-    log(
-      'warning',
-      `The archive accepts other files, but refuses ${listOf(refused)}. Pairbeat assumes that the former primary has archived that WAL.`,
-    );
-  return missing;
+  const ofMissing = `The WAL archive may lack ${listOf(missing)}, which this node did not have at its promotion. A restore of an earlier backup would end there. Take a new backup of the primary. If the archive has these files, delete ${join(installation.pgdata, queuePath)}.`;
+  const ofUnfitting = `The former primary's WAL in ${copies.directory} cannot be archived, because the file system of pg_wal is nearly full. Free some space there.`;
+  const ofRefused = `The archive accepts other files, but refuses ${listOf(refused)}, probably because the former primary has archived that WAL. If the archive lacks it, use the copies in ${copies.directory}. They stay until the next backup.`;
+  return [
+    ...(missing.length > 0 ? [warning(ofMissing)] : []),
+    ...(unfitting.length > 0 ? [warning(ofUnfitting)] : []),
+    ...(refused.length > 0 ? [note(ofRefused)] : []),
+  ];
 }
 
 /** Returns the segment in which the latest backup began. The server leaves a history file for it. */

@@ -2,7 +2,7 @@
 import type { RejoinContext } from '../rejoin/context.ts';
 import { attempt } from '../server/outcome.ts';
 import { archivesOnlyAsPrimary, readBacklog } from './backlog.ts';
-import { Copies } from './copies.ts';
+import { Copies, requireRoom } from './copies.ts';
 import { isSegment, readQueue, writeQueue } from './queue.ts';
 import { filesWith } from './status-files.ts';
 
@@ -18,15 +18,17 @@ export function saveUnarchived(context: RejoinContext): Promise<void> {
   const { installation, server, primary, signal } = context;
   return step(context, async () => {
     const own = filesWith(installation, 'ready');
-    const { from, offered } = readQueue(installation);
+    const { from } = readQueue(installation);
     if (own.length === 0 || from !== undefined) return;
     const { queue, ready } = await readBacklog(primary);
     const copies = new Copies(server.options, 'queued', signal);
     const [waiting, saved] = [new Set(queue.waiting), copies.names()];
-    for (const name of own) if (waiting.has(name) && !ready.has(name) && !saved.has(name)) await copies.add(name);
+    for (const name of own.filter((file) => waiting.has(file) && !ready.has(file) && !saved.has(file))) {
+      requireRoom(server.options);
+      await copies.add(name);
+    }
     const oldest = own.find(isSegment);
-    if (oldest !== undefined && !offered.includes(oldest))
-      await new Copies(server.options, 'interrupted', signal).add(oldest);
+    if (oldest !== undefined) await new Copies(server.options, 'interrupted', signal).add(oldest);
   });
 }
 

@@ -6,7 +6,7 @@ import { Primary } from '../rejoin/primary.ts';
 import { attempt, unwrap } from '../server/outcome.ts';
 import { exists, removeFile } from '../server/user-files.ts';
 import { archivesOnlyAsPrimary, type Backlog, readBacklog } from './backlog.ts';
-import { Copies } from './copies.ts';
+import { Copies, requireRoom } from './copies.ts';
 import { queuePath, writeReplicaQueue } from './queue.ts';
 import { filesWith, walPath } from './status-files.ts';
 
@@ -57,10 +57,11 @@ async function copyFiles(
 ): Promise<void> {
   const { installation } = server;
   const copies = new Copies(server.options, 'queued', signal);
-  await copies.keepOnly(queue.waiting);
+  await copies.keepOnly([...queue.waiting, ...queue.refused]);
   const [saved, complete] = [copies.names(), new Set(filesWith(installation, 'ready', 'done'))];
   const needed = names.filter((name) => !saved.has(name) && (complete.has(name) || ready.has(name)));
   for (const name of needed.slice(0, copiesPerRun)) {
+    requireRoom(server.options);
     const isLocal = complete.has(name) && exists(installation.user, walPath(installation, name));
     await copies.add(name, isLocal ? undefined : (path) => primary.download(`pg_wal/${name}`, path));
   }

@@ -2,15 +2,15 @@
 import type { Finding } from '../../core/findings/report.ts';
 import { attempt } from '../server/outcome.ts';
 import type { LocalServer } from '../server/server.ts';
-import type { Check, CheckContext, InstanceState } from './check.ts';
+import { type Check, type CheckContext, type InstanceState, warning } from './check.ts';
 
 /** Single failures are normal around a failover. */
-const loggedFailure = 10;
+const lastingMs = 60_000;
 
 interface Entry {
   readonly check: Check;
   dueMs: number;
-  failures: number;
+  failing?: { readonly sinceMs: number; readonly message: string } | undefined;
   findings: readonly Finding[];
 }
 
@@ -22,11 +22,19 @@ export class CheckRunner {
 
   constructor(server: LocalServer, checks: readonly Check[]) {
     this.#server = server;
-    this.#entries = checks.map((check) => ({ check, dueMs: 0, failures: 0, findings: [] }));
+    this.#entries = checks.map((check) => ({ check, dueMs: 0, findings: [] }));
   }
 
   get findings(): readonly Finding[] {
-    return this.#entries.flatMap(({ findings }) => findings);
+    const lasting = this.#entries.find(
+      ({ failing }) => failing && performance.now() - failing.sinceMs >= lastingMs,
+    )?.failing;
+    return [
+      ...this.#entries.flatMap(({ findings }) => findings),
+      ...(lasting
+        ? [warning(`A check of the database keeps failing, so the status may lack findings. ${lasting.message}`)]
+        : []),
+    ];
   }
 
   /** Starts the checks that are due, and returns at once. A change of role makes all of them due. */
@@ -42,6 +50,7 @@ export class CheckRunner {
 
   abort(): void {
     this.#abort.abort();
+    for (const entry of this.#entries) entry.failing = undefined;
   }
 
   async #runOne(entry: Entry, context: CheckContext): Promise<void> {
@@ -49,9 +58,13 @@ export class CheckRunner {
     const result = await attempt(() => entry.check.run(context));
     entry.dueMs = context.signal.aborted ? 0 : performance.now() + entry.check.intervalMs;
     if (context.signal.aborted) return;
-    entry.failures = result.ok ? 0 : entry.failures + 1;
     if (result.ok) entry.findings = result.value;
-    else if (entry.failures === loggedFailure)
-      this.#server.options.log('warning', `A check of the database keeps failing. ${result.problem.message}`);
+    // The replication report already names a server that does not answer.
+    const isAnswering = context.seen.kind === 'primary' || context.seen.kind === 'standby';
+    entry.failing =
+      result.ok || !isAnswering
+        ? undefined
+        : { sinceMs: entry.failing?.sinceMs ?? performance.now(), message: result.problem.message };
+    if (entry.failing !== undefined) entry.dueMs = Math.min(entry.dueMs, performance.now() + lastingMs / 4);
   }
 }

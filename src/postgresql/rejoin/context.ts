@@ -28,6 +28,6 @@ export function reportProgress(context: RejoinContext, phase: 'rewinding' | 'cop
 
 /** Waits long for a clean shutdown, which pg_rewind needs, but returns at once after an abort. */
 export async function stopStandby({ server, signal }: RejoinContext): Promise<void> {
-  await shutDownFast(server.options, 300_000, signal);
+  await shutDownFast(server.options, 300_000, { abort: signal });
   unwrap(await server.stop({ fastMs: 0 }));
 }

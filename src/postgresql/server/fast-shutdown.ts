@@ -14,11 +14,11 @@ const sessionsMs = 5000;
 /** A working archiver needs a moment for the last segment. What is left stays queued for the next primary. */
 const archiverMs = 2000;
 
-/** Returns when the server has ended, or when an immediate shutdown should follow. */
+/** Returns when the server has ended, or when an immediate shutdown should follow. `replica` is the process that sends to the peer. */
 export async function shutDownFast(
   { installation, replicationUser, log }: ServerOptions,
   timeoutMs: number,
-  abort?: AbortSignal,
+  { abort, replica }: { readonly abort?: AbortSignal; readonly replica?: number | undefined },
 ): Promise<void> {
   const postmaster = findPostmaster(installation)?.pid;
   if (postmaster === undefined) return;
@@ -28,8 +28,8 @@ export async function shutDownFast(
   const waitedMs = (): number => performance.now() - startMs;
   const endsWithin = (limitMs: number): Promise<boolean> =>
     waitUntil(() => !isServerProcess(installation, postmaster), Math.min(limitMs, timeoutMs - waitedMs()), abort);
-  const servesReplica = ({ title }: TitledProcess): boolean =>
-    title.startsWith(`walsender ${replicationUser} `) && !/sending backup|BASE_BACKUP/.test(title);
+  const servesReplica = ({ pid, title }: TitledProcess): boolean =>
+    replica === undefined ? title.startsWith(`walsender ${replicationUser} `) : pid === replica;
   while (waitedMs() < timeoutMs && !(await endsWithin(lookMs))) {
     const sessions = titledProcesses(installation).filter(({ isSession }) => isSession);
     const others = sessions.filter((session) => !servesReplica(session));

@@ -11,7 +11,7 @@ import { findPostmaster } from './processes.ts';
 import { promote } from './promote.ts';
 import { SessionCheck } from './session-check.ts';
 import { type Mode, writeSettings } from './settings.ts';
-import { maintainSlots } from './slots.ts';
+import { maintainSlots, replicaSenderSql } from './slots.ts';
 import { StallDetector } from './stall.ts';
 import { leaveStandbySignal } from './standby-signal.ts';
 import { refuseUnfinishedRestore, startStandby } from './start.ts';
@@ -104,8 +104,10 @@ export class LocalServer implements Server {
   }
 
   async stop({ fastMs }: StopLimits): Promise<Outcome> {
+    const sender = fastMs > 0 ? await this.connection.query(replicaSenderSql, 500) : undefined;
+    const replica = sender?.ok ? Number(sender.value[0]?.['active_pid'] ?? 0) : undefined;
     this.close();
-    if (fastMs > 0) await attempt(() => shutDownFast(this.options, fastMs));
+    if (fastMs > 0) await attempt(() => shutDownFast(this.options, fastMs, { replica }));
     const stopped = await stopServer(this.installation);
     // A failed disk must not fail the stop.
     if (stopped.ok) await attempt(() => leaveStandbySignal(this.options));

@@ -54,13 +54,16 @@ export function managedSettings(
   };
 }
 
+const slotList = 'synchronized_standby_slots';
+const quoted = (value: string): string => `'${value.replace(/['\\]/g, '$&$&')}'`;
+
 /** The consumer of a failover slot must not receive a change that the replica lacks, nor wait for an absent replica. */
 function slotSettings(mode: Mode, own: Values): Record<string, string> {
-  const listed = (own.get('synchronized_standby_slots') ?? '').split(',').map((name) => name.trim());
+  const listed = (own.get(slotList) ?? '').split(',').map((name) => name.trim().toLowerCase());
   const others = listed.filter((name) => name !== '' && name !== replicaSlot);
   const waits = (mode.role === 'standby' || mode.isSynchronous) && own.get('wal_level')?.toLowerCase() === 'logical';
   return {
-    synchronized_standby_slots: [...others, ...(waits ? [replicaSlot] : [])].join(','),
+    [slotList]: [...others, ...(waits ? [replicaSlot] : [])].join(','),
     ...(mode.role === 'standby' && mode.syncsSlots && { sync_replication_slots: 'on', hot_standby_feedback: 'on' }),
   };
 }
@@ -97,9 +100,7 @@ export function writeSettings(options: ServerOptions, mode: Mode): boolean {
     ...(installation.version >= 17 && slotSettings(mode, own)),
   };
   const unset = Object.entries(defaultsFor(mode)).filter(([name]) => !own.has(name));
-  const lines = [...Object.entries(settings), ...unset].map(
-    ([name, value]) => `${name} = '${value.replace(/['\\]/g, '$&$&')}'\n`,
-  );
+  const lines = [...Object.entries(settings), ...unset].map(([name, value]) => `${name} = ${quoted(value)}\n`);
   const text = `# Pairbeat rewrites this file. Put your own settings in postgresql.conf.\n${lines.join('')}`;
   const wasIncluded = !ensureInclude(installation, settings);
   const wasCurrent = readText(installation.user, managedFile(installation))?.trimEnd() === text.trimEnd();
@@ -132,7 +133,14 @@ function removeOverrides({ installation, log }: ServerOptions, settings: Readonl
   };
   const names = lines.filter(overrides).map((line) => parseSetting(line)?.[0]);
   if (names.length === 0) return false;
-  const rest = Buffer.from(lines.filter((line) => !overrides(line)).join('\n'), 'latin1');
+  // The list of slots may also name the administrator's own standbys, which no other file has.
+  const list = settings[slotList] ?? '';
+  const kept =
+    names.includes(slotList) && list !== '' && list !== replicaSlot ? [`${slotList} = ${quoted(list)}\n`] : [];
+  const rest = Buffer.from(
+    [...lines.filter((line) => line !== '' && !overrides(line)).map((line) => `${line}\n`), ...kept].join(''),
+    'latin1',
+  );
   replaceFile(installation.user, file, rest, { mode: 0o600, flush: true });
   log('warning', `Removed settings that Pairbeat manages from ${file}: ${names.join(', ')}.`);
   return true;

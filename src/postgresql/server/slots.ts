@@ -11,6 +11,8 @@ import { receiver, senders, slots } from './views.ts';
 export const replicaSlot = 'pairbeat_replica';
 export const rewindSlot = 'pairbeat_rewind';
 
+export const replicaSenderSql = `SELECT active_pid FROM ${slots} WHERE slot_name = '${replicaSlot}'`;
+
 export const isStreamingSql = `EXISTS (SELECT FROM ${receiver} WHERE status = 'streaming' AND slot_name = '${replicaSlot}')`;
 
 /**

@@ -75,7 +75,7 @@ async function repair(
 ): Promise<void> {
   const { server } = context;
   // A former primary's slot of the same name stops the synchronization of all slots.
-  for (const { name } of theirs.filter((slot) => own.get(slot.name)?.isFailover && !own.get(slot.name)?.isSynced)) {
+  for (const { name } of theirs.filter((slot) => own.get(slot.name)?.isSynced === false)) {
     await rowsOf(context, `SELECT pg_drop_replication_slot('${name}') WHERE pg_is_in_recovery()`);
     server.options.log('info', `Dropped the outdated slot ${name}, so that it can be synchronized from the primary.`);
   }

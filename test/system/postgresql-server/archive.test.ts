@@ -1,7 +1,7 @@
 /** The WAL archive of a pair of real servers. */
 
 import { execFileSync, spawn, spawnSync } from 'node:child_process';
-import { chmodSync, existsSync, readdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
 import { ReplicaArchiveCheck } from '../../../src/postgresql/archive/replica-check.ts';
@@ -35,7 +35,7 @@ async function archivingPair(version: number) {
     async becomesComplete(primary: Node) {
       await archive.segment(primary);
       await soon(async () => {
-        expect(await check(primary)).not.toMatch(/archiv/);
+        expect(await check(primary)).not.toMatch(/warning.*archiv/);
         expect([...contents.keys()].filter((name) => !archive.has(name))).toEqual([]);
       });
     },
@@ -87,6 +87,18 @@ describe.each(versions)('the WAL archive of PostgreSQL %i', (version) => {
     await archive.becomesComplete(first);
   });
 
+  it('gets a segment that a restartpoint removes during the promotion', async () => {
+    const { first, second, archive } = await archivingPair(version);
+    archive.fail();
+    const name = await archive.segment(first);
+    for (const _ of [1, 2]) await check(second, first);
+    await first.crash();
+    await second.becomePrimary();
+    for (const file of [name, `archive_status/${name}.ready`]) rmSync(join(second.installation.pgdata, 'pg_wal', file));
+    archive.repair();
+    await archive.becomesComplete(second);
+  });
+
   it('gets a backlog that is older than the full copy of the replica', async () => {
     const { first, second, archive, settings } = await archivingPair(version);
     archive.fail();
@@ -110,7 +122,10 @@ describe.each(versions)('the WAL archive of PostgreSQL %i', (version) => {
     await first.join(second);
     await soon(async () => {
       await archive.becomesComplete(second);
-      expect(second.logs()).toContain('accepts other files, but refuses');
+      const [, name, folder] = /note: The archive accepts .* refuses (\w+).* copies in (\S+)\. /.exec(
+        await check(second),
+      )!;
+      expect(readFileSync(join(folder!, name!)).equals(readFileSync(join(archive.path, name!)))).toBe(true);
     });
   });
 

@@ -4,7 +4,7 @@ import { unwrap } from '../../../src/postgresql/server/outcome.ts';
 import { otherUsers } from '../../support/abilities.ts';
 import { needs } from '../../support/needs.ts';
 import { soon } from '../../support/soon.ts';
-import { check, joinSynchronously, pairWith } from './checks.ts';
+import { alterSystem, check, joinSynchronously, pairWith } from './checks.ts';
 import { type Node, never, versions } from './servers.ts';
 
 const consume = (node: Node) =>
@@ -78,6 +78,16 @@ describe('a failover slot', () => {
     unwrap(await second.promote({ synchronous: false }, never));
     await second.write('row-1');
     expect(await consume(second)).toBe('row-1');
+  });
+
+  it("keeps waiting for the administrator's own standby", async () => {
+    const [first] = await pairWith(17, 'wal_level = logical');
+    await first.sql("SELECT pg_create_physical_replication_slot('remote')");
+    await alterSystem(first, "synchronized_standby_slots = 'remote'");
+    for (const _ of [1, 2]) await check(first);
+    await soon(async () => expect(await first.sql('SHOW synchronized_standby_slots')).toBe('remote,pairbeat_replica'));
+    unwrap(await first.releaseSynchronous());
+    expect(await first.sql('SHOW synchronized_standby_slots')).toBe('remote');
   });
 
   it('is a finding while the replica has no usable copy', async () => {
