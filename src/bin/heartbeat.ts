@@ -5,14 +5,23 @@
  * that.
  */
 import { readHeartbeatOptions } from '../cli/heartbeat/daemon/heartbeat-options.ts';
+import { descriptorLimit } from '../io/system/descriptor-limit.ts';
 import { replaceProcess } from '../io/system/replace-process.ts';
 import { raiseStartPriority, resetPriorityOfChildren } from '../io/system/start-priority.ts';
 import { handleOutputErrors } from './output-errors.ts';
+
+/** With fewer, the daemon could join the pair and then fail to store its records. */
+const descriptorsMin = 100;
 
 const argv = process.argv.slice(2);
 const script = process.argv[1] ?? '';
 const options = readHeartbeatOptions(argv, process.env);
 const isDaemon = options.ok && options.value.action === 'start' && options.value.foreground;
+if (isDaemon && descriptorLimit() < descriptorsMin) {
+  console.error(`heartbeat may open only ${descriptorLimit()} files, and needs at least ${descriptorsMin}.`);
+  console.error('Nothing was started. Raise "ulimit -n" or LimitNOFILE=.');
+  process.exit(1);
+}
 if (isDaemon) {
   raiseStartPriority();
   replaceProcess(script, argv);
@@ -45,8 +54,6 @@ process.exitCode = code;
 function exitUnreadable(error: unknown): never {
   const reason = error instanceof Error ? error.message : String(error);
   console.error(`heartbeat cannot read its own program files: ${reason}.`);
-  console.error(
-    'Nothing was started. heartbeat opens about fifty files when it starts: check "ulimit -n" or LimitNOFILE=.',
-  );
+  console.error('Nothing was started. Check the permissions of these files, or install Pairbeat again.');
   process.exit(1);
 }

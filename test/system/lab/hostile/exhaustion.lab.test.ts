@@ -155,7 +155,7 @@ async function fullRunDirectory(context: LabTestContext): Promise<void> {
   await eventually('the inventory is whole again', inventory, (read) => read?.complete === true);
 }
 
-/** Tests a low descriptor limit. Node.js needs twenty, and the daemon opens its own files all at once. */
+/** Tests a low descriptor limit. Node.js needs twenty, and the daemon requires a hundred. */
 async function fewDescriptorsAtStart(context: LabTestContext): Promise<void> {
   const { pair, node2 } = await openScene(context, { start: false });
   for (const limit of [32, 64, 96]) {
