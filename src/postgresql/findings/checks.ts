@@ -1,15 +1,15 @@
 /** The checks of an instance manager. */
 
-import { PrimaryArchiveCheck } from '../archive/primary-check.ts';
-import { ReplicaArchiveCheck } from '../archive/replica-check.ts';
-import { FailoverSlotsCheck, localSlotsCheck } from '../slots/checks.ts';
 import { accessCheck } from './access.ts';
-import { ArchiverCheck, interruptedArchivingCheck } from './archiver.ts';
+import { ArchiverCheck, interruptedArchivingCheck } from './archive/archiver.ts';
+import { PrimaryArchiveCheck } from './archive/primary-check.ts';
+import { ReplicaArchiveCheck } from './archive/replica-check.ts';
 import type { Check } from './check.ts';
 import { FilesCheck } from './files.ts';
 import { loginCheck } from './login.ts';
 import { commitsCheck, settingsCheck } from './overrides.ts';
 import { reservedConnectionsCheck } from './reserved-connections.ts';
+import { FailoverSlotsCheck, localSlotsCheck } from './slots.ts';
 
 export const createChecks = (): readonly Check[] => [
   settingsCheck,

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { formatLsn } from '../server/lsn.ts';
 import { runUtility } from '../server/programs.ts';
+import { endOf, type History, segmentSuffix } from '../server/timelines.ts';
 import type { Lsn } from '../server/types.ts';
 import { ensureDirectory, listDirectory } from '../server/user-files.ts';
 import type { RejoinContext } from './context.ts';
 import { flush, megabyte, removeTree, requireSpace, timestamp } from './storage.ts';
-import { endOf, type History, segmentSuffix } from './timelines.ts';
 
 const keptSets = 10;
 const isSegment = (name: string): boolean => /^[0-9A-F]{24}(\.partial)?$/.test(name);

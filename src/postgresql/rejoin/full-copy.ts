@@ -5,7 +5,7 @@
 import { chmodSync, statSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
-import { copyLabel } from '../archive/queue.ts';
+import { copyLabel } from '../server/archive/queue.ts';
 import {
   dataEntries,
   innerStagingName,

@@ -1,9 +1,9 @@
 /** Makes the local timeline history files agree with the primary's, because recovery follows the newest one that it finds. */
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
+import { endOf, historyFileName, parseHistory } from '../server/timelines.ts';
 import { exists, listDirectory, readText, removeFile, replaceFile } from '../server/user-files.ts';
 import type { RejoinContext } from './context.ts';
-import { endOf, historyFileName, parseHistory } from './timelines.ts';
 
 /** Returns the files of timelines after `reached` that do not lead to the primary. An interrupted promotion leaves one. */
 export function misleadingHistoryFiles(

@@ -1,5 +1,5 @@
 /** Decides how a data directory of the same database rejoins. */
-import type { Comparison } from './timelines.ts';
+import type { Comparison } from '../server/timelines.ts';
 
 /** The result of comparing the last common WAL with the primary's. Equal histories alone do not prove equal WAL. */
 export type WalCheck = 'equal' | 'different' | 'removed';

@@ -7,12 +7,12 @@ import { earlierLsn, laterLsn, parseLsn } from '../server/lsn.ts';
 import { ServerError, unwrap, waitUntil } from '../server/outcome.ts';
 import { findPostmaster } from '../server/processes.ts';
 import { detached } from '../server/settings.ts';
+import { type History, historyFileName, parseHistory, segmentFileName } from '../server/timelines.ts';
 import type { Lsn } from '../server/types.ts';
 import { readBytes, readText } from '../server/user-files.ts';
 import { activity, receiver } from '../server/views.ts';
 import type { RejoinContext } from './context.ts';
 import type { WalCheck } from './plan.ts';
-import { type History, historyFileName, parseHistory, segmentFileName } from './timelines.ts';
 
 const queryMs = 10_000;
 const stalledReplayMs = 60_000;

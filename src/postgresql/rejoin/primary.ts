@@ -10,11 +10,11 @@ import { ServerError } from '../server/outcome.ts';
 import { lastLines, type ProgramResult, runProgram } from '../server/programs.ts';
 import { checkpointMs } from '../server/server.ts';
 import { replicaSlot, rewindSlot } from '../server/slots.ts';
+import { type History, parseHistory } from '../server/timelines.ts';
 import type { ControlData, Lsn, ServerOptions, Upstream } from '../server/types.ts';
 import { readBytes, removeFile, replaceFile } from '../server/user-files.ts';
 import { senders, slots } from '../server/views.ts';
 import { type ConnectionParameters, connectionParameters, conninfo } from './conninfo.ts';
-import { type History, parseHistory } from './timelines.ts';
 
 export interface PrimaryFacts {
   readonly systemIdentifier: string;

@@ -1,7 +1,6 @@
 /** Turns the local data directory into a streaming replica of the peer, by the cheapest method that is safe. */
 import { setTimeout as sleep } from 'node:timers/promises';
 import { createBackoff } from '../../io/system/backoff.ts';
-import { saveUnarchived } from '../archive/rejoin-steps.ts';
 import { limitSettings, readControlData } from '../server/control-data.ts';
 import { requireMounted } from '../server/data-state.ts';
 import { holdsDatabase } from '../server/layout.ts';
@@ -11,6 +10,7 @@ import type { LocalServer } from '../server/server.ts';
 import { hasStandbySignal, startStandby } from '../server/start.ts';
 import { usesArchiveSql } from '../server/start-settings.ts';
 import { killAll } from '../server/stop.ts';
+import { compareHistories, type History } from '../server/timelines.ts';
 import type { ControlData, Lsn, Outcome } from '../server/types.ts';
 import { lostTablespace } from '../server/volumes.ts';
 import { type RejoinContext, stopStandby } from './context.ts';
@@ -22,8 +22,8 @@ import { Primary } from './primary.ts';
 import { rewind } from './rewind.ts';
 import { isStreaming, stream } from './stream.ts';
 import { explainFailure, requireDirectories } from './tablespaces.ts';
-import { compareHistories, type History } from './timelines.ts';
 import type { RejoinMethod, RejoinRequest } from './types.ts';
+import { saveUnarchived } from './unarchived-wal.ts';
 
 const queryMs = 10_000;
 const connectionMs = 5000;

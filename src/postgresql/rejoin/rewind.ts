@@ -7,6 +7,7 @@ import { removeMarker, requireUsableData, writeMarker } from '../server/data-sta
 import { linkedTablespaces, type Tablespace } from '../server/layout.ts';
 import { attempt, ServerError, unwrap } from '../server/outcome.ts';
 import { lastLines, runProgram, runUtility } from '../server/programs.ts';
+import type { History } from '../server/timelines.ts';
 import type { Lsn } from '../server/types.ts';
 import { createEmptyFile, removeFile } from '../server/user-files.ts';
 import { askToChange, type RejoinContext, reportProgress, stopStandby } from './context.ts';
@@ -20,7 +21,6 @@ import { isolateDatabase, obstacleInPlace, removeRewindDirectory, returnDatabase
 import { removeTree, requireSpace } from './storage.ts';
 import { type Entry, survey } from './survey.ts';
 import { occupiedLocations, requireTablespaces, stagingOf } from './tablespaces.ts';
-import type { History } from './timelines.ts';
 
 const graceMs = 3000;
 

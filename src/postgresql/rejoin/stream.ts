@@ -1,6 +1,5 @@
 /** The last step of every rejoin: connects the standby to the primary, and waits until it receives WAL. */
 import { signal as sendSignal } from '../../io/process/process-identity.ts';
-import { adoptQueue } from '../archive/rejoin-steps.ts';
 import { ServerError, waitUntil } from '../server/outcome.ts';
 import { findPostmaster, startupProcess } from '../server/processes.ts';
 import { lastLines } from '../server/programs.ts';
@@ -11,8 +10,9 @@ import { maintainSlots } from '../server/slots.ts';
 import { startStandby } from '../server/start.ts';
 import type { Installation } from '../server/types.ts';
 import { receiver } from '../server/views.ts';
-import { copyFailoverSlots } from '../slots/failover-slots.ts';
 import type { RejoinContext } from './context.ts';
+import { copyFailoverSlots } from './failover-slots.ts';
+import { adoptQueue } from './unarchived-wal.ts';
 
 const queryMs = 10_000;
 const connectMs = 10_000;

@@ -1,6 +1,6 @@
 /** Drives the PostgreSQL server of this node. `Server` in types.ts describes the methods. */
 import { signal as sendSignal } from '../../io/process/process-identity.ts';
-import { offerReceivedWal } from '../archive/promotion.ts';
+import { offerReceivedWal } from './archive/promotion.ts';
 import { Connection, queryOnce } from './connection.ts';
 import { inspectData, readMarker, unfinishedError } from './data-state.ts';
 import { shutDownFast } from './fast-shutdown.ts';

@@ -4,7 +4,7 @@ import { execFileSync, spawn, spawnSync } from 'node:child_process';
 import { chmodSync, existsSync, readdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it, onTestFinished } from 'vitest';
-import { ReplicaArchiveCheck } from '../../../src/postgresql/archive/replica-check.ts';
+import { ReplicaArchiveCheck } from '../../../src/postgresql/findings/archive/replica-check.ts';
 import { unwrap } from '../../../src/postgresql/server/outcome.ts';
 import { runProgram } from '../../../src/postgresql/server/programs.ts';
 import { otherUsers } from '../../support/abilities.ts';

@@ -35,7 +35,7 @@ const direct: Readonly<Record<string, string>> = {
     postgresql/rejoin/diverged-wal postgresql/rejoin/full-copy postgresql/rejoin/own-files postgresql/rejoin/storage
     postgresql/rejoin/rewind-directory postgresql/rejoin/tablespaces
     postgresql/server/root-directories postgresql/server/user-files
-    postgresql/slots/failover-slots`,
+    postgresql/rejoin/failover-slots`,
   'describes processes of this boot, mostly in /run': `
     admin/local/postgresql/node/command-lock admin/pid-file agent-host/inventory/call-store agent-host/lease/lease-record
     agent-host/main agent-host/respawn/respawn-record agent-host/sessions bin/contact-probe bin/postgresql-setup

@@ -1,13 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { expiredSets } from '../../../../src/postgresql/rejoin/diverged-wal.ts';
 import { choosePlan, isRewindImpossible } from '../../../../src/postgresql/rejoin/plan.ts';
+import { formatLsn } from '../../../../src/postgresql/server/lsn.ts';
 import {
   compareHistories,
   type History,
   parseHistory,
   segmentFileName,
-} from '../../../../src/postgresql/rejoin/timelines.ts';
-import { formatLsn } from '../../../../src/postgresql/server/lsn.ts';
+} from '../../../../src/postgresql/server/timelines.ts';
 
 /** Takes the end of each timeline, by its number. */
 function history(ends: Readonly<Record<number, number | undefined>>): History {

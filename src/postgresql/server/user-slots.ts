@@ -1,8 +1,8 @@
 /** Lists the replication slots that are not the agent's. */
-import { parseLsn } from '../server/lsn.ts';
-import { replicaSlot, rewindSlot } from '../server/slots.ts';
-import type { Lsn } from '../server/types.ts';
-import { slots } from '../server/views.ts';
+import { parseLsn } from './lsn.ts';
+import { replicaSlot, rewindSlot } from './slots.ts';
+import type { Lsn } from './types.ts';
+import { slots } from './views.ts';
 
 export interface UserSlot {
   readonly name: string;

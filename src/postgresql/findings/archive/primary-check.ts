@@ -1,16 +1,16 @@
 /** On the primary, passes the inherited queue to PostgreSQL's archiver, and reports the files that it lacks. */
 import { join } from 'node:path';
-import type { Finding } from '../../core/findings/report.ts';
-import { type Check, type CheckContext, listOf, note, rowsOf, warning } from '../findings/check.ts';
-import { historyFileName, parseHistory } from '../rejoin/timelines.ts';
-import { signalWorker } from '../server/titles.ts';
-import type { Installation } from '../server/types.ts';
-import { exists, listDirectory, readText, removeFile } from '../server/user-files.ts';
-import { Copies, hasRoom } from './copies.ts';
-import { completedQueue } from './promotion.ts';
-import { copyLabel, isSegment, queuePath, readQueue, writeQueue } from './queue.ts';
+import type { Finding } from '../../../core/findings/report.ts';
+import { Copies, hasRoom } from '../../server/archive/copies.ts';
+import { completedQueue } from '../../server/archive/promotion.ts';
+import { copyLabel, isSegment, queuePath, readQueue, writeQueue } from '../../server/archive/queue.ts';
+import { filesWith, setStatus, walPath } from '../../server/archive/status-files.ts';
+import { historyFileName, parseHistory } from '../../server/timelines.ts';
+import { signalWorker } from '../../server/titles.ts';
+import type { Installation } from '../../server/types.ts';
+import { exists, listDirectory, readText, removeFile } from '../../server/user-files.ts';
+import { type Check, type CheckContext, listOf, note, rowsOf, warning } from '../check.ts';
 import { Refusals } from './refusals.ts';
-import { filesWith, setStatus, walPath } from './status-files.ts';
 
 const refusedMax = 32;
 const filesPerRun = 64;

@@ -4,10 +4,10 @@
  */
 import { join } from 'node:path';
 import type { FromSchema } from 'json-schema-to-ts';
-import { jsonParser } from '../../core/base/json.ts';
-import { runUtility } from '../server/programs.ts';
-import type { Installation } from '../server/types.ts';
-import { readText, replaceFile } from '../server/user-files.ts';
+import { jsonParser } from '../../../core/base/json.ts';
+import { runUtility } from '../programs.ts';
+import type { Installation } from '../types.ts';
+import { readText, replaceFile } from '../user-files.ts';
 
 export const queuePath = 'pg_wal/pairbeat_archive';
 /** With segments of 16 MB, this is a backlog of 160 GB. */

@@ -1,11 +1,11 @@
 /** Keeps the replica's copies of the failover slots current, and names the slots that would not survive a move. */
 import type { Finding } from '../../core/findings/report.ts';
-import { type Check, type CheckContext, listOf, note, rowsOf, warning } from '../findings/check.ts';
+import { failoverSlotsOf } from '../rejoin/failover-slots.ts';
 import { Primary } from '../rejoin/primary.ts';
 import { writtenMode } from '../server/settings.ts';
 import { signalWorker } from '../server/titles.ts';
-import { failoverSlotsOf } from './failover-slots.ts';
-import { parseUserSlots, type UserSlot, userSlotsSql } from './user-slots.ts';
+import { parseUserSlots, type UserSlot, userSlotsSql } from '../server/user-slots.ts';
+import { type Check, type CheckContext, listOf, note, rowsOf, warning } from './check.ts';
 
 const namesOf = (slots: readonly UserSlot[]): string => listOf(slots.map(({ name }) => name));
 

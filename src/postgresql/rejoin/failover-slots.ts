@@ -5,17 +5,17 @@
 import { renameSync } from 'node:fs';
 import { join } from 'node:path';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
-import { type RejoinContext, stopStandby } from '../rejoin/context.ts';
-import type { Primary } from '../rejoin/primary.ts';
-import { flush, removeTree } from '../rejoin/storage.ts';
-import { segmentSuffix } from '../rejoin/timelines.ts';
 import { readConfiguration } from '../server/configuration.ts';
 import { requireUsableData } from '../server/data-state.ts';
 import { attempt } from '../server/outcome.ts';
 import { replicaSlot, rewindSlot } from '../server/slots.ts';
+import { segmentSuffix } from '../server/timelines.ts';
 import type { Installation } from '../server/types.ts';
 import { ensureDirectory, exists, listDirectory } from '../server/user-files.ts';
-import { parseUserSlots, type UserSlot, userSlotsSql } from './user-slots.ts';
+import { parseUserSlots, type UserSlot, userSlotsSql } from '../server/user-slots.ts';
+import { type RejoinContext, stopStandby } from './context.ts';
+import type { Primary } from './primary.ts';
+import { flush, removeTree } from './storage.ts';
 
 export async function failoverSlotsOf(primary: Primary, { version }: Installation): Promise<UserSlot[]> {
   const [text] = await primary.ask(userSlotsSql(version));

@@ -1,10 +1,11 @@
 /** The two steps with which a rejoin keeps the archive complete. Their failure does not hold the rejoin up. */
-import type { RejoinContext } from '../rejoin/context.ts';
+
+import { Copies, requireRoom } from '../server/archive/copies.ts';
+import { isSegment, readQueue, writeQueue } from '../server/archive/queue.ts';
+import { filesWith } from '../server/archive/status-files.ts';
 import { attempt } from '../server/outcome.ts';
-import { archivesOnlyAsPrimary, readBacklog } from './backlog.ts';
-import { Copies, requireRoom } from './copies.ts';
-import { isSegment, readQueue, writeQueue } from './queue.ts';
-import { filesWith } from './status-files.ts';
+import { archivesOnlyAsPrimary, readBacklog } from './archive-backlog.ts';
+import type { RejoinContext } from './context.ts';
 
 async function step({ installation, server, signal }: RejoinContext, work: () => Promise<void>): Promise<void> {
   const done = await attempt(() => (archivesOnlyAsPrimary(installation) ? work() : undefined));

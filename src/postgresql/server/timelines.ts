@@ -1,6 +1,6 @@
 /** Compares the WAL histories of two servers, and names WAL segments. */
-import { earlierLsn, parseLsn } from '../server/lsn.ts';
-import type { Lsn } from '../server/types.ts';
+import { earlierLsn, parseLsn } from './lsn.ts';
+import type { Lsn } from './types.ts';
 
 export interface Span {
   readonly timeline: number;

@@ -1,8 +1,8 @@
 /** Gives the archiver the former primary's backlog. A standby marks all WAL that it receives as archived. */
 
-import { type History, historyFileName, segmentFileName } from '../rejoin/timelines.ts';
-import type { Installation } from '../server/types.ts';
-import { listDirectory } from '../server/user-files.ts';
+import { type History, historyFileName, segmentFileName } from '../timelines.ts';
+import type { Installation } from '../types.ts';
+import { listDirectory } from '../user-files.ts';
 import { isSegment, type Queue, queueMax, readQueue, writeQueue } from './queue.ts';
 import { filesWith, isWalFile, setStatus, walPath } from './status-files.ts';
 

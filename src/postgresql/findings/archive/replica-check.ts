@@ -1,14 +1,14 @@
 /** On the replica, follows the primary's archiver, and keeps a copy of each file that waits for it. */
 import { join } from 'node:path';
-import type { Finding } from '../../core/findings/report.ts';
-import { type Check, type CheckContext, warning } from '../findings/check.ts';
-import { Primary } from '../rejoin/primary.ts';
-import { attempt, unwrap } from '../server/outcome.ts';
-import { exists, removeFile } from '../server/user-files.ts';
-import { archivesOnlyAsPrimary, type Backlog, readBacklog } from './backlog.ts';
-import { Copies, requireRoom } from './copies.ts';
-import { queuePath, writeReplicaQueue } from './queue.ts';
-import { filesWith, walPath } from './status-files.ts';
+import type { Finding } from '../../../core/findings/report.ts';
+import { archivesOnlyAsPrimary, type Backlog, readBacklog } from '../../rejoin/archive-backlog.ts';
+import { Primary } from '../../rejoin/primary.ts';
+import { Copies, requireRoom } from '../../server/archive/copies.ts';
+import { queuePath, writeReplicaQueue } from '../../server/archive/queue.ts';
+import { filesWith, walPath } from '../../server/archive/status-files.ts';
+import { attempt, unwrap } from '../../server/outcome.ts';
+import { exists, removeFile } from '../../server/user-files.ts';
+import { type Check, type CheckContext, warning } from '../check.ts';
 
 const idleMs = 30_000;
 /** The queue is read again after this many copies. */

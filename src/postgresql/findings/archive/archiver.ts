@@ -1,10 +1,10 @@
 /** Finds an archiver that fails or hangs, and a file that it may have archived only in part. */
 import { join } from 'node:path';
-import type { Finding } from '../../core/findings/report.ts';
-import { Copies } from '../archive/copies.ts';
-import { readQueue } from '../archive/queue.ts';
-import { filesWith } from '../archive/status-files.ts';
-import { type Check, type CheckContext, rowsOf, warning } from './check.ts';
+import type { Finding } from '../../../core/findings/report.ts';
+import { Copies } from '../../server/archive/copies.ts';
+import { readQueue } from '../../server/archive/queue.ts';
+import { filesWith } from '../../server/archive/status-files.ts';
+import { type Check, type CheckContext, rowsOf, warning } from '../check.ts';
 
 /** The statistics count neither a command that hangs, nor one that is missing or exits with a code above 125. */
 const limitMs = { failing: 9000, silent: 45_000 };

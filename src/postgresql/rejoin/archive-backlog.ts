@@ -1,10 +1,11 @@
 /** Asks the primary which WAL files it has not archived. */
-import type { Primary } from '../rejoin/primary.ts';
+
+import { isSegment, parseQueue, type Queue, queueMax, queuePath } from '../server/archive/queue.ts';
+import { isWalFile } from '../server/archive/status-files.ts';
 import { readConfiguration } from '../server/configuration.ts';
 import { parseLsn } from '../server/lsn.ts';
 import type { Installation, Lsn } from '../server/types.ts';
-import { isSegment, parseQueue, type Queue, queueMax, queuePath } from './queue.ts';
-import { isWalFile } from './status-files.ts';
+import type { Primary } from './primary.ts';
 
 export interface Backlog {
   /** The queue that the replica must store. */

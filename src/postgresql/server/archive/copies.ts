@@ -1,12 +1,11 @@
 /** Copies of unarchived WAL in the work directory, where no restartpoint, rewind or full copy removes them. */
 import { statfsSync } from 'node:fs';
 import { dirname, join } from 'node:path';
-import { withRightsOf } from '../../io/process/spawn-as-user.ts';
-import { megabyte } from '../rejoin/storage.ts';
-import { ServerError } from '../server/outcome.ts';
-import { runUtility } from '../server/programs.ts';
-import type { ServerOptions } from '../server/types.ts';
-import { ensureDirectory, exists, listDirectory, removeFile } from '../server/user-files.ts';
+import { withRightsOf } from '../../../io/process/spawn-as-user.ts';
+import { ServerError } from '../outcome.ts';
+import { runUtility } from '../programs.ts';
+import type { ServerOptions } from '../types.ts';
+import { ensureDirectory, exists, listDirectory, removeFile } from '../user-files.ts';
 import { isWalFile, walPath } from './status-files.ts';
 
 /** `queued` has the files of the queue. `interrupted` has the file on which this node's archiver worked when it ended. */
@@ -15,7 +14,7 @@ type Folder = 'queued' | 'interrupted';
 /** The server itself matters more than the copies, so they leave it this much space. */
 export function hasRoom({ installation, maxRetainedWalMb }: ServerOptions, directory: string): boolean {
   const { bavail, blocks, bsize } = withRightsOf(installation.user, () => statfsSync(directory));
-  return bavail >= Math.min(blocks / 5, (2 * maxRetainedWalMb * megabyte) / bsize);
+  return bavail >= Math.min(blocks / 5, (2 * maxRetainedWalMb * 2 ** 20) / bsize);
 }
 
 export function requireRoom(options: ServerOptions): void {

@@ -1,7 +1,7 @@
 /** The files in pg_wal/archive_status, which tell PostgreSQL's archiver what to archive. */
 import { join } from 'node:path';
-import type { Installation } from '../server/types.ts';
-import { createEmptyFile, listDirectory, removeFile } from '../server/user-files.ts';
+import type { Installation } from '../types.ts';
+import { createEmptyFile, listDirectory, removeFile } from '../user-files.ts';
 import { walFilePattern } from './queue.ts';
 
 type Status = 'ready' | 'done';
