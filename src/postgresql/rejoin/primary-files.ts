@@ -7,12 +7,14 @@ import { databaseFolders, relationPattern } from '../server/layout.ts';
 import { attempt, ServerError } from '../server/outcome.ts';
 import type { RejoinContext } from './context.ts';
 import { remedy, type Transfer } from './obstacles.ts';
+import { freeBytes, megabyte } from './storage.ts';
 import { asidePrefix, longestPath, skippedPrefix } from './survey.ts';
 
 /** It has the request in its first line, and then the first obstacle that remains. */
 export const answerFile: string = `${skippedPrefix}.answer`;
 export const requestPattern: RegExp = /^pairbeat_rejoin (rewind|copy) \w+$/;
 const polls = 20;
+const usualBytes = 16 * megabyte;
 
 /** A FIFO would block its reader for ever, and SQL cannot tell it from an empty file. Nor does SQL show a folder's mode. */
 function doubtfulFilesSql(transfer: Transfer): string {
@@ -20,7 +22,10 @@ function doubtfulFilesSql(transfer: Transfer): string {
   const [skipped, doubtful] =
     transfer === 'rewind'
       ? ['pg_wal/archive_status', "size = 0 AND NOT isdir AND path !~ '^pg_(logical|replslot|stat_tmp)/|/pgsql_tmp'"]
-      : ['pg_wal|pg_tblspc', `(isdir OR size = 0) AND path !~ '${usual}' OR octet_length(path) > ${longestPath}`];
+      : [
+          'pg_wal|pg_tblspc|pg_replslot',
+          `(isdir OR size = 0) AND path !~ '${usual}' OR octet_length(path) > ${longestPath}`,
+        ];
   return `SET jit = off;
     WITH RECURSIVE files (path, size, isdir) AS (
       SELECT '.', 1::bigint, true
@@ -31,13 +36,21 @@ function doubtfulFilesSql(transfer: Transfer): string {
         pg_stat_file(child, true) status
       WHERE files.isdir AND path !~ '^(${skipped})$')
     SELECT count(*) FILTER (WHERE path <> '.' AND (${doubtful} OR strpos(path, '${asidePrefix}') > 0)),
+      sum(size) FILTER (WHERE NOT isdir AND path !~ '${usual}'),
       count(CASE WHEN size > 0 AND NOT isdir THEN pg_read_binary_file(path, 0, 1, true) END)
     FROM files`;
 }
 
 /** Returns why the transfer is impossible, as a clause. */
-export async function preparePrimary({ primary }: RejoinContext, transfer: Transfer): Promise<string | undefined> {
+export async function preparePrimary(
+  { primary, installation }: RejoinContext,
+  transfer: Transfer,
+): Promise<string | undefined> {
   const doubtful = await attempt(() => primary.ask(doubtfulFilesSql(transfer)));
+  // pg_rewind transfers every other file, even a whole archive behind a link, and a full disk would ruin this copy.
+  const otherBytes = doubtful.ok && transfer === 'rewind' ? Number(doubtful.value[1]) : 0;
+  if (otherBytes > Math.max(usualBytes, freeBytes(installation, installation.pgdata)))
+    return `the ${Math.ceil(otherBytes / megabyte)} MB of logs and other files in the primary's data directory do not fit here`;
   if (doubtful.ok && doubtful.value[0] === '0') return undefined;
   const request = `pairbeat_rejoin ${transfer} ${randomBytes(8).toString('hex')}`;
   for (let poll = 0; poll < polls; poll++) {

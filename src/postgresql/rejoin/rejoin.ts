@@ -80,7 +80,7 @@ async function reuseData(context: RejoinContext): Promise<RejoinMethod | CopyPla
     );
   const data = await server.inspectData();
   if (data.kind === 'empty') return copyBecause('this node has no data yet', false);
-  if (data.kind === 'unreadable' && lostTablespace(installation) !== undefined) {
+  if (data.kind === 'unreadable' && (await lostTablespace(server.options)) !== undefined) {
     checkIdentifier(context, unwrap(await readControlData(installation)).systemIdentifier);
     return copyBecause('a tablespace has lost its files', true);
   }

@@ -56,11 +56,16 @@ export function isWritable({ user }: Installation, directory: string): boolean {
   }
 }
 
+export function freeBytes({ user }: Installation, directory: string): number {
+  const { bavail, bsize } = withRightsOf(user, () => statfsSync(directory));
+  return bavail * bsize;
+}
+
 export function requireSpace({ installation }: RejoinContext, directory: string, bytes: number, purpose: string): void {
-  const { bavail, bsize } = withRightsOf(installation.user, () => statfsSync(directory));
-  if (bavail * bsize >= bytes) return;
+  const free = freeBytes(installation, directory);
+  if (free >= bytes) return;
   throw new ServerError(
     'no-space',
-    `${purpose} needs ${Math.ceil(bytes / megabyte)} MB in ${directory}, but only ${Math.floor((bavail * bsize) / megabyte)} MB are free. Free some space, and the rejoin continues.`,
+    `${purpose} needs ${Math.ceil(bytes / megabyte)} MB in ${directory}, but only ${Math.floor(free / megabyte)} MB are free. Free some space, and the rejoin continues.`,
   );
 }

@@ -48,7 +48,7 @@ export async function survey(installation: Installation, signal: AbortSignal): P
   const print = (access: Entry['access']): string => `-printf ${access}:%y:%U:%m:%p\\0`;
   const expression = `-mindepth 1
     -type f -regex ${root}(base|global|pg_tblspc)/(.*/)?${relationPattern}
-    -o ( -regex ${root}pg_wal -o -name pgsql_tmp* -type d -readable ) -prune
+    -o ( -regex ${root}pg_(wal|replslot/.*[.]spill) -o -name pgsql_tmp* -type d -readable ) -prune
     -o -type l ${print('read')}
     -o ${unreadable} ${print('none')} -prune
     -o ( -type p,s -o -name ${asidePrefix}* -o -type d ! -perm -u+w -o -regex ${root}.{${longestPath + 1},}

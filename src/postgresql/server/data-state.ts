@@ -9,7 +9,7 @@ import { attempt, errorCode, ServerError, unwrap } from './outcome.ts';
 import { findPostmaster } from './processes.ts';
 import type { ControlData, DataState, Installation, ServerOptions } from './types.ts';
 import { listDirectory } from './user-files.ts';
-import { areasOf, lostTablespace, rememberVolumes, requireVolumes } from './volumes.ts';
+import { areasOf, lostTablespace, rememberTablespaces, rememberVolumes, requireVolumes } from './volumes.ts';
 
 const steps = ['rewind', 'set-aside', 'install'] as const;
 
@@ -65,7 +65,7 @@ export async function inspectData(options: ServerOptions): Promise<DataState> {
     if (marker !== undefined) return { kind: 'unfinished', systemIdentifier: marker.systemIdentifier };
     if (!holdsDatabase(installation)) return { kind: 'empty' };
     const control = unwrap(await readControlData(installation));
-    const lost = lostTablespace(installation);
+    const lost = await lostTablespace(options);
     // A running server may just be dropping the tablespace.
     if (lost !== undefined && findPostmaster(installation) === undefined)
       return {
@@ -74,6 +74,7 @@ export async function inspectData(options: ServerOptions): Promise<DataState> {
       };
     // A full disk must not make the data unusable.
     await attempt(() => rememberVolumes(options));
+    await attempt(() => rememberTablespaces(options));
     return { kind: 'present', control };
   });
   return state.ok ? state.value : { kind: 'unreadable', reason: state.problem.message };

@@ -14,7 +14,7 @@ export const databaseFolders: readonly string[] =
 const databaseFiles =
   /^(PG_VERSION|backup_(label|manifest)|tablespace_map|postmaster\.pid|(standby|recovery)\.signal)$/;
 const walFiles =
-  /^([0-9A-F.]{8,}(history|partial|backup)?|archive_status|summaries|xlogtemp\.\d+|RECOVERY[A-Z]+|pairbeat_archive)$/;
+  /^([0-9A-F]{8}\.history|[0-9A-F]{24}(\.partial|\.[0-9A-F]{8}\.backup)?|archive_status|summaries|xlogtemp\.\d+|RECOVERY[A-Z]+|pairbeat_archive)$/;
 
 /** The names of tables and indexes, in a syntax that SQL and find understand too. */
 export const relationPattern = 't?[0-9_]+(fsm|vm|init)?([.][0-9]+)?';

@@ -1,13 +1,13 @@
 /** Tells a volume that is not mounted from a directory that was emptied. */
 import { readFileSync } from 'node:fs';
 import { readdir, readFile, stat } from 'node:fs/promises';
-import { join, resolve } from 'node:path';
+import { dirname, join, resolve } from 'node:path';
 import { realFileOperations as files } from '../../io/files/file-operations.ts';
-import { readConfiguration } from './configuration.ts';
 import { realPath } from './installation.ts';
 import { entryAt, holdsDatabase, linkedTablespaces, tablespaceEntries, walEntries } from './layout.ts';
 import { ServerError } from './outcome.ts';
 import type { Installation, ServerOptions } from './types.ts';
+import { listDirectory } from './user-files.ts';
 
 /** A directory of the database that may have a volume of its own. */
 export interface Area {
@@ -16,6 +16,7 @@ export interface Area {
 }
 
 const memoryFile = ({ stateDirectory }: ServerOptions): string => join(stateDirectory, 'volumes');
+const tablespacesFile = ({ stateDirectory }: ServerOptions): string => join(stateDirectory, 'tablespaces');
 const textOf = (file: string): Promise<string> => readFile(file, 'utf8').catch(() => '');
 const unescaped = (field: string): string =>
   field.replace(/\\([0-7]{3})/g, (_, code: string) => String.fromCharCode(Number.parseInt(code, 8)));
@@ -58,11 +59,15 @@ export function areasOf(installation: Installation): Area[] {
 export async function rememberVolumes(options: ServerOptions): Promise<void> {
   const paths = areasOf(options.installation).map(({ path }) => realPath(options.installation.user, path));
   const used = mountPoints().filter((mount) => paths.some((path) => contains(mount, path)));
-  const [file, text] = [memoryFile(options), [...new Set(used)].sort().join('\n')];
+  await store(memoryFile(options), used);
+}
+
+async function store(file: string, lines: readonly string[]): Promise<void> {
+  const text = [...new Set(lines)].sort().join('\n');
   if (text === (await textOf(file))) return;
   await files.writeSynced(`${file}.new`, Buffer.from(text));
   await files.rename(`${file}.new`, file);
-  await files.syncDirectory(options.stateDirectory);
+  await files.syncDirectory(dirname(file));
 }
 
 /** Throws if one of the areas belongs on a volume that is not mounted. Only tests pass `etc`. */
@@ -89,16 +94,30 @@ export async function requireVolumes(options: ServerOptions, areas: readonly Are
   }
 }
 
-/** Returns the directory of a tablespace that has lost its files. The server would start without noticing that. */
-export function lostTablespace(installation: Installation): string | undefined {
-  const empty = linkedTablespaces(installation, installation.pgdata).filter(
-    ({ location }) => tablespaceEntries(installation, location).length === 0,
+/** Records the tablespaces that hold tables. One for temporary files may be empty after each boot. */
+export async function rememberTablespaces(options: ServerOptions): Promise<void> {
+  const { installation } = options;
+  const inside = (folder: string): string[] =>
+    listDirectory(installation.user, folder).filter((name) => /^\d+$/.test(name));
+  const holdsTables = (folder: string): boolean =>
+    inside(folder).some((database) => inside(join(folder, database)).length > 0);
+  const known = (await textOf(tablespacesFile(options))).split('\n');
+  const used = linkedTablespaces(installation, installation.pgdata).filter(
+    ({ oid, location }) =>
+      known.includes(oid) ||
+      tablespaceEntries(installation, location).some((name) => holdsTables(join(location, name))),
   );
-  if (empty.length === 0) return undefined;
-  // A tablespace for temporary files may be empty after each boot. Only a running server could tell which one that is.
-  const temporary =
-    readConfiguration(installation)
-      .values.get('temp_tablespaces')
-      ?.match(/[^,\s][^,]*/g) ?? [];
-  return empty.length > temporary.length ? empty.map(({ location }) => location).join(', ') : undefined;
+  await store(
+    tablespacesFile(options),
+    used.map(({ oid }) => oid),
+  );
+}
+
+/** Returns the directory of a tablespace that has lost its files. The server would start without noticing that. */
+export async function lostTablespace(options: ServerOptions): Promise<string | undefined> {
+  const { installation } = options;
+  const used = (await textOf(tablespacesFile(options))).split('\n');
+  return linkedTablespaces(installation, installation.pgdata).find(
+    ({ oid, location }) => used.includes(oid) && tablespaceEntries(installation, location).length === 0,
+  )?.location;
 }

@@ -120,6 +120,17 @@ describe.each(versions)("the administrator's files on PostgreSQL %i", (version) 
     expect(await replica.sql('SHOW ssl')).toBe('on');
   });
 
+  it('a linked archive on the primary does not fill the disk, and a dated folder in pg_wal stays', async () => {
+    const [first, second] = await createPair(version, { diskMb: 300 });
+    const saved = plant(first, 'pg_wal/20261231/segment');
+    fs.truncateSync(at(second, plant(second, '../archive/large', 0o644, 0o755)), 2 ** 30);
+    link(second, 'archive', at(second, '../archive'));
+    await diverge(first, second);
+    manage(second);
+    expect(await first.join(second)).toBe('copy');
+    expect(fs.existsSync(at(first, saved))).toBe(true);
+  });
+
   it('the files survive when both nodes crash during the rewind', async () => {
     const [first, second] = await createPair(version);
     const paths = ['backup', 'global/backup'];

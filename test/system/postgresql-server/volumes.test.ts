@@ -63,6 +63,23 @@ describe.each(versions)('volumes on PostgreSQL %i', (version) => {
     expect(await first.join(second)).toBe('copy');
   });
 
+  it('a tablespace may lose its files only if it has held no table', async () => {
+    const node = await createPrimary(version);
+    for (const name of ['scratch', 'tables'])
+      await node.sql(`CREATE TABLESPACE ${name} LOCATION '${ownDirectory(join(node.home, name))}'`);
+    await node.sql('ALTER TABLE public.notes SET TABLESPACE tables');
+    await node.shutDown();
+    for (const [name, kind] of [
+      ['scratch', 'present'],
+      ['tables', 'unreadable'],
+    ] as const) {
+      await node.inspectData();
+      fs.rmSync(join(node.home, name), { recursive: true });
+      ownDirectory(join(node.home, name));
+      expect(await node.inspectData()).toMatchObject({ kind });
+    }
+  });
+
   it('a tablespace is copied after an interrupted rewind and an interrupted copy', async () => {
     const [first, second] = await pairWithTablespace(version);
     await first.becomePrimary();
