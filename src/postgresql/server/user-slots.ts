@@ -13,6 +13,9 @@ export interface UserSlot {
   readonly restart: Lsn;
 }
 
+/** Debian's pg_receivewal@ reads its own node's server in either role, so its slot need not move. */
+export const debianReceiverSlot: string = 'pg_receivewal_service';
+
 /** Returns one value, `slots`. A synchronized slot is temporary until it is usable. */
 export function userSlotsSql(version: number): string {
   const flags =
@@ -20,7 +23,8 @@ export function userSlotsSql(version: number): string {
       ? 'failover, synced, invalidation_reason IS NULL'
       : "false, false, wal_status IS DISTINCT FROM 'lost'";
   return `SELECT string_agg(concat_ws(',', slot_name, ${flags}, restart_lsn), ' ' ORDER BY slot_name) AS slots
-    FROM ${slots} WHERE NOT temporary AND slot_name NOT IN ('${replicaSlot}', '${rewindSlot}')`;
+    FROM ${slots} WHERE NOT temporary AND slot_name NOT IN ('${replicaSlot}', '${rewindSlot}')
+    AND NOT (active AND slot_name = '${debianReceiverSlot}')`;
 }
 
 export function parseUserSlots(text: string | null | undefined): UserSlot[] {

@@ -6,6 +6,7 @@ import { belongsTo } from '../../../../postgresql/server/root-directories.ts';
 import { replicaSlot, rewindSlot } from '../../../../postgresql/server/slots.ts';
 import type { Installation } from '../../../../postgresql/server/types.ts';
 import { listDirectory } from '../../../../postgresql/server/user-files.ts';
+import { debianReceiverSlot } from '../../../../postgresql/slots/user-slots.ts';
 import { databasesOf, valuesOf } from './clusters.ts';
 
 /** A running server ignores a mistake in its files, but would not come back from the restart. */
@@ -53,5 +54,5 @@ export async function localSlots(installation: Installation): Promise<string[]> 
     findPostmaster(installation) === undefined
       ? listDirectory(user, join(pgdata, 'pg_replslot'))
       : await valuesOf(installation, sql);
-  return names.filter((name) => name !== replicaSlot && name !== rewindSlot);
+  return names.filter((name) => ![replicaSlot, rewindSlot, debianReceiverSlot].includes(name));
 }
