@@ -99,6 +99,21 @@ describe.each(versions)('the WAL archive of PostgreSQL %i', (version) => {
     await archive.becomesComplete(second);
   });
 
+  it('is not offered an archived segment whose mark the replica has lost', async () => {
+    const { first, second, archive } = await archivingPair(version);
+    const old = await archive.segment(first);
+    await archive.becomesComplete(first);
+    await second.shutDown();
+    const marks = join(second.installation.pgdata, 'pg_wal/archive_status');
+    await second.join(first);
+    rmSync(join(marks, `${old}.done`));
+    await first.crash();
+    await second.becomePrimary();
+    await second.sql('SELECT pg_drop_replication_slot(slot_name) FROM pg_replication_slots');
+    await second.writeSegments(2);
+    expect(readdirSync(marks)).not.toContain(`${old}.ready`);
+  });
+
   it('gets a backlog that is older than the full copy of the replica', async () => {
     const { first, second, archive, settings } = await archivingPair(version);
     archive.fail();

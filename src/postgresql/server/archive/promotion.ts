@@ -18,6 +18,10 @@ export function offerReceivedWal(installation: Installation): void {
   // These marks date from this node's last time as the primary, or a rewind has copied them.
   for (const name of filesWith(installation, 'ready'))
     if (name < from && !offered.has(name)) setStatus(installation, name, 'done');
+  // A power cut can lose a mark. A checkpoint would then queue the segment again, which the peer may no longer have.
+  const done = new Set(filesWith(installation, 'done'));
+  for (const name of present)
+    if (/^[0-9A-F]{24}$/.test(name) && !isDue(name) && !done.has(name)) setStatus(installation, name, 'done');
   for (const name of offered) setStatus(installation, name, 'ready');
   writeQueue(installation, {
     ...queue,
