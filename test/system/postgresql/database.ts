@@ -10,7 +10,7 @@ import type { WeekWitness } from '../week/pair.ts';
 import { Clients } from './clients.ts';
 import { lostWrites, type Write, wereBothWritable } from './judge.ts';
 import { patienceMs, serviceAddress } from './pair.ts';
-import { hasSynchronousReplica, queryAt } from './session.ts';
+import { hasSynchronousReplica, type Reply, Session } from './session.ts';
 
 export interface Roles {
   readonly primary: Host;
@@ -23,6 +23,20 @@ export const until = (what: string, holds: () => boolean | Promise<boolean>): Pr
 export async function clusterOn(host: Host): Promise<StatusReport['cluster']> {
   const status = await ask(host.path('/run/heartbeat'), 'status', {});
   return status.ok ? status.value.cluster : undefined;
+}
+
+/** Clients that are being refused hold even the reserved connections for a moment, so this waits for its login. */
+export async function queryWhenAdmitted({ name, address }: Host, statement: string): Promise<readonly string[]> {
+  let reply: Reply;
+  await until(`${name} admits the superuser`, async () => {
+    const session = new Session(address, patienceMs);
+    const isAdmitted = await session.logIn('postgres');
+    if (isAdmitted) reply = await session.query(statement);
+    session.close();
+    return isAdmitted;
+  });
+  assert(reply !== undefined, `"${statement}" failed on ${name}.`);
+  return reply;
 }
 
 export class Database {
@@ -100,9 +114,7 @@ export class Database {
   }
 
   async missingOn(host: Host, writes: readonly Write[] = [...this.clients.acknowledged]): Promise<Write[]> {
-    const stored = await queryAt(host.address, 'select number from ledger', patienceMs);
-    assert(stored !== undefined, `The table cannot be read on ${host.name}.`);
-    return lostWrites(writes, stored);
+    return lostWrites(writes, await queryWhenAdmitted(host, 'select number from ledger'));
   }
 
   /** Throws if both servers have ever been writable at once, or if the primary lacks an acknowledged write. */

@@ -4,8 +4,8 @@ import { chmodSync } from 'node:fs';
 import type { Host } from '../../hosts/host.ts';
 import type { Site } from '../../hosts/site.ts';
 import type { Story } from '../../hosts/steps.ts';
-import { type Database, until } from '../database.ts';
-import { useWal } from '../faults.ts';
+import { type Database, queryWhenAdmitted, until } from '../database.ts';
+import { useWalSql } from '../faults.ts';
 import { lostWrites } from '../judge.ts';
 import { configFolderOf, createCluster, serviceAddress, sql } from '../pair.ts';
 import { Session } from '../session.ts';
@@ -19,6 +19,8 @@ type Fault = (typeof faults)[number];
 
 const rowsOn = async (host: Host): Promise<string[]> =>
   (await sql(host, 'select number from ledger order by 1')).split('\n');
+
+const useWal = (host: Host, segments: number): Promise<unknown> => queryWhenAdmitted(host, useWalSql(segments));
 
 async function refusesClients(): Promise<boolean> {
   const session = new Session(serviceAddress, 30_000);
@@ -99,7 +101,9 @@ export function enduranceStory(site: Site): Story {
       database.clients.stop();
       await until(
         'the clients have left',
-        async () => (await sql(primary, "select count(*) from pg_stat_activity where usename = 'client'")) === '0',
+        async () =>
+          (await queryWhenAdmitted(primary, "select count(*) from pg_stat_activity where usename = 'client'"))[0] ===
+          '0',
       );
       await sql(primary, 'insert into ledger values (0)');
       await until('the subscriber has the last row', async () => (await rowsOn(third))[0] === '0');

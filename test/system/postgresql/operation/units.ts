@@ -114,5 +114,44 @@ export function unitStory(site: Site): Story {
         until(`${host.name} has no drop-in`, () => !existsSync(host.path('/etc/systemd/system/postgresql@.service.d'))),
       );
     },
+    'a unit with PGDATA, as in the RPM layout, starts no server either': async () => {
+      const [programs, pgdata, unit] = [
+        '/usr/lib/postgresql/17/bin',
+        '/var/lib/postgresql/rpm',
+        'postgresql-17.service',
+      ];
+      const text = `[Service]\nType=notify\nUser=postgres\nEnvironment=PGDATA=${pgdata}/\nExecStart=${programs}/postgres\nKillMode=mixed\nKillSignal=SIGINT\n`;
+      await site.both((host) => host.write(`/usr/lib/systemd/system/${unit}`, text));
+      await node1.must([
+        'runuser',
+        '-u',
+        'postgres',
+        '--',
+        `${programs}/initdb`,
+        '-N',
+        '--auth-local=peer',
+        '-c',
+        'port=5440',
+        pgdata,
+      ]);
+      await systemctl(node1, 'start', unit);
+      await node1.must([
+        'pairbeat',
+        'add',
+        'postgresql',
+        '--address',
+        serviceAddress,
+        '--cluster',
+        pgdata,
+        '--name',
+        'rpm',
+        '--yes',
+      ]);
+      await node1.must(['crm', '-w', 'resource', 'stop', 'rpm-clone']);
+      await site.both(async (host) => {
+        await systemctl(host, 'start', unit);
+        assert(!existsSync(host.path(`${pgdata}/postmaster.pid`)), `The unit started the server on ${host.name}.`);
+      });
+    },
   };
 }
