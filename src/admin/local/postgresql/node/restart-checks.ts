@@ -6,7 +6,7 @@ import { belongsTo } from '../../../../postgresql/server/root-directories.ts';
 import { replicaSlot, rewindSlot } from '../../../../postgresql/server/slots.ts';
 import type { Installation } from '../../../../postgresql/server/types.ts';
 import { listDirectory } from '../../../../postgresql/server/user-files.ts';
-import { debianReceiverSlot } from '../../../../postgresql/slots/user-slots.ts';
+import { debianReceiverSlot } from '../../../../postgresql/server/user-slots.ts';
 import { databasesOf, valuesOf } from './clusters.ts';
 
 /** A running server ignores a mistake in its files, but would not come back from the restart. */
