@@ -28,7 +28,7 @@ const requests: Readonly<Record<string, string>> = {
 
 export function authenticationOf(options: ServerOptions, peers: readonly string[]): Authentication {
   const { installation, replicationUser: role, replicationPassword = '' } = options;
-  const { file, tls, present, wanted } = roleRules(installation, role, peers);
+  const { file, tls, present, wanted } = roleRules(installation, role, peers, false);
   const all = readRules(installation.user, file, wanted ?? present);
   const admitting = (hasTls: boolean): Rule[] =>
     peers.flatMap((address) => admittingRules(all, { role, address, hasTls }));

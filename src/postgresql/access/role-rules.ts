@@ -22,7 +22,13 @@ export interface RoleRules {
 /** IPv6 has no primary address, so the peer may connect from any address of its network. */
 const sourceOf = (address: string): string => `${address.replace(/%.*/, '')}/${isIP(address) === 4 ? 32 : 64}`;
 
-export function roleRules(installation: Installation, role: string, peerAddresses: readonly string[]): RoleRules {
+/** Rules begin to require TLS only with `doesTlsWork`, because they would otherwise lock the peer out. */
+export function roleRules(
+  installation: Installation,
+  role: string,
+  peerAddresses: readonly string[],
+  doesTlsWork: boolean,
+): RoleRules {
   const configuration = readConfiguration(installation);
   const [file, tls] = [configuration.hbaFile, tlsOf(installation, configuration)];
   const present = readText(installation.user, file, 'latin1') ?? '';
@@ -46,7 +52,7 @@ export function roleRules(installation: Installation, role: string, peerAddresse
     (address) => isIP(address) !== 0 && !known.some((source) => sourceMatches(source, address)),
   );
   const sources = [...new Set([...known, ...fresh.map(sourceOf)])].slice(-sourcesMax);
-  const type = { off: 'host', on: 'hostssl', uncertain: first.type }[tls];
+  const type = { off: 'host', on: doesTlsWork ? 'hostssl' : first.type, uncertain: first.type }[tls];
   const block = accessRules(role, sources).map((rule) => rule.replace('host', type) + setUpNote);
   // The administrator's own rules for this role keep their effect.
   const lastLine = Math.max(

@@ -6,8 +6,9 @@ import type { Finding } from '../../core/findings/report.ts';
 import { signal as sendSignal } from '../../io/process/process-identity.ts';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { authenticationOf } from '../access/authentication.ts';
-import { roleRules } from '../access/role-rules.ts';
+import { type RoleRules, roleRules } from '../access/role-rules.ts';
 import { admittingRules, isForNetwork, namesRole, readRules } from '../access/rules.ts';
+import { doBothOfferTls } from '../access/tls-probe.ts';
 import { errorCode } from '../server/outcome.ts';
 import { findPostmaster } from '../server/processes.ts';
 import type { ServerOptions } from '../server/types.ts';
@@ -67,13 +68,21 @@ function weakness(options: ServerOptions, file: string, peers: readonly string[]
 
 export const accessCheck: Check = {
   intervalMs: 3000,
-  async run({ server: { options }, upstream: { hosts }, seen, isManaged, signal }) {
+  async run({ server: { options }, upstream: { hosts, port }, seen, isManaged, signal }) {
     if (hosts.length === 0 || seen.kind === 'stopped' || seen.kind === 'unresponsive') return [];
     // A name in pg_hba.conf would make the login of every client wait for a reverse lookup.
     const found = await Promise.all(hosts.map((host) => lookup(host, { all: true }).catch(() => [])));
     signal.throwIfAborted();
     const addresses = found.flat().map(({ address }) => address);
-    const { file, present, wanted = present } = roleRules(options.installation, options.replicationUser, addresses);
+    const rulesIf = (doesTlsWork: boolean): RoleRules =>
+      roleRules(options.installation, options.replicationUser, addresses, doesTlsWork);
+    const ownPort =
+      isManaged && rulesIf(true).wanted !== rulesIf(false).wanted
+        ? findPostmaster(options.installation)?.port
+        : undefined;
+    const doesTlsWork = ownPort !== undefined && (await doBothOfferTls(addresses, port ?? ownPort, ownPort));
+    signal.throwIfAborted();
+    const { file, present, wanted = present } = rulesIf(doesTlsWork);
     const isDue = isManaged && addresses.length > 0 && wanted !== present;
     return [
       ...(isDue ? update(options, file, wanted) : []),

@@ -1,6 +1,7 @@
 /** Queries the peer's server. It uses psql, so that authentication and TLS work exactly as they do for replication. */
 
 import { statSync } from 'node:fs';
+import { jsonParser } from '../../core/base/json.ts';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import { authenticationHint } from '../access/authentication.ts';
 import { limitSettings } from '../server/control-data.ts';
@@ -35,6 +36,15 @@ const queryMs = 30_000;
 const downloadMaxBytes = 200_000_000;
 /** The server's own message may be translated, but two spaces always follow its severity. */
 const refusalByServer = /failed: [^:\n]+: {2}/;
+
+const parseTablespaces = jsonParser({
+  type: 'array',
+  items: {
+    type: 'object',
+    properties: { oid: { type: 'string' }, location: { type: 'string' } },
+    required: ['oid', 'location'],
+  },
+});
 
 const factsSql = `
   SELECT system_identifier, current_setting('server_version_num'), timeline, pg_current_wal_lsn(),
@@ -113,7 +123,13 @@ export class Primary {
   async tablespaces(): Promise<Tablespace[]> {
     const columns = await this.ask(`SELECT jsonb_agg(spaces) FROM (
       SELECT oid::text, pg_tablespace_location(oid) AS location FROM pg_tablespace) spaces WHERE location LIKE '/%'`);
-    return JSON.parse(columns.join('|') || '[]') as Tablespace[];
+    const parsed = parseTablespaces(columns.join('|') || '[]');
+    if (!parsed.ok)
+      throw new ServerError(
+        'primary-unavailable',
+        `The primary's tablespaces cannot be read: ${parsed.problem.reason}.`,
+      );
+    return parsed.value;
   }
 
   /** Copies a file of the primary's data directory. */

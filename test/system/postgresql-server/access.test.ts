@@ -103,6 +103,9 @@ describe.each(versions)('PostgreSQL %i', { timeout: 300_000 }, (version) => {
     await soon(async () => expect(await logIn(primary, '127.0.0.9', 'require')).toContain('rejects'));
     expect(await logIn(primary, '127.0.0.1', 'disable')).toContain('rejects');
     await replica.join(primary);
+    await findings(replica);
+    await replica.shutDown();
+    await replica.join(primary);
     expect(await replica.sql('SHOW primary_conninfo')).toContain('channel_binding=require');
     await findings(primary, '127.0.0.9');
     await soon(async () => expect(await logIn(primary, '127.0.0.9', 'require')).toBe(''));
@@ -110,6 +113,15 @@ describe.each(versions)('PostgreSQL %i', { timeout: 300_000 }, (version) => {
     await replica.becomePrimary();
     await findings(replica);
     expect(await primary.join(replica)).toBe('follow');
+  });
+
+  it('does not require TLS that is configured, but that the server does not offer', async () => {
+    const [primary, replica] = await pairWith(version, ofRelease110('127.0.0.1'));
+    configure(primary, ofRelease110('127.0.0.1'), true);
+    appendFileSync(primary.installation.config, "ssl_key_file = 'missing.pem'\n");
+    await findings(primary);
+    await soon(async () => expect(await logIn(primary, '127.0.0.9', 'disable')).toContain('rejects'));
+    await replica.join(primary);
   });
 
   it('keeps replicating with a root.crt that is meant for another server', async () => {

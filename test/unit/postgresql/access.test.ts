@@ -57,7 +57,7 @@ it.each([
   ["leaves the administrator's file", own + clients, 'on', [], undefined],
 ])("an update of the role's rules %s, once", (_, hba, ssl, addresses, wanted) => {
   for (const text of [hba, wanted ?? hba])
-    expect(roleRules(installationWith(text, ssl), 'rep', addresses).wanted).toBe(wanted);
+    expect(roleRules(installationWith(text, ssl), 'rep', addresses, true).wanted).toBe(wanted);
 });
 
 it.each([
