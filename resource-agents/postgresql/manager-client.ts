@@ -1,5 +1,5 @@
 /** Passes an action to the instance manager, and replaces a manager that has died or hangs. */
-import { type ActionRequest, parseActionReply } from '../../src/core/agent-kit/resident.ts';
+import { type ActionRequest, parseActionReply, residentRevision } from '../../src/core/agent-kit/resident.ts';
 import type { AgentContext, AgentResult } from '../context.ts';
 import { failed } from '../define-agent.ts';
 import { marker, residentName } from './markers.ts';
@@ -53,7 +53,14 @@ export async function askManager(
   const { dismissals } = shared;
   shared.lastId = Math.max(shared.lastId + 1, context.nowUs());
   const peerAddresses = [...context.peerAddresses()];
-  const request: ActionRequest = { type, id: shared.lastId, timeoutMs: limitMs, parameters: values, peerAddresses };
+  const request: ActionRequest = {
+    type,
+    id: shared.lastId,
+    timeoutMs: limitMs,
+    parameters: values,
+    peerAddresses,
+    revision: residentRevision,
+  };
   // A monitor is patient, because a new manager would have to begin a running copy again.
   const hungMs = type === 'monitor' ? Math.max(silenceMs, limitMs / 2) : silenceMs;
   const isHung = (): boolean => nowMs() >= Math.max(heardMs + hungMs, shared.launchingUntilMs);

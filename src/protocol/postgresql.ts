@@ -56,3 +56,6 @@ export const parseManagerRequest = jsonParser({
   properties: { type: { enum: ['status', 'force'] } },
   required: ['type'],
 });
+
+/** The managers' attribute has the configured ID, because after a rename the two agents may receive different names. */
+export const messageAttribute = (id: string): string => `pairbeat-postgresql-${id}`;

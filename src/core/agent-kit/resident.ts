@@ -61,6 +61,9 @@ export type PairFacts = FromSchema<typeof factsSchema>;
 export const pairFactsPath = (runDir: string): string => `${runDir}/known/instances`;
 export const parsePairFacts = jsonParser(factsSchema);
 
+/** Raise this when a fix needs a new agent host or resident program. The status then names those that still run. */
+export const residentRevision: number = 1;
+
 const requestSchema = {
   type: 'object',
   properties: {
@@ -68,6 +71,7 @@ const requestSchema = {
     /** The agent repeats a request with the same ID until the reply has an exit code. */
     id: { type: 'number' },
     timeoutMs: { type: 'number' },
+    revision: { type: 'number' },
     parameters: { type: 'object', additionalProperties: { type: 'string' } },
     peerAddresses: { type: 'array', items: { type: 'string' } },
   },

@@ -3,9 +3,11 @@ import type { Problem } from '../../core/base/result.ts';
 import { compareText } from '../../core/base/types.ts';
 import { findingsAttribute, isFindingsAttribute, parseFindings } from '../../core/findings/report.ts';
 import type { NodeState } from '../../core/node/state.ts';
+import { isReplicationAttribute } from '../../core/replication/report.ts';
 import { isActive, reportOn } from './agent-reports.ts';
 import type { Mask } from './model-replication.ts';
 import type { ListedResource } from './model-resources.ts';
+import { outdatedAgent } from './outdated-agent.ts';
 
 export function withFindings(
   node: NodeState,
@@ -13,13 +15,19 @@ export function withFindings(
   mask?: Mask,
 ): readonly ListedResource[] {
   const { hidden, peerHidden } = node.attributes;
-  if (![...hidden.keys(), ...peerHidden.keys()].some(isFindingsAttribute)) return resources;
+  if (
+    ![...hidden.keys(), ...peerHidden.keys()].some((name) => isFindingsAttribute(name) || isReplicationAttribute(name))
+  )
+    return resources;
   return resources.map((resource) => {
     const findings = Object.entries(resource.on)
       .filter(([, there]) => isActive(there))
       .sort(([left], [right]) => compareText(left, right))
       .flatMap(([name]) =>
-        parseFindings(reportOn(node, resource, name, findingsAttribute) ?? '', mask).map((finding) => ({
+        [
+          ...parseFindings(reportOn(node, resource, name, findingsAttribute) ?? '', mask),
+          ...outdatedAgent(node, resource, name),
+        ].map((finding) => ({
           node: name,
           ...finding,
         })),

@@ -1,7 +1,7 @@
 /** The loop of an instance manager. Each round applies the eligibility rules, looks after the standby, and publishes. */
 import { isYes } from '../../../resource-agents/define-agent.ts';
 import { hostsOf } from '../../../resource-agents/postgresql/parameters.ts';
-import type { ActionRequest } from '../../core/agent-kit/resident.ts';
+import { type ActionRequest, residentRevision } from '../../core/agent-kit/resident.ts';
 import type { ReplicationReport } from '../../core/replication/report.ts';
 import { beforeDemotion, mayFollow, promotionOf, withoutGrant, withoutPeriod } from '../eligibility/rules.ts';
 import { EligibilityDriver } from './eligibility-driver.ts';
@@ -23,6 +23,7 @@ const greetingMs = 5000;
 
 interface Settings {
   readonly isStrict: boolean;
+  readonly revision: number;
   readonly hosts: string;
   /** The peer's addresses on the heartbeat links. */
   readonly ofLinks: readonly string[];
@@ -43,7 +44,7 @@ export class Instance {
   #cancelTimer: (() => void) | undefined;
   #inspectedMs: number;
   #change = { gist: '', atMs: 0 };
-  #settings: Settings = { isStrict: false, hosts: '', ofLinks: [] };
+  #settings: Settings = { isStrict: false, revision: residentRevision, hosts: '', ofLinks: [] };
   /** The data directory has changed, and is read again at this time. */
   inspectAtMs = Number.POSITIVE_INFINITY;
 
@@ -71,9 +72,14 @@ export class Instance {
   }
 
   /** Every request carries the resource's parameters. */
-  configure({ parameters, peerAddresses }: ActionRequest): void {
+  configure({ parameters, peerAddresses, revision = 0 }: ActionRequest): void {
     const ofLinks = peerAddresses.length > 0 ? peerAddresses : this.#settings.ofLinks;
-    this.#settings = { isStrict: isYes(parameters['strict'] ?? ''), hosts: parameters['hosts'] ?? '', ofLinks };
+    this.#settings = {
+      isStrict: isYes(parameters['strict'] ?? ''),
+      hosts: parameters['hosts'] ?? '',
+      ofLinks,
+      revision: Math.min(revision, residentRevision),
+    };
   }
 
   get isStrict(): boolean {
@@ -135,12 +141,12 @@ export class Instance {
     this.#port = driver.session.isPromoted ? (this.#port ?? (await this.parts.runningPort?.())) : undefined;
     const situation = driver.situation();
     if (situation === undefined) return;
-    const { hosts, ofLinks } = this.#settings;
+    const { hosts, ofLinks, revision } = this.#settings;
     keeper.hosts = hosts === '' ? ofLinks : hostsOf(hosts, situation.pair.peer);
     keeper.port = this.local.data.kind === 'present' ? undefined : situation.peer?.port;
     if (!this.life.isInAction) keeper.update(situation);
     this.#runChecks(situation);
-    const message = { port: this.#port, ...driver.message(situation) };
+    const message = { port: this.#port, revision, ...driver.message(situation) };
     this.publisher.publish(situation, message, this.#score(situation), this.report(situation));
     const gist = JSON.stringify([message, situation.peer]);
     if (gist !== this.#change.gist) this.#change = { gist, atMs: this.parts.clock.nowMs() };

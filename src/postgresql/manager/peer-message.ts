@@ -12,12 +12,13 @@ export interface PeerMessage extends Message {
   /** The port of a primary. A replica without data may have no settings from which to read it. */
   readonly port?: number | undefined;
   readonly copy: Copy;
+  /** The older of the agent's and the manager's `residentRevision`. */
+  readonly revision?: number;
   /** The sender's server is down or about to stop, so commits need not wait for the timeout. */
   readonly isOff: boolean;
 }
 
-/** It has the configured ID, because after a rename the two agents may receive different names. */
-export const messageAttribute = (id: string): string => `pairbeat-postgresql-${id}`;
+export { messageAttribute } from '../../protocol/postgresql.ts';
 
 const text = { type: 'string' } as const;
 const flag = { type: 'boolean' } as const;

@@ -13,6 +13,7 @@ import {
   findingsOn,
   move,
   recoversWithoutFindings,
+  reports,
   systemctl,
   unitsStartNoServer,
 } from './checks.ts';
@@ -51,8 +52,13 @@ export function releaseUpgradeStory(site: Site): Story {
       await move(database);
       await move(database);
     },
-    "the upgrade of the primary's node restarts no server, and leaves no finding": async () => {
-      await upgrade(node1);
+    "the upgrade of the primary's node restarts no server": () => upgrade(node1),
+    'the status names the restart that each old agent needs, which leaves no finding': async () => {
+      for (const host of [node2, node1]) {
+        await reports(host, new RegExp(`^note: .*${host.name} has the new release, run "systemctl restart heartbeat"`));
+        await systemctl(host, 'restart', 'heartbeat');
+        await database.recovers();
+      }
       await recoversWithoutFindings(database);
     },
     'each node survives a power cut of the other': async () => {
