@@ -121,7 +121,10 @@ async function reuseCompleteData(context: RejoinContext, control: ControlData): 
 async function rewindIfAdmitted(context: RejoinContext, local: History, common: Lsn): Promise<CopyPlan | undefined> {
   const rewound = await attempt(() => rewind(context, local, common));
   if (rewound.ok || rewound.problem.code !== 'rewind-failed') return unwrap(rewound);
-  if (await waitUntil(() => context.primary.hasFreeConnection(), connectionMs, context.signal)) return unwrap(rewound);
+  const isFree = await attempt(() =>
+    waitUntil(() => context.primary.hasFreeConnection(), connectionMs, context.signal),
+  );
+  if (!isFree.ok || isFree.value) return unwrap(rewound);
   return copyBecause('clients hold every connection of the primary, and pg_rewind needs one', false);
 }
 
