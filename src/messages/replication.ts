@@ -14,7 +14,7 @@ export const replicationMessages: MessageTable = {
   },
   'agent-finding': {
     what: '{resource} on {nodes}: {text}.',
-    advice: 'The finding ends by itself when its cause is gone.',
+    advice: 'Correct that on {nodes}. The finding then ends without a cleanup.',
   },
   'replication-move-unsafe': {
     what: `A move of {resource} can lose writes, or leave it without a primary: ${cause}`,

@@ -67,7 +67,7 @@ function weakness(options: ServerOptions, file: string, peers: readonly string[]
 }
 
 export const accessCheck: Check = {
-  intervalMs: 3000,
+  intervalMs: 10_000,
   async run({ server: { options }, upstream: { hosts, port }, seen, isManaged, signal }) {
     if (hosts.length === 0 || seen.kind === 'stopped' || seen.kind === 'unresponsive') return [];
     // A name in pg_hba.conf would make the login of every client wait for a reverse lookup.

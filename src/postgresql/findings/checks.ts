@@ -1,7 +1,7 @@
 /** The checks of an instance manager. */
 
 import { accessCheck } from './access.ts';
-import { ArchiverCheck, interruptedArchivingCheck } from './archive/archiver.ts';
+import { ArchiverCheck, interruptedArchivingCheck, replicaArchiverCheck } from './archive/archiver.ts';
 import { PrimaryArchiveCheck } from './archive/primary-check.ts';
 import { ReplicaArchiveCheck } from './archive/replica-check.ts';
 import type { Check } from './check.ts';
@@ -22,6 +22,7 @@ export const createChecks = (): readonly Check[] => [
   new PrimaryArchiveCheck(),
   new ReplicaArchiveCheck(),
   interruptedArchivingCheck,
+  replicaArchiverCheck,
   new FailoverSlotsCheck(),
   localSlotsCheck,
 ];

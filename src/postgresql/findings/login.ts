@@ -9,7 +9,7 @@ export const loginCheck: Check = {
     if (answer.ok || !/pg_hba\.conf|authentication failed/.test(answer.problem.message)) return [];
     return [
       warning(
-        `The server refuses new sessions of Pairbeat, so the replication cannot be restored after a failover. Put "local all ${installation.user.name} peer" first in pg_hba.conf, and reload the server.`,
+        `The server refuses new sessions of Pairbeat, so the replication cannot be restored after a failover. Put "local all ${installation.user.name} peer" first in pg_hba.conf, and run "pkill -HUP -F ${installation.pgdata}/postmaster.pid" as ${installation.user.name}.`,
       ),
     ];
   },

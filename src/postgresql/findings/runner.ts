@@ -53,12 +53,22 @@ export class CheckRunner {
     for (const entry of this.#entries) entry.failing = undefined;
   }
 
+  #replace(entry: Entry, findings: readonly Finding[]): void {
+    const { log } = this.#server.options;
+    const without = (all: readonly Finding[], others: readonly Finding[]): Finding[] =>
+      all.filter(({ text }) => !others.some((other) => other.text === text));
+    for (const { text } of without(entry.findings, findings))
+      log('info', `This finding has ended: ${text.split('. ')[0]}.`);
+    for (const { level, text } of without(findings, entry.findings)) log(level === 'note' ? 'info' : level, text);
+    entry.findings = findings;
+  }
+
   async #runOne(entry: Entry, context: CheckContext): Promise<void> {
     entry.dueMs = Number.POSITIVE_INFINITY;
     const result = await attempt(() => entry.check.run(context));
     entry.dueMs = context.signal.aborted ? 0 : performance.now() + entry.check.intervalMs;
     if (context.signal.aborted) return;
-    if (result.ok) entry.findings = result.value;
+    if (result.ok) this.#replace(entry, result.value);
     // The replication report already names a server that does not answer.
     const isAnswering = context.seen.kind === 'primary' || context.seen.kind === 'standby';
     entry.failing =

@@ -2,6 +2,7 @@
 import type { Finding } from '../../core/findings/report.ts';
 import { failoverSlotsOf } from '../rejoin/failover-slots.ts';
 import { Primary } from '../rejoin/primary.ts';
+import { logPlace } from '../server/server-log.ts';
 import { writtenMode } from '../server/settings.ts';
 import { signalWorker } from '../server/titles.ts';
 import { parseUserSlots, type UserSlot, userSlotsSql } from '../server/user-slots.ts';
@@ -24,7 +25,7 @@ export const localSlotsCheck: Check = {
     const ofStaying =
       kind === 'primary'
         ? `These replication slots would not survive a move or failover: ${namesOf(staying)}. Only a logical slot with failover = true does, from PostgreSQL 17 on.`
-        : `These replication slots of the replica do not follow the primary: ${namesOf(staying)}. They keep WAL, and can hold back VACUUM. Drop those that nothing reads.`;
+        : `These replication slots of the replica do not follow the primary: ${namesOf(staying)}. They keep WAL, and can hold back VACUUM. If nothing reads one, run "SELECT pg_drop_replication_slot('NAME')" on this node.`;
     const level = staying.some(({ isFailover }) => isFailover) ? warning : note;
     return [...(lost.length > 0 ? [warning(ofLost)] : []), ...(staying.length > 0 ? [level(ofStaying)] : [])];
   },
@@ -58,7 +59,7 @@ export class FailoverSlotsCheck implements Check {
       return [];
     }
     const remedy = isLogical
-      ? `A copy becomes usable when the slot's consumer has read newer changes. If this lasts, start the consumer, and see ${installation.logFile}.`
+      ? `A copy becomes usable when the slot's consumer has read newer changes. If this lasts, start the consumer, and see ${logPlace(installation)}.`
       : 'Set wal_level = logical on this node too, put it into standby, and bring it online.';
     return [
       warning(

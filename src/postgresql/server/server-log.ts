@@ -1,6 +1,6 @@
 /** Opens the file that receives the server's output, and reads it to explain a failure. */
 import { constants, openSync, renameSync, statSync } from 'node:fs';
-import { resolve } from 'node:path';
+import { dirname, resolve } from 'node:path';
 import { withRightsOf } from '../../io/process/spawn-as-user.ts';
 import type { Installation, ServerOptions } from './types.ts';
 import { exists, readBytes, readText } from './user-files.ts';
@@ -28,13 +28,21 @@ export function openLog({ installation, log }: ServerOptions): number | undefine
   }
 }
 
+function collectedLog({ user, pgdata }: Installation): string | undefined {
+  const file = /^\w+ (.+)/.exec(readText(user, resolve(pgdata, 'current_logfiles')) ?? '')?.[1];
+  return file && resolve(pgdata, file);
+}
+
+/** Names the log of a running server for a message. The name of a collected file changes with each rotation. */
+export function logPlace(installation: Installation): string {
+  const collected = collectedLog(installation);
+  return collected === undefined ? installation.logFile : `the log in ${dirname(collected)}`;
+}
+
 /** Returns a function that reads the end of what the server has logged since this call, also through logging_collector. */
 export function watchLog(installation: Installation): () => string {
-  const { user, pgdata, logFile } = installation;
-  const files = (): string[] => {
-    const collected = /^\w+ (.+)/.exec(readText(user, resolve(pgdata, 'current_logfiles')) ?? '')?.[1];
-    return collected === undefined ? [logFile] : [logFile, resolve(pgdata, collected)];
-  };
+  const { user, logFile } = installation;
+  const files = (): string[] => [logFile, collectedLog(installation) ?? []].flat();
   const starts = new Map(files().map((file) => [file, sizeOf(installation, file)]));
   const tail = (file: string): string => {
     try {

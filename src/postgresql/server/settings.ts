@@ -103,6 +103,8 @@ export function writeSettings(options: ServerOptions, mode: Mode): boolean {
   const lines = [...Object.entries(settings), ...unset].map(([name, value]) => `${name} = ${quoted(value)}\n`);
   const text = `# Pairbeat rewrites this file. Put your own settings in postgresql.conf.\n${lines.join('')}`;
   const wasIncluded = !ensureInclude(installation, settings);
+  if (!wasIncluded)
+    options.log('info', `Added the include of ${managedFileName} to the end of ${installation.config}.`);
   const wasCurrent = readText(installation.user, managedFile(installation))?.trimEnd() === text.trimEnd();
   replaceFile(installation.user, managedFile(installation), Buffer.from(text), { mode: 0o644 });
   return removeOverrides(options, { ...settings, ...recoveryTargets }) || !wasIncluded || !wasCurrent;

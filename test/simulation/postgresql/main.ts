@@ -4,7 +4,7 @@ import { parseArguments } from '../../support/arguments.ts';
 import { exitCode, report, reportCheck } from '../../support/results.ts';
 import { calls } from './adapters.ts';
 import { faultKinds } from './faults.ts';
-import { type Case, type Run, runCase } from './run.ts';
+import { type Case, type Run, runCase } from './run-case.ts';
 import { trials } from './trials.ts';
 
 const { values } = parseArguments({

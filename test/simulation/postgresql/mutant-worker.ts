@@ -1,7 +1,7 @@
 /** Runs cases with one mutant at a time. mutants.ts bundles it with the instrumented sources. */
 import { switchboard } from '../simulator/mutation/instrument.ts';
 import type { JobResult } from '../simulator/mutation/worker.ts';
-import { type Case, runCase } from './run.ts';
+import { type Case, runCase } from './run-case.ts';
 
 export interface Job {
   readonly which: Case;

@@ -191,6 +191,15 @@ describe.each(versions)('the WAL archive of PostgreSQL %i', (version) => {
     expect(await checked).toEqual([]);
   });
 
+  it('is a finding if only the primary would write to it', async () => {
+    const { first, second } = await archivingPair(version);
+    expect(await check(second, first)).not.toContain('would not');
+    await second.shutDown();
+    configure(second, 'archive_mode = off');
+    await second.join(first);
+    expect(await check(second, first)).toContain('warning: The primary archives its WAL, but this server would not');
+  });
+
   it('names a gap until the next backup', async () => {
     const { first, second, archive } = await archivingPair(version);
     archive.fail();

@@ -7,10 +7,11 @@ import type { LocalServer } from '../../../../src/postgresql/server/server.ts';
 beforeEach(() => void vi.useFakeTimers());
 afterEach(() => void vi.useRealTimers());
 
+const log = vi.fn();
 const seen = { kind: 'standby', isStreaming: true, received: 0n, replayed: 0n } as const;
 const runnerOf = (...runs: Check['run'][]) =>
   new CheckRunner(
-    {} as LocalServer,
+    { options: { log } } as unknown as LocalServer,
     runs.map((run) => ({ intervalMs: 5000, run })),
   );
 
@@ -38,6 +39,19 @@ it('keeps the findings of a failing check, and reports the failure after a minut
   expect(await findingsAfter(20, runner)).toEqual(['full', expect.stringContaining('no answer')]);
   run.mockResolvedValue([]);
   expect(await findingsAfter(6, runner)).toEqual([]);
+});
+
+it('logs a finding when it begins and when it ends', async () => {
+  log.mockClear();
+  const run = vi.fn().mockReturnValue([warning('The disk is full. Free some space.')]);
+  const runner = runnerOf(run);
+  await findingsAfter(12, runner);
+  run.mockReturnValue([]);
+  await findingsAfter(12, runner);
+  expect(log.mock.calls).toEqual([
+    ['warning', 'The disk is full. Free some space.'],
+    ['info', 'This finding has ended: The disk is full.'],
+  ]);
 });
 
 it('discards the result of a check that an action has aborted', async () => {
