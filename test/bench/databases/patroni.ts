@@ -27,8 +27,9 @@ function configuration(host: Host, etcd: Host): object {
       authentication: { superuser: account('postgres'), replication: account('replicator') },
       pg_hba: [
         'local all all trust',
-        // Without this rule Patroni cannot read a standby's timeline, and never rewinds it.
+        // Without these two rules Patroni cannot read a standby's timeline, and never rewinds it.
         'local replication all trust',
+        'host replication all 127.0.0.1/32 trust',
         'host all all 192.168.122.0/24 trust',
         'host replication all 192.168.122.0/24 trust',
       ],
