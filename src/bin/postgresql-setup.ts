@@ -1,5 +1,5 @@
 /** Performs one step of `pairbeat add postgresql` on this node, writes its result to a file, and exits. */
-import { performStep } from '../admin/local/postgresql/node/perform.ts';
+import { performStep } from '../admin/procedures/postgresql/node/perform.ts';
 import { replacePlainFile } from '../io/files/plain-file.ts';
 import { setupSteps } from '../protocol/postgresql-setup.ts';
 

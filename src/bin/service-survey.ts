@@ -1,6 +1,7 @@
 /** Finds the ports of the services on this node, and writes the result to the given file. */
-import { runProgram } from '../admin/local/init/systemd.ts';
+
 import { surveyServices } from '../admin/local/service-survey.ts';
+import { runProgram } from '../admin/procedures/init/systemd.ts';
 import { parseSurveyOrder } from '../daemon/requests/programs.ts';
 import { replacePlainFile } from '../io/files/plain-file.ts';
 

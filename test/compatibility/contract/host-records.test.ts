@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
-import { readRecord } from '../../../src/admin/local/init/record.ts';
-import { readLog } from '../../../src/admin/local/postgresql/node/undo-log.ts';
+import { readRecord } from '../../../src/admin/procedures/init/record.ts';
+import { readLog } from '../../../src/admin/procedures/postgresql/node/undo-log.ts';
 import type { WatchdogDriver } from '../../../src/core/config/runtime/watchdog-driver.ts';
 import { TestRecords } from '../../../src/daemon/watchdog/test-records.ts';
 import { createDurableFiles } from '../../../src/io/files/durable-file.ts';

@@ -6,7 +6,7 @@ import { createConnection, Socket } from 'node:net';
 import { join } from 'node:path';
 import { readConfigurationText, readSettingsText } from '../../../src/admin/input-text.ts';
 import { keepalivedFiles } from '../../../src/admin/keepalived-files.ts';
-import { cibBytesMax, readInput } from '../../../src/admin/local/switch/conversion.ts';
+import { cibBytesMax, readInput } from '../../../src/admin/procedures/switch/conversion.ts';
 import { exceededLimit } from '../../../src/cli/crm/configure/text-limits.ts';
 import { jsonParser } from '../../../src/core/base/json.ts';
 import { success } from '../../../src/core/base/result.ts';

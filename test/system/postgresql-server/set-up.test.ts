@@ -2,12 +2,12 @@
 import { appendFileSync, readdirSync } from 'node:fs';
 import { join } from 'node:path';
 import { describe, expect, it } from 'vitest';
-import { changingSteps } from '../../../src/admin/local/postgresql/node/changes.ts';
-import { examine, valuesOf } from '../../../src/admin/local/postgresql/node/clusters.ts';
-import { checkReplica, describe as describeDatabase } from '../../../src/admin/local/postgresql/node/needs.ts';
-import { mistakeInSettings, unloggedData } from '../../../src/admin/local/postgresql/node/restart-checks.ts';
-import { startService } from '../../../src/admin/local/postgresql/node/service.ts';
-import { undo } from '../../../src/admin/local/postgresql/node/undo.ts';
+import { changingSteps } from '../../../src/admin/procedures/postgresql/node/changes.ts';
+import { examine, valuesOf } from '../../../src/admin/procedures/postgresql/node/clusters.ts';
+import { checkReplica, describe as describeDatabase } from '../../../src/admin/procedures/postgresql/node/needs.ts';
+import { mistakeInSettings, unloggedData } from '../../../src/admin/procedures/postgresql/node/restart-checks.ts';
+import { startService } from '../../../src/admin/procedures/postgresql/node/service.ts';
+import { undo } from '../../../src/admin/procedures/postgresql/node/undo.ts';
 import { otherUsers } from '../../support/abilities.ts';
 import { needs } from '../../support/needs.ts';
 import { soon } from '../../support/soon.ts';

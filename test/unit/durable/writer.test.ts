@@ -4,8 +4,14 @@ import * as fs from 'node:fs';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { write } from '../../../packaging/tools.ts';
-import { runProgram } from '../../../src/admin/local/init/systemd.ts';
-import { outputOf, removeFile, thisMachine, writeFile, writeOwnFile } from '../../../src/admin/local/switch/machine.ts';
+import { runProgram } from '../../../src/admin/procedures/init/systemd.ts';
+import {
+  outputOf,
+  removeFile,
+  thisMachine,
+  writeFile,
+  writeOwnFile,
+} from '../../../src/admin/procedures/switch/machine.ts';
 import { createDurably, outputDurably, replaceDurably } from '../../../src/durable/files.ts';
 import { remoteReplace } from '../../../src/durable/remote-files.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';

@@ -88,12 +88,8 @@ const allowed: Readonly<Record<string, readonly string[]>> = {
  */
 const alsoAllowed: Readonly<Record<string, readonly string[]>> = {
   'src/admin/local': ['src/daemon', 'src/io', 'src/ports'],
-  'src/admin/local/init': ['src/daemon', 'src/io'],
-  'src/admin/local/postgresql': ['src/postgresql'],
-  'src/admin/local/postgresql/node': ['src/io', 'src/postgresql'],
-  'src/admin/local/switch': ['src/io'],
   'src/admin/local/unit-guard': ['src/daemon', 'src/io', 'src/ports', 'src/postgresql'],
-  'src/admin/local/witness': ['src/daemon', 'src/io', 'src/ports'],
+  'src/admin/procedures': ['src/daemon', 'src/io', 'src/ports', 'src/postgresql', 'src/readiness'],
   'src/cli/common/check': ['src/daemon'],
   'src/cli/heartbeat/daemon': ['src/daemon', 'src/io'],
 };
@@ -173,7 +169,8 @@ export function layeringViolations(imports: readonly Import[]): Violation[] {
     if (target === layer) return [];
     if (target === 'src/durable' && !withoutFiles.includes(layer)) return [];
     if (target !== undefined && allowed[layer]?.includes(target)) return [];
-    if (target !== undefined && alsoAllowed[dirname(entry.file)]?.includes(target)) return [];
+    const folder = dirname(entry.file).replace(/^(src\/admin\/procedures)\/.*/, '$1');
+    if (target !== undefined && alsoAllowed[folder]?.includes(target)) return [];
     return [{ ...entry, rule: `${layer} may not import from ${target ?? 'there'}` }];
   });
 }

@@ -32,13 +32,13 @@ function writesDirectly(text: string): boolean {
 const direct: Readonly<Record<string, string>> = {
   'writes a block that nobody reads': 'io/health/disk-probe',
   'syncs by itself': `
-    admin/local/init/set-aside admin/rewrite-file io/files/file-operations io/files/spare-files io/journal/export
+    admin/procedures/init/set-aside admin/rewrite-file io/files/file-operations io/files/spare-files io/journal/export
     postgresql/rejoin/diverged-wal postgresql/rejoin/full-copy postgresql/rejoin/own-files postgresql/rejoin/storage
     postgresql/rejoin/rewind-directory postgresql/rejoin/tablespaces
     postgresql/server/root-directories postgresql/server/user-files
     postgresql/rejoin/failover-slots`,
   'describes processes of this boot, mostly in /run': `
-    admin/local/postgresql/node/command-lock admin/pid-file agent-host/inventory/call-store agent-host/lease/lease-record
+    admin/procedures/postgresql/node/command-lock admin/pid-file agent-host/inventory/call-store agent-host/lease/lease-record
     agent-host/main agent-host/respawn/respawn-record agent-host/sessions bin/contact-probe bin/postgresql-setup
     bin/service-survey daemon/requests/programs
     cli/common/pacemaker/fence-history cli/heartbeat/cl-respawn cli/pacemaker/crm-mon/crm-mon container/prepare
@@ -55,7 +55,7 @@ const direct: Readonly<Record<string, string>> = {
   'is repeated at each start':
     'daemon/startup/full-disk io/files/fifo io/files/private-directory io/files/trusted-path',
   'is temporary': `
-    admin/local/report-archive admin/local/witness/server-access cli/crm/levels/configure-edit
+    admin/local/report-archive admin/procedures/witness/server-access cli/crm/levels/configure-edit
     io/agent-kit/conformance-test io/fencing/stonith-plugin`,
   'is a log or a cache, for which nothing may wait': `
     agent-host/host-log cli/crm/context/completion-names cli/crm/interactive io/agents/built-in/program-log
@@ -73,9 +73,9 @@ const writesByProgram = (text: string): boolean =>
 
 const byProgram: Readonly<Record<string, string>> = {
   'syncs the file system afterwards':
-    'admin/local/switch/machine admin/local/switch/steps io/witness/qnetd/enrolment-scripts',
-  'is in /run, or temporary': 'admin/local/switch/prepare-switch admin/local/switch/services',
-  'is synced by the reload that follows': 'admin/local/switch/witness',
+    'admin/procedures/switch/machine admin/procedures/switch/steps io/witness/qnetd/enrolment-scripts',
+  'is in /run, or temporary': 'admin/procedures/switch/prepare-switch admin/procedures/switch/services',
+  'is synced by the reload that follows': 'admin/procedures/switch/witness',
 };
 
 describe.each([

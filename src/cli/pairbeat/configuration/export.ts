@@ -24,7 +24,7 @@ export function addExport(program: Command, session: Session): void {
       return session.finish(fail(invocationOf(session, 'export', options), { code: 'usage', fields: { reason } }));
     }
     const { runMove } = await import('./pacemaker-move.ts');
-    const { cibForPacemaker, convertToPacemaker } = await import('../../../admin/local/switch/read-pairbeat.ts');
+    const { cibForPacemaker, convertToPacemaker } = await import('../../../admin/procedures/switch/read-pairbeat.ts');
     const directories = directoriesOf(session, options);
     const input = { directories, cib: options.cib, peerHost: options.peer, isSwitch: options.switch === true };
     const code = await runMove({

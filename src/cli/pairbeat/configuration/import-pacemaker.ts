@@ -36,7 +36,7 @@ export const pacemakerSource: ImportSource = {
     if (options.peer !== undefined && !options.switch && !options.back)
       return misuse('--peer needs --switch or --back.');
     const { runMove } = await import('./pacemaker-move.ts');
-    const { cibForPairbeat, convertFromPacemaker } = await import('../../../admin/local/switch/read-pacemaker.ts');
+    const { cibForPairbeat, convertFromPacemaker } = await import('../../../admin/procedures/switch/read-pacemaker.ts');
     const input = { corosync, cib: cibPath ?? options.cib, sbd: options.sbd, devices };
     return runMove({
       invocation,

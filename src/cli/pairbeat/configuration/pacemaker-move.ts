@@ -1,7 +1,7 @@
 /**
  * What `pairbeat import pacemaker` and `pairbeat export pacemaker` have in common: they write the converted files to a
  * directory and print the remarks. With `--switch` they then hand the running resources to the other cluster manager.
- * src/admin/local/switch does the work. This file is loaded only when one of the two commands runs.
+ * src/admin/procedures/switch does the work. This file is loaded only when one of the two commands runs.
  */
 
 import { resolve } from 'node:path';
@@ -11,20 +11,20 @@ import {
   type Converted,
   readConversion,
   writeConversion,
-} from '../../../admin/local/switch/conversion.ts';
-import { thisMachine } from '../../../admin/local/switch/machine.ts';
-import { type ManagerName, otherThan } from '../../../admin/local/switch/managers.ts';
-import { switchBegunOn } from '../../../admin/local/switch/marker.ts';
-import { checkStartingPoint, machinesOf, prepareSwitch } from '../../../admin/local/switch/prepare-switch.ts';
-import { qdeviceRemarks } from '../../../admin/local/switch/qdevice.ts';
-import { lockSwitch, runSwitch, turnBack } from '../../../admin/local/switch/run-switch.ts';
+} from '../../../admin/procedures/switch/conversion.ts';
+import { thisMachine } from '../../../admin/procedures/switch/machine.ts';
+import { type ManagerName, otherThan } from '../../../admin/procedures/switch/managers.ts';
+import { switchBegunOn } from '../../../admin/procedures/switch/marker.ts';
+import { checkStartingPoint, machinesOf, prepareSwitch } from '../../../admin/procedures/switch/prepare-switch.ts';
+import { qdeviceRemarks } from '../../../admin/procedures/switch/qdevice.ts';
+import { lockSwitch, runSwitch, turnBack } from '../../../admin/procedures/switch/run-switch.ts';
 import {
   loadState,
   type StepName,
   type SwitchState,
   saveState,
   stepNames,
-} from '../../../admin/local/switch/switch-state.ts';
+} from '../../../admin/procedures/switch/switch-state.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import { maskData } from '../../../core/base/secret.ts';
 import { removeDurably, renameDurably } from '../../../durable/files.ts';

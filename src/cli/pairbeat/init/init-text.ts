@@ -1,9 +1,9 @@
 /** Formats the plan and the result of `pairbeat init`. */
 import type { Move } from '../../../admin/drill/run-drill.ts';
-import { clusterPort, type HostNetworks } from '../../../admin/local/init/host.ts';
-import { linkText, linkToAddress } from '../../../admin/local/init/networks.ts';
-import { filesOf, type InitPlan } from '../../../admin/local/init/plan.ts';
-import type { InitOutcome } from '../../../admin/local/init/run-init.ts';
+import { clusterPort, type HostNetworks } from '../../../admin/procedures/init/host.ts';
+import { linkText, linkToAddress } from '../../../admin/procedures/init/networks.ts';
+import { filesOf, type InitPlan } from '../../../admin/procedures/init/plan.ts';
+import type { InitOutcome } from '../../../admin/procedures/init/run-init.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
 import { wrap } from '../../common/text.ts';
 import { protectionText } from '../witness/witness-text.ts';

@@ -1,9 +1,9 @@
 /** The forms of `pairbeat init` that act on this host only: `--serve`, `--join` and `--undo`. */
-import { type Streams, serveHost } from '../../../admin/local/init/channel.ts';
-import { clusterPort } from '../../../admin/local/init/host.ts';
-import { type LocalHost, localHost } from '../../../admin/local/init/local-host.ts';
-import { joinHost } from '../../../admin/local/init/pairing.ts';
-import { lockWaitSeconds } from '../../../admin/local/init/run-init.ts';
+import { type Streams, serveHost } from '../../../admin/procedures/init/channel.ts';
+import { clusterPort } from '../../../admin/procedures/init/host.ts';
+import { type LocalHost, localHost } from '../../../admin/procedures/init/local-host.ts';
+import { joinHost } from '../../../admin/procedures/init/pairing.ts';
+import { lockWaitSeconds } from '../../../admin/procedures/init/run-init.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';

@@ -1,7 +1,7 @@
 /** Checks the arguments of `pairbeat init`, and asks for those that are missing. */
 import { createInterface } from 'node:readline';
-import { readAddress } from '../../../admin/local/init/networks.ts';
-import type { InitRequest } from '../../../admin/local/init/plan.ts';
+import { readAddress } from '../../../admin/procedures/init/networks.ts';
+import type { InitRequest } from '../../../admin/procedures/init/plan.ts';
 import { checkUrl } from '../../../admin/requests.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { readWitnessAddress } from '../../../core/config/syntax/witness-address.ts';

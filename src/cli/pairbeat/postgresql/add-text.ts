@@ -1,7 +1,7 @@
 /** Formats the plan and the result of `pairbeat add postgresql`. */
-import type { AddOutcome } from '../../../admin/local/postgresql/add.ts';
-import { labelOf } from '../../../admin/local/postgresql/node/steps.ts';
-import type { AddPlan } from '../../../admin/local/postgresql/plan.ts';
+import type { AddOutcome } from '../../../admin/procedures/postgresql/add.ts';
+import { labelOf } from '../../../admin/procedures/postgresql/node/steps.ts';
+import type { AddPlan } from '../../../admin/procedures/postgresql/plan.ts';
 import { wrap } from '../../common/text.ts';
 
 export const rollbackTexts = {

@@ -1,10 +1,10 @@
 /** Checks the options of `pairbeat add postgresql`, runs it, and prints its result. */
 import { isIP } from 'node:net';
-import { readAddress } from '../../../admin/local/init/networks.ts';
-import { addPostgresql } from '../../../admin/local/postgresql/add.ts';
-import { takeLock } from '../../../admin/local/postgresql/node/command-lock.ts';
-import { runningPair } from '../../../admin/local/postgresql/pair.ts';
-import type { AddRequest } from '../../../admin/local/postgresql/plan.ts';
+import { readAddress } from '../../../admin/procedures/init/networks.ts';
+import { addPostgresql } from '../../../admin/procedures/postgresql/add.ts';
+import { runningPair } from '../../../admin/procedures/postgresql/pair.ts';
+import type { AddRequest } from '../../../admin/procedures/postgresql/plan.ts';
+import { takeLock } from '../../../admin/procedures/runner/command-lock.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { describeWithAdvice } from '../../../messages/catalogue.ts';
 import { fail, type Invocation, succeed, warn } from '../../common/report.ts';

@@ -4,8 +4,8 @@
  */
 
 import type { Command } from 'commander';
-import { missingSetup } from '../../../admin/local/init/missing-setup.ts';
-import { switchBegunOn } from '../../../admin/local/switch/marker.ts';
+import { missingSetup } from '../../../admin/procedures/init/missing-setup.ts';
+import { switchBegunOn } from '../../../admin/procedures/switch/marker.ts';
 import { ask, connect } from '../../../client/connection.ts';
 import type { Problem } from '../../../core/base/result.ts';
 import { describe } from '../../../messages/catalogue.ts';

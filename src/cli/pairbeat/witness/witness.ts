@@ -1,13 +1,13 @@
 /**
- * `pairbeat witness add`, `status` and `remove`: the options and the output. src/admin/local/witness does the work on
+ * `pairbeat witness add`, `status` and `remove`: the options and the output. src/admin/procedures/witness does the work on
  * both nodes, and is imported only when it is needed, because it loads the parsers and the clients of the witness.
  *
  * The hidden action `step` is what `add` and `remove` run on the peer over ssh.
  */
 
 import type { Command } from 'commander';
-import type { NodeProblem, PairOptions } from '../../../admin/local/witness/pair-change.ts';
-import type { WitnessChoice } from '../../../admin/local/witness/steps.ts';
+import type { NodeProblem, PairOptions } from '../../../admin/procedures/witness/pair-change.ts';
+import type { WitnessChoice } from '../../../admin/procedures/witness/steps.ts';
 import { isWitnessInEffect } from '../../../admin/witness-state.ts';
 import { inputBytesMax, readBoundedStream, reasonOf } from '../../../client/bounded-input.ts';
 import { ask } from '../../../client/connection.ts';
@@ -137,7 +137,7 @@ async function add(
 ): Promise<number> {
   const given = await readCredentialOptions(flags, invocation.terminal);
   if (!given.ok) return fail(invocation, given.problem);
-  const { addWitness } = await import('../../../admin/local/witness/add.ts');
+  const { addWitness } = await import('../../../admin/procedures/witness/add.ts');
   const localCommand = (witness: WitnessChoice): string => localAddCommand(witness, flags);
   const { name, watchdog, ssh: qnetdLogin } = flags;
   const added = await addWitness({
@@ -184,7 +184,7 @@ const withoutFencing =
   'Add a device or a witness, or run: crm configure property stonith-enabled=false\n';
 
 async function remove({ invocation, pair }: Call): Promise<number> {
-  const { localRemoveCommand, removeWitness } = await import('../../../admin/local/witness/remove.ts');
+  const { localRemoveCommand, removeWitness } = await import('../../../admin/procedures/witness/remove.ts');
   const removed = await removeWitness(pair);
   if (!removed.ok) return failOnNode(invocation, removed.problem);
   const { nodes, remaining, status } = removed.value;
@@ -216,8 +216,8 @@ async function showStatus({ invocation, pair }: Call): Promise<number> {
 }
 
 async function step({ invocation, pair }: Call): Promise<number> {
-  const { localNode } = await import('../../../admin/local/witness/local-node.ts');
-  const { answerStep } = await import('../../../admin/local/witness/remote-node.ts');
+  const { localNode } = await import('../../../admin/procedures/witness/local-node.ts');
+  const { answerStep } = await import('../../../admin/procedures/witness/remote-node.ts');
   let request = '';
   try {
     // A request carries several files of credentials.

@@ -1,11 +1,11 @@
 /** How the switch between Pacemaker and Pairbeat reads the answers of the programs that it runs on a node. */
 import { expect, it } from 'vitest';
-import { holds, type Machine, thisMachine } from '../../../../src/admin/local/switch/machine.ts';
-import { isRunning, managers } from '../../../../src/admin/local/switch/managers.ts';
-import { checkStartingPoint } from '../../../../src/admin/local/switch/prepare-switch.ts';
-import { qdeviceRemarks } from '../../../../src/admin/local/switch/qdevice.ts';
-import { enabledServices } from '../../../../src/admin/local/switch/services.ts';
-import { checkWatchdog } from '../../../../src/admin/local/switch/watchdog.ts';
+import { holds, type Machine, thisMachine } from '../../../../src/admin/procedures/switch/machine.ts';
+import { isRunning, managers } from '../../../../src/admin/procedures/switch/managers.ts';
+import { checkStartingPoint } from '../../../../src/admin/procedures/switch/prepare-switch.ts';
+import { qdeviceRemarks } from '../../../../src/admin/procedures/switch/qdevice.ts';
+import { enabledServices } from '../../../../src/admin/procedures/switch/services.ts';
+import { checkWatchdog } from '../../../../src/admin/procedures/switch/watchdog.ts';
 import { success } from '../../../../src/core/base/result.ts';
 
 const here = thisMachine('a');

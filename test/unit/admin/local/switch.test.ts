@@ -1,12 +1,12 @@
 /** The steps of the switch between Pacemaker and Pairbeat, on two pretended machines that fail at every command in turn. */
 import { basename } from 'node:path';
 import { expect, it } from 'vitest';
-import type { Machine } from '../../../../src/admin/local/switch/machine.ts';
-import { type Manager, managers } from '../../../../src/admin/local/switch/managers.ts';
-import { markerPathIn } from '../../../../src/admin/local/switch/marker.ts';
-import { runSwitch, turnBack } from '../../../../src/admin/local/switch/run-switch.ts';
-import type { SwitchState } from '../../../../src/admin/local/switch/switch-state.ts';
 import { md5 } from '../../../../src/admin/preview/prepare-simulation.ts';
+import type { Machine } from '../../../../src/admin/procedures/switch/machine.ts';
+import { type Manager, managers } from '../../../../src/admin/procedures/switch/managers.ts';
+import { markerPathIn } from '../../../../src/admin/procedures/switch/marker.ts';
+import { runSwitch, turnBack } from '../../../../src/admin/procedures/switch/run-switch.ts';
+import type { SwitchState } from '../../../../src/admin/procedures/switch/switch-state.ts';
 import { pendingText } from '../../../../src/cli/crm/levels/confirm.ts';
 import { failure, success } from '../../../../src/core/base/result.ts';
 import type { PendingCib } from '../../../../src/protocol/cib-messages.ts';

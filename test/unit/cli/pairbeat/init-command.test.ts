@@ -3,11 +3,11 @@
 import { resolve } from 'node:path';
 import { duplexPair } from 'node:stream';
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { openHost } from '../../../../src/admin/local/init/channel.ts';
-import { connectHere, connectOverSsh } from '../../../../src/admin/local/init/connect.ts';
-import { localHost } from '../../../../src/admin/local/init/local-host.ts';
-import { missingSetup } from '../../../../src/admin/local/init/missing-setup.ts';
-import { joinHost } from '../../../../src/admin/local/init/pairing.ts';
+import { openHost } from '../../../../src/admin/procedures/init/channel.ts';
+import { connectHere, connectOverSsh } from '../../../../src/admin/procedures/init/connect.ts';
+import { localHost } from '../../../../src/admin/procedures/init/local-host.ts';
+import { missingSetup } from '../../../../src/admin/procedures/init/missing-setup.ts';
+import { joinHost } from '../../../../src/admin/procedures/init/pairing.ts';
 import { runCheck } from '../../../../src/cli/common/check/check-command.ts';
 import { outcomeText } from '../../../../src/cli/pairbeat/init/init-text.ts';
 import { askLine } from '../../../../src/cli/pairbeat/init/request.ts';
@@ -16,7 +16,7 @@ import { failure, success } from '../../../../src/core/base/result.ts';
 import { productVersion } from '../../../../src/daemon/version.ts';
 import { directoriesFrom } from '../../../../src/protocol/directories.ts';
 import { projectRoot } from '../../../support/project-root.ts';
-import { FakeMachine } from '../../admin/local/init/fake-hosts.ts';
+import { FakeMachine } from '../../admin/procedures/init/fake-hosts.ts';
 import { healthy } from '../fixtures.ts';
 import { type Run, run } from '../run-command.ts';
 
@@ -28,18 +28,20 @@ const { awaitService, ask, setUnitGuard } = vi.hoisted(() => ({
 vi.mock('../../../../src/admin/unit-guard.ts', () => ({ setUnitGuard }));
 const setHealthFailover = vi.hoisted(() => vi.fn());
 vi.mock('../../../../src/admin/health-failover.ts', () => ({ setHealthFailover }));
-vi.mock('../../../../src/admin/local/init/await-service.ts', () => ({ awaitService }));
+vi.mock('../../../../src/admin/procedures/init/await-service.ts', () => ({ awaitService }));
 vi.mock('../../../../src/client/connection.ts', async (original) => ({ ...(await original<object>()), ask }));
 const runDrill = vi.hoisted(() => vi.fn());
 vi.mock('../../../../src/admin/drill/run-drill.ts', () => ({ runDrill }));
 vi.mock('../../../../src/admin/drill/open-drill.ts', () => ({
   openDrill: async () => ({ ok: true, value: { plan: { rounds: [] } } }),
 }));
-vi.mock('../../../../src/admin/local/init/connect.ts');
-vi.mock('../../../../src/admin/local/init/pairing.ts');
-vi.mock('../../../../src/admin/local/init/local-host.ts');
+vi.mock('../../../../src/admin/procedures/init/connect.ts');
+vi.mock('../../../../src/admin/procedures/init/pairing.ts');
+vi.mock('../../../../src/admin/procedures/init/local-host.ts');
 vi.mock('../../../../src/cli/pairbeat/init/request.ts', { spy: true });
-const real = await vi.importActual<{ localHost: typeof localHost }>('../../../../src/admin/local/init/local-host.ts');
+const real = await vi.importActual<{ localHost: typeof localHost }>(
+  '../../../../src/admin/procedures/init/local-host.ts',
+);
 
 const setUp = 'beta --address 192.0.2.100 --service nginx --no-drill --yes';
 let alpha: FakeMachine;

@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'no
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 // The commands load these on first use, which must not count against a test's time.
-import '../../../../src/admin/local/switch/read-pacemaker.ts';
-import '../../../../src/admin/local/switch/read-pairbeat.ts';
+import '../../../../src/admin/procedures/switch/read-pacemaker.ts';
+import '../../../../src/admin/procedures/switch/read-pairbeat.ts';
 import '../../../../src/cli/pairbeat/configuration/export.ts';
 import '../../../../src/cli/pairbeat/configuration/import.ts';
 import '../../../../src/cli/pairbeat/configuration/pacemaker-move.ts';

@@ -1,4 +1,4 @@
-/** Tests the command line and the output of `pairbeat witness`. test/unit/admin/local/witness tests what it does. */
+/** Tests the command line and the output of `pairbeat witness`. test/unit/admin/procedures/witness tests what it does. */
 import { afterEach, expect, it, vi } from 'vitest';
 import { runPairbeat } from '../../../../src/cli/pairbeat/pairbeat.ts';
 import { success } from '../../../../src/core/base/result.ts';
@@ -8,7 +8,7 @@ import { healthy } from '../fixtures.ts';
 import { run } from '../run-command.ts';
 
 const removeWitness = vi.hoisted(() => vi.fn());
-vi.mock('../../../../src/admin/local/witness/remove.ts', () => ({ removeWitness, localRemoveCommand: '' }));
+vi.mock('../../../../src/admin/procedures/witness/remove.ts', () => ({ removeWitness, localRemoveCommand: '' }));
 
 let daemon: FakeDaemon;
 afterEach(() => daemon.end());

@@ -24,8 +24,8 @@ import { exportCib } from '../../../core/migration/pacemaker/export-cib.ts';
 import { exportCorosync } from '../../../core/migration/pacemaker/export-corosync.ts';
 import type { Directories } from '../../../protocol/directories.ts';
 import { readSnapshot } from '../../cib-session.ts';
+import { readHaresourcesCluster } from '../../local/haresources-source.ts';
 import { openCib } from '../../open-cib.ts';
-import { readHaresourcesCluster } from '../haresources-source.ts';
 import { type CibConverter, type Converted, cibBytesMax, readInput, refused } from './conversion.ts';
 import { addressesOf, remoteMachine, thisMachine } from './machine.ts';
 

@@ -10,8 +10,8 @@ import { createNetworkTools } from '../../../io/netlink/network-tools.ts';
 import { setNormalPriority } from '../../../io/system/realtime.ts';
 import { watchAddresses } from '../../drill/address-watch.ts';
 import { findFirewallBlocks } from '../../firewall.ts';
-import { echoProbe } from '../echo-probe.ts';
-import { testLinksAlone } from '../standalone-link-test.ts';
+import { echoProbe } from '../../local/echo-probe.ts';
+import { testLinksAlone } from '../../local/standalone-link-test.ts';
 import { clusterPort, type Host } from './host.ts';
 import { isHostAddress } from './networks.ts';
 

@@ -5,12 +5,12 @@ import { findInstallation } from '../../../../postgresql/server/installation.ts'
 import { attempt, unwrap } from '../../../../postgresql/server/outcome.ts';
 import type { SetupStep } from '../../../../protocol/postgresql-setup.ts';
 import { hostNetwork } from '../../init/host-network.ts';
+import { isLocked } from '../../runner/command-lock.ts';
+import { pack, unpack } from '../../runner/packing.ts';
 import { changingSteps } from './changes.ts';
 import { findClusters } from './clusters.ts';
-import { isLocked } from './command-lock.ts';
 import { readFolder, userOf } from './files.ts';
 import { checkReplica, describe } from './needs.ts';
-import { pack, unpack } from './packing.ts';
 import { testPort } from './port-test.ts';
 import { mistakeInSettings } from './restart-checks.ts';
 import { hasSeparateSettings, type NodeContext, type NodeSteps } from './steps.ts';

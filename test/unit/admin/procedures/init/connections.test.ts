@@ -3,9 +3,9 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { PassThrough } from 'node:stream';
 import { afterEach, expect, it, vi } from 'vitest';
-import { openHost, serveHost } from '../../../../../src/admin/local/init/channel.ts';
-import { connectOverSsh, type Login } from '../../../../../src/admin/local/init/connect.ts';
-import { awaitJoin, joinHost } from '../../../../../src/admin/local/init/pairing.ts';
+import { openHost, serveHost } from '../../../../../src/admin/procedures/init/channel.ts';
+import { connectOverSsh, type Login } from '../../../../../src/admin/procedures/init/connect.ts';
+import { awaitJoin, joinHost } from '../../../../../src/admin/procedures/init/pairing.ts';
 import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 import { FakeMachine } from './fake-hosts.ts';
 

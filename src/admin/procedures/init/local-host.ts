@@ -7,7 +7,7 @@ import { findingSentence } from '../../../core/config/messages/render-finding.ts
 import { loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
 import { type DirectoryLock, lockDirectory } from '../../../io/files/directory-lock.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
-import { surveyServices } from '../service-survey.ts';
+import { surveyServices } from '../../local/service-survey.ts';
 import { localNode } from '../witness/local-node.ts';
 import { answerStep } from '../witness/remote-node.ts';
 import type { Host } from './host.ts';

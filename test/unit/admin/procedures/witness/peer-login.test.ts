@@ -1,15 +1,15 @@
 /** Which login `pairbeat witness` uses for the peer. */
 import { afterEach, beforeEach, expect, it, vi } from 'vitest';
-import { connectOverSsh } from '../../../../../src/admin/local/init/connect.ts';
-import { localNode } from '../../../../../src/admin/local/witness/local-node.ts';
-import type { PairOptions } from '../../../../../src/admin/local/witness/pair-change.ts';
-import { answerStep } from '../../../../../src/admin/local/witness/remote-node.ts';
-import { removeWitness } from '../../../../../src/admin/local/witness/remove.ts';
+import { connectOverSsh } from '../../../../../src/admin/procedures/init/connect.ts';
+import { localNode } from '../../../../../src/admin/procedures/witness/local-node.ts';
+import type { PairOptions } from '../../../../../src/admin/procedures/witness/pair-change.ts';
+import { answerStep } from '../../../../../src/admin/procedures/witness/remote-node.ts';
+import { removeWitness } from '../../../../../src/admin/procedures/witness/remove.ts';
 import { peerLogin } from '../../../../../src/cli/pairbeat/witness/peer-login.ts';
 import { failure, success } from '../../../../../src/core/base/result.ts';
 import { type FakeNode, startFakePair } from './fake-pair.ts';
 
-vi.mock('../../../../../src/admin/local/init/connect.ts');
+vi.mock('../../../../../src/admin/procedures/init/connect.ts');
 const close = vi.fn();
 let node1: FakeNode;
 let node2: FakeNode;

@@ -1,12 +1,12 @@
 import { randomBytes } from 'node:crypto';
 import { expect, it } from 'vitest';
-import { pack, unpack } from '../../../../../src/admin/local/postgresql/node/packing.ts';
-import { performStep } from '../../../../../src/admin/local/postgresql/node/perform.ts';
+import { performStep } from '../../../../../src/admin/procedures/postgresql/node/perform.ts';
 import {
   admitsRemoteClients,
   listeningEverywhere,
   withAccessRules,
-} from '../../../../../src/admin/local/postgresql/node/settings-text.ts';
+} from '../../../../../src/admin/procedures/postgresql/node/settings-text.ts';
+import { pack, unpack } from '../../../../../src/admin/procedures/runner/packing.ts';
 
 it.each([
   ['local all all peer\nhost all all 127.0.0.1/32 md5\nhost all all ::1/128 md5', false],

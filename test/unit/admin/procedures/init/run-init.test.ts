@@ -2,9 +2,9 @@
 import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
-import type { Host } from '../../../../../src/admin/local/init/host.ts';
-import type { InitRequest } from '../../../../../src/admin/local/init/plan.ts';
-import { type InitParts, runInit } from '../../../../../src/admin/local/init/run-init.ts';
+import type { Host } from '../../../../../src/admin/procedures/init/host.ts';
+import type { InitRequest } from '../../../../../src/admin/procedures/init/plan.ts';
+import { type InitParts, runInit } from '../../../../../src/admin/procedures/init/run-init.ts';
 import { judgeLinks } from '../../../../../src/cli/pairbeat/link-test/link-test-text.ts';
 import { failure, success } from '../../../../../src/core/base/result.ts';
 import { readDocument } from '../../../../../src/planner/configuration-file.ts';

@@ -4,9 +4,9 @@
  */
 import { mkdirSync, readdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
-import { localNode } from '../../../../../src/admin/local/witness/local-node.ts';
-import type { PairOptions } from '../../../../../src/admin/local/witness/pair-change.ts';
-import { answerStep } from '../../../../../src/admin/local/witness/remote-node.ts';
+import { localNode } from '../../../../../src/admin/procedures/witness/local-node.ts';
+import type { PairOptions } from '../../../../../src/admin/procedures/witness/pair-change.ts';
+import { answerStep } from '../../../../../src/admin/procedures/witness/remote-node.ts';
 import { failure, type Result, success } from '../../../../../src/core/base/result.ts';
 import type { Configuration } from '../../../../../src/core/config/configuration.ts';
 import { configurationChanges } from '../../../../../src/core/config/configuration-changes.ts';

@@ -2,8 +2,8 @@
 import { isDeepStrictEqual } from 'node:util';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { UnitRequest } from '../../../core/network/client-request.ts';
+import { neededOnBoth } from '../../local/unit-guard/survey.ts';
 import { cibText, haCfText, haresourcesText, type Mode, type ServiceAddress, type Timers } from '../../setup-files.ts';
-import { neededOnBoth } from '../unit-guard/survey.ts';
 import type { Both, HostFacts, HostNetworks, NewFiles, Purpose, UnitFacts } from './host.ts';
 import { timersFor } from './link-choice.ts';
 import { findLinks, type Link, linkLines, type Placement, placeAddress } from './networks.ts';

@@ -1,13 +1,13 @@
 /** The links, the timers and the place of the address that `pairbeat init` chooses. */
 import { expect, it } from 'vitest';
-import { chooseLinks } from '../../../../../src/admin/local/init/link-choice.ts';
+import { chooseLinks } from '../../../../../src/admin/procedures/init/link-choice.ts';
 import {
   findLinks,
   type Link,
   linkLines,
   placeAddress,
   readAddress,
-} from '../../../../../src/admin/local/init/networks.ts';
+} from '../../../../../src/admin/procedures/init/networks.ts';
 import { judgeLinks } from '../../../../../src/cli/pairbeat/link-test/link-test-text.ts';
 import { networksOf, reportOf } from './fake-hosts.ts';
 

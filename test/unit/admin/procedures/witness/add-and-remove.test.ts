@@ -2,8 +2,8 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { afterAll, afterEach, beforeAll, beforeEach, describe, expect, it } from 'vitest';
-import { type AddOptions, addWitness } from '../../../../../src/admin/local/witness/add.ts';
-import { removeWitness } from '../../../../../src/admin/local/witness/remove.ts';
+import { type AddOptions, addWitness } from '../../../../../src/admin/procedures/witness/add.ts';
+import { removeWitness } from '../../../../../src/admin/procedures/witness/remove.ts';
 import { failure, success } from '../../../../../src/core/base/result.ts';
 import { credentialNames } from '../../../../../src/core/config/runtime/witness.ts';
 import { examineCredentials, witnessSecrets } from '../../../../../src/daemon/configuration/witness-credentials.ts';

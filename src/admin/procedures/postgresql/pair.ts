@@ -9,7 +9,7 @@ import { type SetupStep, stepTimeoutMs } from '../../../protocol/postgresql-setu
 import type { StatusReport } from '../../../protocol/status.ts';
 import { changeCib, readSnapshot } from '../../cib-session.ts';
 import type { Both } from '../init/host.ts';
-import { pack, unpack } from './node/packing.ts';
+import { pack, unpack } from '../runner/packing.ts';
 import type { NodeSteps } from './node/steps.ts';
 
 export type AskNode = <Step extends SetupStep>(

@@ -1,10 +1,10 @@
 import { describe, expect, it } from 'vitest';
-import { type AddParts, addPostgresql } from '../../../../../src/admin/local/postgresql/add.ts';
-import { databasesIn } from '../../../../../src/admin/local/postgresql/configured.ts';
-import type { Cluster, Survey } from '../../../../../src/admin/local/postgresql/node/steps.ts';
-import type { AskNode } from '../../../../../src/admin/local/postgresql/pair.ts';
-import type { AddRequest } from '../../../../../src/admin/local/postgresql/plan.ts';
-import { hasBan } from '../../../../../src/admin/local/postgresql/resources.ts';
+import { type AddParts, addPostgresql } from '../../../../../src/admin/procedures/postgresql/add.ts';
+import { databasesIn } from '../../../../../src/admin/procedures/postgresql/configured.ts';
+import type { Cluster, Survey } from '../../../../../src/admin/procedures/postgresql/node/steps.ts';
+import type { AskNode } from '../../../../../src/admin/procedures/postgresql/pair.ts';
+import type { AddRequest } from '../../../../../src/admin/procedures/postgresql/plan.ts';
+import { hasBan } from '../../../../../src/admin/procedures/postgresql/resources.ts';
 import { planText } from '../../../../../src/cli/pairbeat/postgresql/add-text.ts';
 import { failure, success } from '../../../../../src/core/base/result.ts';
 import type { Cib } from '../../../../../src/core/cib/model.ts';

@@ -1,8 +1,8 @@
 /** Compresses the input and the result of a step, so that a folder of settings fits into one message. */
 import { brotliCompressSync, brotliDecompressSync } from 'node:zlib';
-import { type JsonParser, jsonParser } from '../../../../core/base/json.ts';
-import { failure, type Result, success } from '../../../../core/base/result.ts';
-import { packedLengthMax } from '../../../../protocol/postgresql-setup.ts';
+import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { packedLengthMax } from '../../../protocol/postgresql-setup.ts';
 
 const expandedBytesMax = 4 << 20;
 const parseObject: JsonParser<object> = jsonParser({ type: 'object' });

@@ -3,8 +3,8 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, statSync, writeFileSy
 import { join } from 'node:path';
 import ipaddr from 'ipaddr.js';
 import type { Argv } from '../../../../../src/admin/firewall.ts';
-import type { HostNetworks } from '../../../../../src/admin/local/init/host.ts';
-import { type LocalHost, localHost } from '../../../../../src/admin/local/init/local-host.ts';
+import type { HostNetworks } from '../../../../../src/admin/procedures/init/host.ts';
+import { type LocalHost, localHost } from '../../../../../src/admin/procedures/init/local-host.ts';
 import { failure, type Result, success } from '../../../../../src/core/base/result.ts';
 import type { LinkTestLink, LinkTestReport } from '../../../../../src/protocol/link-test.ts';
 import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
