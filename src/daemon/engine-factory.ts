@@ -35,6 +35,7 @@ import { nodeHashes } from '../io/system/hashes.ts';
 import { nodeZlib } from '../io/system/zlib.ts';
 import { healthCapability } from '../protocol/health-failover.ts';
 import { setupCapability } from '../protocol/postgresql-setup.ts';
+import { procedureCapability } from '../protocol/procedures.ts';
 import { readinessCapability } from '../protocol/readiness.ts';
 import { requestsCapability } from '../protocol/requests.ts';
 import { unitGuardCapability } from '../protocol/unit-guard.ts';
@@ -87,6 +88,7 @@ export function createEngine(configuration: Configuration, inputs: EngineInputs)
       standbyCapability,
       intentCapability,
       setupCapability,
+      procedureCapability,
       requestsCapability,
       unitGuardCapability,
       healthCapability,

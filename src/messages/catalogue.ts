@@ -45,6 +45,7 @@ import { pageCommandMessages } from './page-commands.ts';
 import { pingMessages } from './ping.ts';
 import { plainText } from './plain-text.ts';
 import { postgresqlCommandMessages } from './postgresql-commands.ts';
+import { procedureMessages } from './procedures.ts';
 import { protectionMessages } from './protection.ts';
 import { protectionLossMessages } from './protection-loss.ts';
 import { proveMessages } from './prove.ts';
@@ -104,6 +105,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Address lifetimes': leaseEnforcementMessages,
   'Respawn programs, watchdog and log': respawnMessages,
   'Setting up and promoting PostgreSQL': postgresqlCommandMessages,
+  'Commands that change both hosts': procedureMessages,
   'Readiness checks': readinessMessages,
   'The unit guard': unitGuardMessages,
   'Sick hosts': sickHostMessages,

@@ -89,6 +89,8 @@ export interface HostChanges extends Partial<TuningFor<'agentHost'>> {
 export const contactProbeQueue: string = 'contact probe';
 /** The queue of the program `postgresql-setup`. */
 export const postgresqlSetupQueue: string = 'postgresql setup';
+/** The program `procedure-step` has a queue for each table of steps. */
+export const procedureQueuePrefix: string = 'procedure ';
 /** The queue of the program `unit-guard`. */
 export const unitGuardQueue: string = 'unit guard';
 /** The queue of the program that finds the services' ports. */

@@ -11,6 +11,7 @@ import type { FenceProbeReport } from './fence-probe.ts';
 import type { HealthFailoverAnswer } from './health-failover.ts';
 import type { LinkTestReport } from './link-test.ts';
 import { type SetupAnswer, type SetupRequest, setupRequestSchema } from './postgresql-setup.ts';
+import { type StepRequest, stepRequestSchema } from './procedures.ts';
 import { acceptanceSchema, type ReadinessAnswer } from './readiness.ts';
 import {
   type AskAsClient,
@@ -220,6 +221,7 @@ export const argumentSchemas = {
   },
   // A real test is answered only if the machine was not reset. Closing the connection cancels it.
   postgresqlSetup: setupRequestSchema,
+  procedureStep: stepRequestSchema,
   askAsClient: {
     type: 'object',
     properties: { node: { type: 'string' }, job: clientJobSchema },
@@ -296,6 +298,7 @@ export interface VerbArguments {
   readonly confirmOff: FromSchema<Schemas['confirmOff']>;
   readonly fence: FromSchema<Schemas['fence']>;
   readonly postgresqlSetup: SetupRequest;
+  readonly procedureStep: StepRequest;
   readonly askAsClient: AskAsClient;
   readonly setRequests: Pick<StoredRequests, 'requests'>;
   readonly checkReadiness: FromSchema<Schemas['checkReadiness']>;
@@ -342,6 +345,7 @@ export interface VerbResults {
   readonly confirmOff: CommandReport;
   readonly fence: CommandReport;
   readonly postgresqlSetup: SetupAnswer;
+  readonly procedureStep: SetupAnswer;
   readonly askAsClient: ClientAnswer;
   readonly setRequests: StoredRequests;
   readonly checkReadiness: ReadinessAnswer;

@@ -9,6 +9,7 @@ import {
   contactProbeQueue,
   type HookCall,
   postgresqlSetupQueue,
+  procedureQueuePrefix,
   readinessQueue,
   serviceSurveyQueue,
   unitErrorQueue,
@@ -80,6 +81,7 @@ const isOwnProgram = ({ queue, args }: HookCall): boolean =>
   (queue === unitGuardQueue && args[0]?.endsWith('/dist/bin/unit-guard.js') === true) ||
   (queue === unitErrorQueue && args[0]?.endsWith('/dist/bin/unit-error.js') === true) ||
   (queue === serviceSurveyQueue && args[0]?.endsWith('/dist/bin/service-survey.js') === true) ||
+  (queue?.startsWith(procedureQueuePrefix) === true && args[0]?.endsWith('/dist/bin/procedure-step.js') === true) ||
   (queue?.startsWith('alert ') === true && /\/dist\/bin\/alert-\w+\.js$/.test(args[0] ?? ''));
 
 const pathsOf = (command: Command): string[] =>

@@ -4,7 +4,7 @@ import type { Command } from 'commander';
 const tasks = {
   'Set up': [
     { name: 'init', summary: 'make two hosts a pair, and test a switchover' },
-    { name: 'add', summary: 'add PostgreSQL with a synchronous replica' },
+    { name: 'add', summary: 'add a service, address, PostgreSQL, files, fencing and more' },
     { name: 'demo', summary: 'run a pair on this machine and watch it fail over' },
     { name: 'witness', summary: 'add, show or remove the witness' },
     { name: 'keygen', summary: 'generate an authkeys file with a random key' },
@@ -19,6 +19,7 @@ const tasks = {
     { name: 'standby', summary: 'move all resources off a node, and keep them off' },
     { name: 'online', summary: 'end the standby of a node' },
     { name: 'maintenance', summary: 'stop managing the resources while you work on them' },
+    { name: 'resume', summary: 'continue or undo an interrupted command' },
     { name: 'cleanup', summary: 'clear failed starts and stops' },
     { name: 'unmanage', summary: 'stop managing one group or resource' },
     { name: 'manage', summary: 'manage a group or resource again' },

@@ -8,11 +8,15 @@ import type { Terminal } from '../common/terminal.ts';
 import { addOverview, type SubcommandName, subcommandNames } from './overview.ts';
 import { runProgram } from './program.ts';
 import type { PairbeatServices, Session } from './session.ts';
+import { subcommandOf } from './tasks/task-command.ts';
+
+type Register = (program: Command, session: Session, argv: readonly string[]) => void;
 
 /** Each entry imports the function that registers the subcommand. Two subcommands may share one. */
-const loaders: Readonly<Record<SubcommandName, () => Promise<(program: Command, session: Session) => void>>> = {
+const loaders: Readonly<Record<SubcommandName, () => Promise<Register>>> = {
   init: async () => (await import('./init/init.ts')).addInit,
-  add: async () => (await import('./postgresql/add.ts')).addAdd,
+  add: async () => (await import('./tasks/add.ts')).addAdd,
+  resume: async () => subcommandOf((await import('./tasks/resume.ts')).resume),
   demo: async () => (await import('./support/demo.ts')).addDemo,
   witness: async () => (await import('./witness/witness.ts')).addWitnessCommand,
   keygen: async () => (await import('./keys/keygen-command.ts')).addKeygen,
@@ -75,7 +79,7 @@ export async function runPairbeat(
   return runProgram(argv, terminal, (program, finish) => {
     const session: Session = { terminal, services, finish };
     addOverview(program, services.version);
-    for (const add of adders) add(program, session);
+    for (const add of adders) add(program, session, argv);
     // The names alone let commander suggest one for a mistyped word.
     if (adders.size === 0) for (const name of subcommandNames) program.command(name);
   });

@@ -197,6 +197,8 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
         return options.unitGuard?.change(args.isOn) ?? Promise.resolve(failure('unit-guard-no-systemd'));
       case 'healthFailover':
         return options.healthFailover?.change(args.isOn) ?? Promise.resolve(failure('daemon-starting'));
+      case 'procedureStep':
+        return options.setupRelay?.run(args) ?? Promise.resolve(failure('procedure-needs-crm'));
       case 'postgresqlSetup':
         return options.setupRelay?.run(args) ?? Promise.resolve(failure('postgresql-needs-crm'));
       case 'askAsClient':

@@ -1,5 +1,5 @@
 /**
- * Carries the steps of `pairbeat add postgresql` to the peer, so that the command needs no ssh. The messages are encrypted
+ * Carries the steps of a procedure to the peer, so that the command needs no ssh. The messages are encrypted
  * like those of the CIB, and bypass the node machine like those of the history. The transport repeats lost ones.
  */
 import { randomBytes, randomUUID } from 'node:crypto';
@@ -18,6 +18,30 @@ import {
   setupRequestSchema,
   stepTimeoutMs,
 } from '../../protocol/postgresql-setup.ts';
+import { procedureCapability, type StepRequest, stepRequestSchema } from '../../protocol/procedures.ts';
+
+export type RelayedRequest = SetupRequest | StepRequest;
+
+/** `pairbeat add postgresql` was released with a capability and problem codes of its own. */
+const postgresqlNames = {
+  capability: setupCapability,
+  unavailable: 'postgresql-node-unavailable',
+  tooOld: 'postgresql-node-too-old',
+  weakKey: 'postgresql-weak-key',
+  needsCrm: 'postgresql-needs-crm',
+  failed: 'postgresql-step-failed',
+};
+const taskNames = {
+  capability: procedureCapability,
+  unavailable: 'procedure-node-unavailable',
+  tooOld: 'procedure-node-too-old',
+  weakKey: 'procedure-weak-key',
+  needsCrm: 'procedure-needs-crm',
+  failed: 'procedure-step-failed',
+};
+
+export const namesFor = (request: RelayedRequest): typeof taskNames =>
+  'table' in request ? taskNames : postgresqlNames;
 
 export interface RelayParts {
   readonly peerName: string;
@@ -25,17 +49,17 @@ export interface RelayParts {
   readonly peer: () => { readonly generation: number; readonly capabilities: readonly string[] } | undefined;
   readonly authentication: () => Authentication;
   readonly send: (message: Message) => void;
-  readonly perform: (request: SetupRequest) => Promise<Result<SetupAnswer>>;
+  readonly perform: (request: RelayedRequest) => Promise<Result<SetupAnswer>>;
 }
 
-type Body = { readonly id: string } & ({ readonly request: SetupRequest } | { readonly answer: Result<SetupAnswer> });
+type Body = { readonly id: string } & ({ readonly request: RelayedRequest } | { readonly answer: Result<SetupAnswer> });
 
 const parseBody: JsonParser<Body> = jsonParser({
   type: 'object',
   required: ['id'],
   properties: {
     id: { type: 'string', maxLength: 36 },
-    request: setupRequestSchema,
+    request: { anyOf: [setupRequestSchema, stepRequestSchema] },
     answer: { type: 'object', required: ['ok'] },
   },
   anyOf: [{ required: ['request'] }, { required: ['answer'] }],
@@ -52,12 +76,13 @@ export class SetupRelay {
     this.#parts = parts;
   }
 
-  async run(request: SetupRequest): Promise<Result<SetupAnswer>> {
+  async run(request: RelayedRequest): Promise<Result<SetupAnswer>> {
     const { peer, peerName: node, perform } = this.#parts;
     if (request.onPeer !== true) return perform(request);
+    const names = namesFor(request);
     const asked = peer();
-    if (asked === undefined) return failure('postgresql-node-unavailable', { node, state: 'offline' });
-    if (!asked.capabilities.includes(setupCapability)) return failure('postgresql-node-too-old', { node });
+    if (asked === undefined) return failure(names.unavailable, { node, state: 'offline' });
+    if (!asked.capabilities.includes(names.capability)) return failure(names.tooOld, { node });
     const id = randomUUID();
     return new Promise((resolve) => {
       let waitedMs = 0;
@@ -69,10 +94,10 @@ export class SetupRelay {
       const timer = setInterval(() => {
         waitedMs += pollMs;
         if (peer()?.generation !== asked.generation || waitedMs > stepTimeoutMs)
-          finish(failure('postgresql-node-unavailable', { node, state: 'not answering' }));
+          finish(failure(names.unavailable, { node, state: 'not answering' }));
       }, pollMs).unref();
       this.#waiting.set(id, finish);
-      if (!this.#send({ id, request })) finish(failure('postgresql-weak-key'));
+      if (!this.#send({ id, request })) finish(failure(names.weakKey));
     });
   }
 

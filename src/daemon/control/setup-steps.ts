@@ -1,4 +1,4 @@
-/** Has the agent host run the program `postgresql-setup` for one step, at the request of root on either node. */
+/** Has the agent host run the program `procedure-step` or `postgresql-setup` for one step, at the request of root on either node. */
 import { randomUUID } from 'node:crypto';
 import { rmSync } from 'node:fs';
 import { join } from 'node:path';
@@ -6,16 +6,17 @@ import { failure, type Result, success } from '../../core/base/result.ts';
 import type { Engine, EngineEvent } from '../../core/engine.ts';
 import { readPlainFile } from '../../io/files/plain-file.ts';
 import { productFile } from '../../io/system/product-files.ts';
-import { type AgentHost, type HookCall, type HookOutcome, postgresqlSetupQueue } from '../../ports/agents.ts';
+import {
+  type AgentHost,
+  type HookCall,
+  type HookOutcome,
+  postgresqlSetupQueue,
+  procedureQueuePrefix,
+} from '../../ports/agents.ts';
 import type { Clock } from '../../ports/clock.ts';
 import type { Directories } from '../../protocol/directories.ts';
-import {
-  packedLengthMax,
-  type SetupAnswer,
-  type SetupRequest,
-  stepTimeoutMs,
-} from '../../protocol/postgresql-setup.ts';
-import { SetupRelay } from './setup-relay.ts';
+import { packedLengthMax, type SetupAnswer, stepTimeoutMs } from '../../protocol/postgresql-setup.ts';
+import { namesFor, type RelayedRequest, SetupRelay } from './setup-relay.ts';
 
 interface SetupParts {
   readonly engine: Engine;
@@ -43,17 +44,23 @@ export function createSetupRelay(parts: SetupParts, feed: (event: EngineEvent) =
   });
 }
 
-async function perform(parts: SetupParts, { step, packed }: SetupRequest): Promise<Result<SetupAnswer>> {
-  if (parts.crm === undefined) return failure('postgresql-needs-crm');
-  const { runDir, stateDir } = parts.directories;
+async function perform(parts: SetupParts, request: RelayedRequest): Promise<Result<SetupAnswer>> {
+  const names = namesFor(request);
+  if (parts.crm === undefined) return failure(names.needsCrm);
+  const { runDir, stateDir, haDir, logDir } = parts.directories;
   const node = parts.engine.node.options.self;
-  const resultFile = join(runDir, `postgresql-setup-${randomUUID()}`);
+  const resultFile = join(runDir, `step-result-${randomUUID()}`);
+  const common = [request.step, node, runDir, stateDir, resultFile];
   const call: HookCall = {
     file: process.execPath,
-    args: [productFile('dist/bin/postgresql-setup.js'), step, node, runDir, stateDir, resultFile],
-    environment: { PAIRBEAT_SETUP_INPUT: packed },
+    ...('table' in request
+      ? {
+          args: [productFile('dist/bin/procedure-step.js'), ...common, haDir, logDir, request.table],
+          queue: procedureQueuePrefix + request.table,
+        }
+      : { args: [productFile('dist/bin/postgresql-setup.js'), ...common], queue: postgresqlSetupQueue }),
+    environment: { PAIRBEAT_SETUP_INPUT: request.packed },
     timeoutMs: stepTimeoutMs,
-    queue: postgresqlSetupQueue,
     isQuiet: true,
   };
   const outcome = await new Promise<HookOutcome | undefined>((resolve) => parts.host.runHook(call, resolve));
@@ -62,8 +69,8 @@ async function perform(parts: SetupParts, { step, packed }: SetupRequest): Promi
     rmSync(resultFile, { force: true });
     if (result !== undefined) return success({ packed: result.toString() });
     const reason = `${outcome?.said ?? outcome?.how ?? 'The agent host was lost'}.`;
-    return failure('postgresql-step-failed', { node, reason });
+    return failure(names.failed, { node, reason });
   } catch (error) {
-    return failure('postgresql-step-failed', { node, reason: `${(error as Error).message}.` });
+    return failure(names.failed, { node, reason: `${(error as Error).message}.` });
   }
 }

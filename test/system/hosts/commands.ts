@@ -16,6 +16,8 @@ export interface RunOptions {
   readonly input?: string;
   /** Default: five minutes. */
   readonly timeoutMs?: number;
+  /** Receives the standard output so far. */
+  readonly onOutput?: (stdout: string) => void;
 }
 
 /** The path of a shell script in this folder. */
@@ -23,7 +25,10 @@ export function script(name: string): string {
   return join(projectRoot, 'test/system/hosts', name);
 }
 
-export function run(argv: readonly string[], { input = '', timeoutMs = 300_000 }: RunOptions = {}): Promise<Outcome> {
+export function run(
+  argv: readonly string[],
+  { input = '', timeoutMs = 300_000, onOutput }: RunOptions = {},
+): Promise<Outcome> {
   return new Promise((resolve) => {
     const child = spawn(argv[0]!, argv.slice(1));
     let stdout = '';
@@ -38,6 +43,7 @@ export function run(argv: readonly string[], { input = '', timeoutMs = 300_000 }
     }, timeoutMs);
     child.stdout.setEncoding('utf8').on('data', (text: string) => {
       stdout += text;
+      onOutput?.(stdout);
     });
     child.stderr.setEncoding('utf8').on('data', (text: string) => {
       stderr += text;

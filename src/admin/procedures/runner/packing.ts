@@ -7,12 +7,15 @@ import { packedLengthMax } from '../../../protocol/postgresql-setup.ts';
 const expandedBytesMax = 4 << 20;
 const parseObject: JsonParser<object> = jsonParser({ type: 'object' });
 
-export function pack(value: object): Result<string> {
+export function pack(value: object, tooLargeCode = 'postgresql-settings-too-large'): Result<string> {
   const bytes = Buffer.from(JSON.stringify(value));
   const packed = bytes.length > expandedBytesMax ? undefined : brotliCompressSync(bytes).toString('base64');
-  return packed !== undefined && packed.length <= packedLengthMax
-    ? success(packed)
-    : failure('postgresql-settings-too-large');
+  return packed !== undefined && packed.length <= packedLengthMax ? success(packed) : failure(tooLargeCode);
+}
+
+export function packResult(result: Result<unknown>, tooLargeCode?: string): string {
+  const packed = pack(result, tooLargeCode);
+  return packed.ok ? packed.value : packResult(packed);
 }
 
 export function unpack(packed: string): object | undefined {

@@ -13,7 +13,7 @@ const keyed = (method: AuthenticationKey['method'], secret: string) => (): Authe
 });
 
 function connected(differences: Partial<RelayParts> = {}) {
-  const [sent, performed]: [Message[], SetupRequest[]] = [[], []];
+  const [sent, performed]: [Message[], object[]] = [[], []];
   const peer = { generation: 1, capabilities: ['history', 'pgsetup'] };
   const parts = (receiver: () => SetupRelay): RelayParts => ({
     peerName: 'node2',

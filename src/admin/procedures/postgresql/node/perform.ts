@@ -6,7 +6,7 @@ import { attempt, unwrap } from '../../../../postgresql/server/outcome.ts';
 import type { SetupStep } from '../../../../protocol/postgresql-setup.ts';
 import { hostNetwork } from '../../init/host-network.ts';
 import { isLocked } from '../../runner/command-lock.ts';
-import { pack, unpack } from '../../runner/packing.ts';
+import { packResult, unpack } from '../../runner/packing.ts';
 import { changingSteps } from './changes.ts';
 import { findClusters } from './clusters.ts';
 import { readFolder, userOf } from './files.ts';
@@ -47,11 +47,6 @@ function stepsOf(context: NodeContext): NodeSteps {
     finish: async () => success(removeLog(stateDir)),
     undo: async () => success(await undo(stateDir)),
   };
-}
-
-function packResult(result: Result<unknown>): string {
-  const packed = pack(result);
-  return packed.ok ? packed.value : packResult(packed);
 }
 
 export async function performStep(context: NodeContext, step: SetupStep, packed: string): Promise<string> {

@@ -1,0 +1,50 @@
+/** The file in which a task notes each step before it begins. It lies on the host on which the command was typed. */
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { removeDurably, replaceDurably } from '../../../durable/files.ts';
+import { taskRecordName } from '../../../protocol/procedures.ts';
+
+export interface TaskRecord {
+  readonly task: string;
+  readonly nodes: readonly [string, string];
+  readonly request: unknown;
+  readonly plan: unknown;
+  /** The number of steps that have begun and have not been undone. */
+  readonly begun: number;
+  readonly direction: 'perform' | 'undo';
+  readonly notes: Readonly<Record<string, string>>;
+}
+
+export interface TaskRecords {
+  read(): Result<TaskRecord | undefined>;
+  /** Throws if the disk refuses the record. */
+  write(record: TaskRecord): void;
+  remove(): void;
+}
+
+const parseRecord: JsonParser<TaskRecord> = jsonParser({
+  type: 'object',
+  required: ['task', 'nodes', 'plan', 'begun', 'direction', 'notes'],
+  properties: {
+    task: { type: 'string' },
+    nodes: { type: 'array', items: { type: 'string' }, minItems: 2, maxItems: 2 },
+    begun: { type: 'integer', minimum: 0 },
+    direction: { enum: ['perform', 'undo'] },
+    notes: { type: 'object', additionalProperties: { type: 'string' } },
+  },
+});
+
+export function taskRecordsIn(stateDir: string): TaskRecords {
+  const path = join(stateDir, taskRecordName);
+  return {
+    read() {
+      if (!existsSync(path)) return success(undefined);
+      const parsed = parseRecord(readFileSync(path, 'utf8'));
+      return parsed.ok ? parsed : failure('procedure-record-unusable');
+    },
+    write: (record) => replaceDurably(path, `${JSON.stringify(record)}\n`, 0o600),
+    remove: () => removeDurably(path),
+  };
+}

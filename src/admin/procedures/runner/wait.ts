@@ -1,0 +1,29 @@
+/** Waits for a state of the pair. */
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { RunningPair } from './running-pair.ts';
+import type { TaskContext } from './task.ts';
+
+const pollMs = 500;
+
+/** Repeats `look` until it succeeds. After the timeout, its last failure tells what was missing. */
+export async function waitFor<Value>(
+  { pair, interrupted }: Pick<TaskContext, 'pair' | 'interrupted'>,
+  timeoutMs: number,
+  look: () => Promise<Result<Value>>,
+): Promise<Result<Value>> {
+  for (let waitedMs = 0; ; waitedMs += pollMs) {
+    const startMs = performance.now();
+    const result = await look();
+    waitedMs += performance.now() - startMs;
+    if (result.ok || waitedMs >= timeoutMs) return result;
+    if (interrupted.aborted) return failure('procedure-interrupted');
+    await pair.pause(pollMs);
+  }
+}
+
+export async function checkOnline(pair: RunningPair): Promise<Result<void>> {
+  const status = await pair.status();
+  const known = status.ok ? (status.value.cluster?.nodes ?? []) : [];
+  const node = pair.nodes.find((name) => !known.some((one) => one.name === name && one.online));
+  return node === undefined ? success(undefined) : failure('procedure-node-unavailable', { node, state: 'offline' });
+}

@@ -1,0 +1,22 @@
+/** The steps that root on the peer may ask this node to perform. */
+import { failure, type Result } from '../../core/base/result.ts';
+import { type NodeContext, performNodeStep, type StepTable } from './runner/node-steps.ts';
+import { unpack } from './runner/packing.ts';
+
+const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
+  activity: async () => (await import('./runner/activity.ts')).activitySteps,
+};
+
+export async function performRelayedStep(
+  context: NodeContext,
+  table: string,
+  step: string,
+  packed: string,
+): Promise<Result<unknown>> {
+  const { node } = context;
+  const load = Object.hasOwn(tables, table) ? tables[table] : undefined;
+  if (load === undefined) return failure('procedure-node-too-old', { node });
+  const input = unpack(packed);
+  if (input === undefined) return failure('procedure-step-failed', { node, reason: 'The request cannot be read.' });
+  return performNodeStep(await load(), context, step, input);
+}

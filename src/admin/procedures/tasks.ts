@@ -1,0 +1,4 @@
+/** The tasks that `pairbeat resume` can continue, by their names. */
+import type { RecordedTask } from './runner/task.ts';
+
+export const tasks: Readonly<Record<string, () => Promise<RecordedTask<unknown>>>> = {};

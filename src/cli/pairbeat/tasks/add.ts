@@ -1,0 +1,51 @@
+/** `pairbeat add`. Only the options of the kind that was typed are accepted, and they may stand before or after it. */
+import { Argument, Command } from 'commander';
+import { examplesText } from '../actions.ts';
+import type { Session } from '../session.ts';
+import { addPostgresql } from './add-postgresql.ts';
+import { declareTask, type TaskCommand, withTaskOptions } from './task-command.ts';
+
+const kinds: Readonly<Record<string, TaskCommand>> = {
+  postgresql: addPostgresql,
+};
+
+const overview = (): string => `Usage: pairbeat add KIND [options]
+
+Add something to both hosts of a running pair (crm mode only).
+
+${Object.entries(kinds)
+  .map(([name, { summary }]) => `  ${name.padEnd(11)} ${summary}\n`)
+  .join('')}${examplesText(Object.values(kinds).flatMap(({ examples }) => examples.slice(0, 1)))}
+
+Each kind has its own help, as in "pairbeat add postgresql --help".
+`;
+
+/** Returns a command with the options of all kinds, to find the kind among them and for completion. */
+function withAllOptions(command: Command): Command {
+  for (const kind of Object.values(kinds)) {
+    const own = new Command();
+    kind.declare(own);
+    for (const option of own.options)
+      if (!command.options.some(({ long }) => long === option.long)) command.option(option.flags, option.description);
+  }
+  return withTaskOptions(command);
+}
+
+function typedKind(argv: readonly string[]): string | undefined {
+  const withValue = withAllOptions(new Command()).options.flatMap(({ required, long }) => (required ? [long] : []));
+  return argv.filter((word, at) => !word.startsWith('-') && !withValue.includes(argv[at - 1] ?? ''))[1];
+}
+
+export function addAdd(program: Command, session: Session, argv: readonly string[] = []): void {
+  const name = typedKind(argv) ?? '';
+  const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined;
+  const command = program.command('add').addArgument(new Argument('<kind>').choices(Object.keys(kinds)));
+  if (kind === undefined) {
+    withAllOptions(command).description('add something to both hosts (crm mode only)').allowExcessArguments();
+    command.configureHelp({ formatHelp: overview });
+    return;
+  }
+  declareTask(command, session, kind);
+  command.usage(`${name} ${command.usage().replace(' <kind>', '')}`);
+  command.configureHelp({ visibleArguments: () => command.registeredArguments.slice(1) });
+}

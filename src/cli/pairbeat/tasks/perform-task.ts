@@ -1,0 +1,95 @@
+/** Connects a task to the terminal and to the running pair, and prints its result. */
+import { takeLock } from '../../../admin/procedures/runner/command-lock.ts';
+import { resumedRecords } from '../../../admin/procedures/runner/resume-unit.ts';
+import type { RunResult } from '../../../admin/procedures/runner/run-procedure.ts';
+import { runTask, type TaskOutcome, type TaskParts } from '../../../admin/procedures/runner/run-task.ts';
+import { type Both, runningPair } from '../../../admin/procedures/runner/running-pair.ts';
+import type { Task } from '../../../admin/procedures/runner/task.ts';
+import type { TaskRecords } from '../../../admin/procedures/runner/task-record.ts';
+import { ask } from '../../../client/connection.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { describeWithAdvice } from '../../../messages/catalogue.ts';
+import { fail, succeed, warn } from '../../common/report.ts';
+import { wrap } from '../../common/text.ts';
+import { askLine } from '../init/request.ts';
+import type { TaskCall } from './task-command.ts';
+
+const rollbackTexts = {
+  none: 'Nothing was changed.',
+  complete: 'The changes were undone on both nodes.',
+  incomplete: 'The undo is not complete. Run "pairbeat resume" on this host when both nodes are online.',
+  kept: 'The changes so far stay. Repeat the command, or run "pairbeat resume", to continue.',
+} as const;
+
+/** `readRequest` runs once the user is known to be root on a pair in crm mode, so it may ask for a password. */
+export async function performTask<Request, Plan>(
+  call: TaskCall,
+  task: Task<Request, Plan>,
+  readRequest: (parts: TaskParts) => Result<Request> | Promise<Result<Request>>,
+): Promise<number> {
+  const result = await withTaskParts(call, async (parts) => {
+    const request = await readRequest(parts);
+    return request.ok ? runTask(task, request.value, parts) : request;
+  });
+  return printResult(call, result, task.undoneText);
+}
+
+/** A task that has stopped the daemon is resumed without it. */
+async function findNodes(runDir: string, records: TaskRecords): Promise<Result<Both<string>>> {
+  const status = await ask(runDir, 'status', {});
+  if (!status.ok) {
+    const record = records.read();
+    return record.ok && record.value !== undefined ? success(record.value.nodes) : status;
+  }
+  const { node, cluster, resourceManager } = status.value;
+  if (resourceManager !== 'crm') return failure('procedure-needs-crm');
+  return success([node, cluster?.nodes.find(({ name }) => name !== node)?.name ?? 'the peer']);
+}
+
+export async function withTaskParts<Value>(
+  { invocation, directories, flags }: TaskCall,
+  use: (parts: TaskParts) => Promise<RunResult<Value>>,
+): Promise<RunResult<Value>> {
+  if (process.getuid?.() !== 0) return failure('procedure-needs-root');
+  const { terminal, json, request } = invocation;
+  const { columns, interrupted } = terminal;
+  const records = resumedRecords(directories.stateDir);
+  const nodes = await findNodes(directories.runDir, records);
+  if (!nodes.ok) return nodes;
+  process.umask(0o022);
+  const unlock = await takeLock(directories.runDir);
+  if (unlock === undefined) return failure('procedure-busy', { node: nodes.value[0] });
+  const print = (text: string): void => (json ? undefined : terminal.out(text));
+  const mayAsk = process.stdin.isTTY && !json;
+  return use({
+    pair: runningPair(directories, nodes.value, request),
+    records,
+    interrupted,
+    isDryRun: flags.dryRun === true,
+    progress: (line) => print(wrap(line.trim(), columns, '      ', line.startsWith(' ') ? '      ' : '')),
+    warn: (problem) => warn(invocation, describeWithAdvice(problem)),
+    showPlan(lines, steps) {
+      const numbered = steps.map((title, at) => wrap(`${at + 1}. ${title}.`, columns, '     ', '  '));
+      print(`\n${paragraphs(lines, columns)}\nSteps:\n${numbered.join('')}\n`);
+    },
+    confirm: async (text) =>
+      flags.yes === true || (mayAsk && /^y(es)?$/i.test((await askLine(`${text} [y/N] `, interrupted)) ?? '')),
+  }).finally(unlock);
+}
+
+/** An indented line, such as a command to copy, is not wrapped. */
+const paragraphs = (lines: readonly string[], columns: number): string =>
+  lines.map((line) => (line.startsWith(' ') ? `${line}\n` : wrap(line, columns, ''))).join('');
+
+export function printResult({ invocation }: TaskCall, result: RunResult<TaskOutcome>, undoneText?: string): number {
+  const { terminal, json } = invocation;
+  if (result.ok) {
+    const { lines, data, ...outcome } = result.value;
+    return succeed(invocation, { ...data, ...outcome }, () => paragraphs(lines, terminal.columns));
+  }
+  const { code, fields, rollback = 'none' } = result.problem;
+  const exitCode = fail(invocation, { code, fields: { ...fields, rollback } });
+  const text = (rollback === 'complete' ? undoneText : undefined) ?? rollbackTexts[rollback];
+  if (!json) terminal.error(wrap(text, terminal.columns, ''));
+  return exitCode;
+}

@@ -1,0 +1,19 @@
+/** The request with which root asks either node to perform one step of a task. */
+import type { FromSchema } from 'json-schema-to-ts';
+import { setupRequestSchema } from './postgresql-setup.ts';
+
+/** The entry in `pbcaps` of a node that performs the steps. Other nodes are sent none. */
+export const procedureCapability: string = 'steps';
+
+/** The record of an unfinished task, in the state directory. */
+export const taskRecordName: string = 'procedure.json';
+
+const name = { type: 'string', pattern: '^[a-z][A-Za-z]{0,39}$' } as const;
+
+export const stepRequestSchema = {
+  ...setupRequestSchema,
+  properties: { ...setupRequestSchema.properties, table: name, step: name },
+  required: ['table', 'step', 'packed'],
+} as const;
+
+export type StepRequest = FromSchema<typeof stepRequestSchema>;
