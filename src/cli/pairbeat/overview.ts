@@ -5,6 +5,7 @@ const tasks = {
   'Set up': [
     { name: 'init', summary: 'make two hosts a pair, and test a switchover' },
     { name: 'add', summary: 'add a service, address, PostgreSQL, files, fencing and more' },
+    { name: 'remove', summary: 'remove what was added, or dissolve the pair' },
     { name: 'demo', summary: 'run a pair on this machine and watch it fail over' },
     { name: 'witness', summary: 'add, show or remove the witness' },
     { name: 'keygen', summary: 'generate an authkeys file with a random key' },

@@ -17,6 +17,7 @@ const loaders: Readonly<Record<SubcommandName, () => Promise<Register>>> = {
   init: async () => (await import('./init/init.ts')).addInit,
   add: async () => (await import('./tasks/add.ts')).addAdd,
   resume: async () => subcommandOf((await import('./tasks/resume.ts')).resume),
+  remove: async () => (await import('./tasks/remove.ts')).addRemove,
   demo: async () => (await import('./support/demo.ts')).addDemo,
   witness: async () => (await import('./witness/witness.ts')).addWitnessCommand,
   keygen: async () => (await import('./keys/keygen-command.ts')).addKeygen,

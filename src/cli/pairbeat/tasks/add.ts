@@ -21,8 +21,8 @@ Each kind has its own help, as in "pairbeat add postgresql --help".
 `;
 
 /** Returns a command with the options of all kinds, to find the kind among them and for completion. */
-function withAllOptions(command: Command): Command {
-  for (const kind of Object.values(kinds)) {
+function withAllOptions(command: Command, among = kinds): Command {
+  for (const kind of Object.values(among)) {
     const own = new Command();
     kind.declare(own);
     for (const option of own.options)
@@ -31,8 +31,10 @@ function withAllOptions(command: Command): Command {
   return withTaskOptions(command);
 }
 
-function typedKind(argv: readonly string[]): string | undefined {
-  const withValue = withAllOptions(new Command()).options.flatMap(({ required, long }) => (required ? [long] : []));
+export function typedKind(argv: readonly string[], among: typeof kinds = kinds): string | undefined {
+  const withValue = withAllOptions(new Command(), among).options.flatMap(({ required, long }) =>
+    required ? [long] : [],
+  );
   return argv.filter((word, at) => !word.startsWith('-') && !withValue.includes(argv[at - 1] ?? ''))[1];
 }
 
@@ -45,6 +47,10 @@ export function addAdd(program: Command, session: Session, argv: readonly string
     command.configureHelp({ formatHelp: overview });
     return;
   }
+  declareKind(command, session, name, kind);
+}
+
+export function declareKind(command: Command, session: Session, name: string, kind: TaskCommand): void {
   declareTask(command, session, kind);
   command.usage(`${name} ${command.usage().replace(' <kind>', '')}`);
   command.configureHelp({ visibleArguments: () => command.registeredArguments.slice(1) });
