@@ -5,6 +5,7 @@ import { unpack } from './runner/packing.ts';
 
 const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   activity: async () => (await import('./runner/activity.ts')).activitySteps,
+  boot: async () => (await import('./rolling/boot.ts')).bootSteps,
 };
 
 export async function performRelayedStep(
