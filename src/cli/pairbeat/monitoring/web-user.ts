@@ -5,9 +5,7 @@
 import { join } from 'node:path';
 import { type Command, Option } from 'commander';
 import { readAccounts, writeAccounts } from '../../../admin/web-users.ts';
-import { inputBytesMax, readBoundedStream, reasonOf } from '../../../client/bounded-input.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { operatorGroup } from '../../../protocol/sockets.ts';
 import {
   type Account,
@@ -21,10 +19,10 @@ import {
   roles,
 } from '../../../protocol/web-accounts.ts';
 import { fail, succeed, warn } from '../../common/report.ts';
-import { askSecret } from '../../common/secret-prompt.ts';
 import type { Terminal } from '../../common/terminal.ts';
 import { type Action, describeActions } from '../actions.ts';
 import { type CommonOptions, directoriesOf, invocationOf, type Session } from '../session.ts';
+import { readPassword } from '../tasks/password.ts';
 
 interface Options extends CommonOptions {
   readonly users?: string;
@@ -101,7 +99,8 @@ async function add(path: string, name: string, role: Role | undefined, terminal:
   // A file that cannot be used is reported before the password is typed.
   const before = readAccounts(path);
   if (!before.ok) return before;
-  const password = await readPassword(name, terminal);
+  const question = { prompt: `Password for ${name}: `, file: '-', newLength: passwordLength };
+  const password = await readPassword(question, terminal, (reason) => failure('web-password-unusable', { reason }));
   if (!password.ok) return password;
   const old = before.value.find((account) => account.name === name);
   const account = await createAccount(name, role ?? old?.role ?? 'viewer', password.value);
@@ -128,28 +127,4 @@ function list(path: string): Result<Outcome> {
   const width = Math.max(...accounts.value.map(({ name }) => name.length));
   const text = accounts.value.map(({ name, role }) => `${name.padEnd(width)}  ${role}\n`).join('');
   return success({ accounts: accounts.value, isChanged: false, text: text || `${path} has no accounts.\n` });
-}
-
-async function readPassword(name: string, terminal: Terminal): Promise<Result<string>> {
-  const refuse = (reason: string): Result<never> => failure('web-password-unusable', { reason });
-  const isTyped = process.stdin.isTTY;
-  const password = isTyped ? await askSecret(`Password for ${name}: `, terminal) : await firstLineOfInput(terminal);
-  if (password instanceof Error) return refuse(reasonOf(password));
-  if (password === undefined) return refuse('the prompt was interrupted');
-  const { min, max } = passwordLength;
-  const { length } = [...password];
-  if (length < min || length > max) return refuse(`it must have ${min} to ${max} characters`);
-  if (isTyped && (await askSecret('The same again: ', terminal)) !== password) return refuse('the two entries differ');
-  return success(password);
-}
-
-async function firstLineOfInput({ interrupted }: Terminal): Promise<string | Error> {
-  // The input may never end, as with `yes PASSWORD`.
-  const isEnough = (bytes: Buffer): boolean => bytes.length > 16 * passwordLength.max && bytes.includes('\n');
-  try {
-    const bytes = await readBoundedStream(process.stdin, inputBytesMax.settings, interrupted, isEnough);
-    return readText(bytes).split(/\r?\n/)[0] ?? '';
-  } catch (error) {
-    return error as Error;
-  }
 }
