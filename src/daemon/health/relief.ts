@@ -1,6 +1,6 @@
 /**
  * Decides on the healthy node whether it takes the services of its sick peer. It does so only if its status shows that it
- * could run all of them, because any stop on a sick host may end in fencing.
+ * could serve one of them, because any stop on a sick host may end in fencing.
  */
 import { instanceOf } from '../../core/config/crm-configuration.ts';
 import { firstHoldMs, relapseMs } from '../../core/health/course.ts';
@@ -22,6 +22,7 @@ import type { NodeState } from '../../core/node/state.ts';
 import { replicationAttribute } from '../../core/replication/report.ts';
 import { markerOf } from '../../io/agents/start-markers.ts';
 import type { ClusterModel } from '../../protocol/cluster-model.ts';
+import { worthTakingOver } from './takeover-gain.ts';
 
 /** In this time every probe of this host runs again, and has to answer promptly. */
 const confirmMs = 5000;
@@ -75,8 +76,12 @@ export class ReliefDecision {
       this.#movingSinceMs = undefined;
       return undefined;
     }
-    if (nowMs - (this.#wellSinceMs ?? nowMs) < confirmMs || !this.#couldServeAll(node))
-      return this.#movingSinceMs === undefined ? undefined : 'move';
+    if (nowMs - (this.#wellSinceMs ?? nowMs) < confirmMs || !this.#wouldServeAny(node, stuck)) {
+      if (this.#movingSinceMs === undefined) return undefined;
+      // A resource that can follow only later gets the whole time for its stop.
+      if (stuck.every((group) => atPeer(node, group) === 'running')) this.#movingSinceMs = nowMs;
+      return 'move';
+    }
     if (isExhaustion(symptom)) this.#exhaustedMs = nowMs;
     const canFence = canFenceLivePeer(node);
     const mayStop =
@@ -94,14 +99,16 @@ export class ReliefDecision {
     return own === undefined && nowMs >= this.#waitsUntilMs;
   }
 
-  #couldServeAll(node: NodeState): boolean {
+  #wouldServeAny(node: NodeState, stuck: readonly GroupState[]): boolean {
+    const resources = this.#modelOf(asIfFenced(node))?.resources;
+    if (resources?.every(({ managed }) => managed) !== true) return false;
     const held = new Set(node.groups.filter((group) => isHeld(atPeer(node, group))).map(({ key }) => instanceOf(key)));
-    return (
-      this.#modelOf(asIfFenced(node))?.resources.every(
-        ({ key, managed, shouldRun, survivesLossOf }) =>
-          managed && (!held.has(key) || !shouldRun || survivesLossOf[node.options.peer]?.answer === 'yes'),
-      ) === true
+    const gained = worthTakingOver(
+      resources.filter(({ key }) => held.has(key)),
+      node.options.self,
+      node.options.peer,
     );
+    return stuck.some(({ key }) => gained.includes(instanceOf(key)));
   }
 }
 

@@ -233,6 +233,25 @@ describe.each(['crm', 'haresources'] as const)('%s mode', { timeout: 120_000 }, 
       false,
     ));
 
+  if (mode === 'crm')
+    it.each([
+      ['hungDisk', 'runs on node2, fenced: node1'],
+      ['failedDisk', 'runs on node1,node2, fenced: '],
+    ] as const)(
+      'takes the service from a host with %s, although another resource may run only there',
+      (kind, expected) =>
+        withPair('device', async (pair) => {
+          const file = join(pair.machines.node1.runDir, 'tape.crm');
+          writeFileSync(file, 'primitive tape ocf:test:Recorder\nlocation drive tape -inf: node2\n');
+          await crm(pair, 'node1', ['-F', 'configure', 'load', 'update', file]);
+          expect(await endure(pair, 'node1', undefined, 5)).toBe(untouched);
+          probeOf(pair, 'node1').kind = kind;
+          await pair.pass(60_000);
+          expect(outcome(pair)).toBe(expected);
+          expect(nodeNames.filter((node) => pair.machines[node].running.has('web'))).toEqual(['node2']);
+        }),
+    );
+
   if (mode === 'haresources')
     it.each([
       [[], 1],
