@@ -13,8 +13,10 @@ import { productVersion } from '../daemon/version.ts';
 import { nodeHashes } from '../io/system/hashes.ts';
 import { handleOutputErrors } from './output-errors.ts';
 
-// Exit if the output cannot be written, as after a closed pipe. A drill must first bring the resources back.
-handleOutputErrors(['drill', 'init'].includes(process.argv[2] ?? '') ? 'go on' : 'end');
+// Exit if the output cannot be written, as after a closed pipe. A drill or a procedure must first finish or undo its steps.
+handleOutputErrors(
+  ['drill', 'init', 'add', 'remove', 'patch', 'replace', 'resume'].includes(process.argv[2] ?? '') ? 'go on' : 'end',
+);
 const printsData =
   process.argv.includes('--json') || ['completion', 'import', 'export'].includes(process.argv[2] ?? '');
 const run = (argv: readonly string[], terminal: Terminal): Promise<number> =>

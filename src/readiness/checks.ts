@@ -3,6 +3,7 @@ import type { Check } from './check.ts';
 import { agentsCheck } from './host/agents-check.ts';
 import { bootCheck } from './host/boot-check.ts';
 import { pathsCheck } from './host/paths-check.ts';
+import { taskCheck } from './host/task-check.ts';
 import { acceptable } from './ports/acceptable.ts';
 import { backendsCheck } from './ports/backends-check.ts';
 import { portsCheck } from './ports/ports-check.ts';
@@ -15,6 +16,7 @@ export const checks: readonly Check[] = [
   serversCheck,
   pathsCheck,
   bootCheck(),
+  taskCheck,
   acceptable(portsCheck),
   acceptable(backendsCheck),
 ];

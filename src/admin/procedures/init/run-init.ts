@@ -1,9 +1,18 @@
-/** The course of `pairbeat init`: examine both hosts, show the plan, perform its steps, and undo them if one fails. */
+/** The procedure of `pairbeat init`. No daemon runs yet, so each host keeps its own record (`record.ts`). */
 import { randomUUID } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { UnitRequest } from '../../../core/network/client-request.ts';
 import type { FirewallBlock } from '../../firewall.ts';
+import {
+  type Checked,
+  type Dialogue,
+  type Planned,
+  type RunProblem,
+  type RunResult,
+  runProcedure,
+  type Unfinished,
+} from '../runner/run-procedure.ts';
 import type { NodeProblem, PairResult } from '../witness/pair-change.ts';
 import { type Both, clusterPort, type Host, type HostFacts } from './host.ts';
 import type { JudgeLinks } from './link-choice.ts';
@@ -20,17 +29,13 @@ import {
 } from './plan.ts';
 import { withRequests } from './plan-requests.ts';
 
-export interface InitParts {
+export interface InitParts extends Dialogue {
   readonly hosts: Both<Host>;
-  readonly isDryRun: boolean;
-  readonly interrupted: AbortSignal;
   readonly judge: JudgeLinks;
-  progress(line: string): void;
   /** Receives a failure of the undo. */
   warn(problem: NodeProblem): void;
   noteKept(node: string, folder: string): void;
   showPlan(plan: InitPlan, steps: readonly string[]): void;
-  confirm(question: string): Promise<boolean>;
   awaitService(): Promise<Result<unknown>>;
   /** Turns on the unit guard and the health failover. */
   guardUnits(): Promise<Result<unknown>>;
@@ -58,41 +63,50 @@ interface Setup {
 /** A host that has lost an earlier command needs up to this long to notice it and to undo that run. */
 export const lockWaitSeconds = 120;
 
-export async function runInit(request: InitRequest, parts: InitParts): Promise<PairResult<InitOutcome>> {
-  const opened = await openPair(parts);
-  if (!opened.ok) return opened;
-  const pair = opened.value;
-  let facts = await surveyBoth(pair, request.units);
+const codes = { interrupted: 'init-interrupted', notConfirmed: 'init-not-confirmed' } as const;
+
+export async function runInit(request: InitRequest, parts: InitParts): Promise<RunResult<InitOutcome>> {
+  const pair = await openPair(parts);
+  return pair.ok ? runProcedure({ codes, check: () => check(pair.value, request, parts) }, parts) : pair;
+}
+
+async function check(pair: Pair, request: InitRequest, parts: InitParts): Promise<PairResult<Checked<InitOutcome>>> {
+  const facts = await surveyBoth(pair, request.units);
   if (!facts.ok) return facts;
-  const unfinished = facts.value.filter(isUnfinished).map(({ name }) => name);
   // If the administrator has built on an interrupted run on one host, the other may be serving with it.
   const isAdopted = facts.value.some(({ run, existing }) => run === undefined && existing.length > 0);
-  if (unfinished.length > 0 && !isAdopted) {
-    if (parts.isDryRun) return success({ outcome: 'unfinished', nodes: unfinished });
-    const ended = await endEarlierRun(pair, isPair(facts.value), parts);
-    facts = ended.ok ? await surveyBoth(pair, request.units) : ended;
-    if (!facts.ok) return facts;
-  }
+  if (facts.value.some(isUnfinished) && !isAdopted) return success(earlierRun(pair, facts.value, parts));
   const [here] = facts.value;
   if (isPair(facts.value) && isDeepStrictEqual(here.run?.purpose, purposeOf(request, here))) {
     // This changes nothing, but tells the result to a peer that runs --join.
     await onBoth(pair, (host) => host.keep('done'));
-    return success({ outcome: 'already-set-up', nodes: pair.names });
+    return success({ kind: 'unchanged', outcome: { outcome: 'already-set-up', nodes: pair.names } });
   }
-
   const setup = await prepare(pair, request, facts.value, parts);
-  if (parts.interrupted.aborted) return failure('init-interrupted');
-  if (!setup.ok) return setup;
-  const steps = stepsOf(setup.value, parts);
-  const titles = steps.map(([title]) => title);
-  parts.showPlan(setup.value.plan, titles);
-  if (parts.isDryRun) return success({ outcome: 'dry-run', plan: setup.value.plan, steps: titles });
-  if (!(await parts.confirm('Set up the pair?'))) return failure('init-not-confirmed');
-  const performed = await perform(setup.value, steps, parts);
-  if (!performed.ok) return rollBack(setup.value, performed.problem, parts);
-  // Both hosts keep the pair now, so a failure only leaves this note to the next run.
-  await onBoth(pair, (host) => host.keep('done'));
-  return success({ outcome: 'set-up', plan: setup.value.plan, steps: titles });
+  return setup.ok ? success(plannedRun(setup.value, parts)) : setup;
+}
+
+function plannedRun(setup: Setup, parts: InitParts): Planned<InitOutcome> {
+  const steps = stepsOf(setup, parts).map(([title, perform]) => ({ title, perform }));
+  const titles = steps.map(({ title }) => title);
+  return {
+    kind: 'planned',
+    question: 'Set up the pair?',
+    show() {
+      parts.showPlan(setup.plan, titles);
+      return { outcome: 'dry-run', plan: setup.plan, steps: titles };
+    },
+    run: {
+      steps,
+      begin: () => begin(setup, parts),
+      undo: (cause) => rollBack(setup, cause, parts),
+      async finish() {
+        // Both hosts keep the pair now, so a failure only leaves this note to the next run.
+        await onBoth(setup.pair, (host) => host.keep('done'));
+        return { outcome: 'set-up', plan: setup.plan, steps: titles };
+      },
+    },
+  };
 }
 
 async function openPair({ hosts, progress, interrupted }: InitParts): Promise<PairResult<Pair>> {
@@ -115,17 +129,22 @@ async function openPair({ hosts, progress, interrupted }: InitParts): Promise<Pa
   return success({ hosts, names });
 }
 
-async function endEarlierRun(pair: Pair, isTested: boolean, parts: InitParts): Promise<PairResult<unknown>> {
-  parts.progress(
-    isTested
+function earlierRun(pair: Pair, facts: Both<HostFacts>, parts: InitParts): Unfinished<InitOutcome> {
+  const isTested = isPair(facts);
+  return {
+    kind: 'unfinished',
+    explanation: isTested
       ? 'An earlier run was interrupted in its last step. Completing it starts both nodes, and enables their start at boot.'
       : 'An earlier run was interrupted. Undoing it stops both nodes and the service, removes the files and firewall rules that it added, and returns the units to their former state.',
-  );
-  if (!(await parts.confirm(isTested ? 'Complete it?' : 'Undo it first?'))) return failure('init-not-confirmed');
-  parts.progress(`${isTested ? 'Completing' : 'Undoing'} an interrupted run ...`);
-  const ended = await (isTested ? onBoth(pair, (host) => host.keep('tested')) : undoBoth(pair, parts.noteKept));
-  if (!ended.ok) return { ok: false, problem: { ...ended.problem, rollback: 'incomplete' } };
-  return isTested ? onBoth(pair, (host) => host.keep('done')) : ended;
+    question: isTested ? 'Complete it?' : 'Undo it first?',
+    dryOutcome: { outcome: 'unfinished', nodes: facts.filter(isUnfinished).map(({ name }) => name) },
+    async end() {
+      parts.progress(`${isTested ? 'Completing' : 'Undoing'} an interrupted run ...`);
+      if (!isTested) return undoBoth(pair, parts.noteKept);
+      const kept = await onBoth(pair, (host) => host.keep('tested'));
+      return kept.ok ? onBoth(pair, (host) => host.keep('done')) : kept;
+    },
+  };
 }
 
 async function prepare(
@@ -214,37 +233,35 @@ function stepsOf(setup: Setup, parts: InitParts): Step[] {
   const armed = watchdog === undefined ? '' : `, and ${watchdog}, which resets a host that hangs`;
   if (addWitness !== undefined)
     steps.push([`Add the witness ${purpose.witness}${armed}`, () => addWitness(setup.plan)]);
-  steps.push(['Enable the start of both nodes at boot', () => onBoth(pair, (host) => host.keep('tested'))]);
+  steps.push([
+    'Enable the start of both nodes at boot',
+    async () => {
+      const kept = await onBoth(pair, (host) => host.keep('tested'));
+      return parts.interrupted.aborted ? failure(codes.interrupted) : kept;
+    },
+  ]);
   return steps;
 }
 
-async function perform(
-  { pair, plan, facts }: Setup,
-  steps: readonly Step[],
-  parts: InitParts,
-): Promise<PairResult<unknown>> {
+async function begin(setup: Setup, parts: InitParts): Promise<RunResult<unknown>> {
+  const { pair, plan, facts } = setup;
   const run = { id: randomUUID(), purpose: plan.purpose };
-  let result: PairResult<unknown> = await onBoth(pair, (host, side) =>
+  const begun = await onBoth(pair, (host, side) =>
     host.begin({
       ...run,
       device: plan.devices[side],
       activeOnPeer: facts[otherSide[side]].units.filter(({ isActive }) => isActive).map(({ id }) => id),
     }),
   );
-  for (const [at, [title, step]] of steps.entries()) {
-    if (!result.ok || parts.interrupted.aborted) break;
-    parts.progress(`[${at + 1}/${steps.length}] ${title} ...`);
-    result = await step();
-  }
-  return parts.interrupted.aborted ? failure('init-interrupted') : result;
+  return begun.ok ? begun : { ok: false, problem: await rollBack(setup, begun.problem, parts) };
 }
 
-async function rollBack({ pair, plan }: Setup, problem: NodeProblem, parts: InitParts): Promise<PairResult<never>> {
+async function rollBack({ pair, plan }: Setup, problem: RunProblem, parts: InitParts): Promise<RunProblem> {
   parts.progress('Undoing the changes on both hosts. Please wait ...');
   // The log of a failed unit, or the loss of a host, explains more than its effect on the cluster.
   const units = problem.code === 'init-interrupted' ? undefined : await onBoth(pair, (host) => host.checkUnits());
   const cause = units?.ok === false ? units.problem : problem;
   const undone = await undoBoth(pair, parts.noteKept, plan.firstNode);
   if (!undone.ok && !isDeepStrictEqual(undone.problem, cause)) parts.warn(undone.problem);
-  return { ok: false, problem: { ...cause, rollback: undone.ok ? 'complete' : 'incomplete' } };
+  return { ...cause, rollback: undone.ok ? 'complete' : 'incomplete' };
 }

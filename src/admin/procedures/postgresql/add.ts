@@ -1,9 +1,17 @@
-/** The course of `pairbeat add postgresql`: check the pair, end an interrupted run, plan, confirm, apply, and wait. */
+/** The procedure of `pairbeat add postgresql`. Each node keeps its own record (`node/undo-log.ts`). */
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { parseBoolean } from '../../../core/cib/values.ts';
 import type { StatusReport } from '../../../protocol/status.ts';
-import { type AddResult, type ApplyParts, applyPlan, isConfigured, stepsOf, undoOnNodes } from './apply-plan.ts';
+import {
+  type Checked,
+  type Dialogue,
+  inOrder,
+  type Planned,
+  type RunResult,
+  runProcedure,
+} from '../runner/run-procedure.ts';
+import { type ApplyParts, isConfigured, rollBack, stepsOf, undoOnNodes } from './apply-plan.ts';
 import { formerDatabase, isNamed } from './choose-data.ts';
 import { type Database, databasesIn, followsPrimary, hintsOf, valueIn } from './configured.ts';
 import { makePlan, resourceWithAddress, type Situation } from './make-plan.ts';
@@ -12,10 +20,8 @@ import type { AddPlan, AddRequest } from './plan.ts';
 import { hasBan, withoutBan } from './resources.ts';
 import { awaitPrimary, awaitReplica } from './watch.ts';
 
-export interface AddParts extends ApplyParts {
-  readonly isDryRun: boolean;
+export interface AddParts extends ApplyParts, Dialogue {
   showPlan(plan: AddPlan, steps: readonly string[]): void;
-  confirm(question: string): Promise<boolean>;
 }
 
 export interface Service {
@@ -76,22 +82,16 @@ async function readSituation(pair: Pair, request: AddRequest): Promise<Result<Si
 const needsUndo = ({ surveys, cib }: Situation): boolean =>
   surveys.some(({ unfinished }) => unfinished !== undefined && !isConfigured(cib, unfinished));
 
-async function endEarlierRun(parts: AddParts, situation: Situation): Promise<AddResult<Situation>> {
-  const { pair, progress } = parts;
-  const { database, request } = situation;
-  progress(
-    'An earlier run was interrupted. Undoing it restores the former settings, and starts the servers that it stopped.',
-  );
-  if (!(await parts.confirm('Undo it first?'))) return failure('postgresql-not-confirmed');
+async function endEarlierRun(parts: AddParts, situation: Situation): Promise<Result<unknown>> {
+  const { pair } = parts;
+  const { database } = situation;
   // A node that the run never reached may have the log of an older, completed one.
   const cleared = await onBoth(pair, async (node, side) =>
     situation.surveys[side].unfinished === undefined ? node('finish', {}) : success(undefined),
   );
   if (!cleared.ok) return cleared;
   const undone = await (needsUndo(situation) ? undoOnNodes(pair) : pair.changeCib(withoutBan));
-  if (!undone.ok) return { ok: false, problem: { ...undone.problem, rollback: 'incomplete' } };
-  const started = database === undefined ? undone : await awaitPrimary(parts, database.primitive.id);
-  return started.ok ? readSituation(pair, request) : started;
+  return undone.ok && database !== undefined ? awaitPrimary(parts, database.primitive.id) : undone;
 }
 
 async function awaitService(
@@ -99,7 +99,7 @@ async function awaitService(
   resource: string,
   address: string,
   port: number,
-): Promise<AddResult<Service>> {
+): Promise<RunResult<Service>> {
   const ready = await awaitReplica(parts, resource, address);
   if (!ready.ok) return { ok: false, problem: { ...ready.problem, rollback: 'kept' } };
   const [primary = ''] = ready.value.servingOn;
@@ -116,7 +116,7 @@ async function confirmExisting(
   parts: AddParts,
   { request, surveys }: Situation,
   { primitive }: Database,
-): Promise<AddResult<AddOutcome>> {
+): Promise<RunResult<AddOutcome>> {
   if (request.allow.length > 0 || (request.isStrict && parseBoolean(valueIn(primitive.params, 'strict')) !== true))
     parts.warn({ code: 'postgresql-options-ignored', fields: { resource: primitive.id } });
   if (parts.isDryRun) return success({ outcome: 'already-set-up' });
@@ -126,35 +126,81 @@ async function confirmExisting(
   return service.ok ? success({ outcome: 'already-set-up', service: service.value }) : service;
 }
 
-export async function addPostgresql(request: AddRequest, parts: AddParts): Promise<AddResult<AddOutcome>> {
-  const { pair, progress } = parts;
-  progress('Checking both nodes ...');
-  let situation: AddResult<Situation> = await readSituation(pair, request);
-  if (situation.ok && (needsUndo(situation.value) || hasBan(situation.value.cib))) {
-    if (parts.isDryRun) return success({ outcome: 'unfinished' });
-    situation = await endEarlierRun(parts, situation.value);
-  }
-  if (!situation.ok) return situation;
-  const { database, cib } = situation.value;
-  if (database?.agent === 'PostgreSQL') return confirmExisting(parts, situation.value, database);
-
-  const planned = await makePlan(pair, situation.value);
-  if (parts.interrupted.aborted) return failure('postgresql-interrupted');
-  if (!planned.ok) return planned;
-  const plan = planned.value;
-  const actions = stepsOf(parts, plan);
-  const keepsReplica = plan.origin.kind === 'converted' && plan.origin.keepsReplica;
-  const last = `${keepsReplica ? 'Wait' : `Copy the database to ${plan.nodes[1]}, and wait`} until the replica is synchronous`;
-  const steps = [...actions.map(([title]) => title), last];
-  parts.showPlan(plan, steps);
-  if (parts.isDryRun) return success({ outcome: 'dry-run', plan, steps });
-  if (!(await parts.confirm('Set up PostgreSQL?'))) return failure('postgresql-not-confirmed');
+async function begin(pair: Pair, plan: AddPlan, cib: Cib): Promise<Result<unknown>> {
   // The question may have been open for a long time.
   const status = await pair.status();
   const checked = status.ok ? checkPair(status.value, cib) : status;
-  const applied = checked.ok ? await applyPlan(parts, plan, actions, cib) : checked;
-  if (!applied.ok) return applied;
-  progress(`[${steps.length}/${steps.length}] ${last} ...`);
-  const service = await awaitService(parts, plan.resource, plan.address.ip, plan.cluster.port);
-  return service.ok ? success({ outcome: 'set-up', plan, steps, service: service.value }) : service;
+  if (!checked.ok) return checked;
+  const begun = await onBoth(pair, (node) => node('begin', { location: plan.cluster, resource: plan.resource }));
+  if (!begun.ok) await onBoth(pair, (node) => node('finish', {}));
+  return begun;
+}
+
+function plannedRun(parts: AddParts, plan: AddPlan, cib: Cib): Planned<AddOutcome> {
+  const closeLogs = (): Promise<unknown> => onBoth(parts.pair, (node) => node('finish', {}));
+  const {
+    resource,
+    address,
+    cluster,
+    origin,
+    nodes: [primary, replica],
+  } = plan;
+  let service: Service = { resource, address: address.ip, port: cluster.port, primary, replica };
+  const keepsReplica = origin.kind === 'converted' && origin.keepsReplica;
+  const steps = stepsOf(parts, plan).map(([title, ...actions]) => ({ title, perform: () => inOrder(...actions) }));
+  steps.push({
+    title: `${keepsReplica ? 'Wait' : `Copy the database to ${replica}, and wait`} until the replica is synchronous`,
+    async perform() {
+      await closeLogs();
+      const served = await awaitService(parts, resource, address.ip, cluster.port);
+      if (served.ok) service = served.value;
+      return served;
+    },
+  });
+  const titles = steps.map(({ title }) => title);
+  return {
+    kind: 'planned',
+    question: 'Set up PostgreSQL?',
+    show() {
+      parts.showPlan(plan, titles);
+      return { outcome: 'dry-run', plan, steps: titles };
+    },
+    run: {
+      steps,
+      begin: () => begin(parts.pair, plan, cib),
+      async undo(cause) {
+        const rollback = await rollBack(parts, plan, cib);
+        if (rollback === 'kept') await closeLogs();
+        return { ...cause, rollback };
+      },
+      finish: async () => ({ outcome: 'set-up', plan, steps: titles, service }),
+    },
+  };
+}
+
+async function check(request: AddRequest, parts: AddParts): Promise<RunResult<Checked<AddOutcome>>> {
+  const situation = await readSituation(parts.pair, request);
+  if (!situation.ok) return situation;
+  const { database, cib } = situation.value;
+  if (needsUndo(situation.value) || hasBan(cib))
+    return success({
+      kind: 'unfinished',
+      explanation:
+        'An earlier run was interrupted. Undoing it restores the former settings, and starts the servers that it stopped.',
+      question: 'Undo it first?',
+      dryOutcome: { outcome: 'unfinished' },
+      end: () => endEarlierRun(parts, situation.value),
+    });
+  if (database?.agent === 'PostgreSQL') {
+    const existing = await confirmExisting(parts, situation.value, database);
+    return existing.ok ? success({ kind: 'unchanged', outcome: existing.value }) : existing;
+  }
+  const plan = await makePlan(parts.pair, situation.value);
+  return plan.ok ? success(plannedRun(parts, plan.value, cib)) : plan;
+}
+
+export function addPostgresql(request: AddRequest, parts: AddParts): Promise<RunResult<AddOutcome>> {
+  parts.progress('Checking both nodes ...');
+  const codes = { interrupted: 'postgresql-interrupted', notConfirmed: 'postgresql-not-confirmed' };
+  return runProcedure({ codes, check: () => check(request, parts) }, parts);
 }

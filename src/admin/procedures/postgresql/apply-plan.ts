@@ -1,8 +1,9 @@
-/** Performs the steps of a plan. They are undone after a failure, until the database serves under the new agent. */
+/** The steps of a plan. They are undone after a failure, until the database serves under the new agent. */
 import { randomBytes } from 'node:crypto';
 import { dirname } from 'node:path';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
+import { inOrder, type Rollback } from '../runner/run-procedure.ts';
 import { databasesIn, lockFileOf } from './configured.ts';
 import { keptDataPath, keptSettingsPath, labelOf, replicationRole } from './node/steps.ts';
 import { onBoth, type Pair } from './pair.ts';
@@ -18,19 +19,8 @@ export interface ApplyParts {
   warn(problem: Problem): void;
 }
 
-/** `kept` means that the database is configured, and that the pair continues by itself. */
-export type AddResult<Value> = Result<Value, Problem & { readonly rollback?: 'complete' | 'incomplete' | 'kept' }>;
-
 type Action = () => Promise<Result<unknown>>;
 export type Step = readonly [title: string, ...actions: Action[]];
-
-export async function inOrder(...actions: readonly Action[]): Promise<Result<unknown>> {
-  for (const action of actions) {
-    const result = await action();
-    if (!result.ok) return result;
-  }
-  return success(undefined);
-}
 
 /** Stops the resource, and verifies that no failover has made the peer's copy the current one. */
 function stopResource({ pair }: ApplyParts, plan: AddPlan): Promise<Result<unknown>> {
@@ -122,33 +112,8 @@ export async function undoOnNodes(pair: Pair, beforeStart?: () => Promise<unknow
   return released.ok ? there : released;
 }
 
-export async function applyPlan(
-  parts: ApplyParts,
-  plan: AddPlan,
-  steps: readonly Step[],
-  before: Cib,
-): Promise<AddResult<unknown>> {
-  const { pair, interrupted, progress } = parts;
-  const begun = await onBoth(pair, (node) => node('begin', { location: plan.cluster, resource: plan.resource }));
-  if (!begun.ok) {
-    await onBoth(pair, (node) => node('finish', {}));
-    return begun;
-  }
-  const result = await inOrder(
-    ...steps.map(([title, ...actions], at) => async () => {
-      if (interrupted.aborted) return failure('postgresql-interrupted');
-      progress(`[${at + 1}/${steps.length + 1}] ${title} ...`);
-      return inOrder(...actions);
-    }),
-  );
-  const ended = result.ok
-    ? result
-    : ({ ok: false, problem: { ...result.problem, rollback: await rollBack(parts, plan, before) } } as const);
-  if (ended.ok || ended.problem.rollback === 'kept') await onBoth(pair, (node) => node('finish', {}));
-  return ended;
-}
-
-async function rollBack(parts: ApplyParts, plan: AddPlan, before: Cib): Promise<'complete' | 'incomplete' | 'kept'> {
+/** `kept` means that the database is configured, and that the pair continues by itself. */
+export async function rollBack(parts: ApplyParts, plan: AddPlan, before: Cib): Promise<Rollback> {
   const { pair, interrupted, progress, warn } = parts;
   // A commit that has failed may still have taken effect, so only the CIB tells who controls the server.
   const cib = await pair.readCib();

@@ -1,8 +1,11 @@
 /** Tells a command whether another procedure is running or unfinished on the peer. */
-import { success } from '../../../core/base/result.ts';
-import { isLocked } from './command-lock.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { isLocked } from '../../../io/files/command-lock.ts';
 import type { NodeStep, StepTable } from './node-steps.ts';
+import type { RunningPair } from './running-pair.ts';
 import { taskRecordsIn } from './task-record.ts';
+
+export { takeLock } from '../../../io/files/command-lock.ts';
 
 interface ActivitySteps {
   readonly read: NodeStep<object, { readonly isRunning: boolean; readonly task: string | undefined }>;
@@ -18,3 +21,13 @@ export const activitySteps: StepTable<ActivitySteps> = {
     },
   }),
 };
+
+/** Returns the failure with which `pairbeat add postgresql` yields to an unfinished task. A peer that cannot tell has none. */
+export async function refuseBesideTask(pair: RunningPair): Promise<Result<void>> {
+  for (const node of pair.nodes) {
+    const activity = await pair.on(node, activitySteps).read({});
+    const task = activity.ok ? activity.value.task : undefined;
+    if (task !== undefined) return failure('procedure-unfinished', { node, task });
+  }
+  return success(undefined);
+}

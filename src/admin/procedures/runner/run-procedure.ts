@@ -28,7 +28,7 @@ export interface Run<Outcome> {
   readonly steps: readonly Step[];
   /** The index at which a resumed run continues. */
   readonly firstStep?: number;
-  /** Opens the record from which the run is resumed or undone. Nothing has changed if it fails. */
+  /** Opens the record from which the run is resumed or undone. */
   begin(): Promise<RunResult<unknown>>;
   undo(cause: RunProblem): Promise<RunProblem>;
   finish(): Promise<Outcome>;
@@ -104,6 +104,7 @@ async function perform<Outcome>(
     if (interrupted.aborted) return { ok: false, problem: await run.undo(interruption) };
     progress(`[${at + 1}/${run.steps.length}] ${step.title} ...`);
     const result = await step.perform();
+    if (!result.ok && result.problem.rollback === 'kept') return result;
     // Ctrl-C also ends the programs of a step, whose errors then explain nothing.
     if (!result.ok) return { ok: false, problem: await run.undo(interrupted.aborted ? interruption : result.problem) };
   }

@@ -15,8 +15,8 @@ import { awaitJoin } from '../../../admin/procedures/init/pairing.ts';
 import { filesOf } from '../../../admin/procedures/init/plan.ts';
 import { type InitOutcome, type InitParts, runInit } from '../../../admin/procedures/init/run-init.ts';
 import { unicastLines } from '../../../admin/procedures/init/unicast-lines.ts';
+import type { RunProblem, RunResult } from '../../../admin/procedures/runner/run-procedure.ts';
 import { type AddOptions, addWitness } from '../../../admin/procedures/witness/add.ts';
-import type { NodeProblem, PairResult } from '../../../admin/procedures/witness/pair-change.ts';
 import { connectedNode } from '../../../admin/procedures/witness/remote-node.ts';
 import { checkReadiness } from '../../../admin/readiness.ts';
 import { chooseRequests, nodeAsker, storeRequests } from '../../../admin/requests.ts';
@@ -87,7 +87,7 @@ export async function setUp(invocation: Invocation, peer: string | undefined, fl
   return result.ok ? report(call, result.value) : reportFailure(invocation, result.problem);
 }
 
-async function connectAndRun(call: Call): Promise<PairResult<InitOutcome>> {
+async function connectAndRun(call: Call): Promise<RunResult<InitOutcome>> {
   const here = await connectHere(call.invocation.terminal.environment['PATH']);
   if (!here.ok) return here;
   const opened = [here.value];
@@ -229,7 +229,7 @@ async function report({ invocation, flags, request, moves, requests }: Call, res
   return succeed(invocation, data, () => text + docsNote(text));
 }
 
-function reportFailure(invocation: Invocation, { code, fields, node, rollback }: NodeProblem): number {
+function reportFailure(invocation: Invocation, { code, fields, node, rollback }: RunProblem): number {
   const { terminal, json, request } = invocation;
   if (json)
     return fail(invocation, {
@@ -241,6 +241,6 @@ function reportFailure(invocation: Invocation, { code, fields, node, rollback }:
     { code, fields },
   );
   terminal.error(docsNote(describe({ code, fields }).advice));
-  terminal.error(wrap(rollbackTexts[rollback ?? 'none'], terminal.columns, ''));
+  if (rollback !== 'kept') terminal.error(wrap(rollbackTexts[rollback ?? 'none'], terminal.columns, ''));
   return exitCode;
 }

@@ -1,15 +1,18 @@
 /** Checks the options of `pairbeat add postgresql`, runs it, and prints its result. */
 import { isIP } from 'node:net';
+import { peerOf } from '../../../admin/everyday/units.ts';
 import { readAddress } from '../../../admin/procedures/init/networks.ts';
-import { addPostgresql } from '../../../admin/procedures/postgresql/add.ts';
+import { type AddOutcome, type AddParts, addPostgresql } from '../../../admin/procedures/postgresql/add.ts';
 import { runningPair } from '../../../admin/procedures/postgresql/pair.ts';
 import type { AddRequest } from '../../../admin/procedures/postgresql/plan.ts';
-import { takeLock } from '../../../admin/procedures/runner/command-lock.ts';
+import { refuseBesideTask, takeLock } from '../../../admin/procedures/runner/activity.ts';
+import type { RunResult } from '../../../admin/procedures/runner/run-procedure.ts';
+import { runningPair as taskPair } from '../../../admin/procedures/runner/running-pair.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { describeWithAdvice } from '../../../messages/catalogue.ts';
-import { fail, type Invocation, succeed, warn } from '../../common/report.ts';
+import type { Directories } from '../../../protocol/directories.ts';
+import { fail, type Invocation, succeed } from '../../common/report.ts';
 import { wrap } from '../../common/text.ts';
-import { askLine } from '../init/request.ts';
+import { dialogueOf } from '../dialogue.ts';
 import type { CommonOptions } from '../session.ts';
 import { outcomeData, outcomeText, planText, rollbackTexts } from './add-text.ts';
 
@@ -55,9 +58,10 @@ function readRequest({
   });
 }
 
-export async function runAdd(invocation: Invocation, runDir: string, flags: AddFlags): Promise<number> {
+export async function runAdd(invocation: Invocation, directories: Directories, flags: AddFlags): Promise<number> {
   const { terminal, json } = invocation;
-  const { columns, interrupted } = terminal;
+  const { columns } = terminal;
+  const { runDir } = directories;
   const request = readRequest(flags);
   if (!request.ok) return fail(invocation, request.problem);
   if (process.getuid?.() !== 0) return fail(invocation, { code: 'postgresql-needs-root', fields: {} });
@@ -66,18 +70,17 @@ export async function runAdd(invocation: Invocation, runDir: string, flags: AddF
   if (!status.ok) return fail(invocation, status.problem);
   const unlock = await takeLock(runDir);
   if (unlock === undefined) return fail(invocation, { code: 'postgresql-busy', fields: { node: status.value.node } });
-  const print = (text: string): void => (json ? undefined : terminal.out(text));
-  const mayAsk = process.stdin.isTTY && !json;
-  const result = await addPostgresql(request.value, {
+  const { node, cluster } = status.value;
+  const peer = cluster === undefined ? '' : peerOf(cluster, node);
+  const dialogue = dialogueOf(invocation, flags);
+  const parts: AddParts = {
+    ...dialogue,
     pair,
-    interrupted,
-    isDryRun: flags.dryRun === true,
-    progress: (line) => print(wrap(line.trim(), columns, '      ', line.startsWith(' ') ? '      ' : '')),
-    warn: (problem) => warn(invocation, describeWithAdvice(problem)),
-    showPlan: (plan, steps) => print(planText(columns, plan, steps)),
-    confirm: async (text) =>
-      flags.yes === true || (mayAsk && /^y(es)?$/i.test((await askLine(`${text} [y/N] `, interrupted)) ?? '')),
-  }).finally(unlock);
+    showPlan: (plan, steps) => dialogue.print(planText(columns, plan, steps)),
+  };
+  const result: RunResult<AddOutcome> = await refuseBesideTask(taskPair(directories, [node, peer], invocation.request))
+    .then((idle) => (idle.ok ? addPostgresql(request.value, parts) : idle))
+    .finally(unlock);
   if (result.ok) return succeed(invocation, outcomeData(result.value), () => outcomeText(columns, result.value));
   const { code, fields, rollback = 'none' } = result.problem;
   const exitCode = fail(invocation, { code, fields: { ...fields, rollback } });

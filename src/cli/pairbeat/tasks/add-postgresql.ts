@@ -20,5 +20,5 @@ export const addPostgresql: TaskCommand<AddFlags> = {
       .option('--strict', 'let writes wait while there is no replica')
       .option('--discard-unlogged', 'accept that unlogged tables are emptied'),
   run: async ({ invocation, directories, flags }) =>
-    (await import('../postgresql/run-add.ts')).runAdd(invocation, directories.runDir, flags),
+    (await import('../postgresql/run-add.ts')).runAdd(invocation, directories, flags),
 };

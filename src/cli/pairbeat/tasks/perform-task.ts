@@ -1,5 +1,5 @@
 /** Connects a task to the terminal and to the running pair, and prints its result. */
-import { takeLock } from '../../../admin/procedures/runner/command-lock.ts';
+import { takeLock } from '../../../admin/procedures/runner/activity.ts';
 import { resumedRecords } from '../../../admin/procedures/runner/resume-unit.ts';
 import type { RunResult } from '../../../admin/procedures/runner/run-procedure.ts';
 import { runTask, type TaskOutcome, type TaskParts } from '../../../admin/procedures/runner/run-task.ts';
@@ -8,10 +8,9 @@ import type { Task } from '../../../admin/procedures/runner/task.ts';
 import type { TaskRecords } from '../../../admin/procedures/runner/task-record.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { describeWithAdvice } from '../../../messages/catalogue.ts';
-import { fail, succeed, warn } from '../../common/report.ts';
+import { fail, succeed } from '../../common/report.ts';
 import { wrap } from '../../common/text.ts';
-import { askLine } from '../init/request.ts';
+import { dialogueOf } from '../dialogue.ts';
 import type { TaskCall } from './task-command.ts';
 
 const rollbackTexts = {
@@ -51,29 +50,23 @@ export async function withTaskParts<Value>(
   use: (parts: TaskParts) => Promise<RunResult<Value>>,
 ): Promise<RunResult<Value>> {
   if (process.getuid?.() !== 0) return failure('procedure-needs-root');
-  const { terminal, json, request } = invocation;
-  const { columns, interrupted } = terminal;
+  const { terminal, request } = invocation;
+  const { columns } = terminal;
   const records = resumedRecords(directories.stateDir);
   const nodes = await findNodes(directories.runDir, records);
   if (!nodes.ok) return nodes;
   process.umask(0o022);
   const unlock = await takeLock(directories.runDir);
   if (unlock === undefined) return failure('procedure-busy', { node: nodes.value[0] });
-  const print = (text: string): void => (json ? undefined : terminal.out(text));
-  const mayAsk = process.stdin.isTTY && !json;
+  const { print, ...dialogue } = dialogueOf(invocation, flags);
   return use({
     pair: runningPair(directories, nodes.value, request),
     records,
-    interrupted,
-    isDryRun: flags.dryRun === true,
-    progress: (line) => print(wrap(line.trim(), columns, '      ', line.startsWith(' ') ? '      ' : '')),
-    warn: (problem) => warn(invocation, describeWithAdvice(problem)),
+    ...dialogue,
     showPlan(lines, steps) {
       const numbered = steps.map((title, at) => wrap(`${at + 1}. ${title}.`, columns, '     ', '  '));
       print(`\n${paragraphs(lines, columns)}\nSteps:\n${numbered.join('')}\n`);
     },
-    confirm: async (text) =>
-      flags.yes === true || (mayAsk && /^y(es)?$/i.test((await askLine(`${text} [y/N] `, interrupted)) ?? '')),
   }).finally(unlock);
 }
 

@@ -1,5 +1,6 @@
 /** Continues, undoes or forgets the recorded task. */
 import { statSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import type { RunResult } from '../../../admin/procedures/runner/run-procedure.ts';
 import {
@@ -22,6 +23,8 @@ export interface ResumeFlags {
 
 /** An older record may come from a backup, and the administrator no longer expects its steps. */
 const unattendedAgeMsMax = 3_600_000;
+
+const shortName = (name: string): string => name.toLowerCase().replace(/\..*/, '');
 
 async function abandon({ isDryRun, confirm, records }: TaskParts): Promise<RunResult<TaskOutcome>> {
   if (isDryRun) return success(plainOutcome('dry-run', 'Without --dry-run, the interrupted run would be forgotten.'));
@@ -46,7 +49,9 @@ export async function runResume(call: TaskCall<ResumeFlags>): Promise<number> {
       }
       if (flags.abandon) return abandon(parts);
       const task = await tasks[record.value.task]?.();
-      if (task === undefined || record.value.nodes[0] !== node) return failure('procedure-record-unusable');
+      // A clone has the record of its original, and at boot its daemon may not tell its name yet.
+      const isOwn = record.value.nodes[0] === node && (!flags.atBoot || shortName(hostname()) === shortName(node));
+      if (task === undefined || !isOwn) return failure('procedure-record-unusable');
       const ageMs = Math.abs(Date.now() - statSync(join(directories.stateDir, taskRecordName)).mtimeMs);
       if (flags.atBoot && ageMs > unattendedAgeMsMax) return failure('procedure-unfinished', { node, task: task.name });
       undoneText = task.undoneText;

@@ -1,11 +1,11 @@
 /** Performs one step on this node, and turns every failure into a result. */
 import { dirname } from 'node:path';
 import { failure, type Result, success } from '../../../../core/base/result.ts';
+import { isLocked } from '../../../../io/files/command-lock.ts';
 import { findInstallation } from '../../../../postgresql/server/installation.ts';
 import { attempt, unwrap } from '../../../../postgresql/server/outcome.ts';
 import type { SetupStep } from '../../../../protocol/postgresql-setup.ts';
 import { hostNetwork } from '../../init/host-network.ts';
-import { isLocked } from '../../runner/command-lock.ts';
 import { packResult, unpack } from '../../runner/packing.ts';
 import { changingSteps } from './changes.ts';
 import { findClusters } from './clusters.ts';

@@ -1,0 +1,20 @@
+import { mkdtempSync, rmSync, writeFileSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+import { expect, it, onTestFinished } from 'vitest';
+import { takeLock } from '../../../src/io/files/command-lock.ts';
+import type { CheckContext } from '../../../src/readiness/check.ts';
+import { taskCheck } from '../../../src/readiness/host/task-check.ts';
+
+it('reports the record of a task only while no command is performing it', async () => {
+  const folder = mkdtempSync(join(tmpdir(), 'task-'));
+  onTestFinished(() => rmSync(folder, { recursive: true }));
+  const context = { self: 'node1', directories: { stateDir: folder, runDir: folder } } as CheckContext;
+  const findings = async () => (await taskCheck.run(context)).findings;
+  expect(await findings()).toEqual([]);
+  const unlock = await takeLock(folder);
+  writeFileSync(join(folder, 'procedure.json'), '{}');
+  expect(await findings()).toEqual([]);
+  unlock!();
+  expect(await findings()).toEqual([{ level: 'warning', text: expect.stringContaining('"pairbeat resume" on node1') }]);
+});
