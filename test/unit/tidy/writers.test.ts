@@ -36,11 +36,11 @@ const direct: Readonly<Record<string, string>> = {
     postgresql/rejoin/diverged-wal postgresql/rejoin/full-copy postgresql/rejoin/own-files postgresql/rejoin/storage
     postgresql/rejoin/rewind-directory postgresql/rejoin/tablespaces
     postgresql/server/root-directories postgresql/server/user-files
-    postgresql/rejoin/failover-slots`,
+    postgresql/rejoin/failover-slots admin/procedures/runner/resume-unit`,
   'describes processes of this boot, mostly in /run': `
-    admin/procedures/postgresql/node/command-lock admin/pid-file agent-host/inventory/call-store agent-host/lease/lease-record
+    io/files/command-lock admin/pid-file agent-host/inventory/call-store agent-host/lease/lease-record
     agent-host/main agent-host/respawn/respawn-record agent-host/sessions bin/contact-probe bin/postgresql-setup
-    bin/service-survey daemon/requests/programs
+    bin/procedure-step bin/service-survey daemon/requests/programs
     cli/common/pacemaker/fence-history cli/heartbeat/cl-respawn cli/pacemaker/crm-mon/crm-mon container/prepare
     readiness/servers/configuration-test
     daemon/contact/run-probe daemon/control/control-server daemon/control/setup-steps daemon/crm/pair-facts
