@@ -1,8 +1,8 @@
 /** The course of every command that changes both hosts: check, show the plan, ask, perform the steps, and undo them if one fails. */
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 
-/** What became of the changes of a failed run. After `kept`, they stay, and a later run continues. */
-export type Rollback = 'complete' | 'incomplete' | 'kept';
+/** What became of the changes of a failed run. After `kept`, they stay, and a later run continues. After `rebooting`, the next boot does. */
+export type Rollback = 'complete' | 'incomplete' | 'kept' | 'rebooting';
 
 export interface RunProblem extends Problem {
   readonly node?: string;
@@ -105,6 +105,7 @@ async function perform<Outcome>(
     progress(`[${at + 1}/${run.steps.length}] ${step.title} ...`);
     const result = await step.perform();
     if (!result.ok && result.problem.rollback === 'kept') return result;
+    if (!result.ok && result.problem.rollback === 'rebooting') return result;
     // Ctrl-C also ends the programs of a step, whose errors then explain nothing.
     if (!result.ok) return { ok: false, problem: await run.undo(interrupted.aborted ? interruption : result.problem) };
   }

@@ -98,7 +98,7 @@ export class TaskRun implements Run<Summary> {
       const online = before.ok ? before : await waitFor(this.#context, peerWaitMs, () => checkOnline(pair));
       if (!online.ok) return online;
       const result = await this.#attempt(action);
-      if (result.ok || interrupted.aborted || attempt === attemptsMax) return result;
+      if (result.ok || 'rollback' in result.problem || interrupted.aborted || attempt === attemptsMax) return result;
       if (result.problem.code !== 'procedure-node-unavailable' && (await checkOnline(pair)).ok) return result;
       await pair.pause(1000);
     }

@@ -17,6 +17,7 @@ const rollbackTexts = {
   none: 'Nothing was changed.',
   complete: 'The changes were undone on both nodes.',
   incomplete: 'The undo is not complete. Run "pairbeat resume" on this host when both nodes are online.',
+  rebooting: 'The remaining steps follow after the reboot.',
   kept: 'The changes so far stay. Repeat the command, or run "pairbeat resume", to continue.',
 } as const;
 
