@@ -97,25 +97,28 @@ export const addressPrimitive = (id: string, { ip, prefix, device }: ServiceAddr
   operations: [operation('monitor', '10s', '20s')],
 });
 
+export const unitPrimitive = (id: string, unit: string): Primitive => ({
+  ...emptyAttributeSets,
+  kind: 'primitive',
+  id,
+  class: 'systemd',
+  type: unit,
+  operations: [
+    operation('start', '0', unitTimeout),
+    operation('stop', '0', unitTimeout),
+    operation('monitor', '5s', unitTimeout),
+  ],
+});
+
+export const failureSettings = { 'migration-threshold': '3', 'failure-timeout': '60s' } as const;
+
 function primitivesOf({ address, units }: Service, taken: Set<string>): Primitive[] {
-  const primitive = (name: string): Omit<Primitive, 'operations'> => {
+  const takeId = (name: string): string => {
     const id = newId(taken, name);
     taken.add(id);
-    return { ...emptyAttributeSets, kind: 'primitive', id };
+    return id;
   };
-  return [
-    addressPrimitive(primitive('address').id, address),
-    ...units.map((unit) => ({
-      ...primitive(unit),
-      class: 'systemd',
-      type: unit,
-      operations: [
-        operation('start', '0', unitTimeout),
-        operation('stop', '0', unitTimeout),
-        operation('monitor', '5s', unitTimeout),
-      ],
-    })),
-  ];
+  return [addressPrimitive(takeId('address'), address), ...units.map((unit) => unitPrimitive(takeId(unit), unit))];
 }
 
 export function cibText(nodes: readonly string[], service: Service): string {
@@ -135,11 +138,7 @@ export function cibText(nodes: readonly string[], service: Service): string {
       constraints: [
         { kind: 'location', id: preference, resource: group, node: service.firstNode, score: '1', sets: [], rules: [] },
       ],
-      resourceDefaults: toNvSets({
-        'resource-stickiness': '100',
-        'migration-threshold': '3',
-        'failure-timeout': '60s',
-      }),
+      resourceDefaults: toNvSets({ 'resource-stickiness': '100', ...failureSettings }),
       operationDefaults: [],
       fencingTopology: [],
       tags: [],

@@ -22,7 +22,15 @@ const done = success(undefined);
 const isThere = (path: string): boolean => lstatSync(path, { throwIfNoEntry: false }) !== undefined;
 const entriesOf = (folder: string): string[] =>
   existsSync(folder) ? readdirSync(folder).map((name) => join(folder, name)) : [];
-const systemctl = (verb: string, unit: string): Argv => ['systemctl', verb, '--', unit];
+export const systemctl = (verb: string, unit: string): Argv => ['systemctl', verb, '--', unit];
+
+export function disabling({ id, isEnabled }: UnitFacts, unitDir: string): Argv[] {
+  // Disabling also removes the link to a unit file that lies outside systemd's directories.
+  const link = join(unitDir, id);
+  const isLinked = existsSync(link) && lstatSync(link).isSymbolicLink();
+  const relink = isLinked ? [systemctl('link', realpathSync(link))] : [];
+  return isEnabled ? [systemctl('disable', id), ...relink] : [];
+}
 
 export class HostChanges {
   readonly #places: HostPlaces;
@@ -147,13 +155,9 @@ export class HostChanges {
   async releaseUnits(): Promise<Result<void>> {
     const units = await readUnits(this.#run, this.#record?.purpose.units ?? []);
     if (!units.ok) return units;
-    const commands = units.value.toReversed().flatMap(({ id, isEnabled }) => {
-      // Disabling also removes the link to a unit file that lies outside systemd's directories.
-      const link = join(this.#places.unitDir, id);
-      const isLinked = existsSync(link) && lstatSync(link).isSymbolicLink();
-      const relink = isLinked ? [systemctl('link', realpathSync(link))] : [];
-      return [systemctl('stop', id), ...(isEnabled ? [systemctl('disable', id), ...relink] : [])];
-    });
+    const commands = units.value
+      .toReversed()
+      .flatMap((unit) => [systemctl('stop', unit.id), ...disabling(unit, this.#places.unitDir)]);
     const triggered = await runningTriggered(this.#run, units.value);
     if (!triggered.ok) return triggered;
     commands.push(...triggered.value.map(({ id }) => systemctl('stop', id)));

@@ -44,7 +44,7 @@ export function checkNames(hosts: Both<HostNetworks>): Result<void> {
 }
 
 /** A name such as `php8.2-fpm` is still a service, but `backup.timer.service` needs its suffix. */
-const shortName = ({ id }: UnitFacts): string => id.replace(/(?<!\.[a-z]+)\.service$/, '');
+export const shortName = ({ id }: UnitFacts): string => id.replace(/(?<!\.[a-z]+)\.service$/, '');
 
 export const purposeOf = ({ address, mode, witness }: InitRequest, { units }: HostFacts): Purpose => ({
   ip: address.ip,
@@ -59,7 +59,7 @@ export const isPair = (hosts: Both<HostFacts>): boolean =>
 
 export const isUnfinished = ({ run }: HostFacts): boolean => run !== undefined && run.stage !== 'done';
 
-function unitObstacle({ id, load, endsAtOnce }: UnitFacts): string | undefined {
+export function unitObstacle({ id, load, endsAtOnce }: UnitFacts): string | undefined {
   if (neededOnBoth.test(id)) return 'both nodes need it all the time';
   if (load === 'masked') return `it is masked, which "systemctl unmask ${id}" ends`;
   if (load !== 'loaded') return `systemd cannot load it (${load})`;

@@ -47,7 +47,7 @@ function readPeer(text: string): Result<string> {
   return /^[\w:][\w.:%@/-]*$/.test(host) ? success(host) : usage(`"${text}" is not a host name or USER@HOST.`);
 }
 
-function readServiceAddress(text: string): Result<InitRequest['address']> {
+export function readServiceAddress(text: string): Result<InitRequest['address']> {
   if (text === '') return usage(`Name the address that moves between the hosts, as in "${example}".`);
   const address = readAddress(text);
   return address
@@ -55,7 +55,7 @@ function readServiceAddress(text: string): Result<InitRequest['address']> {
     : usage(`"${text}" is not a service address, such as 192.168.1.100 or fd00:1::100/64.`);
 }
 
-function readUnits(text: string): Result<string[]> {
+export function readUnits(text: string): Result<string[]> {
   const units = text.split(/[\s,]+/).filter((unit) => unit !== '');
   const odd = units.find((unit) => !/^\w[\w.-]*(@\w[\w.-]*)?$/.test(unit));
   return odd === undefined ? success(units) : usage(`"${odd}" is not the name of a systemd unit, such as nginx.`);
