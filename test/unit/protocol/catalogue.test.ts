@@ -197,8 +197,13 @@ group('the catalogue', () => {
   });
 
   it('matches the table in docs/reference/exit-codes.md', () => {
-    const page = readFileSync(join(root, 'docs/reference/exit-codes.md'), 'utf8');
-    expect(page).toContain(exitCodeTable());
+    const path = join(root, 'docs/reference/exit-codes.md');
+    const [table, page] = [/^\| code \| meaning \| problems \|(\n\|.*)*/m, readFileSync(path, 'utf8')];
+    expect(page).toMatch(table);
+    expectGolden(
+      path,
+      page.replace(table, () => exitCodeTable().trimEnd()),
+    );
   });
 });
 
