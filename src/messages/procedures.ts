@@ -42,6 +42,15 @@ export const procedureMessages = {
     advice: 'Answer the question on a terminal, or add --yes.',
   },
   'procedure-interrupted': { what: 'The command was interrupted.', advice: 'Repeat it to continue.' },
+  'procedure-rebooting': {
+    what: '{node} reboots now.',
+    meaning: 'The command continues by itself after the boot.',
+    advice: 'To follow it, log in again and run "journalctl -fu pairbeat-resume".',
+  },
+  'procedure-not-booted': {
+    what: '{node} has not rejoined within {minutes} minutes after its reboot.',
+    advice: 'Look at its console, and check that heartbeat.service runs there.',
+  },
   'procedure-too-large': {
     what: 'The data of a step does not fit into one message to the peer.',
     advice: 'Repeat the command with fewer or smaller inputs.',

@@ -2,7 +2,7 @@
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { ClusterModel } from '../../../protocol/cluster-model.ts';
 import { modelOf } from '../../../protocol/model-of-status.ts';
-import { isChanging } from '../../drill/plan.ts';
+import { isChanging, isUniqueInstance } from '../../drill/plan.ts';
 import { obstacleToMove } from '../../everyday/obstacles.ts';
 import { isManaged, isProbing, peerOf, type Unit, unitsOf } from '../../everyday/units.ts';
 import { checkReadiness } from '../../readiness.ts';
@@ -17,6 +17,10 @@ export async function readModel(pair: RunningPair): Promise<Result<ClusterModel>
 
 export const servedOnlyBy = (cluster: ClusterModel, node: string): Unit[] =>
   unitsOf(cluster).filter(({ nodes }) => nodes.join() === node);
+
+/** The instances of a unique clone stay where they are in a move. */
+export const movableFrom = (cluster: ClusterModel, node: string): Unit[] =>
+  servedOnlyBy(cluster, node).filter(({ members }) => !members.some(isUniqueInstance));
 
 export function checkReady(cluster: ClusterModel, node: string): Result<ClusterModel> {
   if (!cluster.nodes.some(({ name, online }) => name === node && online))
@@ -38,4 +42,23 @@ export async function waitUntilReady(
     const cluster = await readModel(context.pair);
     return cluster.ok ? checkReady(cluster.value, node) : cluster;
   });
+}
+
+/** The checks need this long to notice a repair, and an address to trust a carrier after a boot. */
+const settleMs = 60_000;
+/** A replica may have to copy a large database. */
+const replicaWaits = 360;
+
+const isCatchingUp = ({ resources }: ClusterModel): boolean =>
+  resources.some(({ replication }) => ['catching-up', 'rewinding', 'copying'].includes(replication?.state ?? ''));
+
+/** Waits for a minute, or for up to six hours while a replica catches up. */
+export async function awaitReady(context: TaskContext, node: string): Promise<Result<ClusterModel>> {
+  for (let waits = 1; ; waits += 1) {
+    const ready = await waitUntilReady(context, node, settleMs);
+    if (ready.ok || context.interrupted.aborted || waits === replicaWaits) return ready;
+    const cluster = await readModel(context.pair);
+    if (!cluster.ok || !(isCatchingUp(cluster.value) || cluster.value.resources.some(isChanging))) return ready;
+    context.progress(`Still waiting: ${ready.problem.fields['reason'] ?? node}`);
+  }
 }

@@ -1,8 +1,8 @@
 /** The course of every command that changes both hosts: check, show the plan, ask, perform the steps, and undo them if one fails. */
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 
-/** What became of the changes of a failed run. After `kept`, they stay, and a later run continues. After `rebooting`, the next boot does. */
-export type Rollback = 'complete' | 'incomplete' | 'kept' | 'rebooting';
+/** What became of the changes of a failed run. After `kept`, they stay, and a later run continues. */
+export type Rollback = 'complete' | 'incomplete' | 'kept';
 
 export interface RunProblem extends Problem {
   readonly node?: string;
@@ -11,6 +11,12 @@ export interface RunProblem extends Problem {
 }
 
 export type RunResult<Value> = Result<Value, RunProblem>;
+
+/** A step returns this when the command's own host goes down. The record stays, so the next boot repeats the step. */
+export const rebooting = (node: string): RunResult<never> => ({
+  ok: false,
+  problem: { code: 'procedure-rebooting', fields: { node }, rollback: 'kept' },
+});
 
 export interface Dialogue {
   readonly isDryRun: boolean;
@@ -105,7 +111,6 @@ async function perform<Outcome>(
     progress(`[${at + 1}/${run.steps.length}] ${step.title} ...`);
     const result = await step.perform();
     if (!result.ok && result.problem.rollback === 'kept') return result;
-    if (!result.ok && result.problem.rollback === 'rebooting') return result;
     // Ctrl-C also ends the programs of a step, whose errors then explain nothing.
     if (!result.ok) return { ok: false, problem: await run.undo(interrupted.aborted ? interruption : result.problem) };
   }

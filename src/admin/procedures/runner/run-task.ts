@@ -128,7 +128,8 @@ function planned(task: RecordedTask<unknown>, record: TaskRecord, parts: TaskPar
       undo: (cause) => run.undo(cause),
       async finish() {
         const report = await run.finish();
-        return { outcome: 'done', lines: report.lines, data: { ...data, ...report.data }, steps };
+        const outcome = report.isUnchanged ? 'unchanged' : 'done';
+        return { outcome, lines: report.lines, data: { ...data, ...report.data }, steps };
       },
     },
   };

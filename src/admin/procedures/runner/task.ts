@@ -32,6 +32,8 @@ export interface TaskStep {
 export interface Summary {
   readonly lines: readonly string[];
   readonly data: object;
+  /** Set by a report if the steps have found nothing to do. */
+  readonly isUnchanged?: true;
 }
 
 export type TaskCheck<Plan> = { readonly plan: Plan } | { readonly unchanged: Summary };

@@ -8,6 +8,7 @@ import type { Task } from '../../../admin/procedures/runner/task.ts';
 import type { TaskRecords } from '../../../admin/procedures/runner/task-record.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { describeWithAdvice } from '../../../messages/catalogue.ts';
 import { fail, succeed } from '../../common/report.ts';
 import { wrap } from '../../common/text.ts';
 import { dialogueOf } from '../dialogue.ts';
@@ -17,7 +18,6 @@ const rollbackTexts = {
   none: 'Nothing was changed.',
   complete: 'The changes were undone on both nodes.',
   incomplete: 'The undo is not complete. Run "pairbeat resume" on this host when both nodes are online.',
-  rebooting: 'The remaining steps follow after the reboot.',
   kept: 'The changes so far stay. Repeat the command, or run "pairbeat resume", to continue.',
 } as const;
 
@@ -82,6 +82,10 @@ export function printResult({ invocation }: TaskCall, result: RunResult<TaskOutc
     return succeed(invocation, { ...data, ...outcome }, () => paragraphs(lines, terminal.columns));
   }
   const { code, fields, rollback = 'none' } = result.problem;
+  if (code === 'procedure-rebooting')
+    return succeed(invocation, { outcome: 'rebooting' }, () =>
+      wrap(describeWithAdvice(result.problem), terminal.columns, ''),
+    );
   const exitCode = fail(invocation, { code, fields: { ...fields, rollback } });
   const text = (rollback === 'complete' ? undoneText : undefined) ?? rollbackTexts[rollback];
   if (!json) terminal.error(wrap(text, terminal.columns, ''));

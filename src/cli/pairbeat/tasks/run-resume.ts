@@ -45,7 +45,8 @@ export async function runResume(call: TaskCall<ResumeFlags>): Promise<number> {
       if (!record.ok) return flags.abandon ? abandon(parts) : record;
       if (record.value === undefined) {
         if (flags.atBoot) parts.records.remove();
-        return success(plainOutcome('unchanged', `No interrupted command is recorded on ${node}.`));
+        const line = `No interrupted command is recorded on ${node}. If one has continued after a boot, "journalctl -u pairbeat-resume" shows its result.`;
+        return success(plainOutcome('unchanged', line));
       }
       if (flags.abandon) return abandon(parts);
       const task = await tasks[record.value.task]?.();
