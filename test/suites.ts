@@ -455,6 +455,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'task-patch',
+    purpose: 'pairbeat patch with good and broken packages, reboots and interruptions, under writing clients',
+    tier: 'release',
+    program: program('system/tasks/patch.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'sick-hosts',
     purpose: 'A host with a failed or hung disk, or a silent systemd, gives way to its peer',
     tier: 'release',

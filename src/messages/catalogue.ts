@@ -42,6 +42,7 @@ import { monitoringMessages } from './monitoring.ts';
 import { nodeMessages } from './node.ts';
 import { pacemakerMoveMessages } from './pacemaker-move.ts';
 import { pageCommandMessages } from './page-commands.ts';
+import { patchMessages } from './patch.ts';
 import { pingMessages } from './ping.ts';
 import { plainText } from './plain-text.ts';
 import { postgresqlCommandMessages } from './postgresql-commands.ts';
@@ -115,6 +116,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'The web server and its accounts': webServerMessages,
   Alerts: alertMessages,
   Maintenance: maintenanceMessages,
+  'Patching the hosts': patchMessages,
   'Move and standby': everydayMessages,
   'Setting up a pair': initMessages,
   Drills: drillMessages,

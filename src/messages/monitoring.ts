@@ -59,8 +59,8 @@ export const monitoringMessages = {
     advice: 'Fix the cause, then test it with "pairbeat drill". "pairbeat cleanup" clears the record without a test.',
   },
   'earlier-drill-failed': {
-    what: 'In a drill, {resource} did not serve on {node}, so a takeover by {node} might fail too.',
-    advice: 'Fix the cause, then repeat that drill. "pairbeat cleanup" clears the record without a test.',
+    what: 'In a drill or after a patch, {resource} did not serve on {node}, so a takeover by {node} might fail too.',
+    advice: 'Fix the cause, then repeat that command. "pairbeat cleanup" clears the record without a test.',
   },
   'group-runs-in-part': {
     what: '{resource} does not start on {node}, so only the resources before it in {group} are running.',

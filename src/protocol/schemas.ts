@@ -110,7 +110,8 @@ export const argumentSchemas = {
         },
       },
     },
-    required: ['outcome', 'text'],
+    // Without an outcome, the results come from another command, and the last drill stays as it is.
+    required: ['text'],
     additionalProperties: false,
   },
   // Asks whether a Heartbeat client program, such as ipfail, is online on a node.

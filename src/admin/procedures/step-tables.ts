@@ -6,6 +6,7 @@ import { unpack } from './runner/packing.ts';
 const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   activity: async () => (await import('./runner/activity.ts')).activitySteps,
   boot: async () => (await import('./rolling/boot.ts')).bootSteps,
+  patch: async () => (await import('./patch/command-unit.ts')).commandSteps,
 };
 
 export async function performRelayedStep(

@@ -20,6 +20,7 @@ const tasks = {
     { name: 'standby', summary: 'move all resources off a node, and keep them off' },
     { name: 'online', summary: 'end the standby of a node' },
     { name: 'maintenance', summary: 'stop managing the resources while you work on them' },
+    { name: 'patch', summary: 'update and reboot both hosts, one after the other' },
     { name: 'resume', summary: 'continue or undo an interrupted command' },
     { name: 'cleanup', summary: 'clear failed starts and stops' },
     { name: 'unmanage', summary: 'stop managing one group or resource' },

@@ -34,6 +34,7 @@ const argumentsOf: Readonly<Record<string, string>> = {
   'pairbeat postgresql': 'promote --dry-run',
   'pairbeat resume': '',
   'pairbeat init': '--help',
+  'pairbeat patch': '--dry-run -- true',
   'pairbeat drill': '--dry-run',
   'pairbeat quorum': '',
   'pairbeat fence-status': '--json',

@@ -1,0 +1,111 @@
+/** Moves the services to a host, and finds out whether they work there. */
+import { ask } from '../../../client/connection.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { describeLine } from '../../../messages/catalogue.ts';
+import type { ClusterModel } from '../../../protocol/cluster-model.ts';
+import { type MoveView, openClientView } from '../../drill/client-view.ts';
+import { newFailureOn } from '../../drill/plan.ts';
+import { peerOf } from '../../everyday/units.ts';
+import { nodeAsker } from '../../requests.ts';
+import { moveAllTo } from '../rolling/move-all.ts';
+import { awaitReady, movableFrom, readModel } from '../rolling/ready.ts';
+import type { TaskContext } from '../runner/task.ts';
+import { waitFor } from '../runner/wait.ts';
+
+const tool = 'pairbeat patch';
+const recoveryMsMax = 120_000;
+
+const failedOn = (node: string, resource: string, reason: string): Result<never> =>
+  failure('patch-service-failed', { node, resource, reason });
+
+/** Returns the failure of a service that `before` had on either host, and that should serve on `node` now. */
+export function judge(before: ClusterModel, now: ClusterModel, node: string): Result<void> {
+  const reason = now.verdict.reasons[0]?.text ?? '';
+  const moved = before.nodes.flatMap(({ name }) => movableFrom(before, name)).flatMap(({ members }) => members);
+  const left = now.resources.find(
+    ({ key, servingOn }) =>
+      !servingOn.includes(node) && moved.some((one) => one.key === key && one.servingOn.length > 0),
+  );
+  const failed = newFailureOn(before, now, node) ?? left;
+  return failed === undefined ? success(undefined) : failedOn(node, failed.key, reason);
+}
+
+async function viewOf({ pair }: TaskContext, cluster: ClusterModel, to: string): Promise<MoveView | undefined> {
+  const from = peerOf(cluster, to);
+  const moving = movableFrom(cluster, from).flatMap(({ members }) => members);
+  const round = { from, to, keys: [], addresses: moving.flatMap(({ address }) => address ?? []) };
+  return (await openClientView(nodeAsker(pair.directories.runDir), round))(from, to);
+}
+
+/** Asks as a client does, and then follows the monitors for `seconds`. */
+async function watch(
+  context: TaskContext,
+  before: ClusterModel,
+  node: string,
+  view: MoveView | undefined,
+  seconds: number,
+): Promise<Result<unknown>> {
+  const { pair, interrupted } = context;
+  const ended = new AbortController();
+  const asking = view?.verify(ended.signal) ?? Promise.resolve(success(undefined));
+  try {
+    for (let watchedMs = 0; !interrupted.aborted; await pair.pause(500)) {
+      const now = await readModel(pair);
+      if (!now.ok) return now;
+      if (now.value.nodes.some(({ online }) => !online))
+        return failure('procedure-node-unavailable', { node, state: 'offline' });
+      const judged = judge(before, now.value, node);
+      if (!judged.ok) return judged;
+      const answered = await Promise.race([asking, pair.pause(0)]);
+      if (answered === undefined) continue;
+      if (!answered.ok)
+        return failedOn(node, String(answered.problem.fields['address']), describeLine(answered.problem));
+      const down = now.value.verdict.reasons.find(({ state }) => state === 'down');
+      if (watchedMs >= seconds * 1000) return down === undefined ? now : failedOn(node, '', down.text);
+      watchedMs += 500;
+    }
+    return failure('procedure-interrupted');
+  } finally {
+    ended.abort();
+  }
+}
+
+/** Succeeds once every service works on `node`. */
+export async function handOver(context: TaskContext, node: string, seconds: number): Promise<Result<unknown>> {
+  const before = await awaitReady(context, node);
+  if (!before.ok) return before;
+  const view = await viewOf(context, before.value, node);
+  const moved = await moveAllTo(context, node, tool);
+  if (!moved.ok && moved.problem.code !== 'move-failed') return moved;
+  if (moved.ok && seconds > 0) context.progress(`Watching them on ${node} for ${seconds} s ...`);
+  return watch(context, before.value, node, view, seconds);
+}
+
+/** Frees `node`, to which a failover may have brought the services since the step before. */
+export async function vacate(context: TaskContext, node: string): Promise<Result<unknown>> {
+  const cluster = await readModel(context.pair);
+  if (!cluster.ok) return cluster;
+  const peer = peerOf(cluster.value, node);
+  const served = movableFrom(cluster.value, node).flatMap(({ members }) => members);
+  const failed = served.find(({ on }) => (on[peer]?.failCount ?? 0) > 0);
+  if (failed !== undefined) return failedOn(peer, failed.key, cluster.value.verdict.reasons[0]?.text ?? '');
+  // The move also loads its code, whose files an upgrade of Pairbeat would remove.
+  if (served.length === 0) return moveAllTo(context, peer, tool);
+  context.progress(`Moving the services to ${peer} first ...`);
+  return handOver(context, peer, 0);
+}
+
+/** Returns the services to `node`, unless its peer has become their only host. */
+export async function moveBack(context: TaskContext, node: string): Promise<Result<unknown>> {
+  const cluster = await readModel(context.pair);
+  if (!cluster.ok || !cluster.value.nodes.some(({ name, online }) => name === node && online)) return cluster;
+  context.progress(`Moving the services back to ${node} ...`);
+  const moved = await waitFor(context, recoveryMsMax, () => moveAllTo(context, node, tool));
+  if (!moved.ok) context.warn(moved.problem);
+  return success(undefined);
+}
+
+/** A fail count expires, but this record stays in the status until the resource has worked on the node. */
+export async function recordFailure({ pair }: TaskContext, node: string, resource: string): Promise<void> {
+  await ask(pair.directories.runDir, 'recordDrill', { text: tool, results: [{ node, resource, result: 'failed' }] });
+}

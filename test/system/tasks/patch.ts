@@ -1,0 +1,182 @@
+/** `npm test -- task-patch [STORY...]`: `pairbeat patch` on a pair with a web service and a database under writing clients. */
+import assert from 'node:assert/strict';
+import { Argument, Command } from 'commander';
+import { exitCode } from '../../support/results.ts';
+import { must, type Outcome } from '../hosts/commands.ts';
+import { enterHosts } from '../hosts/enter.ts';
+import type { Host } from '../hosts/host.ts';
+import type { Site } from '../hosts/site.ts';
+import { reportStory, type Story } from '../hosts/steps.ts';
+import { Database } from '../postgresql/database.ts';
+import { addFenceDevice, addPostgresql, init, install, packages } from '../power-cuts/pair.ts';
+import { statusOn, until } from '../units/pair.ts';
+import { countSteps, cutPower, hasRecord, pressCtrlC } from './interrupt.ts';
+import { activeHost, isServed, printState, serviceAddress } from './pair.ts';
+import { type Flaw, installShop, publishShop } from './shop-package.ts';
+
+const upgrade = ['--', 'sh', '-c', 'apt update && apt upgrade'];
+const quickly = ['patch', '--yes', '--watch', '0'];
+
+const installedOn = async (host: Host): Promise<number> =>
+  Number(/^ii +shop +(\d+)/m.exec((await host.run(['dpkg', '--list', 'shop'])).stdout)?.[1]);
+const bootOf = (host: Host): Promise<string> => host.must(['cat', '/proc/sys/kernel/random/boot_id']);
+const served = (): Promise<number> =>
+  isServed().then(async () => Number(await must(['curl', '-fs', '--noproxy', '*', `http://${serviceAddress}/`])));
+
+async function patch(host: Host, ...words: string[]): Promise<Outcome> {
+  const outcome = await host.run(['pairbeat', ...words]);
+  if (process.env['TASKS_TRANSCRIPT'])
+    console.log(`${host.name}# pairbeat ${words.join(' ')}\n${outcome.stdout}${outcome.stderr}`);
+  return outcome;
+}
+
+function storiesOf(site: Site, database: Database): Record<(typeof names)[number], Story> {
+  const passive = (): Host => site.peerOf(activeHost(site));
+  let version = 1;
+  const publish = (flaw?: Flaw): Promise<void> => publishShop(site, ++version, flaw);
+  async function bothArePatched(): Promise<void> {
+    await database.recovers();
+    assert.deepEqual([...(await site.both(installedOn)), await served()], [version, version, version]);
+  }
+  async function patches(host: Host): Promise<void> {
+    await publish();
+    assert.equal((await patch(host, ...quickly, ...upgrade)).code, 0);
+    await bothArePatched();
+  }
+  async function stops(flaw: Flaw, message: RegExp): Promise<void> {
+    const [active, good] = [activeHost(site), await served()];
+    await publish(flaw);
+    const { code, stderr } = await patch(active, 'patch', '--yes', ...upgrade);
+    assert.notEqual(code, 0);
+    assert.match(stderr.replace(/\s+/g, ' '), message);
+    await database.serves(active);
+    await database.judge(active);
+    assert.deepEqual([activeHost(site).name, await installedOn(active), await served()], [active.name, good, good]);
+  }
+  const namesPassiveHost = (): Promise<unknown> =>
+    until('the status warns of the patched host', async () =>
+      (await statusOn(activeHost(site))).includes(`a takeover by ${passive().name} might fail`),
+    );
+  async function reboots(host: Host): Promise<void> {
+    const boots = await site.both(bootOf);
+    await publish();
+    const { stdout } = await patch(host, ...quickly, '--reboot', ...upgrade);
+    assert.match(stdout, new RegExp(`Reboot ${host.name} \\.\\.\\.`));
+    await until('the patch has ended', () => host.isUp && !hasRecord(host));
+    await bothArePatched();
+    assert.ok(
+      (await site.both(bootOf)).every((id) => !boots.includes(id)),
+      'A host has not rebooted.',
+    );
+  }
+  const atEachStep = async (interrupt: (step: number) => Promise<void>): Promise<void> => {
+    const count = await countSteps(passive(), [...quickly, ...upgrade]);
+    for (let step = 1; step <= count; step += 1) await interrupt(step);
+  };
+  return {
+    good: {
+      'a good package reaches both hosts, and the changed configuration file stays': async () => {
+        const first = passive();
+        await patches(activeHost(site));
+        assert.equal(activeHost(site), first);
+        for (const host of site.hosts) assert.match(host.read('/etc/shop.conf'), /administrator/);
+      },
+      'a second run moves nothing': async () => {
+        const active = activeHost(site);
+        const { stdout } = await patch(active, 'patch', '--yes', '--json', ...upgrade);
+        assert.deepEqual([JSON.parse(stdout).outcome, activeHost(site).name], ['unchanged', active.name]);
+      },
+      'the arguments arrive unchanged': async () => {
+        const words = ['$HOME', `\${HOME}`, '%n', 'a  b', ';', '"\\', '', 'é\nü'];
+        const script = 'printf "[%s]" "$@" >/root/words; echo "$HOME" >>/root/words';
+        assert.equal((await patch(passive(), ...quickly, '--', 'sh', '-c', script, 'sh', ...words)).code, 0);
+        for (const host of site.hosts) assert.equal(host.read('/root/words'), `[${words.join('][')}]/root\n`);
+      },
+      'the patch outlasts a power cut of the active host': async () => {
+        const active = activeHost(site);
+        await database.survivesLossOf(active);
+        await bothArePatched();
+      },
+    },
+    broken: {
+      'a package that cannot be installed stops the patch': () =>
+        stops('uninstallable', /failed on node. with exit code 100/),
+      'a service that crashes moves back': () =>
+        stops('crashes', /has failed on node.*not patched/).then(namesPassiveHost),
+      'a service that answers with errors moves back': () =>
+        stops('errs', /has failed on node.*not patched/).then(namesPassiveHost),
+      'the next good package repairs the pair': async () => {
+        await patches(activeHost(site));
+        await until('the status has no finding', async () => /^PROTECTED/.test(await statusOn(passive())));
+      },
+    },
+    reboot: {
+      'it continues after the reboot of the passive host, on which it was typed': () => reboots(passive()),
+      'and after that of the active host': () => reboots(activeHost(site)),
+      'it completes a package that a power cut has left half installed': async () => {
+        const [host, victim] = [activeHost(site), passive()];
+        await publish('slow');
+        const running = patch(host, ...quickly, ...upgrade);
+        await until('dpkg is at work', () => victim.read('/var/log/pairbeat-patch.log').includes('migrating'));
+        await victim.powerOff().then(() => victim.powerOn());
+        assert.equal((await running).code, 0);
+        await bothArePatched();
+      },
+      'the passive host takes over while its command runs': async () => {
+        const [active, host] = [activeHost(site), passive()];
+        const running = patch(
+          host,
+          ...quickly,
+          '--',
+          'sh',
+          '-c',
+          'echo waiting; until [ -e /mnt/shared/go ]; do sleep 1; done',
+        );
+        await until('the command runs', () => host.read('/var/log/pairbeat-patch.log').includes('waiting'));
+        await database.survivesLossOf(active);
+        await host.must(['touch', '/mnt/shared/go']);
+        assert.equal((await running).code, 0);
+        await database.recovers();
+      },
+    },
+    'ctrl-c': {
+      'Ctrl-C at each step leaves a redundant pair': () =>
+        atEachStep(async (step) => {
+          const host = activeHost(site);
+          await pressCtrlC(host, [...quickly, '--', 'true'], step);
+          assert.ok(!hasRecord(host), `The undo of step ${step} has not finished.`);
+          await database.recovers();
+          await served();
+        }),
+    },
+    'power-cut': {
+      'after a power cut at each step, the patch completes without a command': () =>
+        atEachStep(async (step) => {
+          await publish();
+          await cutPower(step % 2 === 0 ? passive() : activeHost(site), [...quickly, ...upgrade], step);
+          await bothArePatched();
+        }),
+    },
+  };
+}
+
+const names = ['good', 'broken', 'reboot', 'ctrl-c', 'power-cut'] as const;
+const { args } = new Command('npm test -- task-patch')
+  .addArgument(new Argument('[story...]', 'run only these').choices(names))
+  .parse();
+
+await enterHosts(import.meta.url, { packages }, async (site) => {
+  await install(site);
+  await installShop(site);
+  await init(site);
+  await addFenceDevice(site);
+  await site.hosts[0].must(addPostgresql);
+  await site.both((host) => host.must(['systemctl', 'disable', '--now', 'ssh']));
+  const database = new Database(site, undefined);
+  await database.redundant();
+  const stories = storiesOf(site, database);
+  for (const name of names.filter((one) => args.length === 0 || args.includes(one)))
+    if (!(await reportStory(name, stories[name]))) await printState(site);
+  console.log(`The clients' ${database.clients.acknowledged.length} acknowledged writes were checked.`);
+  return exitCode();
+});
