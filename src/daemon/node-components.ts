@@ -164,6 +164,7 @@ export class NodeComponents {
       activity,
       feed: (event) => this.driver.feed(event),
       resources: () => this.status().cluster?.resources ?? [],
+      performStep: (request) => this.setupRelay.run(request),
     });
     this.syncFiles = configurationSyncer(parts.directories);
     this.answers = new DurableAnswers({

@@ -34,6 +34,7 @@ import { keepalivedImportMessages } from './import-keepalived.ts';
 import { withLocalCommands } from './in-container.ts';
 import { initMessages } from './init.ts';
 import { journalMessages } from './journal.ts';
+import { keptFileMessages } from './kept-files.ts';
 import { keyMessages } from './keys.ts';
 import { leaseEnforcementMessages } from './lease-enforcement.ts';
 import { linkMessages } from './links.ts';
@@ -107,6 +108,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Respawn programs, watchdog and log': respawnMessages,
   'Setting up and promoting PostgreSQL': postgresqlCommandMessages,
   'Commands that change both hosts': procedureMessages,
+  'Files that are kept equal': keptFileMessages,
   'Readiness checks': readinessMessages,
   'The unit guard': unitGuardMessages,
   'Sick hosts': sickHostMessages,

@@ -14,7 +14,7 @@ export const readinessMessages = {
     what: 'The hosts differ for {resource}: {text}.',
     meaning: 'After a failover, clients may get another result.',
     advice:
-      'Make both hosts equal, and reload the service. If the difference is intended, run "pairbeat readiness accept".',
+      'Make both hosts equal, and reload the service. In crm mode, "pairbeat add files PATH" keeps files equal. If the difference is intended, run "pairbeat readiness accept".',
   },
   'readiness-finding-ended': { what: 'This finding[ about {resource}] has ended: {text}.' },
   'move-target-not-ready': {

@@ -54,6 +54,8 @@ export interface CheckResult {
   readonly memory?: string;
   /** It has no secrets. Each change makes the peer run its checks, so it must not contain a time. */
   readonly forPeer?: string;
+  /** The daemon then has the agent host bring the paths of `pairbeat add files` up to date. */
+  readonly asksForCopy?: boolean;
 }
 
 /** `present` lasts until either host changes the item again, and `none` withdraws. No names mean every item. */

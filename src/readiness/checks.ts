@@ -2,6 +2,7 @@
 import type { Check } from './check.ts';
 import { agentsCheck } from './host/agents-check.ts';
 import { bootCheck } from './host/boot-check.ts';
+import { filesCheck } from './host/files-check.ts';
 import { pathsCheck } from './host/paths-check.ts';
 import { taskCheck } from './host/task-check.ts';
 import { acceptable } from './ports/acceptable.ts';
@@ -17,6 +18,7 @@ export const checks: readonly Check[] = [
   pathsCheck,
   bootCheck(),
   taskCheck,
+  filesCheck,
   acceptable(portsCheck),
   acceptable(backendsCheck),
 ];

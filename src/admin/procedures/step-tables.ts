@@ -7,6 +7,8 @@ const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   activity: async () => (await import('./runner/activity.ts')).activitySteps,
   boot: async () => (await import('./rolling/boot.ts')).bootSteps,
   patch: async () => (await import('./patch/command-unit.ts')).commandSteps,
+  files: async () => (await import('./files/parcels.ts')).parcelSteps,
+  fileSync: async () => (await import('./files/sync.ts')).syncSteps,
 };
 
 export async function performRelayedStep(

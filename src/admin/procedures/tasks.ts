@@ -3,4 +3,9 @@ import type { RecordedTask } from './runner/task.ts';
 
 export const tasks: Readonly<Record<string, () => Promise<RecordedTask<unknown>>>> = {
   patch: async () => (await import('./patch/patch.ts')).patchTask,
+  'add files': async () => (await import('./files/add.ts')).addFiles,
+  'remove files': async () => (await import('./files/remove.ts')).removeFiles,
+  'files keep': async () => (await import('./files/choose.ts')).keepFiles,
+  'files sync': async () => (await import('./files/choose.ts')).syncFiles,
+  'files revert': async () => (await import('./files/revert.ts')).revertFiles,
 };

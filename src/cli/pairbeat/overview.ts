@@ -34,6 +34,7 @@ const tasks = {
     { name: 'check', summary: 'check the files, and summarize their effect' },
     { name: 'reload', summary: 'apply the changed files' },
     { name: 'push-config', summary: "compare the files with the peer's, and copy them" },
+    { name: 'files', summary: 'show the copied files, choose in a conflict, or revert' },
     { name: 'add-address', summary: 'add an address to a running group' },
     { name: 'remove-address', summary: 'remove an address from a running group' },
     { name: 'guard-units', summary: 'let only the cluster start its systemd units' },

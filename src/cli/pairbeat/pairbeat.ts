@@ -18,6 +18,7 @@ const loaders: Readonly<Record<SubcommandName, () => Promise<Register>>> = {
   add: async () => (await import('./tasks/add.ts')).addAdd,
   resume: async () => subcommandOf((await import('./tasks/resume.ts')).resume),
   remove: async () => (await import('./tasks/remove.ts')).addRemove,
+  files: async () => (await import('./tasks/files.ts')).addFilesCommand,
   demo: async () => (await import('./support/demo.ts')).addDemo,
   witness: async () => (await import('./witness/witness.ts')).addWitnessCommand,
   keygen: async () => (await import('./keys/keygen-command.ts')).addKeygen,

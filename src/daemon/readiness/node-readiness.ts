@@ -5,6 +5,7 @@
 import { randomUUID } from 'node:crypto';
 import { mkdirSync, rmSync, watch } from 'node:fs';
 import { join } from 'node:path';
+import { brotliCompressSync } from 'node:zlib';
 import { type JsonParser, jsonParser } from '../../core/base/json.ts';
 import { usPerMs } from '../../core/base/types.ts';
 import type { EngineEvent } from '../../core/engine.ts';
@@ -14,6 +15,7 @@ import { readPlainFile, replacePlainFile } from '../../io/files/plain-file.ts';
 import { productFile } from '../../io/system/product-files.ts';
 import { type HookOutcome, readinessQueue } from '../../ports/agents.ts';
 import type { ClusterResource } from '../../protocol/cluster-model.ts';
+import type { StepRequest } from '../../protocol/procedures.ts';
 import {
   type CheckOutcomes,
   type CheckRequest,
@@ -29,9 +31,12 @@ export interface ReadinessLinks {
   readonly activity: Activity;
   readonly feed: (event: EngineEvent) => void;
   readonly resources: () => readonly ClusterResource[];
+  readonly performStep: (request: StepRequest) => Promise<unknown>;
 }
 
 const programTimeoutMs = 40_000;
+/** One copy runs, and one waits in the agent host's queue for the changes that the first has missed. */
+const copiesMax = 2;
 const resultBytesMax = 8 << 20;
 const parseResult: JsonParser<{ readonly outcomes: CheckOutcomes }> = jsonParser({
   type: 'object',
@@ -39,12 +44,19 @@ const parseResult: JsonParser<{ readonly outcomes: CheckOutcomes }> = jsonParser
   properties: { outcomes: { type: 'object' } },
 });
 
-export function nodeReadiness(parts: NodeParts, { activity, feed, resources }: ReadinessLinks): Readiness {
+export function nodeReadiness(parts: NodeParts, { activity, feed, resources, performStep }: ReadinessLinks): Readiness {
   const { engine, clock, directories, host } = parts;
   const { self, peer } = engine.node.options;
   // The program replaces the request in this file by its result. That of the previous daemon may still be running.
   const file = join(directories.runDir, `readiness-${randomUUID()}`);
   const call = { file: process.execPath, args: [productFile('dist/bin/readiness-check.cjs'), file], environment: {} };
+  let copies = 0;
+  const copyFiles = async (): Promise<void> => {
+    copies += 1;
+    await performStep({ table: 'fileSync', step: 'background', packed: brotliCompressSync('{}').toString('base64') });
+    copies -= 1;
+    readiness.noteChange();
+  };
   const run = async (inputs: RunInputs): Promise<CheckOutcomes> => {
     const described = describeResources(engine.node, resources(), parts.crm?.calls ?? {});
     const digestKeys = digestKeysOf(engine.transport.authentication);
@@ -66,9 +78,12 @@ export function nodeReadiness(parts: NodeParts, { activity, feed, resources }: R
     const result = parseResult(readPlainFile(file, resultBytesMax)?.toString() ?? '');
     rmSync(file, { force: true });
     if (!result.ok) throw new Error(outcome?.said ?? outcome?.how ?? 'the agent host was lost');
-    return result.value.outcomes;
+    const { outcomes } = result.value;
+    if (copies < copiesMax && Object.values(outcomes).some((one) => 'asksForCopy' in one && one.asksForCopy))
+      void copyFiles();
+    return outcomes;
   };
-  return new Readiness({
+  const readiness = new Readiness({
     self,
     peerName: peer,
     peerGeneration: () =>
@@ -84,6 +99,7 @@ export function nodeReadiness(parts: NodeParts, { activity, feed, resources }: R
     activity,
     log: parts.log,
   });
+  return readiness;
 }
 
 function placementOf(node: NodeState): string | undefined {

@@ -72,11 +72,13 @@ export class Readiness {
       this.#advance();
       return this.#dueMs - nowMs();
     };
-    const agentChanged = (): void => {
-      this.#isOutdated = true;
-      activity.noteChange();
-    };
-    this.#stops = [activity.follow({ intervalMs: 1000, run }), watchAgents(agentChanged)];
+    this.#stops = [activity.follow({ intervalMs: 1000, run }), watchAgents(() => this.noteChange())];
+  }
+
+  /** Has the checks run soon, because their inputs have changed. */
+  noteChange(): void {
+    this.#isOutdated = true;
+    this.#parts.activity.noteChange();
   }
 
   close(): void {

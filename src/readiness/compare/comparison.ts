@@ -8,6 +8,7 @@ import {
   type ReadinessFinding,
 } from '../../protocol/readiness.ts';
 import type { Check, CheckContext, CheckResult, Host } from '../check.ts';
+import { keptFileTest } from '../host/files-check.ts';
 import { digestsOf, type HostWords } from './content.ts';
 import {
   differenceFinding,
@@ -131,10 +132,12 @@ class Comparison {
     const ours = statementOf(walk, this.#records[id], digestKeys[0]);
     this.#statements[id] = ours;
     if (!unequal || theirs === undefined) return [];
-    const open = unequal.filter(
+    const isKept = keptFileTest(this.#context);
+    const uncopied = unequal.filter((name) => !isKept(name));
+    const open = uncopied.filter(
       (name) => !this.#isIgnored(name) && ![ours, theirs].every(({ accepted }) => accepted.includes(name)),
     );
-    const accepted = unequal.filter((name) => !open.includes(name));
+    const accepted = uncopied.filter((name) => !open.includes(name));
     this.#checked.push({
       resource: id,
       what: `comparison of the hosts${accepted.length > 0 ? ` (accepted: ${listOf(accepted)})` : ''}`,

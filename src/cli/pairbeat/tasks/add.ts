@@ -2,11 +2,13 @@
 import { Argument, Command } from 'commander';
 import { examplesText } from '../actions.ts';
 import type { Session } from '../session.ts';
+import { addFiles } from './add-files.ts';
 import { addPostgresql } from './add-postgresql.ts';
 import { declareTask, type TaskCommand, withTaskOptions } from './task-command.ts';
 
 const kinds: Readonly<Record<string, TaskCommand>> = {
   postgresql: addPostgresql,
+  files: addFiles,
 };
 
 const overview = (): string => `Usage: pairbeat add KIND [options]

@@ -2,10 +2,12 @@
 import type { Command } from 'commander';
 import type { Session } from '../session.ts';
 import { declareKind, typedKind } from './add.ts';
+import { removeFiles } from './add-files.ts';
 import type { TaskCommand } from './task-command.ts';
 
 const kinds: Readonly<Record<string, TaskCommand>> = {
   // The key is the word after `remove`.
+  files: removeFiles,
 };
 
 export function addRemove(program: Command, session: Session, argv: readonly string[] = []): void {

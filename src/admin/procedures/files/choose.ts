@@ -1,0 +1,69 @@
+/** `pairbeat files keep` and `pairbeat files sync`: copy now, and in the chosen direction where Pairbeat cannot decide. */
+import { failure, success } from '../../../core/base/result.ts';
+import type { Task } from '../runner/task.ts';
+import { copyPaths } from './steps.ts';
+import { askBoth, type Choice, choiceOf, copyFrom, copyLines, statesOf } from './survey.ts';
+
+interface Request {
+  /** The node whose files win. */
+  readonly node?: string;
+  /** Without any, the choice applies to every path that needs one. */
+  readonly paths: readonly string[];
+}
+
+interface Plan {
+  readonly paths: readonly string[];
+  readonly choices: readonly Choice[];
+  readonly lines: readonly string[];
+}
+
+const copyTask = (name: string): Task<Request, Plan> => ({
+  name,
+  question: 'Copy these files?',
+  undoneText: 'A host that could not take all of its files has kept the former ones.',
+  async check({ node, paths: named }, { pair }) {
+    const both = await askBoth(pair, (steps) => steps.inspect({}));
+    if (!both.ok) return both;
+    const before = statesOf(both.value);
+    const unknown = named.find((path) => !before.some((state) => state.path === path));
+    if (unknown !== undefined) return failure('kept-files-not-added', { node: pair.nodes[0], path: unknown });
+    const choices: Choice[] = [];
+    for (const state of before) {
+      // A named path also goes against its direction, which discards an edit that fails its test.
+      const sides = state.kind === 'copy' ? ([state.from, state.to] as const) : state.sides;
+      const isMeant = named.length > 0 ? named.includes(state.path) : state.kind === 'held';
+      if (node === undefined || sides === undefined || state.kind === 'equal' || !isMeant) continue;
+      const choice = choiceOf(copyFrom(state.path, sides, node));
+      if (!choice.ok) return choice;
+      choices.push(choice.value);
+    }
+    const states = statesOf(both.value, choices);
+    const copies = states.flatMap((state) => (state.kind === 'copy' ? [state] : []));
+    const held = states.flatMap((state) =>
+      state.kind === 'held' && (named.length === 0 || named.includes(state.path)) ? [state] : [],
+    );
+    if (copies.length === 0 && held[0] !== undefined) return { ok: false, problem: held[0].problem };
+    // The hosts still have to record that a file which was changed on both is equal.
+    const isOpen = states.some((state) => state.kind === 'equal' && state.sides.some(({ isSettled }) => !isSettled));
+    if (copies.length === 0 && !isOpen)
+      return success({ unchanged: { lines: ['The files are equal, so nothing was changed.'], data: { paths: [] } } });
+    const lines =
+      copies.length > 0 ? copies.flatMap(copyLines) : ['The files are equal, which both hosts will record.'];
+    return success({ plan: { paths: copies.map(({ path }) => path), choices, lines } });
+  },
+  describe: ({ lines, paths }) => ({ lines, data: { paths } }),
+  steps: ({ choices, paths }, context) => [
+    { title: 'Test and copy the files', perform: () => copyPaths(context, choices, paths) },
+  ],
+  report: async ({ paths }) => ({
+    lines: [
+      paths.length > 0
+        ? `Both hosts have the same ${paths.join(', ')}. "pairbeat files revert" brings the replaced files back.`
+        : 'The files are equal.',
+    ],
+    data: {},
+  }),
+});
+
+export const keepFiles: Task<Request, Plan> = copyTask('files keep');
+export const syncFiles: Task<Request, Plan> = copyTask('files sync');

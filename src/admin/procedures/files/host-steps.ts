@@ -1,0 +1,157 @@
+/** The work on the kept paths of one host. `parcels.ts` carries the inputs and answers, which may be large. */
+import { type Result, success } from '../../../core/base/result.ts';
+import type { Lineage } from '../../../core/kept-files/direction.ts';
+import type { DatedEntry } from '../../../core/kept-files/entries.ts';
+import { makeDirectoryDurably, removeDurably, replaceDurably } from '../../../durable/files.ts';
+import { type Contents, readTree, type Tree } from '../../../io/kept-files/read-tree.ts';
+import * as records from '../../../io/kept-files/records.ts';
+import { digestOf, Obstacle } from '../../../io/kept-files/walk.ts';
+import { propertyOf, showUnits } from '../../../readiness/unit-properties.ts';
+import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
+import { type Inspection, inspect, inspectWhenQuiet, problemOf } from './inspect.ts';
+import { type Delivery, install, requireAdded, requireAllowed } from './install.ts';
+import { readersOf, refusalOfCheck, reload, runTests, surveyServices } from './services.ts';
+import { updateBootUnit } from './start-order.ts';
+import { changeState, readVersion, withWholeFiles } from './store.ts';
+
+export interface Uses {
+  readonly tests: readonly string[];
+  readonly reloaded: readonly string[];
+  /** The units that use the paths, but have no reload command. */
+  readonly unreloadable: readonly string[];
+}
+
+export type Agreed = Lineage & { readonly entries: readonly DatedEntry[]; readonly stamp: string };
+
+export interface HostSteps {
+  readonly inspect: NodeStep<{ readonly candidates?: readonly string[] }, Inspection>;
+  readonly inspectWhenQuiet: NodeStep<{ readonly quietMs: number }, Inspection>;
+  /** Checks a set that root is about to add. */
+  readonly findUses: NodeStep<records.PathSet, Uses>;
+  readonly configure: NodeStep<{ readonly sets: readonly records.PathSet[] }>;
+  /** Tests the paths, which must have these digests, and returns the wanted files in Base64. */
+  readonly offer: NodeStep<
+    { readonly digests: Readonly<Record<string, string>>; readonly wanted: readonly string[] },
+    string[]
+  >;
+  readonly install: NodeStep<{
+    readonly version: string;
+    readonly deliveries: readonly Delivery[];
+    readonly files: readonly string[];
+  }>;
+  readonly agree: NodeStep<{ readonly agreed: Readonly<Record<string, Agreed>> }>;
+  readonly reload: NodeStep;
+  readonly report: NodeStep<{ readonly troubles: readonly records.Trouble[] }>;
+  readonly readVersion: NodeStep<records.Version, Tree[]>;
+  /** Puts a kept version back on this host, and keeps the present files as the version `as`. */
+  readonly revert: NodeStep<records.Version & { readonly as: string }>;
+}
+
+async function findUses(context: NodeContext, { paths, check, reload: named }: records.PathSet): Promise<Uses> {
+  const reason = check.length > 0 ? refusalOfCheck(check) : undefined;
+  if (reason !== undefined) throw new Obstacle('kept-files-check-refused', { program: check[0]!, reason });
+  const host = await surveyServices(context);
+  const path = paths.find((one) => host?.isOnClusterMount(one));
+  if (path !== undefined) throw new Obstacle('kept-files-path-refused', { path, reason: 'shared' });
+  const unit = (await showUnits(named)).findIndex((properties) => propertyOf(properties, 'CanReload') !== 'yes');
+  if (unit >= 0) throw new Obstacle('kept-files-cannot-reload', { unit: named[unit]! });
+  const readers = await readersOf(host, paths);
+  const unitsThat = (canReload: boolean): string[] =>
+    readers.flatMap(({ unit }) =>
+      (propertyOf(unit.properties, 'CanReload') === 'yes') === canReload ? unit.name : [],
+    );
+  return {
+    tests: [...readers.flatMap(({ server }) => server?.label ?? []), ...(check.length > 0 ? [check.join(' ')] : [])],
+    reloaded: [...unitsThat(true), ...named],
+    unreloadable: unitsThat(false),
+  };
+}
+
+function configure(context: NodeContext, sets: readonly records.PathSet[]): void {
+  const paths = records.pathsOf(sets);
+  for (const path of paths) requireAllowed(path, context);
+  // An agreement from an earlier addition of the path must not decide the first copy.
+  const kept = records.pathsOf(records.readSets(context)).filter((path) => paths.includes(path));
+  changeState(context, ({ agreed }) => ({ agreed: Object.fromEntries(kept.map((path) => [path, agreed[path]])) }));
+  if (paths.length === 0) removeDurably(records.settingsFile(context));
+  else replaceDurably(records.settingsFile(context), `${JSON.stringify({ sets }, undefined, 2)}\n`, 0o600);
+  removeDurably(records.troubleFile(context));
+  updateBootUnit(context);
+}
+
+async function offer(
+  context: NodeContext,
+  digests: Readonly<Record<string, string>>,
+  wanted: readonly string[],
+): Promise<string[]> {
+  const paths = Object.keys(digests);
+  const sets = requireAdded(context, paths);
+  await runTests(await readersOf(await surveyServices(context), paths), sets, 'kept-files-test-failed');
+  const contents: Contents = new Map();
+  const path = paths.find((one) => readTree(one, contents, true).digest !== digests[one]);
+  if (path !== undefined) throw new Obstacle('kept-files-changing', { path });
+  return wanted.map((digest) => contents.get(digest)!.toString('base64'));
+}
+
+function readVersionTrees(context: NodeContext, { name, paths }: records.Version, contents: Contents): Tree[] {
+  requireAdded(context, paths);
+  if (!records.readState(context).versions.some((one) => one.name === name))
+    throw new Obstacle('kept-files-no-version', { name });
+  return paths.map((path) => readVersion(context, name, path, contents));
+}
+
+async function revert(context: NodeContext, version: records.Version, as: string): Promise<void> {
+  const contents: Contents = new Map();
+  const deliveries = readVersionTrees(context, version, contents).flatMap(({ entries, digest }, at) => {
+    const path = version.paths[at]!;
+    const { digest: replaces, parents } = readTree(path);
+    return digest === replaces ? [] : [{ path, entries, parents, replaces }];
+  });
+  if (deliveries.length > 0) await install(context, as, deliveries, contents);
+}
+
+export const hostSteps: StepTable<HostSteps> = {
+  name: 'files',
+  on(context) {
+    const step =
+      <Input, Answer>(work: (input: Input) => Answer | Promise<Answer>) =>
+      async (input: Input): Promise<Result<Answer>> => {
+        try {
+          return success(await work(input));
+        } catch (error) {
+          return { ok: false, problem: problemOf(context.node, error) };
+        }
+      };
+    const locked = <Input, Answer>(
+      work: (input: Input) => Answer | Promise<Answer>,
+    ): ((input: Input) => Promise<Result<Answer>>) =>
+      step((input: Input) => withWholeFiles(context, () => work(input)));
+    return {
+      inspect: step(({ candidates }) => inspect(context, candidates)),
+      inspectWhenQuiet: step(({ quietMs }) => inspectWhenQuiet(context, quietMs)),
+      findUses: step((set) => findUses(context, set)),
+      configure: locked(({ sets }) => configure(context, sets)),
+      offer: locked(({ digests, wanted }) => offer(context, digests, wanted)),
+      install: locked(({ version, deliveries, files }) => {
+        const contents = files.map((text) => Buffer.from(text, 'base64'));
+        return install(context, version, deliveries, new Map(contents.map((bytes) => [digestOf(bytes), bytes])));
+      }),
+      agree: locked(({ agreed }) => changeState(context, (state) => ({ agreed: { ...state.agreed, ...agreed } }))),
+      // A reload must not hold the lock, because systemd orders it after the program that waits for that lock.
+      reload: step(async () => {
+        for (const unit of records.readState(context).unloaded) {
+          await reload(unit);
+          await withWholeFiles(context, () =>
+            changeState(context, ({ unloaded }) => ({ unloaded: unloaded.filter((one) => one !== unit) })),
+          );
+        }
+      }),
+      report: step(({ troubles }) => {
+        makeDirectoryDurably(records.volatileFolder(context), 0o700);
+        replaceDurably(records.troubleFile(context), JSON.stringify(troubles), 0o600);
+      }),
+      readVersion: step((version) => readVersionTrees(context, version, new Map())),
+      revert: locked(({ as, ...version }) => revert(context, version, as)),
+    };
+  },
+};

@@ -1,0 +1,90 @@
+/** Reads the kept paths of this host, and tells how each has changed since its agreement. */
+import { uptime } from 'node:os';
+import { setTimeout as delay } from 'node:timers/promises';
+import type { Problem } from '../../../core/base/result.ts';
+import { driftOf, isDoubt, type Side } from '../../../core/kept-files/direction.ts';
+import { keptLimits } from '../../../core/kept-files/entries.ts';
+import { readTree, type Tree } from '../../../io/kept-files/read-tree.ts';
+import { type KeptState, type PathSet, pathsOf, readSets, readState } from '../../../io/kept-files/records.ts';
+import { Obstacle, stampOf, tooLarge } from '../../../io/kept-files/walk.ts';
+import type { NodeContext } from '../runner/node-steps.ts';
+import { requireAllowed } from './install.ts';
+import { changeState, withWholeFiles } from './store.ts';
+
+export interface Readable extends Side, Tree {
+  /** Nothing was written to the path since its agreement. */
+  readonly isSettled: boolean;
+}
+
+export type Inspected = Readable | { readonly problem: Problem };
+
+export interface Inspection extends Pick<KeptState, 'versions' | 'unloaded'> {
+  readonly node: string;
+  readonly sets: readonly PathSet[];
+  readonly paths: Readonly<Record<string, Inspected | undefined>>;
+}
+
+const quietRoundsMax = 3;
+
+export function problemOf(node: string, error: unknown): Problem {
+  if (error instanceof Obstacle) return { code: error.problem.code, fields: { ...error.problem.fields, node } };
+  // The name of a descriptor would mean nothing to the reader.
+  const reason = (error as Error).message.replace(/\/proc\/self\/fd\/\d+\/?/g, '');
+  return { code: 'kept-files-failed', fields: { node, reason } };
+}
+
+/** Changes nothing. `candidates` are paths that root is about to add. */
+export function inspect(context: NodeContext, candidates: readonly string[] = []): Inspection {
+  const { node } = context;
+  const sets = readSets(context);
+  const { agreed, versions, unloaded } = readState(context);
+  const bootMs = Date.now() - 1000 * uptime();
+  const paths: Record<string, Inspected> = {};
+  let [count, bytes] = [0, 0];
+  for (const path of new Set([...pathsOf(sets), ...candidates])) {
+    try {
+      requireAllowed(path, context);
+      const tree = readTree(path);
+      const size = tree.entries.reduce((sum, entry) => sum + entry.size, 0);
+      if (count + tree.entries.length > keptLimits.entries || bytes + size > keptLimits.bytes) throw tooLarge(path);
+      [count, bytes] = [count + tree.entries.length, bytes + size];
+      const own = agreed[path];
+      const since = own && { id: own.id, earlier: own.earlier, drift: driftOf(own, tree.entries, bootMs) };
+      paths[path] = { ...tree, node, since, isSettled: own?.stamp === tree.stamp };
+    } catch (error) {
+      paths[path] = { problem: problemOf(node, error) };
+    }
+  }
+  return { node, sets, paths, versions, unloaded };
+}
+
+/** Waits until no path has changed for `quietMs`, so that files that change together are read together. Records doubts. */
+export async function inspectWhenQuiet(context: NodeContext, quietMs: number): Promise<Inspection> {
+  const { agreed } = readState(context);
+  const added = pathsOf(readSets(context));
+  const stamps = (): Map<string, ReturnType<typeof stampOf>> => new Map(added.map((path) => [path, stampOf(path)]));
+  let seen = stamps();
+  let restless = added.filter((path) => seen.get(path)!.stamp !== agreed[path]?.stamp);
+  for (let round = 0; round < quietRoundsMax && restless.length > 0; round += 1) {
+    const before = seen;
+    const ageMs = Date.now() - Math.max(...restless.map((path) => before.get(path)!.changedMs));
+    await delay(Math.min(quietMs, Math.max(0, quietMs - ageMs)));
+    seen = stamps();
+    restless = added.filter((path) => seen.get(path)!.stamp !== before.get(path)!.stamp);
+  }
+  return withWholeFiles(context, () => {
+    const inspection = inspect(context);
+    const paths = { ...inspection.paths };
+    for (const [path, found] of Object.entries(paths)) {
+      if (found === undefined || 'problem' in found) continue;
+      const drift = found.since?.drift;
+      if (restless.includes(path) || found.stamp !== seen.get(path)?.stamp)
+        paths[path] = { problem: { code: 'kept-files-changing', fields: { node: context.node, path } } };
+      else if (isDoubt(drift))
+        changeState(context, (state) => ({
+          agreed: { ...state.agreed, [path]: { ...state.agreed[path]!, doubt: drift } },
+        }));
+    }
+    return { ...inspection, paths };
+  });
+}

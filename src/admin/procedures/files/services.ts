@@ -1,0 +1,124 @@
+/** Finds the services that use a kept path, runs their configuration tests, and reloads them. */
+import { existsSync, realpathSync } from 'node:fs';
+import { allPrimitives } from '../../../core/cib/lookup.ts';
+import { isWithin } from '../../../core/kept-files/entries.ts';
+import { hasSystemd } from '../../../io/agents/unit-drop-in.ts';
+import type { PathSet } from '../../../io/kept-files/records.ts';
+import { Obstacle } from '../../../io/kept-files/walk.ts';
+import { summarizeOutput } from '../../../io/process/output-summary.ts';
+import { judgeProgram } from '../../../io/process/program-trust.ts';
+import { modelOf } from '../../../protocol/model-of-status.ts';
+import type { CheckedResource } from '../../../protocol/readiness.ts';
+import type { Host } from '../../../readiness/check.ts';
+import { itemsOf } from '../../../readiness/compare/items.ts';
+import { type ProgramEnd, runProgram } from '../../../readiness/program.ts';
+import { configurationOf } from '../../../readiness/servers/configuration.ts';
+import { testConfiguration } from '../../../readiness/servers/configuration-test.ts';
+import { type Server, serverOf } from '../../../readiness/servers/table.ts';
+import { surveyHost } from '../../../readiness/survey.ts';
+import { propertyOf, showUnits } from '../../../readiness/unit-properties.ts';
+import { pathsIn } from '../../../readiness/units/provided-paths.ts';
+import { isRunning, type Unit, unitOf } from '../../../readiness/units/unit.ts';
+import type { NodeContext } from '../runner/node-steps.ts';
+import { runningPair } from '../runner/running-pair.ts';
+
+/** A unit of the cluster that reads one of the paths. */
+export interface Reader {
+  readonly unit: Unit;
+  readonly server: Server | undefined;
+  readonly host: Host;
+}
+
+const checkTimeoutMs = 30_000;
+const reloadTimeoutMs = 90_000;
+
+export function errorOf(end: ProgramEnd): string | undefined {
+  if (end.kind !== 'exited') return end.kind === 'timeout' ? 'it takes too long' : end.reason;
+  return end.exitCode === 0 ? undefined : (summarizeOutput(end.output, end.errorOutput) ?? `exit code ${end.exitCode}`);
+}
+
+/** Describes this host as the daemon does for the readiness checks. It is undefined without systemd. */
+export async function surveyServices(context: NodeContext): Promise<Host | undefined> {
+  if (!hasSystemd(context.runDir)) return undefined;
+  const pair = runningPair(context, [context.node, ''], 'files');
+  const [status, cib] = await Promise.all([pair.status(), pair.readCib()]);
+  if (!status.ok || !cib.ok) throw new Obstacle('kept-files-busy', {});
+  const model = modelOf(status.value).resources;
+  const addresses = model.flatMap(({ address }) => address ?? []);
+  const primitives = allPrimitives(cib.value.configuration.resources);
+  const resources = model.map(({ id, agent }): CheckedResource => {
+    const pairs = primitives.find((one) => one.id === id)?.params.flatMap(({ pairs }) => pairs) ?? [];
+    const parameters = Object.fromEntries(pairs.map(({ name, value }) => [name, value ?? '']));
+    return {
+      id,
+      agent,
+      kind: 'call',
+      args: [],
+      parameters,
+      instance: id,
+      addresses,
+      isActive: false,
+      isActiveAtPeer: false,
+    };
+  });
+  const unused = {
+    peer: '',
+    localAddresses: [],
+    digestKeys: [],
+    isRequested: true,
+    acceptance: undefined,
+    memories: {},
+    fromPeer: {},
+  };
+  return surveyHost({ ...unused, self: context.node, directories: context, resources, clusterAddresses: addresses });
+}
+
+/** It reads the configuration as it is now. */
+export async function readersOf(host: Host | undefined, paths: readonly string[]): Promise<Reader[]> {
+  const readers: Reader[] = [];
+  const isKept = (file: string): boolean =>
+    [file, existsSync(file) ? realpathSync.native(file) : file].some((one) =>
+      paths.some((path) => isWithin(path, one)),
+    );
+  for (const service of host?.services ?? []) {
+    if (host === undefined || !service.unit.endsWith('.service')) continue;
+    // The readiness checks remember the unit and its configuration for each object.
+    const unit = await unitOf({ ...service }, host);
+    const server = serverOf(unit);
+    const { files = [], text = '' } = server === undefined ? {} : configurationOf(unit, server);
+    const parts = { ...host, words: new Map(), earlier: {}, cache: {} };
+    const compared = itemsOf({ ...host, services: [service] }, service, parts)?.items.keys() ?? [];
+    if ([...files, ...pathsIn(text), ...compared].some(isKept)) readers.push({ unit, server, host });
+  }
+  return readers;
+}
+
+/** Returns why root must not run the administrator's test. */
+export function refusalOfCheck([file = '', ...args]: readonly string[]): string | undefined {
+  const verdict = judgeProgram({ file, args });
+  return verdict.kind === 'approved' ? verdict.risk : verdict.reason;
+}
+
+/** A test that cannot come to a result on this host, for example without the cluster's address, is no obstacle. */
+export async function runTests(readers: readonly Reader[], sets: readonly PathSet[], code: string): Promise<void> {
+  for (const { unit, server, host } of readers) {
+    if (server === undefined) continue;
+    const result = await testConfiguration(unit, server, host);
+    const error = result.kind === 'failed' ? result.error : result.kind === 'timeout' ? errorOf(result) : undefined;
+    if (error !== undefined) throw new Obstacle(code, { test: server.label, error });
+  }
+  for (const { check } of sets) {
+    const [program, ...args] = check;
+    if (program === undefined) continue;
+    const error = refusalOfCheck(check) ?? errorOf(await runProgram(program, args, { timeout: checkTimeoutMs }));
+    if (error !== undefined) throw new Obstacle(code, { test: check.join(' '), error });
+  }
+}
+
+/** A unit that does not run reads the files when it starts. */
+export async function reload(unit: string): Promise<void> {
+  const [properties] = await showUnits([unit]);
+  if (!isRunning(properties!) || propertyOf(properties!, 'CanReload') !== 'yes') return;
+  const error = errorOf(await runProgram('systemctl', ['reload', '--', unit], { timeout: reloadTimeoutMs }));
+  if (error !== undefined) throw new Obstacle('kept-files-reload-failed', { unit, error });
+}

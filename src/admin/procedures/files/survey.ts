@@ -1,0 +1,125 @@
+/** Compares the kept paths of both hosts, and tells what a copy would do. */
+
+import { escapeLine } from '../../../core/base/control-characters.ts';
+import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
+import { directionOf } from '../../../core/kept-files/direction.ts';
+import { changesBetween, type Entry, filesIn } from '../../../core/kept-files/entries.ts';
+import { pathsOf } from '../../../io/kept-files/records.ts';
+import { shownName } from '../../../io/kept-files/walk.ts';
+import type { Both, RunningPair } from '../runner/running-pair.ts';
+import type { HostSteps } from './host-steps.ts';
+import type { Inspection, Readable } from './inspect.ts';
+import { filesOn } from './parcels.ts';
+
+/** An administrator's decision. It applies only while both hosts have the files that the plan has shown. */
+export interface Choice {
+  readonly path: string;
+  readonly from: string;
+  readonly sends: string;
+  readonly replaces: string;
+  readonly isRevert?: boolean;
+}
+
+export interface Copy {
+  readonly kind: 'copy';
+  readonly path: string;
+  readonly from: Readable;
+  readonly to: Readable;
+}
+
+export type PathState =
+  | Copy
+  | { readonly kind: 'equal'; readonly path: string; readonly sides: Both<Readable> }
+  /** `sides` is set if a choice would help. */
+  | { readonly kind: 'held'; readonly path: string; readonly problem: Problem; readonly sides?: Both<Readable> };
+
+const changesShown = 20;
+
+export async function askBoth<Value>(
+  pair: RunningPair,
+  step: (steps: HostSteps) => Promise<Result<Value>>,
+): Promise<Result<Both<Value>>> {
+  const [here, there] = await Promise.all([step(filesOn(pair, pair.nodes[0])), step(filesOn(pair, pair.nodes[1]))]);
+  if (!here.ok) return here;
+  return there.ok ? success([here.value, there.value]) : there;
+}
+
+export function sidesOf([here, there]: Both<Inspection>, path: string): Result<Both<Readable>> {
+  const sides: Readable[] = [];
+  for (const { node, paths } of [here, there]) {
+    const found = paths[path];
+    if (found === undefined) return failure('kept-files-not-added', { node, path });
+    if ('problem' in found) return { ok: false, problem: found.problem };
+    sides.push(found);
+  }
+  return success([sides[0]!, sides[1]!]);
+}
+
+export const copyFrom = (path: string, [here, there]: Both<Readable>, node: string): Copy =>
+  here.node === node ? { kind: 'copy', path, from: here, to: there } : { kind: 'copy', path, from: there, to: here };
+
+/** Not even a command lets an empty host delete the peer's files. */
+export const choiceOf = ({ path, from, to }: Copy): Result<Choice> =>
+  filesIn(from.entries).length === 0 && (filesIn(to.entries).length > 0 || from.entries.length === 0)
+    ? failure('kept-files-source-empty', { path, node: from.node, peer: to.node })
+    : success({ path, from: from.node, sends: from.digest, replaces: to.digest });
+
+function stateOf(both: Both<Inspection>, path: string, choice: Choice | undefined): PathState {
+  const found = sidesOf(both, path);
+  if (!found.ok) return { kind: 'held', path, problem: found.problem };
+  const sides = found.value;
+  const direction = directionOf(...sides);
+  if (direction.kind === 'equal') return { kind: 'equal', path, sides };
+  if (choice !== undefined) {
+    const copy = copyFrom(path, sides, choice.from);
+    if (copy.from.digest === choice.sends && copy.to.digest === choice.replaces) return copy;
+    return { kind: 'held', path, sides, problem: { code: 'kept-files-plan-outdated', fields: { path } } };
+  }
+  if (direction.kind === 'copy') return copyFrom(path, sides, direction.from);
+  if (direction.kind === 'conflict')
+    return { kind: 'held', path, sides, problem: { code: 'kept-files-conflict', fields: { path } } };
+  const { node, doubt } = direction;
+  const fields = { path, node, doubt, peer: copyFrom(path, sides, node).to.node };
+  return { kind: 'held', path, sides, problem: { code: 'kept-files-doubt', fields } };
+}
+
+export function statesOf(both: Both<Inspection>, choices: readonly Choice[] = []): PathState[] {
+  const sets = both.flatMap((one) => one.sets);
+  const states = [...new Set(pathsOf(sets))].map((path) =>
+    stateOf(
+      both,
+      path,
+      choices.find((choice) => choice.path === path),
+    ),
+  );
+  return states.map((state) => {
+    const { path } = state;
+    const together = pathsOf(sets.filter(({ paths }) => paths.includes(path)));
+    const other = states.find((one) => one.kind === 'held' && together.includes(one.path))?.path;
+    return state.kind === 'copy' && other !== undefined
+      ? { kind: 'held', path, problem: { code: 'kept-files-waiting', fields: { path, other } } }
+      : state;
+  });
+}
+
+/** Returns an indented line for each of the first changes. */
+export function changeLines(
+  path: string,
+  from: readonly Entry[],
+  to: readonly Entry[],
+  words = ['add', 'replace', 'delete'],
+): string[] {
+  const changes = changesBetween(from, to);
+  const width = Math.max(...words.map((word) => word.length));
+  const lines = changes.slice(0, changesShown).map(({ name, before, after }) => {
+    const word = words[before === undefined ? 0 : after === undefined ? 2 : 1]!;
+    const isAccess = before?.type === after?.type && before?.content === after?.content;
+    return `  ${word.padEnd(width)} ${escapeLine(shownName(path, name))}${isAccess ? ' (owner or mode)' : ''}`;
+  });
+  return changes.length > changesShown ? [...lines, `  and ${changes.length - changesShown} more`] : lines;
+}
+
+export const copyLines = ({ path, from, to }: Copy): string[] => [
+  `${to.node} gets ${path} from ${from.node}:`,
+  ...changeLines(path, to.entries, from.entries),
+];

@@ -1,0 +1,208 @@
+/** Brings the kept paths of both hosts up to date. It runs on the deciding node, in the background or for a command. */
+import { randomBytes } from 'node:crypto';
+import { uptime } from 'node:os';
+import { join } from 'node:path';
+import { type Problem, type Result, success } from '../../../core/base/result.ts';
+import { nextLineage } from '../../../core/kept-files/direction.ts';
+import { deciderOf, readTroubles, type Trouble, volatileFolder } from '../../../io/kept-files/records.ts';
+import { describeWithAdvice } from '../../../messages/catalogue.ts';
+import { checkReadiness } from '../../readiness.ts';
+import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
+import { type RunningPair, runningPair } from '../runner/running-pair.ts';
+import { checkOnline } from '../runner/wait.ts';
+import type { Agreed } from './host-steps.ts';
+import type { Readable } from './inspect.ts';
+import { filesOn } from './parcels.ts';
+import { withLock } from './store.ts';
+import { askBoth, type Choice, type Copy, statesOf } from './survey.ts';
+
+export interface SyncRequest {
+  readonly choices: readonly Choice[];
+  /** The time for which the files must not have changed. */
+  readonly quietMs: number;
+  /** A command also repeats a copy that was undone a moment ago. */
+  readonly isCommand: boolean;
+}
+
+/** A problem, and the paths that it has kept from being equal or in use. */
+export interface Setback extends Pick<Trouble, 'rejected'> {
+  readonly paths: readonly string[];
+  readonly problem: Problem;
+}
+
+const backgroundQuietMs = 10_000;
+/** It exceeds the resolution of the files' times, so that a later edit always has a later time. */
+const commandQuietMs = 1000;
+const retryAfterUndoSeconds = 300;
+/** These end by themselves, or follow from another problem. The readiness check reports a copy that stays undone. */
+const unreported = /^(procedure-node-unavailable|kept-files-(busy|waiting|not-added|plan-outdated))$/;
+
+/** A revert keeps the files that it replaces, but a second revert must not return to them. */
+export const revertedSuffix = '-reverted';
+
+export const versionName = (isRevert: boolean): string =>
+  new Date().toISOString().replace(/[-:Z]/g, '').replace('T', '-') + (isRevert ? revertedSuffix : '');
+const newId = (): string => randomBytes(9).toString('base64url');
+
+class Sync {
+  readonly #pair: RunningPair;
+  readonly #request: SyncRequest;
+  readonly #setbacks: Setback[] = [];
+  readonly #standing: Trouble[] = [];
+
+  constructor(pair: RunningPair, request: SyncRequest) {
+    this.#pair = pair;
+    this.#request = request;
+  }
+
+  async run(): Promise<Result<Setback[]>> {
+    const pair = this.#pair;
+    const { quietMs, choices } = this.#request;
+    const both = await askBoth(pair, (steps) => steps.inspectWhenQuiet({ quietMs }));
+    if (!both.ok) {
+      await this.#report([{ paths: [], problem: both.problem }]);
+      return both;
+    }
+    const states = statesOf(both.value, choices);
+    for (const state of states)
+      if (state.kind === 'held') this.#setbacks.push({ paths: [state.path], problem: state.problem });
+    const equal = states.flatMap((state) => (state.kind === 'equal' ? [state] : []));
+    const open = equal
+      .filter(({ sides: [here, there] }) => !here.isSettled || !there.isSettled || here.since?.id !== there.since?.id)
+      .map((state) => ({ ...state, lineage: nextLineage(newId(), state.sides) }));
+    for (const at of [0, 1] as const)
+      await this.#agree(
+        pair.nodes[at],
+        open.map(({ path, sides, lineage }) => ({ path, side: sides[at], lineage })),
+      );
+    for (const { node, unloaded } of both.value) {
+      const copies = states.flatMap((state) => (state.kind === 'copy' && state.to.node === node ? [state] : []));
+      const isCopied = copies.length > 0 && (await this.#copy(copies));
+      if (isCopied || unloaded.length > 0) this.#note([], await filesOn(pair, node).reload({}));
+    }
+    await this.#report(this.#setbacks);
+    return success(this.#setbacks);
+  }
+
+  #note(paths: readonly string[], result: Result<unknown>, rejected?: Setback['rejected']): void {
+    if (!result.ok) this.#setbacks.push({ paths, problem: result.problem, rejected });
+  }
+
+  async #agree(
+    node: string,
+    agreements: readonly { path: string; side: Readable; lineage: Pick<Agreed, 'id' | 'earlier'> }[],
+  ): Promise<void> {
+    if (agreements.length === 0) return;
+    const agreed = Object.fromEntries(
+      agreements.map(({ path, side: { entries, stamp }, lineage }) => [path, { ...lineage, entries, stamp }]),
+    );
+    this.#note(Object.keys(agreed), await filesOn(this.#pair, node).agree({ agreed }));
+  }
+
+  /** All copies have the same direction, and arrive together. */
+  async #copy(copies: readonly Copy[]): Promise<boolean> {
+    const [sender, receiver] = [copies[0]!.from.node, copies[0]!.to.node];
+    const paths = copies.map(({ path }) => path);
+    const digests = copies.map(({ from, to }) => from.digest + to.digest).join();
+    // Each attempt puts the rejected files in place for a moment.
+    const standing = readTroubles(this.#pair.directories).find(
+      ({ rejected }) => rejected?.digests === digests && uptime() - rejected.at < retryAfterUndoSeconds,
+    );
+    if (standing !== undefined && !this.#request.isCommand) {
+      this.#standing.push(standing);
+      return false;
+    }
+    const filesOf = (side: 'from' | 'to'): Set<string> =>
+      new Set(
+        copies.flatMap((copy) => copy[side].entries.flatMap(({ type, content }) => (type === 'file' ? content : []))),
+      );
+    const present = filesOf('to');
+    const files = await filesOn(this.#pair, sender).offer({
+      digests: Object.fromEntries(copies.map(({ path, from }) => [path, from.digest])),
+      wanted: [...filesOf('from')].filter((digest) => !present.has(digest)),
+    });
+    this.#note(paths, files);
+    if (!files.ok) return false;
+    const agreements = copies.map(({ path, from, to }) => ({
+      path,
+      side: from,
+      to,
+      lineage: nextLineage(newId(), [from, to]),
+    }));
+    const deliveries = agreements.map(({ path, side: { entries, parents }, to, lineage }) => ({
+      path,
+      entries,
+      parents,
+      replaces: to.digest,
+      lineage,
+    }));
+    const version = versionName(this.#request.choices.some(({ isRevert }) => isRevert));
+    const installed = await filesOn(this.#pair, receiver).install({ version, deliveries, files: files.value });
+    const wasUndone = !installed.ok && /^kept-files-(rejected|not-replaced)$/.test(installed.problem.code);
+    this.#note(paths, installed, wasUndone ? { digests, at: uptime() } : undefined);
+    if (installed.ok) await this.#agree(sender, agreements);
+    return installed.ok;
+  }
+
+  /** Both hosts get all trouble, so that the readiness checks of both run again. */
+  async #report(setbacks: readonly Setback[]): Promise<void> {
+    const troubles = setbacks
+      .filter(({ problem }) => !unreported.test(problem.code))
+      .map(({ problem, rejected }) => ({
+        nodes: problem.fields['node'] === undefined ? this.#pair.nodes : [String(problem.fields['node'])],
+        text: describeWithAdvice(problem),
+        rejected,
+      }));
+    await askBoth(this.#pair, (steps) => steps.report({ troubles: [...this.#standing, ...troubles] }));
+  }
+}
+
+export const syncHere = (pair: RunningPair, request: SyncRequest): Promise<Result<Setback[]>> =>
+  withLock(join(volatileFolder(pair.directories), 'sync'), () => new Sync(pair, request).run());
+
+async function withPair<Value>(
+  context: NodeContext,
+  use: (pair: RunningPair) => Promise<Result<Value>>,
+): Promise<Result<Value>> {
+  const status = await runningPair(context, [context.node, ''], 'files').status();
+  if (!status.ok) return status;
+  const peer = status.value.cluster?.nodes.find(({ name }) => name !== context.node)?.name ?? '';
+  return use(runningPair(context, [context.node, peer], 'files'));
+}
+
+export const syncSteps: StepTable<{
+  readonly background: NodeStep<object, unknown>;
+  readonly run: NodeStep<SyncRequest, Setback[]>;
+}> = {
+  name: 'fileSync',
+  on: (context) => ({
+    run: (request) => withPair(context, (pair) => syncHere(pair, request)),
+    background: () =>
+      withPair<unknown>(context, async (pair) =>
+        deciderOf(pair.nodes) === context.node && (await checkOnline(pair)).ok
+          ? syncHere(pair, { choices: [], quietMs: backgroundQuietMs, isCommand: false })
+          : // A host on its own still undoes an interrupted copy, and records the signs of a restore.
+            filesOn(pair, context.node).inspectWhenQuiet({ quietMs: backgroundQuietMs }),
+      ),
+  }),
+};
+
+/** Fails with the first problem that concerns one of `paths`, and returns the other problems. */
+export async function syncNow(
+  pair: RunningPair,
+  choices: readonly Choice[],
+  paths: readonly string[],
+): Promise<Result<Problem[]>> {
+  const decider = deciderOf(pair.nodes);
+  const request = { choices, quietMs: commandQuietMs, isCommand: true };
+  const setbacks = await (decider === pair.nodes[0]
+    ? syncHere(pair, request)
+    : pair.on(decider, syncSteps).run(request));
+  if (!setbacks.ok) return setbacks;
+  const own = setbacks.value.filter((one) => one.paths.some((path) => paths.includes(path)));
+  const cause = own.find(({ problem }) => problem.code !== 'kept-files-waiting') ?? own[0];
+  if (cause !== undefined) return { ok: false, problem: cause.problem };
+  // The status should show the result when the command returns.
+  await checkReadiness(pair.directories.runDir, 10_000);
+  return success(setbacks.value.map(({ problem }) => problem));
+}

@@ -1,0 +1,93 @@
+/**
+ * Decides whether a path is copied, and in which direction. Whenever the hosts are equal, both record an agreement with a
+ * new ID. A host may send only if it has the latest agreement, and if all its changes since then look like edits.
+ */
+import { byName, type Change, changesBetween, type DatedEntry, filesIn, parentOf } from './entries.ts';
+
+/** The reasons why a change may be no edit. */
+export type Doubt = 'emptied' | 'restored' | 'truncated';
+
+export interface Lineage {
+  readonly id: string;
+  /** The IDs of the agreements that led to this one, the latest first. */
+  readonly earlier: readonly string[];
+}
+
+export interface Agreement extends Lineage {
+  readonly entries: readonly DatedEntry[];
+  /** It stays until the next agreement, because a later edit would hide the signs of a restore. */
+  readonly doubt?: Doubt | undefined;
+}
+
+/** `touched` means that the files were written, and equal the agreement nevertheless. */
+export type Drift = 'none' | 'touched' | 'edited' | Doubt;
+
+export interface Side {
+  readonly node: string;
+  readonly digest: string;
+  /** It is undefined on a host that has never agreed, or has lost its state directory. */
+  readonly since: (Lineage & { readonly drift: Drift }) | undefined;
+}
+
+export type Direction =
+  | { readonly kind: 'equal' }
+  | { readonly kind: 'copy'; readonly from: string }
+  | { readonly kind: 'conflict' }
+  | { readonly kind: 'doubt'; readonly node: string; readonly doubt: Doubt | 'unrecorded' | 'outdated' };
+
+const earlierMax = 200;
+
+export const isDoubt = (drift: Drift | undefined): drift is Doubt =>
+  drift === 'emptied' || drift === 'restored' || drift === 'truncated';
+
+export function driftOf(agreed: Agreement, present: readonly DatedEntry[], bootMs: number): Drift {
+  const [former, now] = [byName(agreed.entries), byName(present)];
+  const changes = changesBetween(agreed.entries, present);
+  // An edit sets the modification time to the present, and a restore sets it to that of the backup.
+  const isWritten = (name: string): boolean => now.get(name)!.mtimeMs > former.get(name)!.ctimeMs;
+  if (changes.length === 0) return present.some(({ name }) => isWritten(name)) ? 'touched' : 'none';
+  if (agreed.doubt !== undefined) return agreed.doubt;
+  const files = filesIn(agreed.entries);
+  const lost = files.filter(({ name }) => (now.get(name)?.type ?? 'folder') === 'folder');
+  if (filesIn(present).length === 0 || 2 * lost.length > files.length) return 'emptied';
+  const isRestored = ({ name, before, after }: Change<DatedEntry>): boolean => {
+    if (before === undefined || after === undefined) {
+      const folder = parentOf(name);
+      return former.has(folder) && now.has(folder) && !isWritten(folder);
+    }
+    const hasSameContent = before.type === after.type && before.content === after.content;
+    return hasSameContent ? after.mtimeMs < before.mtimeMs : !isWritten(name);
+  };
+  if (changes.some(isRestored)) return 'restored';
+  // After a power cut, a file whose content had not reached the disk is empty.
+  const isTruncated = ({ before, after }: Change<DatedEntry>): boolean =>
+    after?.type === 'file' && after.size === 0 && before?.size !== 0 && after.mtimeMs < bootMs;
+  return changes.some(isTruncated) ? 'truncated' : 'edited';
+}
+
+export function directionOf(one: Side, other: Side): Direction {
+  if (one.digest === other.digest) return { kind: 'equal' };
+  for (const { node, since } of [one, other]) {
+    if (since === undefined) return { kind: 'doubt', node, doubt: 'unrecorded' };
+    if (isDoubt(since.drift)) return { kind: 'doubt', node, doubt: since.drift };
+  }
+  for (const [sender, receiver] of [
+    [one, other],
+    [other, one],
+  ] as const) {
+    const [sent, held] = [sender.since!, receiver.since!];
+    if (sent.id === held.id && sent.drift === 'edited' && held.drift !== 'edited')
+      return { kind: 'copy', from: sender.node };
+    if (sent.earlier.includes(held.id))
+      return held.drift === 'none'
+        ? { kind: 'copy', from: sender.node }
+        : { kind: 'doubt', node: receiver.node, doubt: 'outdated' };
+  }
+  return { kind: 'conflict' };
+}
+
+export function nextLineage(id: string, sides: readonly Side[]): Lineage {
+  const lines = sides.map(({ since }) => (since === undefined ? [] : [since.id, ...since.earlier]));
+  const latestFirst = Array.from({ length: earlierMax }, (_, at) => lines.flatMap((line) => line[at] ?? []));
+  return { id, earlier: [...new Set(latestFirst.flat())].slice(0, earlierMax) };
+}

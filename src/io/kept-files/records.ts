@@ -1,0 +1,104 @@
+/** The files in which a host records its kept paths, their agreements, a copy that is under way, and present trouble. */
+import { existsSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+import { type JsonParser, jsonParser } from '../../core/base/json.ts';
+import type { Agreement } from '../../core/kept-files/direction.ts';
+import type { Change } from '../../core/kept-files/entries.ts';
+import { otherWriter } from '../files/path-writers.ts';
+import { Obstacle } from './walk.ts';
+
+export interface Folders {
+  readonly haDir: string;
+  readonly stateDir: string;
+  readonly runDir: string;
+}
+
+/** The paths of one `pairbeat add files`. If one of them cannot be copied, none is. */
+export interface PathSet {
+  readonly paths: readonly string[];
+  /** The program and the arguments of the administrator's test, or nothing. */
+  readonly check: readonly string[];
+  readonly reload: readonly string[];
+}
+
+/** The files that a copy or a revert has replaced on this host. */
+export interface Version {
+  readonly name: string;
+  readonly paths: readonly string[];
+}
+
+export interface KeptState {
+  readonly agreed: Readonly<Record<string, (Agreement & { readonly stamp: string }) | undefined>>;
+  /** The latest comes first. */
+  readonly versions: readonly Version[];
+  /** The units that still have to be reloaded. */
+  readonly unloaded: readonly string[];
+}
+
+/** The copy has ended if the state lists its version. Otherwise it has to be undone. */
+export interface Journal {
+  readonly version: string;
+  readonly paths: readonly { readonly path: string; readonly changes: readonly Change[] }[];
+}
+
+export interface Trouble {
+  readonly nodes: readonly string[];
+  readonly text: string;
+  /** It is set if a copy was undone: the digests of its files, and the uptime of the deciding host in seconds. */
+  readonly rejected?: { readonly digests: string; readonly at: number } | undefined;
+}
+
+export const settingsFile = ({ haDir }: Folders): string => join(haDir, 'files.json');
+export const keptFolder = ({ stateDir }: Pick<Folders, 'stateDir'>): string => join(stateDir, 'files');
+export const stateFile = (folders: Pick<Folders, 'stateDir'>): string => join(keptFolder(folders), 'state.json');
+export const journalFile = (folders: Pick<Folders, 'stateDir'>): string => join(keptFolder(folders), 'undo.json');
+export const volatileFolder = ({ runDir }: Folders): string => join(runDir, 'kept-files');
+export const troubleFile = (folders: Folders): string => join(volatileFolder(folders), 'trouble.json');
+
+const texts = { type: 'array', items: { type: 'string' } } as const;
+export const parseSettings: JsonParser<{ readonly sets: PathSet[] }> = jsonParser({
+  type: 'object',
+  required: ['sets'],
+  properties: {
+    sets: {
+      type: 'array',
+      items: {
+        type: 'object',
+        required: ['paths', 'check', 'reload'],
+        properties: { paths: texts, check: texts, reload: texts },
+      },
+    },
+  },
+});
+const parseState: JsonParser<KeptState> = jsonParser({ type: 'object', required: ['agreed', 'versions', 'unloaded'] });
+const parseJournal: JsonParser<Journal> = jsonParser({ type: 'object', required: ['version', 'paths'] });
+const parseTroubles: JsonParser<Trouble[]> = jsonParser({ type: 'array' });
+
+function read<Value>(file: string, parse: JsonParser<Value>): Value | undefined {
+  const parsed = existsSync(file) ? parse(readFileSync(file, 'utf8')) : undefined;
+  return parsed?.ok ? parsed.value : undefined;
+}
+
+export function readSets(folders: Folders): PathSet[] {
+  const file = settingsFile(folders);
+  if (!existsSync(file)) return [];
+  const writer = otherWriter(statSync(file));
+  const settings = writer === undefined ? read(file, parseSettings) : undefined;
+  if (settings === undefined)
+    throw new Obstacle('kept-files-settings-unusable', { file, reason: writer ?? 'it is damaged' });
+  return settings.sets;
+}
+
+export const pathsOf = (sets: readonly PathSet[]): string[] => sets.flatMap(({ paths }) => paths);
+
+/** A host with a damaged state counts as one that has never agreed. */
+export const readState = (folders: Pick<Folders, 'stateDir'>): KeptState =>
+  read(stateFile(folders), parseState) ?? { agreed: {}, versions: [], unloaded: [] };
+
+export const readJournal = (folders: Pick<Folders, 'stateDir'>): Journal | undefined =>
+  read(journalFile(folders), parseJournal);
+
+export const readTroubles = (folders: Folders): Trouble[] => read(troubleFile(folders), parseTroubles) ?? [];
+
+/** One node decides about all copies, so that two of them never cross. */
+export const deciderOf = (nodes: readonly string[]): string => nodes.toSorted()[0]!;

@@ -1,0 +1,147 @@
+/** The messages of `pairbeat add files`, `pairbeat files` and the copying in the background. */
+import type { MessageTable } from './template.ts';
+
+const notForData = "A service's data needs replication (docs/recipes/README.md).";
+
+export const keptFileMessages = {
+  'kept-files-path-refused': {
+    what: 'Pairbeat does not copy "{path}", because {reason}.',
+    advice: "Name the service's own files or folders, such as /etc/nginx.",
+    values: {
+      reason: {
+        malformed: 'it is empty or too long, or has a control character',
+        wide: 'a folder at the top has files that must differ between the hosts',
+        host: 'it is or contains a file that belongs to one host',
+        cluster: 'Pairbeat or systemd manages files in it on each host',
+        system: 'it belongs to the operating system',
+        data: "it is or contains a service's data, which needs replication",
+        shared: 'it is on a file system that the cluster mounts',
+      },
+    },
+  },
+  'kept-files-entry-refused': {
+    what: '{path} on {node} cannot be copied, because {reason}.',
+    advice: 'Change that, or add other paths that leave it out.',
+    values: {
+      reason: {
+        link: 'it is a symbolic link or lies behind one, which "realpath" resolves',
+        special: 'it is a device, a FIFO or a socket',
+        mount: 'it is a mount point inside a copied folder',
+        acl: 'it has an access control list, which a copy would lose',
+        setuid: 'it has the setuid or setgid bit',
+        hardLink: 'it is a hard link in a folder that another user can change',
+        database: 'it belongs to a database, which needs replication',
+      },
+    },
+  },
+  'kept-files-too-large': {
+    what: '{path} on {node} is not copied, because the paths together exceed {entries} entries, {megabytes} MiB or 20 levels.',
+    advice: `Move the large files elsewhere, or add smaller paths. ${notForData}`,
+  },
+  'kept-files-too-many': {
+    what: 'Pairbeat copies at most {limit} paths.',
+    advice: 'Name folders instead of their files.',
+  },
+  'kept-files-overlap': {
+    what: '{path} and {other} overlap.',
+    advice: 'Keep only the outer path. If the inner one was added before, run "pairbeat remove files" for it first.',
+  },
+  'kept-files-part-of-path': {
+    what: '{path} is copied as a part of {other}.',
+    advice: 'Remove {other}, and add the parts of it that should stay equal.',
+  },
+  'kept-files-missing': {
+    what: '{path} exists on neither host.',
+    advice: 'Check the name, or create it on one host first.',
+  },
+  'kept-files-not-added': {
+    what: '{path} is not among the paths that root has added on {node}.',
+    advice: 'Run "pairbeat files" to list them, or "pairbeat add files {path}".',
+  },
+  'kept-files-needs-source': {
+    what: '{path} differs between the hosts, and {here} is not the one host that runs the services.',
+    advice:
+      'Choose whose files win with "--from {there}" or "--from {here}". With --dry-run, the plan lists the differences.',
+  },
+  'kept-files-source-empty': {
+    what: '{path} has no files on {node}, and an empty host never deletes those of {peer}.',
+    advice: 'Choose {peer}. If you want the files gone, delete them there too.',
+  },
+  'kept-files-link-outside': {
+    what: 'The link {link} leads to {target}, which is outside the copied paths.',
+    meaning: 'Pairbeat copies the link, but not its target.',
+    advice: 'Add the target too, unless both hosts have it.',
+  },
+  'kept-files-check-refused': {
+    what: 'Root cannot run the test {program} on {node}: {reason}.',
+    advice: 'Install it on both hosts, where only root can change it.',
+  },
+  'kept-files-cannot-reload': {
+    what: '{unit} is missing on {node}, or has no reload command.',
+    advice: 'Check the name, or give the unit an ExecReload= line on both hosts.',
+  },
+  'kept-files-settings-unusable': {
+    what: '{file} on {node} is not used, because {reason}.',
+    advice: 'Delete it, and repeat "pairbeat add files".',
+  },
+  'kept-files-conflict': {
+    what: 'Both hosts have changed {path}, so it is not copied.',
+    advice: 'See the differences with "pairbeat files", and choose with "pairbeat files keep NODE".',
+  },
+  'kept-files-doubt': {
+    what: '{path} is not copied, because on {node} {doubt}.',
+    advice:
+      'Run "pairbeat files keep {peer}" to repair {node}, or "pairbeat files keep {node}" if its files are right.',
+    values: {
+      doubt: {
+        emptied: 'most of its files are gone, as after a wipe or without its mount',
+        restored: 'it has changes with old times, as after a restore from a backup',
+        truncated: 'a file has been empty since before the last boot, as after a power cut',
+        unrecorded: 'the record of the last copy is missing, as after a reinstallation',
+        outdated: 'it was changed although that host had missed a copy, as after a restore from a snapshot',
+      },
+    },
+  },
+  'kept-files-waiting': { what: '{path} is not copied until {other} is, because they were added together.' },
+  'kept-files-plan-outdated': {
+    what: '{path} has changed since the plan was made, so it was not copied.',
+    advice: 'Repeat the command.',
+  },
+  'kept-files-changing': {
+    what: '{path} on {node} is not copied while it keeps changing.',
+    advice: `Wait until the changes have ended. ${notForData}`,
+  },
+  'kept-files-busy': {
+    what: 'No files can be copied[ on {node}] now, because another copy is under way or a service is starting.',
+    advice: 'Repeat the command in a minute.',
+  },
+  'kept-files-test-failed': {
+    what: 'The changed files of {node} are not copied, because "{test}" fails there: {error}.',
+    advice: 'Correct the files on {node}.',
+  },
+  'kept-files-rejected': {
+    what: '{node} has gone back to its previous files, because "{test}" fails there with the new ones: {error}.',
+    advice: 'Provide what is missing, for example with "pairbeat add files", and run "pairbeat files sync".',
+  },
+  'kept-files-not-replaced': {
+    what: '{node} has gone back to its previous files, because {path} was changed meanwhile, or holds a file that is never copied.',
+    advice: 'Remove sockets, FIFOs and editors\' swap files from it, and run "pairbeat files sync".',
+  },
+  'kept-files-owner-missing': {
+    what: '{path} is not copied, because {node} does not have its {kind} {name}.',
+    advice: 'Create that {kind} on {node}. An owner without a name needs an ID that has none on either host.',
+  },
+  'kept-files-reload-failed': {
+    what: '{node} has the new files, but the reload of {unit} fails: {error}.',
+    advice: 'Correct the files, or run "pairbeat files revert".',
+  },
+  'kept-files-failed': { what: 'Files cannot be copied on {node}: {reason}.', advice: 'Remove the cause.' },
+  'kept-files-no-version': {
+    what: 'Neither host has a previous version[ with the name {name}].',
+    advice: 'Run "pairbeat files" to list the versions.',
+  },
+  'kept-files-version-empty': {
+    what: 'Version {name} has no files of the present paths, so there is nothing to bring back.',
+    advice: 'Run "pairbeat files" to list the other versions.',
+  },
+} satisfies MessageTable;

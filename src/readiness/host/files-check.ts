@@ -1,0 +1,94 @@
+/** Notices changes of the paths of `pairbeat add files`, asks the daemon to have them copied, and reports trouble. */
+import { existsSync, realpathSync, statSync } from 'node:fs';
+import { uptime } from 'node:os';
+import { type JsonParser, jsonParser } from '../../core/base/json.ts';
+import { isWithin } from '../../core/kept-files/entries.ts';
+import * as records from '../../io/kept-files/records.ts';
+import { digestOf, stampOf } from '../../io/kept-files/walk.ts';
+import type { ReadinessFinding } from '../../protocol/readiness.ts';
+import type { Check, CheckContext, CheckResult, Host } from '../check.ts';
+
+interface ForPeer {
+  readonly paths: readonly string[];
+  /** The digests of the paths' metadata, of their agreements, and of the trouble. */
+  readonly stamp: string;
+  readonly agreed: string;
+  readonly trouble: string;
+  readonly isSettled: boolean;
+}
+
+const parseForPeer: JsonParser<ForPeer> = jsonParser({ type: 'object', required: ['paths', 'stamp', 'agreed'] });
+const retrySeconds = 40;
+const lateSeconds = 150;
+const journalMsMax = 60_000;
+
+function keptPaths({ directories }: Host): string[] | undefined {
+  try {
+    return records.pathsOf(records.readSets(directories));
+  } catch {
+    return undefined;
+  }
+}
+
+/** Returns a test for the files about which this check reports, so that a copy under way is no difference. */
+export function keptFileTest(host: Host): (name: string) => boolean {
+  const paths = keptPaths(host) ?? [];
+  const isKept = (name: string): boolean => paths.some((path) => isWithin(path, name));
+  return (name) => isKept(name) && (!existsSync(name) || isKept(realpathSync.native(name)));
+}
+
+const warning = (text: string): ReadinessFinding => ({ level: 'warning', text });
+
+export const filesCheck: Check = {
+  name: 'files',
+  run(context) {
+    const paths = keptPaths(context);
+    if (paths !== undefined && paths.length > 0) return checkPaths(context, paths);
+    const text = `${records.settingsFile(context.directories)} is damaged, or another user can change it, so no files are copied. Delete it, and repeat "pairbeat add files"`;
+    return { checked: [], findings: paths === undefined ? [warning(text)] : [], forPeer: '' };
+  },
+};
+
+function checkPaths(context: CheckContext, paths: readonly string[]): CheckResult {
+  const { self, peer, directories, fromPeer, isRequested } = context;
+  const { agreed, unloaded } = records.readState(directories);
+  const troubles = records.readTroubles(directories);
+  const journal = statSync(records.journalFile(directories), { throwIfNoEntry: false });
+  const stamps = paths.map((path) => stampOf(path).stamp);
+  const own: ForPeer = {
+    paths,
+    stamp: digestOf(stamps.join()),
+    agreed: digestOf(`${paths.map((path) => agreed[path]?.id).sort()}`),
+    trouble: digestOf(JSON.stringify(troubles)),
+    isSettled:
+      paths.every((path, at) => agreed[path]?.stamp === stamps[at]) &&
+      troubles.length + unloaded.length === 0 &&
+      journal === undefined,
+  };
+  const parsed = parseForPeer(fromPeer ?? '');
+  const theirs = parsed.ok ? parsed.value : undefined;
+  const isOpen = !own.isSettled || (theirs !== undefined && (!theirs.isSettled || theirs.agreed !== own.agreed));
+  const inputs = `${own.stamp}${theirs?.stamp}`;
+  const now = uptime();
+  const [triedInputs, triedAt = '0', since = ''] = context.memory?.split(' ') ?? [];
+  const isDue = isRequested || inputs !== triedInputs || now - Number(triedAt) >= retrySeconds;
+  const asksForCopy = isOpen && isDue && (theirs === undefined || records.deciderOf([self, peer]) === self);
+  const openSince = isOpen && theirs !== undefined ? since || String(now) : '';
+  const lacking = fromPeer === undefined ? [] : paths.filter((path) => !theirs?.paths.includes(path));
+  const findings = troubles.filter(({ nodes }) => nodes.includes(self)).map(({ text }) => warning(text));
+  if (journal !== undefined && Date.now() - journal.mtimeMs > journalMsMax)
+    findings.push(warning('A copy of files was interrupted and is not undone yet, so old and new files may be mixed'));
+  if (lacking.length > 0)
+    findings.push(
+      warning(`${peer} refuses ${lacking.join(', ')}, which root has not added there. Repeat "pairbeat add files"`),
+    );
+  else if (troubles.length === 0 && openSince !== '' && now - Number(openSince) > lateSeconds)
+    findings.push(warning('Changed files have not been copied for two minutes. Run "pairbeat files sync" to see why'));
+  return {
+    checked: [{ what: `copies of ${paths.join(', ')}` }],
+    findings,
+    memory: [...(asksForCopy ? [inputs, now] : [triedInputs, triedAt]), openSince].join(' '),
+    forPeer: JSON.stringify(own),
+    asksForCopy,
+  };
+}

@@ -1,0 +1,344 @@
+/**
+ * `pairbeat add files` on whole hosts, with nginx under a real client. Arguments select stories.
+ *
+ *   node --import tsx test/system/tasks/files.ts [certbot] [trouble] [restored] [cut] [large] [interrupted]
+ */
+import assert from 'node:assert/strict';
+import { exitCode } from '../../support/results.ts';
+import { run } from '../hosts/commands.ts';
+import { enterHosts } from '../hosts/enter.ts';
+import type { Host } from '../hosts/host.ts';
+import type { Site } from '../hosts/site.ts';
+import { reportRun, reportStory, type Story } from '../hosts/steps.ts';
+import { canFailOver, pairbeat, statusOn, systemctl, until } from '../units/pair.ts';
+import { countSteps, cutPower, hasRecord, pressCtrlC } from './interrupt.ts';
+import {
+  activeHost,
+  addStrip,
+  basePackages,
+  initPair,
+  isProtected,
+  isServed,
+  printState,
+  serviceAddress,
+} from './pair.ts';
+
+const domain = 'shop.example.com';
+const live = `/etc/letsencrypt/live/${domain}`;
+const siteFile = '/etc/nginx/conf.d/shop.conf';
+
+const sh = (host: Host, script: string): Promise<string> => host.must(['sh', '-ec', script]);
+const shown = async (host: Host, ...words: string[]): Promise<string> => {
+  const { code, stdout, stderr } = await host.run(['pairbeat', ...words]);
+  console.log(`${host.name}# pairbeat ${words.join(' ')}\n${stdout}${stderr}`);
+  assert.equal(code, 0, stderr);
+  return stdout;
+};
+const siteWith = (text: string, more = ''): string => `server { listen 8080; ${more} return 200 "${text}"; }\n`;
+const answer = async (): Promise<string> =>
+  (await run(['curl', '-s', '--noproxy', '*', '-m', '2', `http://${serviceAddress}:8080/`])).stdout;
+const isAnswered = (text: string): Promise<unknown> =>
+  until(`the client gets ${text}`, async () => (await answer()) === text);
+const rolesOf = (site: Site): [active: Host, passive: Host] => [activeHost(site), site.peerOf(activeHost(site))];
+
+/** `pairbeat readiness` only spares the wait for the next regular check. */
+async function reports(host: Host, finding: RegExp): Promise<void> {
+  await host.run(['pairbeat', 'readiness']);
+  await until(`the status reports ${finding}`, async () => finding.test(await statusOn(host)));
+  console.log((await host.run(['pairbeat', 'status'])).stdout);
+}
+
+async function timed(what: string, wait: Promise<unknown>): Promise<void> {
+  const beganMs = performance.now();
+  await wait;
+  console.log(`${what}: ${((performance.now() - beganMs) / 1000).toFixed(1)} s`);
+}
+
+async function withSite(site: Site, text: string): Promise<void> {
+  const [active] = rolesOf(site);
+  await canFailOver(active);
+  active.write(siteFile, siteWith(text));
+  await systemctl(active, 'reload', 'nginx');
+  await pairbeat(active, 'add', 'files', '/etc/nginx', '--from', active.name, '--yes');
+}
+
+async function startPebble(site: Site): Promise<string> {
+  const ca = await site.bootThirdHost('ca');
+  ca.write('/etc/hosts', `127.0.0.1 localhost\n${serviceAddress} ${domain}\n`);
+  const pebble = {
+    listenAddress: `${ca.address}:14000`,
+    certificate: '/root/cert',
+    privateKey: '/root/key',
+    httpPort: 80,
+    tlsPort: 443,
+  };
+  ca.write('/root/pebble.json', JSON.stringify({ pebble }));
+  await sh(ca, 'openssl req -x509 -newkey rsa:2048 -nodes -subj /CN=ca -keyout /root/key -out /root/cert');
+  const settings = ['VA_NOSLEEP=1', 'WFE_NONCEREJECT=0', 'AUTHZREUSE=100'].map((one) => `--setenv=PEBBLE_${one}`);
+  await ca.must(['systemd-run', ...settings, 'pebble', '-config', '/root/pebble.json']);
+  const url = `https://${ca.address}:14000/dir`;
+  await isServed(url);
+  return url;
+}
+
+function certbot(site: Site): Story {
+  const served = async (): Promise<string> =>
+    (
+      await run([
+        'curl',
+        '-sk',
+        '--noproxy',
+        '*',
+        '-m',
+        '2',
+        '-o',
+        '/dev/null',
+        '-w',
+        '%{certs}',
+        `https://${serviceAddress}/`,
+      ])
+    ).stdout;
+  const leafOn = async (host: Host): Promise<string> => (await host.run(['cat', `${live}/cert.pem`])).stdout.trim();
+  const isServing = (leaf: string): Promise<unknown> =>
+    until('the client gets the certificate', async () => leaf !== '' && (await served()).includes(leaf));
+  async function renew(host: Host): Promise<string> {
+    const former = await leafOn(host);
+    await sh(host, 'certbot renew --force-renewal --no-verify-ssl --no-random-sleep-on-renew');
+    assert.notEqual(await leafOn(host), former);
+    return leafOn(host);
+  }
+  let leaf = '';
+  return {
+    async 'a certificate and its site on one host only make the status name the command'() {
+      const [active] = rolesOf(site);
+      const account = `--server ${await startPebble(site)} --no-verify-ssl -n --agree-tos --register-unsafely-without-email`;
+      const hook = "--deploy-hook 'systemctl try-reload-or-restart nginx'";
+      await sh(active, `certbot certonly ${account} --webroot -w /var/www/html -d ${domain} ${hook}`);
+      const tls = `ssl_certificate ${live}/fullchain.pem; ssl_certificate_key ${live}/privkey.pem;`;
+      active.write('/etc/nginx/conf.d/tls.conf', `server { listen 443 ssl; ${tls} return 200; }\n`);
+      await systemctl(active, 'reload', 'nginx');
+      await reports(active, /pairbeat add files/);
+    },
+    async 'add files makes the hosts equal, and a second run changes nothing'() {
+      const [active, passive] = rolesOf(site);
+      const words = ['add', 'files', '/etc/nginx', '/etc/letsencrypt', '--yes'];
+      await shown(active, ...words);
+      const listing = "find /etc/letsencrypt /etc/nginx -printf '%p %y %u %g %m %l\\n' | sort";
+      assert.equal(await sh(passive, listing), await sh(active, listing));
+      assert.equal(JSON.parse(await pairbeat(passive, ...words, '--json')).outcome, 'unchanged');
+      await isProtected(active);
+    },
+    async 'a renewal on the passive host reaches the client without a command'() {
+      await timed('from the renewal to the client', isServing(await renew(rolesOf(site)[1])));
+    },
+    async 'a renewal on the active host reaches the passive one'() {
+      const [active, passive] = rolesOf(site);
+      leaf = await renew(active);
+      await timed(
+        'from the renewal to the peer',
+        until('the peer has it', async () => (await leafOn(passive)) === leaf),
+      );
+      await until('the copy has ended', () => passive.read('/var/lib/heartbeat/files/undo.json') === '');
+      await shown(active, 'files');
+    },
+    async 'after a power cut of both hosts, the peer serves the new certificate and renews it'() {
+      const [active, passive] = rolesOf(site);
+      await passive.powerOff();
+      await passive.powerOn();
+      await canFailOver(active);
+      await active.powerOff();
+      await isServing(leaf);
+      leaf = await renew(passive);
+      await active.powerOn();
+      await until('the former active host has it', async () => (await leafOn(active)) === leaf);
+      await isProtected(passive);
+    },
+  };
+}
+
+const trouble = (site: Site): Story => ({
+  async 'a broken edit stays on its host'() {
+    await withSite(site, 'one');
+    const [active, passive] = rolesOf(site);
+    passive.write(siteFile, 'server { lisen 8080; }\n');
+    await reports(active, /are not copied, because "nginx -t" fails there/);
+    assert.equal(active.read(siteFile), siteWith('one'));
+  },
+  async 'a host on which the new files fail goes back'() {
+    const [active, passive] = rolesOf(site);
+    passive.write('/srv/extra.conf', '');
+    passive.write(siteFile, siteWith('two', 'include /srv/extra.conf;'));
+    await reports(active, /has gone back to its previous files/);
+    assert.equal(active.read(siteFile), siteWith('one'));
+    assert.equal(await answer(), 'one');
+    active.write('/srv/extra.conf', '');
+    await shown(passive, 'files', 'sync', '--yes');
+    await isAnswered('two');
+  },
+  async 'a conflict overwrites nothing, and one command chooses'() {
+    const [active, passive] = rolesOf(site);
+    for (const host of site.hosts) host.write(siteFile, siteWith(host.name));
+    await reports(active, /Both hosts have changed \/etc\/nginx/);
+    for (const host of site.hosts) assert.equal(host.read(siteFile), siteWith(host.name));
+    await shown(passive, 'files');
+    await shown(active, 'files', 'keep', passive.name, '--yes');
+    await isAnswered(passive.name);
+    await isProtected(active);
+  },
+  async 'revert brings the replaced files back on both hosts'() {
+    const [active, passive] = rolesOf(site);
+    await shown(passive, 'files', 'revert', '--yes');
+    await isAnswered(active.name);
+    assert.equal(passive.read(siteFile), siteWith(active.name));
+    assert.equal(JSON.parse(await pairbeat(active, 'files', 'revert', '--json', '--yes')).outcome, 'unchanged');
+  },
+  async 'remove files leaves the files and nothing else'() {
+    await shown(rolesOf(site)[0], 'remove', 'files', '--yes');
+    for (const host of site.hosts) {
+      assert.notEqual(host.read(siteFile), '');
+      assert.equal(host.read('/etc/ha.d/files.json') + host.read('/etc/systemd/system/pairbeat-files.service'), '');
+    }
+  },
+});
+
+const restored = (site: Site): Story => ({
+  async 'a folder from a backup overwrites nothing'() {
+    await withSite(site, 'old');
+    const [active, passive] = rolesOf(site);
+    await sh(passive, 'tar -C /etc -cf /root/nginx.tar nginx');
+    await passive.powerOff();
+    await passive.disk.saveSnapshot('old');
+    await passive.powerOn();
+    await withSite(site, 'new');
+    await sh(passive, 'rm -r /etc/nginx; tar -C /etc -xf /root/nginx.tar');
+    await reports(active, /changes with old times/);
+    assert.equal(active.read(siteFile), siteWith('new'));
+    await shown(active, 'files', 'keep', active.name, '--yes');
+    assert.equal(passive.read(siteFile), siteWith('new'));
+  },
+  async 'a host from a snapshot gets the new files without a command'() {
+    const [active, passive] = rolesOf(site);
+    await passive.powerOff();
+    await passive.disk.restoreSnapshot('old');
+    assert.equal(passive.read(siteFile), siteWith('old'));
+    await passive.powerOn();
+    await until('the restored host has the new site', () => passive.read(siteFile) === siteWith('new'));
+    assert.equal(active.read(siteFile), siteWith('new'));
+  },
+});
+
+/** The test of the folder waits, so that the power fails while the new files are in place but not accepted. */
+function cut(site: Site): Story {
+  const gate =
+    '#!/bin/sh\n[ -e /run/gate ] || exit 0\ntouch /run/waiting\nwhile [ -e /run/gate ]; do sleep 0.1; done\nexit 1\n';
+  async function beginCopy(sender: Host, receiver: Host): Promise<void> {
+    await sh(receiver, 'rm -f /run/waiting; touch /run/gate');
+    sender.write(siteFile, siteWith('untested'));
+    await sender.run(['pairbeat', 'readiness']);
+    await until(
+      'the receiver tests the files',
+      async () => (await receiver.run(['test', '-e', '/run/waiting'])).code === 0,
+    );
+    assert.equal(receiver.read(siteFile), siteWith('untested'));
+  }
+  return {
+    async 'a takeover during a copy waits for its end'() {
+      await withSite(site, 'tested');
+      const [active, passive] = rolesOf(site);
+      for (const host of site.hosts) host.write('/usr/local/bin/gate', gate, 0o755);
+      await pairbeat(active, 'add', 'files', '/etc/nginx', '--check', 'gate', '--yes');
+      await beginCopy(active, passive);
+      await active.powerOff();
+      await until('the start of nginx waits', async () =>
+        /nginx.service +start +waiting/.test(await systemctl(passive, 'list-jobs')),
+      );
+      await sh(passive, 'rm /run/gate');
+      await isAnswered('tested');
+      active.write(siteFile, siteWith('tested'));
+      await active.powerOn();
+      await canFailOver(passive);
+      await pairbeat(passive, 'files', 'sync', '--yes');
+    },
+    async 'a host that loses power in a copy has its previous files before heartbeat starts'() {
+      const [active, passive] = rolesOf(site);
+      await beginCopy(active, passive);
+      await passive.powerOff();
+      assert.equal(passive.read(siteFile), siteWith('untested'));
+      const witness = `[Service]\nExecStartPre=/bin/cp ${siteFile} /run/at-start\n`;
+      passive.write('/etc/systemd/system/heartbeat.service.d/test.conf', witness);
+      await passive.powerOn();
+      await until('heartbeat has started', () => passive.read('/run/at-start') !== '');
+      assert.equal(passive.read('/run/at-start'), siteWith('tested'));
+      await until('the copy is repeated', () => passive.read(siteFile) === siteWith('untested'));
+    },
+  };
+}
+
+const large = (site: Site): Story => ({
+  async 'a folder near the limits arrives with its owners by name, and no keepalive is late'() {
+    const [active, passive] = rolesOf(site);
+    await site.both((host) =>
+      sh(host, `groupadd -g 200${host.number} shop; useradd -u 300${host.number} -g shop shop`),
+    );
+    const files =
+      'head -c 7000000 /dev/urandom | split -b 5000 -a 3; ln -s xaaa link; chown -hR shop:shop .; chmod 640 x*';
+    await sh(passive, `mkdir -p /srv/shop/conf; cd /srv/shop/conf; ${files}`);
+    const logged = site.hosts.map((host) => host.read('/var/log/ha-log').length);
+    await timed('7 MB in 1,400 files', shown(active, 'add', 'files', '/srv/shop/conf', '--yes'));
+    const listing = "cd /srv/shop/conf; find . -printf '%p %u %g %m %l\\n' | sort | sha256sum; cat x* | sha256sum";
+    assert.equal(await sh(active, listing), await sh(passive, listing));
+    for (const [at, host] of site.hosts.entries())
+      assert.doesNotMatch(host.read('/var/log/ha-log').slice(logged[at]), /\blate\b|is dead/i);
+  },
+  async 'a folder that outgrows them is a finding'() {
+    const [active] = rolesOf(site);
+    await sh(active, 'truncate -s 100G /srv/shop/conf/huge');
+    await reports(active, /exceed 2000 entries/);
+    await pairbeat(active, 'remove', 'files', '/srv/shop/conf', '--yes');
+  },
+});
+
+function interrupted(site: Site): Story {
+  const [node1, node2] = site.hosts;
+  const words = ['add', 'files', '/etc/shop', '--from', 'node2', '--yes'];
+  async function atEachStep(interrupt: (step: number) => Promise<unknown>): Promise<void> {
+    for (let step = 1, steps = 1; step <= steps; step += 1) {
+      await canFailOver(node1);
+      await pairbeat(node2, 'remove', 'files', '/etc/shop', '--yes');
+      for (const host of site.hosts) for (const name of ['key', 'cert']) host.write(`/etc/shop/${name}`, host.name);
+      steps = await countSteps(node2, words);
+      await interrupt(step);
+      assert.ok(!hasRecord(node2));
+      const isAdded = node2.read('/etc/ha.d/files.json').includes('/etc/shop');
+      assert.equal(node1.read('/etc/ha.d/files.json').includes('/etc/shop'), isAdded);
+      assert.equal(node1.read('/etc/shop/key') + node1.read('/etc/shop/cert'), (isAdded ? 'node2' : 'node1').repeat(2));
+      await isServed();
+    }
+  }
+  const isCopied = (): void => assert.equal(node1.read('/etc/shop/key'), 'node2');
+  return {
+    'Ctrl-C at each step undoes or completes the command': () => atEachStep((step) => pressCtrlC(node2, words, step)),
+    'the command continues after a power cut of its host at each step': () =>
+      atEachStep((step) => cutPower(node2, words, step).then(isCopied)),
+    'the command continues after a power cut of the receiving host at each step': () =>
+      atEachStep((step) => cutPower(node2, words, step, node1).then(isCopied)),
+  };
+}
+
+const stories = { certbot, trouble, restored, cut, large, interrupted };
+const chosen = Object.entries(stories).filter(([name]) => process.argv.length < 3 || process.argv.includes(name));
+
+await enterHosts(import.meta.url, { packages: [...basePackages, 'certbot', 'pebble', 'openssl'] }, async (site) => {
+  const setUp = async (): Promise<undefined> => {
+    await initPair(site);
+    await addStrip(site);
+    await site.syncSetUp();
+  };
+  if (!(await reportRun('a pair with nginx is set up', setUp))) return exitCode();
+  for (const [name, story] of chosen) {
+    if (await reportStory(name, story(site))) continue;
+    await printState(site);
+    for (const host of site.hosts) console.log(await host.run(['pairbeat', 'files']));
+  }
+  return exitCode();
+});
