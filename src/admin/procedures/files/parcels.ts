@@ -101,6 +101,6 @@ async function askInPieces(peer: ParcelSteps, step: string, input: object): Prom
 export const filesOn = (pair: RunningPair, node: string): HostSteps =>
   stepsThrough(async (step, input) =>
     node === pair.nodes[0]
-      ? performNodeStep(await hostTable(), { ...pair.directories, node }, step, input)
+      ? Reflect.get(pair.on(node, await hostTable()), step)(input)
       : askInPieces(pair.on(node, parcelSteps), step, input),
   );
