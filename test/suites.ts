@@ -535,6 +535,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'task-files',
+    purpose: '"pairbeat add files" carries a renewal by certbot, and survives conflicts, restores and power cuts',
+    tier: 'release',
+    program: program('system/tasks/files.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'judge',
     purpose: 'After neglect or a harmless change, the verdict foretells what a client gets from a failover',
     tier: 'release',

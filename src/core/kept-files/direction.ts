@@ -88,6 +88,7 @@ export function directionOf(one: Side, other: Side): Direction {
 
 export function nextLineage(id: string, sides: readonly Side[]): Lineage {
   const lines = sides.map(({ since }) => (since === undefined ? [] : [since.id, ...since.earlier]));
-  const latestFirst = Array.from({ length: earlierMax }, (_, at) => lines.flatMap((line) => line[at] ?? []));
+  const length = Math.max(...lines.map((line) => line.length));
+  const latestFirst = Array.from({ length }, (_, at) => lines.flatMap((line) => line[at] ?? []));
   return { id, earlier: [...new Set(latestFirst.flat())].slice(0, earlierMax) };
 }

@@ -52,7 +52,7 @@ export const settingsFile = ({ haDir }: Folders): string => join(haDir, 'files.j
 export const keptFolder = ({ stateDir }: Pick<Folders, 'stateDir'>): string => join(stateDir, 'files');
 export const stateFile = (folders: Pick<Folders, 'stateDir'>): string => join(keptFolder(folders), 'state.json');
 export const journalFile = (folders: Pick<Folders, 'stateDir'>): string => join(keptFolder(folders), 'undo.json');
-export const volatileFolder = ({ runDir }: Folders): string => join(runDir, 'kept-files');
+export const volatileFolder = ({ runDir }: Folders): string => join(runDir, 'files');
 export const troubleFile = (folders: Folders): string => join(volatileFolder(folders), 'trouble.json');
 
 const texts = { type: 'array', items: { type: 'string' } } as const;

@@ -36,6 +36,7 @@ const direct: Readonly<Record<string, string>> = {
     postgresql/rejoin/diverged-wal postgresql/rejoin/full-copy postgresql/rejoin/own-files postgresql/rejoin/storage
     postgresql/rejoin/rewind-directory postgresql/rejoin/tablespaces
     postgresql/server/root-directories postgresql/server/user-files
+    io/kept-files/write-tree admin/procedures/files/start-order
     postgresql/rejoin/failover-slots admin/procedures/runner/resume-unit`,
   'describes processes of this boot, mostly in /run': `
     io/files/command-lock admin/pid-file agent-host/inventory/call-store agent-host/lease/lease-record
@@ -55,6 +56,7 @@ const direct: Readonly<Record<string, string>> = {
   'is repeated at each start':
     'daemon/startup/full-disk io/files/fifo io/files/private-directory io/files/trusted-path',
   'is temporary': `
+    admin/procedures/files/parcels
     admin/local/report-archive admin/procedures/witness/server-access cli/crm/levels/configure-edit
     io/agent-kit/conformance-test io/fencing/stonith-plugin`,
   'is a log or a cache, for which nothing may wait': `

@@ -45,10 +45,12 @@ const copyTask = (name: string): Task<Request, Plan> => ({
     if (copies.length === 0 && held[0] !== undefined) return { ok: false, problem: held[0].problem };
     // The hosts still have to record that a file which was changed on both is equal.
     const isOpen = states.some((state) => state.kind === 'equal' && state.sides.some(({ isSettled }) => !isSettled));
-    if (copies.length === 0 && !isOpen)
+    if (copies.length === 0 && !isOpen && both.value.every(({ unloaded }) => unloaded.length === 0))
       return success({ unchanged: { lines: ['The files are equal, so nothing was changed.'], data: { paths: [] } } });
     const lines =
-      copies.length > 0 ? copies.flatMap(copyLines) : ['The files are equal, which both hosts will record.'];
+      copies.length > 0
+        ? copies.flatMap(copyLines)
+        : ['The files are equal. Both hosts will record that, and make any pending reload.'];
     return success({ plan: { paths: copies.map(({ path }) => path), choices, lines } });
   },
   describe: ({ lines, paths }) => ({ lines, data: { paths } }),

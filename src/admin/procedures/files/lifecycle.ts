@@ -1,6 +1,6 @@
 /** The steps with which `pairbeat replace` and `pairbeat remove --all` take care of the kept paths. */
 import { success } from '../../../core/base/result.ts';
-import { parseSettings, pathsOf, readSets } from '../../../io/kept-files/records.ts';
+import { parseSettings, pathsOf } from '../../../io/kept-files/records.ts';
 import type { TaskContext, TaskStep } from '../runner/task.ts';
 import { filesOn } from './parcels.ts';
 import { askBoth, choiceOf, copyFrom, sidesOf } from './survey.ts';
@@ -12,7 +12,9 @@ const setsNote = 'kept paths';
 export const restoreStep = ({ pair, warn }: TaskContext, node: string): TaskStep => ({
   title: `Copy the paths of "pairbeat add files" to ${node}`,
   async perform() {
-    const sets = readSets(pair.directories);
+    const own = await filesOn(pair, pair.nodes[0]).inspect({});
+    if (!own.ok) return own;
+    const { sets } = own.value;
     if (sets.length === 0) return success(undefined);
     const configured = await filesOn(pair, node).configure({ sets });
     const both = configured.ok ? await askBoth(pair, (steps) => steps.inspect({})) : configured;
@@ -35,7 +37,9 @@ export const restoreStep = ({ pair, warn }: TaskContext, node: string): TaskStep
 export const dissolveStep = ({ pair }: TaskContext): TaskStep => ({
   title: 'Stop copying the paths of "pairbeat add files"',
   async perform(notes) {
-    const sets = readSets(pair.directories);
+    const own = await filesOn(pair, pair.nodes[0]).inspect({});
+    if (!own.ok) return own;
+    const { sets } = own.value;
     if (sets.length > 0) notes.set(setsNote, JSON.stringify({ sets }));
     return notes.get(setsNote) === undefined
       ? success(undefined)

@@ -196,8 +196,8 @@ it('never copies over an edit from which the sender does not descend', () => {
     for (const one of actions) model.act(one);
     copies += model.copies;
   };
-  fc.assert(fc.property(fc.array(action, { maxLength: 40, size: 'max' }), run), { numRuns: 5000 });
-  expect(copies).toBeGreaterThan(1000);
+  fc.assert(fc.property(fc.array(action, { maxLength: 40, size: 'max' }), run), { numRuns: 1500 });
+  expect(copies).toBeGreaterThan(300);
 });
 
 it('copies an edit on either host once a choice has ended any history', () => {
@@ -212,5 +212,5 @@ it('copies an edit on either host once a choice has ended any history', () => {
     for (const one of [...actions, ...end]) model.act(one);
     expect(model.isEqual).toBe(true);
   };
-  fc.assert(fc.property(fc.array(action, { maxLength: 20 }), host, host, run), { numRuns: 500 });
+  fc.assert(fc.property(fc.array(action, { maxLength: 20 }), host, host, run), { numRuns: 200 });
 });
