@@ -58,6 +58,7 @@ import { reconfigurationMessages } from './reconfiguration.ts';
 import { replicationMessages } from './replication.ts';
 import { requestMessages } from './requests.ts';
 import { withoutRepeatedName, withRoleNames } from './resource-names.ts';
+import { resourceTaskMessages } from './resource-tasks.ts';
 import { respawnMessages } from './respawn.ts';
 import { restartMessages } from './restart.ts';
 import { schedulerMessages } from './scheduler.ts';
@@ -109,6 +110,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Setting up and promoting PostgreSQL': postgresqlCommandMessages,
   'Commands that change both hosts': procedureMessages,
   'Files that are kept equal': keptFileMessages,
+  'Adding and removing resources': resourceTaskMessages,
   'Readiness checks': readinessMessages,
   'The unit guard': unitGuardMessages,
   'Sick hosts': sickHostMessages,

@@ -227,7 +227,7 @@ export const shellMessages: MessageTable = {
   'address-edit-in-crm-mode': {
     what: 'This pair runs in crm mode, and "pairbeat {command}" edits only haresources.',
     meaning: 'Nothing was changed.',
-    advice: 'In crm mode an address is an IPaddr2 primitive. Add or delete it with "crm configure".',
+    advice: 'Use "pairbeat add address IP" or "pairbeat remove IP".',
   },
   'crm-haresources-mode': {
     what: 'This pair runs in haresources mode, and "{command}" needs crm mode.',

@@ -5,6 +5,9 @@ import { unpack } from './runner/packing.ts';
 
 const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   activity: async () => (await import('./runner/activity.ts')).activitySteps,
+  resources: async () => (await import('./resources/host-steps.ts')).hostSteps,
+  database: async () => (await import('./postgresql/node/give-back.ts')).databaseSteps,
+  dissolve: async () => (await import('./dissolve/host-steps.ts')).dissolveSteps,
   boot: async () => (await import('./rolling/boot.ts')).bootSteps,
   patch: async () => (await import('./patch/command-unit.ts')).commandSteps,
   files: async () => (await import('./files/parcels.ts')).parcelSteps,

@@ -8,4 +8,8 @@ export const tasks: Readonly<Record<string, () => Promise<RecordedTask<unknown>>
   'files keep': async () => (await import('./files/choose.ts')).keepFiles,
   'files sync': async () => (await import('./files/choose.ts')).syncFiles,
   'files revert': async () => (await import('./files/revert.ts')).revertFiles,
+  'add service': async () => (await import('./resources/add-service.ts')).addService,
+  'add address': async () => (await import('./resources/add-address.ts')).addAddress,
+  remove: async () => (await import('./resources/remove-resource.ts')).removeResource,
+  'remove --all': async () => (await import('./dissolve/remove-all.ts')).removeAll,
 };

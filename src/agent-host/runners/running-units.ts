@@ -6,7 +6,8 @@
  * and the daemon do not wait for each other. Unlike a drop-in, the target needs no reload of systemd.
  */
 import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync } from 'node:fs';
-import { join } from 'node:path';
+import { dirname, join } from 'node:path';
+import { isGivenBack } from '../../io/agents/given-back-units.ts';
 import {
   dropInPath,
   formerDropIn,
@@ -47,6 +48,10 @@ export class RunningUnits {
   list(): string[] {
     if (!existsSync(this.#recordDir)) return [];
     return readdirSync(this.#recordDir).map((unit) => readFileSync(join(this.#recordDir, unit), 'utf8'));
+  }
+
+  isGivenBack(unit: string): boolean {
+    return isGivenBack(dirname(this.#recordDir), unit);
   }
 
   /** Returns the reason if it fails. The next call then tries again. */

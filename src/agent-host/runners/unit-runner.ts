@@ -21,6 +21,7 @@ export async function runUnit(
   const fullName = unitName(unit) ?? unit;
   if (action === 'stop') {
     await running?.remove(fullName);
+    if (running?.isGivenBack(fullName)) return { outcome: 'done', reason: 'it keeps running under systemd' };
     return stopWithSubunits([unit], manager, running);
   }
   const result = action === 'start' ? await startUnit(unit, manager) : statusOf(await manager.state(unit));

@@ -4,9 +4,12 @@ import { examplesText } from '../actions.ts';
 import type { Session } from '../session.ts';
 import { addFiles } from './add-files.ts';
 import { addPostgresql } from './add-postgresql.ts';
+import { addAddress, addService } from './add-resources.ts';
 import { declareTask, type TaskCommand, withTaskOptions } from './task-command.ts';
 
 const kinds: Readonly<Record<string, TaskCommand>> = {
+  service: addService,
+  address: addAddress,
   postgresql: addPostgresql,
   files: addFiles,
 };

@@ -3,11 +3,31 @@ import type { Command } from 'commander';
 import type { Session } from '../session.ts';
 import { declareKind, typedKind } from './add.ts';
 import { removeFiles } from './add-files.ts';
-import type { TaskCommand } from './task-command.ts';
+import { declareTask, type TaskCommand } from './task-command.ts';
 
 const kinds: Readonly<Record<string, TaskCommand>> = {
   // The key is the word after `remove`.
   files: removeFiles,
+};
+
+const removeResource: TaskCommand<{ readonly all?: boolean }> = {
+  name: 'remove',
+  summary: 'give a service or database back to systemd on one host, remove an address or group, or dissolve the pair',
+  examples: [
+    'remove shop',
+    'remove 192.168.1.101',
+    'remove postgresql',
+    'remove --all',
+    ...Object.values(kinds).flatMap(({ examples }) => examples.slice(0, 1)),
+  ],
+  declare: (command) =>
+    command
+      .argument(
+        '[name...]',
+        'a resource, group, unit or IP address, optionally after "service", "address" or "resource"',
+      )
+      .option('--all', 'remove everything, and stop Pairbeat on both hosts; no data is deleted'),
+  run: async (call) => (await import('./run-resources.ts')).runRemove(call),
 };
 
 export function addRemove(program: Command, session: Session, argv: readonly string[] = []): void {
@@ -15,4 +35,5 @@ export function addRemove(program: Command, session: Session, argv: readonly str
   const kind = Object.hasOwn(kinds, name) ? kinds[name] : undefined;
   const command = program.command('remove');
   if (kind !== undefined) declareKind(command.argument('<kind>'), session, name, kind);
+  else declareTask(command, session, removeResource);
 }

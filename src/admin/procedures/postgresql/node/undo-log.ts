@@ -66,5 +66,5 @@ export function unfinishedResource(stateDir: string): string | undefined {
 }
 
 /** The agent's record of an earlier resource would prevent the choice of the first primary. */
-export const removeAgentRecord = (stateDir: string, { pgdata }: Location): void =>
+export const removeAgentRecord = (stateDir: string, { pgdata }: Pick<Location, 'pgdata'>): void =>
   removeDurably(recordDirectory(stateDir, pgdata), { recursive: true });

@@ -10,6 +10,7 @@ import { unwrap } from '../../../../postgresql/server/outcome.ts';
 import { findPostmaster } from '../../../../postgresql/server/processes.ts';
 import { pathOfRoot } from '../../../../postgresql/server/root-directories.ts';
 import { replicaSlot, rewindSlot } from '../../../../postgresql/server/slots.ts';
+import type { Installation } from '../../../../postgresql/server/types.ts';
 import { listDirectory } from '../../../../postgresql/server/user-files.ts';
 import { examine, valuesOf } from './clusters.ts';
 import { readFile, removeFile, userOf, writeFile } from './files.ts';
@@ -57,6 +58,24 @@ function removeDirectory(user: User, path: string): void {
   else withRightsOf(user, () => removeEmptyDirectoryDurably(path));
 }
 
+/** Slots that nobody advances would keep WAL until the disk is full. */
+export function removeSlots(user: User, pgdata: string): void {
+  if (findPostmaster({ user, pgdata }) !== undefined) return;
+  for (const slot of [replicaSlot, rewindSlot])
+    withRightsOf(user, () => removeDurably(join(pgdata, 'pg_replslot', slot), { recursive: true }));
+}
+
+export async function dropRole(installation: Installation): Promise<void> {
+  // Under another agent the server may be stopped or a standby. The role then stays, with a password that nobody has.
+  if (findPostmaster(installation) === undefined) return;
+  await valuesOf(
+    installation,
+    `DO $$ BEGIN IF NOT pg_is_in_recovery() AND to_regrole('${replicationRole}') IS NOT NULL THEN
+       SET LOCAL synchronous_commit = local; DROP OWNED BY ${replicationRole}; DROP ROLE ${replicationRole};
+     END IF; END $$`,
+  );
+}
+
 async function reverse(user: User, change: Change): Promise<void> {
   switch (change.kind) {
     case 'file':
@@ -76,26 +95,10 @@ async function reverse(user: User, change: Change): Promise<void> {
       return stopService(unwrap(await findInstallation(change.location)), change.unit);
     case 'stopped':
       return startService(unwrap(await findInstallation(change.location)), change.unit);
-    // Slots that nobody advances would keep WAL until the disk is full.
-    case 'slots': {
-      const { pgdata } = change.location;
-      if (findPostmaster({ user, pgdata }) !== undefined) return;
-      for (const slot of [replicaSlot, rewindSlot])
-        withRightsOf(user, () => removeDurably(join(pgdata, 'pg_replslot', slot), { recursive: true }));
-      return;
-    }
-    case 'role': {
-      const installation = unwrap(await findInstallation(change.location));
-      // Under another agent the server may be stopped or a standby. The role then stays, with a password that nobody has.
-      if (findPostmaster(installation) === undefined) return;
-      await valuesOf(
-        installation,
-        `DO $$ BEGIN IF NOT pg_is_in_recovery() AND to_regrole('${replicationRole}') IS NOT NULL THEN
-           SET LOCAL synchronous_commit = local; DROP OWNED BY ${replicationRole}; DROP ROLE ${replicationRole};
-         END IF; END $$`,
-      );
-      return;
-    }
+    case 'slots':
+      return removeSlots(user, change.location.pgdata);
+    case 'role':
+      return dropRole(unwrap(await findInstallation(change.location)));
     case 'cluster': {
       if (!existsSync(change.location.config)) return;
       const installation = unwrap(await findInstallation(change.location));

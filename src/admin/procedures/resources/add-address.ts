@@ -1,0 +1,71 @@
+/** `pairbeat add address`. The address starts first, and only then takes its place before the services of its group. */
+import { success } from '../../../core/base/result.ts';
+import { newId, numberedId } from '../../../core/cib/ids.ts';
+import { withoutInstanceNumber } from '../../resources.ts';
+import { addressPrimitive, type ServiceAddress } from '../../setup-files.ts';
+import { placeAddress } from '../init/networks.ts';
+import { onBoth } from '../runner/running-pair.ts';
+import type { Task } from '../runner/task.ts';
+import { hostSteps } from './host-steps.ts';
+import { additionReport, alreadyAdded, followStep, joinStep } from './join-steps.ts';
+import { type Addition, checkHarmless, findPlace, placeText, takenIds, withFailureSettings } from './place.ts';
+import { readSituation, stateOf, withAddress } from './situation.ts';
+
+export interface AddressRequest {
+  readonly address: ServiceAddress;
+  readonly with?: string | undefined;
+}
+
+interface AddressPlan extends Addition {
+  readonly address: ServiceAddress;
+  readonly node: string;
+  readonly isRouted: boolean;
+}
+
+const routedText =
+  'It is in no network of the hosts. Clients reach it only if your router or provider sends it to the active node.';
+
+export const addAddress: Task<AddressRequest, AddressPlan> = {
+  name: 'add address',
+  question: 'Add the address?',
+  async check(request, { pair }) {
+    const situation = await readSituation(pair);
+    if (!situation.ok) return situation;
+    const { cib, cluster } = situation.value;
+    const { ip } = request.address;
+    const existing = withAddress(cluster, ip);
+    if (existing !== undefined) {
+      const summary = alreadyAdded(situation.value, withoutInstanceNumber(existing.id), ip, request);
+      return summary.ok ? success({ unchanged: summary.value }) : summary;
+    }
+    const place = findPlace(situation.value, request, true);
+    if (!place.ok) return place;
+    const networks = await onBoth(pair, hostSteps, (steps) => steps.networks({}));
+    const placed = networks.ok ? placeAddress(networks.value, request.address) : networks;
+    if (!placed.ok) return placed;
+    const { address, devices, isRouted } = placed.value;
+    // The hosts take turns, because a simultaneous probe of the other would count as a claim to the address.
+    for (const side of [0, 1] as const) {
+      const free = await pair.on(pair.nodes[side], hostSteps).checkAddress({ ip, device: devices[side] });
+      if (!free.ok) return free;
+    }
+    const taken = takenIds(cib);
+    const id = taken.has('address') ? numberedId(taken, 'address', 2) : newId(taken, 'address');
+    const addition = { primitive: withFailureSettings(addressPrimitive(id, address), cib), place: place.value };
+    const harmless = checkHarmless(cib, addition);
+    const node = stateOf(cluster, place.value.anchor)!.servingOn[0]!;
+    return harmless.ok ? success({ plan: { ...addition, address, node, isRouted } }) : harmless;
+  },
+  describe: (plan) => ({
+    lines: [
+      `${plan.address.ip} will run ${placeText(plan, plan.node)}. No other resource is interrupted.`,
+      ...(plan.isRouted ? [routedText] : []),
+    ],
+    data: { id: plan.primitive.id, address: plan.address, with: plan.place.name, node: plan.node },
+  }),
+  steps: (plan, context) => [
+    followStep(context, plan, `Start ${plan.address.ip} as the resource ${plan.primitive.id}`),
+    joinStep(context, plan),
+  ],
+  report: (plan, context) => additionReport(context, plan, plan.address.ip),
+};

@@ -1,0 +1,161 @@
+/** `pairbeat add service`. systemd starts the unit before the cluster knows it, so a unit that cannot start moves nothing. */
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { newId } from '../../../core/cib/ids.ts';
+import { checkUrl } from '../../requests.ts';
+import { withoutInstanceNumber } from '../../resources.ts';
+import { unitPrimitive } from '../../setup-files.ts';
+import type { UnitFacts } from '../init/host.ts';
+import { shortName, unitObstacle } from '../init/plan.ts';
+import { inOrder } from '../runner/run-procedure.ts';
+import { type Both, onBoth, type RunningPair } from '../runner/running-pair.ts';
+import type { Task, TaskContext, TaskStep } from '../runner/task.ts';
+import { hostSteps, type UnitSurvey } from './host-steps.ts';
+import { additionReport, alreadyAdded, awaitAnchor, followStep, joinStep } from './join-steps.ts';
+import {
+  type Addition,
+  checkHarmless,
+  findPlace,
+  type PlaceRequest,
+  placeText,
+  takenIds,
+  withFailureSettings,
+} from './place.ts';
+import { readSituation, stateOf, unitOf } from './situation.ts';
+import { requestStep } from './unit-request.ts';
+
+export interface ServiceRequest extends PlaceRequest {
+  readonly unit: string;
+  /** Without a URL, a request is proposed. `false` declines that. */
+  readonly url?: string | false | undefined;
+}
+
+interface ServicePlan extends Addition, Pick<ServiceRequest, 'unit' | 'url'> {
+  readonly node: string;
+  /** The state of the unit on each node before the command. */
+  readonly former: readonly (Pick<UnitFacts, 'isActive' | 'isEnabled'> & { readonly node: string })[];
+  readonly warnings: readonly string[];
+}
+
+/** A unit of Type=simple counts as started before its program has read its configuration. */
+const watchMs = 3000;
+
+async function survey(pair: RunningPair, unit: string, configured: string[]): Promise<Result<Both<UnitSurvey>>> {
+  const found = await onBoth(pair, hostSteps, (steps) => steps.survey({ unit, configured }));
+  const isUnknown = found.ok && found.value.every((one) => one.unit.load === 'not-found');
+  return isUnknown && unit !== unit.toLowerCase() ? survey(pair, unit.toLowerCase(), configured) : found;
+}
+
+const freeTriggers = ({ triggers, mainNames }: UnitSurvey): UnitFacts[] =>
+  triggers.filter(({ id }) => !mainNames.includes(id));
+
+function checkUnit(node: string, found: UnitSurvey, first: UnitFacts): Result<void> {
+  const { unit } = found;
+  if (unit.load === 'not-found') return failure('service-unit-missing', { node, unit: unit.id });
+  if (unit.isUmbrella) return failure('service-unit-umbrella', { node });
+  const reason = unitObstacle(unit) ?? (unit.id === first.id ? undefined : `its peer calls it ${first.id}`);
+  if (reason !== undefined) return failure('service-unit-unusable', { node, unit: unit.id, reason });
+  const armed = freeTriggers(found).find(({ isEnabled, isActive }) => isEnabled || isActive);
+  return armed ? failure('service-unit-triggered', { node, unit: unit.id, trigger: armed.id }) : success(undefined);
+}
+
+function hostChanges(context: TaskContext, plan: ServicePlan): TaskStep[] {
+  const { pair, warn } = context;
+  const { unit, former } = plan;
+  const on = (node: string) => pair.on(node, hostSteps);
+  return [
+    {
+      title: `Disable the start of ${unit} at boot on both hosts`,
+      perform: () => onBoth(pair, hostSteps, (steps) => steps.setEnabled({ unit, isEnabled: false })),
+      undo: () => inOrder(...former.map((one) => () => on(one.node).setEnabled({ unit, isEnabled: one.isEnabled }))),
+    },
+    {
+      title: `Stop ${unit} on the passive host, and start it on the active one`,
+      async perform() {
+        const active = await awaitAnchor(context, plan);
+        if (!active.ok) return active;
+        return inOrder(
+          () => on(pair.nodes.find((node) => node !== active.value)!).stop({ unit }),
+          () => on(active.value).start({ unit, watchMs }),
+        );
+      },
+      async undo() {
+        const stopped = await inOrder(
+          ...former.flatMap((one) => (one.isActive ? [] : () => on(one.node).stop({ unit }))),
+        );
+        // A unit that no longer starts must not block every later command.
+        for (const { node } of stopped.ok ? former.filter(({ isActive }) => isActive) : []) {
+          const started = await on(node).start({ unit, watchMs: 0 });
+          if (!started.ok && started.problem.code !== 'service-start-failed') return started;
+          if (!started.ok) warn(started.problem);
+        }
+        return stopped;
+      },
+    },
+  ];
+}
+
+export const addService: Task<ServiceRequest, ServicePlan> = {
+  name: 'add service',
+  question: 'Add the service?',
+  async check(request, { pair }) {
+    const situation = await readSituation(pair);
+    if (!situation.ok) return situation;
+    const { cib, cluster } = situation.value;
+    const units = cluster.resources.filter((resource) => unitOf(resource) !== undefined);
+    const surveys = await survey(
+      pair,
+      request.unit,
+      units.map((resource) => unitOf(resource)!),
+    );
+    if (!surveys.ok) return surveys;
+    const [{ unit: facts, mainNames }] = surveys.value;
+    const unit = facts.id;
+    const existing = units[mainNames.indexOf(unit)];
+    if (existing !== undefined) {
+      const summary = alreadyAdded(situation.value, withoutInstanceNumber(existing.id), unit, request);
+      if (!summary.ok) return summary;
+      const hint = request.url ? [`To change its request, run "pairbeat request add ${unit} --url URL".`] : [];
+      return success({ unchanged: { ...summary.value, lines: [...summary.value.lines, ...hint] } });
+    }
+    const refused = surveys.value.map((one, side) => checkUnit(pair.nodes[side]!, one, facts)).find(({ ok }) => !ok);
+    if (refused?.ok === false) return refused;
+    const place = findPlace(situation.value, request, false);
+    if (!place.ok) return place;
+    const addresses = cluster.resources.flatMap(({ address }) => address ?? []);
+    const url = request.url ? checkUrl(request.url, addresses) : undefined;
+    if (url?.ok === false) return url;
+    const [name, taken] = [shortName(facts), takenIds(cib)];
+    const id = newId(taken, taken.has(name) ? `${name}-unit` : name);
+    const addition = { primitive: withFailureSettings(unitPrimitive(id, name), cib), place: place.value };
+    const harmless = checkHarmless(cib, addition);
+    if (!harmless.ok) return harmless;
+    const node = stateOf(cluster, place.value.anchor)!.servingOn[0]!;
+    const former = surveys.value.map(({ unit: { isActive, isEnabled } }, side) => ({
+      node: pair.nodes[side]!,
+      isActive,
+      isEnabled,
+    }));
+    const status = await pair.status();
+    const warnings = [
+      ...former
+        .filter((one) => one.isActive && one.node !== node)
+        .map((one) => `It runs on ${one.node} now, and is stopped there. Its data on that host is not copied.`),
+      ...new Set(surveys.value.flatMap(freeTriggers).map((one) => `${one.id} must stay stopped on the passive host.`)),
+      ...(status.ok && status.value.unitGuard?.isOn === false
+        ? ['The unit guard is off, so the unit can be started outside the cluster. "pairbeat guard-units" turns it on.']
+        : []),
+    ];
+    return success({ plan: { ...addition, unit, url: request.url, node, former, warnings } });
+  },
+  describe: (plan) => ({
+    lines: [`${plan.unit} will run ${placeText(plan, plan.node)}. No other resource is interrupted.`, ...plan.warnings],
+    data: { id: plan.primitive.id, unit: plan.unit, with: plan.place.name, node: plan.node, notes: plan.warnings },
+  }),
+  steps: (plan, context) => [
+    ...hostChanges(context, plan),
+    followStep(context, plan, `Let the cluster manage it as the resource ${plan.primitive.id}`),
+    ...(plan.url === false ? [] : [requestStep(context, plan.unit, plan.url)]),
+    joinStep(context, plan),
+  ],
+  report: (plan, context) => additionReport(context, plan, plan.unit),
+};

@@ -1,0 +1,103 @@
+/** The work on one host for `pairbeat add service`, `add address` and `remove`. */
+import { setTimeout as delay } from 'node:timers/promises';
+import { ask } from '../../../client/connection.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { setGivenBack } from '../../../io/agents/given-back-units.ts';
+import type { HostNetworks, UnitFacts } from '../init/host.ts';
+import { disabling, systemctl } from '../init/host-changes.ts';
+import { hostNetwork } from '../init/host-network.ts';
+import { type RunProgram, readUnit, readUnits, runEach, runningTriggered, runProgram } from '../init/systemd.ts';
+import type { NodeStep, StepTable } from '../runner/node-steps.ts';
+
+export interface UnitSurvey {
+  readonly unit: UnitFacts;
+  /** The socket, timer and path units that can start it. */
+  readonly triggers: readonly UnitFacts[];
+  /** The main name of each of the `configured` units. */
+  readonly mainNames: readonly string[];
+}
+
+type UnitStep<Input = unknown, Answer = void> = NodeStep<{ readonly unit: string } & Input, Answer>;
+
+export interface HostSteps {
+  readonly survey: UnitStep<{ readonly configured: readonly string[] }, UnitSurvey>;
+  /** Returns whether the unit is enabled afterwards. One that is missing, masked or static is not. */
+  readonly setEnabled: UnitStep<{ readonly isEnabled: boolean }, boolean>;
+  /** Fails with the unit's log unless the unit keeps running for `watchMs`. */
+  readonly start: UnitStep<{ readonly watchMs: number }>;
+  readonly stop: UnitStep;
+  /** For a short time, the cluster's stop leaves exactly these units running. */
+  readonly giveBack: NodeStep<{ readonly units: readonly string[] }>;
+  readonly networks: NodeStep<object, HostNetworks>;
+  readonly checkAddress: NodeStep<{ readonly ip: string; readonly device: string }>;
+  /** The daemon lists a deleted resource for as long as it may run on its node. */
+  readonly listedKeys: NodeStep<object, readonly string[]>;
+}
+
+export const unitDir: string = '/etc/systemd/system';
+
+async function start(run: RunProgram, node: string, unit: string, watchMs: number): Promise<Result<void>> {
+  const show = async (): Promise<string> => {
+    const shown = await run(['systemctl', 'show', '--property=ActiveState,InvocationID', '--', unit]);
+    return shown.ok ? shown.value : '';
+  };
+  const since = `--since=@${Math.floor(Date.now() / 1000) - 1}`;
+  await run(systemctl('reset-failed', unit));
+  const started = await run(systemctl('start', unit));
+  const first = await show();
+  if (started.ok) await delay(watchMs);
+  // A unit that systemd has restarted meanwhile has another invocation ID.
+  if (started.ok && /^ActiveState=active$/m.test(first) && (await show()) === first) return success(undefined);
+  const log = await run(['journalctl', '--quiet', '--output=cat', '--lines=6', since, `--unit=${unit}`]);
+  const lines = log.ok ? log.value.trim().replaceAll('\n', ' / ').slice(0, 1000) : '';
+  return failure('service-start-failed', { node, unit, ...(lines !== '' && { log: lines }) });
+}
+
+export const hostStepsWith = (run: RunProgram): StepTable<HostSteps> => ({
+  name: 'resources',
+  on: ({ node, runDir }) => ({
+    async survey({ unit, configured }) {
+      const units = await readUnits(run, [unit, ...configured]);
+      if (!units.ok) return units;
+      const [own, ...others] = units.value;
+      const triggers = await readUnits(run, own!.triggeredBy.match(/\S+/g) ?? []);
+      return triggers.ok
+        ? success({ unit: own!, triggers: triggers.value, mainNames: others.map(({ id }) => id) })
+        : triggers;
+    },
+    async setEnabled({ unit, isEnabled }) {
+      const before = await readUnit(run, unit);
+      if (!before.ok) return before;
+      if (before.value.load !== 'loaded') return success(false);
+      const enabling = before.value.isEnabled ? [] : [systemctl('enable', before.value.id)];
+      const changed = await runEach(run, isEnabled ? enabling : disabling(before.value, unitDir));
+      const after = changed.ok ? await readUnit(run, before.value.id) : changed;
+      return after.ok ? success(after.value.isEnabled) : after;
+    },
+    start: ({ unit, watchMs }) => start(run, node, unit, watchMs),
+    async stop({ unit }) {
+      const facts = await readUnit(run, unit);
+      if (!facts.ok) return facts;
+      const own = await runEach(run, facts.value.isActive ? [systemctl('stop', unit)] : []);
+      const triggered = own.ok ? await runningTriggered(run, [facts.value]) : own;
+      if (!triggered.ok) return triggered;
+      await run(systemctl('reset-failed', unit));
+      return runEach(
+        run,
+        triggered.value.map(({ id }) => systemctl('stop', id)),
+      );
+    },
+    giveBack: async ({ units }) => success(setGivenBack(runDir, units)),
+    async networks() {
+      const networks = await hostNetwork().networks();
+      return networks.ok ? success({ ...networks.value, name: node }) : networks;
+    },
+    checkAddress: (input) => hostNetwork().checkAddress(input),
+    async listedKeys() {
+      const status = await ask(runDir, 'status', {});
+      return status.ok ? success(status.value.groups.map(({ key }) => key)) : status;
+    },
+  }),
+});
+
+export const hostSteps: StepTable<HostSteps> = hostStepsWith(runProgram);

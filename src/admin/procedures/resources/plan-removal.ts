@@ -1,0 +1,139 @@
+/** Decides what becomes of each resource that `pairbeat remove` takes out of the cluster. */
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { Cib, Constraint } from '../../../core/cib/model.ts';
+import { hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
+import { parseScore } from '../../../core/cib/values.ts';
+import { describe } from '../../../messages/catalogue.ts';
+import type { InstallationHints } from '../../../postgresql/server/types.ts';
+import type { ClusterResource } from '../../../protocol/cluster-model.ts';
+import { clusterStateOf } from '../../resource-locations.ts';
+import { parentsOf, primitivesWithin, resourcesNamed, withoutInstanceNumber } from '../../resources.ts';
+import { databasesIn, hintsOf } from '../postgresql/configured.ts';
+import { withoutResources } from './delete.ts';
+import { checkManaged, type Situation, stateOf, unitOf } from './situation.ts';
+
+export interface RemovedUnit {
+  readonly kind: 'unit';
+  readonly id: string;
+  readonly unit: string;
+  readonly node: string;
+  readonly isRunning: boolean;
+  readonly isCloned: boolean;
+}
+
+export interface RemovedDatabase {
+  readonly kind: 'database';
+  readonly id: string;
+  readonly clone: string;
+  readonly node: string;
+  readonly hints: InstallationHints;
+}
+
+export type Removed =
+  | RemovedUnit
+  | RemovedDatabase
+  | { readonly kind: 'address'; readonly id: string; readonly ip: string }
+  | { readonly kind: 'other'; readonly id: string; readonly storage?: string };
+
+export interface Removal {
+  readonly resources: readonly Removed[];
+  /** The resources that stay in the cluster, and that depend on one of the removed services. */
+  readonly dependents: readonly string[];
+}
+
+const storageAgent = /:(Filesystem|drbd|LVM|LVM-activate|ZFS|iscsi|Raid1|mdraid|crypt)$/;
+
+function neededBy(constraint: Constraint, isOwn: (id: string | undefined) => boolean): string[] {
+  const inSets = constraint.sets.flatMap(({ members }) => members);
+  if (constraint.kind === 'order')
+    return isOwn(constraint.then) ? [constraint.first ?? ''] : inSets.slice(0, Math.max(0, inSets.findIndex(isOwn)));
+  const isTogether = constraint.kind === 'colocation' && (parseScore(constraint.score) ?? 0) > 0;
+  return isTogether && isOwn(constraint.dependent) ? [constraint.primary ?? ''] : [];
+}
+
+/** Returns the primitives that a primitive follows, through groups, orders and colocations. */
+function prerequisitesOf(cib: Cib, root: string): string[] {
+  const primitivesOf = (name: string): string[] => {
+    const named = resourcesNamed(cib, name);
+    return named.ok ? named.value.flatMap(primitivesWithin).map(({ id }) => id) : [];
+  };
+  const found = new Set([root]);
+  for (const id of found) {
+    const [parent] = parentsOf(cib, id);
+    const members = parent === undefined ? [id] : primitivesOf(parent.id);
+    const isOwn = (name = ''): boolean => primitivesOf(name).includes(id);
+    const named = cib.configuration.constraints.flatMap((constraint) => neededBy(constraint, isOwn));
+    for (const other of [...members.slice(0, members.indexOf(id)), ...named.flatMap(primitivesOf)]) found.add(other);
+  }
+  return [...found].slice(1);
+}
+
+function fateOf(situation: Situation, resource: ClusterResource, ids: readonly string[]): Result<Removed> {
+  const { cib, cluster } = situation;
+  const id = withoutInstanceNumber(resource.id);
+  const database = databasesIn(cib).find(({ agent, primitive }) => agent === 'PostgreSQL' && primitive.id === id);
+  const [node] = resource.servingOn;
+  if (database !== undefined)
+    return node === undefined
+      ? failure('remove-no-primary', { id })
+      : success({ kind: 'database', id, clone: database.clone.id, node, hints: hintsOf(database) });
+  if (resource.address !== undefined) return success({ kind: 'address', id, ip: resource.address });
+  const unit = unitOf(resource);
+  if (unit === undefined) return success({ kind: 'other', id });
+  const needed = prerequisitesOf(cib, id).flatMap((other) => stateOf(cluster, other) ?? []);
+  const storage = needed.find(
+    (other) => storageAgent.test(other.agent) || (unitOf(other)?.endsWith('.mount') && !ids.includes(other.id)),
+  );
+  if (storage !== undefined) return success({ kind: 'other', id, storage: storage.id });
+  const active = node ?? needed.flatMap(({ servingOn }) => servingOn)[0] ?? cluster.nodes[0]!.name;
+  const isCloned = resource.clone !== undefined;
+  return success({ kind: 'unit', id, unit, node: active, isRunning: node !== undefined, isCloned });
+}
+
+/** `named` are primitives. The address that `add postgresql` has created goes with its database, unless it has dependents. */
+export function planRemoval(situation: Situation, named: readonly string[]): Result<Removal> {
+  const { cib, cluster } = situation;
+  const all = [...new Set(cluster.resources.map(({ id }) => withoutInstanceNumber(id)))];
+  const dependentsOf = (needed: readonly string[], gone: readonly string[]): string[] =>
+    all.filter((id) => !gone.includes(id) && prerequisitesOf(cib, id).some((other) => needed.includes(other)));
+  const isDatabaseAddress = (id: string): boolean =>
+    databasesIn(cib).some(({ primitive }) => named.includes(primitive.id) && id === `${primitive.id}-address`) &&
+    dependentsOf([id], named).length === 0;
+  const ids = all.filter((id) => named.includes(id) || isDatabaseAddress(id));
+  const managed = checkManaged(situation, ids);
+  if (!managed.ok) return managed;
+  if (ids.length > 0 && clusterStateOf(cib)?.options.stopRemovedResources === false)
+    return failure('remove-orphans-kept');
+  const resources: Removed[] = [];
+  for (const id of ids) {
+    const resource = stateOf(cluster, id)!;
+    const [user] = storageAgent.test(resource.agent) ? dependentsOf([id], ids) : [];
+    if (user !== undefined) return failure('remove-storage-in-use', { id, user });
+    const fate = fateOf(situation, resource, ids);
+    if (!fate.ok) return fate;
+    resources.push(fate.value);
+  }
+  const findings = validateCib(withoutResources(cib, ids), undefined, false);
+  if (hasCibErrors(findings)) return failure('remove-still-referenced', { reason: describe(findings[0]!).what });
+  const services = resources.filter(({ kind }) => kind === 'database' || kind === 'unit').map(({ id }) => id);
+  return success({ resources, dependents: dependentsOf(services, ids) });
+}
+
+function fateText(removed: Removed): string {
+  const { id } = removed;
+  if (removed.kind === 'address') return `The address ${removed.ip} (${id}) is removed, so its clients get no answer.`;
+  if (removed.kind === 'database')
+    return `PostgreSQL (${id}) goes back to systemd on ${removed.node}, which has the primary. It restarts once. The replica is stopped, and its data stays.`;
+  if (removed.kind === 'other')
+    return `${id} is stopped${removed.storage === undefined ? '' : `, and is not enabled at boot, because it needs the storage ${removed.storage}`}.`;
+  const running = removed.isCloned ? 'It restarts there once' : 'It keeps running there';
+  return `${removed.unit} goes back to systemd on ${removed.node}. ${removed.isRunning ? running : 'It is not running, and is not started now'}.`;
+}
+
+export const removalLines = ({ resources, dependents }: Removal): string[] => [
+  ...resources.map(fateText),
+  ...(dependents.length === 0
+    ? []
+    : [`These stay in the cluster, and can move to a host that lacks what is removed: ${dependents.join(', ')}.`]),
+  'No data is deleted.',
+];

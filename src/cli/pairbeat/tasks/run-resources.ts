@@ -1,0 +1,79 @@
+/** Reads the arguments of `pairbeat add service`, `add address` and `remove`, and runs their tasks. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+import { removeAll } from '../../../admin/procedures/dissolve/remove-all.ts';
+import { addAddress } from '../../../admin/procedures/resources/add-address.ts';
+import { addService, type ServiceRequest } from '../../../admin/procedures/resources/add-service.ts';
+import { removeResource } from '../../../admin/procedures/resources/remove-resource.ts';
+import { plainOutcome } from '../../../admin/procedures/runner/run-task.ts';
+import { checkUrl } from '../../../admin/requests.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { isUnitName } from '../../../core/config/parse/resource.ts';
+import { taskRecordName } from '../../../protocol/procedures.ts';
+import { readServiceAddress } from '../init/request.ts';
+import { performTask, printResult } from './perform-task.ts';
+import type { TaskCall } from './task-command.ts';
+
+export interface AddressFlags {
+  readonly with?: string;
+}
+
+export interface ServiceFlags extends AddressFlags {
+  readonly before?: string;
+  readonly url?: string;
+  readonly request?: boolean;
+}
+
+const usage = (reason: string): Result<never> => failure('usage', { reason });
+
+/** Removes the spaces and quotes that come with a pasted word. */
+const clean = (word = ''): string => word.replace(/^[\s\u200b"'“”‘’]+|[\s\u200b"'“”‘’]+$/g, '');
+const optional = (word: string | undefined): string | undefined => (word === undefined ? undefined : clean(word));
+
+export function readServiceRequest(typed: string | undefined, flags: ServiceFlags): Result<ServiceRequest> {
+  const [unit, url] = [clean(typed), optional(flags.url)];
+  if (/@(\.\w+)?$/.test(unit))
+    return usage(`${unit} is a template. Name an instance, such as ${unit.replace('@', '@main')}.`);
+  if (!isUnitName(unit)) return usage(`"${unit}" is not the name of a systemd unit, such as nginx.`);
+  if (url !== undefined && flags.request === false) return usage('--url excludes --no-request.');
+  const checked = url === undefined ? undefined : checkUrl(url);
+  if (checked?.ok === false) return checked;
+  return success({
+    unit,
+    with: optional(flags.with),
+    before: optional(flags.before),
+    url: flags.request !== false && url,
+  });
+}
+
+/** `remove service shop` mirrors `add service shop`, and must not be taken for the group `service`. */
+export function readRemovedName(operands: readonly string[]): Result<{ readonly name: string }> {
+  const words = operands.map(clean);
+  const hasKind = words.length === 2 && /^(service|address|postgresql|resource)$/i.test(words[0] ?? '');
+  const [name = '', ...more] = words.slice(hasKind ? 1 : 0);
+  return name === '' || more.length > 0
+    ? usage('Name one resource, unit or address, or use --all.')
+    : success({ name });
+}
+
+export const runAddService = (call: TaskCall<ServiceFlags>): Promise<number> =>
+  performTask(call, addService, () => readServiceRequest(call.operands[0], call.flags));
+
+export const runAddAddress = (call: TaskCall<AddressFlags>): Promise<number> =>
+  performTask(call, addAddress, () => {
+    const address = readServiceAddress(clean(call.operands[0]).replace(/^\[(.*)\]/, '$1') || '""');
+    return address.ok ? success({ address: address.value, with: optional(call.flags.with) }) : address;
+  });
+
+export async function runRemove(call: TaskCall<{ readonly all?: boolean }>): Promise<number> {
+  const { operands, flags, directories } = call;
+  if (flags.all !== true) {
+    const request = readRemovedName(operands);
+    return request.ok ? performTask(call, removeResource, () => request) : printResult(call, request);
+  }
+  if (operands.length > 0) return printResult(call, usage('--all dissolves the pair, and takes no name.'));
+  const traces = [join(directories.haDir, 'ha.cf'), join(directories.stateDir, taskRecordName)];
+  return process.getuid?.() !== 0 || traces.some(existsSync)
+    ? performTask(call, removeAll, () => success({}))
+    : printResult(call, success(plainOutcome('unchanged', 'No pair is set up on this host, so nothing was changed.')));
+}
