@@ -540,6 +540,11 @@ export const suites: readonly Suite[] = [
     tier: 'release',
     program: program('system/tasks/files.ts'),
     needs: ['hosts'],
+    name: 'task-services',
+    purpose: 'Services, addresses and a database are added and removed under clients, also with interruptions',
+    tier: 'release',
+    program: program('system/tasks/services.ts'),
+    needs: ['hosts', 'witnesses', 'compiler'],
     load: 'waits',
   },
   {

@@ -32,6 +32,7 @@ const argumentsOf: Readonly<Record<string, string>> = {
   'pairbeat maintenance': 'status | status --json',
   'pairbeat add': 'postgresql --address 192.168.1.190 --dry-run',
   'pairbeat postgresql': 'promote --dry-run',
+  'pairbeat remove': 'absent --dry-run',
   'pairbeat resume': '',
   'pairbeat files': '',
   'pairbeat init': '--help',

@@ -52,7 +52,8 @@ const direct: Readonly<Record<string, string>> = {
     io/planner/last-configured io/system/listen planner/cib-server planner/permanent-files planner/query-server
     postgresql/findings/serving/comparison
     postgresql/manager/cluster-link postgresql/manager/main bin/readiness-check daemon/readiness/node-readiness
-    agent-host/runners/running-units bin/unit-guard daemon/units/unit-programs io/agents/start-markers`,
+    agent-host/runners/running-units bin/unit-guard daemon/units/unit-programs io/agents/start-markers
+    io/agents/given-back-units`,
   'is repeated at each start':
     'daemon/startup/full-disk io/files/fifo io/files/private-directory io/files/trusted-path',
   'is temporary': `
@@ -75,7 +76,7 @@ const writesByProgram = (text: string): boolean =>
 
 const byProgram: Readonly<Record<string, string>> = {
   'syncs the file system afterwards':
-    'admin/procedures/switch/machine admin/procedures/switch/steps io/witness/qnetd/enrolment-scripts',
+    'admin/procedures/dissolve/host-steps admin/procedures/switch/machine admin/procedures/switch/steps io/witness/qnetd/enrolment-scripts',
   'is in /run, or temporary': 'admin/procedures/switch/prepare-switch admin/procedures/switch/services',
   'is synced by the reload that follows': 'admin/procedures/switch/witness',
 };

@@ -1,8 +1,9 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { runScript, type ScriptResult } from '../../../../src/agent-host/runners/script-runner.ts';
 import { groupKey } from '../../../../src/core/base/types.ts';
+import { setGivenBack } from '../../../../src/io/agents/given-back-units.ts';
 import { markerDirectory } from '../../../../src/io/agents/start-markers.ts';
 import type { AgentAction } from '../../../../src/ports/agents.ts';
 import { installFakeSystemctl, setSystemState, setUnit } from '../../../support/fake-systemctl.ts';
@@ -149,6 +150,17 @@ describe('under systemd', () => {
     expect(await run('stop', name)).toEqual({ outcome: 'done' });
     expect(readdirSync(markerDirectory(directory))).toEqual([]);
     expect(changes()).toEqual([`start ${unit}`, `start ${order}`, `stop ${order}`, `stop ${unit}`]);
+  });
+
+  it('a unit that is given back keeps running through its stop, but only for a short time', async () => {
+    setUnit(directory, 'web.service', {});
+    await run('start');
+    setGivenBack(directory, ['web.service']);
+    expect(await run('stop')).toMatchObject({ outcome: 'done' });
+    expect(changes().slice(2)).toEqual([`stop ${order}`]);
+    utimesSync(join(directory, 'given-back-units'), 0, Date.now() / 1000 - 60);
+    await run('stop');
+    expect(changes().at(-1)).toBe('stop web.service');
   });
 
   it('a unit that is found running gets its order, but no marker', async () => {

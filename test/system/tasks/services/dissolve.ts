@@ -1,0 +1,105 @@
+/** Stories about `pairbeat remove --all`. */
+import assert from 'node:assert/strict';
+import { existsSync, readdirSync } from 'node:fs';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Site } from '../../hosts/site.ts';
+import type { Story } from '../../hosts/steps.ts';
+import { attachWatchdogs } from '../../postgresql/witness.ts';
+import { pairbeat, systemctl, until } from '../../units/pair.ts';
+import { startWeekWitness } from '../../week/witness.ts';
+import { countSteps, cutPower, hasRecord, pressCtrlC } from '../interrupt.ts';
+import { addStrip, initPair, isProtected, isServed, serviceAddress } from '../pair.ts';
+import { becomes, isGuarded, reboot, type Stories, stateOf, task, uninterrupted } from './shop.ts';
+
+const remove = ['remove', '--all', '--yes'];
+
+async function checkDissolved(site: Site): Promise<void> {
+  await until('both hosts have finished', () => site.hosts.every((host) => host.isUp && !hasRecord(host)));
+  for (const host of site.hosts) {
+    assert.equal(await stateOf(host, 'heartbeat'), 'inactive disabled');
+    assert.deepEqual(readdirSync(host.path('/etc/ha.d')), ['resource.d']);
+    assert.deepEqual(readdirSync(host.path('/var/lib/heartbeat')), []);
+    assert.equal(isGuarded(host, 'nginx') || host.hasAddress(serviceAddress), false);
+    const kept = readdirSync(host.path('/var/lib')).filter((name) => name.startsWith('heartbeat.removed-'));
+    assert.ok(existsSync(host.path(`/var/lib/${kept.toSorted().at(-1)}/ha.d/authkeys`)));
+  }
+  await until('one host runs nginx', async () => {
+    const states = await site.both((host) => stateOf(host, 'nginx'));
+    return `${states.toSorted()}` === 'active enabled,inactive disabled';
+  });
+}
+
+async function initAgain(site: Site): Promise<void> {
+  const [node1, node2] = site.hosts;
+  await systemctl(node2, 'start', 'ssh');
+  const options = ['--address', serviceAddress, '--service', 'nginx', '--deadtime', '5', '--no-drill', '--yes'];
+  await pairbeat(node1, 'init', 'node2', ...options);
+  await systemctl(node2, 'stop', 'ssh');
+  await isServed();
+}
+
+function dissolve(site: Site): Story {
+  const [node1, node2] = site.hosts;
+  const ufw = (...words: string[]): Promise<string[]> => site.both((host) => host.must(['ufw', ...words]));
+  return {
+    'a pair has a firewall, a fence device, a witness and watchdogs': async () => {
+      for (const port of ['22/tcp', '80/tcp']) await ufw('allow', port);
+      await ufw('--force', 'enable');
+      await attachWatchdogs(site);
+      await initPair(site);
+      await addStrip(site);
+      const { argv, input = '' } = (await startWeekWitness(site, 'etcd')).add;
+      for (const host of site.hosts) await host.must([...argv, '--watchdog', '/var/lib/watchdog'], { input });
+      await isProtected(node1);
+      assert.match(`${await ufw('status')}`, /Pairbeat|694/);
+    },
+    'it is dissolved from the passive host, nginx keeps serving, and no host is reset': async () => {
+      let resets = 0;
+      for (const host of site.hosts) host.once('down', () => (resets += 1));
+      await uninterrupted(node1, 'nginx', `http://${node1.address}/`, async () => {
+        const output = await task(node2, 'remove', '--all');
+        assert.match(output, /The pair is dissolved.*Neither host has the address/);
+        assert.doesNotMatch(output, /Clean up the witness|Repeat what failed/);
+        await checkDissolved(site);
+        // This exceeds the timeout of the watchdog.
+        await sleep(8000);
+      });
+      assert.equal(resets, 0);
+      assert.doesNotMatch(`${await ufw('status')}`, /Pairbeat|694/);
+      for (const host of site.hosts) assert.notEqual((await host.run(['pgrep', '-f', 'pairbeat/dist'])).code, 0);
+      assert.match(await task(node1, 'remove', '--all'), /nothing was changed/);
+    },
+    'init works again': () => initAgain(site),
+    'nginx starts at boot after another removal': async () => {
+      await task(node1, 'remove', '--all');
+      await checkDissolved(site);
+      await site.both(reboot);
+      await becomes(node1, 'nginx', 'active enabled');
+      await checkDissolved(site);
+      await ufw('disable');
+    },
+  };
+}
+
+const interrupted =
+  (how: string, interrupt: (site: Site, step: number) => Promise<unknown>) =>
+  (site: Site): Story => ({
+    'a pair is set up': () => initPair(site),
+    [`the pair is dissolved after ${how} at each step`]: async () => {
+      const count = await countSteps(site.hosts[0], remove);
+      for (let step = 1; step <= count; step += 1) {
+        if (step > 1) await initAgain(site);
+        await interrupt(site, step);
+        await checkDissolved(site);
+      }
+    },
+  });
+
+export const dissolveStories: Stories = {
+  dissolve,
+  'dissolve-ctrl-c': interrupted('Ctrl-C', async ({ hosts: [node1] }, step) => {
+    await pressCtrlC(node1, remove, step);
+    await pairbeat(node1, ...remove);
+  }),
+  'dissolve-cuts': interrupted('a power cut', ({ hosts: [node1] }, step) => cutPower(node1, remove, step)),
+};

@@ -1,0 +1,99 @@
+/** What the stories of `task-services` share: a second web server, and the checks of a unit's state. */
+import assert from 'node:assert/strict';
+import { get } from 'node:http';
+import { setTimeout as sleep } from 'node:timers/promises';
+import type { Host } from '../../hosts/host.ts';
+import type { Site } from '../../hosts/site.ts';
+import type { Story } from '../../hosts/steps.ts';
+import { removePair, systemctl, until } from '../../units/pair.ts';
+import { activeHost, serviceAddress } from '../pair.ts';
+
+export type Stories = Readonly<Record<string, (site: Site) => Story>>;
+
+export const shopUrl = `http://${serviceAddress}:8080/`;
+const atBoot = '[Install]\nWantedBy=multi-user.target\n';
+const files = {
+  '/etc/shop.conf': 'pid /run/shop.pid; daemon off; events {} http { server { listen 8080; return 200 "shop"; } }\n',
+  '/etc/systemd/system/shop.service': `[Service]\nExecStart=/usr/sbin/nginx -c /etc/shop.conf\nRestart=always\n${atBoot}`,
+  '/etc/systemd/system/worker.service': `[Service]\nExecStart=/bin/sleep infinity\n${atBoot}`,
+  '/etc/systemd/system/broken.service': `[Service]\nExecStart=/bin/sh -c 'sleep 1; echo no licence; exit 1'\nRestart=always\n${atBoot}`,
+  '/etc/systemd/system/api.socket': '[Socket]\nListenStream=8004\n[Install]\nWantedBy=sockets.target\n',
+  '/etc/systemd/system/api.service': '[Service]\nExecStart=/bin/sleep infinity\n',
+};
+
+export async function resetHosts(site: Site): Promise<void> {
+  await site.both((host) => host.powerOn());
+  if (site.hosts.some((host) => host.read('/etc/ha.d/ha.cf') !== '')) await removePair(site);
+  await site.both(async (host) => {
+    host.remove('/root/.ssh/id_ed25519');
+    for (const [path, text] of Object.entries(files)) host.write(path, text);
+    await systemctl(host, 'daemon-reload');
+    await systemctl(host, 'disable', '--now', 'shop', 'worker', 'api.socket');
+    await host.syncSetUp();
+  });
+}
+
+export async function task(host: Host, ...words: string[]): Promise<string> {
+  const { code, stdout, stderr } = await host.run(['pairbeat', ...words, '--yes']);
+  if (process.env['MANUAL_TRANSCRIPT'] === '1') console.log(`# pairbeat ${words.join(' ')}\n${stdout}${stderr}`);
+  assert.equal(code, 0, stdout + stderr);
+  return stdout.replace(/\s+/g, ' ');
+}
+
+export async function isRefused(host: Host, words: readonly string[], code: string): Promise<Record<string, string>> {
+  const { stdout } = await host.run(['pairbeat', ...words, '--yes', '--json']);
+  const { problem } = JSON.parse(stdout);
+  assert.equal(problem?.code, code, stdout);
+  return problem.fields;
+}
+
+export const configuration = (host: Host): Promise<string> => host.must(['crm', 'configure', 'show']);
+export const passiveHost = (site: Site): Host => site.peerOf(activeHost(site));
+
+export const property = async (host: Host, unit: string, name: string): Promise<string> =>
+  (await systemctl(host, 'show', `--property=${name}`, '--value', unit)).trim();
+
+/** Returns a text such as `active enabled`. */
+export const stateOf = async (host: Host, unit: string): Promise<string> =>
+  `${await property(host, unit, 'ActiveState')} ${await property(host, unit, 'UnitFileState')}`;
+
+export const becomes = (host: Host, unit: string, state: string): Promise<unknown> =>
+  until(`${unit} is ${state} on ${host.name}`, async () => (await stateOf(host, unit)) === state);
+
+export const isGuarded = (host: Host, unit: string): boolean =>
+  host.read(`/etc/systemd/system/${unit}.service.d/zz-only-the-cluster-starts-this-unit.conf`) !== '';
+
+const answers = (url: string): Promise<boolean> =>
+  new Promise((resolve) => {
+    get(url, { agent: false, signal: AbortSignal.timeout(20_000) }, (response) =>
+      resolve(response.resume().statusCode === 200),
+    ).on('error', () => resolve(false));
+  });
+
+/** A client must get every answer during `work`, and the unit must keep its process. */
+export async function uninterrupted(
+  host: Host,
+  unit: string,
+  url: string,
+  work: () => Promise<unknown>,
+): Promise<void> {
+  const before = await property(host, unit, 'InvocationID');
+  let [isDone, lost] = [false, 0];
+  const client = (async () => {
+    for (; !isDone; await sleep(20)) if (!(await answers(url))) lost += 1;
+  })();
+  await work().finally(() => {
+    isDone = true;
+  });
+  await client;
+  assert.equal(lost, 0, `requests to ${url} were lost`);
+  assert.equal(await property(host, unit, 'InvocationID'), before, `${unit} was restarted`);
+}
+
+export const withSiteUp = (site: Site, work: () => Promise<unknown>): Promise<void> =>
+  uninterrupted(activeHost(site), 'nginx', `http://${serviceAddress}/`, work);
+
+export async function reboot(host: Host): Promise<void> {
+  await host.powerOff();
+  await host.powerOn();
+}

@@ -1,0 +1,189 @@
+/** Stories about units and addresses. */
+import assert from 'node:assert/strict';
+import type { Site } from '../../hosts/site.ts';
+import type { Story } from '../../hosts/steps.ts';
+import { canFailOver, pairbeat, starts, statusOn, systemctl, until } from '../../units/pair.ts';
+import { countSteps, cutPower, hasRecord, pressCtrlC } from '../interrupt.ts';
+import { activeHost, addStrip, initPair, isProtected, isServed, serviceAddress } from '../pair.ts';
+import {
+  becomes,
+  configuration,
+  isGuarded,
+  isRefused,
+  passiveHost,
+  property,
+  reboot,
+  type Stories,
+  shopUrl,
+  stateOf,
+  task,
+  uninterrupted,
+  withSiteUp,
+} from './shop.ts';
+
+const second = '192.168.122.121';
+const setUp = (site: Site) => () => initPair(site).then(() => addStrip(site));
+
+function everyday(site: Site): Story {
+  const [node1, node2] = site.hosts;
+  return {
+    'a pair is set up': setUp(site),
+    'a unit that cannot keep running is undone, and the site stays': () =>
+      withSiteUp(site, async () => {
+        const before = await configuration(node1);
+        await systemctl(node2, 'enable', 'broken');
+        const { log, rollback } = await isRefused(node2, ['add', 'service', 'broken'], 'service-start-failed');
+        assert.match(`${log} ${rollback}`, /no licence.* complete$/);
+        assert.equal(await configuration(node1), before);
+        assert.deepEqual(await site.both((host) => stateOf(host, 'broken')), ['inactive disabled', 'inactive enabled']);
+        await systemctl(node2, 'disable', 'broken');
+      }),
+    'a URL that fails is undone, and both copies run again': () =>
+      withSiteUp(site, async () => {
+        await site.both((host) => systemctl(host, 'enable', '--now', 'shop'));
+        await isRefused(node1, ['add', 'service', 'shop', '--url', `dns://192.168.122.9`], 'usage');
+        const words = ['add', 'service', 'shop', '--url', `greeting://${serviceAddress}:1`, '--yes'];
+        assert.notEqual((await pressCtrlC(node1, words, 4)).code, 0);
+        assert.deepEqual(await site.both((host) => stateOf(host, 'shop')), ['active enabled', 'active enabled']);
+      }),
+    'a unit that runs on both hosts joins without a restart, guarded and with a request': () =>
+      withSiteUp(site, async () => {
+        await uninterrupted(node1, 'shop', shopUrl, () => task(node2, 'add', 'service', 'SHOP'));
+        assert.match(await configuration(node1), /group service address nginx shop\n/);
+        assert.deepEqual(await site.both((host) => stateOf(host, 'shop')), ['active disabled', 'inactive disabled']);
+        assert.equal(await starts(node2, 'shop'), false);
+        assert.equal(await property(node1, 'shop', 'Restart'), 'no');
+        assert.match(await pairbeat(node2, 'request'), /nginx[\s\S]*shop.service is monitored with http:.*:8080/);
+        assert.match(await task(node1, 'add', 'service', 'shop.service'), /Nothing was changed/);
+      }),
+    'an address and a unit go before nginx, which keeps running': () =>
+      withSiteUp(site, async () => {
+        await isRefused(node1, ['add', 'address', '192.168.122.1'], 'init-address-in-use');
+        await task(node1, 'add', 'address', second);
+        await task(node1, 'add', 'service', 'worker', '--before', 'nginx');
+        assert.match(await configuration(node1), /group service address address-2 worker nginx shop\n/);
+        await isServed(`http://${second}/`);
+        await isProtected(node1);
+      }),
+    'everything survives a power cut': async () => {
+      await node1.powerOff();
+      await isServed(`http://${second}:8080/`);
+      await node1.powerOn();
+      await canFailOver(node2);
+      assert.equal(await stateOf(node1, 'shop'), 'inactive disabled');
+    },
+    'members leave the middle of the group, and nothing restarts': () =>
+      withSiteUp(site, async () => {
+        const before = await property(node2, 'worker', 'InvocationID');
+        await task(node1, 'remove', 'worker');
+        await task(node1, 'remove', 'address', second);
+        assert.equal(await property(node2, 'worker', 'InvocationID'), before);
+        assert.deepEqual(await site.both((host) => stateOf(host, 'worker')), ['inactive disabled', 'active enabled']);
+        assert.equal(node2.hasAddress(second), false);
+      }),
+    'a removed unit serves throughout, and belongs to systemd again': async () => {
+      await uninterrupted(node2, 'shop', shopUrl, () => task(node2, 'remove', 'service', 'shop'));
+      await until('the guard is gone', () => !site.hosts.some((host) => isGuarded(host, 'shop')));
+      await until('Restart= is back', async () => (await property(node2, 'shop', 'Restart')) === 'always');
+      assert.doesNotMatch((await pairbeat(node1, 'request')) + (await configuration(node1)), /shop|worker/);
+      assert.match(await task(node2, 'remove', 'shop'), /nothing was changed/);
+      await isProtected(node1);
+      await reboot(node2);
+      await becomes(node2, 'shop', 'active enabled');
+      await isServed();
+      await canFailOver(node1);
+    },
+    'a socket goes first, and a unit that was uninstalled can be removed': async () => {
+      await site.both((host) => systemctl(host, 'enable', '--now', 'api.socket'));
+      await isRefused(node1, ['add', 'service', 'api'], 'service-unit-triggered');
+      await task(node1, 'add', 'service', 'api.socket');
+      await task(node1, 'add', 'service', 'api', '--no-request');
+      const passive = passiveHost(site);
+      passive.remove('/etc/systemd/system/api.service');
+      await systemctl(passive, 'daemon-reload');
+      await withSiteUp(site, () => task(node1, 'remove', 'api').then(() => task(node1, 'remove', 'api.socket')));
+      await isProtected(node1);
+    },
+  };
+}
+
+async function checkAdded(site: Site): Promise<void> {
+  await isServed(shopUrl);
+  await canFailOver(site.hosts[0]);
+  assert.match(await configuration(site.hosts[0]), /group service address nginx shop\n/);
+  assert.equal(await stateOf(passiveHost(site), 'shop'), 'inactive disabled');
+}
+
+async function checkRemoved(site: Site): Promise<void> {
+  await canFailOver(site.hosts[0]);
+  assert.doesNotMatch(await configuration(site.hosts[0]), /shop/);
+  const states = await site.both((host) => stateOf(host, 'shop'));
+  assert.deepEqual(states.toSorted(), ['active enabled', 'inactive disabled']);
+}
+
+const add = ['add', 'service', 'shop', '--yes'];
+const remove = ['remove', 'shop', '--yes'];
+const addAddress = ['add', 'address', second, '--yes'];
+
+const ctrlC = (site: Site): Story => ({
+  'a pair is set up': setUp(site),
+  'add service and add address are undone at each step': () =>
+    withSiteUp(site, async () => {
+      const [node1] = site.hosts;
+      await site.both((host) => systemctl(host, 'enable', '--now', 'shop'));
+      for (const words of [addAddress, add])
+        for (let step = 1, count = await countSteps(node1, words); step <= count; step += 1) {
+          const before = await configuration(node1);
+          const { code, stderr } = await pressCtrlC(node1, words, step);
+          if (code === 0 && step === count) continue;
+          assert.match(stderr, /were undone/);
+          assert.equal(await configuration(node1), before);
+          assert.deepEqual(await site.both((host) => stateOf(host, 'shop')), ['active enabled', 'active enabled']);
+        }
+    }),
+  'remove continues after each step, and the unit serves throughout': async () => {
+    const [node1] = site.hosts;
+    for (let step = 1; step <= 3; step += 1) {
+      await pairbeat(node1, ...add);
+      await uninterrupted(node1, 'shop', shopUrl, async () => {
+        await pressCtrlC(node1, remove, step);
+        if (hasRecord(node1)) await pairbeat(node1, ...remove);
+      });
+      await checkRemoved(site);
+    }
+  },
+});
+
+/** The active host types the command and loses power, so the site moves each time. */
+const powerCuts = (site: Site): Story => ({
+  'a pair is set up': setUp(site),
+  ...Object.fromEntries(
+    [1, 2, 3, 4, 5].map((step) => [
+      `add service, and then remove, finish after a power cut at step ${step}`,
+      async () => {
+        await cutPower(activeHost(site), add, step);
+        await checkAdded(site);
+        if (step <= 3) await cutPower(activeHost(site), remove, step);
+        else await pairbeat(activeHost(site), ...remove);
+        await checkRemoved(site);
+      },
+    ]),
+  ),
+});
+
+const addressCuts = (site: Site): Story => ({
+  'a pair is set up': setUp(site),
+  'add address, and then remove, finish after a power cut at each step': async () => {
+    for (const step of [1, 2]) {
+      await cutPower(activeHost(site), addAddress, step);
+      await isServed(`http://${second}/`);
+      await canFailOver(site.hosts[0]);
+      assert.match(await configuration(site.hosts[0]), /group service address address-2 nginx\n/);
+      await cutPower(passiveHost(site), ['remove', second, '--yes'], 1, step === 1 ? undefined : activeHost(site));
+      await canFailOver(site.hosts[0]);
+      assert.doesNotMatch(await statusOn(site.hosts[0]), /address-2/);
+    }
+  },
+});
+
+export const unitStories: Stories = { everyday, 'ctrl-c': ctrlC, 'power-cuts': powerCuts, 'address-cuts': addressCuts };

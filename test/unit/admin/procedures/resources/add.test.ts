@@ -1,0 +1,167 @@
+import { describe, expect, it } from 'vitest';
+import { addAddress } from '../../../../../src/admin/procedures/resources/add-address.ts';
+import { addService, type ServiceRequest } from '../../../../../src/admin/procedures/resources/add-service.ts';
+import { readServiceRequest } from '../../../../../src/cli/pairbeat/tasks/run-resources.ts';
+import { database, FakePair } from './fake-pair.ts';
+
+const shop: ServiceRequest = { unit: 'shop', url: false };
+const done = { ok: true, value: { outcome: 'done' } };
+const unchanged = { ok: true, value: { outcome: 'unchanged' } };
+const refusal = (code: string, fields = {}) => ({ ok: false, problem: { code, fields } });
+
+async function withShop(statements = ''): Promise<FakePair> {
+  const pair = await FakePair.with(statements);
+  pair.install('shop');
+  return pair;
+}
+
+describe('add service', () => {
+  it('joins the group on the active node, disturbs nothing, and changes nothing the second time', async () => {
+    const pair = await withShop();
+    expect(await pair.runs.run(addService, shop)).toMatchObject(done);
+    expect(await pair.show()).toContain('group service address nginx shop\n');
+    expect(pair.actions).toEqual(['shop starts on node1']);
+    expect(pair.statesOf('shop')).toEqual(['active disabled', 'inactive disabled']);
+    expect(await pair.runs.run(addService, { unit: 'SHOP.service' })).toMatchObject(unchanged);
+  });
+
+  it('goes before a running member without restarting it', async () => {
+    const pair = await withShop();
+    await pair.runs.run(addService, { ...shop, before: 'NGINX.service' });
+    expect(await pair.show()).toContain('group service address shop nginx\n');
+    expect(pair.actions).toEqual(['shop starts on node1']);
+  });
+
+  it('moves a unit that runs only on the passive host, and warns about its data', async () => {
+    const pair = await withShop();
+    pair.unit('node1', 'shop').isActive = false;
+    await pair.runs.run(addService, shop);
+    expect(pair.runs.lines.join()).toContain('It runs on node2 now, and is stopped there');
+    expect(pair.statesOf('shop')).toEqual(['active disabled', 'inactive disabled']);
+  });
+
+  it('never commits a unit that fails to start, and restores both hosts', async () => {
+    const pair = await withShop();
+    pair.install('shop', { isActive: false, failsToStart: true }, ['node1']);
+    const { cib } = pair;
+    expect(await pair.runs.run(addService, shop)).toMatchObject({ problem: { rollback: 'complete' } });
+    expect(pair.cib).toBe(cib);
+    expect(pair.statesOf('shop')).toEqual(['inactive enabled', 'active enabled']);
+  });
+
+  it('follows the primary and its address', async () => {
+    const pair = await withShop(database);
+    expect(await pair.runs.run(addService, { ...shop, with: 'postgresql' })).toMatchObject(done);
+    expect(pair.actions).toEqual(['shop starts on node2']);
+    expect(await pair.show()).toMatch(/inf: shop postgresql-clone:Promoted\n/);
+    expect(await pair.show()).toMatch(/postgresql-address:start shop:start\n/);
+    expect(await pair.runs.run(addService, { ...shop, with: 'postgresql' })).toMatchObject(unchanged);
+    expect(await pair.runs.run(addService, { ...shop, with: 'service' })).toMatchObject(refusal('service-elsewhere'));
+  });
+
+  it('follows the address of a pair without a group, defaults or symmetry', async () => {
+    const pair = await withShop(
+      'erase\nproperty symmetric-cluster=false stonith-enabled=false\nprimitive vip IPaddr2 params ip=192.168.122.9\nlocation l vip 1: node2',
+    );
+    expect(await pair.runs.run(addService, shop)).toMatchObject(done);
+    expect(pair.actions).toEqual(['shop starts on node2']);
+    expect(await pair.show()).toMatch(/primitive shop .*migration-threshold=3 failure-timeout=60s/);
+  });
+
+  it('asks for --with among several groups, and takes an address as the name', async () => {
+    const pair = await withShop('primitive vip IPaddr2 params ip=192.168.122.9\ngroup mail vip');
+    expect(await pair.runs.run(addService, shop)).toMatchObject(
+      refusal('service-needs-with', { names: 'service, mail' }),
+    );
+    await pair.runs.run(addService, { ...shop, with: '192.168.122.9' });
+    expect(await pair.show()).toContain('group mail vip shop\n');
+  });
+
+  it.each([
+    ['service', 'service-unit'],
+    ['web', 'web-unit'],
+    ['node2', 'node2-unit'],
+    ['app@1', 'app_1'],
+  ])('gives the unit %s the free ID %s', async (unit, id) => {
+    const pair = await FakePair.with();
+    pair.install(unit);
+    await pair.runs.run(addService, { unit, url: false });
+    expect(await pair.show()).toContain(`primitive ${id} systemd:${unit}`);
+  });
+
+  it.each([
+    [{ load: 'not-found' }, 'service-unit-missing'],
+    [{ load: 'masked' }, 'service-unit-unusable'],
+    [{ endsAtOnce: true }, 'service-unit-unusable'],
+    [{ isUmbrella: true }, 'service-unit-umbrella'],
+    [{ triggeredBy: 'shop.socket' }, 'service-unit-triggered'],
+  ])('refuses a unit with %o on the peer', async (facts, code) => {
+    const pair = await withShop();
+    pair.install('shop.socket');
+    pair.install('shop', facts, ['node2']);
+    expect(await pair.runs.run(addService, shop)).toMatchObject(refusal(code, { node: 'node2' }));
+    expect(pair.statesOf('shop')).toEqual(['active enabled', 'active enabled']);
+  });
+
+  it.each([
+    ['property maintenance-mode=true', {}, 'service-unmanaged'],
+    ['location ban service -inf: node1\nlocation ban2 service -inf: node2', {}, 'service-anchor-stopped'],
+    ['location odd /^shop$/ -inf: node1', {}, 'service-would-disturb'],
+    ['primitive d systemd:d\nclone both d', { with: 'both' }, 'service-with-clone'],
+    ['', { with: 'absent' }, 'resource-unknown'],
+    ['', { url: 'http://10.0.0.1/' }, 'usage'],
+  ])('refuses a pair with "%s" and %o', async (statements, request, code) => {
+    const pair = await withShop(statements);
+    expect(await pair.runs.run(addService, { ...shop, ...request })).toMatchObject(refusal(code));
+    expect(pair.runs.record).toBeUndefined();
+  });
+
+  it.each([1, 2, 3])('is undone after Ctrl-C at step %i, and completed after a power cut', async (step) => {
+    const pair = await withShop();
+    const before = await pair.show();
+    expect(await pair.runs.pressCtrlC(addService, shop, step)).toMatchObject({ problem: { rollback: 'complete' } });
+    expect([await pair.show(), ...pair.statesOf('shop')]).toEqual([before, 'active enabled', 'active enabled']);
+    await pair.runs.cutPower(addService, shop, step + 1);
+    expect(await pair.runs.run(addService, shop)).toMatchObject(done);
+    expect(await pair.show()).toContain('group service address nginx shop\n');
+  });
+
+  it('takes a pasted name, and names the fault of a template or a path', () => {
+    expect(readServiceRequest('\ufeff“shop”\r', {})).toMatchObject({ value: { unit: 'shop' } });
+    expect(JSON.stringify(readServiceRequest('getty@.service', {}))).toContain('such as getty@main.service');
+    for (const typed of ['/etc/systemd/system/shop.service', '--now', 'a b', ''])
+      expect(readServiceRequest(typed, {})).toMatchObject(refusal('usage'));
+  });
+});
+
+describe('add address', () => {
+  it.each([
+    ['192.168.122.121', 24],
+    ['fd00:1::121', 64],
+  ])('puts %s before the services, and restarts nothing', async (ip, prefix) => {
+    const pair = await FakePair.with();
+    expect(await pair.runs.run(addAddress, { address: { ip } })).toMatchObject(done);
+    expect(pair.actions).toEqual(['address-2 starts on node1']);
+    expect(await pair.show()).toContain('group service address address-2 nginx\n');
+    expect(await pair.show()).toContain(`cidr_netmask=${prefix} nic=eth0`);
+    expect(await pair.runs.run(addAddress, { address: { ip } })).toMatchObject(unchanged);
+  });
+
+  it.each([
+    ['192.168.122.1', 'init-address-in-use'],
+    ['192.168.122.102', 'init-address-in-use'],
+    ['192.168.122.255', 'init-address-reserved'],
+    ['10.1.1.1', 'init-address-outside'],
+  ])('refuses %s', async (ip, code) => {
+    expect(await (await FakePair.with()).runs.run(addAddress, { address: { ip } })).toMatchObject(refusal(code));
+  });
+
+  it('removes an address that fails before it has joined the group', async () => {
+    const pair = await FakePair.with();
+    const before = await pair.show();
+    pair.failing.add('address-2');
+    const result = await pair.runs.run(addAddress, { address: { ip: '192.168.122.121' } });
+    expect(result).toMatchObject({ problem: { code: 'service-not-running', rollback: 'complete' } });
+    expect(await pair.show()).toBe(before);
+  });
+});
