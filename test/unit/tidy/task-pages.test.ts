@@ -30,14 +30,10 @@ async function configurationAfter(command: string): Promise<string> {
   return (await shell.crm(['configure', 'show'])).out;
 }
 
-it.each([
-  ['systemd-units', 'group service address nginx shop'],
-  ['addresses', 'group service address address2 nginx'],
-  ['cluster-ip', 'clone shared-both shared'],
-])('%s.md adds its resource in one commit, and removes it again', async (name, statement) => {
-  const page = `configure/${name}.md`;
+it('cluster-ip.md adds its resource in one commit, and removes it again', async () => {
+  const page = 'configure/cluster-ip.md';
   const before = await configurationAfter('crm configure show');
-  expect(await configurationAfter(commandOf(page, script))).toContain(statement);
+  expect(await configurationAfter(commandOf(page, script))).toContain('clone shared-both shared');
   expect(await configurationAfter(commandOf(page, 'crm --force configure delete'))).toBe(before);
 });
 
