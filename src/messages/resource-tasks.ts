@@ -50,11 +50,13 @@ export const resourceTaskMessages = {
       'Check the configuration with "crm doctor". A resource-stickiness in rsc_defaults keeps resources in place.',
   },
   'service-start-failed': {
-    what: '{unit} did not start on {node}, or did not keep running.[ Its log ends with: {log}]',
+    what: '{unit} did not start on {node}, or did not keep running.',
+    meaning: 'Its log ends with: {log}.',
     advice: 'See "journalctl -u {unit}" on {node}, and remove the cause.',
   },
   'service-not-running': {
-    what: 'The cluster could not run {id}.[ {reason}]',
+    what: 'The cluster could not run {id}.',
+    meaning: '[{reason}]',
     advice: '/var/log/ha-log on the active host has the details. Remove the cause, and repeat the command.',
   },
   'service-too-many-requests': {
@@ -78,7 +80,8 @@ export const resourceTaskMessages = {
     advice: 'Run "crm configure property stop-orphan-resources=true", and repeat the command.',
   },
   'remove-still-referenced': {
-    what: 'The configuration would be invalid after the removal. {reason}',
+    what: 'The configuration would be invalid after the removal.',
+    meaning: '{reason}',
     advice: 'Change that part with "crm configure edit", and repeat the command.',
   },
   'remove-not-stopped': {

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { replacePlainFile } from '../files/plain-file.ts';
 
 const lifetimeMs = 30_000;
-const pathIn = (runDir: string): string => join(runDir, 'given-back-units');
+const pathIn = (runDir: string): string => join(runDir, 'given-back.units');
 
 export function setGivenBack(runDir: string, units: readonly string[]): void {
   replacePlainFile(pathIn(runDir), units.join('\n'), 0o600);

@@ -50,7 +50,7 @@ async function start(run: RunProgram, node: string, unit: string, watchMs: numbe
   if (started.ok && /^ActiveState=active$/m.test(first) && (await show()) === first) return success(undefined);
   const log = await run(['journalctl', '--quiet', '--output=cat', '--lines=6', since, `--unit=${unit}`]);
   const lines = log.ok ? log.value.trim().replaceAll('\n', ' / ').slice(0, 1000) : '';
-  return failure('service-start-failed', { node, unit, ...(lines !== '' && { log: lines }) });
+  return failure('service-start-failed', { node, unit, log: lines || 'nothing' });
 }
 
 export const hostStepsWith = (run: RunProgram): StepTable<HostSteps> => ({

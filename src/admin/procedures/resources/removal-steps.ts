@@ -195,8 +195,7 @@ export function removalReport({ resources }: Removal, context: TaskContext, note
     if (removed.kind === 'database')
       return [
         `PostgreSQL runs on ${node} without a replica, and starts at boot there. Its clients need an address of ${node}.`,
-        `The copy on ${other} no longer follows it. If you do not need that copy, run there:`,
-        `    ${notes.get(`copy ${id}`)}`,
+        `The copy on ${other} no longer follows it. If you do not need that copy, ${notes.get(`copy ${id}`)} there.`,
       ];
     const state = notes.get(`running ${id}`) === 'true' ? 'runs' : 'is stopped';
     const boot =

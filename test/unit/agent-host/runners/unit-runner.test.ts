@@ -158,7 +158,7 @@ describe('under systemd', () => {
     setGivenBack(directory, ['web.service']);
     expect(await run('stop')).toMatchObject({ outcome: 'done' });
     expect(changes().slice(2)).toEqual([`stop ${order}`]);
-    utimesSync(join(directory, 'given-back-units'), 0, Date.now() / 1000 - 60);
+    utimesSync(join(directory, 'given-back.units'), 0, Date.now() / 1000 - 60);
     await run('stop');
     expect(changes().at(-1)).toBe('stop web.service');
   });

@@ -23,7 +23,7 @@ interface DatabaseSteps {
   readonly startAlone: CopyStep;
   /** Fails until the server has finished its recovery. */
   readonly dropReplication: CopyStep;
-  /** Keeps the copy from starting, and returns the command that deletes it. */
+  /** Keeps the copy from starting, and returns the advice for deleting it. */
   readonly retire: CopyStep<string>;
 }
 
@@ -86,7 +86,9 @@ export const databaseSteps: StepTable<DatabaseSteps> = {
       await endManagement(stateDir, installation, 'disabled');
       const unit = await unitOf(installation);
       if (unit !== undefined) await runProgram(['systemctl', 'disable', '--', unit]);
-      return success(debianCluster === undefined ? `rm -r ${pgdata}` : `pg_dropcluster ${version} ${debianCluster}`);
+      return success(
+        debianCluster === undefined ? `delete ${pgdata}` : `run "pg_dropcluster ${version} ${debianCluster}"`,
+      );
     },
   }),
 };
