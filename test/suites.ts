@@ -540,6 +540,9 @@ export const suites: readonly Suite[] = [
     tier: 'release',
     program: program('system/tasks/files.ts'),
     needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'task-services',
     purpose: 'Services, addresses and a database are added and removed under clients, also with interruptions',
     tier: 'release',

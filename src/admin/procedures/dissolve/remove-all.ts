@@ -3,6 +3,7 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import { removeById, setProperty } from '../../../core/cib/edit.ts';
 import { fencingWhenReady } from '../../../protocol/fencing-when-ready.ts';
 import { withoutInstanceNumber } from '../../resources.ts';
+import { dissolveStep as dissolveFiles } from '../files/lifecycle.ts';
 import { planRemoval, type Removal, removalLines } from '../resources/plan-removal.ts';
 import { removalReport, removalSteps } from '../resources/removal-steps.ts';
 import { readSituation } from '../resources/situation.ts';
@@ -66,6 +67,7 @@ function pairSteps({ folder, pair: shared }: DissolvePlan, context: TaskContext)
   const { pair } = context;
   if (shared === undefined) return [];
   return [
+    dissolveFiles(context),
     ...removalSteps(shared.removal, context),
     {
       title: 'Turn fencing off',

@@ -145,7 +145,9 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
         ? ['The unit guard is off, so the unit can be started outside the cluster. "pairbeat guard-units" turns it on.']
         : []),
     ];
-    return success({ plan: { ...addition, unit, url: request.url, node, former, warnings } });
+    // A timer has no port, and a request to a socket would start its service.
+    const wanted = request.url ?? (unit.endsWith('.service') ? undefined : false);
+    return success({ plan: { ...addition, unit, url: wanted, node, former, warnings } });
   },
   describe: (plan) => ({
     lines: [`${plan.unit} will run ${placeText(plan, plan.node)}. No other resource is interrupted.`, ...plan.warnings],

@@ -126,6 +126,7 @@ export class FakePair {
 
   #otherStep(node: string, step: string): Result<unknown> {
     if (this.offline.has(node)) return failure('procedure-node-unavailable', { node, state: 'offline' });
+    if (step === 'inspect') return success({ sets: [] });
     this.calls.push(`${node} ${step}`);
     if (step === 'continueAlone') this.offline.add(node);
     return success(step === 'closeFirewall' ? [] : '');
