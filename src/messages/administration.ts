@@ -21,7 +21,7 @@ export const administrationMessages = {
     what: '{node} cannot be added: a pair has exactly the two nodes that ha.cf names, {self} and {peer}.',
     meaning: 'Nothing was changed. With a third node, Heartbeat 3 would let two nodes start the same resources.',
     advice:
-      'To replace a node, stop heartbeat on it and give its name to the new machine. For more than two nodes, use Pacemaker with Corosync.',
+      'To replace a node, power it off and give its name to the new machine. In crm mode, then run "pairbeat replace HOST". For more than two nodes, use Pacemaker with Corosync.',
   },
   'node-known-already': {
     what: '{node} is already one of the two nodes.',

@@ -1,4 +1,5 @@
 /** Message texts for the likely reasons why the nodes have not met (src/daemon/contact/diagnosis.ts). */
+import { adviceOnClone } from './links.ts';
 import type { MessageTable } from './template.ts';
 
 const sameFiles = 'then run "pairbeat reload" on both nodes';
@@ -18,8 +19,7 @@ export const contactMessages: MessageTable = {
   },
   'contact-same-identity': {
     what: 'Another machine has the name or UUID of {node}, so {peer} is probably a copy of it.',
-    advice:
-      'On the copy, check "uname -n", stop heartbeat, remove /var/lib/heartbeat/hb_uuid, and start heartbeat again.',
+    advice: adviceOnClone,
   },
   'contact-packets-rejected': {
     what: 'The packets of {peer} arrive, but {node} rejects them.',

@@ -4,6 +4,10 @@
  */
 import type { MessageTable } from './template.ts';
 
+/** The whole directory goes, because its other records also describe the original, such as which database is current. */
+export const adviceOnClone: string =
+  'Give the clone the name and addresses of the node that it replaces. In crm mode, then run "pairbeat replace HOST" on the original. In haresources mode, stop heartbeat on the clone, remove /var/lib/heartbeat/* there, and start heartbeat again.';
+
 const links: MessageTable = {
   'link-up': { what: 'The link {link} to {peer} is up.' },
   'link-dead': {
@@ -113,7 +117,7 @@ const packets: MessageTable = {
   'cloned-machine': {
     what: 'Another machine uses the name or UUID of this node (seen on {link} with generation {generation}; this node has {ownGeneration}).',
     meaning: 'Its packets are ignored. It is probably a clone of this machine.',
-    advice: 'Stop heartbeat on the clone, remove its /var/lib/heartbeat/hb_uuid, and give it another name.',
+    advice: adviceOnClone,
   },
   'messages-lost': {
     what: 'So many messages from {node} were lost that they cannot be requested again.',

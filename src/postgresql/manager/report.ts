@@ -83,7 +83,7 @@ function ofUnpromoted(inputs: ReportInputs): Finding {
   if (peer !== undefined && areDifferentDatabases(local.copy, peer.copy) && promotionOf(view) === undefined) {
     const where = peer.isPromoted ? `on ${pair.self}` : 'on the node whose data you do not need';
     return failed(
-      `The nodes have different databases. Stop the server ${where}, and rename ${pgdata} there. A new host also needs its peer's settings and access rules (docs/operate/replace-node.md).`,
+      `The nodes have different databases. Stop the server ${where}, and rename ${pgdata} there. A new host also needs its peer's settings and access rules, so use "pairbeat replace HOST" for it (docs/operate/replace-node.md).`,
     );
   }
   if (keeper.problem !== undefined && keeper.isProblemLasting && view.record?.standing === 'alone')
