@@ -17,6 +17,8 @@ export interface Login {
 
 const systemPath = '/usr/local/sbin:/usr/local/bin:/usr/sbin:/sbin';
 const sudoPrompt = 'pairbeat-sudo-password:';
+/** sudo-rs encloses the prompt, and appends that of PAM. */
+const printedPrompt = new RegExp(`(\\[sudo: )?${sudoPrompt}(\\] [^:\\n]*: ?)?`, 'g');
 const notInstalled = 99;
 /** This text is constant. All data travels on standard input. */
 const peerCommand = `sh -c 'PATH="$PATH:${systemPath}"; p=$(command -v pairbeat) || exit ${notInstalled}; [ "$(id -u)" = 0 ] && exec "$p" init --serve; exec sudo -S -p ${sudoPrompt} "$p" init --serve'`;
@@ -64,9 +66,12 @@ async function logIn(
     for (const stream of [child.stdout, child.stderr]) stream.destroy();
   };
   let errors = '';
+  let unanswered = '';
   child.stderr.setEncoding('utf8').on('data', async (text: string) => {
     errors = (errors + text).slice(-4000);
-    if (!errors.endsWith(sudoPrompt)) return;
+    unanswered = (unanswered + text).slice(-4000);
+    if (!unanswered.includes(sudoPrompt)) return;
+    unanswered = '';
     const password = await askPassword?.(`Password for sudo on ${host}: `);
     if (password === undefined) child.stdin.end();
     else child.stdin.write(`${password}\n`);
@@ -82,7 +87,7 @@ async function logIn(
 }
 
 function loginFailure(host: string, exitCode: number | undefined, errors: string): Result<never> {
-  const reason = lastLines(errors.replaceAll(sudoPrompt, '').replaceAll('\r', '')) || 'There was no answer';
+  const reason = lastLines(errors.replaceAll(printedPrompt, '').replaceAll('\r', '')) || 'There was no answer';
   if (exitCode === notInstalled) return failure('init-peer-not-installed', { host });
   if (exitCode === exitCodes.usage) return failure('init-peer-version', { host, version: 'an earlier release' });
   if (errors.includes('Host key verification failed')) return failure('init-host-key', { host, reason });

@@ -53,6 +53,19 @@ it('passes the password to sudo, through an ssh that survives Ctrl-C', async () 
   expect(await logIn(`kill -INT $$; ${sudo}`, async () => 'typed')).toBe('typed');
 });
 
+const sudoRs = (prompt: string): string =>
+  `for try in 1 2 3; do ${prompt}; read word || exit 1; [ "$word" = right ] && echo "pairbeat-init-1 try $try" && exit; echo 'sudo: Authentication failed, try again.' >&2; done; exit 1`;
+
+it.each([
+  ['at once', 'printf "[sudo: pairbeat-sudo-password:] Password: " >&2'],
+  ['in parts', 'for part in "[sudo: pairbeat-" sudo-password: "] Password: "; do printf "$part" >&2; sleep 0.05; done'],
+])('asks once for each prompt of sudo-rs that arrives %s', async (_, prompt) => {
+  const typed = ['wrong', 'right'];
+  expect(await logIn(sudoRs(prompt), async () => typed.shift())).toBe('try 2');
+  expect(await logIn(sudoRs(prompt), async () => 'wrong')).toBe('init-sudo-failed');
+  expect(await logIn(sudoRs(prompt))).toBe('init-sudo-failed');
+});
+
 it('lets one host join, and only with the code', async () => {
   const host = '127.0.0.1';
   let waiting: ReturnType<typeof awaitJoin> | undefined;
