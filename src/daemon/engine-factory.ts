@@ -123,6 +123,7 @@ export function transportSettings(configuration: Configuration): TransportSettin
     maxRexmitDelayMs,
     // Whether keepalives may take any IP route when all links are down.
     detour: configuration.tuning.detour,
+    replaced: { uuids: configuration.tuning.replacedUuids?.split(',') ?? [], port: configuration.udpport },
   };
 }
 

@@ -119,6 +119,12 @@ const packets: MessageTable = {
     meaning: 'Its packets are ignored. It is probably a clone of this machine.',
     advice: adviceOnClone,
   },
+  'replaced-host': {
+    what: 'The former {node}, which "pairbeat replace" has retired, is running at {address}.',
+    meaning: 'Its packets are ignored.',
+    advice:
+      'Power it off, and erase its disk or its /etc/ha.d. To use that machine again, remove its UUID {uuid} from replaced_uuids in pairbeat.conf, and run "pairbeat reload".',
+  },
   'messages-lost': {
     what: 'So many messages from {node} were lost that they cannot be requested again.',
     meaning: 'The next keepalive of {node} brings its current state.',

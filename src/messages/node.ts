@@ -66,9 +66,9 @@ const membership: MessageTable = {
     advice: 'Stop heartbeat on the clone, empty its /var/lib/heartbeat, and give it another name.',
   },
   'own-identity-twice': {
-    what: '{peer} is already in contact with another machine named {node}. This machine is a clone of it.',
+    what: '{peer} accepts another machine as {node}. This machine is a clone of it, or has been replaced by it.',
     meaning: 'No resource is started on this machine, even if {peer} fails.',
-    advice: 'Stop heartbeat on the clone, empty its /var/lib/heartbeat, and give it another name.',
+    advice: 'Run "systemctl disable --now heartbeat" on this machine, and remove its /etc/ha.d.',
   },
   'own-pause': {
     what: 'This node stalled for {gapMs} ms, longer than its deadtime of {deadtimeMs} ms.',

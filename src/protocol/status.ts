@@ -206,6 +206,8 @@ export interface QuorumReport {
   readonly noQuorumPolicy?: string;
 }
 
+export type AbsenceProof = 'device' | 'operator' | 'witness' | 'shutdown';
+
 export interface NodeReport {
   readonly name: string;
   readonly self: boolean;
@@ -216,6 +218,8 @@ export interface NodeReport {
   /** The age of the node's last keepalive. It is absent for this node and for a peer that was never seen. */
   readonly lastHeardMs?: number;
   readonly deadtimeMs?: number;
+  /** Present for a peer that is not online: its UUID when it was last seen, and what proves that it runs nothing. */
+  readonly absence?: { readonly uuid: string; readonly proof?: AbsenceProof };
   readonly product: 'pairbeat' | 'heartbeat' | 'unknown';
   readonly configurationDigest?: string;
   /** The node's keys. It is absent until the node has been seen. */

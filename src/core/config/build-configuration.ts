@@ -115,9 +115,11 @@ export function effectiveTuning(parsed: ParsedDirectives): Tuning {
   const settings = Object.fromEntries(
     settingDirectives.map(({ setting, name }) => [setting, directiveValue(parsed, name)]),
   ) as TableSettings;
+  const replaced = parsed.scalars.get('replaced_uuids')?.value;
   return {
     ...settings,
     ...(directiveValue(parsed, 'status_exit_code') === 'zero' ? { statusExitCode: 'zero' } : {}),
+    ...(replaced === undefined ? {} : { replacedUuids: String(replaced).toLowerCase() }),
     monitoring: {
       intervalMs: numberValue(parsed, 'monitor_interval'),
       intervalsMs: Object.fromEntries(parsed.monitorIntervals.map(({ name, intervalMs }) => [name, intervalMs])),

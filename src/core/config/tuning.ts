@@ -40,6 +40,8 @@ export interface Tuning extends TableSettings {
    * the pair.
    */
   readonly statusExitCode?: 'zero';
+  /** The value of `replaced_uuids`, in lower case. */
+  readonly replacedUuids?: string;
   readonly monitoring: MonitoringOptions;
 }
 

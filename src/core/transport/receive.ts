@@ -44,6 +44,7 @@ import { noteCompleteStatus, receiveSizeMessage, sizeType } from './reliability/
 import { isExpectedPart, receivePart } from './reliability/receive-part.ts';
 import { acknowledge, firstRequestUs } from './reliability/retransmission.ts';
 import { takeSequence } from './reliability/sequence-window.ts';
+import { refuseReplacedHost } from './replaced-host.ts';
 import { sendKeepalive } from './send.ts';
 import type { StepContext, TransportPeer } from './state.ts';
 
@@ -95,6 +96,7 @@ function receiveOpened(
   const peer = identifySender(context, packet);
   // Packets are ignored if they are not from the peer, or if they took the detour although it is turned off here.
   if (peer === undefined || isRefusedDetour(context, packet)) return false;
+  if (refuseReplacedHost(context, packet, source)) return false;
   if (packet.type === partType) {
     const outcome = receivePart(context, peer, packet);
     // A stored part counts as new only if it names the current generations of both nodes.

@@ -339,6 +339,15 @@ export function answerKeepalive(context: StepContext, to: string, maxBytes: numb
   }
 }
 
+/** Sends a status to one address if it fits into `maxBytes`. It repeats the last sequence number, so the peer misses none. */
+export function sendStatusTo(context: StepContext, to: string, maxBytes: number, fields: readonly Field[]): void {
+  const { state } = context;
+  const all = [{ name: 't', value: 'status' }, ...fields, ...senderFields(state), ...stamp(context, state.sequence)];
+  const bytes = tryEncode(context, { fields: all }, 'netstring');
+  if (bytes !== undefined && bytes.length <= maxBytes)
+    context.effects.push({ type: 'transmit', link: detourLink, bytes, to });
+}
+
 function tryEncode({ state }: StepContext, message: Message, format = formatFor(state)): Uint8Array | undefined {
   const { authentication, options, nonces } = state;
   const done = encodePacket(message, authentication, options.hashes, format, nextNonce(nonces));

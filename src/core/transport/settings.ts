@@ -56,6 +56,8 @@ export interface TransportSettings {
   readonly maxRexmitDelayMs: number;
   /** Enables the detour: while no configured link works, packets also go by unicast to the peer's own addresses. */
   readonly detour?: boolean;
+  /** The hosts that `pairbeat replace` has retired, and the port on which they receive. */
+  readonly replaced?: { readonly uuids: readonly string[]; readonly port: number };
 }
 
 export interface PersistedPeer {

@@ -27,7 +27,7 @@ export interface TransportView {
 /** The logged problems with packets that can keep the nodes from connecting. The status shows them while they recur. */
 const obstacleCodes: ReadonlySet<string> = new Set([
   ...['packet-refused', 'unknown-node', 'cloned-machine', 'peer-does-not-hear-us'],
-  ...['peer-cannot-read-us', 'peer-generation-not-durable'],
+  ...['peer-cannot-read-us', 'peer-generation-not-durable', 'replaced-host'],
 ]);
 
 /**

@@ -15,7 +15,7 @@ import { unmanagedAtPeer } from '../../core/node/ownership/unmanaged-at-peer.ts'
 import type { NodeState } from '../../core/node/state.ts';
 import { cutsOnlyStorage } from '../../core/node/storage-access.ts';
 import { describeLine } from '../../messages/catalogue.ts';
-import type { FencingReport } from '../../protocol/status.ts';
+import type { AbsenceProof, FencingReport } from '../../protocol/status.ts';
 
 export function fencingReport(node: NodeState, nowUs: number): { readonly fencing?: FencingReport } {
   const settings = node.options.fencing;
@@ -52,6 +52,15 @@ export function fencingReport(node: NodeState, nowUs: number): { readonly fencin
       ...historyOf(node, nowUs),
     },
   };
+}
+
+/** Storage fencing and a lease without enforcement permit a takeover, but leave the peer's resources running. */
+export function absenceProof(node: NodeState): { readonly proof?: AbsenceProof } {
+  const { proof } = node.fencing;
+  if (unmanagedAtPeer(node).length > 0) return {};
+  if (proof === undefined) return node.peer.presence === 'left' ? { proof: 'shutdown' } : {};
+  const isWeak = proof.action === 'none' || (proof.by === 'device' && cutsOnlyStorage(node, proof.name));
+  return isWeak ? {} : { proof: proof.by };
 }
 
 /** Lists past fencings, newest first. `who` is the user who ordered one, and is absent if the cluster decided it. */

@@ -37,7 +37,7 @@ import type { DaemonAlarm } from '../daemon-alarms.ts';
 import { defaultWeightAndSite, type WeightAndSite } from '../state/host-cache.ts';
 import type { MachineSupervision } from '../supervision/machine-supervision.ts';
 import { checkTroubles } from './check-report.ts';
-import { fencingReport } from './fencing-report.ts';
+import { absenceProof, fencingReport } from './fencing-report.ts';
 import type { Mask } from './model-replication.ts';
 import { modelReport } from './model-report.ts';
 import { wantedRoleOf } from './model-resources.ts';
@@ -206,6 +206,7 @@ function nodeReports({ engine, configuration, nowUs, failedLinks, weightAndSiteO
     generation: peer.generation,
     ...lastReceived,
     ...(peer.deadtimeMs === 0 ? {} : { deadtimeMs: peer.deadtimeMs }),
+    ...(peer.presence === 'up' ? {} : { absence: { uuid: view.peer?.uuid ?? '', ...absenceProof(node) } }),
     product: peer.product,
     ...digest,
     ...(view.peer?.keys === undefined ? {} : { keys: view.peer.keys }),

@@ -109,6 +109,14 @@ export const tuningDirectives = [
   },
   {
     ...common,
+    name: 'replaced_uuids',
+    shape: { kind: 'word' },
+    usage: 'uuid[,uuid...]',
+    summary:
+      'The UUIDs of former hosts, which `pairbeat replace` adds. This node never accepts such a host as its peer, and answers its keepalives so that it starts no resource.',
+  },
+  {
+    ...common,
     name: 'journal_max_bytes',
     setting: 'journalMaxBytes',
     needsRestart: true,

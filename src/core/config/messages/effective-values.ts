@@ -107,6 +107,7 @@ function tuningLines({ tuning, alerting, witness, tracking, localNode }: Configu
     ...settingDirectives.map((directive) => settingLine(directive, tuning[directive.setting])),
     ...(witness === undefined ? [] : [witnessLine(witness)]),
     `status_exit_code ${tuning.statusExitCode ?? 'condition'}`,
+    ...(tuning.replacedUuids === undefined ? [] : [`replaced_uuids ${tuning.replacedUuids}`]),
     `monitor_interval ${printTime(tuning.monitoring.intervalMs)}`,
     ...Object.entries(tuning.monitoring.intervalsMs).map(([of, ms]) => `monitor_interval_of ${of} ${printTime(ms)}`),
     `monitor_failures ${tuning.monitoring.failuresMax}`,
