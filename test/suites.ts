@@ -519,6 +519,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'task-replace',
+    purpose: 'pairbeat replace with new and cloned hosts under writing clients, and init with sudo-rs',
+    tier: 'release',
+    program: program('system/tasks/replace.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'requests',
     purpose: 'A request finds a hung or failing service, and the drill sends it from the other host',
     tier: 'release',

@@ -55,6 +55,7 @@ import { qnetdMessages } from './qnetd.ts';
 import { quorumMessages } from './quorum.ts';
 import { readinessMessages } from './readiness.ts';
 import { reconfigurationMessages } from './reconfiguration.ts';
+import { replaceMessages } from './replace.ts';
 import { replicationMessages } from './replication.ts';
 import { requestMessages } from './requests.ts';
 import { withoutRepeatedName, withRoleNames } from './resource-names.ts';
@@ -111,6 +112,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Commands that change both hosts': procedureMessages,
   'Files that are kept equal': keptFileMessages,
   'Adding and removing resources': resourceTaskMessages,
+  'Replacing a host': replaceMessages,
   'Readiness checks': readinessMessages,
   'The unit guard': unitGuardMessages,
   'Sick hosts': sickHostMessages,

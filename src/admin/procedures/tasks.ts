@@ -12,4 +12,6 @@ export const tasks: Readonly<Record<string, () => Promise<RecordedTask<unknown>>
   'add address': async () => (await import('./resources/add-address.ts')).addAddress,
   remove: async () => (await import('./resources/remove-resource.ts')).removeResource,
   'remove --all': async () => (await import('./dissolve/remove-all.ts')).removeAll,
+  replace: async () =>
+    (await import('./replace/task.ts')).replaceTask((await import('./replace/login.ts')).withUnattendedLogin),
 };

@@ -21,6 +21,7 @@ const tasks = {
     { name: 'online', summary: 'end the standby of a node' },
     { name: 'maintenance', summary: 'stop managing the resources while you work on them' },
     { name: 'patch', summary: 'update and reboot both hosts, one after the other' },
+    { name: 'replace', summary: 'make a new or cloned host the peer' },
     { name: 'resume', summary: 'continue or undo an interrupted command' },
     { name: 'cleanup', summary: 'clear failed starts and stops' },
     { name: 'unmanage', summary: 'stop managing one group or resource' },

@@ -17,6 +17,7 @@ const loaders: Readonly<Record<SubcommandName, () => Promise<Register>>> = {
   init: async () => (await import('./init/init.ts')).addInit,
   add: async () => (await import('./tasks/add.ts')).addAdd,
   resume: async () => subcommandOf((await import('./tasks/resume.ts')).resume),
+  replace: async () => subcommandOf((await import('./tasks/replace.ts')).replace),
   remove: async () => (await import('./tasks/remove.ts')).addRemove,
   files: async () => (await import('./tasks/files.ts')).addFilesCommand,
   demo: async () => (await import('./support/demo.ts')).addDemo,

@@ -33,6 +33,7 @@ const argumentsOf: Readonly<Record<string, string>> = {
   'pairbeat add': 'postgresql --address 192.168.1.190 --dry-run',
   'pairbeat postgresql': 'promote --dry-run',
   'pairbeat remove': 'absent --dry-run',
+  'pairbeat replace': '--help',
   'pairbeat resume': '',
   'pairbeat files': '',
   'pairbeat init': '--help',

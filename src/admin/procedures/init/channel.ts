@@ -131,6 +131,7 @@ export function openHost(streams: Streams): Promise<RemoteHost | undefined> {
     start: remote('start'),
     checkUnits: remote('checkUnits'),
     witness: remote('witness'),
+    replace: remote('replace'),
     keep: remote('keep'),
     stop: remote('stop'),
     restore: remote('restore'),

@@ -92,6 +92,8 @@ export interface Host {
   readonly checkUnits: Step;
   /** Passes a request of `pairbeat witness` on. */
   readonly witness: Step<string, string>;
+  /** Performs a step of `pairbeat replace`. */
+  readonly replace: Step<{ readonly step: string; readonly input: object }, unknown>;
   readonly keep: Step<'tested' | 'done'>;
   /** The first half of the undo. Units are restored only when neither node runs the cluster. */
   readonly stop: Step;

@@ -46,7 +46,10 @@ const thisMachine = (): Machine => ({
 /** This covers the time that the peer needs to notice the loss of the command, and to stop. */
 const peerStopSeconds = 60;
 
-export function localHost({ places, network, run, hasSystemd, node }: Machine = thisMachine()): LocalHost {
+export function localHost(
+  { places, network, run, hasSystemd, node }: Machine = thisMachine(),
+  replace?: Host['replace'],
+): LocalHost {
   const changes = new HostChanges(places, run);
   let lock: DirectoryLock | undefined;
   let isResponsible = false;
@@ -125,6 +128,7 @@ export function localHost({ places, network, run, hasSystemd, node }: Machine = 
     start: () => changes.start(),
     checkUnits: () => checkUnits(changes.record?.hasStarted ? [daemonUnit, ...changes.record.purpose.units] : []),
     witness: (request) => answerStep(localNode(places.runDir), request),
+    replace: replace ?? (async () => failure('init-step-failed', { reason: 'The request is not known' })),
     keep(stage) {
       if (stage === 'done') confirmed ??= changes.record?.stage === 'done' ? 'already-set-up' : 'set-up';
       return changes.keep(stage);

@@ -23,8 +23,8 @@ export type Credentials = { readonly [Name in CredentialName]?: string };
 
 const isCredential = (name: FileName): boolean => name !== 'ha.cf' && name !== 'pairbeat.conf';
 const pathOf = (haDir: string, name: FileName): string => join(haDir, isCredential(name) ? 'witness' : '', name);
-const encode = (text: string): string => Buffer.from(text).toString('base64');
-const decode = (content = ''): string => readText(Buffer.from(content, 'base64'));
+export const encode = (text: string): string => Buffer.from(text).toString('base64');
+export const decode = (content = ''): string => readText(Buffer.from(content, 'base64'));
 const codeOf = (error: unknown): string => (error as NodeJS.ErrnoException).code ?? String(error);
 
 /** Returns whether each file is as in one of the versions. */
@@ -94,7 +94,7 @@ export function withCredentials(files: WitnessFiles, credentials: Credentials): 
 export function withDirective(
   files: WitnessFiles,
   file: 'ha.cf' | 'pairbeat.conf',
-  directive: 'witness' | 'watchdog',
+  directive: 'witness' | 'watchdog' | 'replaced_uuids',
   line: string | undefined,
 ): WitnessFiles {
   const text = decode(files[file]);

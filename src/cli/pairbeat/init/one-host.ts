@@ -1,9 +1,11 @@
 /** The forms of `pairbeat init` that act on this host only: `--serve`, `--join` and `--undo`. */
+
 import { type Streams, serveHost } from '../../../admin/procedures/init/channel.ts';
 import { clusterPort } from '../../../admin/procedures/init/host.ts';
 import { type LocalHost, localHost } from '../../../admin/procedures/init/local-host.ts';
 import { joinHost } from '../../../admin/procedures/init/pairing.ts';
 import { lockWaitSeconds } from '../../../admin/procedures/init/run-init.ts';
+import { performOnNewHost } from '../../../admin/procedures/replace/new-host.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
@@ -24,7 +26,7 @@ export async function actOnThisHost(invocation: Invocation, flags: InitFlags): P
 function serve({ terminal: { interrupted } }: Invocation, streams: Streams): ReturnType<LocalHost['close']> {
   interrupted.addEventListener('abort', () => streams.input.destroy());
   if (interrupted.aborted) streams.input.destroy();
-  return serveHost(localHost(), streams);
+  return serveHost(localHost(undefined, performOnNewHost), streams);
 }
 
 async function join(invocation: Invocation, host: string): Promise<Result<number>> {

@@ -1,0 +1,185 @@
+/** Examines the survivor and the new host, and decides what `pairbeat replace` will do, or why it must not begin. */
+import { lookup } from 'node:dns/promises';
+import { isIP } from 'node:net';
+import { ask } from '../../../client/connection.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import type { Configuration } from '../../../core/config/configuration.ts';
+import { loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
+import type { AbsenceProof, StatusReport } from '../../../protocol/status.ts';
+import { readAttribute } from '../../attributes.ts';
+import { type FirewallBlock, findFirewallBlocks } from '../../firewall.ts';
+import { findNode } from '../../nodes.ts';
+import { primitivesWithin } from '../../resources.ts';
+import { peerOf } from '../../witness-state.ts';
+import type { Both, HostNetworks } from '../init/host.ts';
+import { hostNetwork } from '../init/host-network.ts';
+import { readAddress } from '../init/networks.ts';
+import { runProgram } from '../init/systemd.ts';
+import { databasesIn } from '../postgresql/configured.ts';
+import type { TaskCheck, TaskContext } from '../runner/task.ts';
+import { decode, encode, readFiles, type WitnessFiles, withDirective } from '../witness/witness-files.ts';
+import { isMoved, type Succession, unicastTargets, withNewLinks } from './addresses.ts';
+import { type DatabasePlan, planDatabase } from './database.ts';
+import type { NewHost, WithHost } from './login.ts';
+import { listNeeds, type Needs } from './needs.ts';
+import { keyDigestIn } from './new-host.ts';
+import { timeStamp } from './replica.ts';
+import { packSettings } from './settings-archive.ts';
+
+export interface ReplacePlan {
+  readonly host: string;
+  readonly node: string;
+  readonly proof: AbsenceProof;
+  readonly stamp: string;
+  readonly isConfigured: boolean;
+  readonly needs: Needs;
+  /** The survivor's files without and with the new links and the UUID of the old host. */
+  readonly files: { readonly before: WitnessFiles; readonly after: WitnessFiles };
+  readonly formerStandby: string | undefined;
+  readonly moves: readonly Succession[];
+  readonly blocks: Both<readonly FirewallBlock[]>;
+  readonly databases: readonly DatabasePlan[];
+  /** The resources whose replicated data the command cannot restore. */
+  readonly manual: readonly string[];
+  readonly hasDevices: boolean;
+  readonly witness: 'etcd' | 'qnetd' | undefined;
+}
+
+interface Survivor {
+  readonly status: StatusReport;
+  readonly cib: Cib;
+  readonly configuration: Configuration;
+  readonly needs: Needs;
+}
+
+const replacedMax = 16;
+
+export const standbyOf = (cib: Cib, node: string) =>
+  ({ location: { scope: 'nodes', nodeId: findNode(cib, node)?.id ?? node }, name: 'standby' }) as const;
+
+/** Silence is no proof. */
+export function proofOfAbsence(status: StatusReport): Result<AbsenceProof> {
+  const { name: node = '', absence } = peerOf(status) ?? {};
+  if (absence === undefined) return failure('replace-peer-online', { node });
+  return absence.proof === undefined ? failure('replace-no-proof', { node }) : success(absence.proof);
+}
+
+async function readSurvivor({ pair }: TaskContext): Promise<Result<Survivor>> {
+  const { haDir, runDir } = pair.directories;
+  const [status, cib, edits] = [
+    await pair.status(),
+    await pair.readCib(),
+    await ask(runDir, 'reload', { dryRun: true }),
+  ];
+  if (!status.ok) return status;
+  if (!cib.ok) return cib;
+  if (!edits.ok) return edits;
+  const { configuration } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
+  // The command reloads the files, and the new host would get settings that the daemon does not use.
+  if (configuration === undefined || edits.value.changes.length > 0 || edits.value.keysChanged)
+    return failure('replace-unapplied', { folder: haDir });
+  const needs = await listNeeds(runProgram, haDir, configuration, cib.value);
+  return needs.ok ? success({ status: status.value, cib: cib.value, configuration, needs: needs.value }) : needs;
+}
+
+export async function checkReplacement(
+  host: string,
+  context: TaskContext,
+  withHost: WithHost,
+): Promise<Result<TaskCheck<ReplacePlan>>> {
+  const survivor = await readSurvivor(context);
+  if (!survivor.ok) return survivor;
+  const proof = proofOfAbsence(survivor.value.status);
+  // If the peer is online, only the host can tell whether it is that peer.
+  if (!proof.ok && proof.problem.code !== 'replace-peer-online') return proof;
+  context.progress(`Connecting to ${host} with ssh ...`);
+  return withHost(host, async (newHost): Promise<Result<TaskCheck<ReplacePlan>>> => {
+    const { status, needs } = survivor.value;
+    const [, node] = context.pair.nodes;
+    const { haDir } = context.pair.directories;
+    const networks = await readNetworks(newHost, status);
+    if (!networks.ok) return networks;
+    const { name } = networks.value[1];
+    if (name !== node) return failure('replace-other-name', { host, name, node });
+    const facts = await newHost.steps.survey(needs);
+    if (!facts.ok) return facts;
+    const { uuid, keyDigest, missing } = facts.value;
+    if (!proof.ok) {
+      const line = `${host} is the peer ${node} already, and is online. To set it up anew, first run "systemctl stop heartbeat" there.`;
+      return uuid === peerOf(status)?.uuid ? success({ unchanged: { lines: [line], data: { host, node } } }) : proof;
+    }
+    if (keyDigest !== undefined && keyDigest !== keyDigestIn(haDir)) return failure('replace-other-pair', { host });
+    if (missing.length > 0) return failure('replace-missing', { host, missing: missing.join('; ') });
+    const changes = await planChanges(newHost, haDir, survivor.value, networks.value);
+    if (!changes.ok) return changes;
+    const isConfigured = keyDigest !== undefined;
+    return success({ plan: { ...changes.value, host, node, proof: proof.value, isConfigured, needs } });
+  });
+}
+
+/** A service address belongs to no host. */
+async function readNetworks(newHost: NewHost, { cluster }: StatusReport): Promise<Result<Both<HostNetworks>>> {
+  const [here, there] = [await hostNetwork().networks(), await newHost.networks()];
+  if (!here.ok) return here;
+  if (!there.ok) return there;
+  const floating = new Set(cluster?.resources.map(({ address = '' }) => readAddress(address)?.ip));
+  const fixed = (host: HostNetworks): HostNetworks => ({
+    ...host,
+    addresses: host.addresses.filter(({ ip }) => !floating.has(ip)),
+  });
+  return success([fixed(here.value), fixed(there.value)]);
+}
+
+async function planChanges(
+  newHost: NewHost,
+  haDir: string,
+  { status, cib, configuration }: Survivor,
+  networks: Both<HostNetworks>,
+): Promise<Result<Omit<ReplacePlan, 'host' | 'node' | 'proof' | 'isConfigured' | 'needs'>>> {
+  const [before, archive] = [readFiles(haDir), await packSettings(haDir)];
+  if (!before.ok) return before;
+  if (!archive.ok) return archive;
+  const haCf = decode(before.value['ha.cf']);
+  const resolved = new Map<string, string>();
+  for (const name of unicastTargets(haCf)) if (isIP(name) === 0) resolved.set(name, (await lookup(name)).address);
+  const linked = withNewLinks(haCf, networks, resolved);
+  if (!linked.ok) return linked;
+  const { successions } = linked.value;
+  const databases: DatabasePlan[] = [];
+  for (const database of databasesIn(cib).filter(({ agent }) => agent === 'PostgreSQL')) {
+    const planned = await planDatabase(newHost, database, { status, networks, successions });
+    if (!planned.ok) return planned;
+    databases.push(planned.value);
+  }
+  const incoming = (side: 0 | 1) =>
+    [
+      ...successions.map(({ link }) => ({ device: link[side].device, from: link[side === 0 ? 1 : 0].ip })),
+      ...configuration.links.flatMap(({ kind, device }) => (/^[bm]cast/.test(kind) ? { device } : [])),
+    ].map((link) => ({ ...link, port: configuration.udpport }));
+  const blocks = await newHost.steps.findBlocks({ links: incoming(1) });
+  if (!blocks.ok) return blocks;
+  const former = [...(configuration.tuning.replacedUuids?.split(',') ?? []), peerOf(status)?.absence?.uuid ?? ''];
+  const uuids = [...new Set(former.filter((uuid) => uuid !== ''))].slice(-replacedMax).join(',');
+  const relinked = { ...before.value, ...(linked.value.haCf !== haCf && { 'ha.cf': encode(linked.value.haCf) }) };
+  const after = withDirective(
+    relinked,
+    'pairbeat.conf',
+    'replaced_uuids',
+    uuids ? `replaced_uuids ${uuids}` : undefined,
+  );
+  const standby = standbyOf(cib, networks[1].name);
+  return success({
+    stamp: timeStamp(),
+    files: { before: before.value, after },
+    formerStandby: readAttribute(cib, standby.location, standby.name),
+    moves: successions.filter(isMoved),
+    blocks: [await findFirewallBlocks(incoming(0)), blocks.value],
+    databases,
+    manual: cib.configuration.resources
+      .flatMap(primitivesWithin)
+      .flatMap(({ id, type = '' }) => (/^(drbd|pgsql|pgsqlms|mysql|mariadb)$/i.test(type) ? id : [])),
+    hasDevices: (status.fencing?.devices.length ?? 0) > 0,
+    witness: status.witness?.kind,
+  });
+}

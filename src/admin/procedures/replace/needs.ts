@@ -1,0 +1,82 @@
+/** Lists the software and devices that the pair uses on this host, and finds those that the new host lacks. */
+import { existsSync, readdirSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
+import { type Result, success } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import type { Configuration } from '../../../core/config/configuration.ts';
+import { findFenceProgram } from '../../../io/fencing/find-device.ts';
+import { neededOnBoth } from '../../local/unit-guard/survey.ts';
+import { primitivesWithin } from '../../resources.ts';
+import { type RunProgram, readUnits } from '../init/systemd.ts';
+
+export interface Needs {
+  readonly units: readonly string[];
+  /** The sockets and timers of these units that do not start at boot here. */
+  readonly triggers: readonly string[];
+  readonly files: readonly { readonly path: string; readonly label: string }[];
+  readonly devices: readonly string[];
+}
+
+const crmPackage = '/var/lib/dpkg/info/pairbeat-crm.list';
+
+async function labelOf(run: RunProgram, path: string): Promise<string> {
+  const owner = await run(['dpkg-query', '--search', path]);
+  return owner.ok ? `${path} (package ${owner.value.split(':')[0]})` : path;
+}
+
+/** A symbolic link is copied as a link, so its target must exist on the new host. */
+const linkTargets = (haDir: string): string[] =>
+  readdirSync(haDir, { recursive: true, withFileTypes: true })
+    .map((entry) => (entry.isSymbolicLink() ? join(entry.parentPath, entry.name) : ''))
+    .filter(existsSync)
+    .map((link) => realpathSync(link));
+
+export async function listNeeds(
+  run: RunProgram,
+  haDir: string,
+  { links, watchdog, respawnPrograms }: Configuration,
+  { configuration }: Cib,
+): Promise<Result<Needs>> {
+  const agents = [...configuration.resources.flatMap(primitivesWithin), ...configuration.templates];
+  const typesOf = (...classes: string[]): string[] =>
+    agents.flatMap((agent) => (classes.includes(agent.class ?? '') ? (agent.type ?? []) : []));
+  const units = await readUnits(run, typesOf('systemd', 'service', 'lsb'));
+  if (!units.ok) return units;
+  const managed = units.value.filter(({ id, load }) => load === 'loaded' && !neededOnBoth.test(id));
+  const triggers = await readUnits(
+    run,
+    managed.flatMap(({ triggeredBy }) => triggeredBy.match(/\S+/g) ?? []),
+  );
+  if (!triggers.ok) return triggers;
+  const paths = [
+    ...agents.flatMap(({ provider, type }) => (provider ? `/usr/lib/ocf/resource.d/${provider}/${type}` : [])),
+    ...typesOf('stonith').flatMap((type) => findFenceProgram(type, haDir) ?? []),
+    ...respawnPrograms.map(({ file }) => file),
+    ...linkTargets(haDir),
+  ].filter((path) => existsSync(path) && ![haDir, realpathSync(haDir)].some((own) => path.startsWith(`${own}/`)));
+  const files = await Promise.all([...new Set(paths)].map(async (path) => ({ path, label: await labelOf(run, path) })));
+  if (existsSync(crmPackage)) files.push({ path: crmPackage, label: 'the package pairbeat-crm' });
+  if (watchdog !== undefined)
+    files.push({ path: watchdog, label: `the watchdog ${watchdog} (load its driver, also at boot)` });
+  for (const { kind, device } of links) if (kind === 'serial') files.push({ path: device, label: device });
+  return success({
+    units: [...new Set(managed.map(({ id }) => id))],
+    triggers: triggers.value.flatMap(({ id, isEnabled }) => (isEnabled ? [] : id)),
+    files,
+    devices: [...new Set(links.flatMap(({ kind, device }) => (/^[bm]cast/.test(kind) ? device : [])))],
+  });
+}
+
+export async function findMissing(run: RunProgram, { units, files, devices }: Needs): Promise<Result<string[]>> {
+  const found = await readUnits(run, units);
+  if (!found.ok) return found;
+  return success([
+    ...found.value.flatMap(({ id, load }) =>
+      load === 'loaded' ? [] : `the unit ${id}${load === 'not-found' ? '' : ` (it is ${load})`}`,
+    ),
+    ...files.flatMap(({ path, label }) => (existsSync(path) ? [] : label)),
+    ...devices.flatMap((device) =>
+      existsSync(`/proc/sys/net/ipv4/conf/${device}`) ? [] : `the network device ${device}`,
+    ),
+  ]);
+}

@@ -1,0 +1,69 @@
+/** The messages of `pairbeat replace`. */
+import type { MessageTable } from './template.ts';
+
+export const replaceMessages = {
+  'replace-peer-online': {
+    what: 'The old {node} is still online.',
+    advice: 'Shut it down with "poweroff", which hands over its resources, and repeat the command.',
+  },
+  'replace-no-proof': {
+    what: 'Nothing proves that the old {node} is off.',
+    meaning: 'It is silent, but may still run resources.',
+    advice:
+      'Make sure that it is off, run "pairbeat confirm-off {node} --yes --force replaced", and repeat the command. Without --force, a fence device that controls the new machine would object, or power it off.',
+  },
+  'replace-login-failed': {
+    what: 'The login to {host} with ssh and sudo failed: {reason}.',
+    advice:
+      'Repeat "pairbeat replace {host}" on a terminal, where it can ask for passwords. It needs root there, or a user with sudo (USER@HOST). To use your ssh agent under sudo, run "sudo --preserve-env=SSH_AUTH_SOCK".',
+  },
+  'replace-host-key': {
+    what: 'ssh does not trust the host key of {host}: {reason}.',
+    meaning: 'A newly installed host has another key than the old one.',
+    advice: 'Run "ssh-keygen -R {name}" and then "ssh {host}", and check the fingerprint that it shows.',
+  },
+  'replace-other-name': {
+    what: '{host} has the name {name}, but the new host needs the name of the old one, {node}.',
+    advice:
+      'If it is the right host, run "hostnamectl set-hostname {node}" there, and repeat the command. You can rename the node afterwards (docs/operate/replace-node.md).',
+  },
+  'replace-other-pair': {
+    what: '{host} has a configuration with another key, so it may belong to another pair.',
+    advice:
+      'If it is the right host, run "systemctl stop heartbeat" there, move /etc/ha.d/ha.cf away, and repeat the command.',
+  },
+  'replace-missing': {
+    what: '{host} lacks what the pair needs: {missing}.',
+    advice: 'Install that there as on this host, and repeat the command.',
+  },
+  'replace-no-network': {
+    what: 'The new {node} has no address that can take the place of {address}[ on the network of {device}].',
+    advice: 'Give it a permanent address in that network, and repeat the command.',
+  },
+  'replace-unapplied': {
+    what: 'The files in {folder} have changes that the daemon has not applied.',
+    advice: '"pairbeat reload --dry-run" lists them. Apply or revert them, and repeat the command.',
+  },
+  'replace-files-changed': {
+    what: 'The files in {folder} have changed since the command checked them.',
+    advice: 'Repeat the command.',
+  },
+  'replace-settings-too-large': {
+    what: '{folder} is larger than {megabytesMax} MB after compression.',
+    advice: 'Move the large files out of it, and repeat the command.',
+  },
+  'replace-not-primary': {
+    what: 'The database {resource} is not promoted on {node}.',
+    meaning: 'The new host would have no primary to copy, and the old host may have had newer data.',
+    advice: '"pairbeat status" shows the reason, and the command that promotes this copy.',
+  },
+  'replace-not-joined': {
+    what: 'Pairbeat runs on the new {node}, but the nodes have not met.',
+    advice: '"pairbeat status" on either host names the likely cause. Remove it, and repeat the command.',
+  },
+  'replace-not-ready': {
+    what: 'The new {node} could not serve: {faults}.',
+    meaning: 'It stays in standby.',
+    advice: 'Correct that on {node}, and repeat the command.',
+  },
+} satisfies MessageTable;

@@ -1,0 +1,89 @@
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
+import { join } from 'node:path';
+import { expect, it } from 'vitest';
+import type { RunProgram } from '../../../../../src/admin/procedures/init/systemd.ts';
+import { keptPaths, newHostSteps } from '../../../../../src/admin/procedures/replace/new-host.ts';
+import { packSettings, unpackSettings } from '../../../../../src/admin/procedures/replace/settings-archive.ts';
+import { success } from '../../../../../src/core/base/result.ts';
+import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
+
+const needs = { units: ['nginx.service'], triggers: ['nginx.socket'], files: [], devices: [] };
+
+function hostWith(files: readonly string[]) {
+  const root = temporaryDirectory();
+  const context = {
+    node: 'node2',
+    haDir: `${root}/ha.d`,
+    stateDir: `${root}/state`,
+    runDir: `${root}/run`,
+    logDir: root,
+  };
+  for (const file of files) {
+    mkdirSync(join(root, file, '..'), { recursive: true });
+    writeFileSync(join(root, file), file);
+  }
+  const changes: string[] = [];
+  const run: RunProgram = async (argv) => {
+    const [verb, unit] = [argv[1], argv.at(-1)];
+    if (verb === 'stop' || verb === 'disable') changes.push(`${verb} ${unit}`);
+    const load = unit === 'absent.service' ? 'not-found' : 'loaded';
+    return success(verb === 'is-enabled' ? 'enabled' : `Id=${unit}\nLoadState=${load}\nActiveState=active\n`);
+  };
+  return { context, changes, steps: newHostSteps(context, run, root) };
+}
+
+it('names every missing unit, file and device at once', async () => {
+  const { steps, changes } = hostWith([]);
+  const files = [{ path: '/usr/sbin/fence_absent', label: 'the agent' }];
+  expect(
+    await steps.survey({ ...needs, units: ['nginx.service', 'absent.service'], files, devices: ['absent0'] }),
+  ).toMatchObject({
+    value: { missing: ['the unit absent.service', 'the agent', 'the network device absent0'], keyDigest: undefined },
+  });
+  expect(changes).toEqual([]);
+});
+
+it("keeps a clone's daemon from starting, and sets its identity and records aside, also when repeated", async () => {
+  const { context, steps, changes } = hostWith([
+    'ha.d/ha.cf',
+    'state/hb_uuid',
+    'state/procedure.json',
+    'run/daemon.json',
+  ]);
+  for (let round = 0; round < 2; round += 1) expect((await steps.clear({ needs, stamp: 'T' })).ok).toBe(true);
+  expect(changes.slice(0, 6)).toEqual(
+    ['heartbeat.service', 'nginx.socket', 'nginx.service'].flatMap((unit) => [`disable ${unit}`, `stop ${unit}`]),
+  );
+  expect(keptPaths(context, 'T').map((folder) => readdirSync(folder))).toEqual([
+    ['ha.cf'],
+    ['hb_uuid', 'procedure.json'],
+  ]);
+  expect([existsSync(context.haDir), readdirSync(context.stateDir), readdirSync(context.runDir)]).toEqual([
+    false,
+    ['before-replace-T'],
+    [],
+  ]);
+});
+
+it('copies the settings with their modes, links and odd names', async () => {
+  const [from, to] = [temporaryDirectory(), join(temporaryDirectory(), 'ha.d')];
+  writeFileSync(join(from, '-key \n"'), Buffer.of(0, 255), { mode: 0o600 });
+  symlinkSync('/srv/script', join(from, 'link'));
+  const archive = await packSettings(from);
+  await unpackSettings(to, archive.ok ? archive.value : '');
+  const key = join(to, '-key \n"');
+  expect([[...readFileSync(key)], statSync(key).mode & 0o777, readlinkSync(join(to, 'link'))]).toEqual([
+    [0, 255],
+    0o600,
+    '/srv/script',
+  ]);
+});
