@@ -13,7 +13,8 @@ export type Alert =
   | GroupAlert
   | AlarmAlert
   | VerdictAlert
-  | WitnessAlert;
+  | WitnessAlert
+  | TestAlert;
 
 interface Common {
   /** The node that the alert is about. */
@@ -91,6 +92,11 @@ export interface WitnessAlert extends Common {
   readonly event: 'won' | 'outvoted' | 'expired';
 }
 
+/** The test that `pairbeat add alert` sends to a mail address or a webhook. */
+export interface TestAlert extends Common {
+  readonly kind: 'test';
+}
+
 /** `unprotected` means that everything serves, but the cluster cannot fail over. */
 export const verdictConditions = ['healthy', 'degraded', 'unprotected', 'down'] as const;
 
@@ -114,6 +120,7 @@ export function reportsProblem(alert: Alert): boolean {
       return alert.outcome !== 'done';
     case 'attribute':
     case 'group':
+    case 'test':
       return false;
     case 'alarm':
       return !alert.isOver;
@@ -131,7 +138,9 @@ export function reportsProblem(alert: Alert): boolean {
 export interface Message {
   readonly to: { readonly kind: 'mail'; readonly address: string } | { readonly kind: 'webhook'; readonly url: string };
   readonly smtp: string;
-  readonly smtpTls?: 'opportunistic' | 'verify';
+  readonly smtpTls?: 'opportunistic' | 'verify' | 'implicit';
+  /** The sender reads the password itself, so that it passes through no other process. */
+  readonly smtpLogin?: { readonly user: string; readonly passwordFile: string };
   readonly caFile?: string;
   readonly sender: string;
   readonly timeoutMs: number;

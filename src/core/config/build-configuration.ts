@@ -4,6 +4,7 @@
  */
 
 import { linkId, nodeName } from '../base/types.ts';
+import { alertPasswordPath } from './check/alert-login.ts';
 import { fencingOf } from './check/fencing.ts';
 import { resourceManagerOf } from './check/resource-manager.ts';
 import { effectiveTiming } from './check/timing.ts';
@@ -131,14 +132,17 @@ export function effectiveTuning(parsed: ParsedDirectives): Tuning {
 
 function effectiveAlerting(
   { scalars, alerts, alertAgentUsers }: ParsedDirectives,
-  { nodeName }: HostFacts,
+  { nodeName, directory }: HostFacts,
 ): AlertingConfiguration {
+  const user = scalars.get('alert_smtp_user')?.value;
+  const tls = directiveValue({ scalars }, 'alert_smtp_tls');
   const caFile = scalars.get('alert_ca_file')?.value;
   return {
     targets: alerts,
     ...(alertAgentUsers.length === 0 ? {} : { agentUsers: alertAgentUsers }),
     smtp: String(directiveValue({ scalars }, 'alert_smtp')),
-    smtpTls: directiveValue({ scalars }, 'alert_smtp_tls') === 'verify' ? 'verify' : 'opportunistic',
+    smtpTls: tls === 'implicit' ? tls : tls === 'verify' || user !== undefined ? 'verify' : 'opportunistic',
+    ...(user === undefined ? {} : { smtpLogin: { user: String(user), passwordFile: alertPasswordPath(directory) } }),
     ...(caFile === undefined ? {} : { caFile: String(caFile) }),
     sender: String(scalars.get('alert_sender')?.value ?? `pairbeat@${nodeName}`),
     timeoutMs: numberValue({ scalars }, 'alert_timeout'),

@@ -99,8 +99,9 @@ export interface AlertingConfiguration {
   readonly agentUsers?: readonly AlertAgentUser[];
   /** The mail server, as `host` or `host:port`. */
   readonly smtp: string;
-  /** With `verify`, mail is sent only over TLS, and only to a server with a valid certificate. */
-  readonly smtpTls: 'opportunistic' | 'verify';
+  /** With `verify`, mail is sent only over TLS, and only to a server with a valid certificate. `implicit` is the same without STARTTLS. */
+  readonly smtpTls: 'opportunistic' | 'verify' | 'implicit';
+  readonly smtpLogin?: { readonly user: string; readonly passwordFile: string };
   /** A file with further certificate authorities, for mail and webhooks. */
   readonly caFile?: string;
   readonly sender: string;

@@ -15,6 +15,7 @@
 import type { NodeName } from '../base/types.ts';
 import { nodeName } from '../base/types.ts';
 import { buildConfiguration } from './build-configuration.ts';
+import { checkAlertLogin } from './check/alert-login.ts';
 import { checkDirectives } from './check/directives.ts';
 import { checkMaskedSecrets } from './check/masked-secrets.ts';
 import { checkRebootWatchdog } from './check/reboot-watchdog.ts';
@@ -139,6 +140,7 @@ function parseTexts(texts: ConfigurationTexts, host: HostFacts, reporter: Report
   // A link or ping node must not use an address that moves between the nodes as a resource.
   checkServiceAddresses(haCf, groupConfigurations, reporter);
   checkWitness(haCf, tuning, groupConfigurations, host, reporter);
+  checkAlertLogin(tuning, host, reporter);
   checkRebootWatchdog(haCf, tuning, host, reporter);
   // A serial link must be fast enough for the keepalives, whose size depends on the groups and the signing method.
   if (authentication !== undefined) checkSerial(haCf, groupConfigurations, authentication, reporter);

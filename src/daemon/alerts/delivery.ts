@@ -58,6 +58,7 @@ function messageFor(
     to: target.kind === 'mail' ? { kind: 'mail', address: target.to } : target,
     smtp: alerting.smtp,
     smtpTls: alerting.smtpTls,
+    ...(alerting.smtpLogin === undefined ? {} : { smtpLogin: alerting.smtpLogin }),
     ...(alerting.caFile === undefined ? {} : { caFile: alerting.caFile }),
     sender: alerting.sender,
     timeoutMs: alerting.timeoutMs,

@@ -22,6 +22,11 @@ export const parseAlertMessage: JsonParser<Message> = jsonParser({
     timeoutMs: { type: 'number' },
     smtp: { type: 'string' },
     smtpTls: { type: 'string' },
+    smtpLogin: {
+      type: 'object',
+      properties: { user: { type: 'string' }, passwordFile: { type: 'string' } },
+      required: ['user', 'passwordFile'],
+    },
     caFile: { type: 'string' },
     id: { type: 'string' },
     receiptFile: { type: 'string' },

@@ -3,6 +3,9 @@
  * text, so a resource name or a script's output cannot inject a header or a recipient.
  */
 import { createTransport } from 'nodemailer';
+import { inputBytesMax, readBounded } from '../../../client/bounded-input.ts';
+import { maskText } from '../../../core/base/secret.ts';
+import { readText } from '../../../core/config/syntax/decode-text.ts';
 import { plainText } from '../../../messages/plain-text.ts';
 import type { Message } from '../../../protocol/alerts.ts';
 import type { VerdictReason } from '../../../protocol/cluster-model.ts';
@@ -14,7 +17,9 @@ const subjectMax = 150;
 export async function sendMail(message: Message, address: string): Promise<void> {
   const { smtp, sender, timeoutMs, subject, sequence } = message;
   const { host, port } = serverOf(smtp);
+  const auth = loginOf(message);
   const transport = createTransport({
+    ...(auth && { auth }),
     host,
     port,
     connectionTimeout: timeoutMs,
@@ -38,15 +43,39 @@ export async function sendMail(message: Message, address: string): Promise<void>
       headers: { 'Auto-Submitted': 'auto-generated', 'X-Pairbeat-Sequence': String(sequence) },
     });
   } catch (error) {
+    // A server may quote the login in its answer, which is logged.
+    if (auth !== undefined) (error as Error).message = maskText((error as Error).message, formsOf(auth));
     throw isPermanent(error as SmtpError) ? new Refusal((error as Error).message) : error;
   } finally {
     transport.close();
   }
 }
 
+interface Login {
+  readonly user: string;
+  readonly pass: string;
+}
+
+function loginOf({ smtpLogin }: Message): Login | undefined {
+  if (smtpLogin === undefined) return undefined;
+  const [pass = ''] = readText(readBounded(smtpLogin.passwordFile, inputBytesMax.settings)).split(/\r?\n/);
+  if (pass === '') throw new Error(`the first line of ${smtpLogin.passwordFile} is empty`);
+  return { user: smtpLogin.user, pass };
+}
+
+/** Returns the password, also as the mechanisms LOGIN and PLAIN encode it. */
+const formsOf = ({ user, pass }: Login): string[] => [
+  pass,
+  ...[pass, `\0${user}\0${pass}`].map((text) => Buffer.from(text).toString('base64')),
+];
+
 function tlsOptions(message: Message, host: string) {
-  if (message.smtpTls === 'verify')
-    return { requireTLS: true, tls: { rejectUnauthorized: true, ...trustedAuthorities(message) } };
+  const { smtpTls = 'opportunistic', smtpLogin } = message;
+  if (smtpTls !== 'opportunistic' || smtpLogin !== undefined)
+    return {
+      ...(smtpTls === 'implicit' ? { secure: true } : { requireTLS: true }),
+      tls: { rejectUnauthorized: true, ...trustedAuthorities(message) },
+    };
   // Loopback needs no TLS. A remote server gets TLS if it offers it, and its certificate is not verified.
   return { ignoreTLS: isLoopback(host), tls: { rejectUnauthorized: false } };
 }
@@ -57,10 +86,11 @@ interface SmtpError {
 }
 
 /**
- * A reply of 5xx is final (RFC 5321, 4.2.1). The exception is the reply to STARTTLS, which is not about the mail and
- * could be forged by anybody on the path.
+ * A reply of 5xx is final (RFC 5321, 4.2.1). The exceptions are not about the mail: the reply to STARTTLS, which could be
+ * forged by anybody on the path, and a refused login, after which a corrected password delivers the waiting alerts.
  */
-const isPermanent = ({ code, responseCode = 0 }: SmtpError): boolean => responseCode >= 500 && code !== 'ETLS';
+const isPermanent = ({ code, responseCode = 0 }: SmtpError): boolean =>
+  responseCode >= 500 && code !== 'ETLS' && code !== 'EAUTH';
 
 /** Splits `HOST`, `HOST:PORT` or `[IPV6]:PORT`. The default port is 25. */
 export function serverOf(smtp: string): { readonly host: string; readonly port: number } {

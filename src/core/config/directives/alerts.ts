@@ -46,16 +46,24 @@ export const alertDirectives: readonly Directive[] = [
     shape: { kind: 'word' },
     usage: 'host[:port]',
     default: 'localhost:25',
-    summary: 'The mail server for alerts. It must accept mail without authentication.',
+    summary: 'The mail server for alerts.',
+  },
+  {
+    ...common,
+    name: 'alert_smtp_user',
+    shape: { kind: 'word' },
+    usage: 'name',
+    summary:
+      'The user with which Pairbeat logs in to the mail server. The password is the first line of the file `alert-password` in the configuration directory, which only root should be able to read. A login always uses verified TLS.',
   },
   {
     ...common,
     name: 'alert_smtp_tls',
-    shape: { kind: 'choice', choices: ['opportunistic', 'verify'], ignoreCase: true },
-    usage: 'opportunistic|verify',
+    shape: { kind: 'choice', choices: ['opportunistic', 'verify', 'implicit'], ignoreCase: true },
+    usage: 'opportunistic|verify|implicit',
     default: 'opportunistic',
     summary:
-      'With `verify`, mail is sent only over TLS, to a server whose certificate is valid for the host in `alert_smtp`. With `opportunistic`, TLS is used if a remote server offers it, and any certificate is accepted, so somebody on the path can read or swallow alerts.',
+      'With `verify`, mail is sent only over TLS, to a server whose certificate is valid for the host in `alert_smtp`. `implicit` does the same without STARTTLS, for a server that expects TLS from the start on another port than 465. With `opportunistic`, TLS is used if a remote server offers it, and any certificate is accepted, so somebody on the path can read or swallow alerts.',
   },
   {
     ...common,

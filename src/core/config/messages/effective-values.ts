@@ -120,6 +120,7 @@ function tuningLines({ tuning, alerting, witness, tracking, localNode }: Configu
 export function alertLines(alerting: Configuration['alerting']): string[] {
   return [
     `alert_smtp ${alerting.smtp}`,
+    ...(alerting.smtpLogin === undefined ? [] : [`alert_smtp_user ${alerting.smtpLogin.user}`]),
     `alert_smtp_tls ${alerting.smtpTls}`,
     ...(alerting.caFile === undefined ? [] : [`alert_ca_file ${alerting.caFile}`]),
     `alert_sender ${alerting.sender}`,

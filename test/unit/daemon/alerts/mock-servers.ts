@@ -13,14 +13,21 @@ export async function listening(server: Server, port = 0): Promise<number> {
 export interface MailServerOptions {
   /** The reply to RCPT. */
   readonly recipientReply?: string;
+  /** With a reply to AUTH, the server offers a login. */
+  readonly loginReply?: string;
+  /** TLS begins with the connection. */
+  readonly isImplicit?: boolean;
   /** With a certificate, the server offers STARTTLS. */
   readonly tls?: { readonly key: string; readonly cert: string };
 }
 
 /** Creates a mail server that collects the lines that it receives. */
-export function mailServer(received: string[], { recipientReply = '250 ok', tls }: MailServerOptions = {}): Server {
+export function mailServer(received: string[], options: MailServerOptions = {}): Server {
+  const { recipientReply = '250 ok', tls, loginReply, isImplicit } = options;
+  const offer = loginReply === undefined ? '' : '250-ok\r\n250-AUTH PLAIN\r\n';
   const replies: Readonly<Record<string, string>> = {
-    EHLO: tls === undefined ? '250 ok' : '250-ok\r\n250 STARTTLS',
+    EHLO: offer + (tls === undefined ? '250 ok' : '250-ok\r\n250 STARTTLS'),
+    AUTH: loginReply ?? '503 not offered',
     STAR: tls === undefined ? '502 not implemented' : '220 go on',
     RCPT: recipientReply,
     DATA: '354 go on',
@@ -44,7 +51,8 @@ export function mailServer(received: string[], { recipientReply = '250 ok', tls 
       }
     });
   }
-  return createServer((socket) => {
+  return createServer((plain) => {
+    const socket = isImplicit ? new TLSSocket(plain, { isServer: true, ...tls }) : plain;
     socket.write('220 ready\r\n');
     serve(socket);
   });

@@ -1,6 +1,6 @@
 /** Tests single attempts against mail and web servers on loopback: which failures are final, credentials and TLS. */
 import { execFileSync } from 'node:child_process';
-import { readFileSync } from 'node:fs';
+import { readFileSync, writeFileSync } from 'node:fs';
 import { createServer, type IncomingMessage, type ServerResponse } from 'node:http';
 import { createServer as createSecureServer } from 'node:https';
 import { join } from 'node:path';
@@ -123,6 +123,52 @@ describe('a mail', () => {
   });
 });
 
+describe('a login at the mail server', () => {
+  const [user, password] = ['ha@example.com', `,+;"cb)4 Ew#HD6*$ä`];
+  const encoded = Buffer.from(`\0${user}\0${password}`).toString('base64');
+
+  async function logIn(server: Parameters<typeof mailServer>[1], lines: string, saved = Buffer.from(password)) {
+    const received: string[] = [];
+    const port = await listening(mailServer(received, { loginReply: '235 ok', ...server }));
+    const calls: HookCall[] = [];
+    const settings = `alert_mail ops@example.com\nalert_smtp 127.0.0.1:${port}\nalert_smtp_user ${user}\n${lines}`;
+    void attempt(settings, (call) => void calls.push(call));
+    const message = JSON.parse(calls[0]!.environment['PAIRBEAT_ALERT']!) as Message;
+    const passwordFile = join(directory, 'alert-password');
+    writeFileSync(passwordFile, saved);
+    const failure = await sendAlert({ ...message, smtpLogin: { ...message.smtpLogin!, passwordFile } });
+    return { failure, logins: received.filter((line) => line.startsWith('AUTH')) };
+  }
+
+  it.each([
+    ['a final newline', Buffer.from(`${password}\n`)],
+    ['UTF-16 and CRLF', Buffer.from(`\ufeff${password}\r\n`, 'utf16le')],
+  ])('sends special characters unchanged from a file with %s', async (_, saved) => {
+    expect(await logIn({ tls }, `alert_ca_file ${caFile}`, saved)).toEqual({ logins: [`AUTH PLAIN ${encoded}`] });
+  });
+
+  it('works with TLS from the start on any port', async () => {
+    const lines = `alert_ca_file ${caFile}\nalert_smtp_tls implicit`;
+    expect(await logIn({ tls, isImplicit: true }, lines)).toEqual({ logins: [`AUTH PLAIN ${encoded}`] });
+  });
+
+  it('is never sent without verified TLS, whatever alert_smtp_tls has', async () => {
+    for (const server of [{}, { tls }])
+      expect(await logIn(server, 'alert_smtp_tls opportunistic')).toMatchObject({
+        failure: { outcome: 'failed' },
+        logins: [],
+      });
+  });
+
+  it('that is refused keeps the alert waiting, and the password out of the reason', async () => {
+    const { failure } = await logIn(
+      { tls, loginReply: `535 wrong: ${password} ${encoded}` },
+      `alert_ca_file ${caFile}`,
+    );
+    expect(failure).toEqual({ outcome: 'failed', reason: 'Invalid login: 535 wrong: ****** ******' });
+  });
+});
+
 it('the built sender leaves a receipt, and does not repeat what an earlier daemon has had delivered', async () => {
   const settings = { haDir: '', agentStateDir: directory, environment: {} } as never;
   const runner = createHookRunner(
@@ -141,6 +187,8 @@ it('the built sender leaves a receipt, and does not repeat what an earlier daemo
 it.each([
   ['alert_webhook https://ops:pa/ss@example.com/', 'alert-url'],
   ['alert_ca_file ca.pem', 'alert-ca-file'],
+  ['alert_smtp_user ha', 'alert-password-missing'],
+  ['alert_smtp_user ha\nalert_smtp_tls opportunistic', 'alert-login-needs-tls'],
 ])('the check warns of "%s"', (line, code) => {
   expect(parse({ pairbeatConf: `${line}\n` }).findings.map((finding) => finding.code)).toContain(code);
 });

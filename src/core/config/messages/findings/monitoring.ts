@@ -32,6 +32,18 @@ export const monitoringTexts = {
     problem: ({ file }) => `"${file}" is not the absolute path of an existing file, so alerts over verified TLS fail`,
     advice: () => 'Install the PEM file on both nodes and write its path, beginning with /, or remove the line.',
   },
+  'alert-password-missing': {
+    severity: 'warning',
+    heartbeat: 'ignores',
+    problem: ({ file }) => `${file} does not exist, so Pairbeat cannot log in to the mail server`,
+    advice: () => 'Write the password into that file, with the mode 0600, or remove the line.',
+  },
+  'alert-login-needs-tls': {
+    severity: 'warning',
+    heartbeat: 'ignores',
+    problem: () => 'this line has no effect, because the login of alert_smtp_user always uses verified TLS',
+    advice: () => 'Remove the line. For a private certificate authority, set alert_ca_file.',
+  },
   'alert-agent-path': {
     severity: 'warning',
     heartbeat: 'ignores',
