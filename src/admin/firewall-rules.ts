@@ -4,10 +4,12 @@
  */
 import { BlockList, isIP } from 'node:net';
 
-/** The UDP packets that a link receives. */
+/** The packets that a link or a server receives. */
 export interface Incoming {
   readonly device: string;
   readonly port: number;
+  /** Default: udp. */
+  readonly protocol?: 'udp' | 'tcp';
   /** The peer's address, if it is known. */
   readonly from?: string;
 }
@@ -15,6 +17,7 @@ export interface Incoming {
 export interface Zone {
   readonly name: string;
   readonly acceptsAll: boolean;
+  readonly protocols: readonly string[];
   readonly interfaces: readonly string[];
   readonly sources: readonly string[];
   /** The services that the zone or one of its rich rules accepts. */
@@ -33,7 +36,8 @@ export function zonesOf(listing: string): Zone[] {
       const acceptRules: string[] = text.match(/\brule .* accept\b/g) ?? [];
       return {
         name: /^\S*/.exec(text)?.[0] ?? '',
-        acceptsAll: field('target').includes('ACCEPT') || field('protocols').includes('udp'),
+        acceptsAll: field('target').includes('ACCEPT'),
+        protocols: field('protocols'),
         interfaces: field('interfaces'),
         sources: field('sources'),
         services: [
@@ -56,41 +60,51 @@ export function zoneFor({ device, from }: Incoming, zones: readonly Zone[], defa
 }
 
 /** Returns whether a zone accepts a link by other means than a service. */
-export function zoneAccepts({ acceptsAll, ports, acceptRules }: Zone, { port, from }: Incoming): boolean {
+export function zoneAccepts(
+  { acceptsAll, protocols, ports, acceptRules }: Zone,
+  { port, from, protocol = 'udp' }: Incoming,
+): boolean {
   const matches = (rule: string): boolean => {
     if (contains(/source address="(.*?)"/.exec(rule)?.[1] ?? '', from) === false) return false;
     const ruled = /port="(.*?)" protocol="(.*?)"/.exec(rule);
     return ruled === null
-      ? !/ service | icmp-| protocol value="(?!udp)/.test(rule)
-      : listsPort(`${ruled[1]}/${ruled[2]}`, port);
+      ? !new RegExp(` service | icmp-| protocol value="(?!${protocol})`).test(rule)
+      : listsPort(`${ruled[1]}/${ruled[2]}`, port, protocol);
   };
-  return acceptsAll || ports.some((entry) => listsPort(entry, port)) || acceptRules.some(matches);
+  return (
+    acceptsAll ||
+    protocols.includes(protocol) ||
+    ports.some((entry) => listsPort(entry, port, protocol)) ||
+    acceptRules.some(matches)
+  );
 }
 
 /** Applies the output of `ufw status verbose` to a link. */
 export function ufwVerdict(status: string, link: Incoming): 'accepted' | 'denied-by-rule' | 'denied-by-default' {
+  const { port, protocol = 'udp' } = link;
   if (!/^Status: active/m.test(status)) return 'accepted';
   for (const [, to = '', action, source = ''] of status.matchAll(/^(.*?) +(ALLOW|LIMIT|DENY|REJECT) IN +(\S+)/gm)) {
     if (to.includes('(v6)') && isIP(link.from ?? '') !== 6) continue;
     if ((/ on (\S+)/.exec(to)?.[1] ?? link.device) !== link.device) continue;
     const words = to.replace(/ (\(|on ).*/, '').split(' ');
     const ports = words.find((word) => /^\d[\d,:]*(\/[a-z]+)?$/.test(word) && isIP(word) === 0);
-    if (ports === undefined ? /\/(?!udp)[a-z]/.test(to) : !listsPort(ports, link.port)) continue;
-    const isPeer = source.startsWith('Anywhere') || contains(source.replace('/udp', ''), link.from);
+    if (ports === undefined ? new RegExp(`/(?!${protocol})[a-z]`).test(to) : !listsPort(ports, port, protocol))
+      continue;
+    const isPeer = source.startsWith('Anywhere') || contains(source.replace(`/${protocol}`, ''), link.from);
     const allows = action === 'ALLOW' || action === 'LIMIT';
     if (isPeer ?? allows) return allows ? 'accepted' : 'denied-by-rule';
   }
   return /^Default: allow \(incoming\)/m.test(status) ? 'accepted' : 'denied-by-default';
 }
 
-/** Returns whether an entry such as `694`, `690-699/udp` or `53,690:699/udp` includes a UDP port. */
-export function listsPort(entry: string, port: number): boolean {
-  const [ranges = '', protocol = 'udp'] = entry.split('/');
+/** Returns whether an entry such as `694`, `690-699/udp` or `53,690:699/udp` includes a port. */
+export function listsPort(entry: string, port: number, protocol = 'udp'): boolean {
+  const [ranges = '', listed = protocol] = entry.split('/');
   const includes = (range: string): boolean => {
     const [first = 0, last = first] = range.split(/[-:]/).map(Number);
     return first <= port && port <= last;
   };
-  return protocol === 'udp' && ranges.split(',').some(includes);
+  return listed === protocol && ranges.split(',').some(includes);
 }
 
 /** Returns whether a network contains an address, or undefined if either is not an IP address. */

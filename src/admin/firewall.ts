@@ -1,5 +1,5 @@
 /**
- * Asks a running firewalld or ufw whether it blocks a UDP port, and returns the commands that open the port. It changes
+ * Asks a running firewalld or ufw whether it blocks a port, and returns the commands that open the port. It changes
  * nothing. Rules that were written directly with nft or iptables are not examined, so an empty result is no proof that
  * packets pass.
  */
@@ -61,11 +61,11 @@ async function firewalldBlock(link: Incoming, ask: RunQuery): Promise<FirewallBl
     ask(['firewall-cmd', '--get-default-zone']),
   ]);
   const zone = zoneFor(link, zonesOf(zones), defaultZone.trim());
-  const { port } = link;
-  if (zone === undefined || zoneAccepts(zone, link) || (await hasServiceFor(zone, port, ask))) return undefined;
+  const { port, protocol = 'udp' } = link;
+  if (zone === undefined || zoneAccepts(zone, link) || (await hasServiceFor(zone, link, ask))) return undefined;
   // firewalld knows a new service only after a reload, which would discard the user's runtime rules.
   const hasService = port === packagedPort && (await ask(['firewall-cmd', '--info-service=pairbeat'])) !== undefined;
-  const rule = hasService ? 'service=pairbeat' : `port=${port}/udp`;
+  const rule = hasService ? 'service=pairbeat' : `port=${port}/${protocol}`;
   const command = (verb: string, scope: readonly string[]): Argv => [
     'firewall-cmd',
     ...scope,
@@ -83,10 +83,10 @@ async function firewalldBlock(link: Incoming, ask: RunQuery): Promise<FirewallBl
   };
 }
 
-async function hasServiceFor({ services }: Zone, port: number, ask: RunQuery): Promise<boolean> {
+async function hasServiceFor({ services }: Zone, { port, protocol }: Incoming, ask: RunQuery): Promise<boolean> {
   for (const service of services) {
     const ports = /^\s+ports:(.*)$/m.exec((await ask(['firewall-cmd', `--info-service=${service}`])) ?? '')?.[1] ?? '';
-    if (ports.split(' ').some((entry) => listsPort(entry, port))) return true;
+    if (ports.split(' ').some((entry) => listsPort(entry, port, protocol))) return true;
   }
   return false;
 }
@@ -94,13 +94,13 @@ async function hasServiceFor({ services }: Zone, port: number, ask: RunQuery): P
 async function ufwBlock(link: Incoming, ask: RunQuery): Promise<FirewallBlock | undefined> {
   const verdict = ufwVerdict((await ask(['ufw', 'status', 'verbose'])) ?? '', link);
   if (verdict === 'accepted') return undefined;
-  const { port, device } = link;
+  const { port, device, protocol = 'udp' } = link;
   const hasProfile = port === packagedPort && (await ask(['ufw', 'app', 'info', 'Pairbeat'])) !== undefined;
   // The first matching rule decides. Naming the device keeps ufw from taking the new rule for the one that denies.
   const [position, rule] =
     verdict === 'denied-by-rule'
-      ? [['prepend'], ['allow', 'in', 'on', device, 'to', 'any', 'port', String(port), 'proto', 'udp']]
-      : [[], ['allow', hasProfile ? 'Pairbeat' : `${port}/udp`]];
+      ? [['prepend'], ['allow', 'in', 'on', device, 'to', 'any', 'port', String(port), 'proto', protocol]]
+      : [[], ['allow', hasProfile ? 'Pairbeat' : `${port}/${protocol}`]];
   return { firewall: 'ufw', port, open: [['ufw', ...position, ...rule]], undo: [['ufw', 'delete', ...rule]] };
 }
 

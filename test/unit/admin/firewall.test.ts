@@ -58,3 +58,17 @@ it.each([
 ])('after the ufw rules %j it advises %s', async (rules, command) =>
   expect(await commands(ufw(rules))).toEqual([command]),
 );
+
+it.each([
+  [ufw('9664/udp   ALLOW IN   Anywhere'), ['ufw allow 9664/tcp']],
+  [ufw('9664/tcp   ALLOW IN   Anywhere'), []],
+  [
+    firewalld('protocols: udp'),
+    ['', '--permanent '].map((scope) => `firewall-cmd ${scope}--zone=public --add-port=9664/tcp`),
+  ],
+  [firewalld('ports: 9000-9999/tcp'), []],
+])('judges a TCP port by the rules for TCP in %j', async (answers, expected) => {
+  const server = { device: 'eth0', port: 9664, protocol: 'tcp' } as const;
+  const blocks = await findFirewallBlocks([server], async (argv) => answers[argv.slice(1).join(' ')]);
+  expect(blocks.flatMap(({ open }) => open.map((argv) => argv.join(' ')))).toEqual(expected);
+});
