@@ -17,6 +17,8 @@ export interface WebSettings {
   readonly hosts?: readonly string[];
   /** The address of the peer's page. */
   readonly peer?: URL;
+  /** A certificate that the peer's page may present, whatever its names, issuer and dates. */
+  readonly peerCertificateFile?: string;
   /** The environment of the commands that the page runs. The default is that of this process. */
   readonly environment?: Readonly<Record<string, string | undefined>>;
   /** Takes each line of the log of sign-ins and actions. */

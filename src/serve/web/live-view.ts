@@ -14,6 +14,7 @@ export interface LiveViewOptions {
   /** The run directory of this node, or in the demo those of both nodes. */
   readonly runDirs: readonly string[];
   readonly peer: URL | undefined;
+  readonly peerCertificateFile?: string | undefined;
   readonly demoView: (() => DemoView) | undefined;
 }
 
@@ -53,7 +54,11 @@ export class LiveView {
     });
     if (options.peer !== undefined) {
       this.#remote = new NodeFeed(onUpdate);
-      void peerSource(options.peer, () => this.#locals[0]?.feed.view.status)(this.#remote, signal);
+      void peerSource(
+        options.peer,
+        () => this.#locals[0]?.feed.view.status,
+        options.peerCertificateFile,
+      )(this.#remote, signal);
     }
     const intervalMs = options.demoView === undefined ? viewIntervalMs : demoIntervalMs;
     this.#ticker = setInterval(() => this.#update('always'), intervalMs);

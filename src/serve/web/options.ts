@@ -1,7 +1,7 @@
 /** The options of the web page's server, and the check that they can work together. */
 
 import { X509Certificate } from 'node:crypto';
-import { existsSync } from 'node:fs';
+import { existsSync, fstatSync, statSync } from 'node:fs';
 import { BlockList, isIPv6 } from 'node:net';
 import { basename, join } from 'node:path';
 import { createSecureContext } from 'node:tls';
@@ -71,7 +71,15 @@ function loadTls({ tls: files, environment = process.env }: WebSettings): Result
   }
 }
 
-/** A key that only root may read is taken from the systemd credential of the same name, as pairbeat-web has one. */
+function isStandardInput(path: string): boolean {
+  const [input, file] = [fstatSync(0), statSync(path)];
+  return input.dev === file.dev && input.ino === file.ino;
+}
+
+/**
+ * A key that only root may read is taken from the systemd credential of the same name, as pairbeat-web has one.
+ * Credentials fail in some containers, so systemd may also have opened the key as standard input.
+ */
 function readKey(path: string, credentials: string | undefined): Buffer {
   try {
     return readBounded(path, inputBytesMax.settings);
@@ -79,6 +87,7 @@ function readKey(path: string, credentials: string | undefined): Buffer {
     const copy = credentials && join(credentials, basename(path));
     if ((error as NodeJS.ErrnoException).code === 'EACCES' && copy && existsSync(copy))
       return readBounded(copy, inputBytesMax.settings);
+    if (isStandardInput(path)) return readBounded(0, inputBytesMax.settings);
     throw error;
   }
 }

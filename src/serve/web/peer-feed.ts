@@ -1,7 +1,10 @@
 /** Reads `api/status` of the peer's server (`--peer`) once a second, within limits of time and size. */
+import { X509Certificate } from 'node:crypto';
 import { get as getHttp, type IncomingMessage } from 'node:http';
-import { get as getHttps } from 'node:https';
+import { Agent, get as getHttps } from 'node:https';
 import { setTimeout as pause } from 'node:timers/promises';
+import type { TLSSocket } from 'node:tls';
+import { inputBytesMax, readBounded } from '../../client/bounded-input.ts';
 import { answerJsonLimits, withJsonLimits } from '../../core/base/json-limits.ts';
 import { failure, type Result, success } from '../../core/base/result.ts';
 import type { StatusReport } from '../../protocol/status.ts';
@@ -15,12 +18,15 @@ const timeoutMs = 2000;
 /** A daemon sends at most 1 MiB. */
 const answerBytesMax = 2 * 1024 * 1024;
 
+/** It leaves the verdict to `checkCertificate`. A resumed TLS session would show no certificate. */
+const pinningAgent = new Agent({ keepAlive: true, maxCachedSessions: 0, rejectUnauthorized: false });
+
 /** `ownStatus` tells which node the peer should be. */
-export function peerSource(page: URL, ownStatus: () => StatusReport | undefined): FeedSource {
+export function peerSource(page: URL, ownStatus: () => StatusReport | undefined, certificateFile?: string): FeedSource {
   const url = new URL('api/status', page.href.replace(/\/?$/, '/'));
   return async (feed, signal) => {
     while (!signal.aborted) {
-      const read = await readView(url, signal);
+      const read = await readView(url, certificateFile, signal);
       const view = read.ok ? checkNode(read.value, ownStatus(), url) : read;
       if (view.ok) feed.set(view.value);
       else if (!signal.aborted) feed.fail(view.problem);
@@ -35,8 +41,21 @@ function checkNode(view: NodeView, own: StatusReport | undefined, url: URL): Res
   return isPeer ? success(view) : failure('web-peer-wrong', { url: url.href, node });
 }
 
+/** Throws unless the certificate is valid or is the one in the file. The request itself has nothing to hide. */
+function checkCertificate(socket: TLSSocket, file: string): void {
+  if (socket.authorized) return;
+  const pinned = new X509Certificate(readBounded(file, inputBytesMax.settings));
+  if (socket.getPeerCertificate()?.fingerprint256 === pinned.fingerprint256) return;
+  socket.destroy();
+  throw new Error(`its certificate is not the one in ${file}`);
+}
+
 /** Redirects are not followed, so the server connects only to the address that it was given. */
-async function readView(url: URL, stopped: AbortSignal): Promise<Result<NodeView>> {
+async function readView(
+  url: URL,
+  certificateFile: string | undefined,
+  stopped: AbortSignal,
+): Promise<Result<NodeView>> {
   const unusable = (reason: string): Result<never> => failure('web-peer-unusable', { url: url.href, reason });
   const limit = new AbortController();
   const abort = (): void => limit.abort();
@@ -44,8 +63,10 @@ async function readView(url: URL, stopped: AbortSignal): Promise<Result<NodeView
   stopped.addEventListener('abort', abort);
   try {
     const response = await new Promise<IncomingMessage>((resolve, reject) => {
-      (url.protocol === 'https:' ? getHttps : getHttp)(url, { signal: limit.signal }, resolve).on('error', reject);
+      const options = { signal: limit.signal, ...(certificateFile !== undefined && { agent: pinningAgent }) };
+      (url.protocol === 'https:' ? getHttps : getHttp)(url, options, resolve).on('error', reject);
     });
+    if (certificateFile !== undefined) checkCertificate(response.socket as TLSSocket, certificateFile);
     const chunks: Buffer[] = [];
     let bytes = 0;
     for await (const chunk of response) {

@@ -47,7 +47,7 @@ export class WebServer {
 
   /** `address` is the one that the server has bound. */
   constructor(options: WebOptions, address: string, { tls, demoAccount }: Credentials) {
-    const { demo, peer } = options;
+    const { demo, peer, peerCertificateFile } = options;
     const runDirs = demo?.runDirs ?? [options.runDir];
     const daemons = new LocalDaemons(runDirs);
     const names = ['localhost', hostname(), hostname().replace(/\..*/, ''), ...(options.hosts ?? [])];
@@ -64,7 +64,10 @@ export class WebServer {
       log: this.#log,
       nowMs: options.nowMs ?? (() => performance.now()),
     });
-    this.#streams = new EventStreams({ runDirs, peer, demoView: demo && (() => demo.view()) }, options.stuckMs);
+    this.#streams = new EventStreams(
+      { runDirs, peer, peerCertificateFile, demoView: demo && (() => demo.view()) },
+      options.stuckMs,
+    );
     this.#routes = {
       ...sessionRoutes(this.#access),
       ...statusRoutes(daemons),

@@ -16,6 +16,7 @@ import { type CommonOptions, directoriesOf, invocationOf, type Session, withComm
 interface Options extends CommonOptions, MetricSettings {
   readonly listen: string;
   readonly peer?: string;
+  readonly peerCert?: string;
   readonly users?: string;
   readonly actions?: boolean;
   readonly tlsCert?: string;
@@ -33,6 +34,7 @@ export function addServe(program: Command, session: Session): void {
     .option('--listen <address>', 'address and port: 127.0.0.1:9664, [::1]:9664, 0.0.0.0:9664', defaultListen)
     .addOption(metricLabelsOption())
     .option('--peer <url>', "address of the peer's page, to show its view when the nodes disagree")
+    .option('--peer-cert <file>', "certificate of the peer's page (PEM), if no authority vouches for it")
     .option('--users <file>', 'accounts of the page (web-users in the configuration directory)')
     .option('--actions', 'let operators who have signed in run actions')
     .option('--tls-cert <file>', 'serve HTTPS with this certificate (PEM); sign-in needs it, except on loopback')
@@ -86,7 +88,10 @@ function webSettingsOf(options: Options, haDir: string): Result<WebSettings> {
   // The text is not repeated, because it may hold a password.
   if (options.peer !== undefined && peer === undefined)
     return misuse('--peer takes an address such as http://node2:9664, without a user, a query or a fragment.');
+  if (options.peerCert !== undefined && peer?.protocol !== 'https:')
+    return misuse('--peer-cert needs --peer with an https address.');
   return success({
+    ...(options.peerCert !== undefined && { peerCertificateFile: options.peerCert }),
     users: { file: users ?? join(haDir, accountsFileName), isRequired: users !== undefined },
     hasActions: options.actions === true,
     hosts,
