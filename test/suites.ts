@@ -527,6 +527,22 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'task-alert',
+    purpose: 'pairbeat add alert with a real mail server and a login, also when it is interrupted',
+    tier: 'release',
+    program: program('system/tasks/alert.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
+    name: 'task-web',
+    purpose: 'pairbeat add web gives a page that a client trusts, also when it is interrupted',
+    tier: 'release',
+    program: program('system/tasks/web.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'requests',
     purpose: 'A request finds a hung or failing service, and the drill sends it from the other host',
     tier: 'release',

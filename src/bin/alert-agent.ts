@@ -19,7 +19,7 @@ function fail(reason: string): never {
 const [name = '', file = ''] = process.argv.slice(2);
 const user = await findUser(name);
 if (user === undefined)
-  fail(`the agent was not run, because the user ${name} does not exist; see docs/configure/alerts.md`);
+  fail(`the agent was not run, because the user ${name} does not exist; see docs/reference/alerts.md`);
 const env = restoreVariables({ ...process.env, HOME: user.home ?? '/', USER: name, LOGNAME: name });
 const cannotRun = (reason: string): never => fail(`the agent cannot be run as ${name}: ${reason}`);
 try {

@@ -12,6 +12,7 @@ import { promotedSuffix } from '../core/config/crm-configuration.ts';
 import { administrationMessages } from './administration.ts';
 import { agentTestMessages } from './agent-test.ts';
 import { agentMessages } from './agents.ts';
+import { alertAndWebSetupMessages } from './alert-and-web-setup.ts';
 import { alertMessages } from './alerts.ts';
 import { attributeMessages } from './attributes.ts';
 import { checkMessages } from './checks.ts';
@@ -113,6 +114,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Files that are kept equal': keptFileMessages,
   'Adding and removing resources': resourceTaskMessages,
   'Replacing a host': replaceMessages,
+  'Setting up alerts and the web page': alertAndWebSetupMessages,
   'Readiness checks': readinessMessages,
   'The unit guard': unitGuardMessages,
   'Sick hosts': sickHostMessages,

@@ -13,7 +13,7 @@ export const webServerMessages = {
   'web-tls-unusable': {
     what: 'The certificate {certificateFile} and the key {keyFile} cannot be used: {reason}.',
     advice:
-      'Both must be readable PEM files that belong together, without a passphrase. For the unit pairbeat-web, a key that only root may read must be /etc/ha.d/web-key.pem. If systemd cannot pass that file on, as in some containers, give the group haclient read access to it.',
+      'Both must be readable PEM files that belong together, without a passphrase. For the unit pairbeat-web, a key that only root may read must be /etc/ha.d/web-key.pem. If systemd cannot pass that file on, as in some containers, run "pairbeat add web", or give the group haclient read access to it.',
   },
   'web-users-unreadable': {
     what: 'The accounts in {path} cannot be read ({error}).',
@@ -37,22 +37,25 @@ export const webServerMessages = {
   'web-password-unusable': { what: 'The password was not accepted: {reason}.', meaning: 'Nothing was changed.' },
   'web-no-accounts': {
     what: 'This server has no accounts to sign in with.',
-    advice: 'Create one on this node with "pairbeat web-user add NAME".',
+    advice: 'Run "pairbeat add web", or create one on this node with "pairbeat web-user add NAME".',
   },
   'web-tls-needed': {
     what: 'Signing in over the network needs TLS, which this server does not have.',
-    advice: 'Start it with --tls-cert and --tls-key, or let it listen on 127.0.0.1 and use an SSH tunnel.',
+    advice:
+      'Run "pairbeat add web", start it with --tls-cert and --tls-key, or let it listen on 127.0.0.1 and use an SSH tunnel.',
   },
   'web-rights-missing': {
     what: 'This server lacks the rights of the group haclient, so it shows only what every user may see.',
-    advice: 'Run "systemctl disable --now pairbeat-serve" and "systemctl enable --now pairbeat-web".',
+    advice:
+      'Run "pairbeat add web", or "systemctl disable --now pairbeat-serve" and "systemctl enable --now pairbeat-web".',
   },
   'web-sign-in-needed': { what: 'This needs a sign-in.', advice: 'Sign in. A session ends after 15 idle minutes.' },
   'web-sign-in-refused': { what: 'The name or the password is wrong.' },
   'web-sign-in-limited': { what: 'Too many sign-ins have failed.', advice: 'Try again in {seconds} seconds.' },
   'web-actions-off': {
     what: 'Actions are switched off on this server.',
-    advice: 'Create an account with "pairbeat web-user add NAME --role operator", and start the server with --actions.',
+    advice:
+      'Run "pairbeat add web --user NAME". In haresources mode, run "pairbeat web-user add NAME --role operator", and start the server with --actions.',
   },
   'web-viewer-only': {
     what: 'This account is a viewer, and may not run actions.',
@@ -90,7 +93,8 @@ export const webServerMessages = {
   },
   'web-peer-unreachable': {
     what: "The peer's server at {url} cannot be reached: {reason}.",
-    advice: 'If the peer is up, check its "pairbeat serve". For a private certificate, set NODE_EXTRA_CA_CERTS here.',
+    advice:
+      'If the peer is up, check its "pairbeat serve". After a change of its certificate or address, repeat "pairbeat add web", or set --peer and --peer-cert here.',
   },
   'web-peer-unusable': {
     what: "The answer of the peer's server at {url} cannot be used: {reason}.",

@@ -5,6 +5,7 @@ import { bootCheck } from './host/boot-check.ts';
 import { filesCheck } from './host/files-check.ts';
 import { pathsCheck } from './host/paths-check.ts';
 import { taskCheck } from './host/task-check.ts';
+import { webCheck } from './host/web-check.ts';
 import { acceptable } from './ports/acceptable.ts';
 import { backendsCheck } from './ports/backends-check.ts';
 import { portsCheck } from './ports/ports-check.ts';
@@ -19,6 +20,7 @@ export const checks: readonly Check[] = [
   bootCheck(),
   taskCheck,
   filesCheck,
+  webCheck,
   acceptable(portsCheck),
   acceptable(backendsCheck),
 ];

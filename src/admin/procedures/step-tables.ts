@@ -8,6 +8,8 @@ const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   resources: async () => (await import('./resources/host-steps.ts')).hostSteps,
   database: async () => (await import('./postgresql/node/give-back.ts')).databaseSteps,
   dissolve: async () => (await import('./dissolve/host-steps.ts')).dissolveSteps,
+  alerts: async () => (await import('./alerts/node-steps.ts')).alertSteps,
+  web: async () => (await import('./web/node-steps.ts')).webSteps,
   boot: async () => (await import('./rolling/boot.ts')).bootSteps,
   patch: async () => (await import('./patch/command-unit.ts')).commandSteps,
   files: async () => (await import('./files/parcels.ts')).parcelSteps,

@@ -14,4 +14,8 @@ export const tasks: Readonly<Record<string, () => Promise<RecordedTask<unknown>>
   'remove --all': async () => (await import('./dissolve/remove-all.ts')).removeAll,
   replace: async () =>
     (await import('./replace/task.ts')).replaceTask((await import('./replace/login.ts')).withUnattendedLogin),
+  'add alert': async () => (await import('./alerts/tasks.ts')).addAlertTask,
+  'remove alert': async () => (await import('./alerts/tasks.ts')).removeAlertTask,
+  'add web': async () => (await import('./web/tasks.ts')).addWebTask,
+  'remove web': async () => (await import('./web/tasks.ts')).removeWebTask,
 };

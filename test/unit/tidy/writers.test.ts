@@ -32,6 +32,7 @@ function writesDirectly(text: string): boolean {
 const direct: Readonly<Record<string, string>> = {
   'writes a block that nobody reads': 'io/health/disk-probe',
   'syncs by itself': `
+    admin/procedures/settings/settings-files
     admin/procedures/init/set-aside admin/rewrite-file io/files/file-operations io/files/spare-files io/journal/export
     postgresql/rejoin/diverged-wal postgresql/rejoin/full-copy postgresql/rejoin/own-files postgresql/rejoin/storage
     postgresql/rejoin/rewind-directory postgresql/rejoin/tablespaces

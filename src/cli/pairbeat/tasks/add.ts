@@ -5,13 +5,17 @@ import type { Session } from '../session.ts';
 import { addFiles } from './add-files.ts';
 import { addPostgresql } from './add-postgresql.ts';
 import { addAddress, addService } from './add-resources.ts';
+import { addAlert } from './alert-commands.ts';
 import { declareTask, type TaskCommand, withTaskOptions } from './task-command.ts';
+import { addWeb } from './web-commands.ts';
 
 const kinds: Readonly<Record<string, TaskCommand>> = {
   service: addService,
   address: addAddress,
   postgresql: addPostgresql,
   files: addFiles,
+  alert: addAlert,
+  web: addWeb,
 };
 
 const overview = (): string => `Usage: pairbeat add KIND [options]

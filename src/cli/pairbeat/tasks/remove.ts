@@ -3,11 +3,15 @@ import type { Command } from 'commander';
 import type { Session } from '../session.ts';
 import { declareKind, typedKind } from './add.ts';
 import { removeFiles } from './add-files.ts';
+import { removeAlert } from './alert-commands.ts';
 import { declareTask, type TaskCommand } from './task-command.ts';
+import { removeWeb } from './web-commands.ts';
 
 const kinds: Readonly<Record<string, TaskCommand>> = {
   // The key is the word after `remove`.
   files: removeFiles,
+  alert: removeAlert,
+  web: removeWeb,
 };
 
 const removeResource: TaskCommand<{ readonly all?: boolean }> = {

@@ -49,15 +49,15 @@ export function makeCertificateRequest(name: string, unit?: string): Result<Cert
   });
 }
 
-function subjectPart(type: string, value: string): Buffer {
+export function subjectPart(type: string, value: string): Buffer {
   return der(tags.set, der(tags.sequence, oid(type), der(tags.text, Buffer.from(value))));
 }
 
-function oid(hex: string): Buffer {
+export function oid(hex: string): Buffer {
   return der(tags.oid, Buffer.from(hex, 'hex'));
 }
 
-function der(tag: number, ...parts: Buffer[]): Buffer {
+export function der(tag: number, ...parts: Buffer[]): Buffer {
   const content = Buffer.concat(parts);
   return Buffer.concat([Buffer.of(tag, ...lengthBytes(content.length)), content]);
 }
