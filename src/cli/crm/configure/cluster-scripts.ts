@@ -127,16 +127,21 @@ export const clusterScripts: readonly ClusterScript[] = [
   },
   {
     name: 'fencing',
-    summary: "a fence device for each node's BMC (IPMI, iLO, iDRAC)",
+    summary: 'a fence device for each node, untested; "pairbeat add fencing" also tests them',
     ingredients: (nodes) => [
       { name: 'agent', meaning: 'fence agent', standard: 'fence_ipmilan' },
       ...nodes.map((node) => ({ name: node, meaning: `address of the BMC of ${node}` })),
       { name: 'username', meaning: 'user name on the BMCs' },
       { name: 'password', meaning: 'password of that user' },
+      { name: 'lanplus', meaning: '1 for IPMI 2.0, which most BMCs require', standard: '' },
+      ...nodes.map((node) => ({ name: `${node}.plug`, meaning: `guest or outlet of ${node}`, standard: '' })),
     ],
-    lines: ({ agent = '', username = '', password = '', ...values }, nodes) => [
+    lines: ({ agent = '', username = '', password = '', lanplus = '', ...values }, nodes) => [
       ...nodes.flatMap((node, at) => {
-        const bmc = { ip: values[node]!, username, password, pcmk_host_list: node };
+        const plug = values[`${node}.plug`] ?? '';
+        // Otherwise this agent takes the name of the fenced node for that of the hypervisor.
+        const pve_node_auto = agent === 'fence_pve' ? '1' : '';
+        const bmc = { ip: values[node]!, username, password, lanplus, plug, pve_node_auto, pcmk_host_list: node };
         // One device is delayed, so that the nodes do not fence each other at the same moment in a partition.
         const delayed = at === 0 ? { ...bmc, pcmk_delay_base: '5s' } : bmc;
         return [

@@ -31,3 +31,12 @@ it('refuses a missing required parameter and an unknown one', async () => {
   expect((await fixture.crm(['script', 'run', 'virtual-op'])).error).toContain('did you mean virtual-ip?');
   expect((await fixture.crm(['script', 'show', 'fencing'])).out).toContain('address of the BMC of beta');
 });
+
+it.each([
+  ['lanplus=1', /fence-alpha .*lanplus=1.*fence-beta .*lanplus=1/s],
+  ['agent=fence_pve alpha.plug=101 beta.plug=102', /fence-alpha .*plug=101\W+pve_node_auto=1.*fence-beta .*plug=102/s],
+])('passes %s on to the fence devices', async (words, expected) => {
+  const example = clusterScripts.find((each) => each.name === 'fencing')!.example;
+  expect(await fixture.crm(['script', 'run', ...`${example} ${words}`.split(' ')])).toMatchObject({ code: 0 });
+  expect((await fixture.crm(['configure', 'show'])).out).toMatch(expected);
+});
