@@ -383,6 +383,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'task-fencing',
+    purpose: 'pairbeat add fencing with the stock agents, also interrupted',
+    tier: 'release',
+    program: program('system/tasks/fencing.ts'),
+    needs: ['hosts'],
+    load: 'waits',
+  },
+  {
     name: 'ansible',
     purpose: 'The Ansible role sets up, changes and upgrades a pair',
     tier: 'release',

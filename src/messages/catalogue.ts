@@ -29,6 +29,7 @@ import { diskFencingMessages } from './disk-fencing.ts';
 import { drillMessages } from './drill.ts';
 import { everydayMessages } from './everyday.ts';
 import { fencingMessages } from './fencing.ts';
+import { fencingCommandMessages } from './fencing-commands.ts';
 import { healthMessages } from './health.ts';
 import { importMessages } from './import.ts';
 import { keepalivedImportMessages } from './import-keepalived.ts';
@@ -91,6 +92,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Nodes and failover': nodeMessages,
   'Protection states': protectionMessages,
   Fencing: fencingMessages,
+  'Adding and removing fence devices': fencingCommandMessages,
   'SBD and storage fencing': diskFencingMessages,
   Quorum: quorumMessages,
   'Witness and lease': witnessMessages,

@@ -13,8 +13,7 @@ export const postgresqlCommandMessages = {
   'postgresql-needs-fencing': {
     what: 'The pair has neither a fence device for each node nor a witness that watchdogs enforce.',
     meaning: 'After a network failure, both nodes could accept writes.',
-    advice:
-      'Configure a fence device and set stonith-enabled=true (docs/configure/fencing.md), or run "pairbeat witness add" with --watchdog.',
+    advice: 'Run "pairbeat add fencing" (docs/configure/fencing.md), or run "pairbeat witness add" with --watchdog.',
   },
   'postgresql-weak-key': {
     what: 'The key in authkeys is too weak to encrypt the messages to the peer.',

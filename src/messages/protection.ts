@@ -21,7 +21,7 @@ export const protectionMessages: MessageTable = {
   'protection-none': {
     what: withoutFencing,
     advice:
-      'Add a witness (docs/configure/witness.md) or a fence device (docs/configure/fencing.md). Without either, use two links that share no cable, switch or device.',
+      'Add a witness (docs/configure/witness.md) or fence devices ("pairbeat add fencing" in crm mode; docs/configure/fencing.md). Without either, use two links that share no cable, switch or device.',
   },
   'protection-fencing-disabled': {
     what: fencingDisabled,
@@ -33,7 +33,8 @@ export const protectionMessages: MessageTable = {
   },
   'protection-links-only': {
     what: withoutFencing,
-    advice: 'Add a witness (docs/configure/witness.md) or a fence device (docs/configure/fencing.md).',
+    advice:
+      'Add a witness (docs/configure/witness.md) or fence devices ("pairbeat add fencing" in crm mode; docs/configure/fencing.md).',
   },
   'protection-wrong-outlet': {
     what: 'The fence device {device} of {node} reports {other} as off although it runs, so it could confirm a fencing that has not happened.',
@@ -60,7 +61,7 @@ export const protectionMessages: MessageTable = {
   'protection-fence-none-in-cib': {
     what: '{node} has no fence device that can fence {other}, so it would not take over if {other} failed.',
     advice:
-      'Add a stonith resource for {other} with "crm configure primitive" (docs/configure/fencing.md), or a witness (docs/configure/witness.md). "crm doctor" checks the existing devices.',
+      'Add a device for {other} with "pairbeat add fencing" (docs/configure/fencing.md), or a witness (docs/configure/witness.md). "crm doctor" checks the existing devices.',
   },
   'protection-fence-unasked': {
     what: '{device}, with which {node} would fence {other}, has not answered yet.',

@@ -14,6 +14,7 @@ const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   patch: async () => (await import('./patch/command-unit.ts')).commandSteps,
   files: async () => (await import('./files/parcels.ts')).parcelSteps,
   fileSync: async () => (await import('./files/sync.ts')).syncSteps,
+  fencing: async () => (await import('./fencing/host-steps.ts')).fencingSteps,
 };
 
 export async function performRelayedStep(

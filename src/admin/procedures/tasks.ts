@@ -18,4 +18,6 @@ export const tasks: Readonly<Record<string, () => Promise<RecordedTask<unknown>>
   'remove alert': async () => (await import('./alerts/tasks.ts')).removeAlertTask,
   'add web': async () => (await import('./web/tasks.ts')).addWebTask,
   'remove web': async () => (await import('./web/tasks.ts')).removeWebTask,
+  'add fencing': async () => (await import('./fencing/add.ts')).addFencing,
+  'remove fencing': async () => (await import('./fencing/remove.ts')).removeFencing,
 };

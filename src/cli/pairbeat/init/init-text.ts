@@ -138,7 +138,7 @@ function verdictText(columns: number, { peer, usesSudo }: UsedLogin, status: Sta
     `    ${command.join(' ')}\n`,
     ...notes.map((note) => wrap(note, columns, '  ')),
     wrap(
-      'Or add a fence device for each node (docs/configure/fencing.md). Either turns the protection on as soon as it works.',
+      'Or add a fence device for each node ("pairbeat add fencing" in crm mode; docs/configure/fencing.md). Either turns the protection on as soon as it works.',
       columns,
       '  ',
     ),

@@ -6,6 +6,7 @@ import { addFiles } from './add-files.ts';
 import { addPostgresql } from './add-postgresql.ts';
 import { addAddress, addService } from './add-resources.ts';
 import { addAlert } from './alert-commands.ts';
+import { addFencing } from './fencing.ts';
 import { declareTask, type TaskCommand, withTaskOptions } from './task-command.ts';
 import { addWeb } from './web-commands.ts';
 
@@ -16,6 +17,7 @@ const kinds: Readonly<Record<string, TaskCommand>> = {
   files: addFiles,
   alert: addAlert,
   web: addWeb,
+  fencing: addFencing,
 };
 
 const overview = (): string => `Usage: pairbeat add KIND [options]

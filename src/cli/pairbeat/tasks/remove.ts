@@ -4,6 +4,7 @@ import type { Session } from '../session.ts';
 import { declareKind, typedKind } from './add.ts';
 import { removeFiles } from './add-files.ts';
 import { removeAlert } from './alert-commands.ts';
+import { removeFencing } from './fencing.ts';
 import { declareTask, type TaskCommand } from './task-command.ts';
 import { removeWeb } from './web-commands.ts';
 
@@ -12,6 +13,7 @@ const kinds: Readonly<Record<string, TaskCommand>> = {
   files: removeFiles,
   alert: removeAlert,
   web: removeWeb,
+  fencing: removeFencing,
 };
 
 const removeResource: TaskCommand<{ readonly all?: boolean }> = {

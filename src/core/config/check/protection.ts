@@ -71,8 +71,8 @@ export function configuredProtection(configuration: Configuration, hasCib = fals
       reason:
         'with stonith-enabled=false, the resources of a silent peer are started without fencing, so they can run on both nodes',
       advice: crm.awaitsFencing
-        ? `add a witness (pairbeat witness add) or fence devices (docs/configure/fencing.md); ${whenReady}`
-        : 'set stonith-enabled=true with a fence device for each node (docs/configure/fencing.md), or add a witness (pairbeat witness add)',
+        ? `add a witness (pairbeat witness add) or fence devices (pairbeat add fencing); ${whenReady}`
+        : 'set stonith-enabled=true with a fence device for each node (pairbeat add fencing), or add a witness (pairbeat witness add)',
     };
   }
   // Several links over one device share its cable.

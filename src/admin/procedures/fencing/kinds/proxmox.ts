@@ -1,0 +1,104 @@
+/** A host or cluster of Proxmox VE, and its virtual machines. */
+import { type JsonParser, jsonParser } from '../../../../core/base/json.ts';
+import { type Result, success } from '../../../../core/base/result.ts';
+import { fetchJson, passwordOf, send, type WebRequest, webParameters } from './https.ts';
+import { type Kind, type Login, type Machine, macsIn, unusable } from './kind.ts';
+
+interface Guest {
+  readonly vmid: number;
+  readonly node: string;
+  readonly type: string;
+  readonly name?: string;
+  readonly status?: string;
+}
+
+interface Session {
+  readonly guests: readonly Guest[];
+  requestTo(path: string): WebRequest;
+}
+
+const parseObject: JsonParser<{ readonly data: Readonly<Record<string, unknown>> }> = jsonParser({
+  type: 'object',
+  required: ['data'],
+  properties: { data: { type: 'object' } },
+});
+const parseGuests: JsonParser<{ readonly data: readonly Guest[] }> = jsonParser({
+  type: 'object',
+  required: ['data'],
+  properties: {
+    data: {
+      type: 'array',
+      items: {
+        type: 'object',
+        required: ['vmid', 'node', 'type'],
+        properties: { vmid: { type: 'integer' }, node: { type: 'string' }, name: { type: 'string' } },
+      },
+    },
+  },
+});
+
+const guestsMax = 500;
+const pathOf = ({ node, vmid }: Guest): string => `nodes/${node}/qemu/${vmid}`;
+
+async function logIn(login: Login): Promise<Result<Session>> {
+  const plain = (path: string, headers = {}): WebRequest => ({
+    port: 8006,
+    path: `/api2/json/${path}`,
+    headers: { 'content-type': 'application/x-www-form-urlencoded', ...headers },
+  });
+  const body = String(new URLSearchParams({ username: login.user, password: passwordOf(login) }));
+  const granted = await fetchJson(login, { ...plain('access/ticket'), body }, parseObject);
+  if (!granted.ok) return granted;
+  const { ticket, CSRFPreventionToken, NeedTFA } = granted.value.data;
+  if (NeedTFA) return unusable(login, `${login.user} needs a second factor, which the fence agent cannot give`);
+  const requestTo = (path: string): WebRequest =>
+    plain(path, { cookie: `PVEAuthCookie=${ticket}`, CSRFPreventionToken });
+  const listed = await fetchJson(login, requestTo('cluster/resources?type=vm'), parseGuests);
+  if (!listed.ok) return listed;
+  const guests = listed.value.data.filter(({ type, status }) => type === 'qemu' && status === 'running');
+  return guests.length > guestsMax
+    ? unusable(login, `${login.user} sees more than ${guestsMax} guests, so give it access to the two nodes only`)
+    : success({ guests, requestTo });
+}
+
+export const proxmox: Kind = {
+  agent: 'fence_pve',
+  async list(login) {
+    const session = await logIn(login);
+    if (!session.ok) return session;
+    const machines: Machine[] = [];
+    for (const guest of session.value.guests) {
+      const config = await fetchJson(login, session.value.requestTo(`${pathOf(guest)}/config?current=1`), parseObject);
+      if (!config.ok) return config;
+      const { data } = config.value;
+      const cards = Object.keys(data).flatMap((key) => (/^net\d+$/.test(key) ? [data[key]] : []));
+      const uuid = /uuid=([\da-f-]+)/i.exec(String(data['smbios1']))?.[1] ?? '';
+      machines.push({ handle: String(guest.vmid), name: guest.name ?? '', uuid, macs: macsIn(cards.join()) });
+    }
+    return success(machines);
+  },
+  async isReadOnly(login, { handle }) {
+    const session = await logIn(login);
+    if (!session.ok) return false;
+    const rights = await fetchJson(
+      login,
+      session.value.requestTo(`access/permissions?path=/vms/${handle}`),
+      parseObject,
+    );
+    return rights.ok && !JSON.stringify(rights.value.data).includes('"VM.PowerMgmt"');
+  },
+  async restart(login, { handle }) {
+    const session = await logIn(login);
+    if (!session.ok) return session;
+    const guest = session.value.guests.find(({ vmid }) => String(vmid) === handle);
+    if (guest === undefined) return unusable(login, `its guest ${handle} does not run`);
+    return send(login, { ...session.value.requestTo(`${pathOf(guest)}/status/reset`), body: '' });
+  },
+  parameters: (login, { handle }, node) => ({
+    ...webParameters(login),
+    // Otherwise the agent takes the name of the fenced node for that of the hypervisor.
+    pve_node_auto: '1',
+    pcmk_host_map: `${node}:${handle}`,
+    pcmk_host_check: 'dynamic-list',
+  }),
+};

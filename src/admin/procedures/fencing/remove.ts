@@ -1,0 +1,81 @@
+/** `pairbeat remove fencing`: removes the devices `fence-NODE`, and turns fencing off if nothing else protects the pair. */
+import { failure, success } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import { parseBoolean } from '../../../core/cib/values.ts';
+import { primitivesWithin } from '../../resources.ts';
+import { valueIn } from '../postgresql/configured.ts';
+import type { Task } from '../runner/task.ts';
+import { type FencingSetup, isEnabled, readSetup, withSetup } from './devices.ts';
+import { discardUnused } from './host-steps.ts';
+import { reportProtection } from './protection.ts';
+
+interface RemovalPlan {
+  readonly former: FencingSetup;
+  /** What protects the pair afterwards, in words. */
+  readonly remaining?: string | undefined;
+}
+
+/** Returns a resource whose data two active nodes would damage. */
+const resourceWithData = ({ configuration }: Cib): string | undefined =>
+  configuration.resources.find(
+    (resource) =>
+      (resource.kind === 'clone' && (resource.legacyMaster || parseBoolean(valueIn(resource.meta, 'promotable')))) ||
+      primitivesWithin(resource).some(({ type = '' }) => /^(Filesystem|LVM|LVM-activate|ZFS)$/.test(type)),
+  )?.id;
+
+const namesOf = ({ devices }: FencingSetup): string[] => devices.map(({ id }) => id);
+
+export const removeFencing: Task<object, RemovalPlan> = {
+  name: 'remove fencing',
+  question: 'Remove the fence devices?',
+  async check(_, { pair }) {
+    const [cib, status] = await Promise.all([pair.readCib(), pair.status()]);
+    if (!cib.ok) return cib;
+    if (!status.ok) return status;
+    const read = readSetup(cib.value, pair.nodes);
+    if (!read.ok) return read;
+    const former = read.value;
+    const { fencing, witness } = status.value;
+    const others = (fencing?.devices ?? []).map(({ name }) => name).filter((name) => !namesOf(former).includes(name));
+    if (former.devices.length === 0) {
+      const rest =
+        others.length === 0 ? [] : [`Remove ${others.join(', ')} with "crm configure delete", or from ha.cf.`];
+      return success({
+        unchanged: { lines: ['The pair has no device from "pairbeat add fencing".', ...rest], data: { removed: [] } },
+      });
+    }
+    if (cib.value.configuration.fencingTopology.length > 0) return failure('fencing-topology-in-use');
+    const remaining = [...others, ...(witness?.hasWatchdogs ? ['the witness'] : [])].join(', ') || undefined;
+    const resource = remaining === undefined && isEnabled(former) ? resourceWithData(cib.value) : undefined;
+    return resource === undefined
+      ? success({ plan: { former, remaining } })
+      : failure('fencing-still-needed', { resource });
+  },
+  describe: ({ former, remaining }) => ({
+    lines: [
+      remaining === undefined
+        ? 'Fencing is turned off. Without another protection, a network failure can then make resources run on both nodes.'
+        : `The pair then relies on ${remaining}.`,
+      'The services keep running.',
+    ],
+    data: { removed: namesOf(former) },
+  }),
+  steps({ former, remaining }, { pair }) {
+    // As after `pairbeat init`, the next protection turns fencing on again.
+    const off = { enabled: 'false', whenReady: isEnabled(former) ? former.whenReady && 'true' : former.whenReady };
+    const setup = { ...former, devices: [], constraints: [], ...(remaining === undefined && off) };
+    return [
+      {
+        title: `Remove ${namesOf(former).join(' and ')}`,
+        perform: () => pair.changeCib((cib) => withSetup(cib, pair.nodes, setup)),
+        undo: () => pair.changeCib((cib) => withSetup(cib, pair.nodes, former)),
+      },
+      {
+        title: 'Delete the credentials on both nodes',
+        isIrreversible: true,
+        perform: () => discardUnused(pair),
+      },
+    ];
+  },
+  report: ({ remaining }, context) => reportProtection(context, remaining === undefined ? 'UNPROTECTED' : 'PROTECTED'),
+};
