@@ -116,8 +116,8 @@ export const keptFileMessages = {
     advice: 'Repeat the command in a minute.',
   },
   'kept-files-test-failed': {
-    what: 'The changed files of {node} are not copied, because "{test}" fails there: {error}.',
-    advice: 'Correct the files on {node}.',
+    what: 'The changed files are not copied, because "{test}" fails on {node}: {error}.',
+    advice: 'Correct them, or discard the change with "pairbeat files keep PEER PATH".',
   },
   'kept-files-rejected': {
     what: '{node} has gone back to its previous files, because "{test}" fails there with the new ones: {error}.',

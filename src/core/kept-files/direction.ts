@@ -22,11 +22,15 @@ export interface Agreement extends Lineage {
 /** `touched` means that the files were written, and equal the agreement nevertheless. */
 export type Drift = 'none' | 'touched' | 'edited' | Doubt;
 
+export type Since = Lineage & { readonly drift: Drift };
+
 export interface Side {
   readonly node: string;
   readonly digest: string;
   /** It is undefined on a host that has never agreed, or has lost its state directory. */
-  readonly since: (Lineage & { readonly drift: Drift }) | undefined;
+  readonly since: Since | undefined;
+  /** One host records an agreement as a proposal first, so that a power cut between the two records leaves neither behind. */
+  readonly proposed?: Since | undefined;
 }
 
 export type Direction =
@@ -65,8 +69,17 @@ export function driftOf(agreed: Agreement, present: readonly DatedEntry[], bootM
   return changes.some(isTruncated) ? 'truncated' : 'edited';
 }
 
-export function directionOf(one: Side, other: Side): Direction {
-  if (one.digest === other.digest) return { kind: 'equal' };
+/** A proposal counts as an agreement once the peer has recorded it. */
+function withProposal(side: Side, { since }: Side): Side {
+  const id = side.proposed?.id;
+  return id !== undefined && (since?.id === id || since?.earlier.includes(id))
+    ? { ...side, since: side.proposed }
+    : side;
+}
+
+export function directionOf(first: Side, second: Side): Direction {
+  if (first.digest === second.digest) return { kind: 'equal' };
+  const [one, other] = [withProposal(first, second), withProposal(second, first)];
   for (const { node, since } of [one, other]) {
     if (since === undefined) return { kind: 'doubt', node, doubt: 'unrecorded' };
     if (isDoubt(since.drift)) return { kind: 'doubt', node, doubt: since.drift };

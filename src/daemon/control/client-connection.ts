@@ -198,8 +198,9 @@ async function answerRequest(
 ): Promise<void> {
   const { verb, args, id } = request;
   // A notice is an event of the history, which a reader of the history would then have to read again.
-  // A drill sends many requests in a second.
-  const level = verb === 'history' || verb === 'askAsClient' ? 'debug' : 'notice';
+  // A drill and a copy of files send many requests in a second.
+  const isPiece = verb === 'procedureStep' && (args as VerbArguments['procedureStep']).table === 'files';
+  const level = verb === 'history' || verb === 'askAsClient' || isPiece ? 'debug' : 'notice';
   if (verbs[verb].rights !== 'read') service.log.write(level, auditLine(request, caller));
   try {
     const outcome = service.handle(...([verb, args, caller] as VerbCall));

@@ -27,8 +27,12 @@ export interface Version {
   readonly paths: readonly string[];
 }
 
+/** The keys are paths. */
+export type Agreements = Readonly<Record<string, (Agreement & { readonly stamp: string }) | undefined>>;
+
 export interface KeptState {
-  readonly agreed: Readonly<Record<string, (Agreement & { readonly stamp: string }) | undefined>>;
+  readonly agreed: Agreements;
+  readonly proposed: Agreements;
   /** The latest comes first. */
   readonly versions: readonly Version[];
   /** The units that still have to be reloaded. */
@@ -70,7 +74,10 @@ export const parseSettings: JsonParser<{ readonly sets: PathSet[] }> = jsonParse
     },
   },
 });
-const parseState: JsonParser<KeptState> = jsonParser({ type: 'object', required: ['agreed', 'versions', 'unloaded'] });
+const parseState: JsonParser<KeptState> = jsonParser({
+  type: 'object',
+  required: ['agreed', 'proposed', 'versions', 'unloaded'],
+});
 const parseJournal: JsonParser<Journal> = jsonParser({ type: 'object', required: ['version', 'paths'] });
 const parseTroubles: JsonParser<Trouble[]> = jsonParser({ type: 'array' });
 
@@ -93,7 +100,7 @@ export const pathsOf = (sets: readonly PathSet[]): string[] => sets.flatMap(({ p
 
 /** A host with a damaged state counts as one that has never agreed. */
 export const readState = (folders: Pick<Folders, 'stateDir'>): KeptState =>
-  read(stateFile(folders), parseState) ?? { agreed: {}, versions: [], unloaded: [] };
+  read(stateFile(folders), parseState) ?? { agreed: {}, proposed: {}, versions: [], unloaded: [] };
 
 export const readJournal = (folders: Pick<Folders, 'stateDir'>): Journal | undefined =>
   read(journalFile(folders), parseJournal);

@@ -73,16 +73,21 @@ function checkPaths(context: CheckContext, paths: readonly string[]): CheckResul
   const [triedInputs, triedAt = '0', since = ''] = context.memory?.split(' ') ?? [];
   const isDue = isRequested || inputs !== triedInputs || now - Number(triedAt) >= retrySeconds;
   const asksForCopy = isOpen && isDue && (theirs === undefined || records.deciderOf([self, peer]) === self);
-  const openSince = isOpen && theirs !== undefined ? since || String(now) : '';
   const lacking = fromPeer === undefined ? [] : paths.filter((path) => !theirs?.paths.includes(path));
+  const isUnexplained = isOpen && theirs !== undefined && troubles.length + lacking.length === 0;
+  const openSince = isUnexplained ? since || String(now) : '';
   const findings = troubles.filter(({ nodes }) => nodes.includes(self)).map(({ text }) => warning(text));
   if (journal !== undefined && Date.now() - journal.mtimeMs > journalMsMax)
-    findings.push(warning('A copy of files was interrupted and is not undone yet, so old and new files may be mixed'));
+    findings.push(
+      warning(
+        `An interrupted copy of files cannot be undone, so old and new files may be mixed. If that lasts, check them, and delete ${records.journalFile(directories)}`,
+      ),
+    );
   if (lacking.length > 0)
     findings.push(
       warning(`${peer} refuses ${lacking.join(', ')}, which root has not added there. Repeat "pairbeat add files"`),
     );
-  else if (troubles.length === 0 && openSince !== '' && now - Number(openSince) > lateSeconds)
+  if (openSince !== '' && now - Number(openSince) > lateSeconds)
     findings.push(warning('Changed files have not been copied for two minutes. Run "pairbeat files sync" to see why'));
   return {
     checked: [{ what: `copies of ${paths.join(', ')}` }],

@@ -161,7 +161,7 @@ const trouble = (site: Site): Story => ({
     await withSite(site, 'one');
     const [active, passive] = rolesOf(site);
     passive.write(siteFile, 'server { lisen 8080; }\n');
-    await reports(active, /are not copied, because "nginx -t" fails there/);
+    await reports(active, /are not copied, because "nginx -t" fails on/);
     assert.equal(active.read(siteFile), siteWith('one'));
   },
   async 'a host on which the new files fail goes back'() {

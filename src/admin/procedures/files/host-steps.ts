@@ -1,9 +1,7 @@
 /** The work on the kept paths of one host. `parcels.ts` carries the inputs and answers, which may be large. */
 import { type Result, success } from '../../../core/base/result.ts';
-import type { Lineage } from '../../../core/kept-files/direction.ts';
-import type { DatedEntry } from '../../../core/kept-files/entries.ts';
 import { makeDirectoryDurably, removeDurably, replaceDurably } from '../../../durable/files.ts';
-import { type Contents, readTree, type Tree } from '../../../io/kept-files/read-tree.ts';
+import { type Contents, digestOfEntries, readTree, type Tree } from '../../../io/kept-files/read-tree.ts';
 import * as records from '../../../io/kept-files/records.ts';
 import { digestOf, Obstacle } from '../../../io/kept-files/walk.ts';
 import { propertyOf, showUnits } from '../../../readiness/unit-properties.ts';
@@ -12,7 +10,7 @@ import { type Inspection, inspect, inspectWhenQuiet, problemOf } from './inspect
 import { type Delivery, install, requireAdded, requireAllowed } from './install.ts';
 import { readersOf, refusalOfCheck, reload, runTests, surveyServices } from './services.ts';
 import { updateBootUnit } from './start-order.ts';
-import { changeState, readVersion, withWholeFiles } from './store.ts';
+import { changeState, readVersion, withAgreed, withWholeFiles } from './store.ts';
 
 export interface Uses {
   readonly tests: readonly string[];
@@ -21,25 +19,21 @@ export interface Uses {
   readonly unreloadable: readonly string[];
 }
 
-export type Agreed = Lineage & { readonly entries: readonly DatedEntry[]; readonly stamp: string };
-
 export interface HostSteps {
   readonly inspect: NodeStep<{ readonly candidates?: readonly string[] }, Inspection>;
   readonly inspectWhenQuiet: NodeStep<{ readonly quietMs: number }, Inspection>;
   /** Checks a set that root is about to add. */
   readonly findUses: NodeStep<records.PathSet, Uses>;
   readonly configure: NodeStep<{ readonly sets: readonly records.PathSet[] }>;
-  /** Tests the paths, which must have these digests, and returns the wanted files in Base64. */
-  readonly offer: NodeStep<
-    { readonly digests: Readonly<Record<string, string>>; readonly wanted: readonly string[] },
-    string[]
-  >;
+  /** Tests the paths, which must still have these entries, proposes the agreements, and returns the wanted files in Base64. */
+  readonly offer: NodeStep<{ readonly agreed: records.Agreements; readonly wanted: readonly string[] }, string[]>;
   readonly install: NodeStep<{
     readonly version: string;
     readonly deliveries: readonly Delivery[];
     readonly files: readonly string[];
   }>;
-  readonly agree: NodeStep<{ readonly agreed: Readonly<Record<string, Agreed>> }>;
+  readonly propose: NodeStep<{ readonly agreed: records.Agreements }>;
+  readonly agree: NodeStep<{ readonly agreed: records.Agreements }>;
   readonly reload: NodeStep;
   readonly report: NodeStep<{ readonly troubles: readonly records.Trouble[] }>;
   readonly readVersion: NodeStep<records.Version, Tree[]>;
@@ -72,24 +66,30 @@ function configure(context: NodeContext, sets: readonly records.PathSet[]): void
   for (const path of paths) requireAllowed(path, context);
   // An agreement from an earlier addition of the path must not decide the first copy.
   const kept = records.pathsOf(records.readSets(context)).filter((path) => paths.includes(path));
-  changeState(context, ({ agreed }) => ({ agreed: Object.fromEntries(kept.map((path) => [path, agreed[path]])) }));
+  const only = (all: records.Agreements): records.Agreements =>
+    Object.fromEntries(kept.map((path) => [path, all[path]]));
+  changeState(context, ({ agreed, proposed }) => ({ agreed: only(agreed), proposed: only(proposed) }));
   if (paths.length === 0) removeDurably(records.settingsFile(context));
   else replaceDurably(records.settingsFile(context), `${JSON.stringify({ sets }, undefined, 2)}\n`, 0o600);
   removeDurably(records.troubleFile(context));
   updateBootUnit(context);
 }
 
-async function offer(
-  context: NodeContext,
-  digests: Readonly<Record<string, string>>,
-  wanted: readonly string[],
-): Promise<string[]> {
-  const paths = Object.keys(digests);
+const propose = (context: NodeContext, agreed: records.Agreements): void =>
+  changeState(context, ({ proposed }) => ({ proposed: { ...proposed, ...agreed } }));
+
+async function offer(context: NodeContext, agreed: records.Agreements, wanted: readonly string[]): Promise<string[]> {
+  const paths = Object.keys(agreed);
   const sets = requireAdded(context, paths);
   await runTests(await readersOf(await surveyServices(context), paths), sets, 'kept-files-test-failed');
   const contents: Contents = new Map();
-  const path = paths.find((one) => readTree(one, contents, true).digest !== digests[one]);
+  const path = paths.find((one) => readTree(one, contents, true).digest !== digestOfEntries(agreed[one]!.entries));
   if (path !== undefined) throw new Obstacle('kept-files-changing', { path });
+  try {
+    propose(context, agreed);
+  } catch {
+    // A host whose disk is full still sends its files. It reports that trouble when it records the agreement.
+  }
   return wanted.map((digest) => contents.get(digest)!.toString('base64'));
 }
 
@@ -131,12 +131,13 @@ export const hostSteps: StepTable<HostSteps> = {
       inspectWhenQuiet: step(({ quietMs }) => inspectWhenQuiet(context, quietMs)),
       findUses: step((set) => findUses(context, set)),
       configure: locked(({ sets }) => configure(context, sets)),
-      offer: locked(({ digests, wanted }) => offer(context, digests, wanted)),
+      offer: locked(({ agreed, wanted }) => offer(context, agreed, wanted)),
       install: locked(({ version, deliveries, files }) => {
         const contents = files.map((text) => Buffer.from(text, 'base64'));
         return install(context, version, deliveries, new Map(contents.map((bytes) => [digestOf(bytes), bytes])));
       }),
-      agree: locked(({ agreed }) => changeState(context, (state) => ({ agreed: { ...state.agreed, ...agreed } }))),
+      agree: locked(({ agreed }) => changeState(context, (state) => withAgreed(state, agreed))),
+      propose: locked(({ agreed }) => propose(context, agreed)),
       // A reload must not hold the lock, because systemd orders it after the program that waits for that lock.
       reload: step(async () => {
         for (const unit of records.readState(context).unloaded) {

@@ -2,10 +2,17 @@
 import { uptime } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Problem } from '../../../core/base/result.ts';
-import { driftOf, isDoubt, type Side } from '../../../core/kept-files/direction.ts';
+import { type Drift, driftOf, isDoubt, type Side } from '../../../core/kept-files/direction.ts';
 import { keptLimits } from '../../../core/kept-files/entries.ts';
 import { readTree, type Tree } from '../../../io/kept-files/read-tree.ts';
-import { type KeptState, type PathSet, pathsOf, readSets, readState } from '../../../io/kept-files/records.ts';
+import {
+  type Agreements,
+  type KeptState,
+  type PathSet,
+  pathsOf,
+  readSets,
+  readState,
+} from '../../../io/kept-files/records.ts';
 import { Obstacle, stampOf, tooLarge } from '../../../io/kept-files/walk.ts';
 import type { NodeContext } from '../runner/node-steps.ts';
 import { requireAllowed } from './install.ts';
@@ -37,7 +44,7 @@ export function problemOf(node: string, error: unknown): Problem {
 export function inspect(context: NodeContext, candidates: readonly string[] = []): Inspection {
   const { node } = context;
   const sets = readSets(context);
-  const { agreed, versions, unloaded } = readState(context);
+  const { agreed, proposed: proposals, versions, unloaded } = readState(context);
   const bootMs = Date.now() - 1000 * uptime();
   const paths: Record<string, Inspected> = {};
   let [count, bytes] = [0, 0];
@@ -48,15 +55,19 @@ export function inspect(context: NodeContext, candidates: readonly string[] = []
       const size = tree.entries.reduce((sum, entry) => sum + entry.size, 0);
       if (count + tree.entries.length > keptLimits.entries || bytes + size > keptLimits.bytes) throw tooLarge(path);
       [count, bytes] = [count + tree.entries.length, bytes + size];
-      const own = agreed[path];
-      const since = own && { id: own.id, earlier: own.earlier, drift: driftOf(own, tree.entries, bootMs) };
-      paths[path] = { ...tree, node, since, isSettled: own?.stamp === tree.stamp };
+      const [since, proposed] = [agreed[path], proposals[path]].map(
+        (own) => own && { id: own.id, earlier: own.earlier, drift: driftOf(own, tree.entries, bootMs) },
+      );
+      paths[path] = { ...tree, node, since, proposed, isSettled: agreed[path]?.stamp === tree.stamp };
     } catch (error) {
       paths[path] = { problem: problemOf(node, error) };
     }
   }
   return { node, sets, paths, versions, unloaded };
 }
+
+const withDoubt = (all: Agreements, path: string, doubt: Drift | undefined): Agreements =>
+  isDoubt(doubt) ? { ...all, [path]: { ...all[path]!, doubt } } : all;
 
 /** Waits until no path has changed for `quietMs`, so that files that change together are read together. Records doubts. */
 export async function inspectWhenQuiet(context: NodeContext, quietMs: number): Promise<Inspection> {
@@ -77,12 +88,12 @@ export async function inspectWhenQuiet(context: NodeContext, quietMs: number): P
     const paths = { ...inspection.paths };
     for (const [path, found] of Object.entries(paths)) {
       if (found === undefined || 'problem' in found) continue;
-      const drift = found.since?.drift;
       if (restless.includes(path) || found.stamp !== seen.get(path)?.stamp)
         paths[path] = { problem: { code: 'kept-files-changing', fields: { node: context.node, path } } };
-      else if (isDoubt(drift))
+      else
         changeState(context, (state) => ({
-          agreed: { ...state.agreed, [path]: { ...state.agreed[path]!, doubt: drift } },
+          agreed: withDoubt(state.agreed, path, found.since?.drift),
+          proposed: withDoubt(state.proposed, path, found.proposed?.drift),
         }));
     }
     return { ...inspection, paths };

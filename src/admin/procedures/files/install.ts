@@ -72,7 +72,7 @@ export async function install(
     await runTests(readers, sets, 'kept-files-rejected');
     // This write ends the copy.
     store.changeState(context, (state) => ({
-      agreed: { ...state.agreed, ...Object.fromEntries(agreed) },
+      ...store.withAgreed(state, Object.fromEntries(agreed)),
       versions: store.withVersion(state, { name: version, paths }),
       unloaded: [...new Set([...state.unloaded, ...units, ...readers.map(({ unit }) => unit.name)])],
     }));

@@ -49,6 +49,12 @@ export function saveVersion(folders: Folders, version: string, path: string, tre
 export const readVersion = (folders: Folders, version: string, path: string, contents: Contents): Tree =>
   readTree(join(versionsFolder(folders), version, path), contents);
 
+/** An agreement ends the proposal for its path. */
+export const withAgreed = (state: records.KeptState, agreed: records.Agreements): Partial<records.KeptState> => ({
+  agreed: { ...state.agreed, ...agreed },
+  proposed: Object.fromEntries(Object.entries(state.proposed).filter(([path]) => !(path in agreed))),
+});
+
 export const withVersion = ({ versions }: records.KeptState, version: records.Version): records.Version[] =>
   [version, ...versions].slice(0, keptLimits.versions);
 

@@ -3,7 +3,7 @@
 import { escapeLine } from '../../../core/base/control-characters.ts';
 import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import { directionOf } from '../../../core/kept-files/direction.ts';
-import { changesBetween, type Entry, filesIn } from '../../../core/kept-files/entries.ts';
+import { type Change, changesBetween, type Entry, filesIn, parentOf } from '../../../core/kept-files/entries.ts';
 import { pathsOf } from '../../../io/kept-files/records.ts';
 import { shownName } from '../../../io/kept-files/walk.ts';
 import type { Both, RunningPair } from '../runner/running-pair.ts';
@@ -102,14 +102,19 @@ export function statesOf(both: Both<Inspection>, choices: readonly Choice[] = []
   });
 }
 
-/** Returns an indented line for each of the first changes. */
+/** Returns a line for each of the first changes. Additions come last, and an added or deleted folder is one line. */
 export function changeLines(
   path: string,
   from: readonly Entry[],
   to: readonly Entry[],
   words = ['add', 'replace', 'delete'],
 ): string[] {
-  const changes = changesBetween(from, to);
+  const all = changesBetween(from, to);
+  const isWhole = ({ before, after }: Change): boolean => before === undefined || after === undefined;
+  const whole = new Set(all.filter(isWhole).map(({ name }) => name));
+  const changes = all
+    .filter(({ name }) => name === '' || !whole.has(parentOf(name)))
+    .sort((left, right) => Number(left.before === undefined) - Number(right.before === undefined));
   const width = Math.max(...words.map((word) => word.length));
   const lines = changes.slice(0, changesShown).map(({ name, before, after }) => {
     const word = words[before === undefined ? 0 : after === undefined ? 2 : 1]!;

@@ -3,14 +3,20 @@ import { randomBytes } from 'node:crypto';
 import { uptime } from 'node:os';
 import { join } from 'node:path';
 import { type Problem, type Result, success } from '../../../core/base/result.ts';
-import { nextLineage } from '../../../core/kept-files/direction.ts';
-import { deciderOf, readTroubles, type Trouble, volatileFolder } from '../../../io/kept-files/records.ts';
+import { type Lineage, nextLineage } from '../../../core/kept-files/direction.ts';
+import {
+  type Agreements,
+  deciderOf,
+  readTroubles,
+  type Trouble,
+  volatileFolder,
+} from '../../../io/kept-files/records.ts';
 import { describeWithAdvice } from '../../../messages/catalogue.ts';
 import { checkReadiness } from '../../readiness.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
+import { inOrder } from '../runner/run-procedure.ts';
 import { type RunningPair, runningPair } from '../runner/running-pair.ts';
 import { checkOnline } from '../runner/wait.ts';
-import type { Agreed } from './host-steps.ts';
 import type { Readable } from './inspect.ts';
 import { filesOn } from './parcels.ts';
 import { withLock } from './store.ts';
@@ -44,6 +50,14 @@ export const versionName = (isRevert: boolean): string =>
   new Date().toISOString().replace(/[-:Z]/g, '').replace('T', '-') + (isRevert ? revertedSuffix : '');
 const newId = (): string => randomBytes(9).toString('base64url');
 
+const agreementsOf = (
+  paths: readonly { readonly path: string; readonly side: Readable; readonly lineage: Lineage }[],
+): { readonly agreed: Agreements } => ({
+  agreed: Object.fromEntries(
+    paths.map(({ path, side: { entries, stamp }, lineage }) => [path, { ...lineage, entries, stamp }]),
+  ),
+});
+
 class Sync {
   readonly #pair: RunningPair;
   readonly #request: SyncRequest;
@@ -70,10 +84,16 @@ class Sync {
     const open = equal
       .filter(({ sides: [here, there] }) => !here.isSettled || !there.isSettled || here.since?.id !== there.since?.id)
       .map((state) => ({ ...state, lineage: nextLineage(newId(), state.sides) }));
-    for (const at of [0, 1] as const)
-      await this.#agree(
-        pair.nodes[at],
-        open.map(({ path, sides, lineage }) => ({ path, side: sides[at], lineage })),
+    const [ours, theirs] = [0, 1].map((at) => agreementsOf(open.map((one) => ({ ...one, side: one.sides[at]! }))));
+    const [here, there] = [filesOn(pair, pair.nodes[0]), filesOn(pair, pair.nodes[1])];
+    if (open.length > 0)
+      this.#note(
+        open.map(({ path }) => path),
+        await inOrder(
+          () => there.propose(theirs!),
+          () => here.agree(ours!),
+          () => there.agree(theirs!),
+        ),
       );
     for (const { node, unloaded } of both.value) {
       const copies = states.flatMap((state) => (state.kind === 'copy' && state.to.node === node ? [state] : []));
@@ -86,17 +106,6 @@ class Sync {
 
   #note(paths: readonly string[], result: Result<unknown>, rejected?: Setback['rejected']): void {
     if (!result.ok) this.#setbacks.push({ paths, problem: result.problem, rejected });
-  }
-
-  async #agree(
-    node: string,
-    agreements: readonly { path: string; side: Readable; lineage: Pick<Agreed, 'id' | 'earlier'> }[],
-  ): Promise<void> {
-    if (agreements.length === 0) return;
-    const agreed = Object.fromEntries(
-      agreements.map(({ path, side: { entries, stamp }, lineage }) => [path, { ...lineage, entries, stamp }]),
-    );
-    this.#note(Object.keys(agreed), await filesOn(this.#pair, node).agree({ agreed }));
   }
 
   /** All copies have the same direction, and arrive together. */
@@ -117,18 +126,16 @@ class Sync {
         copies.flatMap((copy) => copy[side].entries.flatMap(({ type, content }) => (type === 'file' ? content : []))),
       );
     const present = filesOf('to');
-    const files = await filesOn(this.#pair, sender).offer({
-      digests: Object.fromEntries(copies.map(({ path, from }) => [path, from.digest])),
-      wanted: [...filesOf('from')].filter((digest) => !present.has(digest)),
-    });
-    this.#note(paths, files);
-    if (!files.ok) return false;
     const agreements = copies.map(({ path, from, to }) => ({
       path,
       side: from,
       to,
       lineage: nextLineage(newId(), [from, to]),
     }));
+    const wanted = [...filesOf('from')].filter((digest) => !present.has(digest));
+    const files = await filesOn(this.#pair, sender).offer({ ...agreementsOf(agreements), wanted });
+    this.#note(paths, files);
+    if (!files.ok) return false;
     const deliveries = agreements.map(({ path, side: { entries, parents }, to, lineage }) => ({
       path,
       entries,
@@ -140,7 +147,7 @@ class Sync {
     const installed = await filesOn(this.#pair, receiver).install({ version, deliveries, files: files.value });
     const wasUndone = !installed.ok && /^kept-files-(rejected|not-replaced)$/.test(installed.problem.code);
     this.#note(paths, installed, wasUndone ? { digests, at: uptime() } : undefined);
-    if (installed.ok) await this.#agree(sender, agreements);
+    if (installed.ok) this.#note([], await filesOn(this.#pair, sender).agree(agreementsOf(agreements)));
     return installed.ok;
   }
 

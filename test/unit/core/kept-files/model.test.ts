@@ -22,6 +22,7 @@ interface Folder {
 interface Disk {
   folder: Folder;
   state: (Agreement & Folder) | undefined;
+  proposal?: (Agreement & Folder) | undefined;
 }
 
 const kinds = [
@@ -53,6 +54,7 @@ class Model {
     const disk = (): Disk => ({
       folder: { entries: ['', 'a', 'b', 'c'].map((name) => this.#entry(name, name && 'first')), edits: new Set([0]) },
       state: undefined,
+      proposal: undefined,
     });
     this.hosts = [disk(), disk()];
     this.act(['sync', 0, 0]);
@@ -79,9 +81,9 @@ class Model {
     if (kind === 'restoreHost' && backup)
       Object.assign(host, backup, number % 2 === 0 && { folder: restored(backup.folder) });
     if (kind === 'restoreFolder' && backup) host.folder = restored(backup.folder);
-    if (kind === 'restoreState' && backup) host.state = backup.state;
+    if (kind === 'restoreState' && backup) [host.state, host.proposal] = [backup.state, backup.proposal];
     if (kind === 'wipe') host.folder = { entries: number % 2 === 0 ? [] : [this.#entry('', '', at)], edits: new Set() };
-    if (kind === 'loseState') host.state = undefined;
+    if (kind === 'loseState') host.state = host.proposal = undefined;
     if (kind === 'sync' || kind === 'cutSync') this.#sync(kind === 'cutSync' ? at : undefined);
     if (kind === 'choose' && filesIn(host.folder.entries).length > 0) this.#copy(at, undefined);
     // Each host inspects its own files within a minute, also without the peer.
@@ -126,16 +128,22 @@ class Model {
 
   /** A folder that equals its agreement has that history, whatever has led to it. */
   #forgetUndone(host: Disk): void {
-    if (host.state && digestOf(host.state) === digestOf(host.folder))
-      host.folder = { ...host.folder, edits: host.state.edits };
+    const equal = [host.proposal, host.state].find((record) => record && digestOf(record) === digestOf(host.folder));
+    if (equal === undefined) return;
+    const later = equal === host.state && host.proposal ? host.folder.edits : [];
+    host.folder = { ...host.folder, edits: new Set([...equal.edits, ...later]) };
   }
 
   #sideOf(at: 0 | 1): Side {
     const host = this.hosts[at];
     this.#forgetUndone(host);
-    const drift = host.state && driftOf(host.state, host.folder.entries, 0);
-    if (host.state && isDoubt(drift)) host.state = { ...host.state, doubt: drift };
-    return { node: String(at), digest: digestOf(host.folder), since: host.state && drift && { ...host.state, drift } };
+    const [since, proposed] = (['state', 'proposal'] as const).map((key) => {
+      const record = host[key];
+      const drift = record && driftOf(record, host.folder.entries, 0);
+      if (record && isDoubt(drift)) host[key] = { ...record, doubt: drift };
+      return record && drift && { ...record, drift };
+    });
+    return { node: String(at), digest: digestOf(host.folder), since, proposed };
   }
 
   #sync(cut: 0 | 1 | undefined): void {
@@ -146,8 +154,9 @@ class Model {
     if (direction.kind !== 'copy') return;
     const from = Number(direction.from) as 0 | 1;
     const [sender, receiver] = [this.hosts[from], this.hosts[1 - from]!];
+    const endangered = filesIn(receiver.folder.entries).length === 0 ? [] : [...receiver.folder.edits];
     expect(
-      [...receiver.folder.edits].filter((edit) => !sender.folder.edits.has(edit)),
+      endangered.filter((edit) => !sender.folder.edits.has(edit)),
       'lost edits',
     ).toEqual([]);
     this.copies += 1;
@@ -166,7 +175,7 @@ class Model {
     this.#agree(cut);
   }
 
-  /** The host `cut` loses power before it has recorded the agreement. */
+  /** The host `cut` loses power between its proposal and its record of the agreement. */
   #agree(cut: 0 | 1 | undefined): void {
     const edits = new Set(this.hosts.flatMap(({ folder, state }) => [...folder.edits, ...(state?.edits ?? [])]));
     const sides = this.hosts.map(({ state }) => ({
@@ -177,7 +186,8 @@ class Model {
     const lineage = nextLineage(`agreement ${this.#clock}`, sides);
     for (const [at, host] of this.hosts.entries()) {
       host.folder = { ...host.folder, edits };
-      if (at !== cut) host.state = { ...lineage, ...host.folder };
+      const record = { ...lineage, ...host.folder };
+      [host.state, host.proposal] = at === cut ? [host.state, record] : [record, undefined];
     }
   }
 }
@@ -213,4 +223,16 @@ it('copies an edit on either host once a choice has ended any history', () => {
     expect(model.isEqual).toBe(true);
   };
   fc.assert(fc.property(fc.array(action, { maxLength: 20 }), host, host, run), { numRuns: 200 });
+});
+
+it.each([0, 1] as const)('copies an edit after host %i has lost power between the records of an agreement', (cut) => {
+  for (const isCopy of [false, true])
+    for (const editor of [0, 1] as const) {
+      const model = new Model();
+      if (isCopy) model.act(['write', cut, 0]);
+      model.act(['cutSync', cut, 0]);
+      model.act(['write', editor, 1]);
+      model.act(['sync', 0, 0]);
+      expect(model.isEqual).toBe(true);
+    }
 });

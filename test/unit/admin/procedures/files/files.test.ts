@@ -186,6 +186,18 @@ describe('the copying in the background', () => {
     expectBoth(wanted);
   });
 
+  it.each([1, 2, 3, 4])('copies the next edit if the peer was lost after %i messages', async (messages) => {
+    for (const command of ['touch site/key', 'echo 2 >site/key']) {
+      shell('node2', command);
+      hosts.answersLeft = messages;
+      await hosts.sync();
+      hosts.answersLeft = Number.POSITIVE_INFINITY;
+      hosts.write('node2', { 'site/cert': command });
+      expect(await hosts.sync()).toEqual([]);
+      expect(hosts.read('node1')).toEqual(hosts.read('node2'));
+    }
+  });
+
   it('ignores swap files, lock files and FIFOs', async () => {
     shell('node1', 'touch site/.key.swp site/.certbot.lock; mkfifo site/pipe');
     shell('node2', 'echo 2 >site/key');
@@ -360,9 +372,12 @@ describe('a receiving host', () => {
   it('accepts and hands out only the paths that root has added there', async () => {
     const other = join(hosts.root, 'other');
     expect(await deliver(other, { name: '' })).toMatchObject(problem('kept-files-not-added'));
-    expect(await filesOn(hosts.pair, 'node2').offer({ digests: { [other]: '' }, wanted: [] })).toMatchObject(
-      problem('kept-files-not-added'),
-    );
+    expect(
+      await filesOn(hosts.pair, 'node2').offer({
+        agreed: { [other]: { id: '', earlier: [], entries: [], stamp: '' } },
+        wanted: [],
+      }),
+    ).toMatchObject(problem('kept-files-not-added'));
   });
 
   it.each([
