@@ -57,7 +57,7 @@ export const initMessages: MessageTable = {
     what: '{node} already has a configuration: {paths}.',
     meaning: '"pairbeat init" never overwrites one.',
     advice:
-      'To change the pair, see docs/operate/change-configuration.md, or "pairbeat witness add". To begin again, run "systemctl stop heartbeat" on both hosts, and move these files away.',
+      'To change the pair, see "pairbeat add --help" or docs/operate/change-configuration.md. To begin again, run "pairbeat remove --all". In haresources mode, or if no daemon runs, stop heartbeat on both hosts, and move these files away.',
   },
   'init-keys-differ': {
     what: 'The hosts already have different keys in /etc/ha.d/authkeys.',

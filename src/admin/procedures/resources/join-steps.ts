@@ -96,7 +96,7 @@ export async function additionReport({ pair }: TaskContext, addition: Addition, 
   const { id } = addition.primitive;
   const node = (cluster.ok && stateOf(cluster.value, id)?.servingOn[0]) || 'no node';
   const warnings = (cluster.ok ? cluster.value.verdict.reasons : [])
-    .filter(({ code }) => code.startsWith('readiness-'))
+    .filter(({ code }) => /^(readiness-|survival-not-ready$)/.test(code))
     .map(({ text, advice }) => `${text} ${advice}`.trim());
   return {
     lines: [

@@ -5,7 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { Site } from '../../hosts/site.ts';
 import type { Story } from '../../hosts/steps.ts';
 import { attachWatchdogs } from '../../postgresql/witness.ts';
-import { pairbeat, systemctl, until } from '../../units/pair.ts';
+import { canFailOver, pairbeat, systemctl, until } from '../../units/pair.ts';
 import { startWeekWitness } from '../../week/witness.ts';
 import { countSteps, cutPower, hasRecord, pressCtrlC } from '../interrupt.ts';
 import { addStrip, initPair, isProtected, isServed, serviceAddress } from '../pair.ts';
@@ -45,13 +45,17 @@ function dissolve(site: Site): Story {
     'a pair has a firewall, a fence device, a witness and watchdogs': async () => {
       for (const port of ['22/tcp', '80/tcp']) await ufw('allow', port);
       await ufw('--force', 'enable');
-      await attachWatchdogs(site);
+      const watchdog = await attachWatchdogs(site);
       await initPair(site);
+      await site.both((host) => host.must(['tee', '-a', '/etc/ha.d/ha.cf'], { input: `${watchdog}\n` }));
+      await site.both((host) => systemctl(host, 'restart', 'heartbeat'));
+      await canFailOver(node1);
       await addStrip(site);
       const { argv, input = '' } = (await startWeekWitness(site, 'etcd')).add;
-      for (const host of site.hosts) await host.must([...argv, '--watchdog', '/var/lib/watchdog'], { input });
+      for (const host of site.hosts) await host.must(argv, { input });
       await isProtected(node1);
       assert.match(`${await ufw('status')}`, /Pairbeat|694/);
+      assert.match(await pairbeat(node1, 'status', '--json'), /"armed"/);
     },
     'it is dissolved from the passive host, nginx keeps serving, and no host is reset': async () => {
       let resets = 0;

@@ -38,7 +38,7 @@ function everyday(site: Site): Story {
         assert.deepEqual(await site.both((host) => stateOf(host, 'broken')), ['inactive disabled', 'inactive enabled']);
         await systemctl(node2, 'disable', 'broken');
       }),
-    'a URL that fails is undone, and both copies run again': () =>
+    'Ctrl-C ends the wait for a URL, and both copies run again': () =>
       withSiteUp(site, async () => {
         await site.both((host) => systemctl(host, 'enable', '--now', 'shop'));
         await isRefused(node1, ['add', 'service', 'shop', '--url', `dns://192.168.122.9`], 'usage');
@@ -93,6 +93,24 @@ function everyday(site: Site): Story {
       await isServed();
       await canFailOver(node1);
     },
+  };
+}
+
+function rareCases(site: Site): Story {
+  const [node1] = site.hosts;
+  return {
+    'a pair is set up': setUp(site),
+    'an IPv6 address is added and removed': () =>
+      withSiteUp(site, async () => {
+        await site.both((host) =>
+          host.must(['ip', 'address', 'add', `fd00:1::${host.number}/64`, 'dev', 'eth0', 'nodad']),
+        );
+        const addresses = (): Promise<string> => node1.must(['ip', '-6', 'address']);
+        await task(node1, 'add', 'address', 'FD00:1:0::121');
+        assert.match(await addresses(), /fd00:1::121\/64/);
+        await task(node1, 'remove', 'fd00:1::121');
+        assert.doesNotMatch(await addresses(), /fd00:1::121/);
+      }),
     'a socket goes first, and a unit that was uninstalled can be removed': async () => {
       await site.both((host) => systemctl(host, 'enable', '--now', 'api.socket'));
       await isRefused(node1, ['add', 'service', 'api'], 'service-unit-triggered');
@@ -186,4 +204,10 @@ const addressCuts = (site: Site): Story => ({
   },
 });
 
-export const unitStories: Stories = { everyday, 'ctrl-c': ctrlC, 'power-cuts': powerCuts, 'address-cuts': addressCuts };
+export const unitStories: Stories = {
+  everyday,
+  'rare-cases': rareCases,
+  'ctrl-c': ctrlC,
+  'power-cuts': powerCuts,
+  'address-cuts': addressCuts,
+};

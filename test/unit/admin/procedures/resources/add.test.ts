@@ -1,4 +1,5 @@
 import { describe, expect, it } from 'vitest';
+import { banResource } from '../../../../../src/admin/placement.ts';
 import { addAddress } from '../../../../../src/admin/procedures/resources/add-address.ts';
 import { addService, type ServiceRequest } from '../../../../../src/admin/procedures/resources/add-service.ts';
 import { readServiceRequest } from '../../../../../src/cli/pairbeat/tasks/run-resources.ts';
@@ -154,6 +155,13 @@ describe('add address', () => {
     ['10.1.1.1', 'init-address-outside'],
   ])('refuses %s', async (ip, code) => {
     expect(await (await FakePair.with()).runs.run(addAddress, { address: { ip } })).toMatchObject(refusal(code));
+  });
+
+  it('cannot move the group while the new address fails on its node', async () => {
+    const pair = await FakePair.with();
+    await pair.runs.cutPower(addAddress, { address: { ip: '192.168.122.121' } }, 1);
+    pair.commit(banResource(pair.cib, { resource: 'address-2', node: 'node1', role: 'Started' }));
+    expect(pair.actions).toEqual(['address-2 starts on node1', 'address-2 stops on node1']);
   });
 
   it('removes an address that fails before it has joined the group', async () => {

@@ -139,7 +139,7 @@ export class FakePair {
       .map(({ id, params, ...agent }) => {
         const parents = parentsOf(this.cib, id);
         const [group, clone] = ['group', 'clone'].map((kind) => parents.find((parent) => parent.kind === kind));
-        const promotable = valueIn(clone?.meta ?? [], 'promotable') === 'true';
+        const promotable = clone?.kind === 'clone' && valueIn(clone.meta, 'promotable') === 'true';
         const places = locationsIn(this.cib, id);
         const stateOn = (node: string) => ({
           state: places.some((place) => place.node === node) ? ('running' as const) : ('stopped' as const),
