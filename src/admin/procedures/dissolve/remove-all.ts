@@ -9,6 +9,7 @@ import { removalReport, removalSteps } from '../resources/removal-steps.ts';
 import { readSituation } from '../resources/situation.ts';
 import type { Notes, Task, TaskContext, TaskStep } from '../runner/task.ts';
 import { checkOnline, waitFor } from '../runner/wait.ts';
+import { dissolveStep as dissolveWeb } from '../web/lifecycle.ts';
 import { connectedNode } from '../witness/remote-node.ts';
 import { removeWitness } from '../witness/remove.ts';
 import { dissolveSteps } from './host-steps.ts';
@@ -68,6 +69,7 @@ function pairSteps({ folder, pair: shared }: DissolvePlan, context: TaskContext)
   if (shared === undefined) return [];
   return [
     dissolveFiles(context),
+    dissolveWeb(context),
     ...removalSteps(shared.removal, context),
     {
       title: 'Turn fencing off',
@@ -90,7 +92,7 @@ function ownSteps({ folder }: DissolvePlan, { pair }: TaskContext): TaskStep[] {
   const host = pair.on(pair.nodes[0], dissolveSteps);
   const steps: TaskStep[] = [
     {
-      title: 'Stop and disable the daemon and the web page, which also disarms the watchdog',
+      title: 'Stop and disable the daemon, which also disarms the watchdog',
       // On the peer, the answer to the previous step must leave before the daemon stops.
       perform: () => pair.pause(500).then(() => host.stopUnits({})),
     },

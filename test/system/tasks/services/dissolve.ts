@@ -56,6 +56,7 @@ function dissolve(site: Site): Story {
       await isProtected(node1);
       assert.match(`${await ufw('status')}`, /Pairbeat|694/);
       assert.match(await pairbeat(node1, 'status', '--json'), /"armed"/);
+      await pairbeat(node1, 'add', 'files', '/etc/shop.conf', '--yes');
     },
     'it is dissolved from the passive host, nginx keeps serving, and no host is reset': async () => {
       let resets = 0;

@@ -9,6 +9,10 @@ vi.mock('../../../../../src/admin/procedures/resources/unit-request.ts', () => (
   replaceRequests: async () => ({ ok: true }),
 }));
 
+vi.mock('../../../../../src/admin/procedures/web/lifecycle.ts', () => ({
+  dissolveStep: () => ({ title: 'Stop the web page', perform: async () => ({ ok: true }) }),
+}));
+
 const done = { ok: true, value: { outcome: 'done' } };
 const shop = 'primitive shop systemd:shop\nmodgroup service add shop before nginx\n';
 const files =
