@@ -42,6 +42,10 @@ export const procedureMessages = {
     advice: 'Answer the question on a terminal, or add --yes.',
   },
   'procedure-interrupted': { what: 'The command was interrupted.', advice: 'Repeat it to continue.' },
+  'procedure-undo-unrecorded': {
+    what: 'The step "{step}" and those before it were not undone, and the disk has refused the record of that.',
+    advice: '"pairbeat resume" cannot help. Repair the disk, check "pairbeat status", and repeat the command.',
+  },
   'procedure-rebooting': {
     what: '{node} reboots now.',
     meaning: 'The command continues by itself after the boot.',

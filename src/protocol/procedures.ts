@@ -8,6 +8,9 @@ export const procedureCapability: string = 'steps';
 /** The record of an unfinished task, in the state directory. */
 export const taskRecordName: string = 'procedure.json';
 
+/** This file there shows that a task has continued after a boot, and has failed. The next task removes it. */
+export const taskFailureName: string = 'procedure-failed';
+
 const name = { type: 'string', pattern: '^[a-z][A-Za-z]{0,39}$' } as const;
 
 export const stepRequestSchema = {

@@ -6,7 +6,7 @@ import { takeLock } from '../../../src/io/files/command-lock.ts';
 import type { CheckContext } from '../../../src/readiness/check.ts';
 import { taskCheck } from '../../../src/readiness/host/task-check.ts';
 
-it('reports the record of a task only while no command is performing it', async () => {
+it('reports the record of a task only while no command is performing it, and a failure after a boot', async () => {
   const folder = mkdtempSync(join(tmpdir(), 'task-'));
   onTestFinished(() => rmSync(folder, { recursive: true }));
   const context = { self: 'node1', directories: { stateDir: folder, runDir: folder } } as CheckContext;
@@ -17,4 +17,7 @@ it('reports the record of a task only while no command is performing it', async 
   expect(await findings()).toEqual([]);
   unlock!();
   expect(await findings()).toEqual([{ level: 'warning', text: expect.stringContaining('"pairbeat resume" on node1') }]);
+  rmSync(join(folder, 'procedure.json'));
+  writeFileSync(join(folder, 'procedure-failed'), '');
+  expect(await findings()).toEqual([{ level: 'warning', text: expect.stringContaining('after a boot has failed') }]);
 });

@@ -1,5 +1,6 @@
 /** The file in which a task notes each step before it begins. It lies on the host on which the command was typed. */
 import { existsSync, readFileSync } from 'node:fs';
+import { hostname } from 'node:os';
 import { join } from 'node:path';
 import { type JsonParser, jsonParser } from '../../../core/base/json.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
@@ -9,6 +10,8 @@ import { taskRecordName } from '../../../protocol/procedures.ts';
 export interface TaskRecord {
   readonly task: string;
   readonly nodes: readonly [string, string];
+  /** The name of the host that wrote the record, which need not be the name of its node. */
+  readonly host?: string;
   readonly request: unknown;
   readonly plan: unknown;
   /** The number of steps that have begun and have not been undone. */
@@ -29,6 +32,7 @@ const parseRecord: JsonParser<TaskRecord> = jsonParser({
   required: ['task', 'nodes', 'plan', 'begun', 'direction', 'notes'],
   properties: {
     task: { type: 'string' },
+    host: { type: 'string' },
     nodes: { type: 'array', items: { type: 'string' }, minItems: 2, maxItems: 2 },
     begun: { type: 'integer', minimum: 0 },
     direction: { enum: ['perform', 'undo'] },
@@ -44,7 +48,7 @@ export function taskRecordsIn(stateDir: string): TaskRecords {
       const parsed = parseRecord(readFileSync(path, 'utf8'));
       return parsed.ok ? parsed : failure('procedure-record-unusable');
     },
-    write: (record) => replaceDurably(path, `${JSON.stringify(record)}\n`, 0o600),
+    write: (record) => replaceDurably(path, `${JSON.stringify({ ...record, host: hostname() })}\n`, 0o600),
     remove: () => removeDurably(path),
   };
 }

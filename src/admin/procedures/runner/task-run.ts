@@ -65,7 +65,11 @@ export class TaskRun implements Run<Summary> {
       const cleared = noted.ok ? noted : await this.#attempt(async () => success(this.#records.remove()));
       if (!cleared.ok) return cleared;
       const undo = async (): Promise<Result<unknown>> => step.undo?.(this.#notes) ?? success(undefined);
-      const undone = await (when === 'at once' ? this.#attempt(undo) : this.#withPeer(step, undo));
+      const undone = await (when === 'at once' || step.undo === undefined
+        ? this.#attempt(undo)
+        : this.#withPeer(step, undo));
+      if (!undone.ok && !noted.ok)
+        this.#context.warn({ code: 'procedure-undo-unrecorded', fields: { step: step.title } });
       if (!undone.ok) return undone;
     }
     return this.#attempt(async () => success(this.#records.remove()));

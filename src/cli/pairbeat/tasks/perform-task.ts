@@ -1,4 +1,6 @@
 /** Connects a task to the terminal and to the running pair, and prints its result. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
 import { takeLock } from '../../../admin/procedures/runner/activity.ts';
 import { resumedRecords } from '../../../admin/procedures/runner/resume-unit.ts';
 import type { RunResult } from '../../../admin/procedures/runner/run-procedure.ts';
@@ -8,7 +10,9 @@ import type { Task } from '../../../admin/procedures/runner/task.ts';
 import type { TaskRecords } from '../../../admin/procedures/runner/task-record.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { removeDurably } from '../../../durable/files.ts';
 import { describeWithAdvice } from '../../../messages/catalogue.ts';
+import { taskFailureName } from '../../../protocol/procedures.ts';
 import { fail, succeed } from '../../common/report.ts';
 import { wrap } from '../../common/text.ts';
 import { dialogueOf } from '../dialogue.ts';
@@ -59,6 +63,8 @@ export async function withTaskParts<Value>(
   process.umask(0o022);
   const unlock = await takeLock(directories.runDir);
   if (unlock === undefined) return failure('procedure-busy', { node: nodes.value[0] });
+  const failureFile = join(directories.stateDir, taskFailureName);
+  if (!flags.dryRun && existsSync(failureFile)) removeDurably(failureFile);
   const { print, ...dialogue } = dialogueOf(invocation, flags);
   return use({
     pair: runningPair(directories, nodes.value, request),

@@ -11,7 +11,8 @@ import {
 } from '../../../admin/procedures/runner/run-task.ts';
 import { tasks } from '../../../admin/procedures/tasks.ts';
 import { failure, success } from '../../../core/base/result.ts';
-import { taskRecordName } from '../../../protocol/procedures.ts';
+import { replaceDurably } from '../../../durable/files.ts';
+import { taskFailureName, taskRecordName } from '../../../protocol/procedures.ts';
 import { printResult, withTaskParts } from './perform-task.ts';
 import type { TaskCall } from './task-command.ts';
 
@@ -51,7 +52,9 @@ export async function runResume(call: TaskCall<ResumeFlags>): Promise<number> {
       if (flags.abandon) return abandon(parts);
       const task = await tasks[record.value.task]?.();
       // A clone has the record of its original, and at boot its daemon may not tell its name yet.
-      const isOwn = record.value.nodes[0] === node && (!flags.atBoot || shortName(hostname()) === shortName(node));
+      const isOwn =
+        record.value.nodes[0] === node &&
+        (!flags.atBoot || shortName(hostname()) === shortName(record.value.host ?? node));
       if (task === undefined || !isOwn) return failure('procedure-record-unusable');
       const ageMs = Math.abs(Date.now() - statSync(join(directories.stateDir, taskRecordName)).mtimeMs);
       if (flags.atBoot && ageMs > unattendedAgeMsMax) return failure('procedure-unfinished', { node, task: task.name });
@@ -59,5 +62,8 @@ export async function runResume(call: TaskCall<ResumeFlags>): Promise<number> {
       return resumeTask(task, flags.undo === true, parts);
     },
   );
+  // Nobody sees the output at boot, so the status must show a failure. A remaining record does that by itself.
+  if (flags.atBoot && !result.ok && result.problem.rollback === 'complete')
+    replaceDurably(join(directories.stateDir, taskFailureName), '', 0o644);
   return printResult(call, result, undoneText);
 }
