@@ -3,6 +3,10 @@ import type { MessageTable } from './template.ts';
 
 export const patchMessages = {
   'patch-refused': { what: 'The pair cannot be patched now.', meaning: '{reason}', advice: 'Then repeat the command.' },
+  'patch-unguarded': {
+    what: 'The unit guard is off, so a package could start its service on the passive host too.',
+    advice: 'Run "pairbeat guard-units", and repeat the command.',
+  },
   'patch-not-enabled': {
     what: 'heartbeat.service is not enabled on {node}, so that host would not rejoin after its reboot.',
     advice: 'Run "systemctl enable heartbeat" on {node}, and repeat the command.',

@@ -166,6 +166,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'peer-unreachable-for-command': 'unavailable',
   'wait-timeout': 'timeout',
   'patch-refused': 'unsafe',
+  'patch-unguarded': 'unsafe',
   'patch-not-enabled': 'unsafe',
   'patch-program-missing': 'not-installed',
   'patch-program-untrusted': 'unsafe',

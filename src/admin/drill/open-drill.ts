@@ -62,7 +62,7 @@ export async function openDrill(
   });
 }
 
-async function setStandby(
+export async function setStandby(
   runDir: string,
   node: string,
   value: string | undefined,

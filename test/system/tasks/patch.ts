@@ -87,9 +87,9 @@ function storiesOf(site: Site, database: Database): Record<(typeof names)[number
         assert.deepEqual([JSON.parse(stdout).outcome, activeHost(site).name], ['unchanged', active.name]);
       },
       'the arguments arrive unchanged': async () => {
-        const words = ['$HOME', `\${HOME}`, '%n', 'a  b', ';', '"\\', '', 'é\nü'];
+        const words = ['$HOME', `\${HOME}`, '%n', 'a  b', '--json', ';', '"\\', '', 'é\nü'];
         const script = 'printf "[%s]" "$@" >/root/words; echo "$HOME" >>/root/words';
-        assert.equal((await patch(passive(), ...quickly, '--', 'sh', '-c', script, 'sh', ...words)).code, 0);
+        assert.equal((await patch(passive(), ...quickly, 'sh', '-c', script, 'sh', ...words)).code, 0);
         for (const host of site.hosts) assert.equal(host.read('/root/words'), `[${words.join('][')}]/root\n`);
       },
       'the patch outlasts a power cut of the active host': async () => {
@@ -113,6 +113,8 @@ function storiesOf(site: Site, database: Database): Record<(typeof names)[number
     reboot: {
       'it continues after the reboot of the passive host, on which it was typed': () => reboots(passive()),
       'and after that of the active host': () => reboots(activeHost(site)),
+    },
+    accidents: {
       'it completes a package that a power cut has left half installed': async () => {
         const [host, victim] = [activeHost(site), passive()];
         await publish('slow');
@@ -160,7 +162,7 @@ function storiesOf(site: Site, database: Database): Record<(typeof names)[number
   };
 }
 
-const names = ['good', 'broken', 'reboot', 'ctrl-c', 'power-cut'] as const;
+const names = ['good', 'broken', 'reboot', 'accidents', 'ctrl-c', 'power-cut'] as const;
 const { args } = new Command('npm test -- task-patch')
   .addArgument(new Argument('[story...]', 'run only these').choices(names))
   .parse();

@@ -2,15 +2,15 @@
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { describeLine } from '../../../messages/catalogue.ts';
-import type { ClusterModel } from '../../../protocol/cluster-model.ts';
+import type { ClusterModel, ClusterResource } from '../../../protocol/cluster-model.ts';
 import { type MoveView, openClientView } from '../../drill/client-view.ts';
-import { newFailureOn } from '../../drill/plan.ts';
 import { peerOf } from '../../everyday/units.ts';
 import { nodeAsker } from '../../requests.ts';
 import { moveAllTo } from '../rolling/move-all.ts';
 import { awaitReady, movableFrom, readModel } from '../rolling/ready.ts';
 import type { TaskContext } from '../runner/task.ts';
 import { waitFor } from '../runner/wait.ts';
+import type { PatchPlan } from './plan.ts';
 
 const tool = 'pairbeat patch';
 const recoveryMsMax = 120_000;
@@ -18,15 +18,18 @@ const recoveryMsMax = 120_000;
 const failedOn = (node: string, resource: string, reason: string): Result<never> =>
   failure('patch-service-failed', { node, resource, reason });
 
+const failedIn = ({ resources }: ClusterModel, node: string): ClusterResource | undefined =>
+  resources.find(({ on }) => on[node]?.state === 'failed' || (on[node]?.failCount ?? 0) > 0);
+
 /** Returns the failure of a service that `before` had on either host, and that should serve on `node` now. */
-export function judge(before: ClusterModel, now: ClusterModel, node: string): Result<void> {
+function judge(before: ClusterModel, now: ClusterModel, node: string): Result<void> {
   const reason = now.verdict.reasons[0]?.text ?? '';
   const moved = before.nodes.flatMap(({ name }) => movableFrom(before, name)).flatMap(({ members }) => members);
   const left = now.resources.find(
     ({ key, servingOn }) =>
       !servingOn.includes(node) && moved.some((one) => one.key === key && one.servingOn.length > 0),
   );
-  const failed = newFailureOn(before, now, node) ?? left;
+  const failed = failedIn(now, node) ?? left;
   return failed === undefined ? success(undefined) : failedOn(node, failed.key, reason);
 }
 
@@ -81,18 +84,35 @@ export async function handOver(context: TaskContext, node: string, seconds: numb
   return watch(context, before.value, node, view, seconds);
 }
 
-/** Frees `node`, to which a failover may have brought the services since the step before. */
-export async function vacate(context: TaskContext, node: string): Promise<Result<unknown>> {
+/** Waits for the end of a failover, and fails if a service stays down. */
+export const awaitService = (context: TaskContext): Promise<Result<ClusterModel>> =>
+  waitFor(context, recoveryMsMax, async () => {
+    const cluster = await readModel(context.pair);
+    const down = cluster.ok && cluster.value.verdict.reasons.find(({ state }) => state === 'down');
+    return down ? failure('patch-refused', { reason: `${down.text} ${down.advice}` }) : cluster;
+  });
+
+/** Checks that the peer can serve alone, and frees `node`, to which a failover may have brought the services. */
+export async function vacate(
+  context: TaskContext,
+  node: string,
+  [first]: PatchPlan['order'],
+): Promise<Result<unknown>> {
   const cluster = await readModel(context.pair);
   if (!cluster.ok) return cluster;
   const peer = peerOf(cluster.value, node);
-  const served = movableFrom(cluster.value, node).flatMap(({ members }) => members);
-  const failed = served.find(({ on }) => (on[peer]?.failCount ?? 0) > 0);
+  // The fail counts of the patched host were cleared, so each is a result of the patch.
+  const failed = peer === first ? failedIn(cluster.value, peer) : undefined;
   if (failed !== undefined) return failedOn(peer, failed.key, cluster.value.verdict.reasons[0]?.text ?? '');
-  // The move also loads its code, whose files an upgrade of Pairbeat would remove.
-  if (served.length === 0) return moveAllTo(context, peer, tool);
-  context.progress(`Moving the services to ${peer} first ...`);
-  return handOver(context, peer, 0);
+  const serving = await awaitService(context);
+  if (!serving.ok) return serving;
+  if (movableFrom(serving.value, node).length > 0) {
+    context.progress(`Moving the services to ${peer} first ...`);
+    const ready = await awaitReady(context, peer);
+    if (!ready.ok) return ready;
+  }
+  // Even a needless move loads its code, whose files an upgrade of Pairbeat would remove.
+  return moveAllTo(context, peer, tool);
 }
 
 /** Returns the services to `node`, unless its peer has become their only host. */

@@ -4,16 +4,15 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import { plainText } from '../../../messages/plain-text.ts';
 import { rebootOnce } from '../rolling/boot.ts';
 import { awaitReady, readModel } from '../rolling/ready.ts';
-import { setStandby } from '../rolling/standby.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import type { Notes, Summary, Task, TaskContext, TaskStep } from '../runner/task.ts';
 import { waitFor } from '../runner/wait.ts';
 import { commandSteps } from './command-unit.ts';
-import { handOver, moveBack, recordFailure, vacate } from './hand-over.ts';
+import { awaitService, handOver, moveBack, recordFailure, vacate } from './hand-over.ts';
 import { makePlan, type PatchPlan, type PatchRequest } from './plan.ts';
-import { leaveCommand, runCommand } from './run-command.ts';
+import { restartClones } from './restart-clones.ts';
+import { hasStarted, leaveCommand, runCommand } from './run-command.ts';
 
-const tool = 'pairbeat patch';
 const settleMsMax = 90_000;
 
 const isNeedless = (notes: Notes): boolean => notes.get('packages') === 'unchanged';
@@ -23,7 +22,7 @@ function commandStep(plan: PatchPlan, context: TaskContext, node: string): TaskS
   return {
     title: `Run the command on ${node}`,
     async perform(notes) {
-      const ran = await runCommand(context, node, plan, notes, () => vacate(context, node));
+      const ran = await runCommand(context, node, plan, notes, () => vacate(context, node, plan.order));
       if (!ran.ok || plan.packages === undefined || node !== plan.order[0]) return ran;
       const packages = await context.pair.on(node, commandSteps).readPackages({});
       if (packages.ok && packages.value === plan.packages) notes.set('packages', 'unchanged');
@@ -33,28 +32,11 @@ function commandStep(plan: PatchPlan, context: TaskContext, node: string): TaskS
   };
 }
 
-function restartSteps({ reboots, clones }: PatchPlan, context: TaskContext, node: string): TaskStep[] {
-  if (reboots)
-    return [
-      { title: `Reboot ${node}`, perform: (notes) => rebootOnce(context, node, notes, () => vacate(context, node)) },
-    ];
-  const online = (): Promise<Result<unknown>> => setStandby(context, node, false, tool);
-  const step: TaskStep = {
-    title: `Restart ${clones.join(', ')} on ${node}`,
-    async perform(notes) {
-      const restarted = await inOrder(
-        () => vacate(context, node),
-        () => setStandby(context, node, true, tool),
-        online,
-      );
-      if (restarted.ok) notes.set(`restart on ${node}`, 'done');
-      return restarted;
-    },
-    // A standby that an administrator has begun later must stay.
-    undo: async (notes) =>
-      notes.get(`restart on ${node}`) === undefined && !isNeedless(notes) ? online() : success(undefined),
-  };
-  return clones.length === 0 ? [] : [step];
+function restartSteps({ reboots, clones, order }: PatchPlan, context: TaskContext, node: string): TaskStep[] {
+  const free = (): Promise<Result<unknown>> => vacate(context, node, order);
+  if (reboots) return [{ title: `Reboot ${node}`, perform: (notes) => rebootOnce(context, node, notes, free) }];
+  const perform = (): Promise<Result<unknown>> => inOrder(free, () => restartClones(context, node, clones));
+  return clones.length === 0 ? [] : [{ title: `Restart ${clones.join(', ')} on ${node}`, perform }];
 }
 
 async function awaitPatched({ clones }: PatchPlan, context: TaskContext, node: string): Promise<Result<unknown>> {
@@ -64,15 +46,17 @@ async function awaitPatched({ clones }: PatchPlan, context: TaskContext, node: s
   // The patch may have repaired what failed there earlier.
   const failed = before.value.resources.filter(({ on }) => (on[node]?.failCount ?? 0) > 0);
   for (const { key } of failed) await ask(pair.directories.runDir, 'cleanup', { group: key, node });
+  const clonesRun = (): Promise<Result<unknown>> =>
+    waitFor(context, settleMsMax, async () => {
+      const now = await readModel(pair);
+      const stopped =
+        now.ok && now.value.resources.find(({ key, on }) => clones.includes(key) && on[node]?.state !== 'running');
+      return stopped ? failure('patch-host-not-ready', { node, reason: `${stopped.key} does not run there` }) : now;
+    });
   const ready = await inOrder(
     () => awaitReady(context, node),
-    () =>
-      waitFor(context, settleMsMax, async () => {
-        const now = await readModel(pair);
-        const stopped =
-          now.ok && now.value.resources.find(({ key, on }) => clones.includes(key) && on[node]?.state !== 'running');
-        return stopped ? failure('patch-host-not-ready', { node, reason: `${stopped.key} does not run there` }) : now;
-      }),
+    clonesRun,
+    () => awaitService(context),
   );
   if (ready.ok || ready.problem.code !== 'move-refused') return ready;
   return failure('patch-host-not-ready', { node, reason: String(ready.problem.fields['reason']) });
@@ -92,14 +76,14 @@ function moveStep({ order: [first, second], services, watchSeconds }: PatchPlan,
     async perform(notes) {
       const moved = await handOver(context, first, watchSeconds);
       if (moved.ok) notes.set('move', 'passed');
-      else if (moved.problem.code === 'patch-service-failed')
-        notes.set('failed', String(moved.problem.fields['resource']));
       return moved;
     },
     async undo(notes) {
-      if (notes.get('move') === 'passed' || isNeedless(notes)) return success(undefined);
-      const returned = await moveBack(context, second);
       const resource = notes.get('failed');
+      const isSuspect = notes.get('move') !== 'passed' || resource !== undefined;
+      // Once the command has begun on the second host, that one is no better.
+      if (!isSuspect || isNeedless(notes) || hasStarted(notes, second)) return success(undefined);
+      const returned = await moveBack(context, second);
       if (resource) await recordFailure(context, first, resource);
       return returned;
     },
@@ -115,7 +99,7 @@ function describe({ command, reboots, order: [first, second], services, watchSec
     `    ${plainText(typed)}`,
     'It has no terminal. apt answers yes, and keeps the configuration files that you have changed. If a power cut ends the command, it runs once more. Pairbeat cannot undo it.',
   ];
-  const ofMove = `Clients are interrupted once, while the services move to ${first}. If one fails there within ${watchSeconds} s, they move back, and ${second} stays as it is.`;
+  const ofMove = `Clients are interrupted while the services move to ${first}, where they stay. If one fails there within ${watchSeconds} s, they move back, and ${second} stays as it is.`;
   return {
     lines: [
       ...(command.length > 0 ? ofCommand : []),
@@ -169,8 +153,13 @@ export const patchTask: Task<PatchRequest, PatchPlan> = {
     const steps = [...hostSteps(plan, context, first), ...moves, ...hostSteps(plan, context, second)];
     return steps.map((step) => ({
       ...step,
-      perform: async (notes) =>
-        isNeedless(notes) ? success(context.progress('This is not necessary.')) : step.perform(notes),
+      async perform(notes) {
+        if (isNeedless(notes)) return success(context.progress('This is not necessary.'));
+        const result = await step.perform(notes);
+        if (!result.ok && result.problem.code === 'patch-service-failed')
+          notes.set('failed', String(result.problem.fields['resource']));
+        return result;
+      },
     }));
   },
   report,

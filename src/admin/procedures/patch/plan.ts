@@ -3,9 +3,10 @@ import { randomUUID } from 'node:crypto';
 import { basename } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { ClusterModel } from '../../../protocol/cluster-model.ts';
+import { modelOf } from '../../../protocol/model-of-status.ts';
 import { namesOf, peerOf } from '../../everyday/units.ts';
 import { needsManualRejoin } from '../../replication.ts';
-import { movableFrom, readModel } from '../rolling/ready.ts';
+import { movableFrom } from '../rolling/ready.ts';
 import { type Both, onBoth } from '../runner/running-pair.ts';
 import type { TaskContext } from '../runner/task.ts';
 import { commandSteps, type Launch } from './command-unit.ts';
@@ -86,8 +87,14 @@ export function planOf(request: PatchRequest, cluster: ClusterModel, [here, ther
 
 export async function makePlan(request: PatchRequest, { pair }: TaskContext): Promise<Result<PatchPlan>> {
   const { command, reboots } = request;
-  const cluster = await readModel(pair);
-  const plan = cluster.ok ? planOf(request, cluster.value, pair.nodes) : cluster;
+  const status = await pair.status();
+  if (!status.ok) return status;
+  const cluster = modelOf(status.value);
+  const hasUnits = cluster.resources.some(
+    ({ agent, clone }) => clone === undefined && /^(systemd|service|lsb)\b/.test(agent),
+  );
+  if (command.length > 0 && hasUnits && status.value.unitGuard?.isOn === false) return failure('patch-unguarded');
+  const plan = planOf(request, cluster, pair.nodes);
   if (!plan.ok) return plan;
   const checked = await onBoth(pair, commandSteps, (host) => host.check({ command, reboots }));
   if (!checked.ok) return checked;

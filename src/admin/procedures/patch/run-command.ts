@@ -11,7 +11,8 @@ const hoursMax = 6;
 /** The command may upgrade Pairbeat, whose daemon then restarts. */
 const silenceMsMax = 600_000;
 
-export const hasSucceeded = (notes: Notes, node: string): boolean => notes.get(`result on ${node}`) !== undefined;
+export const hasStarted = (notes: Notes, node: string): boolean => notes.get(`starts on ${node}`) !== undefined;
+const hasSucceeded = (notes: Notes, node: string): boolean => notes.get(`result on ${node}`) !== undefined;
 
 /** `prepare` runs before each start. */
 export async function runCommand(

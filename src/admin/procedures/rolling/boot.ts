@@ -46,6 +46,8 @@ export async function rebootOnce(
     const now = await host.readId({});
     return now.ok && now.value !== id.value ? now : failure('procedure-not-booted', { node, minutes: bootMinutesMax });
   });
-  // The runner must not wait for the peer once more.
-  return booted.ok || interrupted.aborted ? booted : { ok: false, problem: { ...booted.problem, rollback: 'kept' } };
+  // With a rollback, the runner does not wait for the peer once more.
+  return booted.ok || interrupted.aborted
+    ? booted
+    : { ok: false, problem: { ...booted.problem, rollback: 'complete' } };
 }

@@ -17,12 +17,16 @@ export const patch: TaskCommand<PatchFlags> = {
   name: 'patch',
   summary: 'run a command on the passive host, move the services there, and then run it on the other host',
   examples: ["patch -- sh -c 'apt update && apt upgrade'", 'patch --reboot -- dnf -y upgrade', 'patch --reboot'],
-  declare: (command) =>
+  declare(command) {
+    // Even without the dashes, a -y after the program's name belongs to that program.
+    command.parent?.enablePositionalOptions();
     command
+      .passThroughOptions()
       .usage('[options] -- COMMAND...')
       .argument('[command...]', 'the program and its arguments; it runs as root, without a terminal')
       .option('--reboot', 'reboot each host after the command')
-      .option('--watch <seconds>', 'move back if a service fails on the patched host in this time', parseSeconds, 20),
+      .option('--watch <seconds>', 'move back if a service fails on the patched host in this time', parseSeconds, 20);
+  },
   async run(call) {
     const [{ patchTask }, { checkRequest }, { performTask }] = await Promise.all([
       import('../../../admin/procedures/patch/patch.ts'),

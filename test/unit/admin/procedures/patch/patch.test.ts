@@ -19,6 +19,7 @@ const newWorld = () => ({
   hosts: { node1: newHost(), node2: newHost() } as Record<string, ReturnType<typeof newHost>>,
   active: 'node1',
   isManaged: true,
+  isGuarded: true,
   replication: 'synchronous',
   offered: 2,
   pausedMs: 0,
@@ -39,7 +40,7 @@ function happen(event: string) {
 function model() {
   const on = (state: (name: string) => object) => Object.fromEntries(names.map((name) => [name, state(name)]));
   const common = {
-    agent: 'some',
+    agent: 'systemd:some',
     shouldRun: true,
     managed: world.isManaged,
     servingOn: [world.active],
@@ -60,7 +61,7 @@ function model() {
         key: 'db',
         clone: 'db-clone',
         replication,
-        on: on(() => ({ state: 'running', failCount: 0 })),
+        on: on((name) => ({ state: world.hosts[name]!.standby ? 'stopped' : 'running', failCount: 0 })),
       },
     ],
     verdict: { state: 'ok', canFailOver: true, reasons: [] },
@@ -81,11 +82,11 @@ vi.mock('../../../../../src/admin/procedures/rolling/move-all.ts', () => ({
     return happen(`move ${node}`);
   },
 }));
-vi.mock('../../../../../src/admin/procedures/rolling/standby.ts', () => ({
-  setStandby: async (_: unknown, node: string, isOn: boolean) => {
-    if (world.hosts[node]!.standby === isOn) return success(undefined);
-    world.hosts[node]!.standby = isOn;
-    return happen(`${isOn ? 'standby' : 'online'} ${node}`);
+vi.mock('../../../../../src/admin/drill/open-drill.ts', () => ({
+  setStandby: async (_: unknown, node: string, value?: string, lifetimeMs?: number) => {
+    expect(value === undefined || lifetimeMs !== undefined, 'The standby would outlast the command.').toBe(true);
+    world.hosts[node]!.standby = value === 'on';
+    return happen(`${value === 'on' ? 'standby' : 'online'} ${node}`);
   },
 }));
 
@@ -118,7 +119,7 @@ beforeEach(() => {
     nodes: names,
     directories: {},
     on: stepsOf,
-    status: async () => success({ cluster: model() }),
+    status: async () => success({ cluster: model(), unitGuard: { isOn: world.isGuarded } }),
     async pause(ms: number) {
       world.pausedMs += ms;
       world.after['pause']?.();
@@ -174,6 +175,14 @@ describe('stops before the active host', () => {
     expect(world.asked.at(-1)).toMatchObject({ verb: 'recordDrill', results: [{ node: 'node2', resource: 'web' }] });
   });
 
+  it('and moves back if a service fails only after the watch', async () => {
+    const progress = (line: string) => line.startsWith('[5/') && Object.assign(world.hosts['node2']!, { failCount: 1 });
+    expect(await runs.run(patchTask, upgrade, { progress })).toMatchObject({
+      problem: { code: 'patch-service-failed' },
+    });
+    expect(world.log).toEqual([...firstHost, 'move node2', 'move node1']);
+  });
+
   it('if the cluster itself has moved the service back', async () => {
     world.after['move node2'] = () => (world.active = 'node1');
     expect(await patch()).toMatchObject({ problem: { code: 'patch-service-failed' } });
@@ -189,7 +198,7 @@ describe('stops before the active host', () => {
   it('if the rebooted host does not return', async () => {
     world.after['reboot node2'] = () => (world.hosts['node2']!.boots = 0);
     expect(await patch({ reboots: true })).toMatchObject({
-      problem: { code: 'procedure-not-booted', rollback: 'kept' },
+      problem: { code: 'procedure-not-booted', rollback: 'complete' },
     });
     expect(world.log).toEqual(['run node2', 'reboot node2']);
   });
@@ -230,6 +239,7 @@ it('continues after the reboot of its own host, and reboots each host once', asy
 it.each([
   ['an administrator has put a node in standby', () => (world.hosts['node2']!.standby = true), 'patch-refused'],
   ['a resource is in maintenance', () => (world.isManaged = false), 'patch-refused'],
+  ['a package could start its service on the passive host', () => (world.isGuarded = false), 'patch-unguarded'],
   ['the peer is offline', () => (world.hosts['node2']!.online = false), 'procedure-node-unavailable'],
 ])('changes nothing if %s', async (_, arrange, code) => {
   arrange();
