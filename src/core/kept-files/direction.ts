@@ -89,8 +89,9 @@ export function directionOf(first: Side, second: Side): Direction {
     [other, one],
   ] as const) {
     const [sent, held] = [sender.since!, receiver.since!];
-    if (sent.id === held.id && sent.drift === 'edited' && held.drift !== 'edited')
-      return { kind: 'copy', from: sender.node };
+    // A host that has taken back a change after it had sent it may be the only one that knows of that.
+    const isUnchanged = held.drift === 'none' || (held.drift === 'touched' && (receiver.proposed ?? held) === held);
+    if (sent.id === held.id && sent.drift === 'edited' && isUnchanged) return { kind: 'copy', from: sender.node };
     if (sent.earlier.includes(held.id))
       return held.drift === 'none'
         ? { kind: 'copy', from: sender.node }

@@ -22,7 +22,9 @@ interface Folder {
 interface Disk {
   folder: Folder;
   state: (Agreement & Folder) | undefined;
-  proposal?: (Agreement & Folder) | undefined;
+  proposal: (Agreement & Folder) | undefined;
+  /** The number of edits at the time when the folder was wiped or restored, until the next agreement. */
+  replacedAt: number | undefined;
 }
 
 const kinds = [
@@ -55,6 +57,7 @@ class Model {
       folder: { entries: ['', 'a', 'b', 'c'].map((name) => this.#entry(name, name && 'first')), edits: new Set([0]) },
       state: undefined,
       proposal: undefined,
+      replacedAt: undefined,
     });
     this.hosts = [disk(), disk()];
     this.act(['sync', 0, 0]);
@@ -81,7 +84,10 @@ class Model {
     if (kind === 'restoreHost' && backup)
       Object.assign(host, backup, number % 2 === 0 && { folder: restored(backup.folder) });
     if (kind === 'restoreFolder' && backup) host.folder = restored(backup.folder);
-    if (kind === 'restoreState' && backup) [host.state, host.proposal] = [backup.state, backup.proposal];
+    // Edits can cover the signs of a restore. Only the state then knows of it, and no rule could do without that.
+    const isCovered = [...host.folder.edits].some((edit) => edit > (host.replacedAt ?? Number.POSITIVE_INFINITY));
+    if (kind === 'restoreFolder' || kind === 'wipe') host.replacedAt ??= this.#edits;
+    if (kind === 'restoreState' && backup && !isCovered) [host.state, host.proposal] = [backup.state, backup.proposal];
     if (kind === 'wipe') host.folder = { entries: number % 2 === 0 ? [] : [this.#entry('', '', at)], edits: new Set() };
     if (kind === 'loseState') host.state = host.proposal = undefined;
     if (kind === 'sync' || kind === 'cutSync') this.#sync(kind === 'cutSync' ? at : undefined);
@@ -186,6 +192,7 @@ class Model {
     const lineage = nextLineage(`agreement ${this.#clock}`, sides);
     for (const [at, host] of this.hosts.entries()) {
       host.folder = { ...host.folder, edits };
+      host.replacedAt = undefined;
       const record = { ...lineage, ...host.folder };
       [host.state, host.proposal] = at === cut ? [host.state, record] : [record, undefined];
     }
