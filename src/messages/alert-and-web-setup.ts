@@ -66,6 +66,10 @@ export const alertAndWebSetupMessages = {
     meaning: 'Its log has: {log}.',
     advice: '"journalctl -u pairbeat-web" on {node} has the whole log. Remove the cause, and repeat the command.',
   },
+  'web-also-a-resource': {
+    what: 'This command removes the web page of Pairbeat, and not the resource named web.',
+    advice: 'For the resource, run "pairbeat remove resource web".',
+  },
   'web-not-restored': {
     what: 'The web page is not set up on {node}.',
     advice: 'Run "pairbeat add web" when this command has ended.',

@@ -69,6 +69,20 @@ async function isUndone(site: Site, words: readonly string[], answer: RegExp, in
     );
 }
 
+/** Cuts the power at this step of `add alert`, and then of `remove alert` if that has such a step. */
+async function survivesCut({ hosts }: Site, step: number, victim = 0): Promise<void> {
+  const [node1] = hosts;
+  const words = adding(relayAddress);
+  await emptyInbox();
+  await cutPower(node1, words, step, hosts[victim]);
+  await hasTests();
+  await isProtected(node1);
+  assert.match(await type(node1, [...words, '--json']), /"outcome": ?"unchanged"/);
+  if (step > 2 || victim > 0) await type(node1, removing);
+  else await cutPower(node1, removing, step).then(() => isProtected(node1));
+  for (const host of hosts) assert.equal(host.read('/etc/ha.d/alert-password'), '');
+}
+
 await runStories(
   import.meta.url,
   {
@@ -123,7 +137,7 @@ await runStories(
           await emptyInbox();
           const victim = activeHost(site);
           await victim.powerOff();
-          const subject = new RegExp(`^Subject: .*PROBLEM ${site.peerOf(victim).name}`, 'm');
+          const subject = new RegExp(`^Subject: .*PROBLEM.${site.peerOf(victim).name}`, 'm');
           await until('the mail has arrived', () => mails().some((mail) => subject.test(mail)));
           console.log(mails().find((mail) => subject.test(mail)));
           await isServed();
@@ -178,24 +192,14 @@ await runStories(
         await type(node1, removing);
       },
     },
-    'power-cut': {
-      async 'add alert completes after a power cut at each step'({ hosts: [node1, node2] }) {
-        const words = adding(relayAddress);
-        const steps = await countSteps(node1, words);
-        for (const [step, victim] of [
-          ...Array.from({ length: steps }, (_, at) => [at + 1, node1] as const),
-          [2, node2] as const,
-        ]) {
-          await emptyInbox();
-          await cutPower(node1, words, step, victim);
-          await hasTests();
-          await isProtected(node1);
-          assert.match(await type(node1, [...words, '--json']), /"outcome": ?"unchanged"/, `step ${step}`);
-          if (step > 2 || victim === node2) await type(node1, removing);
-          else await cutPower(node1, removing, step).then(() => isProtected(node1));
-          for (const host of [node1, node2]) assert.equal(host.read('/etc/ha.d/alert-password'), '');
-        }
-      },
+    'cut-changes': {
+      'a power cut while this node is written': (site) => survivesCut(site, 1),
+      'a power cut while the peer is written': (site) => survivesCut(site, 2),
+    },
+    'cut-tests': {
+      "a power cut during this node's test": (site) => survivesCut(site, 3),
+      "a power cut during the peer's test": (site) => survivesCut(site, 4),
+      'a power cut of the peer while it is written': (site) => survivesCut(site, 2, 1),
     },
   },
   startRelay,

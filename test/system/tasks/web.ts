@@ -85,6 +85,20 @@ async function isRefused(site: Site, words: readonly string[], code: number, rea
 async function enableUfw(host: Host): Promise<void> {
   for (const rule of [['694/udp'], ['80/tcp'], ['from', '192.168.122.102']]) await host.must(['ufw', 'allow', ...rule]);
   await host.must(['ufw', '--force', 'enable']);
+  await systemctl(host, 'enable', 'ufw');
+  await host.syncSetUp();
+}
+
+/** Cuts the power at this step of `add web`, and then of `remove web` if that has such a step. node1 has ufw. */
+async function survivesCut(site: Site, step: number, victim = 0): Promise<void> {
+  const [node1] = site.hosts;
+  if (!node1.read('/etc/ufw/ufw.conf').includes('ENABLED=yes')) await enableUfw(node1);
+  const before = await stateOf(site);
+  await cutPower(node1, adding(), step, site.hosts[victim]);
+  await Promise.all([signInAtBoth(site), isProtected(node1)]);
+  if (step > 3 || victim > 0) await type(node1, removing);
+  else await cutPower(node1, removing, step).then(() => isProtected(node1));
+  assert.deepEqual(await stateOf(site), before);
 }
 
 await runStories(
@@ -229,26 +243,15 @@ await runStories(
         await node1.must(['ufw', 'disable']);
       },
     },
-    'power-cut': {
-      async 'add web and remove web complete after a power cut at each step'(site) {
-        const [node1, node2] = site.hosts;
-        await enableUfw(node1);
-        await systemctl(node1, 'enable', 'ufw');
-        await site.syncSetUp();
-        const before = await stateOf(site);
-        const steps = await countSteps(node1, adding());
-        for (const [step, victim] of [
-          ...Array.from({ length: steps }, (_, at) => [at + 1, node1] as const),
-          [3, node2] as const,
-        ]) {
-          await cutPower(node1, adding(), step, victim);
-          await signInAtBoth(site);
-          await isProtected(node1);
-          if (step > (await countSteps(node1, removing)) || victim === node2) await type(node1, removing);
-          else await cutPower(node1, removing, step).then(() => isProtected(node1));
-          assert.deepEqual(await stateOf(site), before, `step ${step}`);
-        }
-      },
+    'cut-changes': {
+      'a power cut while the firewall changes': (site) => survivesCut(site, 1),
+      'a power cut while this node changes': (site) => survivesCut(site, 2),
+      'a power cut while the peer changes': (site) => survivesCut(site, 3),
+    },
+    'cut-checks': {
+      "a power cut during the check of this node's page": (site) => survivesCut(site, 4),
+      "a power cut during the check of the peer's page": (site) => survivesCut(site, 5),
+      'a power cut of the peer while it changes': (site) => survivesCut(site, 3, 1),
     },
   },
   async (site) => {

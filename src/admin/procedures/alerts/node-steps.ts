@@ -6,6 +6,7 @@ import { ask } from '../../../client/connection.ts';
 import { failure, success } from '../../../core/base/result.ts';
 import { attemptDelivery, type DeliveryParts, type MessageTarget } from '../../../daemon/alerts/delivery.ts';
 import { loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
+import { describeLine } from '../../../messages/catalogue.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';
 import { readCertificates } from '../settings/pem.ts';
 import { type FileSteps, fileSteps, readFiles, type SettingsFiles } from '../settings/settings-files.ts';
@@ -57,13 +58,14 @@ export const alertSteps: StepTable<AlertSteps> = {
 
     async reload() {
       const reloaded = await ask(runDir, 'reload', {}, reloadWait);
-      return reloaded.ok ? success(undefined) : reloaded;
+      if (reloaded.ok) return success(undefined);
+      return failure('procedure-step-failed', { node, reason: describeLine(reloaded.problem) });
     },
 
     async sendTest({ target }) {
       const { configuration } = await loadConfiguration({ haDir }, { awaitedDevices: 'any' });
       if (configuration === undefined) return failure('alert-files-unapplied', { node });
-      const alert = { kind: 'test', node, text: 'This is a test from "pairbeat add alert"' } as const;
+      const alert = { kind: 'test', node, text: 'This is a test from pairbeat add alert' } as const;
       const parts = { configuration: () => configuration, host: senderHost, runDir };
       const waiting = { id: randomUUID(), alert, sequence: 0, wallMs: Date.now() };
       const receipt = await attemptDelivery(parts, target, waiting);

@@ -99,8 +99,9 @@ async function readUnits(): Promise<Result<Units>> {
 async function readSettings(haDir: string, units: Units): Promise<Pick<WebSurvey, 'options' | 'obstacle'>> {
   const [web = new Map(), serve = new Map()] = await showUnits([unitNames.web, unitNames.serve]);
   const own = environmentOf(new Map([['EnvironmentFiles', [webPath('environment')]]]));
-  const ofUnit = commandsOf(isInUse(units.serve) && !isInUse(units.web) ? serve : web, 'ExecStart')[0]?.args ?? [];
-  const listen = own['PAIRBEAT_LISTEN'];
+  const isServe = isInUse(units.serve) && !isInUse(units.web);
+  const ofUnit = commandsOf(isServe ? serve : web, 'ExecStart')[0]?.args ?? [];
+  const listen = isServe ? undefined : own['PAIRBEAT_LISTEN'];
   const options = readOptions(
     listen === undefined ? ofUnit : ['--listen', listen, ...splitWords(own['PAIRBEAT_WEB_OPTIONS'] ?? '')],
   );

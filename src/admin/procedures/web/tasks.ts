@@ -2,6 +2,7 @@
 import { X509Certificate } from 'node:crypto';
 import { type Result, success } from '../../../core/base/result.ts';
 import { webFiles } from '../../../protocol/web-setup.ts';
+import { readModel } from '../rolling/ready.ts';
 import { onBoth } from '../runner/running-pair.ts';
 import type { Summary, Task } from '../runner/task.ts';
 import { changedNames, isSameFile } from '../settings/settings-files.ts';
@@ -146,6 +147,10 @@ export const removeWebTask: Task<RemoveWebRequest, WebPlan & RemoveWebRequest> =
       return user === undefined ? withoutPage(survey.value) : withoutAccount(survey.value, user);
     });
     if (!changes.ok) return changes;
+    const cluster = await readModel(context.pair);
+    const isResource =
+      cluster.ok && cluster.value.resources.some(({ id, group, clone }) => [id, group, clone].includes('web'));
+    if (isResource && user === undefined) context.warn({ code: 'web-also-a-resource', fields: {} });
     const plan = { changes: changes.value, pages: [], ...(user !== undefined && { user }) };
     if (changeSteps(plan, context).length > 0) return success({ plan });
     const line = user === undefined ? 'Neither host serves the web page.' : `Neither host has an account ${user}.`;

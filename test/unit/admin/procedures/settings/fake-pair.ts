@@ -5,9 +5,12 @@ import { TaskRuns } from '../../../../support/task-runs.ts';
 
 export const serviceAddress = '192.168.1.100';
 
-export function runsOn(steps: readonly [object, object]): TaskRuns {
+export function runsOn(
+  steps: readonly [object, object],
+  resources: readonly object[] = [{ address: serviceAddress }],
+): TaskRuns {
   const nodes = ['node1', 'node2'];
-  const cluster = { nodes: nodes.map((name) => ({ name, online: true })), resources: [{ address: serviceAddress }] };
+  const cluster = { nodes: nodes.map((name) => ({ name, online: true })), resources };
   const pair = {
     nodes,
     on: (node: string) => steps[nodes.indexOf(node)],

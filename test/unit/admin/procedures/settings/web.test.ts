@@ -217,6 +217,12 @@ describe('add web', () => {
     expect(nodes.map(({ haDir }) => readdirSync(haDir))).toEqual([[], ['web-cert.pem', 'web-key.pem']]);
   });
 
+  it('warns that "remove web" does not mean the resource of that name', async () => {
+    const runs = runsOn(pair().nodes, [{ id: 'web' }]);
+    await runs.run(removeWebTask, {});
+    expect(runs.warnings).toMatchObject([{ code: 'web-also-a-resource' }]);
+  });
+
   it('closes the former port, and the removal closes only the rules that it has added', async () => {
     const { nodes, runs } = pair();
     nodes[0].openPorts = ['8443'];
