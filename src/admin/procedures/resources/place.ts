@@ -124,18 +124,20 @@ function withConstraints(cib: Cib, { primitive, place }: Addition, hasInfluence:
     ...(primitive.class === 'ocf' && { symmetrical: 'false' }),
   });
   const isOptIn = parseBoolean(valueIn(properties, 'symmetric-cluster')) === false;
+  const beside = (other: string): Constraint => ({
+    kind: 'colocation',
+    ...common(`with-${other}`),
+    score: 'INFINITY',
+    dependent: id,
+    primary: other,
+    ...(isDatabase && other === primary && { primaryRole: 'Promoted' }),
+    ...(!hasInfluence && { influence: 'false' }),
+  });
   const added: Constraint[] = [
-    {
-      kind: 'colocation',
-      ...common(`with-${primary}`),
-      score: 'INFINITY',
-      dependent: id,
-      primary,
-      ...(isDatabase && { primaryRole: 'Promoted' }),
-      ...(!hasInfluence && { influence: 'false' }),
-    },
+    beside(primary),
     after(primary, isDatabase ? 'promote' : 'start'),
-    ...(isDatabase ? place.addresses.map((address) => after(address, 'start')) : []),
+    // A request goes only to an address that a colocation keeps with the unit.
+    ...(isDatabase ? place.addresses.flatMap((address) => [beside(address), after(address, 'start')]) : []),
     ...(isOptIn ? nodes : []).map(
       ({ uname: node }): Constraint => ({
         kind: 'location',

@@ -55,6 +55,7 @@ describe('add service', () => {
     expect(await pair.runs.run(addService, { ...shop, with: 'postgresql' })).toMatchObject(done);
     expect(pair.actions).toEqual(['shop starts on node2']);
     expect(await pair.show()).toMatch(/inf: shop postgresql-clone:Promoted\n/);
+    expect(await pair.show()).toMatch(/inf: shop postgresql-address\n/);
     expect(await pair.show()).toMatch(/postgresql-address:start shop:start\n/);
     expect(await pair.runs.run(addService, { ...shop, with: 'postgresql' })).toMatchObject(unchanged);
     expect(await pair.runs.run(addService, { ...shop, with: 'service' })).toMatchObject(refusal('service-elsewhere'));
