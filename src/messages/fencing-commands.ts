@@ -47,9 +47,9 @@ export const fencingCommandMessages = {
     meaning: 'A device for the wrong machine would let resources run on both nodes.',
     advice: 'Check the address, and repeat the command with --reset. That resets each node while it is passive.',
   },
-  'fencing-remove-first': {
+  'fencing-turn-off-first': {
     what: 'Only a reset can show that {machine} belongs to {node}, and the present fence devices would react to it.',
-    advice: 'Run "pairbeat remove fencing", and repeat the command.',
+    advice: 'Run "crm configure property stonith-enabled=false", and repeat the command. It turns fencing on again.',
   },
   'fencing-not-at-boot': {
     what: 'heartbeat does not start at boot on {node}, so that node would not rejoin after its reset.',
@@ -57,7 +57,16 @@ export const fencingCommandMessages = {
   },
   'fencing-not-passive': {
     what: '{resource} cannot leave {node}, so a reset would interrupt it.',
-    advice: 'End its maintenance or remove the constraint that holds it. Or repeat the command with --no-reset.',
+    advice: 'Remove the constraint that holds it. Or repeat the command with --no-reset.',
+  },
+  'fencing-unmanaged': {
+    what: '{resource} is in maintenance, so it would not be moved before a reset.',
+    advice: 'End the maintenance, or repeat the command with --no-reset.',
+  },
+  'fencing-stayed-off': {
+    what: '{node} was powered off through {machine}, but the first request to power it on had no effect.',
+    meaning: 'After a fencing, {node} would stay off.',
+    advice: 'Check the log of the device. To use it anyway, repeat the command with --no-reset.',
   },
   'fencing-no-reset': {
     what: '{peer} could not reset {node} through {machine}[: {detail}].',

@@ -13,7 +13,7 @@ export interface MockMachine {
   switchTo(order: 'on' | 'off' | 'reset'): unknown;
 }
 
-/** `admin` may switch. `viewer` may not. `hidden` may not either, and the device does not tell. */
+/** `admin` may switch. `viewer` may not. `hidden` may not either, and cannot read its own rights. */
 export const mockUsers = ['admin', 'viewer', 'hidden'];
 export const devicePassword = 'Kx9 $"&+%=\'\\ü';
 
@@ -86,6 +86,7 @@ export const proxmoxMock =
     }));
     if (path === 'cluster/resources?type=vm') return ok(guests);
     if (path === 'nodes') return ok(guests.map(({ node }) => ({ node })));
+    if (path.startsWith('access/permissions') && user === 'hidden') return [403];
     if (path.startsWith('access/permissions'))
       return ok({ [path.split('=')[1]!]: { 'VM.Audit': 1, ...(user !== 'viewer' && { 'VM.PowerMgmt': 1 }) } });
     const [, node, vmid, rest] = /^nodes\/(\w+)\/qemu(?:\/(\d+)\/([\w/]+))?/.exec(path) ?? [];

@@ -23,6 +23,17 @@ import {
 import { countSteps, cutPower, pressCtrlC } from './interrupt.ts';
 import { activeHost, basePackages, initPair, isProtected, isServed, printState, serviceAddress } from './pair.ts';
 
+/** Runs a command on a terminal. The further arguments are prompts, each with its answer. */
+const typist = `import pexpect, sys
+child = pexpect.spawn(sys.argv[1], encoding='utf8', timeout=120)
+child.logfile_read = sys.stdout
+child.delaybeforesend = 1
+for prompt, answer in zip(sys.argv[2::2], sys.argv[3::2]):
+    child.expect_exact(prompt)
+    child.send(answer + '\\r')
+child.expect(pexpect.EOF)
+`;
+
 function storiesOn(site: Site, third: Host): Record<string, Story> {
   const [node1, node2] = site.hosts;
   const words = (kind: string, user: string, ...rest: string[]): string[] => [
@@ -83,10 +94,13 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
   async function failsOver(): Promise<void> {
     await isProtected(node1);
     const active = activeHost(site);
-    const wentDown = once(active, 'down');
+    let wasFenced = false;
+    active.once('down', () => {
+      wasFenced = true;
+    });
     active.freeze();
     await until('the peer has the address', () => site.peerOf(active).hasAddress(serviceAddress));
-    await wentDown;
+    assert.ok(wasFenced);
     await isServed();
     await isOnline();
     await isProtected(node1);
@@ -134,6 +148,25 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
         third.write('/etc/bmc-read-only', '');
         const refusal = refuses(words('ipmi', 'admin', ...bmcs, '--reset'), /could not reset node2.*as it was before/);
         await refusal().finally(() => third.remove('/etc/bmc-read-only'));
+      },
+    },
+    terminal: {
+      'the passwords are not echoed, and the reset has its own question': async () => {
+        const answers = [
+          '201: ',
+          ipmiPassword,
+          '202: ',
+          ipmiPassword,
+          'this host too',
+          'y',
+          'Add the fence devices',
+          'n',
+        ];
+        const command = `pairbeat add fencing ipmi ${bmcs.join(' ')} --user admin`;
+        const screen = await node1.must(['python3', '-c', typist, command, ...answers]);
+        assert.match(screen, /EACH NODE IS RESET.*not confirmed/s);
+        assert.ok(!screen.includes(ipmiPassword));
+        await hasNoFencing();
       },
     },
     ipmi: {
@@ -219,9 +252,9 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
         /certificate .* cannot be verified/,
       ),
       'a read-only account is refused': refuses(words('redfish', 'viewer', ...redfish, '--insecure'), /but not switch/),
-      'the reset finds an account that hides its role': refuses(
-        words('redfish', 'hidden', ...redfish, '--insecure', '--reset'),
-        /could not reset node2.*as it was before/,
+      'so is one that cannot read its role': refuses(
+        words('redfish', 'hidden', ...redfish, '--insecure'),
+        /but not switch/,
       ),
       'each node is reset': provesByReset(words('redfish', 'admin', ...redfish, '--insecure')),
       'a hung node is fenced, and the service moves': failsOver,
@@ -257,6 +290,14 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
       },
     },
     'power-cut': {
+      'a peer that is off when this host loses power is powered on again': async () => {
+        const cut = once(node2, 'down').then(() => node1.powerOff());
+        await Promise.all([type(withReset), cut]);
+        await node1.powerOn();
+        await hasEnded();
+        await isProtected(node1);
+        await removes();
+      },
       'add continues after a cut at each step': async () => {
         for (const step of await visibleSteps(withReset)) {
           await cutPower(node1, withReset, step);
@@ -265,14 +306,6 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
           await isProtected(node1);
           await removes();
         }
-      },
-      'a peer that is off when this host loses power is powered on again': async () => {
-        const cut = once(node2, 'down').then(() => node1.powerOff());
-        await Promise.all([type(withReset), cut]);
-        await node1.powerOn();
-        await hasEnded();
-        await isProtected(node1);
-        await removes();
       },
       'remove continues after a cut at each step': async () => {
         for (const step of [1, 2]) {
@@ -298,9 +331,9 @@ await enterHosts(import.meta.url, { packages: [...basePackages, ...devicePackage
   await Promise.all([startBmcs(site, third), startMocks(site), initPair(site)]);
   // A device that does not switch is given up after this time.
   await site.hosts[0].must(['crm', 'configure', 'property', 'stonith-timeout=25s']);
-  const chosen = process.argv.slice(2);
-  for (const [name, story] of Object.entries(storiesOn(site, third))) {
-    if (chosen.length > 0 && !chosen.includes(name)) continue;
+  const stories = storiesOn(site, third);
+  for (const name of process.argv.length > 2 ? process.argv.slice(2) : Object.keys(stories)) {
+    const story = stories[name] ?? assert.fail(`There is no story ${name}.`);
     if (await reportStory(name, story)) continue;
     await printState(site);
     await site.both((host) => showUuid(host, true));

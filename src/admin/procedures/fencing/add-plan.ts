@@ -1,22 +1,15 @@
 /** Examines the devices from both hosts, and plans `pairbeat add fencing`. */
-import { randomBytes } from 'node:crypto';
+import { createHash, randomBytes } from 'node:crypto';
 import { isDeepStrictEqual } from 'node:util';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Primitive } from '../../../core/cib/model.ts';
+import { parseBoolean } from '../../../core/cib/values.ts';
+import { databasesIn } from '../postgresql/configured.ts';
 import { checkReady, readModel } from '../rolling/ready.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { type Both, onBoth, type RunningPair } from '../runner/running-pair.ts';
-import {
-  credentialsIdOf,
-  deviceIdOf,
-  type FencingSetup,
-  folderOf,
-  isEnabled,
-  isProved,
-  readSetup,
-  valuesOf,
-} from './devices.ts';
-import { type Examined, fencingSteps } from './host-steps.ts';
+import { credentialsIdOf, deviceIdOf, type FencingSetup, folderOf, isEnabled, readSetup, valuesOf } from './devices.ts';
+import { type Examined, fencingSteps, listOtherDevices } from './host-steps.ts';
 import { type Access, addressOf, type KindName } from './kinds/kind.ts';
 import { kinds, parametersOf } from './kinds/kinds.ts';
 import { labelOf } from './match.ts';
@@ -30,7 +23,11 @@ export interface FencingRequest {
   readonly resets: boolean;
 }
 
-export type Target = Examined & { readonly node: string };
+export type Target = Examined & {
+  readonly node: string;
+  /** Changes when the node gets other hardware or a new installation. */
+  readonly installation: string;
+};
 
 export interface FencingPlan {
   readonly kind: KindName;
@@ -42,6 +39,7 @@ export interface FencingPlan {
   readonly resets: boolean;
   readonly former: FencingSetup;
   readonly otherDevices: readonly string[];
+  readonly hasStrictDatabase: boolean;
   readonly hasWitness: boolean;
 }
 
@@ -63,10 +61,14 @@ export function sameDevice(plan: FencingPlan, target: Target): Primitive | undef
     : undefined;
 }
 
-export function wasProved(plan: FencingPlan, target: Target): boolean {
-  const device = sameDevice(plan, target);
-  return device !== undefined && isProved(device);
+/** The description of a device that a reset has proved. Its digest ends the proof when a parameter or the host changes. */
+export function proofOf(plan: FencingPlan, target: Target): string {
+  const facts = [parametersFor({ ...plan, id: '' }, target), target.machine.uuid, target.installation];
+  return `Proved by a reset (${createHash('sha256').update(JSON.stringify(facts)).digest('hex').slice(0, 12)})`;
 }
+
+export const wasProved = (plan: FencingPlan, target: Target): boolean =>
+  sameDevice(plan, target)?.description === proofOf(plan, target);
 
 export const checkDevices = (pair: RunningPair): Promise<Result<unknown>> =>
   onBoth(pair, fencingSteps, (steps, node) =>
@@ -102,7 +104,9 @@ async function findTargets(
   const found = await onBoth(pair, fencingSteps, async (steps, node) => {
     const [target, peer] = node === pair.nodes[0] ? [there.value, here.value] : [here.value, there.value];
     const examined = await steps.examine({ kind, accesses: [], ...searches[target.node], target, peer });
-    return examined.ok ? success({ ...examined.value, node: target.node }) : examined;
+    return examined.ok
+      ? success({ ...examined.value, node: target.node, installation: target.uuid + target.machineId })
+      : examined;
   });
   if (!found.ok) return found;
   const [second, first] = found.value;
@@ -115,7 +119,7 @@ export async function checkResettable(pair: RunningPair): Promise<Result<unknown
   const cluster = await readModel(pair);
   if (!cluster.ok) return cluster;
   const unmanaged = cluster.value.resources.find(({ managed }) => !managed);
-  if (unmanaged !== undefined) return failure('fencing-not-passive', { node: 'its node', resource: unmanaged.id });
+  if (unmanaged !== undefined) return failure('fencing-unmanaged', { resource: unmanaged.id });
   const standby = cluster.value.nodes.find((node) => node.standby);
   if (standby !== undefined) return failure('procedure-node-unavailable', { node: standby.name, state: 'in standby' });
   return inOrder(...pair.nodes.map((node) => async () => checkReady(cluster.value, node)));
@@ -136,6 +140,8 @@ export async function makePlan(request: FencingRequest, pair: RunningPair): Prom
   if (levels.length > 0 && !ids.every((id) => levels.includes(id))) return failure('fencing-topology-in-use');
   const targets = await findTargets(request, pair);
   if (!targets.ok) return targets;
+  const others = await listOtherDevices(pair);
+  if (!others.ok) return others;
   const { kind, resets } = request;
   const plan: FencingPlan = {
     kind,
@@ -144,7 +150,8 @@ export async function makePlan(request: FencingRequest, pair: RunningPair): Prom
     targets: targets.value,
     resets,
     former: former.value,
-    otherDevices: (status.value.fencing?.devices ?? []).map(({ name }) => name).filter((name) => !ids.includes(name)),
+    otherDevices: [...new Set(others.value.flat())],
+    hasStrictDatabase: databasesIn(cib.value).some(({ primitive }) => parseBoolean(valuesOf(primitive)['strict'])),
     hasWitness: status.value.witness !== undefined,
   };
   const recall = (target: Target): Target =>
@@ -155,7 +162,7 @@ export async function makePlan(request: FencingRequest, pair: RunningPair): Prom
   const fields = { node: unknown.node, machine: labelOf(unknown) };
   if (!resets) return failure('fencing-needs-reset', fields);
   // If the present devices are swapped, they answer the test by powering off the active node.
-  return plan.former.devices.length > 0 && isEnabled(plan.former)
-    ? failure('fencing-remove-first', fields)
+  return plan.former.devices.length + plan.otherDevices.length > 0 && isEnabled(plan.former)
+    ? failure('fencing-turn-off-first', fields)
     : success({ ...plan, targets: known });
 }

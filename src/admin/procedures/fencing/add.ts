@@ -13,6 +13,7 @@ import {
   isInPlace,
   makePlan,
   parametersFor,
+  proofOf,
   type Target,
   wasProved,
 } from './add-plan.ts';
@@ -40,7 +41,8 @@ function delaySeconds({ targets }: FencingPlan, notes?: Notes): number {
 function commit(plan: FencingPlan, pair: RunningPair, notes: Notes, isProvedNow: boolean): Promise<Result<unknown>> {
   const devices = plan.targets.map((target) => {
     const values = { ...parametersFor(plan, target), pcmk_delay_max: `${delaySeconds(plan, notes)}s` };
-    return devicePrimitive(target.node, kinds[plan.kind].agent, values, isProvedNow || wasProved(plan, target));
+    const proof = isProvedNow || wasProved(plan, target) ? proofOf(plan, target) : undefined;
+    return devicePrimitive(target.node, kinds[plan.kind].agent, values, proof);
   });
   const setup = { ...plan.former, devices, enabled: 'true', whenReady: plan.former.whenReady && 'false' };
   return pair.changeCib((cib) => withSetup(cib, pair.nodes, setup));
@@ -86,14 +88,21 @@ function limitsOf({ kind, targets, hasWitness }: FencingPlan): string {
   const loss = isHypervisor(kind)
     ? 'A hypervisor that has failed, or that the peer cannot reach, cannot confirm that its guest is off.'
     : 'A BMC that loses its power or its network together with its host cannot confirm that the host is off.';
-  const isShared = kind === 'libvirt' && addressOf(targets[0].access) === addressOf(targets[1].access);
+  const [address, otherAddress] = targets.map(({ access }) => addressOf(access));
+  const [host, otherHost] = targets.map(({ access, machine }) => machine.hypervisor ?? addressOf(access));
+  const isShared = isHypervisor(kind) && host === otherHost;
   return [
     loss,
     hasWitness
       ? 'The witness covers that case if both nodes have a watchdog.'
       : 'The peer then takes nothing over until you run "pairbeat confirm-off". To survive that, add a witness with watchdogs: "pairbeat witness add".',
     ...(isShared ? ['Both nodes run on one hypervisor, so its failure ends both.'] : []),
-    ...(kind === 'libvirt' ? ['Repeat this command after you move a guest to another hypervisor.'] : []),
+    ...(kind === 'proxmox' && !isShared && address === otherAddress
+      ? [`Both devices fail while ${address} is down. With NODE=ADDRESS, each can use another host.`]
+      : []),
+    ...(kind === 'libvirt'
+      ? ['A guest that moves to another hypervisor is unprotected until you repeat this command.']
+      : []),
   ].join(' ');
 }
 
@@ -117,6 +126,9 @@ function describe(plan: FencingPlan): Summary {
     resets
       ? 'EACH NODE IS RESET without a shutdown, this host too. Its services move to the peer first, which interrupts them briefly.'
       : 'No node is reset, and the services keep running.',
+    ...(resets && plan.hasStrictDatabase
+      ? ['Writes to the strict database wait until its replica has booted again.']
+      : []),
     ...(targets.some(({ evidence }) => evidence === 'none')
       ? [`${risk} A wrong address resets a machine outside the pair.`]
       : []),

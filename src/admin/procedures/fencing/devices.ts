@@ -33,22 +33,20 @@ export const credentialsIdsIn = (part: object): string[] =>
 
 export const credentialsIdOf = ({ devices }: FencingSetup): string | undefined => credentialsIdsIn(devices)[0];
 
-const provedDescription = 'Proved by a reset in pairbeat add fencing';
-export const isProved = ({ description }: Primitive): boolean => description === provedDescription;
 export const isEnabled = ({ enabled }: FencingSetup): boolean => parseBoolean(enabled) !== false;
 
 export const devicePrimitive = (
   node: string,
   type: string,
   values: Record<string, string>,
-  wasProved: boolean,
+  description: string | undefined,
 ): Primitive => ({
   ...emptyAttributeSets,
   kind: 'primitive',
   id: deviceIdOf(node),
   class: 'stonith',
   type,
-  ...(wasProved && { description: provedDescription }),
+  ...(description !== undefined && { description }),
   params: toNvSets(values),
   operations: [operation('monitor', '10min', '60s')],
 });

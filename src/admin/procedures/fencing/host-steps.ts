@@ -6,14 +6,15 @@ import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { makeDirectoryDurably, removeDurably, replaceDurably } from '../../../durable/files.ts';
 import { createFenceAgent } from '../../../io/fencing/fence-agent.ts';
+import type { ProbeReport } from '../../../io/fencing/fence-report.ts';
 import { createFenceRun } from '../../../io/fencing/fence-run.ts';
 import { findFenceProgram } from '../../../io/fencing/find-device.ts';
 import { bootId } from '../../../io/system/boot-id.ts';
 import type { NodeContext, NodeStep, StepTable } from '../runner/node-steps.ts';
 import { onBoth, type RunningPair } from '../runner/running-pair.ts';
 import { credentialsIdsIn, deviceIdOf, folderOf } from './devices.ts';
-import { type Access, type KindName, type Login, secretFiles, unusable } from './kinds/kind.ts';
-import { kinds, parametersOf } from './kinds/kinds.ts';
+import { type Access, type KindName, type Login, type Machine, unusable } from './kinds/kind.ts';
+import { kinds, parametersOf, secretFiles } from './kinds/kinds.ts';
 import { type Candidate, type Identity, labelOf, type Match, matchMachine, type Search } from './match.ts';
 
 type OfKind = { readonly kind: KindName };
@@ -29,7 +30,9 @@ export interface ResetFacts {
 }
 
 export interface FencingSteps {
-  readonly survey: NodeStep<OfKind, Identity & { readonly startsAtBoot: boolean }>;
+  readonly survey: NodeStep<OfKind, Identity & { readonly machineId: string; readonly startsAtBoot: boolean }>;
+  readonly listDevices: NodeStep<object, readonly string[]>;
+  readonly isOff: NodeStep<OfKind & Candidate & { readonly target: string }, boolean>;
   readonly examine: NodeStep<OfKind & Search & { readonly accesses: readonly Access[] }, Examined>;
   readonly holds: NodeStep<Credentials, boolean>;
   readonly store: NodeStep<Credentials>;
@@ -41,6 +44,7 @@ export interface FencingSteps {
 }
 
 const timeoutMs = 60_000;
+const trialName = 'fencing.trial';
 
 function textOf(path: string): string {
   try {
@@ -63,7 +67,7 @@ async function withLogin<Value>(
   access: Access,
   use: (login: Login) => Promise<Value>,
 ): Promise<Value> {
-  const folder = join(haDir, 'fencing.trial');
+  const folder = join(haDir, trialName);
   try {
     removeDurably(folder, { recursive: true });
     writeSecrets(folder, kind, access);
@@ -73,31 +77,39 @@ async function withLogin<Value>(
   }
 }
 
-async function queryAgent(
+async function queryPower(
   { haDir, runDir }: NodeContext,
+  kind: KindName,
+  login: Login,
+  machine: Machine,
+  node: string,
+): Promise<ProbeReport | undefined> {
+  const type = kinds[kind].agent;
+  const parameters = { form: 'named', values: parametersOf(kind, login, machine, node) } as const;
+  const agent = createFenceAgent(
+    { name: deviceIdOf(node), type, kind: 'agent', parameters },
+    findFenceProgram(type, haDir) ?? type,
+  );
+  const environment = { toolsDir: runDir, marker: `add ${process.pid}`, nowMs: () => performance.now() };
+  return agent.power?.(createFenceRun(environment, timeoutMs), node);
+}
+
+async function queryAgent(
+  context: NodeContext,
   kind: KindName,
   login: Login,
   match: Match,
   node: string,
 ): Promise<Result<Examined>> {
   const fields = { node, machine: labelOf(match) };
-  if (await kinds[kind].isReadOnly(login, match.machine))
-    return failure('fencing-read-only', { ...fields, user: login.user });
-  const type = kinds[kind].agent;
-  const parameters = { form: 'named', values: parametersOf(kind, login, match.machine, node) } as const;
-  const agent = createFenceAgent(
-    { name: deviceIdOf(node), type, kind: 'agent', parameters },
-    findFenceProgram(type, haDir) ?? type,
-  );
-  const run = createFenceRun(
-    { toolsDir: runDir, marker: `add ${process.pid}`, nowMs: () => performance.now() },
-    timeoutMs,
-  );
-  const report = await agent.power?.(run, node);
-  if (report?.power === 'on') return success({ ...match, queryMs: timeoutMs - run.remainingMs() });
-  return report?.power === 'off'
-    ? failure('fencing-reported-off', fields)
-    : unusable(login, `${type}: ${report?.detail}`);
+  const beganMs = performance.now();
+  const report = await queryPower(context, kind, login, match.machine, node);
+  const queryMs = performance.now() - beganMs;
+  if (report?.power === 'off') return failure('fencing-reported-off', fields);
+  if (report?.power !== 'on') return unusable(login, `${kinds[kind].agent}: ${report?.detail}`);
+  return (await kinds[kind].isReadOnly(login, match.machine))
+    ? failure('fencing-read-only', { ...fields, user: login.user })
+    : success({ ...match, queryMs });
 }
 
 function stepsOn(context: NodeContext): FencingSteps {
@@ -113,7 +125,13 @@ function stepsOn(context: NodeContext): FencingSteps {
       const macs = readdirSync('/sys/class/net').map((name) => textOf(`/sys/class/net/${name}/address`).trim());
       const unit = await execa('systemctl', ['is-enabled', 'heartbeat.service'], { reject: false, timeout: timeoutMs });
       const uuid = textOf('/sys/class/dmi/id/product_uuid').trim();
-      return success({ node, uuid, macs, startsAtBoot: unit.stdout !== 'disabled' });
+      return success({
+        node,
+        uuid,
+        macs,
+        machineId: textOf('/etc/machine-id'),
+        startsAtBoot: unit.stdout !== 'disabled',
+      });
     },
     async examine({ kind, accesses, ...search }) {
       const listed: Candidate[] = [];
@@ -128,6 +146,14 @@ function stepsOn(context: NodeContext): FencingSteps {
         queryAgent(context, kind, login, match.value, search.target.node);
       return located(await withLogin(haDir, kind, match.value.access, query));
     },
+    async listDevices() {
+      const status = await ask(runDir, 'status', {});
+      return status.ok ? success((status.value.fencing?.devices ?? []).map(({ name }) => name)) : status;
+    },
+    async isOff({ kind, access, machine, target }) {
+      const report = await withLogin(haDir, kind, access, (login) => queryPower(context, kind, login, machine, target));
+      return success(report?.power === 'off');
+    },
     holds: async ({ kind, id, accesses }) =>
       success(
         Object.entries(accesses).every(([target, access]) =>
@@ -141,6 +167,7 @@ function stepsOn(context: NodeContext): FencingSteps {
       return success(undefined);
     },
     async discard({ keep }) {
+      removeDurably(join(haDir, trialName), { recursive: true });
       const root = join(haDir, 'fencing');
       const ids = existsSync(root) ? readdirSync(root) : [];
       const unused = ids.filter((id) => /^[\da-f]{8}$/.test(id) && !keep.includes(id));
@@ -181,4 +208,11 @@ export async function discardUnused(pair: RunningPair): Promise<Result<unknown>>
   return cib.ok
     ? onBoth(pair, fencingSteps, (on) => on.discard({ keep: credentialsIdsIn(cib.value.configuration) }))
     : cib;
+}
+
+/** Returns the devices that each node has apart from those of `pairbeat add fencing`. */
+export async function listOtherDevices(pair: RunningPair): Promise<Result<readonly string[][]>> {
+  const listed = await onBoth(pair, fencingSteps, (on) => on.listDevices({}));
+  const own = pair.nodes.map(deviceIdOf);
+  return listed.ok ? success(listed.value.map((names) => names.filter((name) => !own.includes(name)))) : listed;
 }

@@ -36,10 +36,16 @@ export function isSameUuid(left: string, right: string): boolean {
   return isUsable(left) && [bytes, smbios, bytes.toReversed()].some((order) => order.join() === bytesOf(right).join());
 }
 
+/** A hypervisor sets its guest's UUID, whereas a BMC may report one that the host never sees. */
+const isOtherGuest = ({ name, uuid }: Machine, host: Identity): boolean =>
+  name !== undefined && isUsable(uuid) && isUsable(host.uuid) && !isSameUuid(host.uuid, uuid);
+
 /** A value that both hosts have, as clones may, identifies neither. */
-function evidenceFor({ uuid, macs }: Machine, host: Identity, other: Identity): Evidence {
-  if (isSameUuid(host.uuid, uuid) && !isSameUuid(host.uuid, other.uuid)) return 'uuid';
-  return macs.some((mac) => host.macs.includes(mac) && !other.macs.includes(mac)) ? 'mac' : 'none';
+function evidenceFor(machine: Machine, host: Identity, other: Identity): Evidence {
+  if (isSameUuid(host.uuid, machine.uuid) && !isSameUuid(host.uuid, other.uuid)) return 'uuid';
+  // A restored copy of a guest may have its MAC addresses.
+  if (isOtherGuest(machine, host)) return 'none';
+  return machine.macs.some((mac) => host.macs.includes(mac) && !other.macs.includes(mac)) ? 'mac' : 'none';
 }
 
 export const labelOf = ({ access, machine: { name, handle } }: Candidate): string =>
@@ -71,15 +77,18 @@ export function matchMachine(listed: readonly Candidate[], { target, peer, guest
   const best = identified.find(({ length }) => length > 0) ?? [];
   const [match, another] = guest === undefined && best.length > 0 ? best : all.filter(isNamed);
   if (match === undefined || another !== undefined) {
-    const found = all.slice(0, namesMax).map(labelOf).join(', ') + (all.length > namesMax ? ', ...' : '');
+    const found =
+      all
+        .slice(0, namesMax)
+        .map((one) => (one.machine.name === undefined ? one.machine.handle : labelOf(one)))
+        .join(', ') + (all.length > namesMax ? ', ...' : '');
     return failure('fencing-machine-unknown', { node, found: found || 'nothing that runs' });
   }
   if (match.evidence !== 'none') return success(match);
   const fields = { node, machine: labelOf(match) };
   if (evidenceFor(match.machine, peer, target) !== 'none')
     return failure('fencing-swapped', { ...fields, peer: peer.node });
-  // A hypervisor sets its guest's UUID, whereas a BMC may report one that the host never sees.
-  const { name, uuid } = match.machine;
-  const isOther = name !== undefined && isUsable(uuid) && isUsable(target.uuid) && !isSameUuid(target.uuid, uuid);
-  return isOther || best.length > 0 ? failure('fencing-other-machine', fields) : success(match);
+  return isOtherGuest(match.machine, target) || best.length > 0
+    ? failure('fencing-other-machine', fields)
+    : success(match);
 }

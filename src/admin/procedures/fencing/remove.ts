@@ -5,8 +5,8 @@ import { parseBoolean } from '../../../core/cib/values.ts';
 import { primitivesWithin } from '../../resources.ts';
 import { valueIn } from '../postgresql/configured.ts';
 import type { Task } from '../runner/task.ts';
-import { type FencingSetup, isEnabled, readSetup, withSetup } from './devices.ts';
-import { discardUnused } from './host-steps.ts';
+import { credentialsIdOf, type FencingSetup, isEnabled, readSetup, withSetup } from './devices.ts';
+import { discardUnused, listOtherDevices } from './host-steps.ts';
 import { reportProtection } from './protection.ts';
 
 interface RemovalPlan {
@@ -35,8 +35,9 @@ export const removeFencing: Task<object, RemovalPlan> = {
     const read = readSetup(cib.value, pair.nodes);
     if (!read.ok) return read;
     const former = read.value;
-    const { fencing, witness } = status.value;
-    const others = (fencing?.devices ?? []).map(({ name }) => name).filter((name) => !namesOf(former).includes(name));
+    const listed = await listOtherDevices(pair);
+    if (!listed.ok) return listed;
+    const others = [...new Set(listed.value.flat())];
     if (former.devices.length === 0) {
       const rest =
         others.length === 0 ? [] : [`Remove ${others.join(', ')} with "crm configure delete", or from ha.cf.`];
@@ -45,8 +46,10 @@ export const removeFencing: Task<object, RemovalPlan> = {
       });
     }
     if (cib.value.configuration.fencingTopology.length > 0) return failure('fencing-topology-in-use');
-    const remaining = [...others, ...(witness?.hasWatchdogs ? ['the witness'] : [])].join(', ') || undefined;
-    const resource = remaining === undefined && isEnabled(former) ? resourceWithData(cib.value) : undefined;
+    const hasWitness = status.value.witness?.hasWatchdogs === true;
+    const remaining = [...others, ...(hasWitness ? ['the witness'] : [])].join(', ') || undefined;
+    const staysProtected = hasWitness || listed.value.every(({ length }) => length > 0);
+    const resource = !staysProtected && isEnabled(former) ? resourceWithData(cib.value) : undefined;
     return resource === undefined
       ? success({ plan: { former, remaining } })
       : failure('fencing-still-needed', { resource });
@@ -56,6 +59,9 @@ export const removeFencing: Task<object, RemovalPlan> = {
       remaining === undefined
         ? 'Fencing is turned off. Without another protection, a network failure can then make resources run on both nodes.'
         : `The pair then relies on ${remaining}.`,
+      ...(credentialsIdOf(former) === undefined
+        ? ['These devices were configured by hand. Their parameters and constraints are deleted too.']
+        : []),
       'The services keep running.',
     ],
     data: { removed: namesOf(former) },

@@ -35,6 +35,8 @@ const bootWaitMs = 900_000;
 /** A node that still answers this long after the request was not reset. */
 const resetWaitMs = 30_000;
 const powerOnIntervalMs = 20_000;
+/** The daemon gives up powering a node on after a minute. */
+const daemonPowerOnMs = 65_000;
 const attemptsMax = 3;
 
 export function resetStep(test: ResetTest, context: TaskContext): TaskStep {
@@ -58,21 +60,22 @@ export function resetStep(test: ResetTest, context: TaskContext): TaskStep {
   }
 
   /** The daemon powers the peer on only once, and not at all if this host lost its power meanwhile. */
-  function waitForBoth(): Promise<Result<Facts>> {
-    let poweredMs = performance.now();
+  function waitForBoth(firstWaitMs = powerOnIntervalMs, onFoundOff = (): void => undefined): Promise<Result<Facts>> {
+    let dueMs = performance.now() + firstWaitMs;
     return waitFor(context, bootWaitMs, async () => {
       const facts = await readFacts();
-      if (facts.ok || how !== 'fence' || node === here || performance.now() - poweredMs < powerOnIntervalMs)
-        return facts;
+      if (facts.ok || how !== 'fence' || node === here || performance.now() < dueMs) return facts;
+      const isOff = await pair.on(here, fencingSteps).isOff({ kind, access, machine, target: node });
+      if (isOff.ok && isOff.value) onFoundOff();
       await order('on');
-      poweredMs = performance.now();
+      dueMs = performance.now() + powerOnIntervalMs;
       return facts;
     });
   }
 
   const makePassive = (): Promise<Result<unknown>> =>
     inOrder(
-      waitForBoth,
+      () => waitForBoth(),
       () => awaitReady(context, issuer),
       () => moveAllTo(context, issuer, 'pairbeat add fencing'),
       () => awaitReady(context, node),
@@ -115,9 +118,16 @@ export function resetStep(test: ResetTest, context: TaskContext): TaskStep {
   }
 
   /** The value is false if a power cut or another device has spoiled the attempt. */
-  async function judge(before: Attempt): Promise<Result<boolean>> {
-    const now = await waitForBoth();
+  async function judge(before: Attempt, isResumed: boolean): Promise<Result<boolean>> {
+    let stayedOff = false;
+    const now = await (isResumed
+      ? waitForBoth()
+      : waitForBoth(daemonPowerOnMs, () => {
+          stayedOff = true;
+        }));
     if (!now.ok) return failure('fencing-not-back', fields);
+    // This host would stay off after its own turn, because no command runs on the peer.
+    if (stayedOff) return failure('fencing-stayed-off', fields);
     const hasBooted = (which: keyof Facts): boolean => now.value[which].bootId !== before[which].bootId;
     const wasSent = now.value.issuer.resetAtMs[how] >= before.issuer.nowMs;
     if (hasBooted('target')) return success(wasSent);
@@ -133,12 +143,12 @@ export function resetStep(test: ResetTest, context: TaskContext): TaskStep {
     worksWithoutPeer: true,
     async perform(notes) {
       const noted = parseAttempt(notes.get(note) ?? '');
-      const earlier = noted.ok ? await judge(noted.value) : success(false);
+      const earlier = noted.ok ? await judge(noted.value, true) : success(false);
       if (!earlier.ok || earlier.value) return earlier;
       for (let count = noted.ok ? noted.value.count + 1 : 1; count <= attemptsMax; count += 1) {
         const attempt = await reset(notes, count);
         if (!attempt.ok && !interrupted.aborted && !(await readFacts()).ok && count < attemptsMax) continue;
-        const verdict = attempt.ok ? await judge(attempt.value) : attempt;
+        const verdict = attempt.ok ? await judge(attempt.value, false) : attempt;
         if (!verdict.ok || verdict.value) return verdict;
       }
       return failure('fencing-no-reset', { ...fields, detail: 'another device or a power cut reset it first' });

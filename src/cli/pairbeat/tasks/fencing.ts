@@ -31,7 +31,7 @@ export const addFencing: TaskCommand<FencingFlags> = {
 
 export const removeFencing: TaskCommand = {
   name: 'remove fencing',
-  summary: 'remove the devices of "pairbeat add fencing" and their credentials',
+  summary: 'remove the fence devices fence-NODE and their credentials',
   examples: ['remove fencing'],
   declare: () => undefined,
   run: async (call) => (await import('./run-fencing.ts')).runRemoveFencing(call),

@@ -70,6 +70,9 @@ export async function fetchJson<Value>(
   return parsed.ok ? parsed : unusable(login, `its answer to ${call.path} is not what this kind of device sends`);
 }
 
+export const isForbidden = (answer: Result<unknown>): boolean =>
+  !answer.ok && /refuses the user|HTTP status 403/.test(String(answer.problem.fields['detail']));
+
 export const passwordOf = ({ secret }: Login): string => ('password' in secret ? secret.password : '');
 
 export const webParameters = ({ host, folder, isInsecure }: Login): Record<string, string> => ({

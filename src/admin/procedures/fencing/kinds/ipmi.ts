@@ -14,6 +14,8 @@ function ipmitool(login: Login, cipher: string, level: string, ...command: strin
 
 export const ipmi: Kind = {
   agent: 'fence_ipmilan',
+  // The agent passes a password as an argument, which other users can see. This script names a file instead.
+  scripts: { ipmitool: '#!/bin/sh\nexec ipmitool "$@" -f "$(dirname "$0")/password"\n' },
   async list(login) {
     const tryCipher = (cipher: string): Promise<Result<string>> => ipmitool(login, cipher, 'USER', 'power', 'status');
     const cipher = ciphers[(await tryCipher(ciphers[0])).ok ? 0 : 1];

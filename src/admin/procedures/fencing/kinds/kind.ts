@@ -23,14 +23,18 @@ export interface Machine {
   /** The guest's name or number, the Redfish path, or the IPMI cipher suite that works. */
   readonly handle: string;
   readonly name?: string;
+  /** The host of a guest, if the device is a cluster of several. */
+  readonly hypervisor?: string;
   readonly uuid: string;
   readonly macs: readonly string[];
 }
 
 export interface Kind {
   readonly agent: string;
+  /** The programs that lie beside the secret, by their names. */
+  readonly scripts: Readonly<Record<string, string>>;
   list(login: Login): Promise<Result<readonly Machine[]>>;
-  /** Switches nothing. The result is false if the device does not tell. */
+  /** Switches nothing, if the machine runs. The result is false if the device does not tell. */
   isReadOnly(login: Login, machine: Machine): Promise<boolean>;
   /** Resets the machine with one request, so that it boots again even if it has sent that request itself. */
   restart(login: Login, machine: Machine): Promise<Result<unknown>>;
@@ -45,14 +49,6 @@ export const bracketed = (host: string): string => (host.includes(':') ? `[${hos
 export const unusable = (access: Access, detail: string): Result<never> =>
   failure('fencing-device-unusable', { address: addressOf(access), detail: detail.slice(0, 300) });
 
-/** The agent passes a password to `ipmitool` as an argument, which other users can see. This script names a file instead. */
-const ipmitoolScript = '#!/bin/sh\nexec ipmitool "$@" -f "$(dirname "$0")/password"\n';
-const passwordScript = '#!/bin/sh\nexec cat "$(dirname "$0")/password"\n';
-
-export function secretFiles(kind: KindName, { secret }: Access): Readonly<Record<string, string>> {
-  if ('sshKey' in secret) return { key: secret.sshKey };
-  const script = kind === 'ipmi' ? { ipmitool: ipmitoolScript } : { 'print-password': passwordScript };
-  return { password: `${secret.password}\n`, ...script };
-}
+export const passwordScript = { 'print-password': '#!/bin/sh\nexec cat "$(dirname "$0")/password"\n' } as const;
 
 export const macsIn = (text: string): string[] => text.toLowerCase().match(/(?:[\da-f]{2}:){5}[\da-f]{2}/g) ?? [];

@@ -1,12 +1,36 @@
 /** A KVM hypervisor on which `virsh` runs over ssh. */
 import { type Result, success } from '../../../../core/base/result.ts';
-import { type Kind, type Login, type Machine, macsIn } from './kind.ts';
+import { type Kind, type Login, type Machine, macsIn, passwordScript } from './kind.ts';
 import { runClient } from './run.ts';
 
 const uuidPattern = /^[\da-f-]{36}$/gm;
-/** The agent reports every state that it does not recognize as off, also a translated one. Other users than root would get their own session. */
+/** Without these, `virsh` translates its answers, and shows users other than root only their own session. */
 const remoteEnvironment = ['env', 'LC_ALL=C', 'TERM=dumb', 'LIBVIRT_DEFAULT_URI=qemu:///system'];
 const prompt = 'pairbeat-fencing:';
+
+/**
+ * The agent reports as off every answer that it does not know, and also a guest that continues elsewhere or later.
+ * This function stands for `virsh` in its session. It passes only real states, and lists no guest that has migrated.
+ */
+const strictVirsh = `() { case $1 in
+domstate) case $(command virsh domstate --reason "$2" 2>/dev/null) in
+  "shut off (migrated)"*|"shut off (saved)"*) echo "error: the guest was migrated or saved" ;;
+  "shut off"*) echo "shut off" ;;
+  running*|idle*|paused*|pmsuspended*|crashed*|"in shutdown"*) echo running ;;
+  *) echo "error: the state is unknown" ;;
+  esac ;;
+list) command virsh list --all | while read -r id name state; do
+  [[ $id = - && $(command virsh domstate --reason "$name") = *migrated* ]] || echo "$id $name $state"
+  done ;;
+*) command virsh "$@" ;;
+esac; }`;
+
+const sshScript = `#!/bin/sh
+exec ssh "$@" -t "$(cat <<'END'
+${remoteEnvironment.join(' ')} HISTFILE= PS1=${prompt} 'BASH_FUNC_virsh%%=${strictVirsh}' bash --noprofile --norc
+END
+)"
+`;
 
 const sshOptions = ({ folder }: Login): string[] =>
   [
@@ -46,8 +70,9 @@ export function guestsIn(xml: string): Machine[] {
 
 export const libvirt: Kind = {
   agent: 'fence_virsh',
+  scripts: { ...passwordScript, 'agent-ssh': sshScript },
   async list(login) {
-    const listed = await virsh(login, 'list', '--uuid');
+    const listed = await virsh(login, 'list', '--state-running', '--uuid');
     if (!listed.ok) return listed;
     const commands = listed.value.match(uuidPattern)?.map((uuid) => `dumpxml ${uuid}`);
     const described = commands === undefined ? success('') : await virsh(login, `'${commands.join(';')}'`);
@@ -56,7 +81,7 @@ export const libvirt: Kind = {
   async isReadOnly(login, { uuid }) {
     // A running guest cannot be resumed, and libvirt checks the connection's rights first.
     const resumed = await virsh(login, 'resume', uuid);
-    return !resumed.ok && /read.only/i.test(String(resumed.problem.fields['detail']));
+    return !resumed.ok && /read.only|access denied/i.test(String(resumed.problem.fields['detail']));
   },
   restart: (login, { uuid }) => virsh(login, 'reset', uuid),
   parameters: (login, { handle, uuid }, node) => ({
@@ -64,15 +89,11 @@ export const libvirt: Kind = {
     ...('sshKey' in login.secret
       ? { identity_file: `${login.folder}/key` }
       : { password_script: `${login.folder}/print-password` }),
-    ssh_options: [
-      ...sshOptions(login),
-      '-t',
-      ...remoteEnvironment,
-      `HISTFILE= PS1=${prompt} bash --noprofile --norc`,
-    ].join(' '),
+    ssh_path: `${login.folder}/agent-ssh`,
+    ssh_options: sshOptions(login).join(' '),
     command_prompt: prompt,
     pcmk_host_map: `${node}:${handle}`,
-    // The periodic check then notices a guest that was renamed or deleted. The agent lists only names.
+    // The periodic check then notices a guest that was renamed, migrated or deleted. The agent lists only names.
     ...(handle !== uuid && { pcmk_host_check: 'dynamic-list' }),
   }),
 };

@@ -1,8 +1,8 @@
 /** A host or cluster of Proxmox VE, and its virtual machines. */
 import { type JsonParser, jsonParser } from '../../../../core/base/json.ts';
 import { type Result, success } from '../../../../core/base/result.ts';
-import { fetchJson, passwordOf, send, type WebRequest, webParameters } from './https.ts';
-import { type Kind, type Login, type Machine, macsIn, unusable } from './kind.ts';
+import { fetchJson, isForbidden, passwordOf, send, type WebRequest, webParameters } from './https.ts';
+import { type Kind, type Login, type Machine, macsIn, passwordScript, unusable } from './kind.ts';
 
 interface Guest {
   readonly vmid: number;
@@ -61,8 +61,17 @@ async function logIn(login: Login): Promise<Result<Session>> {
     : success({ guests, requestTo });
 }
 
+async function requestStatus(login: Login, handle: string, order: 'start' | 'reset'): Promise<Result<unknown>> {
+  const session = await logIn(login);
+  if (!session.ok) return session;
+  const guest = session.value.guests.find(({ vmid }) => String(vmid) === handle);
+  if (guest === undefined) return unusable(login, `its guest ${handle} does not run`);
+  return send(login, { ...session.value.requestTo(`${pathOf(guest)}/status/${order}`), body: '' });
+}
+
 export const proxmox: Kind = {
   agent: 'fence_pve',
+  scripts: passwordScript,
   async list(login) {
     const session = await logIn(login);
     if (!session.ok) return session;
@@ -73,7 +82,13 @@ export const proxmox: Kind = {
       const { data } = config.value;
       const cards = Object.keys(data).flatMap((key) => (/^net\d+$/.test(key) ? [data[key]] : []));
       const uuid = /uuid=([\da-f-]+)/i.exec(String(data['smbios1']))?.[1] ?? '';
-      machines.push({ handle: String(guest.vmid), name: guest.name ?? '', uuid, macs: macsIn(cards.join()) });
+      machines.push({
+        handle: String(guest.vmid),
+        name: guest.name ?? '',
+        hypervisor: guest.node,
+        uuid,
+        macs: macsIn(cards.join()),
+      });
     }
     return success(machines);
   },
@@ -85,15 +100,12 @@ export const proxmox: Kind = {
       session.value.requestTo(`access/permissions?path=/vms/${handle}`),
       parseObject,
     );
-    return rights.ok && !JSON.stringify(rights.value.data).includes('"VM.PowerMgmt"');
+    // A request to start a running guest changes nothing.
+    return rights.ok
+      ? !JSON.stringify(rights.value.data).includes('"VM.PowerMgmt"')
+      : isForbidden(await requestStatus(login, handle, 'start'));
   },
-  async restart(login, { handle }) {
-    const session = await logIn(login);
-    if (!session.ok) return session;
-    const guest = session.value.guests.find(({ vmid }) => String(vmid) === handle);
-    if (guest === undefined) return unusable(login, `its guest ${handle} does not run`);
-    return send(login, { ...session.value.requestTo(`${pathOf(guest)}/status/reset`), body: '' });
-  },
+  restart: (login, { handle }) => requestStatus(login, handle, 'reset'),
   parameters: (login, { handle }, node) => ({
     ...webParameters(login),
     // Otherwise the agent takes the name of the fenced node for that of the hypervisor.

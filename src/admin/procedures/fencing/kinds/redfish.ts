@@ -1,8 +1,8 @@
 /** A BMC with a Redfish interface. */
 import { type JsonParser, jsonParser } from '../../../../core/base/json.ts';
 import { type Result, success } from '../../../../core/base/result.ts';
-import { fetchJson, passwordOf, send, type WebRequest, webParameters } from './https.ts';
-import { type Kind, type Login, unusable } from './kind.ts';
+import { fetchJson, isForbidden, passwordOf, send, type WebRequest, webParameters } from './https.ts';
+import { type Kind, type Login, passwordScript, unusable } from './kind.ts';
 
 interface RedfishResource {
   readonly Members?: readonly { readonly '@odata.id': string }[];
@@ -45,8 +45,26 @@ async function membersOf(login: Login, collection: string): Promise<Result<strin
     : found;
 }
 
+async function roleOf(login: Login): Promise<RedfishResource['RoleId']> {
+  const accounts = await membersOf(login, 'AccountService/Accounts');
+  for (const member of accounts.ok ? accounts.value : []) {
+    const account = await read(login, member);
+    if (account.ok && account.value.UserName === login.user) return account.value.RoleId;
+  }
+  return undefined;
+}
+
+async function requestReset(login: Login, handle: string, type: 'On' | 'ForceRestart'): Promise<Result<unknown>> {
+  const system = await read(login, handle);
+  if (!system.ok) return system;
+  const target = system.value.Actions?.['#ComputerSystem.Reset']?.target;
+  if (target === undefined) return unusable(login, `${handle} has no reset action`);
+  return send(login, { ...requestTo(login, target), body: JSON.stringify({ ResetType: type }) });
+}
+
 export const redfish: Kind = {
   agent: 'fence_redfish',
+  scripts: passwordScript,
   async list(login) {
     const systems = await membersOf(login, 'Systems');
     if (!systems.ok) return systems;
@@ -58,21 +76,13 @@ export const redfish: Kind = {
     }
     return success(machines);
   },
-  async isReadOnly(login) {
-    const accounts = await membersOf(login, 'AccountService/Accounts');
-    for (const member of accounts.ok ? accounts.value : []) {
-      const account = await read(login, member);
-      if (account.ok && account.value.UserName === login.user) return /^ReadOnly/i.test(account.value.RoleId ?? '');
-    }
-    return false;
+  async isReadOnly(login, { handle }) {
+    const role = await roleOf(login);
+    if (role === 'Administrator' || role === 'Operator') return false;
+    // A request to power a running machine on changes nothing.
+    return role === 'ReadOnly' || isForbidden(await requestReset(login, handle, 'On'));
   },
-  async restart(login, { handle }) {
-    const system = await read(login, handle);
-    if (!system.ok) return system;
-    const target = system.value.Actions?.['#ComputerSystem.Reset']?.target;
-    if (target === undefined) return unusable(login, `${handle} has no reset action`);
-    return send(login, { ...requestTo(login, target), body: '{"ResetType":"ForceRestart"}' });
-  },
+  restart: (login, { handle }) => requestReset(login, handle, 'ForceRestart'),
   // Without `systems_uri`, the agent switches the last system of a chassis.
   parameters: (login, { handle }, node) => ({ ...webParameters(login), systems_uri: handle, pcmk_host_list: node }),
 };

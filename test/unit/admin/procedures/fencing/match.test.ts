@@ -90,3 +90,7 @@ it.each(['my vm', '12', 'a;b', 'a,b'])('addresses the libvirt guest "%s" by its 
   const xml = `<domain>\n  <name>${name}</name>\n  <uuid>${uuid(1)}</uuid>\n  <mac address='${mac(1)}'/>\n</domain>\n`;
   expect(guestsIn(xml)).toEqual([{ handle: uuid(1), name, uuid: uuid(1), macs: [mac(1)] }]);
 });
+
+it("refuses a restored copy that has the node's MAC address", () => {
+  expect(outcome([{ ...guest('copy', 1), uuid: uuid(8) }], 'copy')).toBe('fencing-other-machine');
+});

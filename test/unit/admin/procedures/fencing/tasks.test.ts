@@ -27,6 +27,10 @@ class World {
   active = 'node1';
   evidence: Evidence = 'uuid';
   hasWitness = false;
+  machineId = 'first';
+  otherDevices: Record<string, string[]> = {};
+  powersOn = true;
+  off: string | undefined;
   /** The machine that the device of a node really switches. */
   wiring = (node: string): string | undefined => node;
   /** The way of resetting that the issuer records, if the device under test is the one that acts. */
@@ -42,6 +46,7 @@ class World {
     if (this.refusal !== undefined) return this.refusal;
     const hit = this.wiring(node) ?? 'another machine';
     this.resets.push(`${how} ${hit}${hit === this.active ? ' while active' : ''}`);
+    if (!this.powersOn) this.off = hit;
     this.boots.set(hit, (this.boots.get(hit) ?? 0) + 1);
     if (this.isOwnDevice && hit !== peerOf(node)) this.sentAt.set(`${how} ${node}`, ++this.#clock);
     return success(undefined);
@@ -50,7 +55,9 @@ class World {
   #stepsOn(node: string): FencingSteps {
     const at = (how: string): number => this.sentAt.get(`${how} ${peerOf(node)}`) ?? 0;
     return {
-      survey: async () => success({ node, uuid: '', macs: [], startsAtBoot: true }),
+      survey: async () => success({ node, uuid: '', macs: [], machineId: this.machineId, startsAtBoot: true }),
+      listDevices: async () => success(this.otherDevices[node] ?? []),
+      isOff: async () => success(this.off !== undefined),
       examine: async ({ accesses }) =>
         success({
           access: accesses[0]!,
@@ -79,11 +86,11 @@ class World {
     nodes,
     directories: { haDir: '/etc/ha.d' },
     on: (node: string) => this.#stepsOn(node),
-    pause: async () => undefined,
+    pause: async (ms: number) => vi.advanceTimersByTime(ms),
     readCib: async () => success(this.cib),
     status: async () =>
       success({
-        cluster: { nodes: nodes.map((name) => ({ name, online: true })) },
+        cluster: { nodes: nodes.map((name) => ({ name, online: name !== this.off })) },
         protection: { state: 'PROTECTED', reason: '', advice: '' },
         witness: this.hasWitness ? { hasWatchdogs: true } : undefined,
       }),
@@ -98,10 +105,13 @@ class World {
 let world: World;
 beforeEach(() => {
   world = new World();
+  vi.useFakeTimers({ toFake: ['performance'] });
+  return () => vi.useRealTimers();
 });
 
 vi.mock('../../../../../src/client/connection.ts', () => ({
-  ask: async (_: string, __: string, { node }: { node: string }) => world.reset('fence', node),
+  ask: async (_: string, __: string, { node, action }: { node: string; action: string }) =>
+    action === 'on' ? success(Object.assign(world, { off: undefined })) : world.reset('fence', node),
 }));
 vi.mock('../../../../../src/admin/procedures/rolling/move-all.ts', () => ({
   moveAllTo: async (_: unknown, node: string) => success(Object.assign(world, { active: node })),
@@ -171,7 +181,7 @@ it.each([
 it('resets no unidentified machine while unproved devices are on', async () => {
   await add(false);
   world.evidence = 'none';
-  expect(await add(true)).toMatchObject({ problem: { code: 'fencing-remove-first' } });
+  expect(await add(true)).toMatchObject({ problem: { code: 'fencing-turn-off-first' } });
 });
 
 it('restores the former devices and their password if the account cannot switch', async () => {
@@ -219,7 +229,30 @@ it('removes the only protection of a file system only beside a witness, and then
   await add(false);
   world.cib = withResource('<primitive id="data" class="ocf" provider="heartbeat" type="Filesystem"/>');
   expect(await remove()).toMatchObject({ problem: { code: 'fencing-still-needed' } });
+  world.otherDevices = { node1: ['pdu'] };
+  expect(await remove()).toMatchObject({ problem: { code: 'fencing-still-needed' } });
   world.hasWitness = true;
   await remove();
   expect(readSetup(world.cib, nodes)).toMatchObject({ value: { enabled: 'true', devices: [] } });
+});
+
+it('powers the peer on, and spares this host, if the device leaves a fenced node off', async () => {
+  world.powersOn = false;
+  expect(await add(true)).toMatchObject({ problem: { code: 'fencing-stayed-off', rollback: 'complete' } });
+  expect([world.resets, world.off]).toEqual([['fence node2'], undefined]);
+});
+
+it('forgets a reset when the host is replaced', async () => {
+  world.evidence = 'none';
+  await add(true);
+  world.machineId = 'second';
+  expect(await add(false)).toMatchObject({ problem: { code: 'fencing-needs-reset' } });
+});
+
+it('forgets a reset when an address is changed by hand', async () => {
+  world.evidence = 'none';
+  await add(true);
+  world.cib = cibOf(printCib(world.cib).replace('bmc-node2', 'other'));
+  const changed: FencingRequest = JSON.parse(JSON.stringify(request(false)).replace('bmc-node2', 'other'));
+  expect(await world.runs.run(addFencing, changed)).toMatchObject({ problem: { code: 'fencing-needs-reset' } });
 });

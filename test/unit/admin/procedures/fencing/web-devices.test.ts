@@ -56,8 +56,8 @@ describe.each([
     expect(orders).toEqual(['reset vm1']);
   });
 
-  it('shows that an account is read-only', async () => {
-    const login = await serve(mock(machines), `viewer${realm}`);
+  it.each(['viewer', 'hidden'])('shows that the account %s is read-only', async (user) => {
+    const login = await serve(mock(machines), user + realm);
     expect(await kind.isReadOnly(login, first)).toBe(true);
     expect(await kind.restart(login, first)).toMatchObject({
       problem: { fields: { detail: expect.stringContaining('403') } },
