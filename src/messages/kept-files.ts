@@ -24,7 +24,7 @@ export const keptFileMessages = {
     advice: 'Change that, or add other paths that leave it out.',
     values: {
       reason: {
-        link: 'it is a symbolic link or lies behind one, which "realpath" resolves',
+        link: 'a folder above it is a symbolic link, which "realpath" resolves',
         special: 'it is a device, a FIFO or a socket',
         mount: 'it is a mount point inside a copied folder',
         acl: 'it has an access control list, which a copy would lose',
@@ -33,6 +33,11 @@ export const keptFileMessages = {
         database: 'it belongs to a database, which needs replication',
       },
     },
+  },
+  'kept-files-is-link': {
+    what: '{path} on {node} is a symbolic link, which Pairbeat does not follow.',
+    advice:
+      'Add the folder that holds both the link and its target, such as /etc/letsencrypt, or the folder to which the link leads.',
   },
   'kept-files-too-large': {
     what: '{path} on {node} is not copied, because the paths together exceed {entries} entries, {megabytes} MiB or 20 levels.',
@@ -94,8 +99,8 @@ export const keptFileMessages = {
       'Run "pairbeat files keep {peer}" to repair {node}, or "pairbeat files keep {node}" if its files are right.',
     values: {
       doubt: {
-        emptied: 'most of its files are gone, as after a wipe or without its mount',
-        restored: 'it has changes with old times, as after a restore from a backup',
+        emptied: 'most of its files are gone or empty, as after a wipe or without its mount',
+        restored: 'it has changes with old times or was refilled, as after a restore from a backup',
         truncated: 'a file has been empty since before the last boot, as after a power cut',
         unrecorded: 'the record of the last copy is missing, as after a reinstallation',
         outdated: 'it was changed although that host had missed a copy, as after a restore from a snapshot',
@@ -116,11 +121,11 @@ export const keptFileMessages = {
     advice: 'Repeat the command in a minute.',
   },
   'kept-files-test-failed': {
-    what: 'The changed files are not copied, because "{test}" fails on {node}: {error}.',
-    advice: 'Correct them, or discard the change with "pairbeat files keep PEER PATH".',
+    what: 'The changes in {paths} are not copied, because "{test}" fails on {node}: {error}.',
+    advice: 'Correct them, or discard them with "pairbeat files keep {receiver} {paths}".',
   },
   'kept-files-rejected': {
-    what: '{node} has gone back to its previous files, because "{test}" fails there with the new ones: {error}.',
+    what: '{node} has gone back to its previous files, because "{test}" fails there with the changes[ in {paths}]: {error}.',
     advice: 'Provide what is missing, for example with "pairbeat add files", and run "pairbeat files sync".',
   },
   'kept-files-not-replaced': {

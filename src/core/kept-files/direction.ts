@@ -2,7 +2,7 @@
  * Decides whether a path is copied, and in which direction. Whenever the hosts are equal, both record an agreement with a
  * new ID. A host may send only if it has the latest agreement, and if all its changes since then look like edits.
  */
-import { byName, type Change, changesBetween, type DatedEntry, filesIn, parentOf } from './entries.ts';
+import { byName, type Change, changesBetween, type DatedEntry, filesIn, identityOf, parentOf } from './entries.ts';
 
 /** The reasons why a change may be no edit. */
 export type Doubt = 'emptied' | 'restored' | 'truncated';
@@ -52,8 +52,15 @@ export function driftOf(agreed: Agreement, present: readonly DatedEntry[], bootM
   if (changes.length === 0) return present.some(({ name }) => isWritten(name)) ? 'touched' : 'none';
   if (agreed.doubt !== undefined) return agreed.doubt;
   const files = filesIn(agreed.entries);
-  const lost = files.filter(({ name }) => (now.get(name)?.type ?? 'folder') === 'folder');
-  if (filesIn(present).length === 0 || 2 * lost.length > files.length) return 'emptied';
+  const gone = files.filter(({ name }) => (now.get(name)?.type ?? 'folder') === 'folder');
+  const blank = files.filter(
+    ({ name, size }) => size > 0 && now.get(name)?.type === 'file' && now.get(name)?.size === 0,
+  );
+  if (present.length === 0 || 2 * (gone.length + blank.length) > files.length) return 'emptied';
+  // A folder that was emptied and refilled from a backup has a new time, and lacks the files that came later.
+  const same = files.filter((file) => identityOf(file) === identityOf(now.get(file.name)));
+  const isRefilled = same.length > 0 && same.every(({ name, ctimeMs }) => now.get(name)!.birthtimeMs > ctimeMs);
+  if (isRefilled && gone.length > 0) return 'restored';
   const isRestored = ({ name, before, after }: Change<DatedEntry>): boolean => {
     if (before === undefined || after === undefined) {
       const folder = parentOf(name);

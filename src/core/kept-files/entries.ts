@@ -24,6 +24,7 @@ export interface Entry extends Access {
 export interface DatedEntry extends Entry {
   readonly mtimeMs: number;
   readonly ctimeMs: number;
+  readonly birthtimeMs: number;
 }
 
 export interface Change<One extends Entry = Entry> {

@@ -54,7 +54,7 @@ export function readTree(path: string, contents: Contents = new Map(), syncs = f
             contents.set(digest, bytes);
             return digest;
           });
-    const { size, mtimeMs, ctimeMs } = status;
+    const { size, mtimeMs, ctimeMs, birthtimeMs } = status;
     entries.push({
       name,
       type,
@@ -63,6 +63,7 @@ export function readTree(path: string, contents: Contents = new Map(), syncs = f
       ...owners.accessOf(status),
       mtimeMs,
       ctimeMs,
+      birthtimeMs,
     });
     lines.push(stampLine(visited));
   });

@@ -48,6 +48,8 @@ export interface Journal {
 export interface Trouble {
   readonly nodes: readonly string[];
   readonly text: string;
+  /** The text without the output of the administrator's test, because every user can read the status. */
+  readonly finding: string;
   /** It is set if a copy was undone: the digests of its files, and the uptime of the deciding host in seconds. */
   readonly rejected?: { readonly digests: string; readonly at: number } | undefined;
 }

@@ -83,8 +83,9 @@ export function walk(path: string, visit: (entry: Visited) => void): void {
     count += 1;
     bytes += status.isFile() ? status.size : 0;
     if (count > keptLimits.entries || bytes > keptLimits.bytes || depth > keptLimits.depth) throw tooLarge(path);
+    if (name === '' && status.isSymbolicLink()) throw new Obstacle('kept-files-is-link', { path });
     if (name === '' && !status.isFile() && !status.isDirectory())
-      throw new Obstacle('kept-files-entry-refused', { path, reason: status.isSymbolicLink() ? 'link' : 'special' });
+      throw new Obstacle('kept-files-entry-refused', { path, reason: 'special' });
     if (status.isFile() || status.isSymbolicLink()) visit({ name, place, status, parent });
     if (!status.isDirectory()) return;
     withOpen(place, constants.O_DIRECTORY, (folder) => {

@@ -3,7 +3,7 @@
  * hard link. Each change may be repeated, and may find its work done.
  */
 import * as fs from 'node:fs';
-import type { Access, Change, Entry } from '../../core/kept-files/entries.ts';
+import type { Access, Change, DatedEntry, Entry } from '../../core/kept-files/entries.ts';
 import { descriptorPath } from '../files/path-writers.ts';
 import { Owners } from './owners.ts';
 import type { Contents } from './read-tree.ts';
@@ -41,14 +41,26 @@ export class TreeWriter {
     });
   }
 
-  /** Removes first, so that a folder gets a new owner only after its former files are gone. */
-  apply(changes: readonly Change[]): void {
+  /**
+   * Removes first, so that a folder gets a new owner only after its former files are gone. With `known`,
+   * it throws before it would replace a file that was written since those entries were read.
+   */
+  apply(changes: readonly Change[], known?: ReadonlyMap<string, DatedEntry>): void {
+    const requireUnedited = (name: string, place: Buffer): void => {
+      const status = known && fs.lstatSync(place, { throwIfNoEntry: false });
+      if (status?.isFile() && status.mtimeMs !== known?.get(name)?.mtimeMs)
+        throw new Obstacle('kept-files-changing', { path: this.#path });
+    };
     const isFolder = (entry: Entry): boolean => entry.type === 'folder';
     for (const { name, before, after } of changes.toReversed()) {
       if (before === undefined || (after !== undefined && isFolder(before) === isFolder(after))) continue;
       // An entry of the other type is the result of this change. The caller notices a folder that stays.
       unless(['ENOENT', 'ENOTDIR', 'EISDIR', 'ENOTEMPTY'], () =>
-        this.#at(name, (place) => (isFolder(before) ? fs.rmdirSync(place) : fs.unlinkSync(place))),
+        this.#at(name, (place) => {
+          requireUnedited(name, place);
+          if (isFolder(before)) fs.rmdirSync(place);
+          else fs.unlinkSync(place);
+        }),
       );
     }
     for (const { name, before, after } of changes) {
@@ -57,6 +69,7 @@ export class TreeWriter {
         if (isFolder(after)) return this.#putFolder(place, after, before);
         if (after.type === 'file') this.#createFile(temporary, after);
         else this.#createLink(temporary, after);
+        requireUnedited(name, place);
         fs.renameSync(temporary, place);
       });
     }

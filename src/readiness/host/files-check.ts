@@ -74,21 +74,27 @@ function checkPaths(context: CheckContext, paths: readonly string[]): CheckResul
   const isDue = isRequested || inputs !== triedInputs || now - Number(triedAt) >= retrySeconds;
   const asksForCopy = isOpen && isDue && (theirs === undefined || records.deciderOf([self, peer]) === self);
   const lacking = fromPeer === undefined ? [] : paths.filter((path) => !theirs?.paths.includes(path));
-  const isUnexplained = isOpen && theirs !== undefined && troubles.length + lacking.length === 0;
+  const isUnexplained = lacking.length > 0 || (isOpen && theirs !== undefined && troubles.length === 0);
   const openSince = isUnexplained ? since || String(now) : '';
-  const findings = troubles.filter(({ nodes }) => nodes.includes(self)).map(({ text }) => warning(text));
+  const openSeconds = openSince === '' ? 0 : now - Number(openSince);
+  const findings = troubles.filter(({ nodes }) => nodes.includes(self)).map(({ finding }) => warning(finding));
   if (journal !== undefined && Date.now() - journal.mtimeMs > journalMsMax)
     findings.push(
       warning(
         `An interrupted copy of files cannot be undone, so old and new files may be mixed. If that lasts, check them, and delete ${records.journalFile(directories)}`,
       ),
     );
-  if (lacking.length > 0)
+  // The peer's report follows a command only after some seconds.
+  if (lacking.length > 0 && openSeconds > retrySeconds)
     findings.push(
       warning(`${peer} refuses ${lacking.join(', ')}, which root has not added there. Repeat "pairbeat add files"`),
     );
-  if (openSince !== '' && now - Number(openSince) > lateSeconds)
-    findings.push(warning('Changed files have not been copied for two minutes. Run "pairbeat files sync" to see why'));
+  if (openSeconds > lateSeconds)
+    findings.push(
+      warning(
+        'Changed files have not been copied for two minutes, perhaps because they keep changing. Run "pairbeat files sync" to see why',
+      ),
+    );
   return {
     checked: [{ what: `copies of ${paths.join(', ')}` }],
     findings,

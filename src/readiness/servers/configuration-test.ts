@@ -32,8 +32,13 @@ const failed = (error: string, preventsStart = true): TestResult => ({
   preventsStart,
 });
 
-/** Take `unit` from `unitOf`, and `server` from `serverOf`. */
-export async function testConfiguration(unit: Unit, server: Server, host: Host): Promise<TestResult> {
+/** Take `unit` from `unitOf`, and `server` from `serverOf`. Root has accepted the files that `isAccepted` names, whoever can change them. */
+export async function testConfiguration(
+  unit: Unit,
+  server: Server,
+  host: Host,
+  isAccepted: (path: string) => boolean = () => false,
+): Promise<TestResult> {
   const { properties, workingDirectory } = unit;
   if (unit.account.kind === 'missing' || propertyOf(properties, 'DynamicUser') === 'yes') return inconclusive;
   const { files, text } = configurationOf(unit, server);
@@ -46,7 +51,7 @@ export async function testConfiguration(unit: Unit, server: Server, host: Host):
   if (account.kind === 'missing') return failed(`the ${account.what} does not exist`);
   const [program, ...args] = server.test;
   const inputs = [program, ...files, ...environmentFilesOf(properties).map(({ path }) => path)];
-  if (account.user.uid === 0 && inputs.some(isOpenToOthers)) return inconclusive;
+  if (account.user.uid === 0 && inputs.some((path) => !isAccepted(path) && isOpenToOthers(path))) return inconclusive;
   const absentPidFiles = listOf(properties, 'PIDFile').filter((file) => !existsSync(file));
   let end: ProgramEnd;
   if (isConfined(unit)) {

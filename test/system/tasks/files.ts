@@ -161,6 +161,7 @@ const trouble = (site: Site): Story => ({
     await withSite(site, 'one');
     const [active, passive] = rolesOf(site);
     passive.write(siteFile, 'server { lisen 8080; }\n');
+    await passive.must(['chown', 'www-data', siteFile]);
     await reports(active, /are not copied, because "nginx -t" fails on/);
     assert.equal(active.read(siteFile), siteWith('one'));
   },
@@ -205,7 +206,7 @@ const restored = (site: Site): Story => ({
   async 'a folder from a backup overwrites nothing'() {
     await withSite(site, 'old');
     const [active, passive] = rolesOf(site);
-    await sh(passive, 'tar -C /etc -cf /root/nginx.tar nginx');
+    await sh(passive, 'tar -C /etc -cf /root/nginx.tar nginx; sync /root/nginx.tar /root');
     await passive.powerOff();
     await passive.disk.saveSnapshot('old');
     await passive.powerOn();
@@ -325,8 +326,15 @@ function interrupted(site: Site): Story {
   };
 }
 
-const stories = { certbot, trouble, restored, cut, large, interrupted };
-const chosen = Object.entries(stories).filter(([name]) => process.argv.length < 3 || process.argv.includes(name));
+const stories: Readonly<Record<string, (site: Site) => Story>> = {
+  certbot,
+  trouble,
+  restored,
+  cut,
+  large,
+  interrupted,
+};
+const chosen = process.argv.length > 2 ? process.argv.slice(2) : Object.keys(stories);
 
 await enterHosts(import.meta.url, { packages: [...basePackages, 'certbot', 'pebble', 'openssl'] }, async (site) => {
   const setUp = async (): Promise<undefined> => {
@@ -335,8 +343,8 @@ await enterHosts(import.meta.url, { packages: [...basePackages, 'certbot', 'pebb
     await site.syncSetUp();
   };
   if (!(await reportRun('a pair with nginx is set up', setUp))) return exitCode();
-  for (const [name, story] of chosen) {
-    if (await reportStory(name, story(site))) continue;
+  for (const name of chosen) {
+    if (await reportStory(name, stories[name]!(site))) continue;
     await printState(site);
     for (const host of site.hosts) console.log(await host.run(['pairbeat', 'files']));
   }

@@ -7,7 +7,7 @@ import { askBoth, type Choice, choiceOf, copyFrom, copyLines, statesOf } from '.
 interface Request {
   /** The node whose files win. */
   readonly node?: string;
-  /** Without any, the choice applies to every path that needs one. */
+  /** Without any, the choice applies to the held paths, or else to all that differ. */
   readonly paths: readonly string[];
 }
 
@@ -28,10 +28,11 @@ const copyTask = (name: string): Task<Request, Plan> => ({
     const unknown = named.find((path) => !before.some((state) => state.path === path));
     if (unknown !== undefined) return failure('kept-files-not-added', { node: pair.nodes[0], path: unknown });
     const choices: Choice[] = [];
+    const isAnyHeld = before.some(({ kind }) => kind === 'held');
     for (const state of before) {
-      // A named path also goes against its direction, which discards an edit that fails its test.
       const sides = state.kind === 'copy' ? ([state.from, state.to] as const) : state.sides;
-      const isMeant = named.length > 0 ? named.includes(state.path) : state.kind === 'held';
+      // A choice may also go against the direction of a copy, and so discard an edit.
+      const isMeant = named.length > 0 ? named.includes(state.path) : state.kind === 'held' || !isAnyHeld;
       if (node === undefined || sides === undefined || state.kind === 'equal' || !isMeant) continue;
       const choice = choiceOf(copyFrom(state.path, sides, node));
       if (!choice.ok) return choice;

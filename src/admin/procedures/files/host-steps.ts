@@ -65,10 +65,15 @@ function configure(context: NodeContext, sets: readonly records.PathSet[]): void
   const paths = records.pathsOf(sets);
   for (const path of paths) requireAllowed(path, context);
   // An agreement from an earlier addition of the path must not decide the first copy.
-  const kept = records.pathsOf(records.readSets(context)).filter((path) => paths.includes(path));
+  const former = records.pathsOf(records.readSets(context));
+  const kept = former.filter((path) => paths.includes(path));
   const only = (all: records.Agreements): records.Agreements =>
     Object.fromEntries(kept.map((path) => [path, all[path]]));
-  changeState(context, ({ agreed, proposed }) => ({ agreed: only(agreed), proposed: only(proposed) }));
+  changeState(context, ({ agreed, proposed, unloaded }) => ({
+    agreed: only(agreed),
+    proposed: only(proposed),
+    unloaded: kept.length < former.length ? [] : unloaded,
+  }));
   if (paths.length === 0) removeDurably(records.settingsFile(context));
   else replaceDurably(records.settingsFile(context), `${JSON.stringify({ sets }, undefined, 2)}\n`, 0o600);
   removeDurably(records.troubleFile(context));
@@ -110,6 +115,20 @@ async function revert(context: NodeContext, version: records.Version, as: string
   if (deliveries.length > 0) await install(context, as, deliveries, contents);
 }
 
+/** A reload must not hold the lock, because systemd orders it after the program that waits for that lock. */
+async function reloadAll(context: NodeContext): Promise<void> {
+  const errors: unknown[] = [];
+  for (const unit of records.readState(context).unloaded) {
+    const forget = (): void =>
+      changeState(context, ({ unloaded }) => ({ unloaded: unloaded.filter((one) => one !== unit) }));
+    await reload(unit).then(
+      () => withWholeFiles(context, forget),
+      (error) => errors.push(error),
+    );
+  }
+  if (errors.length > 0) throw errors[0];
+}
+
 export const hostSteps: StepTable<HostSteps> = {
   name: 'files',
   on(context) {
@@ -138,15 +157,7 @@ export const hostSteps: StepTable<HostSteps> = {
       }),
       agree: locked(({ agreed }) => changeState(context, (state) => withAgreed(state, agreed))),
       propose: locked(({ agreed }) => propose(context, agreed)),
-      // A reload must not hold the lock, because systemd orders it after the program that waits for that lock.
-      reload: step(async () => {
-        for (const unit of records.readState(context).unloaded) {
-          await reload(unit);
-          await withWholeFiles(context, () =>
-            changeState(context, ({ unloaded }) => ({ unloaded: unloaded.filter((one) => one !== unit) })),
-          );
-        }
-      }),
+      reload: step(() => reloadAll(context)),
       report: step(({ troubles }) => {
         makeDirectoryDurably(records.volatileFolder(context), 0o700);
         replaceDurably(records.troubleFile(context), JSON.stringify(troubles), 0o600);

@@ -1,4 +1,5 @@
 /** Reads the kept paths of this host, and tells how each has changed since its agreement. */
+import { existsSync, statSync } from 'node:fs';
 import { uptime } from 'node:os';
 import { setTimeout as delay } from 'node:timers/promises';
 import type { Problem } from '../../../core/base/result.ts';
@@ -31,7 +32,7 @@ export interface Inspection extends Pick<KeptState, 'versions' | 'unloaded'> {
   readonly paths: Readonly<Record<string, Inspected | undefined>>;
 }
 
-const quietRoundsMax = 3;
+const certbotMsMax = 600_000;
 
 export function problemOf(node: string, error: unknown): Problem {
   if (error instanceof Obstacle) return { code: error.problem.code, fields: { ...error.problem.fields, node } };
@@ -69,26 +70,27 @@ export function inspect(context: NodeContext, candidates: readonly string[] = []
 const withDoubt = (all: Agreements, path: string, doubt: Drift | undefined): Agreements =>
   isDoubt(doubt) ? { ...all, [path]: { ...all[path]!, doubt } } : all;
 
-/** Waits until no path has changed for `quietMs`, so that files that change together are read together. Records doubts. */
+/** The plugins of certbot change a server's configuration for a challenge, and then put the former files back. */
+function isCertbotAtWork(path: string): boolean {
+  const lock = `${path}/.certbot.lock`;
+  const lockedMs = existsSync(lock) ? statSync(lock, { throwIfNoEntry: false })?.mtimeMs : undefined;
+  return lockedMs !== undefined && Date.now() - lockedMs < Math.min(certbotMsMax, 1000 * uptime());
+}
+
+/** A path counts only if it has not changed for `quietMs`, so that files that change together are read together. Records doubts. */
 export async function inspectWhenQuiet(context: NodeContext, quietMs: number): Promise<Inspection> {
   const { agreed } = readState(context);
   const added = pathsOf(readSets(context));
-  const stamps = (): Map<string, ReturnType<typeof stampOf>> => new Map(added.map((path) => [path, stampOf(path)]));
-  let seen = stamps();
-  let restless = added.filter((path) => seen.get(path)!.stamp !== agreed[path]?.stamp);
-  for (let round = 0; round < quietRoundsMax && restless.length > 0; round += 1) {
-    const before = seen;
-    const ageMs = Date.now() - Math.max(...restless.map((path) => before.get(path)!.changedMs));
-    await delay(Math.min(quietMs, Math.max(0, quietMs - ageMs)));
-    seen = stamps();
-    restless = added.filter((path) => seen.get(path)!.stamp !== before.get(path)!.stamp);
-  }
+  const seen = new Map(added.map((path) => [path, stampOf(path)]));
+  const changes = [...seen].flatMap(([path, { stamp, changedMs }]) => (stamp === agreed[path]?.stamp ? [] : changedMs));
+  await delay(Math.min(quietMs, Math.max(0, quietMs - (Date.now() - Math.max(0, ...changes)))));
   return withWholeFiles(context, () => {
     const inspection = inspect(context);
     const paths = { ...inspection.paths };
     for (const [path, found] of Object.entries(paths)) {
       if (found === undefined || 'problem' in found) continue;
-      if (restless.includes(path) || found.stamp !== seen.get(path)?.stamp)
+      const isChanged = !['none', 'touched'].includes(found.since?.drift ?? '');
+      if (found.stamp !== seen.get(path)?.stamp || (isChanged && isCertbotAtWork(path)))
         paths[path] = { problem: { code: 'kept-files-changing', fields: { node: context.node, path } } };
       else
         changeState(context, (state) => ({

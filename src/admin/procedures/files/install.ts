@@ -1,6 +1,13 @@
 /** Replaces kept paths on this host: all of them, or none. */
 import type { Lineage } from '../../../core/kept-files/direction.ts';
-import { type Access, changesBetween, type Entry, isSound } from '../../../core/kept-files/entries.ts';
+import {
+  type Access,
+  byName,
+  changesBetween,
+  type DatedEntry,
+  type Entry,
+  isSound,
+} from '../../../core/kept-files/entries.ts';
 import { refusalOf } from '../../../core/kept-files/refusals.ts';
 import { replaceDurably } from '../../../durable/files.ts';
 import { type Contents, readTree } from '../../../io/kept-files/read-tree.ts';
@@ -52,7 +59,7 @@ export async function install(
   const formerUnits = (await readersOf(host, paths)).map(({ unit }) => unit.name);
   const units = [...new Set([...formerUnits, ...sets.flatMap(({ reload }) => reload)])];
   updateBootUnit(context);
-  const journal = await prepare(context, version, deliveries, contents, units).catch((error) => {
+  const { journal, known } = await prepare(context, version, deliveries, contents, units).catch((error) => {
     store.removeVersion(context, version);
     throw error;
   });
@@ -60,7 +67,7 @@ export async function install(
     for (const [at, { path, parents }] of deliveries.entries()) {
       const writer = new TreeWriter(path, contents);
       writer.makeParents(parents);
-      writer.apply(journal.paths[at]!.changes);
+      writer.apply(journal.paths[at]!.changes, known[at]);
     }
     const agreed = deliveries.flatMap(({ path, entries: wanted, lineage }) => {
       const { entries, stamp } = readTree(path);
@@ -89,7 +96,7 @@ async function prepare(
   deliveries: readonly Delivery[],
   contents: Contents,
   units: readonly string[],
-): Promise<Journal> {
+): Promise<{ readonly journal: Journal; readonly known: readonly Map<string, DatedEntry>[] }> {
   const read = ({ path, replaces }: Delivery): ReturnType<typeof readTree> => {
     const tree = readTree(path, contents);
     if (tree.digest !== replaces) throw new Obstacle('kept-files-changing', { path });
@@ -105,8 +112,8 @@ async function prepare(
   });
   await delayStarts(context, units);
   // The steps above may have taken seconds, in which an edit must not be lost.
-  deliveries.forEach(read);
+  const known = deliveries.map((delivery) => byName(read(delivery).entries));
   const journal = { version, paths };
   replaceDurably(journalFile(context), JSON.stringify(journal), 0o600);
-  return journal;
+  return { journal, known };
 }

@@ -3,7 +3,7 @@ import { existsSync, realpathSync } from 'node:fs';
 import { allPrimitives } from '../../../core/cib/lookup.ts';
 import { isWithin } from '../../../core/kept-files/entries.ts';
 import { hasSystemd } from '../../../io/agents/unit-drop-in.ts';
-import type { PathSet } from '../../../io/kept-files/records.ts';
+import { type PathSet, pathsOf } from '../../../io/kept-files/records.ts';
 import { Obstacle } from '../../../io/kept-files/walk.ts';
 import { summarizeOutput } from '../../../io/process/output-summary.ts';
 import { judgeProgram } from '../../../io/process/program-trust.ts';
@@ -101,9 +101,11 @@ export function refusalOfCheck([file = '', ...args]: readonly string[]): string 
 
 /** A test that cannot come to a result on this host, for example without the cluster's address, is no obstacle. */
 export async function runTests(readers: readonly Reader[], sets: readonly PathSet[], code: string): Promise<void> {
+  // The service loads the added files in any case, so the test must not be skipped for a file of another user.
+  const isAdded = (file: string): boolean => pathsOf(sets).some((path) => isWithin(path, file));
   for (const { unit, server, host } of readers) {
     if (server === undefined) continue;
-    const result = await testConfiguration(unit, server, host);
+    const result = await testConfiguration(unit, server, host, isAdded);
     const error = result.kind === 'failed' ? result.error : result.kind === 'timeout' ? errorOf(result) : undefined;
     if (error !== undefined) throw new Obstacle(code, { test: server.label, error });
   }
@@ -111,7 +113,7 @@ export async function runTests(readers: readonly Reader[], sets: readonly PathSe
     const [program, ...args] = check;
     if (program === undefined) continue;
     const error = refusalOfCheck(check) ?? errorOf(await runProgram(program, args, { timeout: checkTimeoutMs }));
-    if (error !== undefined) throw new Obstacle(code, { test: check.join(' '), error });
+    if (error !== undefined) throw new Obstacle(code, { test: program, error, isPrivate: true });
   }
 }
 

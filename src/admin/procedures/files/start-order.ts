@@ -59,6 +59,6 @@ export async function delayStarts(folders: Folders, units: readonly string[]): P
   const error = errorOf(await runProgram('systemd-run', words));
   if (error !== undefined) throw new Error(`systemd-run failed: ${error}`);
   const shown = await showUnits(units);
-  if (shown.some((one) => /^(activating|reloading)$/.test(propertyOf(one, 'ActiveState'))))
+  if (shown.some((one) => /^(start|reload)/.test(propertyOf(one, 'SubState'))))
     throw new Obstacle('kept-files-busy', {});
 }

@@ -55,8 +55,12 @@ export const withAgreed = (state: records.KeptState, agreed: records.Agreements)
   proposed: Object.fromEntries(Object.entries(state.proposed).filter(([path]) => !(path in agreed))),
 });
 
+/** The latest version of each path stays, however often other paths change. */
 export const withVersion = ({ versions }: records.KeptState, version: records.Version): records.Version[] =>
-  [version, ...versions].slice(0, keptLimits.versions);
+  [version, ...versions].filter(
+    ({ paths }, at, all) =>
+      at < keptLimits.versions || paths.some((path) => all.findIndex((one) => one.paths.includes(path)) === at),
+  );
 
 /** Undoes the copy in the journal unless the state lists its version. */
 export function endCopy(folders: Folders): void {

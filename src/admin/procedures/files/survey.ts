@@ -83,6 +83,9 @@ function stateOf(both: Both<Inspection>, path: string, choice: Choice | undefine
   return { kind: 'held', path, sides, problem: { code: 'kept-files-doubt', fields } };
 }
 
+const sidesIn = ([{ node }]: Both<Inspection>, { from, to }: Copy): Both<Readable> =>
+  from.node === node ? [from, to] : [to, from];
+
 export function statesOf(both: Both<Inspection>, choices: readonly Choice[] = []): PathState[] {
   const sets = both.flatMap((one) => one.sets);
   const states = [...new Set(pathsOf(sets))].map((path) =>
@@ -97,7 +100,12 @@ export function statesOf(both: Both<Inspection>, choices: readonly Choice[] = []
     const together = pathsOf(sets.filter(({ paths }) => paths.includes(path)));
     const other = states.find((one) => one.kind === 'held' && together.includes(one.path))?.path;
     return state.kind === 'copy' && other !== undefined
-      ? { kind: 'held', path, problem: { code: 'kept-files-waiting', fields: { path, other } } }
+      ? {
+          kind: 'held',
+          path,
+          sides: sidesIn(both, state),
+          problem: { code: 'kept-files-waiting', fields: { path, other } },
+        }
       : state;
   });
 }

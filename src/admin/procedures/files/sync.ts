@@ -2,11 +2,12 @@
 import { randomBytes } from 'node:crypto';
 import { uptime } from 'node:os';
 import { join } from 'node:path';
-import { type Problem, type Result, success } from '../../../core/base/result.ts';
+import { failure, type Problem, type Result, success } from '../../../core/base/result.ts';
 import { type Lineage, nextLineage } from '../../../core/kept-files/direction.ts';
 import {
   type Agreements,
   deciderOf,
+  type PathSet,
   readTroubles,
   type Trouble,
   volatileFolder,
@@ -40,8 +41,8 @@ const backgroundQuietMs = 10_000;
 /** It exceeds the resolution of the files' times, so that a later edit always has a later time. */
 const commandQuietMs = 1000;
 const retryAfterUndoSeconds = 300;
-/** These end by themselves, or follow from another problem. The readiness check reports a copy that stays undone. */
-const unreported = /^(procedure-node-unavailable|kept-files-(busy|waiting|not-added|plan-outdated))$/;
+/** These end by themselves, or follow from another problem. The readiness check reports one that lasts. */
+const unreported = /^(procedure-node-unavailable|kept-files-(busy|changing|waiting|not-added|plan-outdated))$/;
 
 /** A revert keeps the files that it replaces, but a second revert must not return to them. */
 export const revertedSuffix = '-reverted';
@@ -50,12 +51,19 @@ export const versionName = (isRevert: boolean): string =>
   new Date().toISOString().replace(/[-:Z]/g, '').replace('T', '-') + (isRevert ? revertedSuffix : '');
 const newId = (): string => randomBytes(9).toString('base64url');
 
+const digestsOf = (copies: readonly Copy[]): string => copies.map(({ from, to }) => from.digest + to.digest).join();
+
 const agreementsOf = (
   paths: readonly { readonly path: string; readonly side: Readable; readonly lineage: Lineage }[],
 ): { readonly agreed: Agreements } => ({
   agreed: Object.fromEntries(
     paths.map(({ path, side: { entries, stamp }, lineage }) => [path, { ...lineage, entries, stamp }]),
   ),
+});
+
+const withoutOutput = ({ code, fields }: Problem): Problem => ({
+  code,
+  fields: fields['isPrivate'] ? { ...fields, error: '"pairbeat files" shows its output' } : fields,
 });
 
 class Sync {
@@ -97,7 +105,7 @@ class Sync {
       );
     for (const { node, unloaded } of both.value) {
       const copies = states.flatMap((state) => (state.kind === 'copy' && state.to.node === node ? [state] : []));
-      const isCopied = copies.length > 0 && (await this.#copy(copies));
+      const isCopied = copies.length > 0 && (await this.#copyAll(copies, both.value[0].sets));
       if (isCopied || unloaded.length > 0) this.#note([], await filesOn(pair, node).reload({}));
     }
     await this.#report(this.#setbacks);
@@ -108,19 +116,39 @@ class Sync {
     if (!result.ok) this.#setbacks.push({ paths, problem: result.problem, rejected });
   }
 
-  /** All copies have the same direction, and arrive together. */
+  /** Returns the recent undo of these copies. Each attempt puts the rejected files in place for a moment. */
+  #rejectionOf(copies: readonly Copy[]): Trouble | undefined {
+    const troubles = this.#request.isCommand ? [] : readTroubles(this.#pair.directories);
+    return troubles.find(
+      ({ rejected }) => rejected?.digests === digestsOf(copies) && uptime() - rejected.at < retryAfterUndoSeconds,
+    );
+  }
+
+  /** Copies all sets together, because one may need another. If that fails, each set gets an attempt of its own. */
+  async #copyAll(copies: readonly Copy[], sets: readonly PathSet[]): Promise<boolean> {
+    const bySet = sets
+      .map(({ paths }) => copies.filter(({ path }) => paths.includes(path)))
+      .filter((own) => own.length > 0);
+    if (bySet.length > 1 && !bySet.some((own) => this.#rejectionOf(own))) {
+      if (await this.#copy(copies)) return true;
+      if (unreported.test(this.#setbacks.at(-1)!.problem.code)) return false;
+      this.#setbacks.pop();
+    }
+    let isCopied = false;
+    for (const own of bySet) {
+      const rejection = this.#rejectionOf(own);
+      if (rejection !== undefined) this.#standing.push(rejection);
+      else if (await this.#copy(own)) isCopied = true;
+    }
+    return isCopied;
+  }
+
+  /** All copies have the same direction, and arrive together. A failure adds one setback. */
   async #copy(copies: readonly Copy[]): Promise<boolean> {
     const [sender, receiver] = [copies[0]!.from.node, copies[0]!.to.node];
     const paths = copies.map(({ path }) => path);
-    const digests = copies.map(({ from, to }) => from.digest + to.digest).join();
-    // Each attempt puts the rejected files in place for a moment.
-    const standing = readTroubles(this.#pair.directories).find(
-      ({ rejected }) => rejected?.digests === digests && uptime() - rejected.at < retryAfterUndoSeconds,
-    );
-    if (standing !== undefined && !this.#request.isCommand) {
-      this.#standing.push(standing);
-      return false;
-    }
+    const explained = (result: Result<unknown>): Result<unknown> =>
+      result.ok ? result : failure(result.problem.code, { ...result.problem.fields, paths: paths.join(' '), receiver });
     const filesOf = (side: 'from' | 'to'): Set<string> =>
       new Set(
         copies.flatMap((copy) => copy[side].entries.flatMap(({ type, content }) => (type === 'file' ? content : []))),
@@ -134,7 +162,7 @@ class Sync {
     }));
     const wanted = [...filesOf('from')].filter((digest) => !present.has(digest));
     const files = await filesOn(this.#pair, sender).offer({ ...agreementsOf(agreements), wanted });
-    this.#note(paths, files);
+    this.#note(paths, explained(files));
     if (!files.ok) return false;
     const deliveries = agreements.map(({ path, side: { entries, parents }, to, lineage }) => ({
       path,
@@ -146,7 +174,7 @@ class Sync {
     const version = versionName(this.#request.choices.some(({ isRevert }) => isRevert));
     const installed = await filesOn(this.#pair, receiver).install({ version, deliveries, files: files.value });
     const wasUndone = !installed.ok && /^kept-files-(rejected|not-replaced)$/.test(installed.problem.code);
-    this.#note(paths, installed, wasUndone ? { digests, at: uptime() } : undefined);
+    this.#note(paths, explained(installed), wasUndone ? { digests: digestsOf(copies), at: uptime() } : undefined);
     if (installed.ok) this.#note([], await filesOn(this.#pair, sender).agree(agreementsOf(agreements)));
     return installed.ok;
   }
@@ -158,6 +186,7 @@ class Sync {
       .map(({ problem, rejected }) => ({
         nodes: problem.fields['node'] === undefined ? this.#pair.nodes : [String(problem.fields['node'])],
         text: describeWithAdvice(problem),
+        finding: describeWithAdvice(withoutOutput(problem)),
         rejected,
       }));
     await askBoth(this.#pair, (steps) => steps.report({ troubles: [...this.#standing, ...troubles] }));

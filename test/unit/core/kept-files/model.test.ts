@@ -114,6 +114,7 @@ class Model {
       mode: 0o644,
       mtimeMs: now,
       ctimeMs: now,
+      birthtimeMs: 0,
     };
   }
 

@@ -1,6 +1,7 @@
 import { execFileSync } from 'node:child_process';
 import { randomBytes } from 'node:crypto';
 import * as fs from 'node:fs';
+import { uptime } from 'node:os';
 import { join } from 'node:path';
 import { afterEach, beforeEach, describe, expect, it, vi } from 'vitest';
 import { addFiles } from '../../../../../src/admin/procedures/files/add.ts';
@@ -12,7 +13,7 @@ import { removeFiles } from '../../../../../src/admin/procedures/files/remove.ts
 import { readAddRequest } from '../../../../../src/admin/procedures/files/request.ts';
 import { revertFiles } from '../../../../../src/admin/procedures/files/revert.ts';
 import { withWholeFiles } from '../../../../../src/admin/procedures/files/store.ts';
-import { changesBetween } from '../../../../../src/core/kept-files/entries.ts';
+import { byName, changesBetween } from '../../../../../src/core/kept-files/entries.ts';
 import { refusalOf } from '../../../../../src/core/kept-files/refusals.ts';
 import { readTree } from '../../../../../src/io/kept-files/read-tree.ts';
 import { readSets, readTroubles } from '../../../../../src/io/kept-files/records.ts';
@@ -221,6 +222,46 @@ describe('the copying in the background', () => {
     expect(await keep('node1')).toMatchObject({ value: { outcome: 'unchanged' } });
   });
 
+  it('never overwrites the chosen host, also not with an edit that only the peer has made', async () => {
+    hosts.write('node1', { key: '1', cert: '1' });
+    await hosts.add({ paths: ['key', 'cert'].map((name) => join(hosts.root, name)) });
+    hosts.write('node1', { cert: '2' });
+    hosts.write('node2', { key: '3', cert: '3' });
+    await keep('node1');
+    hosts.write('node2', { 'site/key': 'bad' });
+    await keep('node1');
+    expectBoth({ ...first, key: '1', cert: '2' });
+  });
+
+  it('copies other paths while one fails its test, and keeps the output of that test out of the status', async () => {
+    hosts.write('node1', { other: '1' });
+    await hosts.add({ paths: [join(hosts.root, 'other')], check: script('! grep s3cret other') });
+    hosts.write('node1', { other: 's3cret', 'site/key': 'key 2' });
+    expect(await hosts.sync()).toEqual(['test-failed node1']);
+    expect(hosts.read('node2')).toMatchObject({ other: '1', 'site/key': 'key 2' });
+    expect(readTroubles(hosts.context('node1'))).toMatchObject([
+      { text: expect.stringContaining('s3cret'), finding: expect.not.stringContaining('s3cret') },
+    ]);
+  });
+
+  it('does not copy the files that certbot has changed for a challenge', async () => {
+    shell('node1', 'touch site/.certbot.lock; cp -p site/conf/main saved; echo challenge >site/conf/main');
+    expect(await hosts.sync()).toEqual(['changing node1']);
+    shell('node1', 'mv saved site/conf/main; rm site/.certbot.lock; echo 2 >site/cert');
+    expect(await hosts.sync()).toEqual([]);
+    expectBoth({ ...first, 'site/cert': '2\n' });
+  });
+
+  it('fills a folder that was empty when it was added', async () => {
+    shell('node1', 'mkdir certs');
+    await hosts.add({ paths: [join(hosts.root, 'certs')] });
+    for (const command of ['mkdir certs/live', 'touch certs/live/key']) {
+      shell('node1', command);
+      expect(await hosts.sync()).toEqual([]);
+    }
+    expect(hosts.read('node2', 'certs')).toEqual({ 'certs/live/key': '' });
+  });
+
   it('holds a key while its certificate is in conflict, but not an unrelated path', async () => {
     hosts.write('node1', { key: '1', cert: '1' });
     await hosts.add({ paths: ['key', 'cert'].map((name) => join(hosts.root, name)) });
@@ -236,6 +277,7 @@ describe('the copying in the background', () => {
     ['removed', 'rm -r site', 'emptied'],
     ['unmounted', 'rm -r site; mkdir site', 'emptied'],
     ['wiped but for one file', 'rm -r site/key site/conf', 'emptied'],
+    ['truncated on a full disk', ': >site/key; : >site/cert', 'emptied'],
     ['restored with its old times', 'rm -r site; tar xf backup.tar', 'restored'],
     ['restored over the present files', 'tar xf backup.tar', 'restored'],
   ])('never takes a folder that was %s, even after a later edit', async (_, command, doubt) => {
@@ -250,13 +292,16 @@ describe('the copying in the background', () => {
     expect(hosts.read('node2', 'site')).toEqual({ ...first, 'site/key': 'key 2' });
   });
 
-  it('does not delete a file that was added after the backup', async () => {
-    shell('node2', 'cp -a site backup');
-    hosts.write('node1', { 'site/new': 'new' });
-    await hosts.sync();
-    shell('node2', 'rm site/new; touch -r backup site');
-    expect(await hosts.sync()).toEqual(['doubt restored node2']);
-  });
+  it.each(['rm site/new; touch -r backup site', 'rm -r site/*; cp -a backup/* site', 'rm -r site; cp -r backup site'])(
+    'does not delete a file that was added after the backup: %s',
+    async (restore) => {
+      shell('node2', 'cp -a site backup');
+      hosts.write('node1', { 'site/new': 'new' });
+      await hosts.sync();
+      shell('node2', restore);
+      expect(await hosts.sync()).toEqual(['doubt restored node2']);
+    },
+  );
 
   it('brings a host that was restored with its state up to date, and holds one without its state', async () => {
     shell('node2', 'cp -a site ../state ../run/');
@@ -275,18 +320,21 @@ describe('the copying in the background', () => {
     expect(hosts.read('node1')).toEqual(first);
   });
 
-  it('keeps ten previous versions, and brings the last or a named one back on both hosts', async () => {
+  it('keeps ten previous versions and the last of each path, and brings the last or a named one back on both hosts', async () => {
+    hosts.write('node1', { other: 'new' });
+    hosts.write('node2', { other: 'lost' });
+    await hosts.add({ paths: [join(hosts.root, 'other')] });
     for (let edit = 2; edit <= 13; edit += 1) {
       hosts.write('node1', { 'site/key': `key ${edit}` });
       await hosts.sync();
     }
     const names = fs.readdirSync(join(hosts.context('node2').stateDir, 'files/previous')).sort();
-    expect(names).toHaveLength(10);
+    expect(names).toHaveLength(11);
     await hosts.runs.run(revertFiles, {});
-    expectBoth({ ...first, 'site/key': 'key 12' });
+    expectBoth({ ...first, other: 'new', 'site/key': 'key 12' });
     expect(await hosts.runs.run(revertFiles, {})).toMatchObject({ value: { outcome: 'unchanged' } });
-    await hosts.runs.run(revertFiles, { name: names[1] });
-    expectBoth({ ...first, 'site/key': 'key 4' });
+    await hosts.runs.run(revertFiles, { name: names[0] });
+    expectBoth({ ...first, other: 'lost', 'site/key': 'key 12' });
   });
 
   it.each([
@@ -297,7 +345,7 @@ describe('the copying in the background', () => {
       'chmod 777 site; echo s >secret; ln secret site/link',
       'entry-refused hardLink node2',
     ],
-    ['a link in the place of the path', 'mv site other; ln -s other site', 'entry-refused link node2'],
+    ['a link in the place of the path', 'mv site other; ln -s other site', 'is-link node2'],
     ['a huge file', 'truncate -s 1T site/key', 'too-large node2'],
     ['too many files', 'cd site; seq 2001 | xargs touch', 'too-large node2'],
   ])('refuses %s', async (_, command, expected) => {
@@ -391,6 +439,18 @@ describe('a receiving host', () => {
     expect(hosts.read('node2')).toEqual(first);
   });
 
+  it('stops before it would replace a file that was edited during the copy', () => {
+    const contents = new Map<string, Buffer>();
+    const before = readTree(hosts.path('node2', 'site')).entries;
+    hosts.write('node1', { 'site/key': 'key 2' });
+    const changes = changesBetween(before, readTree(hosts.path('node1', 'site'), contents).entries);
+    hosts.write('node2', { 'site/key': 'edit' });
+    expect(() => new TreeWriter(hosts.path('node2', 'site'), contents).apply(changes, byName(before))).toThrow(
+      /changing/,
+    );
+    expect(hosts.read('node2')['site/key']).toBe('edit');
+  });
+
   it('does not write through a subfolder that has become a link, or through a hard link', async () => {
     const contents = new Map<string, Buffer>();
     const before = readTree(hosts.path('node2', 'site')).entries;
@@ -430,7 +490,8 @@ describe('the readiness check', () => {
     expect((await check('node2')).findings).toMatchObject([
       { level: 'warning', text: expect.stringContaining('files keep node1') },
     ]);
-    expect((await check('node1', { fromPeer: '' })).findings).toMatchObject([
+    expect((await check('node1', { fromPeer: '' })).findings).toEqual([]);
+    expect((await check('node1', { fromPeer: '', memory: `inputs 0 ${uptime() - 45}` })).findings).toMatchObject([
       { text: expect.stringContaining('node2 refuses') },
     ]);
   });
