@@ -87,7 +87,7 @@ async function logIn(
 }
 
 function loginFailure(host: string, exitCode: number | undefined, errors: string): Result<never> {
-  const reason = lastLines(errors.replaceAll(printedPrompt, '').replaceAll('\r', '')) || 'There was no answer';
+  const reason = lastLines(errors.replaceAll(printedPrompt, '').replace(/[\r\n]+/g, '\n')) || 'There was no answer';
   if (exitCode === notInstalled) return failure('init-peer-not-installed', { host });
   if (exitCode === exitCodes.usage) return failure('init-peer-version', { host, version: 'an earlier release' });
   if (errors.includes('Host key verification failed')) return failure('init-host-key', { host, reason });

@@ -58,7 +58,10 @@ const sudoRs = (prompt: string): string =>
 
 it.each([
   ['at once', 'printf "[sudo: pairbeat-sudo-password:] Password: " >&2'],
-  ['in parts', 'for part in "[sudo: pairbeat-" sudo-password: "] Password: "; do printf "$part" >&2; sleep 0.05; done'],
+  [
+    'in parts',
+    'for part in "[sudo: pairbeat-" sudo-password: "] Password: "; do printf "$part" >&2; /bin/sleep 0.05; done',
+  ],
 ])('asks once for each prompt of sudo-rs that arrives %s', async (_, prompt) => {
   const typed = ['wrong', 'right'];
   expect(await logIn(sudoRs(prompt), async () => typed.shift())).toBe('try 2');
