@@ -67,7 +67,7 @@ export function openControlSockets(
     linkTest: (durationMs) => linkTester.run(durationMs),
     linkQuality: () => meter.report(),
     reloadKeys: (options) => components.syncFiles().then(() => components.reloadKeys(options)),
-    probeFence: () => components.fenceProber.run(),
+    probeFence: (asksPower) => components.fenceProber.run(asksPower),
     setupRelay: components.setupRelay,
     readiness: components.readiness,
     unitGuard: components.units?.exchange,

@@ -10,7 +10,23 @@ export const replaceMessages = {
     what: 'Nothing proves that the old {node} is off.',
     meaning: 'It is silent, but may still run resources.',
     advice:
-      'Make sure that it is off, run "pairbeat confirm-off {node} --yes --force replaced", and repeat the command. Without --force, a fence device that controls the new machine would object, or power it off.',
+      'Make sure that it is off, run "pairbeat confirm-off {node}", and repeat the command. If a fence device reports ON only because it controls the new machine, confirm with --force, because a plain repetition would power that machine off.',
+  },
+  'replace-old-address-answers': {
+    what: "A machine still answers at the old host's address {ip}.",
+    meaning: 'The old host has stopped its resources, but seems to be running.',
+    advice:
+      'Power it off, and repeat the command. If another machine has got that address, add --ignore-old-addresses.',
+  },
+  'replace-wrong-device': {
+    what: 'The fence device {device} reports {node} as off, although the new host is running.',
+    meaning: 'It still controls the old machine, so its confirmations would let both nodes run the resources.',
+    advice:
+      'Correct it with "crm resource param {device} set NAME VALUE". Or delete it with "crm configure delete {device}", and run "pairbeat add fencing" after this command.',
+  },
+  'replace-host-reset': {
+    what: '{host} no longer has the files that this command has copied.',
+    advice: 'Run "pairbeat resume --abandon", and then repeat the command.',
   },
   'replace-login-failed': {
     what: 'The login to {host} with ssh and sudo failed: {reason}.',
@@ -28,9 +44,9 @@ export const replaceMessages = {
       'If it is the right host, run "hostnamectl set-hostname {node}" there, and repeat the command. You can rename the node afterwards (docs/operate/replace-node.md).',
   },
   'replace-other-pair': {
-    what: '{host} has a configuration with another key, so it may belong to another pair.',
+    what: '{host} has another key, so it may belong to another pair.',
     advice:
-      'If it is the right host, run "systemctl stop heartbeat" there, move /etc/ha.d/ha.cf away, and repeat the command.',
+      'If it is the right host, run "systemctl stop heartbeat" there, move /etc/ha.d away, and repeat the command.',
   },
   'replace-missing': {
     what: '{host} lacks what the pair needs: {missing}.',

@@ -211,6 +211,8 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'kept-files-plan-outdated': 'try-again',
   'replace-peer-online': 'unsafe',
   'replace-no-proof': 'unsafe',
+  'replace-old-address-answers': 'unsafe',
+  'replace-wrong-device': 'unsafe',
   'replace-other-pair': 'exists',
   'replace-missing': 'not-installed',
   'replace-login-failed': 'unavailable',

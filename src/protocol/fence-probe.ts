@@ -21,4 +21,6 @@ export interface FenceProbeAnswer {
    * queries again.
    */
   readonly tookMs?: number;
+  /** The peer's power state, if it was requested. */
+  readonly power?: 'on' | 'off' | 'unknown';
 }

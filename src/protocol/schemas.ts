@@ -202,7 +202,8 @@ export const argumentSchemas = {
     required: ['isOn'],
     additionalProperties: false,
   },
-  probeFence: nothing,
+  // With `power`, the devices also report whether the peer has power.
+  probeFence: { type: 'object', properties: { power: { type: 'boolean' } }, additionalProperties: false },
   // An administrator states that the peer is powered off, which replaces fencing.
   confirmOff: {
     type: 'object',

@@ -52,7 +52,7 @@ export interface ControlHandlerOptions {
   readonly configuration: (caller: Caller) => ConfigurationReport;
   readonly linkTest: (durationMs: number) => Promise<Result<LinkTestReport>>;
   readonly linkQuality: () => readonly LinkQuality[];
-  readonly probeFence: () => Promise<Result<FenceProbeReport>>;
+  readonly probeFence: (asksPower: boolean) => Promise<Result<FenceProbeReport>>;
   readonly watchdogTest?: Pick<ResetTest, 'run'>;
   readonly readiness?: Pick<Readiness, 'check' | 'accept'>;
   readonly unitGuard?: Pick<GuardExchange, 'change'> | undefined;
@@ -206,7 +206,7 @@ function createVerbHandler(options: ControlHandlerOptions): RequestHandler {
       case 'setRequests':
         return options.requests?.setting.change(args.requests) ?? Promise.resolve(failure('daemon-starting'));
       case 'probeFence':
-        return options.probeFence();
+        return options.probeFence(args.power === true);
       // An administrator states that the peer is powered off, which replaces fencing.
       case 'confirmOff':
         return runCommand({ verb, ...args, node: args.node.toLowerCase() }, caller);

@@ -19,7 +19,7 @@ import type { FenceProbeAnswer, FenceProbeReport } from '../../protocol/fence-pr
 
 export interface FenceProber {
   /** Tests all devices in parallel. Problem code: `fencing-not-configured`. */
-  run(): Promise<Result<FenceProbeReport>>;
+  run(asksPower?: boolean): Promise<Result<FenceProbeReport>>;
   /** Powers the peer on, with the first device that succeeds. */
   switchOn(): Promise<Result<void>>;
   /** Receives the result of any test, including the core's periodic ones. */
@@ -48,7 +48,7 @@ export function createFenceProber(
   const ask = (
     device: string,
     timeoutMs: number,
-    more?: { readonly switchOn: true },
+    more?: { readonly switchOn: true } | { readonly power: true },
   ): Promise<FenceProbeResult | undefined> =>
     new Promise((resolve) => {
       const timer = setTimeout(() => resolve(undefined), timeoutMs + graceMs);
@@ -69,15 +69,16 @@ export function createFenceProber(
   };
 
   return {
-    async run() {
+    async run(asksPower = false) {
       const { fencing, tuning, localNode } = configuration;
       if (fencing === undefined) return failure('fencing-not-configured');
       const devices = await Promise.all(
         fencing.devices.map(async ({ name, type }): Promise<FenceProbeAnswer> => {
           const askedUs = clock.nowUs();
-          const result = await ask(name, tuning.fenceTimeoutMs);
+          const result = await ask(name, tuning.fenceTimeoutMs, asksPower ? { power: true } : undefined);
+          const power = asksPower && result?.power !== undefined ? { power: result.power } : {};
           const took = result?.ok === true ? { tookMs: Math.round((clock.nowUs() - askedUs) / usPerMs) } : {};
-          return { name, type, ok: result?.ok ?? false, detail: result?.detail ?? notAnswered, ...took };
+          return { name, type, ok: result?.ok ?? false, detail: result?.detail ?? notAnswered, ...took, ...power };
         }),
       );
       // `delayMs` is how long one node waits before it fences, so that the two do not power each other off.

@@ -108,10 +108,13 @@ function rejectedPacketTroubles(
   nowUs: Microseconds,
 ): ConditionProblem[] {
   // `notReceivingSinceUs` is set while the peer's packets arrive here, but this node's packets do not reach the peer.
-  if (peer.presence === 'up' && peer.notReceivingSinceUs === undefined) return [];
+  const isInContact = peer.presence === 'up' && peer.notReceivingSinceUs === undefined;
   // "Recently" means two deadtimes, and at least two seconds. `obstaclesSince` returns the rejections in that time.
   const sinceUs = nowUs - Math.max(2 * options.deadtimeMs, 2000) * usPerMs;
-  return obstaclesSince(transport, sinceUs).map((problem) => ({ state: 'degraded', problem }));
+  // A replaced host needs attention even while its successor is in contact.
+  return obstaclesSince(transport, sinceUs)
+    .filter(({ code }) => !isInContact || code === 'replaced-host')
+    .map((problem) => ({ state: 'degraded', problem }));
 }
 
 /** Reports the peer's dead links only while the peer is up. Otherwise they would only repeat that it is absent. */

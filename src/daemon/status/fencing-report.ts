@@ -11,6 +11,7 @@
 import { usPerMs } from '../../core/base/types.ts';
 import { fencePhaseOf, healthOf } from '../../core/node/fencing/fencing-state.ts';
 import { hasPowerAgain } from '../../core/node/fencing/power.ts';
+import { isStalePeerAlive } from '../../core/node/ownership/facts.ts';
 import { unmanagedAtPeer } from '../../core/node/ownership/unmanaged-at-peer.ts';
 import type { NodeState } from '../../core/node/state.ts';
 import { cutsOnlyStorage } from '../../core/node/storage-access.ts';
@@ -57,7 +58,8 @@ export function fencingReport(node: NodeState, nowUs: number): { readonly fencin
 /** Storage fencing and a lease without enforcement permit a takeover, but leave the peer's resources running. */
 export function absenceProof(node: NodeState): { readonly proof?: AbsenceProof } {
   const { proof } = node.fencing;
-  if (unmanagedAtPeer(node).length > 0) return {};
+  const mayRun = unmanagedAtPeer(node).length > 0 || node.groups.some(({ stopFailedAtPeer }) => stopFailedAtPeer);
+  if (mayRun || isStalePeerAlive(node)) return {};
   if (proof === undefined) return node.peer.presence === 'left' ? { proof: 'shutdown' } : {};
   const isWeak = proof.action === 'none' || (proof.by === 'device' && cutsOnlyStorage(node, proof.name));
   return isWeak ? {} : { proof: proof.by };

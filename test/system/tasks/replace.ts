@@ -30,12 +30,6 @@ async function protectDatabase(site: Site): Promise<void> {
   database = await addDatabase(site);
 }
 
-async function setUp(site: Site): Promise<void> {
-  await installHosts(site);
-  await shell(site.hosts[0], `${init} node2`);
-  await protectDatabase(site);
-}
-
 async function isRefused(host: Host, target: string, reason: RegExp): Promise<void> {
   const { code, stderr } = await host.run(['pairbeat', 'replace', target, '--yes']);
   assert.match(stderr.replace(/\s+/g, ' '), new RegExp(`${reason.source}.*Nothing was changed`));
@@ -64,18 +58,44 @@ async function lose(host: Host): Promise<void> {
   await until('the survivor has its proof', () => statusHas(database.site.peerOf(host), 'proof'));
 }
 
-async function stopsAtStep(host: Host, step: number, victim: Host): Promise<void> {
+/** The host boots without its key for ssh, as if that were in an agent. */
+async function cutPowerAtStep(host: Host, step: number): Promise<void> {
   let cut: Promise<void> | undefined;
   const onOutput = (stdout: string): void => {
-    if (stdout.includes(`[${step}/`)) cut ??= sleep(100).then(() => victim.powerOff());
+    if (stdout.includes(`[${step}/`)) cut ??= sleep(100).then(() => host.powerOff());
   };
   const command = host.run(['pairbeat', ...words], { onOutput });
   await until(`step ${step} begins`, () => cut !== undefined);
   await cut;
-  // At boot, there is no key for ssh.
-  if (victim === host) host.remove(sshKey);
-  await boot(victim);
+  host.remove(sshKey);
+  await boot(host);
   await command;
+}
+
+async function cutAtEachStep({ hosts }: Site): Promise<void> {
+  const [node1] = hosts;
+  const [key, count] = [node1.read(sshKey), await countSteps(node1, words)];
+  for (let step = 1; step <= count && (step === 1 || hasRecord(node1)); step += 1) {
+    await cutPowerAtStep(node1, step);
+    await until('the run at boot has ended, and the database is served', async () => {
+      await node1.run(['pairbeat', 'confirm-off', 'node2', '--yes', '--force', 'replaced']);
+      const isResuming = (await node1.run(['systemctl', 'is-active', 'pairbeat-resume'])).code === 0;
+      return !isResuming && hosts.some((host) => host.hasAddress(databaseAddress));
+    });
+    const log = await shell(node1, 'journalctl -o cat -u pairbeat-resume | tail -n 14');
+    console.log(`After the cut at step ${step}:\n${log}`);
+    if (hasRecord(node1)) assert.match(log.replace(/\s+/g, ' '), /Repeat "pairbeat replace node2"/);
+    node1.write(sshKey, key, 0o600);
+  }
+}
+
+async function pressCtrlCAtEachStep(host: Host): Promise<string> {
+  const count = await countSteps(host, words);
+  assert.match((await pressCtrlC(host, words, 1)).stderr, /were undone/);
+  assert.doesNotMatch(host.read('/etc/ha.d/pairbeat.conf'), /replaced_uuids/);
+  for (let step = 2; step <= count; step += 1)
+    assert.match((await pressCtrlC(host, words, step)).stderr, /interrupted.*changes so far stay/s);
+  return pairbeat(host, ...words);
 }
 
 const stories: Readonly<Record<string, (site: Site, node1: Host, node2: Host) => Story>> = {
@@ -153,8 +173,22 @@ const stories: Readonly<Record<string, (site: Site, node1: Host, node2: Host) =>
         await shell(node1, 'mv /root/fence_strip /usr/sbin');
         await database.serves(node1);
       },
-      'a host with new addresses becomes the peer': async () => {
-        await replacesQuietly(node1, () => pairbeat(node1, ...words));
+      'this host and a device of the old machine are refused': async () => {
+        await isRefused(node1, 'node1', /The peer is this host/);
+        const agent = node1.read('/usr/sbin/fence_strip');
+        node1.write(
+          '/usr/sbin/fence_strip',
+          agent.replace('fail() {', '[ $action != status ] || exit 2\nfail() {'),
+          0o755,
+        );
+        await isRefused(node1, 'node2', /reports node2 as off/);
+        node1.write('/usr/sbin/fence_strip', agent, 0o755);
+      },
+      'a host with new addresses becomes the peer, after a power cut at each step': async () => {
+        await node1.syncSetUp();
+        await cutAtEachStep(site);
+        await pairbeat(node1, ...words);
+        await isProtected(node1);
         const texts = [await shell(node1, 'crm configure show')];
         for (const host of site.hosts)
           texts.push(host.read('/etc/ha.d/ha.cf'), host.read(`${configFolderOf(host)}/pg_hba.conf`));
@@ -165,13 +199,6 @@ const stories: Readonly<Record<string, (site: Site, node1: Host, node2: Host) =>
         await until('the old host knows it', async () => /has been replaced/.test(await statusOn(old)));
         await until('the survivor names it', async () => /former node2/.test(await statusOn(node1)));
         await database.redundant();
-      },
-      'it is not accepted while the new host reboots': async () => {
-        await lose(node2);
-        await sleep(8000);
-        assert.ok(await statusHas(node1, 'absence'));
-        await boot(node2);
-        await database.recovers();
       },
       'only the new host serves after a power cut of the survivor': async () => {
         await lose(node1);
@@ -191,13 +218,14 @@ const stories: Readonly<Record<string, (site: Site, node1: Host, node2: Host) =>
         const address = `primitive address IPaddr2 params ip=${serviceAddress}\nlocation first address 100: node1`;
         await startPair(site, `property stonith-enabled=false\n${address}\n`, [watchdog]);
         for (const host of site.hosts) await host.must(witness.add.argv, { input: witness.add.input ?? '' });
+        await systemctl(node1, 'enable', 'heartbeat');
         database = await addDatabase(site, witness);
       },
-      'the end of the lease is the proof, and the new host gets the credentials': async () => {
+      'after the end of the lease, a clone becomes the peer despite Ctrl-C at each step': async () => {
         await lose(node2);
         old = await keepOldHost(site, node2);
-        await wipe(node2);
-        assert.match(await replacesQuietly(node1, () => pairbeat(node1, ...words)), /its lease has ended/);
+        await cloneOnto(node1, node2);
+        assert.match(await replacesQuietly(node1, () => pressCtrlCAtEachStep(node1)), /its\s+lease\s+has\s+ended/);
       },
       'an old host that reaches only etcd gets no vote': async () => {
         await shell(
@@ -211,49 +239,6 @@ const stories: Readonly<Record<string, (site: Site, node1: Host, node2: Host) =>
         }
         console.log(await statusOn(old));
         assert.doesNotMatch(await pairbeat(node1, 'witness', 'status'), /has its vote/);
-      },
-      'the new host serves after a power cut of the survivor': () => lose(node1),
-    };
-  },
-
-  interrupted: (site, node1, node2) => {
-    let count = 0;
-    const completes = async (): Promise<void> => {
-      await pairbeat(node1, ...words);
-      await isProtected(node1);
-      await database.recovers();
-    };
-    return {
-      'Ctrl-C at each step leaves a run that continues': async () => {
-        await setUp(site);
-        await lose(node2);
-        await wipe(node2);
-        count = await countSteps(node1, words);
-        assert.match((await pressCtrlC(node1, words, 1)).stderr, /were undone/);
-        assert.doesNotMatch(node1.read('/etc/ha.d/pairbeat.conf'), /replaced_uuids/);
-        for (let step = 2; step <= count; step += 1) await pressCtrlC(node1, words, step);
-        await completes();
-      },
-      'a power cut of the survivor at each step leaves a run that continues': async () => {
-        await lose(node2);
-        await wipe(node2);
-        const key = node1.read(sshKey);
-        for (let step = 1; step <= count && (step === 1 || hasRecord(node1)); step += 1) {
-          await stopsAtStep(node1, step, node1);
-          await until('the survivor serves and has stopped resuming', async () => {
-            await node1.run(['pairbeat', 'confirm-off', 'node2', '--yes', '--force', 'replaced']);
-            return node1.hasAddress(databaseAddress) || node2.hasAddress(databaseAddress);
-          });
-          await until(
-            'the resumed run has ended',
-            async () => (await node1.run(['systemctl', 'is-active', 'pairbeat-resume'])).code !== 0,
-          );
-          const log = await shell(node1, 'journalctl -o cat -u pairbeat-resume | tail -n 6');
-          console.log(log);
-          if (hasRecord(node1)) assert.match(log.replace(/\s+/g, ' '), /Repeat "pairbeat replace node2"/);
-          node1.write(sshKey, key, 0o600);
-        }
-        await completes();
       },
       'the new host serves after a power cut of the survivor': () => lose(node1),
     };

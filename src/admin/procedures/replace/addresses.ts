@@ -46,7 +46,8 @@ export function withNewLinks(
   const edited: string[] = [];
   for (const { text, unicast } of lines) {
     if (unicast === undefined) edited.push(text);
-    if (unicast === undefined || has(hosts[0], unicast.ip)) continue;
+    // Debian resolves a host's own name to 127.0.1.1.
+    if (unicast === undefined || has(hosts[0], unicast.ip) || unicast.ip.startsWith('127.')) continue;
     const found = successorOf(hosts, unicast.ip, unicast.device);
     if (!found.ok) return found;
     successions.push(found.value);

@@ -1,6 +1,7 @@
 /** Examines the survivor and the new host, and decides what `pairbeat replace` will do, or why it must not begin. */
 import { lookup } from 'node:dns/promises';
 import { isIP } from 'node:net';
+import { isDeepStrictEqual } from 'node:util';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
@@ -17,13 +18,15 @@ import { hostNetwork } from '../init/host-network.ts';
 import { readAddress } from '../init/networks.ts';
 import { runProgram } from '../init/systemd.ts';
 import { databasesIn } from '../postgresql/configured.ts';
+import { inOrder } from '../runner/run-procedure.ts';
 import type { TaskCheck, TaskContext } from '../runner/task.ts';
 import { decode, encode, readFiles, type WitnessFiles, withDirective } from '../witness/witness-files.ts';
 import { isMoved, type Succession, unicastTargets, withNewLinks } from './addresses.ts';
 import { type DatabasePlan, planDatabase } from './database.ts';
 import type { NewHost, WithHost } from './login.ts';
 import { listNeeds, type Needs } from './needs.ts';
-import { keyDigestIn } from './new-host.ts';
+import { keyDigestIn, type NewHostFacts } from './new-host.ts';
+import { checkDevices, checkPoweredOff, proofOfAbsence } from './old-host.ts';
 import { timeStamp } from './replica.ts';
 import { packSettings } from './settings-archive.ts';
 
@@ -43,6 +46,8 @@ export interface ReplacePlan {
   /** The resources whose replicated data the command cannot restore. */
   readonly manual: readonly string[];
   readonly hasDevices: boolean;
+  /** The refusal of the old host travels on the detour. */
+  readonly hasDetour: boolean;
   readonly witness: 'etcd' | 'qnetd' | undefined;
 }
 
@@ -57,13 +62,6 @@ const replacedMax = 16;
 
 export const standbyOf = (cib: Cib, node: string) =>
   ({ location: { scope: 'nodes', nodeId: findNode(cib, node)?.id ?? node }, name: 'standby' }) as const;
-
-/** Silence is no proof. */
-export function proofOfAbsence(status: StatusReport): Result<AbsenceProof> {
-  const { name: node = '', absence } = peerOf(status) ?? {};
-  if (absence === undefined) return failure('replace-peer-online', { node });
-  return absence.proof === undefined ? failure('replace-no-proof', { node }) : success(absence.proof);
-}
 
 async function readSurvivor({ pair }: TaskContext): Promise<Result<Survivor>> {
   const { haDir, runDir } = pair.directories;
@@ -83,40 +81,61 @@ async function readSurvivor({ pair }: TaskContext): Promise<Result<Survivor>> {
   return needs.ok ? success({ status: status.value, cib: cib.value, configuration, needs: needs.value }) : needs;
 }
 
+/** A resumed run repeats this, because the address may lead to another machine by then. */
+export async function identify(
+  newHost: NewHost,
+  { host, node, needs }: Pick<ReplacePlan, 'host' | 'node' | 'needs'>,
+  haDir: string,
+): Promise<Result<NewHostFacts>> {
+  const facts = await newHost.steps.survey(needs);
+  if (!facts.ok) return facts;
+  const { name, keyDigest, missing } = facts.value;
+  if (name !== node) return failure('replace-other-name', { host, name, node });
+  if (keyDigest !== undefined && keyDigest !== keyDigestIn(haDir)) return failure('replace-other-pair', { host });
+  return missing.length === 0 ? facts : failure('replace-missing', { host, missing: missing.join('; ') });
+}
+
 export async function checkReplacement(
-  host: string,
+  { host, ignoresOldAddresses }: { readonly host: string; readonly ignoresOldAddresses: boolean },
   context: TaskContext,
   withHost: WithHost,
 ): Promise<Result<TaskCheck<ReplacePlan>>> {
   const survivor = await readSurvivor(context);
   if (!survivor.ok) return survivor;
-  const proof = proofOfAbsence(survivor.value.status);
-  // If the peer is online, only the host can tell whether it is that peer.
+  const { status, needs } = survivor.value;
+  const [, node] = context.pair.nodes;
+  const { haDir, runDir } = context.pair.directories;
+  const proof = proofOfAbsence(status);
   if (!proof.ok && proof.problem.code !== 'replace-peer-online') return proof;
   context.progress(`Connecting to ${host} with ssh ...`);
-  return withHost(host, async (newHost): Promise<Result<TaskCheck<ReplacePlan>>> => {
-    const { status, needs } = survivor.value;
-    const [, node] = context.pair.nodes;
-    const { haDir } = context.pair.directories;
+  if (!proof.ok) {
+    const facts = await withHost(host, ({ steps }) => steps.survey(needs));
+    if (!facts.ok || facts.value.uuid !== peerOf(status)?.uuid) return proof;
+    const line = `${host} is the peer ${node} already, and is online. To set it up anew, first run "systemctl stop heartbeat" there.`;
+    return success({ unchanged: { lines: [line], data: { host, node } } });
+  }
+  return withHost(host, async (newHost) => {
     const networks = await readNetworks(newHost, status);
     if (!networks.ok) return networks;
-    const { name } = networks.value[1];
-    if (name !== node) return failure('replace-other-name', { host, name, node });
-    const facts = await newHost.steps.survey(needs);
+    if (isDeepStrictEqual(...networks.value)) return failure('init-peer-is-self', { node: status.node });
+    const facts = await identify(newHost, { host, node, needs }, haDir);
     if (!facts.ok) return facts;
-    const { uuid, keyDigest, missing } = facts.value;
-    if (!proof.ok) {
-      const line = `${host} is the peer ${node} already, and is online. To set it up anew, first run "systemctl stop heartbeat" there.`;
-      return uuid === peerOf(status)?.uuid ? success({ unchanged: { lines: [line], data: { host, node } } }) : proof;
-    }
-    if (keyDigest !== undefined && keyDigest !== keyDigestIn(haDir)) return failure('replace-other-pair', { host });
-    if (missing.length > 0) return failure('replace-missing', { host, missing: missing.join('; ') });
     const changes = await planChanges(newHost, haDir, survivor.value, networks.value);
     if (!changes.ok) return changes;
-    const isConfigured = keyDigest !== undefined;
-    return success({ plan: { ...changes.value, host, node, proof: proof.value, isConfigured, needs } });
+    const isConfigured = facts.value.keyDigest !== undefined;
+    const plan = { ...changes.value, host, node, proof: proof.value, isConfigured, needs };
+    const checked = await inOrder(
+      () => checkPoweredOff(plan.proof, ignoresOldAddresses ? [] : allMoves(plan)),
+      () => checkDevices(runDir),
+    );
+    return checked.ok ? success({ plan }) : checked;
   });
 }
+
+export const allMoves = ({ moves, databases }: ReplacePlan): Succession[] => [
+  ...moves,
+  ...databases.flatMap((database) => database.moves),
+];
 
 /** A service address belongs to no host. */
 async function readNetworks(newHost: NewHost, { cluster }: StatusReport): Promise<Result<Both<HostNetworks>>> {
@@ -142,7 +161,10 @@ async function planChanges(
   if (!archive.ok) return archive;
   const haCf = decode(before.value['ha.cf']);
   const resolved = new Map<string, string>();
-  for (const name of unicastTargets(haCf)) if (isIP(name) === 0) resolved.set(name, (await lookup(name)).address);
+  for (const name of unicastTargets(haCf)) {
+    const found = isIP(name) === 0 ? await lookup(name).catch(() => undefined) : undefined;
+    if (found !== undefined) resolved.set(name, found.address);
+  }
   const linked = withNewLinks(haCf, networks, resolved);
   if (!linked.ok) return linked;
   const { successions } = linked.value;
@@ -180,6 +202,7 @@ async function planChanges(
       .flatMap(primitivesWithin)
       .flatMap(({ id, type = '' }) => (/^(drbd|pgsql|pgsqlms|mysql|mariadb)$/i.test(type) ? id : [])),
     hasDevices: (status.fencing?.devices.length ?? 0) > 0,
+    hasDetour: configuration.tuning.detour,
     witness: status.witness?.kind,
   });
 }

@@ -34,7 +34,7 @@ const linkTargets = (haDir: string): string[] =>
 export async function listNeeds(
   run: RunProgram,
   haDir: string,
-  { links, watchdog, respawnPrograms }: Configuration,
+  { links, watchdog, respawnPrograms, alerting }: Configuration,
   { configuration }: Cib,
 ): Promise<Result<Needs>> {
   const agents = [...configuration.resources.flatMap(primitivesWithin), ...configuration.templates];
@@ -52,6 +52,8 @@ export async function listNeeds(
     ...agents.flatMap(({ provider, type }) => (provider ? `/usr/lib/ocf/resource.d/${provider}/${type}` : [])),
     ...typesOf('stonith').flatMap((type) => findFenceProgram(type, haDir) ?? []),
     ...respawnPrograms.map(({ file }) => file),
+    ...alerting.targets.flatMap((target) => (target.kind === 'agent' ? target.file : [])),
+    ...(configuration.alerts?.children ?? []).flatMap(({ attributes }) => attributes['path'] ?? []),
     ...linkTargets(haDir),
   ].filter((path) => existsSync(path) && ![haDir, realpathSync(haDir)].some((own) => path.startsWith(`${own}/`)));
   const files = await Promise.all([...new Set(paths)].map(async (path) => ({ path, label: await labelOf(run, path) })));

@@ -31,9 +31,10 @@ import { type ReplicaSteps, replicaSteps } from './replica.ts';
 import { unpackSettings } from './settings-archive.ts';
 
 export interface NewHostFacts {
+  readonly name: string;
   readonly missing: readonly string[];
   readonly uuid: string | undefined;
-  /** Present if the host is configured, as a clone is. */
+  /** Present if the host has a key, as a clone does. */
   readonly keyDigest: string | undefined;
 }
 
@@ -66,7 +67,8 @@ const namesIn = (folder: string): string[] => (existsSync(folder) ? readdirSync(
 function setAside(context: NodeContext, stamp: string): void {
   const { haDir, stateDir, runDir } = context;
   const [keptSettings, keptState] = keptPaths(context, stamp);
-  if (existsSync(join(haDir, 'ha.cf'))) renameDurably(haDir, keptSettings);
+  // The package has only an empty resource.d.
+  if (namesIn(haDir).some((name) => name !== 'resource.d')) renameDurably(haDir, keptSettings);
   for (const name of namesIn(stateDir).filter((entry) => !entry.startsWith(keptPrefix))) {
     makeDirectoryDurably(keptState, 0o700);
     renameDurably(join(stateDir, name), join(keptState, name));
@@ -94,8 +96,14 @@ export function newHostSteps(context: NodeContext, run: RunProgram, unitDir: str
     async survey(needs) {
       const [missing, identity] = [await findMissing(run, needs), await readIdentity(stateDir)];
       if (!missing.ok) return missing;
-      const keyDigest = existsSync(join(haDir, 'ha.cf')) ? keyDigestIn(haDir) : undefined;
-      return success({ missing: missing.value, uuid: identity.ok ? identity.value.uuid : undefined, keyDigest });
+      // A power cut during the copy may have left an empty file.
+      const keyDigest = textAt(join(haDir, 'authkeys')) ? keyDigestIn(haDir) : undefined;
+      return success({
+        name: node,
+        missing: missing.value,
+        uuid: identity.ok ? identity.value.uuid : undefined,
+        keyDigest,
+      });
     },
     findBlocks: async ({ links }) => success(await findFirewallBlocks(links)),
     clear: ({ needs, stamp }) =>

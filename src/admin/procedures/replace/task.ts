@@ -15,12 +15,14 @@ import { inOrder } from '../runner/run-procedure.ts';
 import type { RunningPair } from '../runner/running-pair.ts';
 import type { Summary, Task, TaskContext, TaskStep } from '../runner/task.ts';
 import { checkOnline, waitFor } from '../runner/wait.ts';
+import { restoreStep as restoreWeb } from '../web/lifecycle.ts';
 import { localNode } from '../witness/local-node.ts';
 import { credentialsIn, readFiles, sameFiles, type WitnessFiles, writeFiles } from '../witness/witness-files.ts';
-import { checkReplacement, proofOfAbsence, type ReplacePlan, standbyOf } from './check.ts';
+import { allMoves, checkReplacement, identify, type ReplacePlan, standbyOf } from './check.ts';
 import { prepareDatabase } from './database.ts';
-import type { WithHost } from './login.ts';
+import type { NewHost, WithHost } from './login.ts';
 import { keptPaths } from './new-host.ts';
+import { proofOfAbsence } from './old-host.ts';
 import { packSettings } from './settings-archive.ts';
 
 const settleMs = 60_000;
@@ -92,10 +94,18 @@ function hostSteps(plan: ReplacePlan, context: TaskContext, withHost: WithHost):
   const { pair, progress } = context;
   const { haDir, stateDir, runDir } = pair.directories;
   const firewalls = blocks.flatMap((own, side) => own.map(({ firewall }) => `${firewall} on ${pair.nodes[side]}`));
+  const onHost = <Value>(files: 'optional' | 'copied', use: (newHost: NewHost) => Promise<Result<Value>>) =>
+    withHost<Value>(host, async (newHost) => {
+      const facts = await identify(newHost, plan, haDir);
+      if (!facts.ok) return facts;
+      return files === 'copied' && facts.value.keyDigest === undefined
+        ? failure('replace-host-reset', { host })
+        : use(newHost);
+    });
   const steps: TaskStep[] = [
     {
       title: `Stop and disable ${['heartbeat.service', ...needs.units].join(', ')} on ${node}${plan.isConfigured ? ', and set its configuration and state aside' : ''}`,
-      perform: () => withHost(host, ({ steps }) => steps.clear({ needs, stamp })),
+      perform: () => onHost('optional', ({ steps }) => steps.clear({ needs, stamp })),
     },
     {
       title: `Copy ${haDir} with the keys to ${node}${firewalls.length > 0 ? `, and open the cluster's port in ${firewalls.join(', ')}` : ''}`,
@@ -104,7 +114,7 @@ function hostSteps(plan: ReplacePlan, context: TaskContext, withHost: WithHost):
         if (!archive.ok) return archive;
         const input = { archive: archive.value, blocks: blocks[1], record: readRecord(stateDir) };
         return inOrder(
-          () => withHost(host, ({ steps }) => steps.install(input)),
+          () => onHost('optional', ({ steps }) => steps.install(input)),
           () =>
             runEach(
               runProgram,
@@ -117,7 +127,7 @@ function hostSteps(plan: ReplacePlan, context: TaskContext, withHost: WithHost):
       (database): TaskStep => ({
         title: `Give ${node} the settings and access rules of ${database.resource}, and an empty data directory`,
         async perform() {
-          const kept = await withHost(host, (newHost) => prepareDatabase(pair, newHost, database));
+          const kept = await onHost('copied', (newHost) => prepareDatabase(pair, newHost, database));
           for (const path of kept.ok ? kept.value : []) progress(`Its former data is in ${path}.`);
           return kept;
         },
@@ -130,7 +140,7 @@ function hostSteps(plan: ReplacePlan, context: TaskContext, withHost: WithHost):
           () => awaitProof(context),
           // The old host is refused, so a peer that is online is the new one.
           async () =>
-            (await checkOnline(pair)).ok ? success(undefined) : withHost(host, ({ steps }) => steps.start({})),
+            (await checkOnline(pair)).ok ? success(undefined) : onHost('copied', ({ steps }) => steps.start({})),
           async () => {
             const online = await waitFor(context, 2 * settleMs, () => checkOnline(pair));
             return online.ok ? online : failure('replace-not-joined', { node });
@@ -188,41 +198,33 @@ function admitStep({ node, hasDevices, witness, databases }: ReplacePlan, contex
         () => setStandby(pair, node, undefined),
       );
       if (!admitted.ok) return admitted;
-      // The host is a member now. The report names what is still missing, which other commands may have to add.
+      // The host is a member now. The report names what is still missing, because an open record would block its repair.
       if ((await awaitReady(context, node)).ok) await waitFor(context, settleMs, () => judge(pair, isProtected));
       return context.interrupted.aborted ? failure('procedure-interrupted') : admitted;
     },
   };
 }
 
-function describe({
-  host,
-  node,
-  proof,
-  moves,
-  databases,
-  isConfigured,
-  stamp,
-  manual,
-  hasDevices,
-}: ReplacePlan): Summary {
-  const changed = [...moves, ...databases.flatMap((database) => database.moves)];
-  const addresses = Object.fromEntries(changed.map(({ former, link }) => [former, link[1].ip]));
+const deviceText = (node: string): string =>
+  `The fence device of ${node} must control the new machine. "pairbeat add fencing" can set that up and test it.`;
+
+function describe(plan: ReplacePlan): Summary {
+  const { host, node, proof, databases, isConfigured, stamp, manual, hasDevices, hasDetour } = plan;
+  const addresses = Object.fromEntries(allMoves(plan).map(({ former, link }) => [former, link[1].ip]));
   const setAside = databases.flatMap((database) => database.setAside);
   const lines = [
-    `${host} becomes the peer ${node}. The old ${node} runs nothing: ${proofTexts[proof]}.`,
+    `The machine at ${host} becomes the peer ${node}. The old ${node} runs nothing: ${proofTexts[proof]}.`,
     ...Object.entries(addresses).map(([former, ip]) => `The address ${former} changes to ${ip}.`),
     ...(isConfigured ? [`Its present files are kept in ${keptPaths(defaultDirectories, stamp).join(' and ')}.`] : []),
     ...setAside.map((path) => `Its database in ${path} is renamed and kept.`),
     ...manual.map((id) => `Prepare the data of ${id} on ${node} first, as docs/operate/replace-node.md describes.`),
-    ...(hasDevices
-      ? [`If the fence device of ${node} does not control the new machine, repeat "pairbeat add fencing" afterwards.`]
-      : []),
+    ...(hasDevices ? [deviceText(node)] : []),
+    ...(hasDetour ? [] : ['With "detour off", the old host cannot be refused, and may start resources if it returns.']),
   ];
   return { lines, data: { host, node, proof, addresses, setAside } };
 }
 
-async function report({ node }: ReplacePlan, { pair }: TaskContext): Promise<Summary> {
+async function report({ node, hasDevices, witness }: ReplacePlan, { pair }: TaskContext): Promise<Summary> {
   const status = await pair.status();
   if (!status.ok) return { lines: [describeWithAdvice(status.problem)], data: {} };
   const { protection, cluster } = status.value;
@@ -231,23 +233,29 @@ async function report({ node }: ReplacePlan, { pair }: TaskContext): Promise<Sum
   const lines = [
     `${node} is replaced. The pair's state is ${protection.state}.`,
     ...(protection.state === 'PROTECTED' || texts.length > 0 ? texts : [`${protection.reason} ${protection.advice}`]),
+    ...(hasDevices ? [deviceText(node)] : []),
     `Erase the disk of the old host, which has the pair's keys. To test ${node}, run "pairbeat drill".`,
   ];
-  return { lines, data: { protection, reasons } };
+  const isComplete = hasDevices || witness ? protection.state === 'PROTECTED' : protection.state !== 'CANNOT FAIL OVER';
+  return { lines, data: { isComplete, protection, reasons } };
 }
 
-export const replaceTask = (withHost: WithHost): Task<{ readonly host: string }, ReplacePlan> => ({
+export const replaceTask = (
+  withHost: WithHost,
+  ignoresOldAddresses = false,
+): Task<{ readonly host: string }, ReplacePlan> => ({
   name: 'replace',
   question: 'Replace the peer?',
   worksWithoutPeer: true,
   undoneText: 'The changes were undone.',
-  check: ({ host }, context) => checkReplacement(host, context, withHost),
+  check: ({ host }, context) => checkReplacement({ host, ignoresOldAddresses }, context, withHost),
   describe,
   steps: (plan, context) => [
     retireStep(plan, context),
     ...hostSteps(plan, context, withHost),
     ...(plan.witness === 'etcd' ? [renewWitnessStep(context)] : []),
     restoreFiles(context, plan.node),
+    restoreWeb(context, plan.node),
     admitStep(plan, context),
   ],
   report,

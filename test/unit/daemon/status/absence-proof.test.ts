@@ -19,6 +19,13 @@ it('names what proves that the peer runs nothing', () => {
   expect(proofAfter('silent', { by: 'witness', action: 'watchdog' })).toBe('witness');
 });
 
+it('has no proof for a peer that left after a failed stop', () => {
+  const { state } = LoneNode.settled();
+  state.peer.presence = 'left';
+  state.groups[0]!.stopFailedAtPeer = true;
+  expect(absenceProof(state)).toEqual({});
+});
+
 it('takes neither silence, storage fencing nor an unenforced lease for a proof', () => {
   expect(proofAfter('silent')).toBeUndefined();
   expect(proofAfter('silent', { by: 'device', name: 'disks', action: 'off' })).toBeUndefined();

@@ -4,6 +4,8 @@ import { expect, it, vi } from 'vitest';
 import { readAttribute } from '../../../../../src/admin/attributes.ts';
 import { type ReplacePlan, standbyOf } from '../../../../../src/admin/procedures/replace/check.ts';
 import type { WithHost } from '../../../../../src/admin/procedures/replace/login.ts';
+import { keyDigestIn } from '../../../../../src/admin/procedures/replace/new-host.ts';
+import { judgeDevices } from '../../../../../src/admin/procedures/replace/old-host.ts';
 import { replaceTask } from '../../../../../src/admin/procedures/replace/task.ts';
 import { stepsThrough } from '../../../../../src/admin/procedures/runner/node-steps.ts';
 import type { RunningPair } from '../../../../../src/admin/procedures/runner/running-pair.ts';
@@ -28,6 +30,8 @@ function setUp() {
     proof: 'device' as string | undefined,
     isOnline: false,
     hasLogin: true,
+    hasFiles: false,
+    name: 'node2',
     unready: undefined as string | undefined,
     calls: [] as string[],
     standby: () => readAttribute(world.cib, standbyOf(world.cib, 'node2').location, 'standby'),
@@ -50,10 +54,16 @@ function setUp() {
       world.cib = (edit(world.cib) as { value: Cib }).value;
       return success(undefined);
     },
-    on: () => ({ inspect: async () => success({ sets: [] }) }),
+    on: () => ({
+      inspect: async () => success({ sets: [] }),
+      survey: async () => success({ files: {}, units: { web: {} } }),
+    }),
     pause: async () => {},
   };
   const steps = stepsThrough<never>(async (step) => {
+    if (step === 'survey')
+      return success({ name: world.name, missing: [], keyDigest: world.hasFiles ? keyDigestIn(haDir) : undefined });
+    world.hasFiles ||= step === 'install';
     world.calls.push(`${step} ${world.standby()} ${world.haCf()}`);
     world.isOnline ||= step === 'start';
     return success(undefined);
@@ -118,6 +128,29 @@ it.each([
   Object.assign(world, loss);
   expect(await runs.run(task, request)).toMatchObject({ problem: { code, rollback: 'kept' } });
   expect(world.isOnline).toBe(false);
+});
+
+it.each([
+  ['was installed again', { hasFiles: false }, 'replace-host-reset'],
+  ['is another one by now', { name: 'mail' }, 'replace-other-name'],
+])('does not start a host that %s', async (_, change, code) => {
+  const { world, task, runs } = setUp();
+  await runs.pressCtrlC(task, request, 3);
+  expect(runs.record?.begun).toBe(3);
+  runs.record = { ...runs.record!, begun: 4 };
+  Object.assign(world, change);
+  expect(await runs.run(task, request)).toMatchObject({ problem: { code } });
+  expect(world.isOnline).toBe(false);
+});
+
+it.each([
+  ['fence_virsh', 'off', false],
+  ['fence_virsh', 'on', true],
+  ['fence_ipmilan', 'unknown', true],
+  ['fence_scsi', 'off', true],
+] as const)('judges a %s that reports %s for the running new host', (type, power, isAccepted) => {
+  const devices = [{ name: 'fence-node2', type, power, ok: true, detail: '' }];
+  expect(judgeDevices({ node: 'node1', peer: 'node2', devices }).ok).toBe(isAccepted);
 });
 
 it('keeps a host in standby until it could serve', async () => {
