@@ -40,6 +40,7 @@ export interface Setback extends Pick<Trouble, 'rejected'> {
 const backgroundQuietMs = 10_000;
 /** It exceeds the resolution of the files' times, so that a later edit always has a later time. */
 const commandQuietMs = 1000;
+const commandRetries = 4;
 const retryAfterUndoSeconds = 300;
 /** These end by themselves, or follow from another problem. The readiness check reports one that lasts. */
 const unreported = /^(procedure-node-unavailable|kept-files-(busy|changing|waiting|not-added|plan-outdated))$/;
@@ -231,9 +232,15 @@ export async function syncNow(
 ): Promise<Result<Problem[]>> {
   const decider = deciderOf(pair.nodes);
   const request = { choices, quietMs: commandQuietMs, isCommand: true };
-  const setbacks = await (decider === pair.nodes[0]
-    ? syncHere(pair, request)
-    : pair.on(decider, syncSteps).run(request));
+  const attempt = (): Promise<Result<Setback[]>> =>
+    decider === pair.nodes[0] ? syncHere(pair, request) : pair.on(decider, syncSteps).run(request);
+  const isTransient = ({ problem }: Setback): boolean => /^kept-files-(busy|changing)$/.test(problem.code);
+  let setbacks = await attempt();
+  // A host that has just booted is still starting its services.
+  for (let left = commandRetries; left > 0 && setbacks.ok && setbacks.value.some(isTransient); left -= 1) {
+    await pair.pause(2000);
+    setbacks = await attempt();
+  }
   if (!setbacks.ok) return setbacks;
   const own = setbacks.value.filter((one) => one.paths.some((path) => paths.includes(path)));
   const cause = own.find(({ problem }) => problem.code !== 'kept-files-waiting') ?? own[0];

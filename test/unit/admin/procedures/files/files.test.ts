@@ -20,6 +20,7 @@ import { readSets, readTroubles } from '../../../../../src/io/kept-files/records
 import { TreeWriter } from '../../../../../src/io/kept-files/write-tree.ts';
 import type { CheckContext, CheckResult } from '../../../../../src/readiness/check.ts';
 import { filesCheck, keptFileTest } from '../../../../../src/readiness/host/files-check.ts';
+import { TaskRuns } from '../../../../support/task-runs.ts';
 import { removeTemporaryDirectories } from '../../../../support/temporary-directory.ts';
 import { type Node, TwoHosts } from './two-hosts.ts';
 
@@ -99,6 +100,13 @@ describe('add files', () => {
     await hosts.runs.run(removeFiles, { paths: [] });
     await hosts.runs.cutPower(addFiles, hosts.request(), step);
     expect(await hosts.add()).toBe('done');
+    expectBoth(first);
+  });
+
+  it('waits for files that are still in use', async () => {
+    shell('node1', 'touch site/.certbot.lock');
+    vi.spyOn(hosts.pair, 'pause').mockImplementation(async () => void shell('node1', 'rm site/.certbot.lock'));
+    expect(await new TaskRuns(hosts.pair).run(addFiles, hosts.request())).toMatchObject({ value: { outcome: 'done' } });
     expectBoth(first);
   });
 
