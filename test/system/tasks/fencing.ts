@@ -190,7 +190,11 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
         }
       },
       'a hung node is fenced, and the service moves': failsOver,
-      'in a split, only the passive node is fenced': async () => {
+      'the devices are removed': removes,
+    },
+    split: {
+      'only the passive node is fenced': async () => {
+        await pairbeat(node1, ...words('ipmi', 'admin', ...bmcs));
         const active = activeHost(site);
         const before = site.strip.orders.length;
         const fenced = once(site.peerOf(active), 'down');
@@ -202,7 +206,7 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
       },
       'the devices are removed': removes,
     },
-    unidentified: {
+    swapped: {
       'without a UUID, the command needs the reset': async () => {
         await site.both((host) => showUuid(host, false));
         await refuses(words('ipmi', 'admin', ...bmcs), /repeat the command with --reset/)();
@@ -212,7 +216,11 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
         assert.ok(node1.hasPower && node2.hasPower);
         await hasNoFencing();
         await isServed();
+        await site.both((host) => showUuid(host, true));
       },
+    },
+    unidentified: {
+      'the hosts have no UUID': () => site.both((host) => showUuid(host, false)),
       'the reset confirms the right BMCs': provesByReset(words('ipmi', 'admin', ...bmcs)),
       'the devices are removed': () => site.both((host) => showUuid(host, true)).then(removes),
     },
@@ -289,7 +297,7 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
         }
       },
     },
-    'power-cut': {
+    'both-off': {
       'a peer that is off when this host loses power is powered on again': async () => {
         const cut = once(node2, 'down').then(() => node1.powerOff());
         await Promise.all([type(withReset), cut]);
@@ -298,6 +306,8 @@ function storiesOn(site: Site, third: Host): Record<string, Story> {
         await isProtected(node1);
         await removes();
       },
+    },
+    'power-cut': {
       'add continues after a cut at each step': async () => {
         for (const step of await visibleSteps(withReset)) {
           await cutPower(node1, withReset, step);
