@@ -66,9 +66,15 @@ export const alertAndWebSetupMessages = {
     meaning: 'Its log has: {log}.',
     advice: '"journalctl -u pairbeat-web" on {node} has the whole log. Remove the cause, and repeat the command.',
   },
-  'web-also-a-resource': {
-    what: 'This command removes the web page of Pairbeat, and not the resource named web.',
-    advice: 'For the resource, run "pairbeat remove resource web".',
+  'remove-name-ambiguous': {
+    what: 'The pair also has a resource or unit named {name}.',
+    advice: 'To remove that, run "pairbeat remove resource {name}". {other}',
+    values: {
+      other: {
+        web: 'To remove the web page of Pairbeat, add --page.',
+        alert: 'To stop alerts, name their recipients.',
+      },
+    },
   },
   'web-not-restored': {
     what: 'The web page is not set up on {node}.',

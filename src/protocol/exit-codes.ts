@@ -117,6 +117,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'web-tls-unusable': 'configuration',
   'web-users-unreadable': 'configuration',
   'web-users-malformed': 'configuration',
+  'remove-name-ambiguous': 'usage',
   'web-port-taken': 'exists',
   'web-setup-replaces-http': 'unsafe',
   'web-setup-customized': 'configuration',

@@ -114,7 +114,7 @@ await runStories(
       },
       async 'STARTTLS works, and a second run changes nothing'(site) {
         await emptyInbox();
-        await type(site.hosts[0], adding(relayAddress));
+        await type(site.hosts[0], adding(`${relayAddress}:587`));
         await hasTests();
         const before = await settingsOf(site);
         assert.match(await type(site.hosts[1], adding(relayAddress, '--json')), /"outcome": ?"unchanged"/);

@@ -59,9 +59,13 @@ export function readRelay(typed: string, mode: Relay['tls'], hasLogin: boolean):
     return misuse(`smtps:// contradicts --smtp-tls ${mode}.`);
   if (hasLogin && mode === 'opportunistic')
     return misuse('A password is sent only over verified TLS. For a private certificate authority, add --ca-file.');
-  const tls = scheme === 'smtps' ? 'implicit' : mode;
+  const tls = mode ?? (scheme === 'smtps' || digits === '465' ? 'implicit' : undefined);
   const port = Number(digits ?? (tls === 'implicit' ? 465 : hasLogin ? 587 : 25));
-  return success({ server: `${host}:${port}`, ...(tls && { tls }) });
+  return success({
+    server: `${host}:${port}`,
+    ...(tls && { tls }),
+    ...(digits === undefined && { hasUsualPort: true }),
+  });
 }
 
 export function readSmtpUser(typed: string): Result<string> {

@@ -11,7 +11,10 @@ export const alertFileNames: readonly string[] = [alertPasswordName, caName, con
 export interface Relay {
   /** `HOST:PORT`. */
   readonly server: string;
+  /** The user has named no port, so a server that is in use on this host keeps its own. */
+  readonly hasUsualPort?: true;
   readonly tls?: AlertingConfiguration['smtpTls'];
+  /** In a dry run the password is empty, which stands for the present one. */
   readonly login?: { readonly user: string; readonly password: string };
 }
 
@@ -74,8 +77,13 @@ export const serverOf = (files: SettingsFiles): string =>
   (settingOf(files, 'alert_smtp') ?? 'localhost').replace(/^(\[.*\]|[^:]+)$/, '$1:25');
 
 /** A login and its TLS mode belong to one server, so another server never gets the former password. */
-export function withRelay(files: SettingsFiles, { server, tls, login }: Relay): SettingsFiles {
-  const isSameServer = serverOf(files).toLowerCase() === server;
+export function withRelay(files: SettingsFiles, { server, hasUsualPort, tls, login }: Relay): SettingsFiles {
+  const present = serverOf(files).toLowerCase();
+  const hostOf = (text: string): string => text.replace(/:\d+$/, '');
+  const needsOtherPort =
+    (login !== undefined && settingOf(files, 'alert_smtp_user') === undefined) ||
+    (tls === 'implicit' && settingOf(files, 'alert_smtp_tls') !== 'implicit');
+  const isSameServer = hasUsualPort && !needsOtherPort ? hostOf(present) === hostOf(server) : present === server;
   let edited = isSameServer ? files : withSetting(withoutRelay(files), 'alert_smtp', server);
   if (tls !== undefined) edited = withSetting(edited, 'alert_smtp_tls', tls);
   if (login === undefined) return edited;
@@ -85,7 +93,8 @@ export function withRelay(files: SettingsFiles, { server, tls, login }: Relay): 
   const sender = settingOf(edited, 'alert_sender');
   if (sender === undefined || sender === settingOf(edited, 'alert_smtp_user'))
     edited = withSetting(edited, 'alert_sender', /^[^@\\]+@[^@\\]+$/.test(user) ? user : undefined);
-  return { ...withSetting(edited, 'alert_smtp_user', user), [alertPasswordName]: fileOf(`${password}\n`, 0o600) };
+  const file = (password === '' ? edited[alertPasswordName] : undefined) ?? fileOf(`${password}\n`, 0o600);
+  return { ...withSetting(edited, 'alert_smtp_user', user), [alertPasswordName]: file };
 }
 
 function withoutRelay(files: SettingsFiles): SettingsFiles {

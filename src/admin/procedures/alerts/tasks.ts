@@ -3,6 +3,7 @@ import { failure, success } from '../../../core/base/result.ts';
 import type { MessageTarget } from '../../../daemon/alerts/delivery.ts';
 import { onBoth } from '../runner/running-pair.ts';
 import type { Task, TaskContext, TaskStep } from '../runner/task.ts';
+import { refuseNamesake } from '../settings/namesake.ts';
 import { changedNames, changeFiles, type FileChange, type SettingsFiles } from '../settings/settings-files.ts';
 import { type AlertSurvey, alertSteps } from './node-steps.ts';
 import {
@@ -65,6 +66,8 @@ const configure = ({ changes }: AlertPlan, { pair }: TaskContext): TaskStep[] =>
       };
     });
 
+const isLocal = (files: SettingsFiles): boolean => /^(localhost:|127\.|\[::1\])/.test(serverOf(files));
+
 function withRequest({ files, haDir, authorities }: AlertSurvey, request: AddAlertRequest): SettingsFiles {
   const { relay, sender } = request;
   let edited = request.targets.reduce(withTarget, files);
@@ -73,6 +76,7 @@ function withRequest({ files, haDir, authorities }: AlertSurvey, request: AddAle
   if (relay !== undefined) edited = withRelay(edited, relay);
   if (
     isVerified &&
+    (relay !== undefined || !isLocal(edited)) &&
     request.targets.some(({ kind }) => kind === 'mail') &&
     settingOf(edited, 'alert_smtp_tls') !== 'implicit'
   )
@@ -85,7 +89,7 @@ function relayText(files: SettingsFiles): string {
   const [server, user] = [serverOf(files), settingOf(files, 'alert_smtp_user')];
   if (user !== undefined) return `${server}, as ${user}, over verified TLS`;
   if (/^(verify|implicit)$/i.test(settingOf(files, 'alert_smtp_tls') ?? '')) return `${server}, over verified TLS`;
-  return /^(localhost|127\.|\[::1\])/.test(server) ? server : `${server}, which is not verified (see --smtp-tls)`;
+  return isLocal(files) ? server : `${server}, which is not verified (see --smtp-tls)`;
 }
 
 export const addAlertTask: Task<AddAlertRequest, AlertPlan> = {
@@ -96,8 +100,14 @@ export const addAlertTask: Task<AddAlertRequest, AlertPlan> = {
     const readsAuthorities = request.authorities !== undefined;
     const surveys = await onBoth(pair, alertSteps, (steps) => steps.survey({ readsAuthorities }));
     if (!surveys.ok) return surveys;
-    const targets = unique(request.targets);
-    const changes = surveys.value.map((survey, at) => changeOf(pair.nodes[at]!, survey, withRequest(survey, request)));
+    // Another server, login or sender may refuse the addresses that got mail before.
+    const wayOf = (files: SettingsFiles): string => `${relayText(files)} ${settingOf(files, 'alert_sender')}`;
+    const rerouted = surveys.value.filter((survey) => wayOf(survey.files) !== wayOf(withRequest(survey, request)));
+    const affected = rerouted.flatMap(({ files }) => targetsOf(files).filter(({ kind }) => kind === 'mail'));
+    const targets = unique([...request.targets, ...affected]);
+    const changes = surveys.value.map((survey, at) =>
+      changeOf(pair.nodes[at]!, survey, withRequest(survey, { ...request, targets })),
+    );
     if (request.tests || changes.some(({ needsReload }) => needsReload)) return success({ plan: { targets, changes } });
     const line = `Both nodes already send alerts to ${listOf(targets)}. To send another test, add --test.`;
     return success({ unchanged: { lines: [line], data: dataOf(targets) } });
@@ -112,6 +122,10 @@ export const addAlertTask: Task<AddAlertRequest, AlertPlan> = {
           ? [`All alert mails go through ${relays[0]}.`]
           : changes.map(({ node }, at) => `The alert mails of ${node} go through ${relays[at]}.`)),
       );
+    if (
+      changes.some(({ before, after }) => settingOf(before, 'alert_smtp_user') && !settingOf(after, 'alert_smtp_user'))
+    )
+      lines.push('The login at the former mail server is removed, with its password.');
     if (targets.some(({ kind }) => kind === 'webhook'))
       lines.push('The URL of a webhook is a secret, so only root will be able to read pairbeat.conf.');
     return { lines, data: dataOf(targets) };
@@ -140,6 +154,8 @@ export const removeAlertTask: Task<RemoveAlertRequest, AlertPlan> = {
   question: 'Remove them?',
 
   async check({ targets: named, hosts }, { pair }) {
+    const clear = named.length + hosts.length === 0 ? await refuseNamesake(pair, 'alert') : undefined;
+    if (clear?.ok === false) return clear;
     const surveys = await onBoth(pair, alertSteps, (steps) => steps.survey({ readsAuthorities: false }));
     if (!surveys.ok) return surveys;
     const all = unique(surveys.value.flatMap(({ files }) => targetsOf(files)));

@@ -147,9 +147,11 @@ export function changeToPage(
   const { port } = wanted;
   const everywhere = [...site.names, ...site.own.map(({ ip }) => ip)].some((name) => isIPv6(name)) ? '::' : '0.0.0.0';
   const hosts = [...new Set([...(options.host ?? []), ...wanted.hosts])].filter((name) => !isIPv6(name));
+  // A page that is in use without actions gets them only with an operator whom this command names.
+  const newAccounts = isInUse(units.web) || files[webFiles.environment] ? [wanted.account] : accounts;
   const environment = environmentText({
     listen: authorityOf(site.listensOnAll ? everywhere : site.own[0].ip, port),
-    actions: options.actions === true || wanted.account?.role === 'operator' || undefined,
+    actions: options.actions === true || newAccounts.some((account) => account?.role === 'operator') || undefined,
     'tls-cert': (pair ? undefined : options['tls-cert']) ?? webPath('certificate'),
     'tls-key': (pair ? undefined : options['tls-key']) ?? webPath('key'),
     peer: `https://${authorityOf(peerAddressOf(site, peer.site), port)}`,

@@ -26,6 +26,7 @@ export interface AddWebRequest {
   readonly hosts: readonly string[];
   readonly port?: number;
   readonly certificate?: KeyPair | 'self-signed';
+  /** In a dry run the password is empty, which stands for the present one. */
   readonly account?: SignIn & { readonly role?: Role };
   readonly replacesHttp?: boolean;
 }
@@ -85,7 +86,9 @@ async function accountFor(
   const { user, password } = request.account;
   const former = lists.flat().find(({ name }) => name === user);
   const role = request.account.role ?? former?.role ?? 'operator';
-  return former?.role === role && (await isPasswordOf(former, password)) ? former : createAccount(user, role, password);
+  return former?.role === role && (password === '' || (await isPasswordOf(former, password)))
+    ? former
+    : createAccount(user, role, password);
 }
 
 function withAccount(accounts: readonly Account[], account: Account | undefined): readonly Account[] {

@@ -2,9 +2,9 @@
 import { X509Certificate } from 'node:crypto';
 import { type Result, success } from '../../../core/base/result.ts';
 import { webFiles } from '../../../protocol/web-setup.ts';
-import { readModel } from '../rolling/ready.ts';
 import { onBoth } from '../runner/running-pair.ts';
 import type { Summary, Task } from '../runner/task.ts';
+import { refuseNamesake } from '../settings/namesake.ts';
 import { changedNames, isSameFile } from '../settings/settings-files.ts';
 import { expiryOf, isSelfMade } from './certificate.ts';
 import { isInUse, type WebSurvey, webPath, webSteps } from './node-steps.ts';
@@ -15,6 +15,8 @@ import { changeSteps, checkSteps, visitFromPeer } from './steps.ts';
 export interface RemoveWebRequest {
   /** With a name, only this account is removed. */
   readonly user?: string;
+  /** The page is meant, although a resource has the name `web`. */
+  readonly isPage?: boolean;
 }
 
 const fingerprintOf = (pem: string): string => new X509Certificate(pem).fingerprint256;
@@ -28,6 +30,8 @@ export function summaryOf({ pages }: WebPlan, heading: string): Summary {
     const date = expiryOf(pem).toISOString().slice(0, 10);
     return [`${whose} ${kind}expires on ${date}, and has this SHA-256 fingerprint:`, `  ${fingerprintOf(pem)}`];
   });
+  if (pages.some(({ certificate }) => !isSelfMade(certificate)))
+    certificates.push('After each renewal of your certificate, repeat this command, because it copies the files.');
   const lists = pages.map(({ accounts }) =>
     accounts
       .map(({ name, role }) => `${name} (${role})`)
@@ -140,17 +144,15 @@ export const removeWebTask: Task<RemoveWebRequest, WebPlan & RemoveWebRequest> =
   name: 'remove web',
   question: 'Remove it?',
 
-  async check({ user }, context) {
+  async check({ user, isPage }, context) {
+    const clear = user === undefined && !isPage ? await refuseNamesake(context.pair, 'web') : undefined;
+    if (clear?.ok === false) return clear;
     const changes = await onBoth(context.pair, webSteps, async (steps) => {
       const survey = await steps.survey({});
       if (!survey.ok) return survey;
       return user === undefined ? withoutPage(survey.value) : withoutAccount(survey.value, user);
     });
     if (!changes.ok) return changes;
-    const cluster = await readModel(context.pair);
-    const isResource =
-      cluster.ok && cluster.value.resources.some(({ id, group, clone }) => [id, group, clone].includes('web'));
-    if (isResource && user === undefined) context.warn({ code: 'web-also-a-resource', fields: {} });
     const plan = { changes: changes.value, pages: [], ...(user !== undefined && { user }) };
     if (changeSteps(plan, context).length > 0) return success({ plan });
     const line = user === undefined ? 'Neither host serves the web page.' : `Neither host has an account ${user}.`;

@@ -32,6 +32,11 @@ export interface WebFlags {
   readonly replaceHttp?: boolean;
 }
 
+export interface RemoveWebFlags {
+  readonly user?: string;
+  readonly page?: boolean;
+}
+
 const hostsMax = 20;
 const misuse = (reason: string): Result<never> => failure('usage', { reason });
 
@@ -56,6 +61,9 @@ async function accountOf(
   const isRepeated = record.ok && (record.value?.request as AddWebRequest | undefined)?.account?.user === 'admin';
   const isAsked = (flags.user ?? flags.role ?? flags.passwordFile) !== undefined;
   if (!isAsked && !isRepeated && accounts.value.length > 0) return success(undefined);
+  const isAdminMeant = accounts.value.some(({ name, role }) => name === 'admin' && role === (flags.role ?? role));
+  if (flags.user === undefined && accounts.value.length > 0 && !isAdminMeant)
+    return misuse('The page has accounts already, so --role and --password-file need --user.');
   const user = accountNameOf(unquoted(flags.user ?? 'admin'));
   if (!isAccountName(user)) return misuse('--user takes a name of up to 64 letters, digits and _ . @ -.');
   const question = {
@@ -97,9 +105,9 @@ export async function readAddRequest(
 export const runAddWeb = (call: TaskCall<WebFlags>): Promise<number> =>
   performTask(call, addWebTask, (parts) => readAddRequest(call, parts));
 
-export function runRemoveWeb(call: TaskCall<Pick<WebFlags, 'user'>>): Promise<number> {
-  const { user } = call.flags;
+export function runRemoveWeb(call: TaskCall<RemoveWebFlags>): Promise<number> {
+  const { user, page } = call.flags;
   return performTask(call, removeWebTask, () =>
-    success(user === undefined ? {} : { user: accountNameOf(unquoted(user)) }),
+    success(user === undefined ? { isPage: page === true } : { user: accountNameOf(unquoted(user)) }),
   );
 }

@@ -1,7 +1,7 @@
 /** `pairbeat add web` and `pairbeat remove web`: the command lines. */
 import { Option } from 'commander';
 import { roles } from '../../../protocol/web-accounts.ts';
-import type { WebFlags } from './run-web.ts';
+import type { RemoveWebFlags, WebFlags } from './run-web.ts';
 import { collect, type TaskCommand } from './task-command.ts';
 
 export const addWeb: TaskCommand<WebFlags> = {
@@ -26,10 +26,13 @@ export const addWeb: TaskCommand<WebFlags> = {
   run: async (call) => (await import('./run-web.ts')).runAddWeb(call),
 };
 
-export const removeWeb: TaskCommand<Pick<WebFlags, 'user'>> = {
+export const removeWeb: TaskCommand<RemoveWebFlags> = {
   name: 'remove web',
   summary: 'stop the web page on both hosts, and delete its accounts',
   examples: ['remove web', 'remove web --user bob'],
-  declare: (command) => command.option('--user <name>', 'remove only this account, and keep the page'),
+  declare: (command) =>
+    command
+      .option('--user <name>', 'remove only this account, and keep the page')
+      .addOption(new Option('--page', 'mean the page, although a resource is named web').conflicts('user')),
   run: async (call) => (await import('./run-web.ts')).runRemoveWeb(call),
 };

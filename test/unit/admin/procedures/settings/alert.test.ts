@@ -131,6 +131,33 @@ describe('add alert', () => {
     expect(readdirSync(nodes[1].haDir)).toEqual(['pairbeat.conf']);
   });
 
+  it('keeps the login if the same host is named without a port, and tests every address after a change', async () => {
+    const { nodes, runs } = pairWith();
+    const targets = [{ kind: 'mail', to: 'boss@example.com' }] as const;
+    await runs.run(addAlertTask, request);
+    await runs.run(addAlertTask, {
+      targets,
+      tests: false,
+      relay: { server: 'mail.example.com:25', hasUsualPort: true },
+    });
+    expect([nodes[1].loaded.includes('alert_smtp_user'), nodes[1].tests]).toEqual([true, 2]);
+    await runs.run(addAlertTask, { targets, tests: false, relay: { server: 'mail.example.com:25' } });
+    expect([nodes[1].tests, runs.lines.join()]).toEqual([4, expect.stringContaining('login at the former')]);
+  });
+
+  it('finds nothing to do in a dry run that has asked for no password', async () => {
+    const { runs } = pairWith();
+    await runs.run(addAlertTask, request);
+    const relay = { server: 'mail.example.com:587', login: { ...login, password: '' } };
+    expect(await runs.run(addAlertTask, { ...request, relay })).toMatchObject({ value: { outcome: 'unchanged' } });
+  });
+
+  it('does not require TLS of the local mail server because a webhook has its own authority', async () => {
+    const { nodes, runs } = pairWith();
+    await runs.run(addAlertTask, { targets: [ops, hook], authorities: ['a certificate\n'], tests: false });
+    expect(nodes[1].loaded).not.toContain('alert_smtp_tls');
+  });
+
   it('hides the URL of a webhook from its output and from other users, and writes through a link', async () => {
     const { nodes, runs } = pairWith();
     writeFileSync(join(nodes[0].haDir, 'real'), '');
@@ -193,9 +220,10 @@ describe('the arguments', () => {
     ['Mail.example.com', false, { server: 'mail.example.com:25' }],
     ['mail.example.com', true, { server: 'mail.example.com:587' }],
     ['smtps://mail.example.com/', true, { server: 'mail.example.com:465', tls: 'implicit' }],
+    ['a:465', false, { server: 'a:465', tls: 'implicit' }],
     ['[fd00::1]:2525', false, { server: '[fd00::1]:2525' }],
   ])('give the server %s its usual port', (typed, hasLogin, relay) => {
-    expect(readRelay(typed, undefined, hasLogin)).toEqual(success(relay));
+    expect(readRelay(typed, undefined, hasLogin)).toMatchObject(success(relay));
   });
 
   it('refuse a password on the command line, a bad port, and a login without verified TLS', () => {

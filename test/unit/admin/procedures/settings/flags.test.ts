@@ -51,4 +51,5 @@ it('add web creates admin only if there is no account', async () => {
   expect(await readWeb(callWith({}, [], haDir), parts)).toMatchObject({ value: { account: { user: 'admin' } } });
   writeFileSync(join(haDir, 'web-users'), `ann:viewer:scrypt:${'0'.repeat(32)}:${'0'.repeat(64)}\n`);
   expect(await readWeb(callWith({}, [], haDir), parts)).toEqual({ ok: true, value: { hosts: [] } });
+  expect(await readWeb(callWith({ role: 'operator' }, [], haDir), parts)).toMatchObject({ problem: { code: 'usage' } });
 });

@@ -17,6 +17,7 @@ import {
 import { addWebTask, removeWebTask } from '../../../../../src/admin/procedures/web/tasks.ts';
 import { type Visit, visit } from '../../../../../src/admin/procedures/web/visit.ts';
 import { failure, success } from '../../../../../src/core/base/result.ts';
+import { accountsText } from '../../../../../src/protocol/web-accounts.ts';
 import { webFiles } from '../../../../../src/protocol/web-setup.ts';
 import type { CheckContext } from '../../../../../src/readiness/check.ts';
 import { webCheck } from '../../../../../src/readiness/host/web-check.ts';
@@ -217,10 +218,21 @@ describe('add web', () => {
     expect(nodes.map(({ haDir }) => readdirSync(haDir))).toEqual([[], ['web-cert.pem', 'web-key.pem']]);
   });
 
-  it('warns that "remove web" does not mean the resource of that name', async () => {
-    const runs = runsOn(pair().nodes, [{ id: 'web' }]);
-    await runs.run(removeWebTask, {});
-    expect(runs.warnings).toMatchObject([{ code: 'web-also-a-resource' }]);
+  it.each([{ id: 'web' }, { id: 'web-unit', agent: 'systemd:web' }])(
+    'is removed beside %j only with --page',
+    async (resource) => {
+      const runs = runsOn(pair().nodes, [resource]);
+      expect(await runs.run(removeWebTask, {})).toMatchObject({ problem: { code: 'remove-name-ambiguous' } });
+      expect(await runs.run(removeWebTask, { isPage: true })).toMatchObject({ ok: true });
+    },
+  );
+
+  it("turns the actions on for an operator from before, and notes the end of the user's certificate", async () => {
+    const { nodes, runs } = pair();
+    writeFileSync(nodes[0].path('accounts'), accountsText([ann]));
+    await runs.run(addWebTask, { hosts: [], certificate: usersKeyPair([serviceAddress], Date.now() - 810 * dayMs) });
+    const { findings } = await webCheck.run({ directories: nodes[1] } as unknown as CheckContext);
+    expect([nodes[1].options.actions, findings[0]?.text]).toEqual([true, expect.stringContaining('--cert')]);
   });
 
   it('closes the former port, and the removal closes only the rules that it has added', async () => {
