@@ -30,10 +30,11 @@ export class Clients {
   #lastNumber: number = 0;
   #isStopped: boolean = false;
 
-  constructor(hosts: readonly Host[]) {
+  constructor(hosts: readonly Host[], meanPauseMs: number = pauseMs) {
     for (const address of [serviceAddress, serviceAddress, serviceAddress, ...hosts.map((host) => host.address)])
-      void this.#stayConnected(address, (session) => this.#write(session, address));
-    for (const { address, name } of hosts) void this.#stayConnected(address, (session) => this.#probe(session, name));
+      void this.#stayConnected(address, (session) => this.#write(session, address, meanPauseMs));
+    for (const { address, name } of hosts)
+      void this.#stayConnected(address, (session) => this.#probe(session, name, meanPauseMs));
   }
 
   /** Adds connections through the service address, which write rarely and reconnect for ever. */
@@ -61,7 +62,7 @@ export class Clients {
   }
 
   async #write(session: Session, address: string, meanPauseMs = pauseMs): Promise<void> {
-    while (!session.isClosed && !(await isWritable(session))) await sleep(pauseMs);
+    while (!session.isClosed && !(await isWritable(session))) await sleep(meanPauseMs);
     for (;;) {
       const [number, sentAtMs] = [++this.#lastNumber, performance.now()];
       const setting = this.commitsLocally ? 'set local synchronous_commit = local; ' : '';
@@ -72,9 +73,9 @@ export class Clients {
     }
   }
 
-  async #probe(session: Session, node: string): Promise<void> {
+  async #probe(session: Session, node: string, intervalMs: number): Promise<void> {
     let period: WritablePeriod | undefined;
-    for (; !session.isClosed; await sleep(pauseMs)) {
+    for (; !session.isClosed; await sleep(intervalMs)) {
       const lastAskedAtMs = performance.now();
       if (!(await isWritable(session))) continue;
       if (period === undefined) {

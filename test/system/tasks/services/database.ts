@@ -1,14 +1,25 @@
 /** Stories about a service that follows PostgreSQL, and about giving the database back under writing clients. */
 import assert from 'node:assert/strict';
+import { waitUntil } from '../../hosts/commands.ts';
 import type { Host } from '../../hosts/host.ts';
 import type { Site } from '../../hosts/site.ts';
 import type { Story } from '../../hosts/steps.ts';
 import { Clients, schema } from '../../postgresql/clients.ts';
 import { configFolderOf, createCluster, serviceAddress as databaseAddress, sql } from '../../postgresql/pair.ts';
 import { canFailOver, pairbeat, until } from '../../units/pair.ts';
-import { cutPower, hasRecord, pressCtrlC } from '../interrupt.ts';
-import { addStrip, initPair, isProtected, isServed } from '../pair.ts';
-import { becomes, configuration, reboot, type Stories, stateOf, task, withSiteUp } from './shop.ts';
+import { isProtected, isServed } from '../pair.ts';
+import {
+  becomes,
+  configuration,
+  cutPowerThroughout,
+  ensurePair,
+  pressCtrlCThroughout,
+  reboot,
+  type Stories,
+  stateOf,
+  task,
+  withSiteUp,
+} from './shop.ts';
 
 const remove = ['remove', 'postgresql', '--yes'];
 const primaryOf = (site: Site): Host => site.hosts.find((host) => host.hasAddress(databaseAddress))!;
@@ -18,15 +29,14 @@ async function setUp(site: Site, ...options: string[]): Promise<void> {
   await site.both((host) => host.run(['pg_dropcluster', '--stop', '17', 'main']));
   await site.both(createCluster);
   await sql(node1, schema);
-  await initPair(site);
-  await addStrip(site);
+  await ensurePair(site);
   await pairbeat(node1, 'add', 'postgresql', '--address', databaseAddress, '--yes', ...options);
 }
 
 /** Afterwards one server has every acknowledged write and accepts more, and the other cannot be started. */
 async function removeUnderClients(site: Site, work: () => Promise<unknown>): Promise<Host> {
   await canFailOver(site.hosts[0]);
-  const clients = new Clients(site.hosts);
+  const clients = new Clients(site.hosts, 200);
   try {
     await until('the clients write', () => clients.acknowledged.length > 20);
     await work();
@@ -104,26 +114,31 @@ function database(site: Site): Story {
 }
 
 const interrupted =
-  (how: string, interrupt: (host: Host, step: number) => Promise<unknown>) =>
+  (how: string, interrupt: (host: Host, words: readonly string[]) => Promise<void>) =>
   (site: Site): Story => ({
     'a pair with a database is set up': () => setUp(site),
-    ...Object.fromEntries(
-      [1, 2, 3].map((step) => [
-        `remove loses no write after ${how} at step ${step}`,
-        async () => {
-          const keeper = await removeUnderClients(site, () => interrupt(primaryOf(site), step));
-          if (step < 3) await addAgain(site, keeper);
-        },
-      ]),
-    ),
+    [`remove loses no write in spite of ${how} at each step`]: () =>
+      removeUnderClients(site, () => interrupt(primaryOf(site), remove)),
   });
+
+const replicaCut = (site: Site): Story => ({
+  'a pair with a database is set up': () => setUp(site),
+  'the database restarts although the host of the replica loses power after the deletion': () =>
+    removeUnderClients(site, async () => {
+      const primary = primaryOf(site);
+      const command = task(primary, 'remove', 'postgresql');
+      const isDeleted = (): boolean => primary.read('/var/lib/heartbeat/procedure.json').includes('"deleted"');
+      await waitUntil('the resource is deleted', 60_000, isDeleted, 10);
+      await site.peerOf(primary).powerOff();
+      await until('systemd runs it', async () => /^active/.test(await stateOf(primary, 'postgresql@17-main')));
+      await site.peerOf(primary).powerOn();
+      await command;
+    }),
+});
 
 export const databaseStories: Stories = {
   database,
-  'database-ctrl-c': interrupted('Ctrl-C', async (host, step) => {
-    await pressCtrlC(host, remove, step);
-    if (step === 1) assert.doesNotMatch(await configuration(host), /pairbeat-remove/);
-    if (step === 1 || hasRecord(host)) await pairbeat(host, ...remove);
-  }),
-  'database-cuts': interrupted('a power cut', (host, step) => cutPower(host, remove, step)),
+  'database-ctrl-c': interrupted('Ctrl-C', pressCtrlCThroughout),
+  'database-cuts': interrupted('a power cut', cutPowerThroughout),
+  'replica-cut': replicaCut,
 };

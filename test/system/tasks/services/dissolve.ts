@@ -2,14 +2,26 @@
 import assert from 'node:assert/strict';
 import { existsSync, readdirSync } from 'node:fs';
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Host } from '../../hosts/host.ts';
 import type { Site } from '../../hosts/site.ts';
 import type { Story } from '../../hosts/steps.ts';
 import { attachWatchdogs } from '../../postgresql/witness.ts';
 import { canFailOver, pairbeat, systemctl, until } from '../../units/pair.ts';
 import { startWeekWitness } from '../../week/witness.ts';
-import { countSteps, cutPower, hasRecord, pressCtrlC } from '../interrupt.ts';
-import { addStrip, initPair, isProtected, isServed, serviceAddress } from '../pair.ts';
-import { becomes, isGuarded, reboot, type Stories, stateOf, task, uninterrupted } from './shop.ts';
+import { hasRecord } from '../interrupt.ts';
+import { addStrip, isProtected, serviceAddress } from '../pair.ts';
+import {
+  becomes,
+  cutPowerThroughout,
+  ensurePair,
+  isGuarded,
+  pressCtrlCThroughout,
+  reboot,
+  type Stories,
+  stateOf,
+  task,
+  uninterrupted,
+} from './shop.ts';
 
 const remove = ['remove', '--all', '--yes'];
 
@@ -29,15 +41,6 @@ async function checkDissolved(site: Site): Promise<void> {
   });
 }
 
-async function initAgain(site: Site): Promise<void> {
-  const [node1, node2] = site.hosts;
-  await systemctl(node2, 'start', 'ssh');
-  const options = ['--address', serviceAddress, '--service', 'nginx', '--deadtime', '5', '--no-drill', '--yes'];
-  await pairbeat(node1, 'init', 'node2', ...options);
-  await systemctl(node2, 'stop', 'ssh');
-  await isServed();
-}
-
 function dissolve(site: Site): Story {
   const [node1, node2] = site.hosts;
   const ufw = (...words: string[]): Promise<string[]> => site.both((host) => host.must(['ufw', ...words]));
@@ -46,7 +49,8 @@ function dissolve(site: Site): Story {
       for (const port of ['22/tcp', '80/tcp']) await ufw('allow', port);
       await ufw('--force', 'enable');
       const watchdog = await attachWatchdogs(site);
-      await initPair(site);
+      if (node1.read('/etc/ha.d/ha.cf') !== '') await task(node1, 'remove', '--all');
+      await ensurePair(site, 'any');
       await site.both((host) => host.must(['tee', '-a', '/etc/ha.d/ha.cf'], { input: `${watchdog}\n` }));
       await site.both((host) => systemctl(host, 'restart', 'heartbeat'));
       await canFailOver(node1);
@@ -74,7 +78,7 @@ function dissolve(site: Site): Story {
       for (const host of site.hosts) assert.notEqual((await host.run(['pgrep', '-f', 'pairbeat/dist'])).code, 0);
       assert.match(await task(node1, 'remove', '--all'), /nothing was changed/);
     },
-    'init works again': () => initAgain(site),
+    'init works again': () => ensurePair(site, 'any'),
     'nginx starts at boot after another removal': async () => {
       await task(node1, 'remove', '--all');
       await checkDissolved(site);
@@ -87,24 +91,17 @@ function dissolve(site: Site): Story {
 }
 
 const interrupted =
-  (how: string, interrupt: (site: Site, step: number) => Promise<unknown>) =>
+  (how: string, interrupt: (host: Host, words: readonly string[]) => Promise<void>) =>
   (site: Site): Story => ({
-    'a pair is set up': () => initPair(site),
-    [`the pair is dissolved after ${how} at each step`]: async () => {
-      const count = await countSteps(site.hosts[0], remove);
-      for (let step = 1; step <= count; step += 1) {
-        if (step > 1) await initAgain(site);
-        await interrupt(site, step);
-        await checkDissolved(site);
-      }
+    'a pair is set up': () => ensurePair(site),
+    [`the pair is dissolved in spite of ${how} at each step`]: async () => {
+      await interrupt(site.hosts[0], remove);
+      await checkDissolved(site);
     },
   });
 
 export const dissolveStories: Stories = {
   dissolve,
-  'dissolve-ctrl-c': interrupted('Ctrl-C', async ({ hosts: [node1] }, step) => {
-    await pressCtrlC(node1, remove, step);
-    await pairbeat(node1, ...remove);
-  }),
-  'dissolve-cuts': interrupted('a power cut', ({ hosts: [node1] }, step) => cutPower(node1, remove, step)),
+  'dissolve-ctrl-c': interrupted('Ctrl-C', pressCtrlCThroughout),
+  'dissolve-cuts': interrupted('a power cut', cutPowerThroughout),
 };

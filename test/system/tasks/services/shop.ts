@@ -2,11 +2,13 @@
 import assert from 'node:assert/strict';
 import { get } from 'node:http';
 import { setTimeout as sleep } from 'node:timers/promises';
+import { waitUntil } from '../../hosts/commands.ts';
 import type { Host } from '../../hosts/host.ts';
 import type { Site } from '../../hosts/site.ts';
 import type { Story } from '../../hosts/steps.ts';
-import { removePair, systemctl, until } from '../../units/pair.ts';
-import { activeHost, serviceAddress } from '../pair.ts';
+import { pairbeat, removePair, systemctl, until } from '../../units/pair.ts';
+import { countSteps, hasRecord, pressCtrlC } from '../interrupt.ts';
+import { activeHost, addStrip, initPair, isServed, serviceAddress } from '../pair.ts';
 
 export type Stories = Readonly<Record<string, (site: Site) => Story>>;
 
@@ -25,12 +27,53 @@ export async function resetHosts(site: Site): Promise<void> {
   await site.both((host) => host.powerOn());
   if (site.hosts.some((host) => host.read('/etc/ha.d/ha.cf') !== '')) await removePair(site);
   await site.both(async (host) => {
-    host.remove('/root/.ssh/id_ed25519');
     for (const [path, text] of Object.entries(files)) host.write(path, text);
     await systemctl(host, 'daemon-reload');
     await systemctl(host, 'disable', '--now', 'shop', 'worker', 'api.socket');
     await host.syncSetUp();
   });
+}
+
+/** Sets up only what is missing. Afterwards node1 is the active host. */
+export async function ensurePair(site: Site, fencing: 'fenced' | 'any' = 'fenced'): Promise<void> {
+  const [node1, node2] = site.hosts;
+  if (node1.read('/root/.ssh/id_ed25519') === '') await initPair(site);
+  else if (node1.read('/etc/ha.d/ha.cf') === '') {
+    await systemctl(node2, 'start', 'ssh');
+    const options = ['--address', serviceAddress, '--service', 'nginx', '--deadtime', '5', '--no-drill', '--yes'];
+    await pairbeat(node1, 'init', 'node2', ...options);
+    await systemctl(node2, 'stop', 'ssh');
+  }
+  await isServed();
+  if (fencing === 'fenced' && !(await configuration(node1)).includes('fence_strip')) await addStrip(site);
+  if (activeHost(site) !== node1) await pairbeat(node1, 'move');
+  await until('node1 is active', () => node1.hasAddress(serviceAddress));
+}
+
+const begunStep = (host: Host): number => JSON.parse(host.read('/var/lib/heartbeat/procedure.json') || '{}').begun ?? 0;
+
+/** Interrupts one run again and again, which saves a setup for each step. A short step may pass before the signal. */
+export async function pressCtrlCThroughout(host: Host, words: readonly string[]): Promise<void> {
+  const count = await countSteps(host, words);
+  for (let step = 1; step <= count; step = Math.max(step + 1, begunStep(host))) {
+    const { code, stdout, stderr } = await pressCtrlC(host, words, step);
+    console.log(`  Ctrl-C at step ${step} of ${count}: exit code ${code}`);
+    if (code === 0) return;
+    assert.match(stderr, /interrupted/i, stdout + stderr);
+  }
+  await pairbeat(host, ...words);
+}
+
+/** Cuts the power whenever the run, which each boot resumes, has begun another step. */
+export async function cutPowerThroughout(host: Host, words: readonly string[]): Promise<void> {
+  const command = host.run(['pairbeat', ...words]);
+  await waitUntil('the task has begun', 60_000, () => begunStep(host) > 0, 10);
+  for (let step = begunStep(host); hasRecord(host); step = begunStep(host)) {
+    console.log(`  power cut at step ${step}`);
+    await reboot(host);
+    await waitUntil(`step ${step} has ended`, 180_000, () => begunStep(host) !== step, 10);
+  }
+  await command;
 }
 
 export async function task(host: Host, ...words: string[]): Promise<string> {
@@ -80,7 +123,7 @@ export async function uninterrupted(
   const before = await property(host, unit, 'InvocationID');
   let [isDone, lost] = [false, 0];
   const client = (async () => {
-    for (; !isDone; await sleep(20)) if (!(await answers(url))) lost += 1;
+    for (; !isDone; await sleep(50)) if (!(await answers(url))) lost += 1;
   })();
   await work().finally(() => {
     isDone = true;

@@ -4,10 +4,11 @@ import type { Site } from '../../hosts/site.ts';
 import type { Story } from '../../hosts/steps.ts';
 import { canFailOver, pairbeat, starts, statusOn, systemctl, until } from '../../units/pair.ts';
 import { countSteps, cutPower, hasRecord, pressCtrlC } from '../interrupt.ts';
-import { activeHost, addStrip, initPair, isProtected, isServed, serviceAddress } from '../pair.ts';
+import { activeHost, isProtected, isServed, serviceAddress } from '../pair.ts';
 import {
   becomes,
   configuration,
+  ensurePair,
   isGuarded,
   isRefused,
   passiveHost,
@@ -22,7 +23,7 @@ import {
 } from './shop.ts';
 
 const second = '192.168.122.121';
-const setUp = (site: Site) => () => initPair(site).then(() => addStrip(site));
+const setUp = (site: Site) => () => ensurePair(site);
 
 function everyday(site: Site): Story {
   const [node1, node2] = site.hosts;
@@ -92,6 +93,7 @@ function everyday(site: Site): Story {
       await becomes(node2, 'shop', 'active enabled');
       await isServed();
       await canFailOver(node1);
+      await site.both((host) => systemctl(host, 'disable', '--now', 'shop', 'worker'));
     },
   };
 }
@@ -121,6 +123,7 @@ function rareCases(site: Site): Story {
       await systemctl(passive, 'daemon-reload');
       await withSiteUp(site, () => task(node1, 'remove', 'api').then(() => task(node1, 'remove', 'api.socket')));
       await isProtected(node1);
+      await systemctl(node1, 'disable', '--now', 'api.socket', 'api');
     },
   };
 }
@@ -153,7 +156,10 @@ const ctrlC = (site: Site): Story => ({
         for (let step = 1, count = await countSteps(node1, words); step <= count; step += 1) {
           const before = await configuration(node1);
           const { code, stderr } = await pressCtrlC(node1, words, step);
-          if (code === 0 && step === count) continue;
+          if (code === 0 && step === count) {
+            if (words === addAddress) await task(node1, 'remove', second);
+            continue;
+          }
           assert.match(stderr, /were undone/);
           assert.equal(await configuration(node1), before);
           assert.deepEqual(await site.both((host) => stateOf(host, 'shop')), ['active enabled', 'active enabled']);
@@ -161,7 +167,7 @@ const ctrlC = (site: Site): Story => ({
     }),
   'remove continues after each step, and the unit serves throughout': async () => {
     const [node1] = site.hosts;
-    for (let step = 1; step <= 3; step += 1) {
+    for (let step = 1; step <= 4; step += 1) {
       await pairbeat(node1, ...add);
       await uninterrupted(node1, 'shop', shopUrl, async () => {
         await pressCtrlC(node1, remove, step);
@@ -181,7 +187,7 @@ const powerCuts = (site: Site): Story => ({
       async () => {
         await cutPower(activeHost(site), add, step);
         await checkAdded(site);
-        if (step <= 3) await cutPower(activeHost(site), remove, step);
+        if (step <= 4) await cutPower(activeHost(site), remove, step);
         else await pairbeat(activeHost(site), ...remove);
         await checkRemoved(site);
       },
