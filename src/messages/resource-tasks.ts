@@ -40,6 +40,10 @@ export const resourceTaskMessages = {
     what: '{name} is already the resource {id}, which does not run with {with}.',
     advice: 'Run "pairbeat remove {id}" first, or leave out --with and --before.',
   },
+  'service-starts-later': {
+    what: '{name} is already the resource {id}, which starts after {before}.',
+    advice: 'Run "pairbeat remove {id}" first, or leave out --before.',
+  },
   'service-id-taken': {
     what: 'Another command has added a resource named {id} meanwhile.',
     advice: 'Repeat the command.',
@@ -87,6 +91,20 @@ export const resourceTaskMessages = {
   'remove-not-stopped': {
     what: '{node} has not yet stopped all of {resources}.',
     advice: '"pairbeat status" shows the cause, and what to do.',
+  },
+  'remove-changing': {
+    what: '{id} is being started, stopped or moved, so it is not known which host should keep it.',
+    advice: 'Wait until "pairbeat status" shows no change, and repeat the command.',
+  },
+  'remove-guard-stays': {
+    what: 'The unit guard on {node} still keeps systemd from starting {unit}.',
+    advice: '/var/log/ha-log on {node} shows the cause. Remove it, and run "pairbeat resume".',
+  },
+  'remove-peer-offline': {
+    what: '{node} is offline, and the pair still has resources or fencing.',
+    meaning: 'If {node} returned, it could fence this host or start the services a second time.',
+    advice:
+      'Start {node}, and repeat the command. If it is lost for good, keep it off the network, delete the resources with "crm configure", set stonith-enabled=false, and repeat the command.',
   },
   'remove-needs-systemd': {
     what: 'The daemon on {node} was not started by systemd, or does not use the standard directories.',

@@ -6,7 +6,7 @@ import { readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 import { replacePlainFile } from '../files/plain-file.ts';
 
-const lifetimeMs = 30_000;
+const lifetimeMs = 15_000;
 const pathIn = (runDir: string): string => join(runDir, 'given-back.units');
 
 export function setGivenBack(runDir: string, units: readonly string[]): void {

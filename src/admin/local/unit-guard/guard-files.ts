@@ -23,7 +23,7 @@ export interface GuardPlaces {
 }
 
 /** `systemctl status` shows this name. It sorts after `override.conf`, which could reset the conditions. */
-const guardDropIn = 'zz-only-the-cluster-starts-this-unit.conf';
+export const guardDropIn: string = 'zz-only-the-cluster-starts-this-unit.conf';
 export const databaseDropIn: string = 'zz-pairbeat-postgresql.conf';
 const releaseUnit = 'pairbeat-free-units.service';
 

@@ -2,6 +2,7 @@
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { removeById, setProperty } from '../../../core/cib/edit.ts';
 import { fencingWhenReady } from '../../../protocol/fencing-when-ready.ts';
+import { clusterStateOf } from '../../resource-locations.ts';
 import { withoutInstanceNumber } from '../../resources.ts';
 import { dissolveStep as dissolveFiles } from '../files/lifecycle.ts';
 import { planRemoval, type Removal, removalLines } from '../resources/plan-removal.ts';
@@ -23,6 +24,8 @@ interface DissolvePlan {
 
 const name = 'remove --all';
 const peerWaitMs = 120_000;
+const formerPeerText =
+  'Unless the other host has left the pair too, keep it off the network until "systemctl disable --now heartbeat" has run there. With its old configuration, it could fence this host or start the services a second time.';
 
 /** A peer that stays silent may have finished after an interruption, so only the report mentions it. */
 async function dismissPeer(context: TaskContext, folder: string, notes: Notes): Promise<Result<unknown>> {
@@ -119,8 +122,9 @@ export const removeAll: Task<object, DissolvePlan> = {
     if (!situation.ok) return situation;
     if (!status.ok) return status;
     const ids = situation.value.cluster.resources.map(({ id }) => withoutInstanceNumber(id));
-    // A peer that returned would start the services beside those that systemd runs here.
-    if (!online.ok && ids.length > 0) return online;
+    // A peer that returned would fence this host, or start the services beside those that systemd runs here.
+    if (!online.ok && (ids.length > 0 || clusterStateOf(situation.value.cib)?.options.fencing !== false))
+      return failure('remove-peer-offline', { node: pair.nodes[1] });
     for (const node of pair.nodes.slice(0, online.ok ? 2 : 1)) {
       const checked = await pair.on(node, dissolveSteps).check({});
       if (!checked.ok) return checked;
@@ -134,15 +138,16 @@ export const removeAll: Task<object, DissolvePlan> = {
     return success({ plan: { folder, pair: { removal: removal.value, hasWitness, hasFencing } } });
   },
   describe: ({ folder, pair }) => ({
-    lines: pair === undefined ? ['Only this host is changed.'] : removalLines(pair.removal),
+    lines: pair === undefined ? ['Only this host is changed.', formerPeerText] : removalLines(pair.removal),
     data: { folder, resources: pair?.removal.resources.map(({ id }) => id) ?? [] },
   }),
   steps: (plan, context) => [...pairSteps(plan, context), ...ownSteps(plan, context)],
   async report({ folder, pair }, context, notes) {
     const [here, there] = context.pair.nodes;
-    const { lines, data } = removalReport(pair?.removal ?? { resources: [], dependents: [] }, context, notes);
+    const { lines, data } = removalReport(pair?.removal ?? { resources: [] }, context, notes);
     const isComplete = notes.get('peer') !== undefined;
     const remaining = [
+      pair === undefined && formerPeerText,
       !isComplete && `If ${there} still has /etc/ha.d/ha.cf, run "pairbeat remove --all" there.`,
       pair?.removal.resources.some(({ kind }) => kind === 'address') &&
         'Point the clients to the host that runs their service, or add the address to its network configuration. A service that binds to the address needs it for its next start.',

@@ -17,6 +17,7 @@ import {
   findPlace,
   type PlaceRequest,
   placeText,
+  reservedIds,
   takenIds,
   withFailureSettings,
 } from './place.ts';
@@ -115,6 +116,7 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
       const summary = alreadyAdded(situation.value, withoutInstanceNumber(existing.id), unit, request);
       if (!summary.ok) return summary;
       const hint = request.url ? [`To change its request, run "pairbeat request add ${unit} --url URL".`] : [];
+      if (request.url === false) hint.push(`If it has a request, "pairbeat request remove ${unit}" removes that.`);
       return success({ unchanged: { ...summary.value, lines: [...summary.value.lines, ...hint] } });
     }
     const refused = surveys.value.map((one, side) => checkUnit(pair.nodes[side]!, one, facts)).find(({ ok }) => !ok);
@@ -140,6 +142,7 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
       ...former
         .filter((one) => one.isActive && one.node !== node)
         .map((one) => `It runs on ${one.node} now, and is stopped there. Its data on that host is not copied.`),
+      ...(reservedIds.includes(name) ? [`To take it out again, run "pairbeat remove service ${name}".`] : []),
       ...new Set(surveys.value.flatMap(freeTriggers).map((one) => `${one.id} must stay stopped on the passive host.`)),
       ...(status.ok && status.value.unitGuard?.isOn === false
         ? ['The unit guard is off, so the unit can be started outside the cluster. "pairbeat guard-units" turns it on.']
@@ -155,7 +158,7 @@ export const addService: Task<ServiceRequest, ServicePlan> = {
   }),
   steps: (plan, context) => [
     ...hostChanges(context, plan),
-    followStep(context, plan, `Let the cluster manage it as the resource ${plan.primitive.id}`),
+    followStep(context, plan, `Let the cluster manage it as the resource ${plan.primitive.id}`, [plan.unit]),
     ...(plan.url === false ? [] : [requestStep(context, plan.unit, plan.url)]),
     joinStep(context, plan),
   ],

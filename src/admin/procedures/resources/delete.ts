@@ -6,7 +6,7 @@ import { newId } from '../../../core/cib/ids.ts';
 import type { Cib, Constraint, ResourceSet } from '../../../core/cib/model.ts';
 import { descendantsOf, findDefinition, parentsOf, primitivesWithin } from '../../resources.ts';
 import { inOrder } from '../runner/run-procedure.ts';
-import { onBoth } from '../runner/running-pair.ts';
+import type { RunningPair } from '../runner/running-pair.ts';
 import type { TaskContext } from '../runner/task.ts';
 import { waitFor } from '../runner/wait.ts';
 import { hostSteps } from './host-steps.ts';
@@ -57,18 +57,34 @@ export function withoutResources(cib: Cib, ids: readonly string[]): Cib {
   return { ...rest, configuration: { ...rest.configuration, tags, constraints } };
 }
 
-export function deleteResources(context: TaskContext, ids: readonly string[]): Promise<Result<unknown>> {
+/** Succeeds once the node has stopped the deleted resources, and systemd may start their `units` there. */
+export async function checkReleased(
+  pair: RunningPair,
+  node: string,
+  ids: readonly string[],
+  units: readonly string[],
+): Promise<Result<unknown>> {
+  const host = pair.on(node, hostSteps);
+  const listed = await host.listedKeys({});
+  if (!listed.ok) return listed;
+  if (listed.value.some((key) => ids.includes(key.replace(/:.*/, ''))))
+    return failure('remove-not-stopped', { node, resources: ids.join(', ') });
+  for (const unit of units) {
+    const guarded = await host.isGuarded({ unit });
+    if (!guarded.ok) return guarded;
+    if (guarded.value) return failure('remove-guard-stays', { node, unit });
+  }
+  return listed;
+}
+
+export function awaitDeleted(
+  context: TaskContext,
+  ids: readonly string[],
+  units: readonly string[],
+): Promise<Result<unknown>> {
   const { pair } = context;
-  const haveStopped = async (): Promise<Result<unknown>> => {
-    const listed = await onBoth(pair, hostSteps, (steps) => steps.listedKeys({}));
-    if (!listed.ok) return listed;
-    const isDeleted = (key: string): boolean => ids.includes(key.replace(/:.*/, ''));
-    const side = listed.value.findIndex((keys) => keys.some(isDeleted));
-    return side < 0 ? listed : failure('remove-not-stopped', { node: pair.nodes[side]!, resources: ids.join(', ') });
-  };
   return inOrder(
-    () => pair.changeCib((cib) => success(withoutResources(cib, ids))),
-    () => waitFor(context, stopTimeoutMs, haveStopped),
+    ...pair.nodes.map((node) => () => waitFor(context, stopTimeoutMs, () => checkReleased(pair, node, ids, units))),
     // A later resource with the same ID would inherit the failures. The daemon refuses an ID that has none.
     async () => success(await Promise.all(ids.map((group) => ask(pair.directories.runDir, 'cleanup', { group })))),
   );

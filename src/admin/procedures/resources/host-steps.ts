@@ -3,10 +3,13 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { setGivenBack } from '../../../io/agents/given-back-units.ts';
+import { guardDropIn } from '../../local/unit-guard/guard-files.ts';
 import type { HostNetworks, UnitFacts } from '../init/host.ts';
 import { disabling, systemctl } from '../init/host-changes.ts';
 import { hostNetwork } from '../init/host-network.ts';
+import { textAt } from '../init/record.ts';
 import { type RunProgram, readUnit, readUnits, runEach, runningTriggered, runProgram } from '../init/systemd.ts';
+import { findClusters } from '../postgresql/node/clusters.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';
 
 export interface UnitSurvey {
@@ -26,6 +29,9 @@ export interface HostSteps {
   /** Fails with the unit's log unless the unit keeps running for `watchMs`. */
   readonly start: UnitStep<{ readonly watchMs: number }>;
   readonly stop: UnitStep;
+  /** Whether systemd would still skip a start, because the unit was a resource. */
+  readonly isGuarded: UnitStep<unknown, boolean>;
+  readonly hasPostgresql: NodeStep<object, boolean>;
   /** For a short time, the cluster's stop leaves exactly these units running. */
   readonly giveBack: NodeStep<{ readonly units: readonly string[] }>;
   readonly networks: NodeStep<object, HostNetworks>;
@@ -86,6 +92,17 @@ export const hostStepsWith = (run: RunProgram): StepTable<HostSteps> => ({
         run,
         triggered.value.map(({ id }) => systemctl('stop', id)),
       );
+    },
+    async isGuarded({ unit }) {
+      const shown = await run(['systemctl', 'show', '--property=DropInPaths', '--value', '--', unit]);
+      if (!shown.ok) return shown;
+      const path = shown.value.split(/\s+/).find((one) => one.includes(`/${guardDropIn}`));
+      // With a pattern, the guard stays for another resource that starts the unit, such as its socket.
+      return success(path !== undefined && !textAt(path)?.includes('ConditionPathExistsGlob='));
+    },
+    async hasPostgresql() {
+      const { versions, clusters } = await findClusters(undefined);
+      return success(versions.length + clusters.length > 0);
     },
     giveBack: async ({ units }) => success(setGivenBack(runDir, units)),
     async networks() {

@@ -7,7 +7,7 @@ import { readModel } from '../rolling/ready.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import type { Summary, TaskContext, TaskStep } from '../runner/task.ts';
 import { waitFor } from '../runner/wait.ts';
-import { deleteResources } from './delete.ts';
+import { awaitDeleted, withoutResources } from './delete.ts';
 import { type Addition, type PlaceRequest, placeText, withFollower, withMember } from './place.ts';
 import { findNamed, type Situation, stateOf } from './situation.ts';
 
@@ -38,7 +38,12 @@ async function awaitRunning(context: TaskContext, { primitive: { id }, place }: 
   return outcome.ok ? outcome.value : outcome;
 }
 
-export function followStep(context: TaskContext, addition: Addition, title: string): TaskStep {
+export function followStep(
+  context: TaskContext,
+  addition: Addition,
+  title: string,
+  units: readonly string[] = [],
+): TaskStep {
   const { id } = addition.primitive;
   return {
     title,
@@ -54,7 +59,13 @@ export function followStep(context: TaskContext, addition: Addition, title: stri
           }),
         () => awaitRunning(context, addition),
       ),
-    undo: async (notes) => (notes.get('added') === id ? deleteResources(context, [id]) : success(undefined)),
+    undo: async (notes) =>
+      notes.get('added') === id
+        ? inOrder(
+            () => context.pair.changeCib((cib) => success(withoutResources(cib, [id]))),
+            () => awaitDeleted(context, [id], units),
+          )
+        : success(undefined),
   };
 }
 
@@ -85,6 +96,10 @@ export function alreadyAdded(situation: Situation, id: string, name: string, req
   );
   const follows = wanted?.kind === 'clone' && followsPrimary(cib, id, { clone: wanted });
   if (own !== wanted && !isColocated && !follows) return failure('service-elsewhere', { name, id, with: named ?? '' });
+  const members = own?.kind === 'group' ? own.members.map((member) => member.id) : [];
+  const next = request.before === undefined ? -1 : members.indexOf(findNamed(situation, request.before)?.id ?? '');
+  if (next >= 0 && next < members.indexOf(id))
+    return failure('service-starts-later', { name, id, before: members[next]! });
   const group = own?.kind === 'group' ? ` of the group ${own.id}` : '';
   return success({ lines: [`${name} is already the resource ${id}${group}. Nothing was changed.`], data: { id } });
 }

@@ -93,7 +93,7 @@ export function findPlace(situation: Situation, request: PlaceRequest, isForAddr
 }
 
 /** `pairbeat remove` takes these words for something else. */
-const reservedIds = ['alert', 'web', 'files', 'fencing'];
+export const reservedIds: readonly string[] = ['alert', 'web', 'files', 'fencing'];
 
 export const takenIds = (cib: Cib): Set<string> =>
   new Set([...idsOf(cib), ...cib.configuration.nodes.map(({ uname }) => uname), ...reservedIds]);

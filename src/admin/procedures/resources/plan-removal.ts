@@ -6,6 +6,8 @@ import { parseScore } from '../../../core/cib/values.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { InstallationHints } from '../../../postgresql/server/types.ts';
 import type { ClusterResource } from '../../../protocol/cluster-model.ts';
+import { isChanging } from '../../drill/plan.ts';
+import { actionsCausedBy, actionText, previewCluster } from '../../preview/preview.ts';
 import { clusterStateOf } from '../../resource-locations.ts';
 import { parentsOf, primitivesWithin, resourcesNamed, withoutInstanceNumber } from '../../resources.ts';
 import { databasesIn, hintsOf } from '../postgresql/configured.ts';
@@ -19,6 +21,8 @@ export interface RemovedUnit {
   readonly node: string;
   readonly isRunning: boolean;
   readonly isCloned: boolean;
+  /** Nothing shows where the unit ran last, so `node` is the host of the command. */
+  readonly isNodeAssumed: boolean;
 }
 
 export interface RemovedDatabase {
@@ -39,9 +43,15 @@ export interface Removal {
   readonly resources: readonly Removed[];
   /** The resources that stay in the cluster, and that depend on one of the removed services. */
   readonly dependents: readonly string[];
+  /** The resources that stay, and that follow one of the removed addresses. */
+  readonly addressUsers: readonly string[];
+  /** What the scheduler would do to the resources that stay. */
+  readonly effects: readonly string[];
 }
 
 const storageAgent = /:(Filesystem|drbd|LVM|LVM-activate|ZFS|iscsi|Raid1|mdraid|crypt)$/;
+const isMountUnit = (resource: ClusterResource): boolean => unitOf(resource)?.endsWith('.mount') === true;
+const isStorage = (resource: ClusterResource): boolean => storageAgent.test(resource.agent) || isMountUnit(resource);
 
 function neededBy(constraint: Constraint, isOwn: (id: string | undefined) => boolean): string[] {
   const inSets = constraint.sets.flatMap(({ members }) => members);
@@ -80,14 +90,34 @@ function fateOf(situation: Situation, resource: ClusterResource, ids: readonly s
   if (resource.address !== undefined) return success({ kind: 'address', id, ip: resource.address });
   const unit = unitOf(resource);
   if (unit === undefined) return success({ kind: 'other', id });
-  const needed = prerequisitesOf(cib, id).flatMap((other) => stateOf(cluster, other) ?? []);
-  const storage = needed.find(
-    (other) => storageAgent.test(other.agent) || (unitOf(other)?.endsWith('.mount') && !ids.includes(other.id)),
+  const twin = cluster.resources.find(
+    (other) => unitOf(other) === unit && !ids.includes(withoutInstanceNumber(other.id)),
   );
+  // systemd and the cluster would each run the unit, perhaps on different hosts.
+  if (twin !== undefined) return failure('remove-still-referenced', { reason: `${twin.id} also runs ${unit}.` });
+  const needed = prerequisitesOf(cib, id).flatMap((other) => stateOf(cluster, other) ?? []);
+  // A mount unit that is removed too stays mounted.
+  const storage = needed.find((other) => isStorage(other) && !(isMountUnit(other) && ids.includes(other.id)));
   if (storage !== undefined) return success({ kind: 'other', id, storage: storage.id });
-  const active = node ?? needed.flatMap(({ servingOn }) => servingOn)[0] ?? cluster.nodes[0]!.name;
-  const isCloned = resource.clone !== undefined;
-  return success({ kind: 'unit', id, unit, node: active, isRunning: node !== undefined, isCloned });
+  if (isChanging(resource)) return failure('remove-changing', { id });
+  const active = node ?? needed.flatMap(({ servingOn }) => servingOn)[0];
+  return success({
+    kind: 'unit',
+    id,
+    unit,
+    node: active ?? cluster.nodes[0]!.name,
+    isRunning: node !== undefined,
+    isCloned: resource.clone !== undefined,
+    isNodeAssumed: active === undefined,
+  });
+}
+
+function effectsOf(cib: Cib, ids: readonly string[]): Result<string[]> {
+  const [before, after] = [previewCluster(cib), previewCluster(withoutResources(cib, ids))];
+  if (!before.ok) return before;
+  if (!after.ok) return after;
+  const actions = actionsCausedBy(before.value, after.value);
+  return success(actions.filter(({ resource = '' }) => !ids.includes(withoutInstanceNumber(resource))).map(actionText));
 }
 
 /** `named` are primitives. The address that `add postgresql` has created goes with its database, unless it has dependents. */
@@ -107,7 +137,7 @@ export function planRemoval(situation: Situation, named: readonly string[]): Res
   const resources: Removed[] = [];
   for (const id of ids) {
     const resource = stateOf(cluster, id)!;
-    const [user] = storageAgent.test(resource.agent) ? dependentsOf([id], ids) : [];
+    const [user] = isStorage(resource) ? dependentsOf([id], ids) : [];
     if (user !== undefined) return failure('remove-storage-in-use', { id, user });
     const fate = fateOf(situation, resource, ids);
     if (!fate.ok) return fate;
@@ -115,8 +145,19 @@ export function planRemoval(situation: Situation, named: readonly string[]): Res
   }
   const findings = validateCib(withoutResources(cib, ids), undefined, false);
   if (hasCibErrors(findings)) return failure('remove-still-referenced', { reason: describe(findings[0]!).what });
-  const services = resources.filter(({ kind }) => kind === 'database' || kind === 'unit').map(({ id }) => id);
-  return success({ resources, dependents: dependentsOf(services, ids) });
+  const effects = effectsOf(cib, ids);
+  if (!effects.ok) return effects;
+  const usersOf = (...kinds: Removed['kind'][]): string[] =>
+    dependentsOf(
+      resources.filter(({ kind }) => kinds.includes(kind)).map(({ id }) => id),
+      ids,
+    );
+  return success({
+    resources,
+    dependents: usersOf('database', 'unit'),
+    addressUsers: usersOf('address'),
+    effects: effects.value,
+  });
 }
 
 function fateText(removed: Removed): string {
@@ -127,13 +168,22 @@ function fateText(removed: Removed): string {
   if (removed.kind === 'other')
     return `${id} is stopped${removed.storage === undefined ? '' : `, and is not enabled at boot, because it needs the storage ${removed.storage}`}.`;
   const running = removed.isCloned ? 'It restarts there once' : 'It keeps running there';
-  return `${removed.unit} goes back to systemd on ${removed.node}. ${removed.isRunning ? running : 'It is not running, and is not started now'}.`;
+  const assumed = removed.isNodeAssumed
+    ? ' If its current data is on the other host, run this command there instead.'
+    : '';
+  return `${removed.unit} goes back to systemd on ${removed.node}. ${removed.isRunning ? running : 'It is not running, and is not started now'}.${assumed}`;
 }
 
-export const removalLines = ({ resources, dependents }: Removal): string[] => [
+const listLine = (text: string, items: readonly string[]): string[] =>
+  items.length === 0 ? [] : [`${text}: ${items.join(', ')}.`];
+
+export const removalLines = ({ resources, dependents, addressUsers, effects }: Removal): string[] => [
   ...resources.map(fateText),
-  ...(dependents.length === 0
-    ? []
-    : [`These stay in the cluster, and can move to a host that lacks what is removed: ${dependents.join(', ')}.`]),
+  ...listLine('These stay in the cluster, and can move to a host that lacks what is removed', dependents),
+  ...listLine(
+    'These no longer follow the address, get no requests through it, and fail at their next start if they bind to it',
+    addressUsers,
+  ),
+  ...listLine('Warning: The removal also affects other resources', effects),
   'No data is deleted.',
 ];

@@ -2,14 +2,14 @@
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { removeById } from '../../../core/cib/edit.ts';
 import type { Cib, Constraint } from '../../../core/cib/model.ts';
+import { isChanging } from '../../drill/plan.ts';
 import { findDefinition } from '../../resources.ts';
 import { databaseSteps } from '../postgresql/node/give-back.ts';
-import { readModel } from '../rolling/ready.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { onBoth } from '../runner/running-pair.ts';
 import type { Notes, Summary, TaskContext, TaskStep } from '../runner/task.ts';
-import { waitFor } from '../runner/wait.ts';
-import { deleteResources, withoutResources } from './delete.ts';
+import { checkOnline, waitFor } from '../runner/wait.ts';
+import { awaitDeleted, checkReleased, withoutResources } from './delete.ts';
 import { hostSteps } from './host-steps.ts';
 import type { Removal, RemovedDatabase, RemovedUnit } from './plan-removal.ts';
 import { readSituation, stateOf } from './situation.ts';
@@ -18,6 +18,8 @@ import { replaceRequests } from './unit-request.ts';
 type Service = RemovedUnit | RemovedDatabase;
 
 const timeoutMs = 300_000;
+/** A server can need this long to boot. */
+const hostWaitMs = 600_000;
 
 const banId = ({ id }: Service): string => `pairbeat-remove-${id}`;
 const bannedNode = ({ configuration }: Cib, service: Service): string | undefined =>
@@ -25,7 +27,8 @@ const bannedNode = ({ configuration }: Cib, service: Service): string | undefine
 const hostOf = (notes: Notes, { id, node }: Service): string => notes.get(`host ${id}`) ?? node;
 const otherThan = ({ pair }: TaskContext, node: string): string => pair.nodes.find((name) => name !== node)!;
 const namesOf = (removed: readonly { readonly id: string }[]): string => removed.map(({ id }) => id).join(', ');
-const staysRunning = ({ isRunning, isCloned }: RemovedUnit): boolean => isRunning && !isCloned;
+/** The service was seen running on its host while it was banned from the other. */
+const isHeld = (notes: Notes, { id }: Service): boolean => notes.get(`held ${id}`) === 'true';
 const each = <Item>(items: readonly Item[], act: (item: Item) => Promise<Result<unknown>>): Promise<Result<unknown>> =>
   inOrder(...items.map((item) => () => act(item)));
 
@@ -63,44 +66,88 @@ function holdPrimary(context: TaskContext, notes: Notes, database: RemovedDataba
 }
 
 /** The unit leaves its group and its constraints in the same commit, so that its ban holds nothing else. */
-async function holdUnit(context: TaskContext, notes: Notes, removed: RemovedUnit): Promise<Result<unknown>> {
+function withHeldUnit(cib: Cib, removed: RemovedUnit, node: string, other: string): Cib {
+  const { id } = removed;
+  const primitive = findDefinition(cib, id);
+  if (primitive === undefined) return cib;
+  const { configuration } = withoutResources(cib, [id]);
+  // With symmetric-cluster=false, a resource without a location is stopped.
+  const kept: Constraint = {
+    kind: 'location',
+    id: `pairbeat-keep-${id}`,
+    resource: id,
+    node,
+    score: 'INFINITY',
+    sets: [],
+    rules: [],
+  };
+  const changes = {
+    resources: [...configuration.resources, primitive],
+    constraints: [...configuration.constraints, kept],
+  };
+  return withBan({ ...cib, configuration: { ...configuration, ...changes } }, removed, other);
+}
+
+/** The unit may have started, failed or moved since the plan, and its ban may have been deleted. */
+function banUnit(context: TaskContext, notes: Notes, removed: RemovedUnit): Promise<Result<unknown>> {
+  const { pair } = context;
+  const { id } = removed;
+  return waitFor<unknown>(context, timeoutMs, async () => {
+    const situation = await readSituation(pair);
+    if (!situation.ok || findDefinition(situation.value.cib, id) === undefined) return situation;
+    const state = stateOf(situation.value.cluster, id);
+    const pending = failure('remove-changing', { id });
+    if (state === undefined || isChanging(state)) return pending;
+    const [serving] = state.servingOn;
+    if (serving === undefined && !removed.isRunning && notes.get(`host ${id}`) === undefined) return situation;
+    const node = serving ?? hostOf(notes, removed);
+    const other = otherThan(context, node);
+    notes.set(`host ${id}`, node);
+    if (bannedNode(situation.value.cib, removed) === other)
+      return success(notes.set(`held ${id}`, String(state.servingOn.length === 1)));
+    notes.set(`held ${id}`, 'false');
+    const banned = await pair.changeCib((cib) => success(withHeldUnit(cib, removed, node, other)));
+    return banned.ok ? pending : banned;
+  });
+}
+
+function enableOnHost(context: TaskContext, notes: Notes, removed: RemovedUnit): Promise<Result<unknown>> {
   const { pair } = context;
   const { id, unit } = removed;
-  const cluster = await readModel(pair);
-  if (!cluster.ok) return cluster;
+  const node = hostOf(notes, removed);
   return inOrder(
-    () =>
-      pair.changeCib((cib) => {
-        const primitive = findDefinition(cib, id);
-        if (primitive === undefined || !staysRunning(removed) || bannedNode(cib, removed)) return success(cib);
-        const node = stateOf(cluster.value, id)?.servingOn[0] ?? removed.node;
-        notes.set(`host ${id}`, node);
-        const { configuration } = withoutResources(cib, [id]);
-        const resources = [...configuration.resources, primitive];
-        return success(
-          withBan({ ...cib, configuration: { ...configuration, resources } }, removed, otherThan(context, node)),
-        );
-      }),
-    () => pair.on(otherThan(context, hostOf(notes, removed)), hostSteps).setEnabled({ unit, isEnabled: false }),
+    () => pair.on(otherThan(context, node), hostSteps).setEnabled({ unit, isEnabled: false }),
     async () => {
-      const enabled = await pair.on(hostOf(notes, removed), hostSteps).setEnabled({ unit, isEnabled: true });
+      const enabled = await pair.on(node, hostSteps).setEnabled({ unit, isEnabled: true });
       if (enabled.ok) notes.set(`enabled ${id}`, String(enabled.value));
       return enabled;
     },
   );
 }
 
+/** A unit that the cluster could still start on the other host is enabled only after its deletion. */
+async function holdUnit(context: TaskContext, notes: Notes, removed: RemovedUnit): Promise<Result<unknown>> {
+  const banned = removed.isCloned ? success(undefined) : await banUnit(context, notes, removed);
+  return banned.ok && (removed.isCloned || isHeld(notes, removed)) ? enableOnHost(context, notes, removed) : banned;
+}
+
 /** The start is needed for a clone, after a reboot, and under an agent host of an earlier release. */
-async function releaseUnit(context: TaskContext, notes: Notes, removed: RemovedUnit): Promise<Result<unknown>> {
-  const { pair, warn } = context;
-  const { id, unit, isRunning } = removed;
-  const node = hostOf(notes, removed);
-  const stopped = await pair.on(otherThan(context, node), hostSteps).stop({ unit });
-  if (!stopped.ok || !isRunning) return stopped;
-  const started = await pair.on(node, hostSteps).start({ unit, watchMs: 0 });
+async function startUnit(context: TaskContext, notes: Notes, removed: RemovedUnit): Promise<Result<unknown>> {
+  const { id, unit } = removed;
+  const started = await context.pair.on(hostOf(notes, removed), hostSteps).start({ unit, watchMs: 0 });
+  if (!started.ok && started.problem.code !== 'service-start-failed') return started;
   notes.set(`running ${id}`, String(started.ok));
-  if (started.ok || started.problem.code !== 'service-start-failed') return started;
-  return success(warn(started.problem));
+  return started.ok ? started : success(context.warn(started.problem));
+}
+
+function releaseUnit(context: TaskContext, notes: Notes, removed: RemovedUnit): Promise<Result<unknown>> {
+  const { id, unit, isRunning } = removed;
+  const isStartDue = (isRunning || notes.get(`host ${id}`) !== undefined) && notes.get(`running ${id}`) === undefined;
+  return inOrder(
+    () => context.pair.on(otherThan(context, hostOf(notes, removed)), hostSteps).stop({ unit }),
+    async () => (notes.get(`enabled ${id}`) === undefined ? enableOnHost(context, notes, removed) : success(undefined)),
+    async () => (isStartDue ? startUnit(context, notes, removed) : success(undefined)),
+  );
 }
 
 const startDatabase = ({ pair }: TaskContext, notes: Notes, database: RemovedDatabase): Promise<Result<unknown>> =>
@@ -120,38 +167,120 @@ function endReplication(context: TaskContext, notes: Notes, database: RemovedDat
   );
 }
 
-/** It ignores Ctrl-C, because a stop in its middle would leave a service that nobody starts. */
-async function handOver(outer: TaskContext, notes: Notes, { resources }: Removal): Promise<Result<unknown>> {
-  const context = { ...outer, interrupted: new AbortController().signal };
-  const units = resources.filter((one) => one.kind === 'unit');
-  const databases = resources.filter((one) => one.kind === 'database');
-  const giveBack = (given: readonly RemovedUnit[]): Promise<Result<unknown>> =>
-    onBoth(context.pair, hostSteps, (steps, node) =>
-      steps.giveBack({ units: given.filter((one) => hostOf(notes, one) === node).map(({ unit }) => unit) }),
-    );
-  return inOrder(
-    () => giveBack(units.filter(staysRunning)),
-    () =>
-      deleteResources(
-        context,
-        resources.map(({ id }) => id),
-      ),
-    () => each(databases, (database) => startDatabase(context, notes, database)),
-    () => giveBack([]),
-    () => each(units, (unit) => releaseUnit(context, notes, unit)),
+const unitsIn = ({ resources }: Removal): RemovedUnit[] => resources.filter((one) => one.kind === 'unit');
+const databasesOf = ({ resources }: Removal): RemovedDatabase[] => resources.filter((one) => one.kind === 'database');
+const idsIn = ({ resources }: Removal): string[] => resources.map(({ id }) => id);
+
+/** Repeats `act` while it fails because a node is away. */
+async function despiteReboots(context: TaskContext, act: () => Promise<Result<unknown>>): Promise<Result<unknown>> {
+  const outcome = await waitFor(context, hostWaitMs, async (): Promise<Result<Result<unknown>>> => {
+    const result = await act();
+    if (result.ok) return success(result);
+    const isAway = result.problem.code === 'procedure-node-unavailable' || !(await checkOnline(context.pair)).ok;
+    return isAway ? result : success(result);
+  });
+  return outcome.ok ? outcome.value : outcome;
+}
+
+function giveBack(
+  { pair }: TaskContext,
+  notes: Notes,
+  node: string,
+  units: readonly RemovedUnit[],
+): Promise<Result<unknown>> {
+  const held = units.filter((one) => isHeld(notes, one) && hostOf(notes, one) === node);
+  return pair.on(node, hostSteps).giveBack({ units: held.map(({ unit }) => unit) });
+}
+
+/** Much time may have passed since the first step, so each service is held again. */
+async function commitDeletion(context: TaskContext, notes: Notes, removal: Removal): Promise<Result<unknown>> {
+  const { pair } = context;
+  const [units, databases, ids] = [unitsIn(removal), databasesOf(removal), idsIn(removal)];
+  const held = await inOrder(
+    () => checkOnline(pair),
+    () => each(databases, (database) => holdPrimary(context, notes, database)),
+    () => each(units, (unit) => holdUnit(context, notes, unit)),
   );
+  if (!held.ok) return held;
+  const isLeft = (cib: Cib, id: string): boolean => findDefinition(cib, id) !== undefined;
+  const banned = [...databases, ...units.filter((unit) => isHeld(notes, unit))];
+  const committed = await inOrder(
+    () => onBoth(pair, hostSteps, (_, node) => giveBack(context, notes, node, units)),
+    () =>
+      pair.changeCib((cib) => {
+        const free = banned.find(
+          (one) => isLeft(cib, one.id) && bannedNode(cib, one) !== otherThan(context, hostOf(notes, one)),
+        );
+        return free === undefined ? success(withoutResources(cib, ids)) : failure('remove-changing', { id: free.id });
+      }),
+  );
+  // A commit can take effect although the loss of the peer has made it fail.
+  const cib = committed.ok ? undefined : await pair.readCib();
+  if (committed.ok || (cib?.ok && !ids.some((id) => isLeft(cib.value, id))))
+    return success(notes.set('deleted', 'true'));
+  await onBoth(pair, hostSteps, (steps) => steps.giveBack({ units: [] }));
+  return committed;
+}
+
+/** The other host is not needed, because it has either the bans or no resources. */
+async function startOnHost(
+  context: TaskContext,
+  notes: Notes,
+  removal: Removal,
+  node: string,
+): Promise<Result<unknown>> {
+  const isHere = (service: Service): boolean => hostOf(notes, service) === node;
+  const databases = databasesOf(removal).filter(isHere);
+  const units = unitsIn(removal).filter((one) => isHere(one) && (one.isCloned ? one.isRunning : isHeld(notes, one)));
+  const ids = [...databases, ...units].map(({ id }) => id);
+  if (ids.length === 0) return success(undefined);
+  return inOrder(
+    () =>
+      waitFor(context, hostWaitMs, () =>
+        inOrder(
+          // The file expires sooner than slow stops end.
+          () => giveBack(context, notes, node, units),
+          () =>
+            checkReleased(
+              context.pair,
+              node,
+              ids,
+              units.map(({ unit }) => unit),
+            ),
+        ),
+      ),
+    () => giveBack(context, notes, node, []),
+    () => each(databases, (database) => startDatabase(context, notes, database)),
+    () => each(units, (unit) => startUnit(context, notes, unit)),
+  );
+}
+
+async function handOver(context: TaskContext, notes: Notes, removal: Removal): Promise<Result<unknown>> {
+  if (notes.get('deleted') === undefined) {
+    if (!(await checkOnline(context.pair)).ok)
+      context.progress(`Waiting up to ${hostWaitMs / 60_000} minutes for both nodes to be online ...`);
+    const deleted = await despiteReboots(context, () => commitDeletion(context, notes, removal));
+    if (!deleted.ok) return deleted;
+  }
+  // From here on, Ctrl-C would leave a service that nobody starts.
+  const steady = { ...context, interrupted: new AbortController().signal };
+  return onBoth(context.pair, hostSteps, async (_, node) => {
+    const start = (): Promise<Result<unknown>> => startOnHost(steady, notes, removal, node);
+    const started = await start();
+    // A second attempt waits for a host that was lost during the first.
+    return started.ok || started.problem.code !== 'procedure-node-unavailable' ? started : start();
+  });
 }
 
 export function removalSteps(removal: Removal, context: TaskContext): TaskStep[] {
   const { pair } = context;
   const { resources } = removal;
-  const units = resources.filter((one) => one.kind === 'unit');
-  const databases = resources.filter((one) => one.kind === 'database');
-  const holdPrimaries = (notes: Notes) => each(databases, (database) => holdPrimary(context, notes, database));
+  const [units, databases] = [unitsIn(removal), databasesOf(removal)];
+  const unitNames = units.map(({ unit }) => unit);
   const steps: (TaskStep | false)[] = [
     databases.length > 0 && {
       title: `Keep the primary of ${namesOf(databases)} on its host`,
-      perform: holdPrimaries,
+      perform: (notes) => each(databases, (database) => holdPrimary(context, notes, database)),
       undo: () => pair.changeCib((cib) => success(databases.map(banId).reduce(removeById, cib))),
     },
     units.length > 0 && {
@@ -162,11 +291,15 @@ export function removalSteps(removal: Removal, context: TaskContext): TaskStep[]
     resources.length > 0 && {
       title: `Remove ${namesOf(resources)} from the cluster`,
       isIrreversible: true,
-      // Much time may have passed since the first step.
+      worksWithoutPeer: true,
+      perform: (notes) => handOver(context, notes, removal),
+    },
+    resources.length > 0 && {
+      title: 'Wait until both nodes have stopped what was removed',
       perform: (notes) =>
         inOrder(
-          () => holdPrimaries(notes),
-          () => handOver(context, notes, removal),
+          () => awaitDeleted(context, idsIn(removal), unitNames),
+          () => each(units, (unit) => releaseUnit(context, notes, unit)),
         ),
     },
     databases.length > 0 && {
@@ -175,17 +308,13 @@ export function removalSteps(removal: Removal, context: TaskContext): TaskStep[]
     },
     units.length > 0 && {
       title: `Remove the requests of ${namesOf(units)}`,
-      perform: () =>
-        replaceRequests(
-          context,
-          units.map(({ unit }) => unit),
-        ),
+      perform: () => replaceRequests(context, unitNames),
     },
   ];
   return steps.filter((step) => step !== false);
 }
 
-export function removalReport({ resources }: Removal, context: TaskContext, notes: Notes): Summary {
+export function removalReport({ resources }: Pick<Removal, 'resources'>, context: TaskContext, notes: Notes): Summary {
   const lines = resources.flatMap((removed): string[] => {
     const { id } = removed;
     if (removed.kind === 'address') return [`Neither host has the address ${removed.ip} now.`];

@@ -33,6 +33,23 @@ describe('add service', () => {
     expect(pair.actions).toEqual(['shop starts on node1']);
   });
 
+  it('refuses --before for a member that starts later', async () => {
+    const pair = await withShop();
+    await pair.runs.run(addService, shop);
+    expect(await pair.runs.run(addService, { ...shop, before: 'nginx' })).toMatchObject(
+      refusal('service-starts-later'),
+    );
+    expect(await pair.runs.run(addService, { unit: 'nginx', before: 'shop' })).toMatchObject(unchanged);
+  });
+
+  it('starts the former copies in an undo only when their guard is gone', async () => {
+    const pair = await withShop();
+    pair.afterCommit = () => Object.assign(pair.delays, { guard: 5 });
+    pair.failing.add('shop');
+    expect(await pair.runs.run(addService, shop)).toMatchObject({ problem: { rollback: 'complete' } });
+    expect(pair.statesOf('shop')).toEqual(['active enabled', 'active enabled']);
+  });
+
   it('moves a unit that runs only on the passive host, and warns about its data', async () => {
     const pair = await withShop();
     pair.unit('node1', 'shop').isActive = false;

@@ -57,22 +57,36 @@ export class FakePair {
   readonly runs: TaskRuns;
   /** Each of these resources fails as soon as it is configured. */
   readonly failing = new Set<string>();
+  /** These resources are being started. */
+  readonly starting = new Set<string>();
+  /** For this many polls after a commit, a node still lists its former resources, or still guards its units. */
+  readonly delays = { stop: 0, guard: 0 };
+  hasPostgresql = false;
+  afterCommit: () => void = () => {};
+  #polls = 0;
+  #formerKeys: string[] = [];
 
   private constructor() {
     this.runs = new TaskRuns({
       nodes,
       directories: { haDir: '/nowhere', stateDir: '/nowhere', runDir: '/nowhere', logDir: '/nowhere' },
       on: (node, table) =>
-        table.name === 'resources'
+        table.name === 'resources' && !this.offline.has(node)
           ? (this.#hostSteps(node as 'node1') as never)
           : stepsThrough(async (step) => this.#otherStep(node, step)),
       status: async () => success(this.#status()),
       readCib: async () => success(this.cib),
       changeCib: async (edit) => {
         const edited = edit(this.cib);
-        return edited.ok ? success(this.commit(edited.value)) : edited;
+        if (!edited.ok) return edited;
+        this.#formerKeys = this.#resources().map(({ key }) => key);
+        this.#polls = 0;
+        this.commit(edited.value);
+        return success(this.afterCommit());
       },
-      pause: async () => {},
+      pause: async () => {
+        this.#polls += 1;
+      },
     } satisfies RunningPair);
   }
 
@@ -142,7 +156,11 @@ export class FakePair {
         const promotable = clone?.kind === 'clone' && valueIn(clone.meta, 'promotable') === 'true';
         const places = locationsIn(this.cib, id);
         const stateOn = (node: string) => ({
-          state: places.some((place) => place.node === node) ? ('running' as const) : ('stopped' as const),
+          state: this.starting.has(id)
+            ? ('starting' as const)
+            : places.some((place) => place.node === node)
+              ? ('running' as const)
+              : ('stopped' as const),
           failCount: Number(this.failing.has(id)),
         });
         const address = valueIn(params, 'ip');
@@ -187,10 +205,12 @@ export class FakePair {
       setEnabled: ({ unit, isEnabled }) =>
         change(unit, { isEnabled }).then(() => success(this.unit(node, unit).isEnabled)),
       start: async ({ unit }) =>
-        this.unit(node, unit).failsToStart
+        this.unit(node, unit).failsToStart || this.#polls < this.delays.guard
           ? failure('service-start-failed', { node, unit })
           : change(unit, { isActive: true }),
       stop: ({ unit }) => change(unit, { isActive: false }),
+      isGuarded: async () => success(this.#polls < this.delays.guard),
+      hasPostgresql: async () => success(this.hasPostgresql),
       giveBack: async ({ units }) => success(void this.actions.push(...units.map((unit) => `${node} keeps ${unit}`))),
       networks: async () =>
         success({
@@ -210,7 +230,8 @@ export class FakePair {
         ip === '192.168.122.1'
           ? failure('init-address-in-use', { address: ip, owner: 'the router' })
           : success(undefined),
-      listedKeys: async () => success(this.#resources().map(({ key }) => key)),
+      listedKeys: async () =>
+        success(this.#polls < this.delays.stop ? this.#formerKeys : this.#resources().map(({ key }) => key)),
     };
   }
 }

@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { removeAll } from '../../../../../src/admin/procedures/dissolve/remove-all.ts';
 import { removeResource } from '../../../../../src/admin/procedures/resources/remove-resource.ts';
 import { readRemovedName } from '../../../../../src/cli/pairbeat/tasks/run-resources.ts';
+import { removeById } from '../../../../../src/core/cib/edit.ts';
 import { database, FakePair } from './fake-pair.ts';
 
 // The requests are stored by a daemon.
@@ -19,12 +20,19 @@ const files =
   'primitive files Filesystem params device=/dev/sdb directory=/srv fstype=ext4\nmodgroup service add files before nginx\n';
 const remove = (pair: FakePair, name: string) => pair.runs.run(removeResource, { name });
 
+/** Presses Ctrl-C when the command begins to wait for the peer. */
+function removeAlone(pair: FakePair, name: string) {
+  const key = new AbortController();
+  const progress = (line: string) => line.includes('Waiting up to') && key.abort();
+  return pair.runs.run(removeResource, { name }, { interrupted: key.signal, progress });
+}
+
 describe('remove NAME', () => {
   it("leaves a member running on its host, and keeps the group's other members and constraints", async () => {
     const [pair, plain] = [await FakePair.with(shop), await FakePair.with()];
     expect(await remove(pair, 'Shop.service')).toMatchObject(done);
     expect(await pair.show()).toBe(await plain.show());
-    expect(pair.actions).toEqual(['node1 keeps shop.service', 'shop stops on node1']);
+    expect(pair.actions).toEqual(['node1 keeps shop.service', 'shop stops on node1', 'node1 keeps shop.service']);
     expect(pair.statesOf('shop')).toEqual(['active enabled', 'inactive disabled']);
     expect(await remove(pair, 'shop')).toMatchObject({ value: { outcome: 'unchanged' } });
   });
@@ -107,12 +115,124 @@ describe('remove NAME', () => {
     ['property maintenance-mode=true', 'nginx', 'service-unmanaged'],
     ['property stop-orphan-resources=false', 'nginx', 'remove-orphans-kept'],
     [`${database}property stop-all-resources=true`, 'postgresql', 'remove-no-primary'],
+    ['primitive data systemd:srv.mount\nmodgroup service add data before nginx', 'srv.mount', 'remove-storage-in-use'],
+    ['primitive twin systemd:nginx', 'nginx', 'remove-still-referenced'],
     ['primitive strip stonith:fence_dummy', 'strip', 'remove-not-a-service'],
   ])('refuses a pair with "%s"', async (statements, name, code) => {
     const pair = await FakePair.with(statements);
     const { cib } = pair;
     expect(await remove(pair, name)).toMatchObject({ problem: { code } });
     expect(pair.cib).toBe(cib);
+  });
+
+  it('starts the database although the other host is lost after the deletion', async () => {
+    const pair = await FakePair.with(`${database}location here postgresql-clone role=Promoted inf: node1`);
+    pair.afterCommit = () => pair.actions.some((one) => /^postgresql.* stops/.test(one)) && pair.offline.add('node2');
+    expect(await removeAlone(pair, 'postgresql')).toMatchObject({ problem: { rollback: 'kept' } });
+    expect(pair.calls).toEqual(['node1 startAlone']);
+    pair.offline.clear();
+    expect(await remove(pair, 'postgresql')).toMatchObject(done);
+    expect(pair.calls.at(-1)).toBe('node2 retire');
+  });
+
+  it('resumes the start of a unit without the other host', async () => {
+    const pair = await FakePair.with(shop);
+    await pair.runs.cutPower(removeResource, { name: 'shop' }, 2);
+    pair.unit('node1', 'shop').isActive = false;
+    pair.offline.add('node2');
+    await removeAlone(pair, 'shop');
+    expect(pair.statesOf('shop')).toEqual(['active enabled', 'inactive disabled']);
+  });
+
+  it('starts a unit only when its guard is gone', async () => {
+    const pair = await FakePair.with(shop);
+    pair.delays.guard = 5;
+    expect(await remove(pair, 'shop')).toMatchObject(done);
+    expect(pair.runs.warnings).toEqual([]);
+  });
+
+  it('keeps a unit running for as long as the stops take', async () => {
+    const pair = await FakePair.with(shop);
+    pair.delays.stop = 5;
+    await remove(pair, 'shop');
+    expect(pair.actions.filter((action) => action.includes('keeps')).length).toBeGreaterThan(5);
+  });
+
+  it('follows a unit that has moved because its ban was deleted, and leaves it running only there', async () => {
+    const pair = await FakePair.with(shop);
+    await pair.runs.run(
+      removeResource,
+      { name: 'shop' },
+      {
+        progress: (line) => {
+          if (!line.startsWith('[2/')) return;
+          const { configuration } = removeById(pair.cib, 'pairbeat-remove-shop');
+          const constraints = configuration.constraints.map((one) =>
+            one.id === 'pairbeat-keep-shop' ? { ...one, score: '-INFINITY' } : one,
+          );
+          pair.commit({ ...pair.cib, configuration: { ...configuration, constraints } });
+        },
+      },
+    );
+    expect(new Set(pair.actions.filter((action) => action.includes('keeps')))).toEqual(
+      new Set(['node2 keeps shop.service']),
+    );
+    expect(pair.statesOf('shop')).toEqual(['inactive disabled', 'active enabled']);
+  });
+
+  it('lets the cluster stop a cloned unit, and enables no stopped unit that the cluster could still start', async () => {
+    const cloned = await FakePair.with('primitive shop systemd:shop\nclone shops shop');
+    await remove(cloned, 'shops');
+    expect(cloned.actions.join()).not.toContain('keeps');
+    expect(cloned.statesOf('shop')).toEqual(['active enabled', 'inactive disabled']);
+    const stopped = await FakePair.with('primitive shop systemd:shop meta target-role=Stopped');
+    await stopped.runs.cutPower(removeResource, { name: 'shop' }, 1);
+    expect(stopped.statesOf('shop')).toEqual(['inactive disabled', 'inactive disabled']);
+    expect(stopped.runs.lines.join()).toContain('run this command there instead');
+  });
+
+  it('does not stop a unit of a pair without symmetry', async () => {
+    const pair = await FakePair.with('property symmetric-cluster=false\nlocation allowed service 1: node1');
+    await pair.runs.cutPower(removeResource, { name: 'nginx' }, 1);
+    expect(pair.actions).toEqual([]);
+  });
+
+  it('names the resources that would move, and those that follow an address', async () => {
+    const pair = await FakePair.with(`${shop}rsc_defaults resource-stickiness=100`);
+    const { configuration } = pair.cib;
+    const preference = {
+      kind: 'location',
+      id: 'p',
+      resource: 'service',
+      node: 'node2',
+      score: '280',
+      sets: [],
+      rules: [],
+    } as const;
+    pair.commit({ ...pair.cib, configuration: { ...configuration, constraints: [preference] } });
+    for (const name of ['nginx', '192.168.122.120']) await pair.runs.run(removeResource, { name }, { isDryRun: true });
+    expect(pair.actions).toEqual([]);
+    expect(pair.runs.lines.join()).toMatch(
+      /affects other resources: address moves from node1 to node2.*bind to it: shop, nginx/,
+    );
+  });
+
+  it('refuses a unit that is being started', async () => {
+    const pair = await FakePair.with(shop);
+    pair.starting.add('shop');
+    expect(await remove(pair, 'shop')).toMatchObject({ problem: { code: 'remove-changing' } });
+  });
+
+  it('accepts an absent name only if it may have been removed before', async () => {
+    const [pair, withDatabase] = [await FakePair.with(), await FakePair.with(database.replaceAll('postgresql', 'db'))];
+    const unknown = { problem: { code: 'resource-unknown' } };
+    for (const name of ['ngnix', 'postgresql', '192.168.122', 'ng*'])
+      expect(await remove(pair, name)).toMatchObject(unknown);
+    pair.install('shop');
+    pair.hasPostgresql = withDatabase.hasPostgresql = true;
+    for (const name of ['Shop', 'postgresql', '192.168.122.7'])
+      expect(await remove(pair, name)).toMatchObject({ value: { outcome: 'unchanged' } });
+    expect(await remove(withDatabase, 'postgresql')).toMatchObject(unknown);
   });
 
   it('does not take "service shop" for the group', () => {
@@ -143,12 +263,20 @@ describe('remove --all', () => {
   it('needs the peer while a resource is left, because the peer would start it again', async () => {
     const pair = await FakePair.with();
     pair.offline.add('node2');
-    expect(await pair.runs.run(removeAll, {})).toMatchObject({ problem: { code: 'procedure-node-unavailable' } });
+    expect(await pair.runs.run(removeAll, {})).toMatchObject({ problem: { code: 'remove-peer-offline' } });
     pair.offline.clear();
     await remove(pair, 'service');
     pair.offline.add('node2');
     const result = await pair.runs.run(removeAll, {});
     expect(pair.calls).toEqual(['node1 check', ...own]);
     expect(result.ok && result.value.lines.join()).toContain('run "pairbeat remove --all" there');
+    for (const lines of [pair.runs.lines, result.ok ? result.value.lines : []])
+      expect(lines.join()).toContain('keep it off the network');
+  });
+
+  it('needs the peer while fencing is on', async () => {
+    const pair = await FakePair.with('erase\nprimitive strip stonith:fence_dummy\nproperty stonith-enabled=true');
+    pair.offline.add('node2');
+    expect(await pair.runs.run(removeAll, {})).toMatchObject({ problem: { code: 'remove-peer-offline' } });
   });
 });
