@@ -4,7 +4,16 @@ import type { Outcome } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
 import { until } from '../units/pair.ts';
 
-export const hasRecord = (host: Host): boolean => host.read('/var/lib/heartbeat/procedure.json') !== '';
+const recordPath = '/var/lib/heartbeat/procedure.json';
+
+export const hasRecord = (host: Host): boolean => host.read(recordPath) !== '';
+
+/** It asks the host itself, because the disk of a host that is being fenced shows no record either. */
+export const untilEnded = (host: Host): Promise<unknown> =>
+  until(
+    'the task has ended',
+    async () => !hasRecord(host) && (await host.run(['test', '!', '-e', recordPath])).code === 0,
+  );
 
 /** `words` follow `pairbeat`, and include `--yes`. */
 export async function countSteps(host: Host, words: readonly string[]): Promise<number> {
@@ -38,5 +47,5 @@ export const pressCtrlC = (host: Host, words: readonly string[], step: number): 
 /** Cuts the power of `victim`, boots it again, and returns when the task has ended without another command. */
 export async function cutPower(host: Host, words: readonly string[], step: number, victim = host): Promise<void> {
   await atStep(host, words, step, () => victim.powerOff().then(() => victim.powerOn()));
-  await until('the task has ended', () => host.isUp && !hasRecord(host));
+  await untilEnded(host);
 }

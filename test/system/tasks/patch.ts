@@ -10,7 +10,7 @@ import { reportStory, type Story } from '../hosts/steps.ts';
 import { Database } from '../postgresql/database.ts';
 import { addFenceDevice, addPostgresql, init, install, packages } from '../power-cuts/pair.ts';
 import { statusOn, until } from '../units/pair.ts';
-import { countSteps, cutPower, hasRecord, pressCtrlC } from './interrupt.ts';
+import { countSteps, cutPower, hasRecord, pressCtrlC, untilEnded } from './interrupt.ts';
 import { activeHost, isServed, printState, serviceAddress } from './pair.ts';
 import { type Flaw, installShop, publishShop } from './shop-package.ts';
 
@@ -62,7 +62,7 @@ function storiesOf(site: Site, database: Database): Record<(typeof names)[number
     await publish();
     const { stdout } = await patch(host, ...quickly, '--reboot', ...upgrade);
     assert.match(stdout, new RegExp(`Reboot ${host.name} \\.\\.\\.`));
-    await until('the patch has ended', () => host.isUp && !hasRecord(host));
+    await untilEnded(host);
     await bothArePatched();
     assert.ok(
       (await site.both(bootOf)).every((id) => !boots.includes(id)),
