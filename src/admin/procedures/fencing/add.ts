@@ -130,7 +130,9 @@ function describe(plan: FencingPlan): Summary {
       ? ['Writes to the strict database wait until its replica has booted again.']
       : []),
     ...(targets.some(({ evidence }) => evidence === 'none')
-      ? [`${risk} A wrong address resets a machine outside the pair.`]
+      ? [
+          `An unidentified machine is reset twice, and the first reset identifies it. ${risk} A wrong address resets a machine outside the pair.`,
+        ]
       : []),
     limitsOf(plan),
   ];

@@ -11,16 +11,17 @@ const prompt = 'pairbeat-fencing:';
 /**
  * The agent reports as off every answer that it does not know, and also a guest that continues elsewhere or later.
  * This function stands for `virsh` in its session. It passes only real states, and lists no guest that has migrated.
+ * A restart of libvirt turns the reason `migrated` into `unknown`.
  */
 const strictVirsh = `() { case $1 in
 domstate) case $(command virsh domstate --reason "$2" 2>/dev/null) in
-  "shut off (migrated)"*|"shut off (saved)"*) echo "error: the guest was migrated or saved" ;;
+  "shut off (migrated)"*|"shut off (saved)"*|"shut off (unknown)"*) echo "error: the guest may have been migrated or saved" ;;
   "shut off"*) echo "shut off" ;;
   running*|idle*|paused*|pmsuspended*|crashed*|"in shutdown"*) echo running ;;
   *) echo "error: the state is unknown" ;;
   esac ;;
 list) command virsh list --all | while read -r id name state; do
-  [[ $id = - && $(command virsh domstate --reason "$name") = *migrated* ]] || echo "$id $name $state"
+  [[ $id = - && $(command virsh domstate --reason "$name") =~ migrated|unknown ]] || echo "$id $name $state"
   done ;;
 *) command virsh "$@" ;;
 esac; }`;

@@ -28,6 +28,7 @@ it.each([
   ['in shutdown (user)', /^running$/],
   ['shut off (destroyed)', /^shut off$/],
   ['shut off (migrated)', /^error:/],
+  ['shut off (unknown)', /^error:/],
   ['shut off (saved)', /^error:/],
   ['laufend', /^error:/],
   ['', /^error:/],
@@ -38,4 +39,5 @@ it.each([
 it('lists a guest that is off, but not one that has migrated', () => {
   expect(answerTo('virsh list --all', 'shut off (shutdown)')).toBe('Id Name State\n- web shut off');
   expect(answerTo('virsh list --all', 'shut off (migrated)')).toBe('Id Name State');
+  expect(answerTo('virsh list --all', 'shut off (unknown)')).toBe('Id Name State');
 });
