@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { failure, success } from '../../../core/base/result.ts';
 import { findingSentence } from '../../../core/config/messages/render-finding.ts';
 import { loadConfiguration } from '../../../daemon/configuration/load-configuration.ts';
-import { makeDirectoryDurably, removeDurably, renameDurably, replaceDurably } from '../../../durable/files.ts';
+import { makeDirectoryDurably, removeDurably, replaceDurably } from '../../../durable/files.ts';
 import { readIdentity } from '../../../io/files/node-identity.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
 import { type FirewallBlock, findFirewallBlocks } from '../../firewall.ts';
@@ -26,6 +26,7 @@ import {
 } from '../init/systemd.ts';
 import { type NodeContext, type NodeStep, performNodeStep } from '../runner/node-steps.ts';
 import { inOrder } from '../runner/run-procedure.ts';
+import { moveAside } from './move-aside.ts';
 import { findMissing, type Needs } from './needs.ts';
 import { type ReplicaSteps, replicaSteps } from './replica.ts';
 import { unpackSettings } from './settings-archive.ts';
@@ -68,10 +69,10 @@ function setAside(context: NodeContext, stamp: string): void {
   const { haDir, stateDir, runDir } = context;
   const [keptSettings, keptState] = keptPaths(context, stamp);
   // The package has only an empty resource.d.
-  if (namesIn(haDir).some((name) => name !== 'resource.d')) renameDurably(haDir, keptSettings);
+  if (namesIn(haDir).some((name) => name !== 'resource.d')) moveAside(haDir, keptSettings);
   for (const name of namesIn(stateDir).filter((entry) => !entry.startsWith(keptPrefix))) {
     makeDirectoryDurably(keptState, 0o700);
-    renameDurably(join(stateDir, name), join(keptState, name));
+    moveAside(join(stateDir, name), join(keptState, name));
   }
   for (const name of namesIn(runDir)) removeDurably(join(runDir, name), { recursive: true });
 }
