@@ -170,7 +170,7 @@ describe('crm mode', { timeout }, () => {
   it('advises a stonith resource if there is no fence device', () =>
     withCib(web, async (pair) => {
       await expectVerdict(pair, 'down', false, /no fence device/);
-      expect((await statusOn(pair, 'node1')).protection.advice).toContain('crm configure primitive');
+      expect((await statusOn(pair, 'node1')).protection.advice).toContain('pairbeat add fencing');
     }));
 
   it('is not ok once the scheduler has left a change unanswered for a while', () =>
