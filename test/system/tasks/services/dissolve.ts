@@ -46,10 +46,10 @@ function dissolve(site: Site): Story {
   const ufw = (...words: string[]): Promise<string[]> => site.both((host) => host.must(['ufw', ...words]));
   return {
     'a pair has a firewall, a fence device, a witness and watchdogs': async () => {
+      if (node1.read('/etc/ha.d/ha.cf') !== '') await task(node1, 'remove', '--all');
       for (const port of ['22/tcp', '80/tcp']) await ufw('allow', port);
       await ufw('--force', 'enable');
       const watchdog = await attachWatchdogs(site);
-      if (node1.read('/etc/ha.d/ha.cf') !== '') await task(node1, 'remove', '--all');
       await ensurePair(site, 'any');
       await site.both((host) => host.must(['tee', '-a', '/etc/ha.d/ha.cf'], { input: `${watchdog}\n` }));
       await site.both((host) => systemctl(host, 'restart', 'heartbeat'));
