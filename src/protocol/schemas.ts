@@ -90,7 +90,8 @@ export const argumentSchemas = {
   recordDrill: {
     type: 'object',
     properties: {
-      outcome: { enum: ['begun', 'passed', 'failed'] },
+      // With `none`, the results come from another command, and the last drill stays as it is.
+      outcome: { enum: ['begun', 'passed', 'failed', 'none'] },
       outageMs: { type: 'integer', minimum: 0 },
       returnOutageMs: { type: 'integer', minimum: 0 },
       text: { type: 'string', maxLength: drillTextMax },
@@ -110,8 +111,7 @@ export const argumentSchemas = {
         },
       },
     },
-    // Without an outcome, the results come from another command, and the last drill stays as it is.
-    required: ['text'],
+    required: ['outcome', 'text'],
     additionalProperties: false,
   },
   // Asks whether a Heartbeat client program, such as ipfail, is online on a node.

@@ -61,7 +61,7 @@ export class LastDrill {
 
   /** Logs the beginning or the end of a drill, and stores the end. */
   async record({ outcome, results: _, ...details }: VerbArguments['recordDrill'], caller: string): Promise<void> {
-    if (outcome === undefined) return;
+    if (outcome === 'none') return;
     const who = caller.replace(/^pairbeat of /, '').replace(/( \(pid \d+\))? on \w+\.sock$/, '');
     const code = ({ begun: 'drill-begun', passed: 'drill-passed', failed: 'drill-failed' } as const)[outcome];
     this.#files?.log.write(outcome === 'failed' ? 'warning' : 'notice', { code, fields: { who, text: details.text } });

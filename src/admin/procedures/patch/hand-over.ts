@@ -127,5 +127,9 @@ export async function moveBack(context: TaskContext, node: string): Promise<Resu
 
 /** A fail count expires, but this record stays in the status until the resource has worked on the node. */
 export async function recordFailure({ pair }: TaskContext, node: string, resource: string): Promise<void> {
-  await ask(pair.directories.runDir, 'recordDrill', { text: tool, results: [{ node, resource, result: 'failed' }] });
+  await ask(pair.directories.runDir, 'recordDrill', {
+    outcome: 'none',
+    text: tool,
+    results: [{ node, resource, result: 'failed' }],
+  });
 }

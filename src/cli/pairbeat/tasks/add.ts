@@ -20,6 +20,14 @@ const kinds: Readonly<Record<string, TaskCommand>> = {
   fencing: addFencing,
 };
 
+/** Release 1.1.0 lists these in `pairbeat add --help`. */
+function postgresqlOptions(): string {
+  const command = withAllOptions(new Command(), { postgresql: addPostgresql });
+  return command
+    .helpInformation()
+    .replace(/^[\s\S]*?Options:/, 'Options of "add postgresql", of which all kinds have the last six:');
+}
+
 const overview = (): string => `Usage: pairbeat add KIND [options]
 
 Add something to both hosts of a running pair (crm mode only).
@@ -28,8 +36,9 @@ ${Object.entries(kinds)
   .map(([name, { summary }]) => `  ${name.padEnd(11)} ${summary}\n`)
   .join('')}${examplesText(Object.values(kinds).flatMap(({ examples }) => examples.slice(0, 1)))}
 
-Each kind has its own help, as in "pairbeat add postgresql --help".
-`;
+Each kind has its own help, as in "pairbeat add service --help".
+
+${postgresqlOptions()}`;
 
 /** Returns a command with the options of all kinds, to find the kind among them and for completion. */
 function withAllOptions(command: Command, among = kinds): Command {
