@@ -68,11 +68,11 @@ export const alertAndWebSetupMessages = {
   },
   'remove-name-ambiguous': {
     what: 'The pair also has a resource or unit named {name}.',
-    advice: 'To remove that, run "pairbeat remove resource {name}". {other}',
+    advice: 'To remove that, run "pairbeat remove resource {name}". {other}.',
     values: {
       other: {
-        web: 'To remove the web page of Pairbeat, add --page.',
-        alert: 'To stop alerts, name their recipients.',
+        web: 'To remove the web page of Pairbeat, add --page',
+        alert: 'To stop alerts, name their recipients',
       },
     },
   },
