@@ -531,7 +531,7 @@ export const suites: readonly Suite[] = [
     purpose: 'pairbeat replace with new and cloned hosts under writing clients, and init with sudo-rs',
     tier: 'release',
     program: program('system/tasks/replace.ts'),
-    needs: ['hosts'],
+    needs: ['hosts', 'witnesses', 'compiler'],
     load: 'waits',
   },
   {
