@@ -60,6 +60,7 @@ import { createHostCache, type HostCache } from './state/host-cache.ts';
 import { buildStatus } from './status/status-report.ts';
 import { TroubleWatch } from './status/trouble-watch.ts';
 import { createMachineSupervision, type MachineSupervision } from './supervision/machine-supervision.ts';
+import { markedIfDeleted } from './units/deleted-stop.ts';
 import { ManagedUnits } from './units/managed-units.ts';
 import { unitPrograms } from './units/unit-programs.ts';
 import { productVersion } from './version.ts';
@@ -247,7 +248,7 @@ export class NodeComponents {
         ...parts.host,
         run: (operation) => {
           this.units?.beforeOperation(operation);
-          parts.host.run(operation);
+          parts.host.run(markedIfDeleted(parts.engine.node, operation));
           this.requests.monitor.beforeOperation(operation);
         },
       },

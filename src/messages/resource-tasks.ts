@@ -40,6 +40,10 @@ export const resourceTaskMessages = {
     what: '{name} is already the resource {id}, which does not run with {with}.',
     advice: 'Run "pairbeat remove {id}" first, or leave out --with and --before.',
   },
+  'address-differs': {
+    what: '{ip} is already the resource {id}, but with another value of {name}.',
+    advice: 'Run "crm resource param {id} set {name} VALUE" to change it. That restarts the services of the address.',
+  },
   'service-starts-later': {
     what: '{name} is already the resource {id}, which starts after {before}.',
     advice: 'Run "pairbeat remove {id}" first, or leave out --before.',

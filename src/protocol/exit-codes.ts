@@ -260,6 +260,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'service-anchor-stopped': 'not-running',
   'service-unmanaged': 'unsafe',
   'service-elsewhere': 'exists',
+  'address-differs': 'exists',
   'service-starts-later': 'exists',
   'service-id-taken': 'exists',
   'service-would-disturb': 'unsafe',

@@ -12,7 +12,7 @@ import type { ScriptResult } from './script-runner.ts';
 
 /** Without `running`, the configuration of systemd is left as it is. */
 export async function runUnit(
-  { action }: Operation,
+  { action, isDeleted }: Operation,
   unit: string,
   manager: ServiceManager,
   running?: RunningUnits,
@@ -21,7 +21,8 @@ export async function runUnit(
   const fullName = unitName(unit) ?? unit;
   if (action === 'stop') {
     await running?.remove(fullName);
-    if (running?.isGivenBack(fullName)) return { outcome: 'done', reason: 'it keeps running under systemd' };
+    if (isDeleted && running?.isGivenBack(fullName))
+      return { outcome: 'done', reason: 'it keeps running under systemd' };
     return stopWithSubunits([unit], manager, running);
   }
   const result = action === 'start' ? await startUnit(unit, manager) : statusOf(await manager.state(unit));

@@ -55,6 +55,8 @@ export interface Operation<Action extends AgentAction = AgentAction> {
    * without another stop. The hold is that inventory entry, which says that the resource may still run here.
    */
   readonly endsHold?: true;
+  /** The daemon sets it on the `stop` of a resource that is no longer configured. */
+  readonly isDeleted?: true;
   /**
    * Set in a `keep` effect, which enters resources that already run into the host's inventory without calling an agent.
    * It means that this resource may stay as it was found, so no start follows.

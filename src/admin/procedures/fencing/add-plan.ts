@@ -7,7 +7,7 @@ import { parseBoolean } from '../../../core/cib/values.ts';
 import { databasesIn } from '../postgresql/configured.ts';
 import { checkReady, readModel } from '../rolling/ready.ts';
 import { inOrder } from '../runner/run-procedure.ts';
-import { type Both, onBoth, type RunningPair } from '../runner/running-pair.ts';
+import { type Both, onBoth, peerOf, type RunningPair } from '../runner/running-pair.ts';
 import { credentialsIdOf, deviceIdOf, type FencingSetup, folderOf, isEnabled, readSetup, valuesOf } from './devices.ts';
 import { type Examined, fencingSteps, listOtherDevices } from './host-steps.ts';
 import { type Access, addressOf, type KindName } from './kinds/kind.ts';
@@ -71,9 +71,7 @@ export const wasProved = (plan: FencingPlan, target: Target): boolean =>
   sameDevice(plan, target)?.description === proofOf(plan, target);
 
 export const checkDevices = (pair: RunningPair): Promise<Result<unknown>> =>
-  onBoth(pair, fencingSteps, (steps, node) =>
-    steps.checkDevice({ target: pair.nodes.find((other) => other !== node) ?? '' }),
-  );
+  onBoth(pair, fencingSteps, (steps, node) => steps.checkDevice({ target: peerOf(pair, node) }));
 
 export async function isInPlace(plan: FencingPlan, pair: RunningPair): Promise<boolean> {
   const id = credentialsIdOf(plan.former);

@@ -1,9 +1,11 @@
 /** `pairbeat add address`. The address starts first, and only then takes its place before the services of its group. */
-import { success } from '../../../core/base/result.ts';
+import { failure, success } from '../../../core/base/result.ts';
 import { newId, numberedId } from '../../../core/cib/ids.ts';
-import { withoutInstanceNumber } from '../../resources.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import { findDefinition, withoutInstanceNumber } from '../../resources.ts';
 import { addressPrimitive, type ServiceAddress } from '../../setup-files.ts';
 import { placeAddress } from '../init/networks.ts';
+import { valueIn } from '../postgresql/configured.ts';
 import { onBoth } from '../runner/running-pair.ts';
 import type { Task } from '../runner/task.ts';
 import { hostSteps } from './host-steps.ts';
@@ -25,6 +27,15 @@ interface AddressPlan extends Addition {
 const routedText =
   'It is in no network of the hosts. Clients reach it only if your router or provider sends it to the active node.';
 
+/** A parameter that the resource leaves out comes from the routes of each host, so it cannot be compared. */
+function differingParameter(cib: Cib, id: string, { prefix, device }: ServiceAddress): string | undefined {
+  const found = findDefinition(cib, id);
+  const params = found?.kind === 'primitive' ? found.params : [];
+  const differs = ([name, typed]: [string, number | string | undefined]): boolean =>
+    typed !== undefined && (valueIn(params, name) ?? `${typed}`) !== `${typed}`;
+  return Object.entries({ cidr_netmask: prefix, nic: device }).find(differs)?.[0];
+}
+
 export const addAddress: Task<AddressRequest, AddressPlan> = {
   name: 'add address',
   question: 'Add the address?',
@@ -35,7 +46,10 @@ export const addAddress: Task<AddressRequest, AddressPlan> = {
     const { ip } = request.address;
     const existing = withAddress(cluster, ip);
     if (existing !== undefined) {
-      const summary = alreadyAdded(situation.value, withoutInstanceNumber(existing.id), ip, request);
+      const id = withoutInstanceNumber(existing.id);
+      const name = differingParameter(cib, id, request.address);
+      if (name !== undefined) return failure('address-differs', { ip, id, name });
+      const summary = alreadyAdded(situation.value, id, ip, request);
       return summary.ok ? success({ unchanged: summary.value }) : summary;
     }
     const place = findPlace(situation.value, request, true);

@@ -7,7 +7,7 @@ import { unitPrimitive } from '../../setup-files.ts';
 import type { UnitFacts } from '../init/host.ts';
 import { shortName, unitObstacle } from '../init/plan.ts';
 import { inOrder } from '../runner/run-procedure.ts';
-import { type Both, onBoth, type RunningPair } from '../runner/running-pair.ts';
+import { type Both, onBoth, peerOf, type RunningPair } from '../runner/running-pair.ts';
 import type { Task, TaskContext, TaskStep } from '../runner/task.ts';
 import { hostSteps, type UnitSurvey } from './host-steps.ts';
 import { additionReport, alreadyAdded, awaitAnchor, followStep, joinStep } from './join-steps.ts';
@@ -75,7 +75,7 @@ function hostChanges(context: TaskContext, plan: ServicePlan): TaskStep[] {
         const active = await awaitAnchor(context, plan);
         if (!active.ok) return active;
         return inOrder(
-          () => on(pair.nodes.find((node) => node !== active.value)!).stop({ unit }),
+          () => on(peerOf(pair, active.value)).stop({ unit }),
           () => on(active.value).start({ unit, watchMs }),
         );
       },

@@ -32,7 +32,7 @@ export interface HostSteps {
   /** Whether systemd would still skip a start, because the unit was a resource. */
   readonly isGuarded: UnitStep<unknown, boolean>;
   readonly hasPostgresql: NodeStep<object, boolean>;
-  /** For a short time, the cluster's stop leaves exactly these units running. */
+  /** The stop of a deleted resource leaves exactly these units running. */
   readonly giveBack: NodeStep<{ readonly units: readonly string[] }>;
   readonly networks: NodeStep<object, HostNetworks>;
   readonly checkAddress: NodeStep<{ readonly ip: string; readonly device: string }>;

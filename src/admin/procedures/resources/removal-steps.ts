@@ -6,10 +6,19 @@ import { isChanging } from '../../drill/plan.ts';
 import { findDefinition } from '../../resources.ts';
 import { databaseSteps } from '../postgresql/node/give-back.ts';
 import { inOrder } from '../runner/run-procedure.ts';
-import { onBoth } from '../runner/running-pair.ts';
+import { onBoth, peerOf } from '../runner/running-pair.ts';
 import type { Notes, Summary, TaskContext, TaskStep } from '../runner/task.ts';
 import { checkOnline, waitFor } from '../runner/wait.ts';
-import { awaitDeleted, checkReleased, withoutResources } from './delete.ts';
+import { awaitDeleted, withoutResources } from './delete.ts';
+import {
+  banId,
+  bannedNode,
+  deleteBanned,
+  type HostServices,
+  handOverSteps,
+  hostWaitMs,
+  startReleased,
+} from './hand-over.ts';
 import { hostSteps } from './host-steps.ts';
 import type { Removal, RemovedDatabase, RemovedUnit } from './plan-removal.ts';
 import { readSituation, stateOf } from './situation.ts';
@@ -18,14 +27,8 @@ import { replaceRequests } from './unit-request.ts';
 type Service = RemovedUnit | RemovedDatabase;
 
 const timeoutMs = 300_000;
-/** A server can need this long to boot. */
-const hostWaitMs = 600_000;
 
-const banId = ({ id }: Service): string => `pairbeat-remove-${id}`;
-const bannedNode = ({ configuration }: Cib, service: Service): string | undefined =>
-  configuration.constraints.filter((one) => one.kind === 'location').find(({ id }) => id === banId(service))?.node;
 const hostOf = (notes: Notes, { id, node }: Service): string => notes.get(`host ${id}`) ?? node;
-const otherThan = ({ pair }: TaskContext, node: string): string => pair.nodes.find((name) => name !== node)!;
 const namesOf = (removed: readonly { readonly id: string }[]): string => removed.map(({ id }) => id).join(', ');
 /** The service was seen running on its host while it was banned from the other. */
 const isHeld = (notes: Notes, { id }: Service): boolean => notes.get(`held ${id}`) === 'true';
@@ -37,7 +40,7 @@ function withBan(cib: Cib, service: Service, node: string): Cib {
   const target = service.kind === 'unit' ? { resource: service.id } : { resource: service.clone, role: 'Promoted' };
   const ban: Constraint = {
     kind: 'location',
-    id: banId(service),
+    id: banId(service.id),
     ...target,
     node,
     score: '-INFINITY',
@@ -58,8 +61,8 @@ function holdPrimary(context: TaskContext, notes: Notes, database: RemovedDataba
     const [node] = stateOf(situation.value.cluster, id)?.servingOn ?? [];
     const pending = failure('remove-no-primary', { id });
     if (node === undefined) return pending;
-    const other = otherThan(context, node);
-    if (bannedNode(situation.value.cib, database) === other) return success(notes.set(`host ${id}`, node));
+    const other = peerOf(pair, node);
+    if (bannedNode(situation.value.cib, id) === other) return success(notes.set(`host ${id}`, node));
     const banned = await pair.changeCib((cib) => success(withBan(cib, database, other)));
     return banned.ok ? pending : banned;
   });
@@ -101,9 +104,9 @@ function banUnit(context: TaskContext, notes: Notes, removed: RemovedUnit): Prom
     const [serving] = state.servingOn;
     if (serving === undefined && !removed.isRunning && notes.get(`host ${id}`) === undefined) return situation;
     const node = serving ?? hostOf(notes, removed);
-    const other = otherThan(context, node);
+    const other = peerOf(pair, node);
     notes.set(`host ${id}`, node);
-    if (bannedNode(situation.value.cib, removed) === other)
+    if (bannedNode(situation.value.cib, id) === other)
       return success(notes.set(`held ${id}`, String(state.servingOn.length === 1)));
     notes.set(`held ${id}`, 'false');
     const banned = await pair.changeCib((cib) => success(withHeldUnit(cib, removed, node, other)));
@@ -116,7 +119,7 @@ function enableOnHost(context: TaskContext, notes: Notes, removed: RemovedUnit):
   const { id, unit } = removed;
   const node = hostOf(notes, removed);
   return inOrder(
-    () => pair.on(otherThan(context, node), hostSteps).setEnabled({ unit, isEnabled: false }),
+    () => pair.on(peerOf(pair, node), hostSteps).setEnabled({ unit, isEnabled: false }),
     async () => {
       const enabled = await pair.on(node, hostSteps).setEnabled({ unit, isEnabled: true });
       if (enabled.ok) notes.set(`enabled ${id}`, String(enabled.value));
@@ -144,14 +147,11 @@ function releaseUnit(context: TaskContext, notes: Notes, removed: RemovedUnit): 
   const { id, unit, isRunning } = removed;
   const isStartDue = (isRunning || notes.get(`host ${id}`) !== undefined) && notes.get(`running ${id}`) === undefined;
   return inOrder(
-    () => context.pair.on(otherThan(context, hostOf(notes, removed)), hostSteps).stop({ unit }),
+    () => context.pair.on(peerOf(context.pair, hostOf(notes, removed)), hostSteps).stop({ unit }),
     async () => (notes.get(`enabled ${id}`) === undefined ? enableOnHost(context, notes, removed) : success(undefined)),
     async () => (isStartDue ? startUnit(context, notes, removed) : success(undefined)),
   );
 }
-
-const startDatabase = ({ pair }: TaskContext, notes: Notes, database: RemovedDatabase): Promise<Result<unknown>> =>
-  pair.on(hostOf(notes, database), databaseSteps).startAlone({ hints: database.hints });
 
 function endReplication(context: TaskContext, notes: Notes, database: RemovedDatabase): Promise<Result<unknown>> {
   const { pair } = context;
@@ -160,7 +160,7 @@ function endReplication(context: TaskContext, notes: Notes, database: RemovedDat
   return inOrder(
     () => waitFor(context, timeoutMs, () => pair.on(node, databaseSteps).dropReplication({ hints })),
     async () => {
-      const retired = await pair.on(otherThan(context, node), databaseSteps).retire({ hints });
+      const retired = await pair.on(peerOf(pair, node), databaseSteps).retire({ hints });
       if (retired.ok) notes.set(`copy ${id}`, retired.value);
       return retired;
     },
@@ -192,80 +192,57 @@ function giveBack(
   return pair.on(node, hostSteps).giveBack({ units: held.map(({ unit }) => unit) });
 }
 
+function servicesOn(notes: Notes, removal: Removal, node: string): HostServices {
+  const isHere = (service: Service): boolean => hostOf(notes, service) === node;
+  const databases = databasesOf(removal).filter(isHere);
+  const units = unitsIn(removal).filter((one) => isHere(one) && (one.isCloned ? one.isRunning : isHeld(notes, one)));
+  return {
+    ids: [...databases, ...units].map(({ id }) => id),
+    databases: databases.map(({ hints }) => hints),
+    units: units.map(({ unit }) => unit),
+  };
+}
+
 /** Much time may have passed since the first step, so each service is held again. */
 async function commitDeletion(context: TaskContext, notes: Notes, removal: Removal): Promise<Result<unknown>> {
   const { pair } = context;
-  const [units, databases, ids] = [unitsIn(removal), databasesOf(removal), idsIn(removal)];
+  const [here, there] = pair.nodes;
+  const [units, databases] = [unitsIn(removal), databasesOf(removal)];
   const held = await inOrder(
     () => checkOnline(pair),
     () => each(databases, (database) => holdPrimary(context, notes, database)),
     () => each(units, (unit) => holdUnit(context, notes, unit)),
+    () => onBoth(pair, hostSteps, (_, node) => giveBack(context, notes, node, units)),
   );
   if (!held.ok) return held;
-  const isLeft = (cib: Cib, id: string): boolean => findDefinition(cib, id) !== undefined;
   const banned = [...databases, ...units.filter((unit) => isHeld(notes, unit))];
-  const committed = await inOrder(
-    () => onBoth(pair, hostSteps, (_, node) => giveBack(context, notes, node, units)),
-    () =>
-      pair.changeCib((cib) => {
-        const free = banned.find(
-          (one) => isLeft(cib, one.id) && bannedNode(cib, one) !== otherThan(context, hostOf(notes, one)),
-        );
-        return free === undefined ? success(withoutResources(cib, ids)) : failure('remove-changing', { id: free.id });
-      }),
-  );
-  // A commit can take effect although the loss of the peer has made it fail.
+  const bans = banned.map((one) => ({ id: one.id, node: peerOf(pair, hostOf(notes, one)) }));
+  const deletion = { ids: idsIn(removal), bans };
+  const services = servicesOn(notes, removal, there);
+  // If the peer keeps a service, the peer commits. So the service starts even if this host fails after the commit.
+  const committed = await (services.ids.length === 0
+    ? deleteBanned(pair, deletion)
+    : pair.on(there, handOverSteps).deleteAndStart({ peer: here, deletion, services }));
   const cib = committed.ok ? undefined : await pair.readCib();
-  if (committed.ok || (cib?.ok && !ids.some((id) => isLeft(cib.value, id))))
-    return success(notes.set('deleted', 'true'));
-  await onBoth(pair, hostSteps, (steps) => steps.giveBack({ units: [] }));
-  return committed;
-}
-
-/** The other host is not needed, because it has either the bans or no resources. */
-async function startOnHost(
-  context: TaskContext,
-  notes: Notes,
-  removal: Removal,
-  node: string,
-): Promise<Result<unknown>> {
-  const isHere = (service: Service): boolean => hostOf(notes, service) === node;
-  const databases = databasesOf(removal).filter(isHere);
-  const units = unitsIn(removal).filter((one) => isHere(one) && (one.isCloned ? one.isRunning : isHeld(notes, one)));
-  const ids = [...databases, ...units].map(({ id }) => id);
-  if (ids.length === 0) return success(undefined);
-  return inOrder(
-    () =>
-      waitFor(context, hostWaitMs, () =>
-        inOrder(
-          // The file expires sooner than slow stops end.
-          () => giveBack(context, notes, node, units),
-          () =>
-            checkReleased(
-              context.pair,
-              node,
-              ids,
-              units.map(({ unit }) => unit),
-            ),
-        ),
-      ),
-    () => giveBack(context, notes, node, []),
-    () => each(databases, (database) => startDatabase(context, notes, database)),
-    () => each(units, (unit) => startUnit(context, notes, unit)),
-  );
+  const isDeleted = committed.ok || (cib?.ok && deletion.ids.every((id) => !findDefinition(cib.value, id)));
+  return isDeleted ? success(notes.set('deleted', 'true')) : committed;
 }
 
 async function handOver(context: TaskContext, notes: Notes, removal: Removal): Promise<Result<unknown>> {
+  const { pair } = context;
   if (notes.get('deleted') === undefined) {
-    if (!(await checkOnline(context.pair)).ok)
+    if (!(await checkOnline(pair)).ok)
       context.progress(`Waiting up to ${hostWaitMs / 60_000} minutes for both nodes to be online ...`);
     const deleted = await despiteReboots(context, () => commitDeletion(context, notes, removal));
     if (!deleted.ok) return deleted;
   }
-  // From here on, Ctrl-C would leave a service that nobody starts.
-  const steady = { ...context, interrupted: new AbortController().signal };
-  return onBoth(context.pair, hostSteps, async (_, node) => {
-    const start = (): Promise<Result<unknown>> => startOnHost(steady, notes, removal, node);
+  const startNamed = (name: string): Promise<Result<unknown>> =>
+    startUnit(context, notes, unitsIn(removal).find(({ unit }) => unit === name)!);
+  // Neither host needs the other, which has either the bans or no resources.
+  return onBoth(pair, hostSteps, async (_, node) => {
+    const services = servicesOn(notes, removal, node);
+    if (services.ids.length === 0) return success(undefined);
+    const start = (): Promise<Result<unknown>> => startReleased(pair, node, services, startNamed);
     const started = await start();
     // A second attempt waits for a host that was lost during the first.
     return started.ok || started.problem.code !== 'procedure-node-unavailable' ? started : start();
@@ -281,7 +258,7 @@ export function removalSteps(removal: Removal, context: TaskContext): TaskStep[]
     databases.length > 0 && {
       title: `Keep the primary of ${namesOf(databases)} on its host`,
       perform: (notes) => each(databases, (database) => holdPrimary(context, notes, database)),
-      undo: () => pair.changeCib((cib) => success(databases.map(banId).reduce(removeById, cib))),
+      undo: () => pair.changeCib((cib) => success(databases.map(({ id }) => banId(id)).reduce(removeById, cib))),
     },
     units.length > 0 && {
       title: `Keep ${namesOf(units)} on one host, and enable the start at boot only there`,
@@ -314,13 +291,13 @@ export function removalSteps(removal: Removal, context: TaskContext): TaskStep[]
   return steps.filter((step) => step !== false);
 }
 
-export function removalReport({ resources }: Pick<Removal, 'resources'>, context: TaskContext, notes: Notes): Summary {
+export function removalReport({ resources }: Pick<Removal, 'resources'>, { pair }: TaskContext, notes: Notes): Summary {
   const lines = resources.flatMap((removed): string[] => {
     const { id } = removed;
     if (removed.kind === 'address') return [`Neither host has the address ${removed.ip} now.`];
     if (removed.kind === 'other') return [`${id} is stopped on both hosts.`];
     const node = hostOf(notes, removed);
-    const other = otherThan(context, node);
+    const other = peerOf(pair, node);
     if (removed.kind === 'database')
       return [
         `PostgreSQL runs on ${node} without a replica, and starts at boot there. Its clients need an address of ${node}.`,

@@ -109,7 +109,9 @@ async function perform<Outcome>(
   for (const [at, step] of [...run.steps.entries()].slice(run.firstStep)) {
     if (interrupted.aborted) return { ok: false, problem: await run.undo(interruption) };
     progress(`[${at + 1}/${run.steps.length}] ${step.title} ...`);
-    const result = await step.perform();
+    const acknowledge = (): void => progress('Interrupted. Waiting for this step to end ...');
+    interrupted.addEventListener('abort', acknowledge);
+    const result = await step.perform().finally(() => interrupted.removeEventListener('abort', acknowledge));
     if (!result.ok && result.problem.rollback === 'kept') return result;
     // Ctrl-C also ends the programs of a step, whose errors then explain nothing.
     if (!result.ok) return { ok: false, problem: await run.undo(interrupted.aborted ? interruption : result.problem) };

@@ -24,6 +24,8 @@ export interface RunningPair {
   pause(ms: number): Promise<void>;
 }
 
+export const peerOf = ({ nodes }: RunningPair, node: string): string => nodes[nodes[0] === node ? 1 : 0];
+
 export async function onBoth<Steps extends object, Value>(
   pair: RunningPair,
   table: StepTable<Steps>,

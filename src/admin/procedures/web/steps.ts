@@ -2,7 +2,7 @@
 import { isDeepStrictEqual } from 'node:util';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Argv } from '../../firewall.ts';
-import type { RunningPair } from '../runner/running-pair.ts';
+import { peerOf, type RunningPair } from '../runner/running-pair.ts';
 import type { TaskContext, TaskStep } from '../runner/task.ts';
 import { waitFor } from '../runner/wait.ts';
 import { changedNames, changeFiles } from '../settings/settings-files.ts';
@@ -12,7 +12,6 @@ import type { Page, WebPlan } from './prepare.ts';
 
 const startWaitMs = 45_000;
 
-const peerOf = ({ nodes }: RunningPair, node: string): string => nodes[nodes[0] === node ? 1 : 0];
 const textOfCommands = (commands: readonly Argv[]): string => commands.map((argv) => argv.join(' ')).join('; ');
 
 export const visitFromPeer = (

@@ -6,6 +6,7 @@ import { addAddress } from '../../../admin/procedures/resources/add-address.ts';
 import { addService, type ServiceRequest } from '../../../admin/procedures/resources/add-service.ts';
 import { removeResource } from '../../../admin/procedures/resources/remove-resource.ts';
 import { plainOutcome } from '../../../admin/procedures/runner/run-task.ts';
+import { unquoted } from '../../../admin/procedures/settings/pasted.ts';
 import { checkUrl } from '../../../admin/requests.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { isUnitName } from '../../../core/config/parse/resource.ts';
@@ -26,8 +27,7 @@ export interface ServiceFlags extends AddressFlags {
 
 const usage = (reason: string): Result<never> => failure('usage', { reason });
 
-/** Removes the spaces and quotes that come with a pasted word. */
-const clean = (word = ''): string => word.replace(/^[\s\u200b"'“”‘’]+|[\s\u200b"'“”‘’]+$/g, '');
+const clean = (word = ''): string => unquoted(word);
 const optional = (word: string | undefined): string | undefined => (word === undefined ? undefined : clean(word));
 
 export function readServiceRequest(typed: string | undefined, flags: ServiceFlags): Result<ServiceRequest> {

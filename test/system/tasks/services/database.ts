@@ -7,6 +7,7 @@ import type { Story } from '../../hosts/steps.ts';
 import { Clients, schema } from '../../postgresql/clients.ts';
 import { configFolderOf, createCluster, serviceAddress as databaseAddress, sql } from '../../postgresql/pair.ts';
 import { canFailOver, pairbeat, until } from '../../units/pair.ts';
+import { untilEnded } from '../interrupt.ts';
 import { isProtected, isServed } from '../pair.ts';
 import {
   becomes,
@@ -136,9 +137,27 @@ const replicaCut = (site: Site): Story => ({
     }),
 });
 
+const commandCut = (site: Site): Story => ({
+  'a pair with a database is set up': () => setUp(site),
+  'the database restarts although the host of the replica, which runs the command, loses power after the deletion':
+    () =>
+      removeUnderClients(site, async () => {
+        const primary = primaryOf(site);
+        const replica = site.peerOf(primary);
+        const command = replica.run(['pairbeat', ...remove]);
+        await waitUntil('the primary stops', 60_000, () => !primary.hasAddress(databaseAddress), 10);
+        await replica.powerOff();
+        await command;
+        await until('systemd runs it', async () => /^active/.test(await stateOf(primary, 'postgresql@17-main')));
+        await replica.powerOn();
+        await untilEnded(replica);
+      }),
+});
+
 export const databaseStories: Stories = {
   database,
   'database-ctrl-c': interrupted('Ctrl-C', pressCtrlCThroughout),
   'database-cuts': interrupted('a power cut', cutPowerThroughout),
   'replica-cut': replicaCut,
+  'command-cut': commandCut,
 };

@@ -8,7 +8,7 @@ import type { Story } from '../../hosts/steps.ts';
 import { attachWatchdogs } from '../../postgresql/witness.ts';
 import { canFailOver, pairbeat, systemctl, until } from '../../units/pair.ts';
 import { startWeekWitness } from '../../week/witness.ts';
-import { hasRecord } from '../interrupt.ts';
+import { untilEnded } from '../interrupt.ts';
 import { addStrip, isProtected, serviceAddress } from '../pair.ts';
 import {
   becomes,
@@ -26,7 +26,7 @@ import {
 const remove = ['remove', '--all', '--yes'];
 
 async function checkDissolved(site: Site): Promise<void> {
-  await until('both hosts have finished', () => site.hosts.every((host) => host.isUp && !hasRecord(host)));
+  await site.both(untilEnded);
   for (const host of site.hosts) {
     assert.equal(await stateOf(host, 'heartbeat'), 'inactive disabled');
     assert.deepEqual(readdirSync(host.path('/etc/ha.d')), ['resource.d']);

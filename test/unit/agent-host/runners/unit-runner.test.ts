@@ -1,4 +1,4 @@
-import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, utimesSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { beforeEach, describe, expect, it } from 'vitest';
 import { runScript, type ScriptResult } from '../../../../src/agent-host/runners/script-runner.ts';
@@ -15,7 +15,7 @@ beforeEach(() => {
   installFakeSystemctl(join(directory, 'bin'), directory);
 });
 
-function run(action: AgentAction, written = 'systemd::web', timeoutMs = 20_000): Promise<ScriptResult> {
+function run(action: AgentAction, written = 'systemd::web', timeoutMs = 20_000, flags = {}): Promise<ScriptResult> {
   const [type = '', ...args] = written.split('::');
   const settings = {
     haDir: '/nonexistent',
@@ -34,7 +34,7 @@ function run(action: AgentAction, written = 'systemd::web', timeoutMs = 20_000):
     written === 'systemd:web'
       ? ({ written: 'web', kind: 'call', type, args: ['web'] } as const)
       : ({ written, kind: 'script', type, args } as const);
-  const operation = { id: 1, group: groupKey('g'), index: 0, resource, action, timeoutMs };
+  const operation = { id: 1, group: groupKey('g'), index: 0, resource, action, timeoutMs, ...flags };
   return runScript(operation, settings, 'test', false, () => undefined).result;
 }
 
@@ -152,14 +152,20 @@ describe('under systemd', () => {
     expect(changes()).toEqual([`start ${unit}`, `start ${order}`, `stop ${order}`, `stop ${unit}`]);
   });
 
-  it('a unit that is given back keeps running through its stop, but only for a short time', async () => {
+  it('a unit that is given back keeps running only through the stop of its deleted resource', async () => {
     setUnit(directory, 'web.service', {});
     await run('start');
     setGivenBack(directory, ['web.service']);
-    expect(await run('stop')).toMatchObject({ outcome: 'done' });
+    expect(await run('stop', undefined, undefined, { isDeleted: true })).toMatchObject({ outcome: 'done' });
     expect(changes().slice(2)).toEqual([`stop ${order}`]);
-    utimesSync(join(directory, 'given-back.units'), 0, Date.now() / 1000 - 60);
     await run('stop');
+    expect(changes().at(-1)).toBe('stop web.service');
+  });
+
+  it('a deleted resource is stopped unless it is given back', async () => {
+    setUnit(directory, 'web.service', {});
+    await run('start');
+    await run('stop', undefined, undefined, { isDeleted: true });
     expect(changes().at(-1)).toBe('stop web.service');
   });
 

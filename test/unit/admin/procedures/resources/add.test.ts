@@ -175,6 +175,14 @@ describe('add address', () => {
     expect(await (await FakePair.with()).runs.run(addAddress, { address: { ip } })).toMatchObject(refusal(code));
   });
 
+  it('does not ignore another prefix or device for an address that it has already', async () => {
+    const pair = await FakePair.with();
+    const again = (more: object) => pair.runs.run(addAddress, { address: { ip: '192.168.122.120', ...more } });
+    expect(await again({ prefix: 24, device: 'eth0' })).toMatchObject(unchanged);
+    for (const more of [{ prefix: 25 }, { device: 'eth1' }])
+      expect(await again(more)).toMatchObject(refusal('address-differs'));
+  });
+
   it('cannot move the group while the new address fails on its node', async () => {
     const pair = await FakePair.with();
     await pair.runs.cutPower(addAddress, { address: { ip: '192.168.122.121' } }, 1);

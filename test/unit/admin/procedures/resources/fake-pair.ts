@@ -3,6 +3,7 @@ import { readFileSync, writeFileSync } from 'node:fs';
 import { actionText, previewCluster } from '../../../../../src/admin/preview/preview.ts';
 import type { UnitFacts } from '../../../../../src/admin/procedures/init/host.ts';
 import { valueIn } from '../../../../../src/admin/procedures/postgresql/configured.ts';
+import { deleteAndStart } from '../../../../../src/admin/procedures/resources/hand-over.ts';
 import type { HostSteps } from '../../../../../src/admin/procedures/resources/host-steps.ts';
 import { stepsThrough } from '../../../../../src/admin/procedures/runner/node-steps.ts';
 import type { RunningPair } from '../../../../../src/admin/procedures/runner/running-pair.ts';
@@ -67,13 +68,22 @@ export class FakePair {
   #formerKeys: string[] = [];
 
   private constructor() {
-    this.runs = new TaskRuns({
-      nodes,
+    this.runs = new TaskRuns(this.#seenFrom('node1', 'node2'));
+  }
+
+  #seenFrom(here: string, there: string): RunningPair {
+    const isReached = (node: string): boolean => node === here || !(this.offline.has(node) || this.offline.has(here));
+    return {
+      nodes: [here, there],
       directories: { haDir: '/nowhere', stateDir: '/nowhere', runDir: '/nowhere', logDir: '/nowhere' },
       on: (node, table) =>
-        table.name === 'resources' && !this.offline.has(node)
-          ? (this.#hostSteps(node as 'node1') as never)
-          : stepsThrough(async (step) => this.#otherStep(node, step)),
+        stepsThrough(async (step, input) => {
+          if (!isReached(node)) return failure('procedure-node-unavailable', { node, state: 'offline' });
+          if (table.name === 'handOver') return deleteAndStart(this.#seenFrom(node, here), input as never);
+          return table.name === 'resources'
+            ? this.#hostSteps(node as 'node1')[step as keyof HostSteps](input as never)
+            : this.#otherStep(node, step);
+        }),
       status: async () => success(this.#status()),
       readCib: async () => success(this.cib),
       changeCib: async (edit) => {
@@ -87,7 +97,7 @@ export class FakePair {
       pause: async () => {
         this.#polls += 1;
       },
-    } satisfies RunningPair);
+    };
   }
 
   /** `statements` of `crm configure` change the CIB of `pairbeat init`. */
@@ -139,7 +149,6 @@ export class FakePair {
   }
 
   #otherStep(node: string, step: string): Result<unknown> {
-    if (this.offline.has(node)) return failure('procedure-node-unavailable', { node, state: 'offline' });
     if (step === 'inspect') return success({ sets: [] });
     this.calls.push(`${node} ${step}`);
     if (step === 'continueAlone') this.offline.add(node);

@@ -62,6 +62,19 @@ it.each([
   expect([world.log, runs.record]).toEqual(['+a+b-b-a', undefined]);
 });
 
+it('answers Ctrl-C at once, although the step goes on', async () => {
+  const { world, task, runs } = setUp();
+  const key = new AbortController();
+  let lastLine: string | undefined;
+  world.faults.set('+a', () => {
+    key.abort();
+    lastLine = runs.lines.at(-1);
+    return success(undefined);
+  });
+  await runs.run(task, 'ab', { interrupted: key.signal });
+  expect(lastLine).toMatch(/^Interrupted/);
+});
+
 it('begins no further step after Ctrl-C', async () => {
   const { world, task, runs } = setUp();
   expect(await runs.pressCtrlC(task, 'abc', 2)).toMatchObject({ problem: { code: 'procedure-interrupted' } });

@@ -1,0 +1,84 @@
+/** Deletes resources, and starts the services that go back to systemd. A host can do both without its peer. */
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import type { Cib } from '../../../core/cib/model.ts';
+import type { InstallationHints } from '../../../postgresql/server/types.ts';
+import { findDefinition } from '../../resources.ts';
+import { databaseSteps } from '../postgresql/node/give-back.ts';
+import type { NodeStep, StepTable } from '../runner/node-steps.ts';
+import { inOrder } from '../runner/run-procedure.ts';
+import { type RunningPair, runningPair } from '../runner/running-pair.ts';
+import { waitFor } from '../runner/wait.ts';
+import { checkReleased, withoutResources } from './delete.ts';
+import { hostSteps } from './host-steps.ts';
+
+export interface Deletion {
+  readonly ids: readonly string[];
+  /** The commit is refused unless each of these resources is still banned from that node. */
+  readonly bans: readonly { readonly id: string; readonly node: string }[];
+}
+
+/** What systemd runs on one host afterwards. */
+export interface HostServices {
+  readonly ids: readonly string[];
+  readonly databases: readonly InstallationHints[];
+  readonly units: readonly string[];
+}
+
+export interface HandOver {
+  readonly peer: string;
+  readonly deletion: Deletion;
+  readonly services: HostServices;
+}
+
+/** A server can need this long to boot. */
+export const hostWaitMs: number = 600_000;
+
+export const banId = (id: string): string => `pairbeat-remove-${id}`;
+
+export const bannedNode = ({ configuration }: Cib, id: string): string | undefined =>
+  configuration.constraints.filter((one) => one.kind === 'location').find((one) => one.id === banId(id))?.node;
+
+export async function deleteBanned(pair: RunningPair, { ids, bans }: Deletion): Promise<Result<unknown>> {
+  const isLeft = (cib: Cib, id: string): boolean => findDefinition(cib, id) !== undefined;
+  const committed = await pair.changeCib((cib) => {
+    const free = bans.find(({ id, node }) => isLeft(cib, id) && bannedNode(cib, id) !== node);
+    return free === undefined ? success(withoutResources(cib, ids)) : failure('remove-changing', { id: free.id });
+  });
+  if (committed.ok) return committed;
+  // A commit can take effect although the loss of the peer has made it fail.
+  const cib = await pair.readCib();
+  return cib.ok && !ids.some((id) => isLeft(cib.value, id)) ? success(undefined) : committed;
+}
+
+/** Ctrl-C does not end the wait, because it would leave a service that nobody starts. */
+export function startReleased(
+  pair: RunningPair,
+  node: string,
+  { ids, databases, units }: HostServices,
+  startUnit: (unit: string) => Promise<Result<unknown>>,
+): Promise<Result<unknown>> {
+  const steady = { pair, interrupted: new AbortController().signal };
+  return inOrder(
+    () => waitFor(steady, hostWaitMs, () => checkReleased(pair, node, ids, units)),
+    () => pair.on(node, hostSteps).giveBack({ units: [] }),
+    ...databases.map((hints) => () => pair.on(node, databaseSteps).startAlone({ hints })),
+    ...units.map((unit) => () => startUnit(unit)),
+  );
+}
+
+/** It returns the result of the commit. The command repeats the starts, and reports their failures. */
+export async function deleteAndStart(pair: RunningPair, { deletion, services }: HandOver): Promise<Result<unknown>> {
+  const [node] = pair.nodes;
+  const deleted = await deleteBanned(pair, deletion);
+  const startUnit = async (unit: string): Promise<Result<unknown>> =>
+    success(await pair.on(node, hostSteps).start({ unit, watchMs: 0 }));
+  if (deleted.ok) await startReleased(pair, node, services, startUnit).catch(() => undefined);
+  return deleted;
+}
+
+export const handOverSteps: StepTable<{ readonly deleteAndStart: NodeStep<HandOver, unknown> }> = {
+  name: 'handOver',
+  on: (context) => ({
+    deleteAndStart: (input) => deleteAndStart(runningPair(context, [context.node, input.peer], 'remove'), input),
+  }),
+};
