@@ -181,9 +181,13 @@ async function setUnits(wanted: Units, restarts: boolean): Promise<Result<void>>
     if (!isActive && is.isActive) add('stop');
     if (isActive && (!is.isActive || (restarts && name === 'web'))) add('restart');
   }
-  // A unit that has failed too often does not start, and one that stays off should not be listed as failed.
-  await runProgram(['systemctl', 'reset-failed', '--', unitNames.web]);
-  return runEach(runProgram, commands);
+  const resetFailed = (): Promise<unknown> => runProgram(['systemctl', 'reset-failed', '--', unitNames.web]);
+  // A unit that has failed too often does not start.
+  await resetFailed();
+  const changed = await runEach(runProgram, commands);
+  // A server that was still starting fails when its files go. It should not be listed as failed while it is off.
+  if (!wanted.web.isActive) await resetFailed();
+  return changed;
 }
 
 async function readLog(): Promise<string> {
