@@ -27,7 +27,12 @@ function systemTrust(): SecureContext {
   return trust;
 }
 
-export async function send(login: Login, { port, path, headers, body }: WebRequest): Promise<Result<string>> {
+/** Some BMCs redirect each path to its form with a final slash. No other redirection is followed. */
+const wantsSlash = ({ statusCode = 0, headers }: IncomingMessage, path: string): boolean =>
+  [301, 302, 307, 308].includes(statusCode) && !path.endsWith('/') && headers.location?.endsWith(`${path}/`) === true;
+
+export async function send(login: Login, call: WebRequest): Promise<Result<string>> {
+  const { port, path, headers, body } = call;
   try {
     const answer = await new Promise<IncomingMessage>((resolve, reject) => {
       const options = {
@@ -48,6 +53,7 @@ export async function send(login: Login, { port, path, headers, body }: WebReque
       text += chunk;
       if (text.length > answerBytesMax) return unusable(login, `its answer to ${path} is too large`);
     }
+    if (wantsSlash(answer, path)) return send(login, { ...call, path: `${path}/` });
     const { statusCode = 0 } = answer;
     if (statusCode === 401) return unusable(login, `it refuses the user ${login.user} or the password`);
     return statusCode < 300 ? success(text) : unusable(login, `it answers ${path} with HTTP status ${statusCode}`);

@@ -54,7 +54,11 @@ async function roleOf(login: Login): Promise<RedfishResource['RoleId']> {
   return undefined;
 }
 
-async function requestReset(login: Login, handle: string, type: 'On' | 'ForceRestart'): Promise<Result<unknown>> {
+async function requestReset(
+  login: Login,
+  handle: string,
+  type: 'On' | 'ForceRestart' | 'PowerCycle',
+): Promise<Result<unknown>> {
   const system = await read(login, handle);
   if (!system.ok) return system;
   const target = system.value.Actions?.['#ComputerSystem.Reset']?.target;
@@ -82,7 +86,12 @@ export const redfish: Kind = {
     // A request to power a running machine on changes nothing.
     return role === 'ReadOnly' || isForbidden(await requestReset(login, handle, 'On'));
   },
-  restart: (login, { handle }) => requestReset(login, handle, 'ForceRestart'),
+  async restart(login, { handle }) {
+    const reset = await requestReset(login, handle, 'ForceRestart');
+    // Some BMCs lack this type. After any other failure, the machine may have been reset already.
+    const isRefused = !reset.ok && String(reset.problem.fields['detail']).endsWith('HTTP status 400');
+    return isRefused ? requestReset(login, handle, 'PowerCycle') : reset;
+  },
   // Without `systems_uri`, the agent switches the last system of a chassis.
   parameters: (login, { handle }, node) => ({ ...webParameters(login), systems_uri: handle, pcmk_host_list: node }),
 };

@@ -87,3 +87,60 @@ describe.each([
     expect(Object.entries(values).join()).not.toMatch(/Kx9|ssl_insecure/);
   });
 });
+
+describe('an unusual Redfish BMC', () => {
+  const { redfish } = kinds;
+  const first = { handle: '/redfish/v1/Systems/0', uuid: machines[0]!.uuid, macs: [] };
+  const usual = redfishMock(machines);
+
+  async function redirecting(handler: Handler, locationOf: (path: string) => string): Promise<Login> {
+    const login = await serve(handler, 'admin');
+    server.prependListener('request', ({ url = '' }, response) => response.setHeader('location', locationOf(url)));
+    return login;
+  }
+
+  // ansible/ansible#48296, PegaProx/project-pegaprox#609
+  it.each([301, 308])('is listed and reset although it answers %i to a path without a final slash', async (status) => {
+    const handler: Handler = (request, body) =>
+      request.url?.endsWith('/') ? usual(Object.assign(request, { url: request.url.slice(0, -1) }), body) : [status];
+    const login = await redirecting(handler, (path) => `${path}/`);
+    expect(await redfish.list(login)).toMatchObject({ value: [first, { uuid: machines[1]!.uuid }] });
+    expect(await redfish.restart(login, first)).toMatchObject({ ok: true });
+    expect(orders).toEqual(['reset vm1']);
+  });
+
+  it.each([
+    ['to another page', () => '/login/', ['/redfish/v1/Systems']],
+    ['without end', (path: string) => `${path}/`, ['/redfish/v1/Systems', '/redfish/v1/Systems/']],
+  ])('is not followed if it redirects %s', async (_, locationOf, expected) => {
+    const paths: unknown[] = [];
+    const handler: Handler = ({ url }) => {
+      paths.push(url);
+      return [302];
+    };
+    expect(await redfish.list(await redirecting(handler, locationOf))).toMatchObject({
+      problem: { fields: { detail: expect.stringContaining('HTTP status 302') } },
+    });
+    expect(paths).toEqual(expected);
+  });
+
+  // ibm-openbmc/bmcweb#157
+  it.each([
+    ['gets a power cycle if it lacks ForceRestart', 400, ['ForceRestart', 'PowerCycle'], true],
+    ['gets no second reset after an error of its own', 500, ['ForceRestart'], false],
+  ])('%s', async (_, status, expected, ok) => {
+    const handler: Handler = (request, body) => {
+      if (request.method === 'GET') return usual(request, body);
+      orders.push(JSON.parse(body).ResetType);
+      return [orders.at(-1) === 'PowerCycle' ? 200 : status];
+    };
+    expect(await redfish.restart(await serve(handler, 'admin'), first)).toMatchObject({ ok });
+    expect(orders).toEqual(expected);
+  });
+
+  // dsx-ai-factory/infra-controller#6137
+  it('has its IPv6 address in brackets, because the agent puts it into a URL', async () => {
+    const login = { ...(await serve(usual, 'admin')), host: 'fd00::1' };
+    expect(parametersOf('redfish', login, first, 'node1')).toMatchObject({ ip: '[fd00::1]' });
+  });
+});
