@@ -12,6 +12,8 @@ export interface Succession {
 const unicastLine = /^\s*ucast6?\s+(\S+)\s+([^\s#]+)/i;
 const has = ({ addresses }: HostNetworks, ip: string): boolean => addresses.some((address) => address.ip === ip);
 const normal = (address: string): string => readAddress(address)?.ip ?? address;
+/** Debian resolves a host's own name to 127.0.1.1, and some installers add it to the line of ::1. */
+const isLoopback = (ip: string): boolean => ip.startsWith('127.') || ip === '::1';
 
 export const isMoved = ({ former, link }: Succession): boolean => former !== link[1].ip;
 
@@ -46,8 +48,7 @@ export function withNewLinks(
   const edited: string[] = [];
   for (const { text, unicast } of lines) {
     if (unicast === undefined) edited.push(text);
-    // Debian resolves a host's own name to 127.0.1.1.
-    if (unicast === undefined || has(hosts[0], unicast.ip) || unicast.ip.startsWith('127.')) continue;
+    if (unicast === undefined || has(hosts[0], unicast.ip) || isLoopback(unicast.ip)) continue;
     const found = successorOf(hosts, unicast.ip, unicast.device);
     if (!found.ok) return found;
     successions.push(found.value);

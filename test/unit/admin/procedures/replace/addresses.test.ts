@@ -34,6 +34,14 @@ it('keeps host names that still lead to the hosts', () => {
   expect(relink(haCf, ['eth0 10.0.0.3/24'], names)).toBe('ucast eth0 10.0.0.1\nucast eth0 10.0.0.3\n');
 });
 
+// corosync/corosync#336, corosync/corosync#162
+it.each(['127.0.1.1', '::1'])("writes addresses if the survivor's own name resolves to %s", (loopback) => {
+  const names = new Map(Object.entries({ a: loopback, b: '10.0.0.2' }));
+  expect(relink('ucast eth0 a\nucast eth0 b\n', ['eth0 10.0.0.2/24'], names)).toBe(
+    'ucast eth0 10.0.0.1\nucast eth0 10.0.0.2\n',
+  );
+});
+
 it('refuses a host that lacks one of the networks', () => {
   expect(relink(ofInit, ['eth0 10.0.0.2/24'])).toBe('replace-no-network');
 });

@@ -11,13 +11,14 @@ import { stepsThrough } from '../../../../../src/admin/procedures/runner/node-st
 import type { RunningPair } from '../../../../../src/admin/procedures/runner/running-pair.ts';
 import { encode } from '../../../../../src/admin/procedures/witness/witness-files.ts';
 import { cibText } from '../../../../../src/admin/setup-files.ts';
+import { ask } from '../../../../../src/client/connection.ts';
 import { failure, type Result, success } from '../../../../../src/core/base/result.ts';
 import type { Cib } from '../../../../../src/core/cib/model.ts';
 import { parseCib } from '../../../../../src/core/cib/xml.ts';
 import { TaskRuns } from '../../../../support/task-runs.ts';
 import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 
-vi.mock('../../../../../src/client/connection.ts', () => ({ ask: async () => ({ ok: true, value: {} }) }));
+vi.mock('../../../../../src/client/connection.ts', () => ({ ask: vi.fn(async () => ({ ok: true, value: {} })) }));
 
 const request = { host: 'node2' };
 
@@ -87,6 +88,18 @@ it('starts the new host last, in standby and with the old one refused, and names
   });
   expect(world.calls).toEqual(['clear on new', 'install on new', 'start on new']);
   expect(world.standby()).toBeUndefined();
+});
+
+// ClusterLabs/PAF#231
+it('clears the failures of the old host once the new one has joined, and before its standby ends', async () => {
+  const { world, task, runs } = setUp();
+  const cleanups: unknown[] = [];
+  const answer = async (_: string, request: string, input: object) => {
+    if (request === 'cleanup') cleanups.push([input, world.isOnline, world.standby()]);
+    return success({});
+  };
+  await vi.mocked(ask).withImplementation(answer as never, async () => void (await runs.run(task, request)));
+  expect(cleanups).toEqual([[{ node: 'node2' }, true, 'on']]);
 });
 
 it('changes nothing if the old host has returned during the question', async () => {
