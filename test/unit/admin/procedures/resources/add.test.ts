@@ -1,8 +1,13 @@
 import { describe, expect, it } from 'vitest';
 import { banResource } from '../../../../../src/admin/placement.ts';
+import type { RunProgram } from '../../../../../src/admin/procedures/init/systemd.ts';
 import { addAddress } from '../../../../../src/admin/procedures/resources/add-address.ts';
 import { addService, type ServiceRequest } from '../../../../../src/admin/procedures/resources/add-service.ts';
+import { hostStepsWith } from '../../../../../src/admin/procedures/resources/host-steps.ts';
+import type { NodeContext } from '../../../../../src/admin/procedures/runner/node-steps.ts';
+import { findDefinition } from '../../../../../src/admin/resources.ts';
 import { readServiceRequest } from '../../../../../src/cli/pairbeat/tasks/run-resources.ts';
+import { success } from '../../../../../src/core/base/result.ts';
 import { database, FakePair } from './fake-pair.ts';
 
 const shop: ServiceRequest = { unit: 'shop', url: false };
@@ -143,6 +148,61 @@ describe('add service', () => {
     await pair.runs.cutPower(addService, shop, step + 1);
     expect(await pair.runs.run(addService, shop)).toMatchObject(done);
     expect(await pair.show()).toContain('group service address nginx shop\n');
+  });
+
+  // ClusterLabs/pcs#193, ClusterLabs/pacemaker#1056, ClusterLabs/pacemaker#1508
+  it.each(['shop.timer', 'shop.socket', 'shop.path', 'shop.mount'])(
+    'manages %s, not the service of that name, and sends it no request',
+    async (unit) => {
+      const pair = await withShop();
+      pair.install(unit);
+      expect(await pair.runs.run(addService, { unit })).toMatchObject(done);
+      expect(findDefinition(pair.cib, unit)).toMatchObject({ class: 'systemd', type: unit });
+      expect(pair.statesOf(unit)).toEqual(['active disabled', 'inactive disabled']);
+      expect(pair.statesOf('shop')).toEqual(['active enabled', 'active enabled']);
+      expect(pair.runs.lines.join()).not.toContain('request');
+    },
+  );
+
+  // systemd/systemd#7874
+  it('adds an alias under the main name of its unit, and only once', async () => {
+    const pair = await withShop();
+    for (const node of ['node1', 'node2'] as const) pair.units[node].set('store.service', pair.unit(node, 'shop'));
+    expect(await pair.runs.run(addService, { ...shop, unit: 'store' })).toMatchObject(done);
+    expect(findDefinition(pair.cib, 'shop')).toMatchObject({ type: 'shop' });
+    for (const unit of ['store', 'shop']) expect(await pair.runs.run(addService, { unit })).toMatchObject(unchanged);
+  });
+
+  // systemd/systemd#13635
+  it('refuses an alias that means another unit on the peer', async () => {
+    const pair = await withShop();
+    pair.install('mall');
+    pair.units.node1.set('store.service', pair.unit('node1', 'shop'));
+    pair.units.node2.set('store.service', pair.unit('node2', 'mall'));
+    expect(await pair.runs.run(addService, { ...shop, unit: 'store' })).toMatchObject(
+      refusal('service-unit-unusable', { node: 'node2', reason: 'its peer calls it shop.service' }),
+    );
+  });
+
+  // microsoft/azure-pipelines-agent#2738
+  it('keeps the escape sequence in the name of a unit', async () => {
+    const [pair, unit] = [await FakePair.with(), 'shop\\x2deu'];
+    pair.install(unit);
+    expect(readServiceRequest(unit, {})).toMatchObject({ value: { unit } });
+    expect(await pair.runs.run(addService, { unit, url: false })).toMatchObject(done);
+    expect(findDefinition(pair.cib, 'shop_x2deu')).toMatchObject({ type: unit });
+  });
+
+  // systemd/systemd#10529
+  it('starts a unit that has reached its start limit', async () => {
+    let state = 'failed';
+    const run: RunProgram = async (argv) => {
+      if (argv.includes('reset-failed')) state = 'inactive';
+      if (argv.includes('start') && state === 'inactive') state = 'active';
+      return success(`ActiveState=${state}`);
+    };
+    const steps = hostStepsWith(run).on({ node: 'node1' } as NodeContext);
+    expect(await steps.start({ unit: 'shop.service', watchMs: 0 })).toMatchObject({ ok: true });
   });
 
   it('takes a pasted name, and names the fault of a template or a path', () => {
