@@ -38,32 +38,40 @@ export const banId = (id: string): string => `pairbeat-remove-${id}`;
 export const bannedNode = ({ configuration }: Cib, id: string): string | undefined =>
   configuration.constraints.filter((one) => one.kind === 'location').find((one) => one.id === banId(id))?.node;
 
+const isLeft = (cib: Cib, id: string): boolean => findDefinition(cib, id) !== undefined;
+
+export async function areDeleted(pair: RunningPair, ids: readonly string[]): Promise<boolean> {
+  const cib = await pair.readCib();
+  return cib.ok && !ids.some((id) => isLeft(cib.value, id));
+}
+
 export async function deleteBanned(pair: RunningPair, { ids, bans }: Deletion): Promise<Result<unknown>> {
-  const isLeft = (cib: Cib, id: string): boolean => findDefinition(cib, id) !== undefined;
   const committed = await pair.changeCib((cib) => {
     const free = bans.find(({ id, node }) => isLeft(cib, id) && bannedNode(cib, id) !== node);
     return free === undefined ? success(withoutResources(cib, ids)) : failure('remove-changing', { id: free.id });
   });
-  if (committed.ok) return committed;
   // A commit can take effect although the loss of the peer has made it fail.
-  const cib = await pair.readCib();
-  return cib.ok && !ids.some((id) => isLeft(cib.value, id)) ? success(undefined) : committed;
+  return committed.ok || (await areDeleted(pair, ids)) ? success(undefined) : committed;
 }
 
 /** Ctrl-C does not end the wait, because it would leave a service that nobody starts. */
-export function startReleased(
+export async function startReleased(
   pair: RunningPair,
   node: string,
   { ids, databases, units }: HostServices,
   startUnit: (unit: string) => Promise<Result<unknown>>,
 ): Promise<Result<unknown>> {
   const steady = { pair, interrupted: new AbortController().signal };
-  return inOrder(
+  const released = await inOrder(
     () => waitFor(steady, hostWaitMs, () => checkReleased(pair, node, ids, units)),
     () => pair.on(node, hostSteps).giveBack({ units: [] }),
-    ...databases.map((hints) => () => pair.on(node, databaseSteps).startAlone({ hints })),
-    ...units.map((unit) => () => startUnit(unit)),
   );
+  if (!released.ok) return released;
+  // A service that fails to start must not keep the others stopped.
+  const results: Result<unknown>[] = [];
+  for (const hints of databases) results.push(await pair.on(node, databaseSteps).startAlone({ hints }));
+  for (const unit of units) results.push(await startUnit(unit));
+  return results.find(({ ok }) => !ok) ?? released;
 }
 
 /** It returns the result of the commit. The command repeats the starts, and reports their failures. */

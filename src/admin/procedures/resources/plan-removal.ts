@@ -21,6 +21,8 @@ export interface RemovedUnit {
   readonly node: string;
   readonly isRunning: boolean;
   readonly isCloned: boolean;
+  /** A clone that runs on one node only must not start on a host before the other has stopped it. */
+  readonly isOnBoth: boolean;
   /** Nothing shows where the unit ran last, so `node` is the host of the command. */
   readonly isNodeAssumed: boolean;
 }
@@ -108,6 +110,7 @@ function fateOf(situation: Situation, resource: ClusterResource, ids: readonly s
     node: active ?? cluster.nodes[0]!.name,
     isRunning: node !== undefined,
     isCloned: resource.clone !== undefined,
+    isOnBoth: resource.clone !== undefined && resource.servingOn.length > 1,
     isNodeAssumed: active === undefined,
   });
 }

@@ -11,6 +11,7 @@ import type { Notes, Summary, TaskContext, TaskStep } from '../runner/task.ts';
 import { checkOnline, waitFor } from '../runner/wait.ts';
 import { awaitDeleted, withoutResources } from './delete.ts';
 import {
+  areDeleted,
   banId,
   bannedNode,
   deleteBanned,
@@ -131,8 +132,12 @@ function enableOnHost(context: TaskContext, notes: Notes, removed: RemovedUnit):
 /** A unit that the cluster could still start on the other host is enabled only after its deletion. */
 async function holdUnit(context: TaskContext, notes: Notes, removed: RemovedUnit): Promise<Result<unknown>> {
   const banned = removed.isCloned ? success(undefined) : await banUnit(context, notes, removed);
-  return banned.ok && (removed.isCloned || isHeld(notes, removed)) ? enableOnHost(context, notes, removed) : banned;
+  return banned.ok && (removed.isOnBoth || isHeld(notes, removed)) ? enableOnHost(context, notes, removed) : banned;
 }
+
+/** The last member of a group comes first, so that no service can fail over without a mount that has left its group. */
+const holdUnits = (context: TaskContext, notes: Notes, units: readonly RemovedUnit[]): Promise<Result<unknown>> =>
+  each(units.toReversed(), (unit) => holdUnit(context, notes, unit));
 
 /** The start is needed for a clone, after a reboot, and under an agent host of an earlier release. */
 async function startUnit(context: TaskContext, notes: Notes, removed: RemovedUnit): Promise<Result<unknown>> {
@@ -195,7 +200,7 @@ function giveBack(
 function servicesOn(notes: Notes, removal: Removal, node: string): HostServices {
   const isHere = (service: Service): boolean => hostOf(notes, service) === node;
   const databases = databasesOf(removal).filter(isHere);
-  const units = unitsIn(removal).filter((one) => isHere(one) && (one.isCloned ? one.isRunning : isHeld(notes, one)));
+  const units = unitsIn(removal).filter((one) => isHere(one) && (one.isOnBoth || isHeld(notes, one)));
   return {
     ids: [...databases, ...units].map(({ id }) => id),
     databases: databases.map(({ hints }) => hints),
@@ -211,7 +216,7 @@ async function commitDeletion(context: TaskContext, notes: Notes, removal: Remov
   const held = await inOrder(
     () => checkOnline(pair),
     () => each(databases, (database) => holdPrimary(context, notes, database)),
-    () => each(units, (unit) => holdUnit(context, notes, unit)),
+    () => holdUnits(context, notes, units),
     () => onBoth(pair, hostSteps, (_, node) => giveBack(context, notes, node, units)),
   );
   if (!held.ok) return held;
@@ -223,19 +228,20 @@ async function commitDeletion(context: TaskContext, notes: Notes, removal: Remov
   const committed = await (services.ids.length === 0
     ? deleteBanned(pair, deletion)
     : pair.on(there, handOverSteps).deleteAndStart({ peer: here, deletion, services }));
-  const cib = committed.ok ? undefined : await pair.readCib();
-  const isDeleted = committed.ok || (cib?.ok && deletion.ids.every((id) => !findDefinition(cib.value, id)));
-  return isDeleted ? success(notes.set('deleted', 'true')) : committed;
+  if (committed.ok || (await areDeleted(pair, deletion.ids))) return success(undefined);
+  await onBoth(pair, hostSteps, (steps) => steps.giveBack({ units: [] }));
+  return committed;
 }
 
 async function handOver(context: TaskContext, notes: Notes, removal: Removal): Promise<Result<unknown>> {
   const { pair } = context;
-  if (notes.get('deleted') === undefined) {
+  if (notes.get('deleted') === undefined && !(await areDeleted(pair, idsIn(removal)))) {
     if (!(await checkOnline(pair)).ok)
       context.progress(`Waiting up to ${hostWaitMs / 60_000} minutes for both nodes to be online ...`);
     const deleted = await despiteReboots(context, () => commitDeletion(context, notes, removal));
     if (!deleted.ok) return deleted;
   }
+  notes.set('deleted', 'true');
   const startNamed = (name: string): Promise<Result<unknown>> =>
     startUnit(context, notes, unitsIn(removal).find(({ unit }) => unit === name)!);
   // Neither host needs the other, which has either the bans or no resources.
@@ -263,7 +269,7 @@ export function removalSteps(removal: Removal, context: TaskContext): TaskStep[]
     units.length > 0 && {
       title: `Keep ${namesOf(units)} on one host, and enable the start at boot only there`,
       isIrreversible: true,
-      perform: (notes) => each(units, (unit) => holdUnit(context, notes, unit)),
+      perform: (notes) => holdUnits(context, notes, units),
     },
     resources.length > 0 && {
       title: `Remove ${namesOf(resources)} from the cluster`,

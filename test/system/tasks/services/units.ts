@@ -2,7 +2,7 @@
 import assert from 'node:assert/strict';
 import type { Site } from '../../hosts/site.ts';
 import type { Story } from '../../hosts/steps.ts';
-import { canFailOver, pairbeat, starts, statusOn, systemctl, until } from '../../units/pair.ts';
+import { canFailOver, pairbeat, starts, systemctl, until } from '../../units/pair.ts';
 import { countSteps, cutPower, hasRecord, pressCtrlC } from '../interrupt.ts';
 import { activeHost, isProtected, isServed, serviceAddress } from '../pair.ts';
 import {
@@ -205,7 +205,8 @@ const addressCuts = (site: Site): Story => ({
       assert.match(await configuration(site.hosts[0]), /group service address address-2 nginx\n/);
       await cutPower(passiveHost(site), ['remove', second, '--yes'], 1, step === 1 ? undefined : activeHost(site));
       await canFailOver(site.hosts[0]);
-      assert.doesNotMatch(await statusOn(site.hosts[0]), /address-2/);
+      assert.doesNotMatch(await configuration(site.hosts[0]), /address-2/);
+      assert.deepEqual(await site.both((host) => host.hasAddress(second)), [false, false]);
     }
   },
 });

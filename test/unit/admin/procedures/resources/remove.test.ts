@@ -191,6 +191,23 @@ describe('remove NAME', () => {
     expect(stopped.runs.lines.join()).toContain('run this command there instead');
   });
 
+  it('neither starts nor enables a clone with one instance while the other host may still run it', async () => {
+    const pair = await FakePair.with('primitive shop systemd:shop\nclone shops shop meta clone-max=1');
+    for (const node of ['node1', 'node2']) pair.unit(node, 'shop').isActive = false;
+    await pair.runs.cutPower(removeResource, { name: 'shops' }, 2);
+    expect(pair.statesOf('shop')).toEqual(['inactive disabled', 'inactive disabled']);
+    await remove(pair, 'shops');
+    expect(pair.statesOf('shop').toSorted()).toEqual(['active enabled', 'inactive disabled']);
+  });
+
+  it('bans a service before the mount that it needs leaves their group', async () => {
+    const pair = await FakePair.with('primitive data systemd:srv.mount\nmodgroup service add data before nginx');
+    const bans: string[] = [];
+    pair.afterCommit = () => bans.push(pair.cib.configuration.constraints.at(-1)?.id ?? '');
+    await remove(pair, 'service');
+    expect(bans.slice(0, 2)).toEqual(['pairbeat-remove-nginx', 'pairbeat-remove-data']);
+  });
+
   it('does not stop a unit of a pair without symmetry', async () => {
     const pair = await FakePair.with('property symmetric-cluster=false\nlocation allowed service 1: node1');
     await pair.runs.cutPower(removeResource, { name: 'nginx' }, 1);
