@@ -155,8 +155,9 @@ export interface ServiceProcess {
 export interface ResidentTools {
   /** The path of the program's files for this resource, without an extension. A reboot removes them. */
   readonly path: string;
-  /** Creates the directory of those files, and returns the argument for `launch`. */
-  program(): Program;
+  readonly runDir: string;
+  /** Creates the directory of those files, and returns the argument for `launch`. The default is `NAME-manager`. */
+  program(file?: string): Program;
   /** Sends a line to the program's socket, and returns the reply, which is empty if there is none. */
   ask(line: string, timeoutMs: number): Promise<string>;
   /**

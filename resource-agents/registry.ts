@@ -25,6 +25,7 @@ import { process } from './process.ts';
 import { Route } from './Route.ts';
 import { SendArp } from './SendArp.ts';
 import { Stateful } from './Stateful.ts';
+import { Volume } from './Volume.ts';
 
 /** The agents that are used even if a script or stock agent of that name is installed. */
 const agents: Readonly<Record<string, BuiltInAgent>> = {
@@ -64,7 +65,7 @@ export const fallbackAgentTypes: readonly string[] = Object.keys(fallbacks);
 const agentsByProvider = new Map<string, Readonly<Record<string, BuiltInAgent>>>([
   ['heartbeat', { ...agents, ...fallbacks }],
   ['pacemaker', { attribute, Dummy: pacemakerDummy, HealthCPU, ping, Stateful: pacemakerStateful }],
-  ['pairbeat', { ...agents, ...fallbacks, PostgreSQL }],
+  ['pairbeat', { ...agents, ...fallbacks, PostgreSQL, Volume }],
 ]);
 
 /** The OCF providers that have built-in agents. */

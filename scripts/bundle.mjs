@@ -80,7 +80,7 @@ writeAgentCommands();
 async function bundlePrograms() {
   // A booting node starts these one after another. Chunks that are shared with every command would make each of them
   // resolve hundreds of imports, and compile code that it never calls.
-  const separate = ['heartbeat.ts', 'planner.ts', 'agent-host.ts', 'postgresql-manager.ts'];
+  const separate = ['heartbeat.ts', 'planner.ts', 'agent-host.ts', 'postgresql-manager.ts', 'volume-handler.ts'];
   const others = readdirSync(sources).filter((name) => ![...separate, 'readiness-check.ts'].includes(name));
   const metafiles = [];
   for (const names of [others, ...separate.map((name) => [name])]) metafiles.push(await bundleTogether(names));

@@ -19,15 +19,17 @@ export function createResidentTools(
   resource: string,
   environment: Readonly<Record<string, string>>,
 ): ResidentTools {
-  const path = residentPath(environment['PAIRBEAT_RUN_DIR'] ?? '/run/heartbeat', name, resource);
+  const runDir = environment['PAIRBEAT_RUN_DIR'] ?? '/run/heartbeat';
+  const path = residentPath(runDir, name, resource);
   return {
     path,
-    program() {
+    runDir,
+    program(file = `${name}-manager`) {
       mkdirSync(dirname(path), { recursive: true, mode: 0o700 });
       return {
         // After an upgrade, this process may run a Node.js that is no longer installed.
         file: environment['PAIRBEAT_NODE'] ?? process.execPath,
-        args: [...nodeFlags, productFile(`dist/bin/${name}-manager.js`), resource],
+        args: [...nodeFlags, productFile(`dist/bin/${file}.js`), resource],
         logFile: `${path}.log`,
       };
     },

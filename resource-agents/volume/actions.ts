@@ -1,0 +1,152 @@
+/** The actions of the Volume agent. A stop or demotion needs no configuration file, because it uses `drbdsetup`. */
+import { type DrbdState, isConnected, isDiskless, isPrimary, procDrbd } from '../../src/core/volume/drbd-state.ts';
+import { repairFor } from '../../src/core/volume/rules.ts';
+import { drbdDevice, drbdFile, drbdName, markerNames } from '../../src/core/volume/settings.ts';
+import { type AgentResult, ocf } from '../context.ts';
+import { done, failed, notInstalled, notRunning } from '../define-agent.ts';
+import type { Instance } from './instance.ts';
+
+const retryUs = 10_000_000;
+const isDone = ({ exitCode }: AgentResult): boolean => exitCode === ocf.success;
+
+/** A disk may appear late at boot, and a diverged peer refuses each connection, so attempts are repeated, but slowly. */
+function isDue({ context, settings }: Instance, what: string): boolean {
+  const last = context.memory(`volume ${settings.minor} ${what}`, () => ({ us: Number.NEGATIVE_INFINITY }));
+  if (context.nowUs() - last.us < retryUs) return false;
+  last.us = context.nowUs();
+  return true;
+}
+
+async function repair(instance: Instance, state: DrbdState, isStart = false): Promise<void> {
+  const attached = instance.marker('attached');
+  if (attached.read() === undefined && state.disk === 'Diskless' && (isStart || isDue(instance, 'attach'))) {
+    // This moves the metadata to the end of a device that has grown while DRBD was down.
+    if (!isDone(await instance.drbdadm('attach')) && isDone(await instance.drbdadm('check-resize')))
+      await instance.drbdadm('attach');
+  }
+  const now = instance.state() ?? state;
+  if (!isDiskless(now.disk) && attached.read() === undefined) attached.write('');
+  if (isConnected(now)) instance.marker('diverged').erase();
+  const action = repairFor(now, instance.peerScore());
+  if (action === 'disconnect') await instance.drbdadm('disconnect', '--force');
+  else if (action === 'outdate' || (action === 'connect' && (isStart || isDue(instance, action))))
+    await instance.drbdadm(action);
+}
+
+/** A missing disk does not fail the start, so that the status can name it and a command can replace it. */
+export async function start(instance: Instance): Promise<AgentResult> {
+  const { context, settings, node } = instance;
+  const { minor, directory, disks } = settings;
+  if (disks[node] === undefined) return { exitCode: ocf.configured, reason: `The parameter disks lacks ${node}.` };
+  const version = (): string | undefined => /^version: (\S+)/.exec(context.machine.file(procDrbd).read() ?? '')?.[1];
+  if (version() === undefined) await instance.run('modprobe', 'drbd');
+  if (!version()?.startsWith('8.4.'))
+    return notInstalled(`The kernel module drbd 8.4 is needed, but this node has ${version() ?? 'none'}.`);
+  instance.writeConfiguration();
+  if (instance.state() === undefined) {
+    for (const name of markerNames) instance.marker(name).erase();
+    await instance.run('drbdsetup', 'new-resource', drbdName(minor));
+    const created = await instance.run('drbdsetup', 'new-minor', drbdName(minor), String(minor), '0');
+    if (!isDone(created)) return created;
+  }
+  if (instance.mountOptions().length === 0 && !isDone(await instance.run('chattr', '+i', directory))) {
+    await instance.run('mkdir', '-p', directory);
+    await instance.run('chattr', '+i', directory);
+  }
+  const state = instance.state();
+  if (state === undefined) return failed(`DRBD does not list the device ${minor}.`);
+  await repair(instance, state, true);
+  await instance.publishScore();
+  return done;
+}
+
+export async function monitor(instance: Instance): Promise<AgentResult> {
+  const state = instance.state();
+  if (state !== undefined) {
+    instance.writeConfiguration();
+    await repair(instance, state);
+  }
+  await instance.publishScore();
+  if (state === undefined || !isPrimary(state)) return state === undefined ? notRunning : done;
+  if (state.disk !== 'UpToDate' && state.peerDisk !== 'UpToDate') return failed('No disk with current data is left.');
+  const options = instance.mountOptions();
+  if (options.length === 0) return failed(`${instance.settings.directory} is no longer mounted.`);
+  return options.some((option) => ['ro', 'emergency_ro', 'shutdown'].includes(option))
+    ? failed('The file system has become read-only. "journalctl -k" shows why.')
+    : { exitCode: ocf.promoted };
+}
+
+export async function promote(instance: Instance): Promise<AgentResult> {
+  const { settings, facts, context } = instance;
+  const { minor, directory } = settings;
+  const state = instance.state();
+  if (state === undefined) return failed('The instance is not started, so it cannot be promoted.');
+  if (!isPrimary(state)) {
+    if (!instance.mayBePromoted(state)) {
+      await instance.publishScore();
+      return failed(`This copy may lack writes: DRBD is ${state.connection}, ${state.disk}/${state.peerDisk}.`);
+    }
+    // DRBD would need seconds to notice what the cluster knows already.
+    if (isConnected(state) && facts?.peerIs === 'ended') await instance.drbdadm('disconnect', '--force');
+    const force = instance.isForced(state) ? ['--force'] : [];
+    const promoted = await instance.run('drbdsetup', 'primary', String(minor), ...force);
+    if (!isDone(promoted)) return promoted;
+    instance.marker('force').erase();
+  }
+  await context.detach(() => instance.publishScore());
+  return instance.mountOptions().length > 0
+    ? done
+    : instance.run('mount', '-t', 'ext4', '-o', 'errors=remount-ro', drbdDevice(minor), directory);
+}
+
+/** The services have stopped by now, so whatever still uses the folder is killed. Otherwise the node would be fenced. */
+async function release(instance: Instance): Promise<AgentResult> {
+  const { context, settings } = instance;
+  const device = drbdDevice(settings.minor);
+  const endUs = context.nowUs() + 800 * (context.timeoutMs ?? 60_000);
+  for (;;) {
+    const state = instance.state();
+    if (state === undefined || !isPrimary(state)) return done;
+    if (instance.mountOptions().length > 0) await instance.run('umount', '--all-targets', '--recursive', device);
+    const demoted = await instance.run('drbdsetup', 'secondary', String(settings.minor));
+    if (isDone(demoted) || context.nowUs() > endUs) return demoted;
+    await instance.run('fuser', '-k', '-m', device);
+    await context.sleep(200);
+  }
+}
+
+export async function demote(instance: Instance): Promise<AgentResult> {
+  const before = instance.state();
+  // Only as a primary does a diskless node refuse a peer with stale data.
+  if (before !== undefined && isDiskless(before.disk) && !isConnected(before))
+    await instance.drbdadm('disconnect', '--force');
+  const released = await release(instance);
+  // The guardian demotes when the daemon hangs, so the result must not wait for the daemon.
+  await instance.context.detach(() => instance.publishScore());
+  return released;
+}
+
+export async function stop(instance: Instance): Promise<AgentResult> {
+  const { context, settings } = instance;
+  const released = await release(instance);
+  if (!isDone(released)) return released;
+  const stopped = instance.state() && (await instance.run('drbdsetup', 'down', drbdName(settings.minor)));
+  if (stopped !== undefined && instance.state() !== undefined) return failed(stopped.reason ?? 'DRBD is still up.');
+  for (const name of markerNames) instance.marker(name).erase();
+  try {
+    context.machine.file(drbdFile(settings.minor)).erase();
+  } catch {
+    // A read-only /etc must not fail the stop.
+  }
+  await context.detach(() => instance.publishScore());
+  return done;
+}
+
+/** A connection has the addresses with which it was made. The monitor makes a new one. */
+export async function reload(instance: Instance): Promise<AgentResult> {
+  const state = instance.state();
+  if (state === undefined) return notRunning;
+  if (!isConnected(state)) await instance.drbdadm('disconnect', '--force');
+  instance.writeConfiguration();
+  return done;
+}

@@ -1,0 +1,101 @@
+/** What the Volume agent knows about its instance, and the commands that it runs. Reading the state starts no process. */
+import { type PairFacts, pairFactsPath, parsePairFacts } from '../../src/core/agent-kit/resident.ts';
+import { type DrbdState, parseDrbdState, procDrbd } from '../../src/core/volume/drbd-state.ts';
+import { canBeForced, hasEveryWrite, isGrantDue, promotionScore } from '../../src/core/volume/rules.ts';
+import {
+  drbdFile,
+  drbdName,
+  drbdText,
+  type MarkerName,
+  markerPath,
+  scoreAttribute,
+  type VolumeSettings,
+} from '../../src/core/volume/settings.ts';
+import type { AgentContext, AgentResult, TextFile } from '../context.ts';
+import { done, failed, notInstalled } from '../define-agent.ts';
+import { setAttribute } from '../pacemaker/node-attribute.ts';
+
+export class Instance {
+  readonly settings: VolumeSettings;
+  readonly context: AgentContext;
+  readonly facts: PairFacts | undefined;
+  readonly node: string;
+  readonly #runDir: string;
+
+  constructor(settings: VolumeSettings, context: AgentContext) {
+    const { machine } = context;
+    this.settings = settings;
+    this.context = context;
+    this.#runDir = machine.resident('volume').runDir;
+    const facts = parsePairFacts(this.#read(pairFactsPath(this.#runDir)));
+    this.facts = facts.ok ? facts.value : undefined;
+    this.node = this.facts?.self ?? machine.node.toLowerCase();
+  }
+
+  state(): DrbdState | undefined {
+    return parseDrbdState(this.#read(procDrbd), this.settings.minor);
+  }
+
+  /** Returns none if the file system is not mounted. */
+  mountOptions(): string[] {
+    return this.#read(`/proc/fs/ext4/drbd${this.settings.minor}/options`).match(/\S+/g) ?? [];
+  }
+
+  marker(name: MarkerName): TextFile {
+    return this.context.machine.file(markerPath(this.#runDir, this.settings.minor, name));
+  }
+
+  isForced(state: DrbdState): boolean {
+    return canBeForced(state) && this.marker('force').read() !== undefined;
+  }
+
+  /** It also renews the grant. */
+  mayBePromoted(state: DrbdState): boolean {
+    const [grant, incarnation] = [this.marker('grant'), String(this.facts?.generation)];
+    const hasGrant = grant.read() === incarnation;
+    if (!hasGrant && isGrantDue(state)) grant.write(incarnation);
+    return hasEveryWrite(state, hasGrant) || this.isForced(state);
+  }
+
+  peerScore(): number {
+    return this.facts?.peerIs === 'up' ? Number(this.#scoreOn(this.facts.peer)) || 0 : 0;
+  }
+
+  async publishScore(): Promise<undefined> {
+    const { machine } = this.context;
+    const state = this.state();
+    const score = state === undefined ? '-INFINITY' : promotionScore(state, this.mayBePromoted(state));
+    if (this.#scoreOn(this.node) !== score) await setAttribute(machine, scoreAttribute(machine.resource), score);
+  }
+
+  /** The path of the handler can change with an upgrade, so each monitor calls this. */
+  writeConfiguration(): void {
+    const { machine } = this.context;
+    const { minor } = this.settings;
+    const { file, args } = machine.resident('volume').program('volume-handler');
+    const handlers = {
+      'fence-peer': [file, ...args, String(minor), this.#runDir],
+      'split-brain': ['touch', markerPath(this.#runDir, minor, 'diverged')],
+    };
+    const text = drbdText(this.settings, { node: this.node, hostname: machine.node, handlers });
+    if (this.#read(drbdFile(minor)) !== text) machine.file(drbdFile(minor)).write(text);
+  }
+
+  async run(program: string, ...args: string[]): Promise<AgentResult> {
+    const ran = await this.context.machine.run(program, args);
+    if (!ran.ok) return notInstalled(`${program} is not installed on this node.`);
+    return ran.value.exitCode === 0 ? done : failed(`${program} ${args[0]}: ${ran.value.lastLine}`);
+  }
+
+  drbdadm(...args: string[]): Promise<AgentResult> {
+    return this.run('drbdadm', ...args, drbdName(this.settings.minor));
+  }
+
+  #scoreOn(node: string): string {
+    return this.#read(`${this.#runDir}/known/reboot/${node}/${scoreAttribute(this.context.machine.resource)}`).trim();
+  }
+
+  #read(path: string): string {
+    return this.context.machine.file(path).read() ?? '';
+  }
+}

@@ -1,0 +1,117 @@
+/** Examines, creates and wipes the disk of a volume on this host. Only a blank disk, or one of that volume, is written. */
+import { closeSync, constants, existsSync, openSync, readdirSync, realpathSync, statSync } from 'node:fs';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { deviceUuid, isPlainPath } from '../../../core/volume/settings.ts';
+import { runEach, runProgram } from '../init/systemd.ts';
+
+export interface Disk {
+  /** A name that leads to the same disk after a reboot, if the system has one. */
+  readonly path: string;
+  readonly bytes: number;
+}
+
+export interface VolumeGroup {
+  readonly name: string;
+  readonly freeBytes: number;
+}
+
+const mebibyte = 2 ** 20;
+
+export const sizeText = (bytes: number): string =>
+  bytes < 1024 * mebibyte ? `${Math.ceil(bytes / mebibyte)} MiB` : `${(bytes / 1024 / mebibyte).toFixed(1)} GiB`;
+
+/** Reads a size such as `20G` or `1,5 TiB`. The units are binary, as in LVM. */
+export function readSize(text: string): number | undefined {
+  const [, digits, unit = ''] = /^(\d{1,7}(?:[.,]\d{1,2})?)\s?([MGT])(?:i?B)?$/iu.exec(text) ?? [];
+  const mebibytes = Number(digits?.replace(',', '.')) * 1024 ** 'MGT'.indexOf(unit.toUpperCase());
+  return mebibytes >= 1 ? Math.ceil(mebibytes) * mebibyte : undefined;
+}
+
+/** The kernel may number its disks differently at the next boot. */
+function stableName(device: string): string {
+  if (!/^\/dev\/[^/]+$/.test(device)) return device;
+  const links = ['by-id', 'by-partuuid', 'by-path']
+    .map((kind) => `/dev/disk/${kind}`)
+    .flatMap((folder) => (existsSync(folder) ? readdirSync(folder).sort() : []).map((name) => `${folder}/${name}`));
+  const isSame = (link: string): boolean => existsSync(link) && realpathSync(link) === realpathSync(device);
+  return links.find((link) => isPlainPath(link) && isSame(link)) ?? device;
+}
+
+/** An exclusive open fails while the device or a partition of it is mounted, or belongs to LVM, RAID, swap or DRBD. */
+function isInUse(device: string): boolean {
+  try {
+    closeSync(openSync(device, constants.O_RDONLY | constants.O_EXCL));
+    return false;
+  } catch (error) {
+    if ((error as NodeJS.ErrnoException).code === 'EBUSY') return true;
+    throw error;
+  }
+}
+
+/** With `uuid`, the signatures of that volume are accepted. */
+export async function examineDisk(node: string, device: string, uuid?: string): Promise<Result<Disk>> {
+  const fields = { node, device };
+  if (statSync(device, { throwIfNoEntry: false })?.isBlockDevice() !== true) return failure('volume-no-device', fields);
+  if (isInUse(device)) return failure('volume-device-in-use', fields);
+  const listed = await runProgram(['wipefs', '--noheadings', '--output=TYPE,UUID', '--', device]);
+  if (!listed.ok) return listed;
+  const foreign = (listed.value.match(/\S.*/g) ?? []).find((line) => {
+    const [type, id = ''] = line.split(/\s+/);
+    return uuid === undefined || (type === 'drbd' ? id.padStart(16, '0') !== deviceUuid(uuid) : id !== uuid);
+  });
+  if (foreign !== undefined) return failure('volume-device-has-data', { ...fields, signature: foreign.split(' ')[0]! });
+  const size = await runProgram(['blockdev', '--getsize64', device]);
+  return size.ok ? success({ path: stableName(device), bytes: Number(size.value) }) : size;
+}
+
+/** Makes the disk an empty copy. `isRepeated` accepts metadata that an interrupted call has left without the UUID. */
+export async function createMetadata(
+  node: string,
+  device: string,
+  { minor, uuid }: { readonly minor: number; readonly uuid: string },
+  isRepeated = false,
+): Promise<Result<unknown>> {
+  const meta = ['drbdmeta', '--force', String(minor), 'v08', device, 'internal'] as const;
+  const disk = await examineDisk(node, device, uuid);
+  const isUnnamed =
+    !disk.ok &&
+    isRepeated &&
+    disk.problem.fields['signature'] === 'drbd' &&
+    (await runProgram([...meta, 'read-dev-uuid']).then((read) => read.ok && /^0+$/.test(read.value.trim())));
+  if (!disk.ok && !isUnnamed) return disk;
+  return runEach(runProgram, [
+    ['wipefs', '--all', '--quiet', '--', device],
+    [...meta, 'create-md'],
+    [...meta, 'write-dev-uuid', deviceUuid(uuid)],
+  ]);
+}
+
+/** It leaves any disk alone that does not belong to the volume. */
+export async function wipeDisk(node: string, device: string, uuid: string): Promise<Result<unknown>> {
+  const disk = await examineDisk(node, device, uuid);
+  return disk.ok ? runProgram(['wipefs', '--all', '--quiet', '--', device]) : success(undefined);
+}
+
+export async function listVolumeGroups(): Promise<VolumeGroup[]> {
+  const listed = await runProgram(['vgs', '--noheadings', '--units=b', '--nosuffix', '--options=vg_name,vg_free']);
+  const rows = [...(listed.ok ? listed.value : '').matchAll(/(\S+) +(\d+)/g)];
+  return rows.map(([, name = '', free]) => ({ name, freeBytes: Number(free) }));
+}
+
+export const logicalVolumePath = (group: string, id: string): string => `/dev/${group}/pairbeat-${id}`;
+
+const hasTag = async (path: string, uuid: string): Promise<boolean> => {
+  const tags = await runProgram(['lvs', '--noheadings', '--options=lv_tags', path]);
+  return tags.ok && tags.value.includes(uuid);
+};
+
+/** `path` is `/dev/GROUP/NAME`. The tag lets a repeated call, and the undo, recognize the logical volume. */
+export async function createLogicalVolume(path: string, bytes: number, uuid: string): Promise<Result<unknown>> {
+  if (await hasTag(path, uuid)) return runProgram(['lvchange', '--activate=y', path]);
+  const [, , group = '', name = ''] = path.split('/');
+  const options = ['--yes', '--wipesignatures=y', `--size=${bytes}b`, `--addtag=${uuid}`, `--name=${name}`];
+  return runProgram(['lvcreate', ...options, group]);
+}
+
+export const removeLogicalVolume = async (path: string, uuid: string): Promise<Result<unknown>> =>
+  (await hasTag(path, uuid)) ? runProgram(['lvremove', '--yes', path]) : success(undefined);

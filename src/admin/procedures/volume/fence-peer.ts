@@ -1,0 +1,90 @@
+/** DRBD's fence handler. It runs while a primary without its peer holds all writes, and before such a promotion. */
+import { existsSync, readFileSync } from 'node:fs';
+import { setTimeout as delay } from 'node:timers/promises';
+import { type PairFacts, pairFactsPath, parsePairFacts } from '../../../core/agent-kit/resident.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { type DrbdState, isConnected, isDiskless, isPrimary } from '../../../core/volume/drbd-state.ts';
+import { readDrbdState } from '../../../io/health/drbd.ts';
+import { defaultDirectories } from '../../../protocol/directories.ts';
+import type { NodeStep, StepTable } from '../runner/node-steps.ts';
+
+export interface HandlerParts {
+  state(): DrbdState | undefined;
+  facts(): PairFacts | undefined;
+  /** Succeeds if the peer's copy can no longer be promoted. */
+  outdatePeer(facts: PairFacts): Promise<Result<unknown>>;
+  pause(ms: number): Promise<void>;
+  nowMs(): number;
+}
+
+/** DRBD continues alone after `outdated`. After `refused`, it waits for its peer. */
+export const handlerCodes = { outdated: 4, refused: 20 } as const;
+
+const pollMs = 100;
+/** A promotion must end before the agent's command times out. Held writes can only wait. */
+const limitsMs = { promotion: 20_000, writes: 7 * 86_400_000 } as const;
+
+export async function fencePeer(resource: string, parts: HandlerParts): Promise<number> {
+  const first = parts.state();
+  const endMs = parts.nowMs() + limitsMs[first !== undefined && isPrimary(first) ? 'writes' : 'promotion'];
+  let isOutdated = false;
+  let asking: Promise<unknown> | undefined;
+  for (let state = first; parts.nowMs() < endMs; state = parts.state()) {
+    // A copy that may be stale itself must not declare the other one stale.
+    if (state?.disk !== 'UpToDate' || isConnected(state)) break;
+    const facts = parts.facts();
+    const instance = facts?.instances.find(({ name }) => name === resource);
+    // Only the cluster's primary may continue, unless the administrator has taken the resource over.
+    if (facts !== undefined && instance !== undefined && (instance.role !== 'stopped' || !instance.isManaged)) {
+      if (isOutdated || facts.peerIs === 'ended' || instance.peerStoppedAtVersion !== undefined)
+        return handlerCodes.outdated;
+      // A peer that dies does not answer, so the facts are read meanwhile.
+      if (facts.peerIs === 'up')
+        asking ??= parts.outdatePeer(facts).then(async ({ ok }) => {
+          isOutdated = ok;
+          await parts.pause(5 * pollMs);
+          asking = undefined;
+        });
+    }
+    await parts.pause(pollMs);
+  }
+  return handlerCodes.refused;
+}
+
+export const fenceSteps: StepTable<{ readonly outdate: NodeStep<{ readonly minor: number }> }> = {
+  name: 'volumeFence',
+  on: ({ node }) => ({
+    // One attempt only: a later one could hit this copy just when the primary has died.
+    async outdate({ minor }) {
+      const isSafe = (state = readDrbdState(minor)): boolean =>
+        state === undefined || isDiskless(state.disk) || ['Outdated', 'Inconsistent'].includes(state.disk);
+      const { runProgram } = await import('../init/systemd.ts');
+      if (!isSafe()) await runProgram(['drbdsetup', 'outdate', String(minor)]);
+      return isSafe() ? success(undefined) : failure('procedure-step-failed', { node });
+    },
+  }),
+};
+
+function readFacts(runDir: string): PairFacts | undefined {
+  try {
+    const facts = parsePairFacts(readFileSync(pairFactsPath(runDir), 'utf8'));
+    return facts.ok && existsSync(`/proc/${facts.value.pid}`) ? facts.value : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+export const runFenceHandler = (resource: string, minor: number, runDir: string): Promise<number> =>
+  fencePeer(resource, {
+    state: () => readDrbdState(minor),
+    facts: () => readFacts(runDir),
+    // A takeover waits for this program, and does not need that code.
+    async outdatePeer({ self, peer }) {
+      const { runningPair } = await import('../runner/running-pair.ts');
+      return runningPair({ ...defaultDirectories, runDir }, [self, peer], 'volume')
+        .on(peer, fenceSteps)
+        .outdate({ minor });
+    },
+    pause: delay,
+    nowMs: () => performance.now(),
+  });

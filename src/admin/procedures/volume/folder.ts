@@ -1,0 +1,97 @@
+/** Examines the folder that becomes a volume, and exchanges it for an empty mount point. */
+import { existsSync, lstatSync, opendirSync, readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { makeDirectoryDurably, removeEmptyDirectoryDurably, renameDurably } from '../../../durable/files.ts';
+import { syncFileSystemOf } from '../../../durable/programs.ts';
+import { parseMounts } from '../../../io/health/volumes.ts';
+import { runEach, runProgram } from '../init/systemd.ts';
+
+export interface Content {
+  readonly bytes: number;
+  readonly files: number;
+  readonly uids: readonly number[];
+  readonly gids: readonly number[];
+}
+
+export const isWithin = (path: string, folder: string): boolean => `${path}/`.startsWith(`${folder}/`);
+
+const ancestorsOf = (path: string): string[] => (path === '/' ? [] : [dirname(path), ...ancestorsOf(dirname(path))]);
+
+/** Returns why root cannot safely mount a file system there. */
+function obstacleAt(directory: string): string | undefined {
+  const parents = ancestorsOf(directory).filter(existsSync);
+  const existing = lstatSync(directory, { throwIfNoEntry: false }) === undefined ? parents[0]! : directory;
+  if (!existsSync(existing) || !lstatSync(realpathSync(existing)).isDirectory()) return `${existing} is not a folder`;
+  if (realpathSync(existing) !== existing) return `${existing} leads through a link to ${realpathSync(existing)}`;
+  const foreign = parents.find((parent) => lstatSync(parent).uid !== 0 || (lstatSync(parent).mode & 0o022) !== 0);
+  if (foreign !== undefined) return `a user other than root can change ${foreign}, and could redirect the mount`;
+  const mount = parseMounts(readFileSync('/proc/self/mountinfo', 'utf8')).find(({ path }) => isWithin(path, directory));
+  return mount && `${mount.source} is mounted at ${mount.path}`;
+}
+
+export function checkFolder(node: string, directory: string): Result<void> {
+  const reason = obstacleAt(directory);
+  return reason === undefined ? success(undefined) : failure('volume-folder-unsuitable', { node, directory, reason });
+}
+
+/** A running service may delete files during the walk. */
+export function measureFolder(directory: string): Content {
+  const [uids, gids, linked] = [new Set<number>(), new Set<number>(), new Set<number>()];
+  let [bytes, files] = [0, 0];
+  const pending = [Buffer.from(directory)];
+  for (let path = pending.pop(); path !== undefined; path = pending.pop()) {
+    const entry = lstatSync(path, { throwIfNoEntry: false });
+    if (entry === undefined || linked.has(entry.ino)) continue;
+    if (entry.nlink > 1 && !entry.isDirectory()) linked.add(entry.ino);
+    [bytes, files] = [bytes + 512 * entry.blocks, files + 1];
+    uids.add(entry.uid);
+    gids.add(entry.gid);
+    if (!entry.isDirectory() || !existsSync(path)) continue;
+    // Latin-1 keeps the bytes of a name that is not UTF-8.
+    const folder = opendirSync(path, { encoding: 'latin1' });
+    for (let child = folder.readSync(); child !== null; child = folder.readSync())
+      pending.push(Buffer.concat([path, Buffer.from(`/${child.name}`, 'latin1')]));
+    folder.closeSync();
+  }
+  return { bytes, files, uids: [...uids], gids: [...gids] };
+}
+
+/** Returns the processes that have a file of the folder open. Their later writes would reach only the original. */
+export function processesUsing(directory: string): string[] {
+  const orEmpty = <Value>(read: () => Value): Value | [] => {
+    try {
+      return read();
+    } catch {
+      // The process has ended, or has closed the file.
+      return [];
+    }
+  };
+  return readdirSync('/proc')
+    .filter((pid) => /^\d+$/.test(pid))
+    .flatMap((pid) => {
+      const folder = `/proc/${pid}/fd`;
+      const open = orEmpty(() => readdirSync(folder)).flatMap((fd) => orEmpty(() => readlinkSync(join(folder, fd))));
+      const isUser = open.some((path) => path.startsWith(`${directory}/`));
+      return isUser ? orEmpty(() => `${readFileSync(`/proc/${pid}/comm`, 'utf8').trim()} (pid ${pid})`) : [];
+    });
+}
+
+/** The immutable attribute keeps even root from writing there while nothing is mounted. */
+export async function setAside(directory: string, kept: string): Promise<Result<unknown>> {
+  if (!existsSync(kept)) {
+    makeDirectoryDurably(directory, 0o755);
+    renameDurably(directory, kept);
+  }
+  makeDirectoryDurably(directory, 0o755);
+  return runEach(runProgram, [['chattr', '+i', directory], syncFileSystemOf(directory)]);
+}
+
+export async function putBack(directory: string, kept: string): Promise<Result<unknown>> {
+  if (!existsSync(kept)) return success(undefined);
+  if (existsSync(directory)) {
+    await runProgram(['chattr', '-i', directory]);
+    removeEmptyDirectoryDurably(directory);
+  }
+  return success(renameDurably(kept, directory));
+}

@@ -1,0 +1,126 @@
+/** The work on one host for `pairbeat add volume`. */
+import { existsSync, readFileSync } from 'node:fs';
+import { hostname } from 'node:os';
+import { type Result, success } from '../../../core/base/result.ts';
+import { procDrbd } from '../../../core/volume/drbd-state.ts';
+import { drbdFile, drbdName, drbdText, type VolumeSettings } from '../../../core/volume/settings.ts';
+import { removeDurably, replaceDurably } from '../../../durable/files.ts';
+import { readDrbdState } from '../../../io/health/drbd.ts';
+import { type Argv, type FirewallBlock, findFirewallBlocks } from '../../firewall.ts';
+import type { Incoming } from '../../firewall-rules.ts';
+import { runEach, runProgram } from '../init/systemd.ts';
+import { testPort } from '../postgresql/node/port-test.ts';
+import type { PortTest } from '../postgresql/node/steps.ts';
+import type { NodeStep, StepTable } from '../runner/node-steps.ts';
+import { inOrder } from '../runner/run-procedure.ts';
+import {
+  createLogicalVolume,
+  createMetadata,
+  type Disk,
+  examineDisk,
+  listVolumeGroups,
+  removeLogicalVolume,
+  type VolumeGroup,
+  wipeDisk,
+} from './disks.ts';
+import { checkFolder, putBack, setAside } from './folder.ts';
+import { findMissingSoftware } from './needs.ts';
+
+export interface HostSurvey {
+  readonly missing: readonly string[];
+  /** The numbers of the DRBD devices and the TCP ports that this host uses or has configured. */
+  readonly minors: readonly number[];
+  readonly ports: readonly number[];
+}
+
+type Folders = { readonly directory: string; readonly kept: string };
+
+export interface VolumeSteps {
+  readonly survey: NodeStep<object, HostSurvey>;
+  readonly checkFolder: NodeStep<{ readonly directory: string }>;
+  readonly examineDisk: NodeStep<{ readonly device: string; readonly uuid?: string }, Disk>;
+  readonly volumeGroups: NodeStep<object, readonly VolumeGroup[]>;
+  /** Returns the name of each ID that has one. */
+  readonly namesOf: NodeStep<
+    { readonly database: 'passwd' | 'group'; readonly ids: readonly number[] },
+    Readonly<Record<string, string>>
+  >;
+  readonly findBlocks: NodeStep<{ readonly link: Incoming }, readonly FirewallBlock[]>;
+  readonly changeFirewall: NodeStep<{ readonly commands: readonly Argv[] }>;
+  readonly testPort: NodeStep<PortTest, { readonly reached: readonly boolean[] }>;
+  readonly createLogicalVolume: NodeStep<VolumeSettings & { readonly bytes: number }, unknown>;
+  /** Starts DRBD outside the cluster, on an empty copy. */
+  readonly bringUp: NodeStep<VolumeSettings & { readonly isRepeated: boolean }, unknown>;
+  readonly takeDown: NodeStep<VolumeSettings, unknown>;
+  /** Makes the disk blank again, or removes the logical volume. */
+  readonly wipe: NodeStep<VolumeSettings, unknown>;
+  readonly setAside: NodeStep<Folders, unknown>;
+  readonly putBack: NodeStep<Folders, unknown>;
+}
+
+const numbersIn = (text: string, pattern: RegExp, base = 10): number[] =>
+  [...text.matchAll(pattern)].map(([, digits = '']) => Number.parseInt(digits, base));
+
+async function survey(): Promise<HostSurvey> {
+  const read = (...paths: string[]): string =>
+    paths
+      .filter(existsSync)
+      .map((path) => readFileSync(path, 'utf8'))
+      .join('\n');
+  const missing = await findMissingSoftware();
+  const dumped = await runProgram(['drbdadm', 'dump', 'all']);
+  const configured = dumped.ok ? dumped.value : '';
+  const listening = numbersIn(read('/proc/net/tcp', '/proc/net/tcp6'), /:([\dA-F]{4}) 0+:0000 0A /g, 16);
+  return {
+    missing,
+    minors: [...numbersIn(read(procDrbd), /^ *(\d+): cs:(?!Unconfigured)/gm), ...numbersIn(configured, /minor (\d+)/g)],
+    ports: [...listening, ...numbersIn(configured, /address.*:(\d+);/g)],
+  };
+}
+
+async function takeDown({ minor }: VolumeSettings): Promise<Result<unknown>> {
+  const down =
+    readDrbdState(minor) === undefined ? undefined : await runProgram(['drbdsetup', 'down', drbdName(minor)]);
+  return down?.ok === false ? down : success(removeDurably(drbdFile(minor)));
+}
+
+export const volumeSteps: StepTable<VolumeSteps> = {
+  name: 'volume',
+  on: ({ node }) => ({
+    survey: async () => success(await survey()),
+    checkFolder: async ({ directory }) => checkFolder(node, directory),
+    examineDisk: ({ device, uuid }) => examineDisk(node, device, uuid),
+    volumeGroups: async () => success(await listVolumeGroups()),
+    async namesOf({ database, ids }) {
+      const names: Record<string, string> = {};
+      for (const id of ids) {
+        const entry = await runProgram(['getent', database, String(id)]);
+        if (entry.ok) names[id] = entry.value.split(':')[0] ?? '';
+      }
+      return success(names);
+    },
+    findBlocks: async ({ link }) => success(await findFirewallBlocks([link])),
+    changeFirewall: ({ commands }) => runEach(runProgram, commands),
+    testPort: async (test) => success(await testPort(test)),
+    createLogicalVolume: ({ disks, bytes, uuid }) => createLogicalVolume(disks[node]!, bytes, uuid),
+    bringUp: (settings) =>
+      inOrder(
+        () => runProgram(['modprobe', 'drbd']),
+        () => takeDown(settings),
+        () => createMetadata(node, settings.disks[node]!, settings, settings.isRepeated),
+        async () => {
+          replaceDurably(drbdFile(settings.minor), drbdText(settings, { node, hostname: hostname() }), 0o600);
+          return runProgram(['drbdadm', 'up', drbdName(settings.minor)]);
+        },
+      ),
+    takeDown,
+    wipe: (settings) =>
+      inOrder(
+        () => takeDown(settings),
+        () => wipeDisk(node, settings.disks[node]!, settings.uuid),
+        () => removeLogicalVolume(settings.disks[node]!, settings.uuid),
+      ),
+    setAside: ({ directory, kept }) => setAside(directory, kept),
+    putBack: ({ directory, kept }) => putBack(directory, kept),
+  }),
+};

@@ -1,0 +1,23 @@
+/** Finds the software that a volume needs and this host lacks. */
+import { existsSync, readFileSync } from 'node:fs';
+import { procDrbd } from '../../../core/volume/drbd-state.ts';
+import { runProgram } from '../init/systemd.ts';
+
+const packages = { drbdadm: 'drbd-utils', 'mkfs.ext4': 'e2fsprogs', fuser: 'psmisc', rsync: 'rsync' } as const;
+
+async function moduleVersion(): Promise<string | undefined> {
+  if (existsSync(procDrbd)) return /^version: (\S+)/.exec(readFileSync(procDrbd, 'utf8'))?.[1];
+  const shown = await runProgram(['modinfo', '--field=version', 'drbd']);
+  return shown.ok ? shown.value.trim() : undefined;
+}
+
+export async function findMissingSoftware(): Promise<string[]> {
+  const isInstalled = (program: string): boolean =>
+    ['/usr/sbin', '/usr/bin', '/sbin', '/bin'].some((folder) => existsSync(`${folder}/${program}`));
+  const missing = Object.entries(packages).flatMap(([program, name]) =>
+    isInstalled(program) ? [] : `the package ${name}`,
+  );
+  const version = await moduleVersion();
+  if (version?.startsWith('8.4.')) return missing;
+  return [...missing, version ? `DRBD 8.4 (its kernel module is ${version})` : 'the kernel module drbd'];
+}

@@ -1,0 +1,37 @@
+/** Reads the state of a device from /proc/drbd, in the format of the kernel's DRBD 8.4. */
+
+export interface DrbdState {
+  readonly connection: string;
+  readonly role: string;
+  readonly peerRole: string;
+  readonly disk: string;
+  readonly peerDisk: string;
+  /** `C` for synchronous replication. It is empty without a connection. */
+  readonly protocol: string;
+  readonly outOfSyncBytes: number;
+  readonly syncedPercent?: number;
+}
+
+export const procDrbd: string = '/proc/drbd';
+
+/** Returns undefined if the device is not configured. */
+export function parseDrbdState(text: string, minor: number): DrbdState | undefined {
+  const section = text.split(/^(?= *\d+: cs:)/m).find((one) => Number.parseInt(one, 10) === minor) ?? '';
+  const words = /cs:(\w+) ro:(\w+)\/(\w+) ds:(\w+)\/(\w+) ([ABC]?)/.exec(section);
+  if (words === null) return undefined;
+  const [, connection = '', role = '', peerRole = '', disk = '', peerDisk = '', protocol = ''] = words;
+  const percent = /sync'ed: *(\d+)/.exec(section)?.[1];
+  const outOfSyncBytes = 1024 * Number(/ oos:(\d+)/.exec(section)?.[1] ?? 0);
+  const state = { connection, role, peerRole, disk, peerDisk, protocol, outOfSyncBytes };
+  return percent === undefined ? state : { ...state, syncedPercent: Number(percent) };
+}
+
+export const isPrimary = ({ role }: DrbdState): boolean => role === 'Primary';
+
+/** DRBD knows the peer's role exactly as long as it has a connection. */
+export const isConnected = ({ peerRole }: DrbdState): boolean => peerRole !== 'Unknown';
+
+export const isDiskless = (disk: string): boolean => disk === 'Diskless' || disk === 'Failed';
+
+export const isInSync = (state: DrbdState): boolean =>
+  isConnected(state) && state.disk === 'UpToDate' && state.peerDisk === 'UpToDate';

@@ -1,0 +1,126 @@
+/** The parameters of `ocf:pairbeat:Volume`, and the names and the DRBD configuration that follow from them. */
+
+export const volumeAgent: string = 'ocf:pairbeat:Volume';
+
+export interface VolumeSettings {
+  readonly directory: string;
+  readonly minor: number;
+  readonly port: number;
+  /** That of the file system. Its first half is DRBD's device UUID, so the volume's disks can be told from all others. */
+  readonly uuid: string;
+  readonly secret: string;
+  /** The block device of each node. */
+  readonly disks: Readonly<Record<string, string>>;
+  /** The address of each node. */
+  readonly hosts: Readonly<Record<string, string>>;
+}
+
+/** These characters need no quotes in DRBD's file, in a unit or in a shell. */
+export const isPlainPath = (path: string): boolean =>
+  path.length <= 255 && /^(\/[\p{L}\p{N}_.:@+=-]+)+$/u.test(path) && !/\/\.\.?(\/|$)/.test(path);
+
+const byNode = (text: string): Record<string, string> =>
+  Object.fromEntries((text.match(/\S+/g) ?? []).map((entry) => entry.split(/=(.*)/).slice(0, 2)));
+
+export const byNodeText = (values: Readonly<Record<string, string>>): string =>
+  Object.entries(values)
+    .map(([node, value]) => `${node}=${value}`)
+    .join(' ');
+
+export function settingsOf(values: Readonly<Record<string, string | undefined>>): VolumeSettings {
+  const { directory = '', minor, port, uuid = '', secret = '', disks = '', hosts = '' } = values;
+  const numbers = { minor: Number(minor || Number.NaN), port: Number(port) };
+  return { directory, ...numbers, uuid, secret, disks: byNode(disks), hosts: byNode(hosts) };
+}
+
+export const parametersOf = (settings: VolumeSettings): Record<string, string> => ({
+  ...settings,
+  minor: String(settings.minor),
+  port: String(settings.port),
+  disks: byNodeText(settings.disks),
+  hosts: byNodeText(settings.hosts),
+});
+
+/** Returns a sentence about the first invalid parameter. */
+export function settingsFault({
+  directory,
+  minor,
+  port,
+  uuid,
+  secret,
+  disks,
+  hosts,
+}: VolumeSettings): string | undefined {
+  const hasTwo = (values: object, isValid: (value: string) => boolean): boolean =>
+    Object.keys(values).length === 2 &&
+    Object.entries(values).every(([node, value = '']) => /^[\w.-]+$/.test(node) && node in disks && isValid(value));
+  const rules: [boolean, string][] = [
+    [isPlainPath(directory), 'directory must be a full path without spaces.'],
+    [minor >= 0 && minor < 2 ** 20, 'minor must be a number below 1048576.'],
+    [port >= 1 && port <= 65_535, 'port must be from 1 to 65535.'],
+    [/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/.test(uuid), 'uuid must be the UUID of the file system.'],
+    [/^\w{16,63}$/.test(secret), 'secret must have 16 to 63 letters and digits.'],
+    [hasTwo(disks, isPlainPath), 'disks must be NODE=DEVICE for both nodes.'],
+    [hasTwo(hosts, (ip) => /^[\da-f:.]+$/i.test(ip)), 'hosts must be NODE=ADDRESS for both nodes.'],
+  ];
+  return rules.find(([holds]) => !holds)?.[1];
+}
+
+export const drbdName = (minor: number): string => `pairbeat-${minor}`;
+export const drbdDevice = (minor: number): string => `/dev/drbd${minor}`;
+export const drbdFile = (minor: number): string => `/etc/drbd.d/${drbdName(minor)}.res`;
+export const deviceUuid = (uuid: string): string => uuid.replaceAll('-', '').slice(0, 16);
+export const scoreAttribute = (resource: string): string => `master-${resource}`;
+
+/**
+ * The files that last until the instance stops.
+ * - `attached`: the disk has worked since the start, so a missing disk has failed and is not attached again.
+ * - `diverged`: DRBD has refused a connection, because both copies have writes of their own.
+ * - `force`: the next promotion accepts a copy that may be stale.
+ * - `grant`: it names the daemon's incarnation in which this copy was last seen connected and current.
+ */
+export const markerNames = ['grant', 'force', 'attached', 'diverged'] as const;
+export type MarkerName = (typeof markerNames)[number];
+export const markerPath = (runDir: string, minor: number, name: MarkerName): string =>
+  `${runDir}/volume/${minor}.${name}`;
+
+export interface DrbdHost {
+  readonly node: string;
+  /** DRBD finds its section by the output of `uname -n`. */
+  readonly hostname: string;
+  /** Without them, writes continue when the peer is lost. That suits only the set-up, when the original still counts. */
+  readonly handlers?: Readonly<Record<'fence-peer' | 'split-brain', readonly string[]>>;
+}
+
+/** DRBD gives a handler to the shell. */
+const handlerText = (argv: readonly string[]): string =>
+  JSON.stringify(argv.map((word) => `'${word.replaceAll("'", "'\\''")}'`).join(' '));
+
+/** It also sets some defaults, so that the section `common` of the host's own files cannot weaken them. */
+export function drbdText({ minor, port, secret, disks, hosts }: VolumeSettings, host: DrbdHost): string {
+  const sections = Object.entries(hosts).map(([node, ip]) => {
+    const address = ip.includes(':') ? `ipv6 [${ip}]` : ip;
+    return `  on ${node === host.node ? host.hostname : node} { disk "${disks[node]}"; address ${address}:${port}; }`;
+  });
+  const handlers = Object.entries(host.handlers ?? {}).map(([name, argv]) => `    ${name} ${handlerText(argv)};\n`);
+  return `# Pairbeat writes this file from the resource's parameters, and overwrites every change.
+resource ${drbdName(minor)} {
+  device minor ${minor};
+  meta-disk internal;
+  net {
+    protocol C; allow-two-primaries no; on-congestion block;
+    cram-hmac-alg sha256; shared-secret "${secret}";
+    after-sb-0pri disconnect; after-sb-1pri disconnect; after-sb-2pri disconnect;
+    timeout 25; ko-count 16; ping-int 3; ping-timeout 20; connect-int 3; socket-check-timeout 5; max-buffers 8000;
+  }
+  disk {
+    fencing ${host.handlers === undefined ? 'resource-only' : 'resource-and-stonith'};
+    on-io-error detach; disk-flushes yes; md-flushes yes;
+    c-plan-ahead 20; c-fill-target 1M; c-min-rate 10M; c-max-rate 400M;
+  }
+  handlers {
+${handlers.join('')}  }
+${sections.join('\n')}
+}
+`;
+}
