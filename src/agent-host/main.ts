@@ -15,6 +15,7 @@
 import { randomBytes } from 'node:crypto';
 import { existsSync, mkdirSync, rmSync } from 'node:fs';
 import { setTimeout as delay } from 'node:timers/promises';
+import { typesOfProvider } from '../../resource-agents/registry.ts';
 import type { Problem } from '../core/base/result.ts';
 import type { StopOrderTable } from '../core/config/resources/stop-order.ts';
 import type { WatchdogView } from '../core/config/runtime/watchdog.ts';
@@ -98,7 +99,8 @@ export async function runAgentHost(runDir: string, runtimeUnitDir = runtimeUnitD
   const predecessor = await takeOverFromPredecessor(files, log);
   killFenceProgramsOfPredecessor(files, log);
   // A daemon finds this process through this file. The start time tells it from a later process with the same ID.
-  replacePlainFile(files.identity, JSON.stringify({ pid: process.pid, startTime: startTime() }), 0o600);
+  const identity = { pid: process.pid, startTime: startTime(), agents: typesOfProvider('pairbeat') };
+  replacePlainFile(files.identity, JSON.stringify(identity), 0o600);
   serve(files, existsSync(runtimeUnitDir) ? { runtimeUnitDir, runDir } : undefined, predecessor, log);
 }
 

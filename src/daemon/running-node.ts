@@ -13,6 +13,7 @@ import { isHostRunning } from '../io/agent-host/host-launch.ts';
 import { endProcess } from '../io/system/end-process.ts';
 import { notifyServiceManager } from '../io/system/notify.ts';
 import type { ControlServer } from './control/control-server.ts';
+import { followDrbd } from './health/drbd-reports.ts';
 import { NodeComponents } from './node-components.ts';
 import { openControlSockets, openFifo, removePlannerSockets } from './node-interfaces.ts';
 import type { NodeParts } from './node-parts.ts';
@@ -32,6 +33,7 @@ export class RunningNode {
   readonly #components: NodeComponents;
   #control: ControlServer | undefined;
   #closeFifo = (): void => {};
+  #stopDrbdReports = (): void => {};
   #booted = false;
   #stopAsked = false;
 
@@ -104,6 +106,7 @@ export class RunningNode {
     components.readiness.begin();
     components.diskFencing.open();
     components.hostWatch.begin();
+    this.#stopDrbdReports = followDrbd(components.activity, { ...this.#parts, driver: components.driver });
     void components.watchdog.test.resume();
     this.#closeFifo = openFifo(this.#parts, components);
     void components.alerts.open();
@@ -159,6 +162,7 @@ export class RunningNode {
     components.requests.close();
     components.checks.close();
     components.hostWatch.close();
+    this.#stopDrbdReports();
     components.units?.close();
     components.readiness.close();
     components.notifier.stop();

@@ -71,6 +71,7 @@ import { simulateMessages } from './simulate.ts';
 import { storageMessages } from './storage.ts';
 import type { MessageTemplate } from './template.ts';
 import { unitGuardMessages } from './unit-guard.ts';
+import { volumeMessages } from './volumes.ts';
 import { watchdogTestMessages } from './watchdog-test.ts';
 import { webServerMessages } from './web-server.ts';
 import { witnessMessages } from './witness.ts';
@@ -115,6 +116,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Commands that change both hosts': procedureMessages,
   'Files that are kept equal': keptFileMessages,
   'Adding and removing resources': resourceTaskMessages,
+  'Adding a volume': volumeMessages,
   'Replacing a host': replaceMessages,
   'Setting up alerts and the web page': alertAndWebSetupMessages,
   'Readiness checks': readinessMessages,

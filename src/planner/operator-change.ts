@@ -89,7 +89,9 @@ function rootOnlyText(written: RawElement): string {
   const nodes = sections.flatMap(({ name, children }) => (name === 'nodes' ? children : []));
   const databases = sections
     .flatMap((section) => elementsIn(section))
-    .filter(({ attributes: { provider, type } }) => provider === 'pairbeat' && type === 'PostgreSQL')
+    .filter(
+      ({ attributes: { provider, type } }) => provider === 'pairbeat' && (type === 'PostgreSQL' || type === 'Volume'),
+    )
     .map(idOf);
   // A higher `admin_epoch` beats every version of the peer, and `execution-date` replaces the clock in rules.
   const { admin_epoch: adminEpoch = '0', 'execution-date': date } = root.attributes;

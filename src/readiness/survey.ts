@@ -23,7 +23,7 @@ export async function surveyHost(request: CheckRequest): Promise<Host> {
 
 function mountsOf({ resources, directories }: CheckRequest): string[] {
   return resources.flatMap(({ agent, kind, instance, parameters, args }) => {
-    if (!/(^|:)Filesystem$/.test(agent)) return [];
+    if (!/(^|:)Filesystem$|^ocf:pairbeat:Volume$/.test(agent)) return [];
     const stored = kind === 'ocf' ? readOcfParameters(directories.haDir, agent, instance) : undefined;
     return (stored?.ok ? stored.value : parameters)['directory'] ?? args[1] ?? [];
   });

@@ -30,7 +30,7 @@ export function realProbes({ engine, host, directories, crm }: RealProbeParts, v
         .flatMap(({ configuration }) => configuration.resources)
         .some(({ type, args }) => {
           if ([type, ...args].some((word) => word.endsWith(unit))) return true;
-          const words = type.endsWith('Filesystem') ? JSON.stringify([args, crm?.calls]) : '';
+          const words = /(Filesystem|:Volume)$/.test(type) ? JSON.stringify([args, crm?.calls]) : '';
           return words.includes(`${path}"`) || words.includes(`${path}/"`);
         });
     },

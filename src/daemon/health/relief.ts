@@ -127,13 +127,13 @@ function mustLeave(node: NodeState, group: GroupState, { kind }: Symptom): boole
 
 /**
  * Leaves out what does not speak against an attempt: the peer's failed stops, which fencing ends, and a failed device,
- * which is retried. PostgreSQL's replica is judged by its promotion score, which outlasts the stream from a sick primary.
+ * which is retried. A replica of PostgreSQL or DRBD is judged by its promotion score, which outlasts the stream from a sick primary.
  */
 function asIfFenced(node: NodeState): NodeState {
   const { peer, fencing, attributes, groups } = node;
   const reports = groups
     .flatMap(({ configuration }) => configuration.resources)
-    .flatMap(({ type, written }) => (type === 'ocf:pairbeat:PostgreSQL' ? [replicationAttribute(written)] : []));
+    .flatMap(({ type, written }) => (/:(PostgreSQL|Volume|drbd)$/.test(type) ? [replicationAttribute(written)] : []));
   const others = (values: ReadonlyMap<string, string>): Map<string, string> =>
     new Map([...values].filter(([name]) => !reports.includes(name)));
   const devices: NodeState['fencing']['devices'] = new Map();

@@ -62,7 +62,7 @@ function builtInMetadata(provider: string, type: string): AgentMetadata | undefi
   const agent = agentOfProvider(provider, type);
   const metadata = agent === undefined ? undefined : parseAgentMetadata(metaData(agent.description));
   if (agent === undefined || metadata === undefined) return undefined;
-  if (provider === 'pacemaker' || type === 'PostgreSQL')
+  if (provider === 'pacemaker' || type === 'PostgreSQL' || type === 'Volume')
     return { ...metadata, faultIn: (values) => parameterFault(agent, values) };
   if (type !== 'IPv6addr') return metadata;
   // The address is `ipv6addr`, as for the stock agent of this name, or `ip`. The parameter check requires one of them.

@@ -39,7 +39,7 @@ export async function isStartedByCluster(line: string, { services, resources }: 
   if (owners.length === 0 || /heartbeat|pairbeat|docker|containerd|libpod/.test(owners.join())) return true;
   // An agent that uses su leaves its server in a login session.
   const hasAgents = resources.some(
-    ({ id, agent }) => !/IP(v6)?addr|Filesystem|stonith/.test(agent) && !services.some((one) => one.id === id),
+    ({ id, agent }) => !/IP(v6)?addr|Filesystem|:Volume$|stonith/.test(agent) && !services.some((one) => one.id === id),
   );
   if (hasAgents && owners.every((unit) => unit.endsWith('.scope'))) return true;
   const units = services.flatMap(({ unit, properties }) => properties.get('Id') ?? unit);

@@ -38,7 +38,7 @@ export type AddOutcome =
   | { readonly outcome: 'already-set-up'; readonly service?: Service }
   | { readonly outcome: 'unfinished' };
 
-function checkPair({ cluster, fencing, witness }: StatusReport, cib: Cib): Result<void> {
+export function checkPair({ cluster, fencing, witness }: StatusReport, cib: Cib): Result<void> {
   const nodes = cluster?.nodes ?? [];
   const property = (name: string): boolean | undefined => parseBoolean(valueIn(cib.configuration.properties, name));
   for (const { name: node, online, standby, maintenance } of nodes) {

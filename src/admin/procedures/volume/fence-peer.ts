@@ -28,7 +28,7 @@ export async function fencePeer(resource: string, parts: HandlerParts): Promise<
   const first = parts.state();
   const endMs = parts.nowMs() + limitsMs[first !== undefined && isPrimary(first) ? 'writes' : 'promotion'];
   let isOutdated = false;
-  let asking: Promise<unknown> | undefined;
+  let isAsking = false;
   for (let state = first; parts.nowMs() < endMs; state = parts.state()) {
     // A copy that may be stale itself must not declare the other one stale.
     if (state?.disk !== 'UpToDate' || isConnected(state)) break;
@@ -39,12 +39,14 @@ export async function fencePeer(resource: string, parts: HandlerParts): Promise<
       if (isOutdated || facts.peerIs === 'ended' || instance.peerStoppedAtVersion !== undefined)
         return handlerCodes.outdated;
       // A peer that dies does not answer, so the facts are read meanwhile.
-      if (facts.peerIs === 'up')
-        asking ??= parts.outdatePeer(facts).then(async ({ ok }) => {
+      if (facts.peerIs === 'up' && !isAsking) {
+        isAsking = true;
+        void parts.outdatePeer(facts).then(async ({ ok }) => {
           isOutdated = ok;
           await parts.pause(5 * pollMs);
-          asking = undefined;
+          isAsking = false;
         });
+      }
     }
     await parts.pause(pollMs);
   }

@@ -5,12 +5,11 @@ import { type Result, success } from '../../../core/base/result.ts';
 import { procDrbd } from '../../../core/volume/drbd-state.ts';
 import { drbdFile, drbdName, drbdText, type VolumeSettings } from '../../../core/volume/settings.ts';
 import { removeDurably, replaceDurably } from '../../../durable/files.ts';
+import { hasAgent } from '../../../io/agent-host/known-agents.ts';
 import { readDrbdState } from '../../../io/health/drbd.ts';
 import { type Argv, type FirewallBlock, findFirewallBlocks } from '../../firewall.ts';
 import type { Incoming } from '../../firewall-rules.ts';
 import { runEach, runProgram } from '../init/systemd.ts';
-import { testPort } from '../postgresql/node/port-test.ts';
-import type { PortTest } from '../postgresql/node/steps.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import {
@@ -28,6 +27,7 @@ import { findMissingSoftware } from './needs.ts';
 
 export interface HostSurvey {
   readonly missing: readonly string[];
+  readonly hasAgent: boolean;
   /** The numbers of the DRBD devices and the TCP ports that this host uses or has configured. */
   readonly minors: readonly number[];
   readonly ports: readonly number[];
@@ -47,7 +47,6 @@ export interface VolumeSteps {
   >;
   readonly findBlocks: NodeStep<{ readonly link: Incoming }, readonly FirewallBlock[]>;
   readonly changeFirewall: NodeStep<{ readonly commands: readonly Argv[] }>;
-  readonly testPort: NodeStep<PortTest, { readonly reached: readonly boolean[] }>;
   readonly createLogicalVolume: NodeStep<VolumeSettings & { readonly bytes: number }, unknown>;
   /** Starts DRBD outside the cluster, on an empty copy. */
   readonly bringUp: NodeStep<VolumeSettings & { readonly isRepeated: boolean }, unknown>;
@@ -61,7 +60,7 @@ export interface VolumeSteps {
 const numbersIn = (text: string, pattern: RegExp, base = 10): number[] =>
   [...text.matchAll(pattern)].map(([, digits = '']) => Number.parseInt(digits, base));
 
-async function survey(): Promise<HostSurvey> {
+async function survey(runDir: string): Promise<HostSurvey> {
   const read = (...paths: string[]): string =>
     paths
       .filter(existsSync)
@@ -73,6 +72,7 @@ async function survey(): Promise<HostSurvey> {
   const listening = numbersIn(read('/proc/net/tcp', '/proc/net/tcp6'), /:([\dA-F]{4}) 0+:0000 0A /g, 16);
   return {
     missing,
+    hasAgent: hasAgent(runDir, 'Volume'),
     minors: [...numbersIn(read(procDrbd), /^ *(\d+): cs:(?!Unconfigured)/gm), ...numbersIn(configured, /minor (\d+)/g)],
     ports: [...listening, ...numbersIn(configured, /address.*:(\d+);/g)],
   };
@@ -86,8 +86,8 @@ async function takeDown({ minor }: VolumeSettings): Promise<Result<unknown>> {
 
 export const volumeSteps: StepTable<VolumeSteps> = {
   name: 'volume',
-  on: ({ node }) => ({
-    survey: async () => success(await survey()),
+  on: ({ node, runDir }) => ({
+    survey: async () => success(await survey(runDir)),
     checkFolder: async ({ directory }) => checkFolder(node, directory),
     examineDisk: ({ device, uuid }) => examineDisk(node, device, uuid),
     volumeGroups: async () => success(await listVolumeGroups()),
@@ -101,7 +101,6 @@ export const volumeSteps: StepTable<VolumeSteps> = {
     },
     findBlocks: async ({ link }) => success(await findFirewallBlocks([link])),
     changeFirewall: ({ commands }) => runEach(runProgram, commands),
-    testPort: async (test) => success(await testPort(test)),
     createLogicalVolume: ({ disks, bytes, uuid }) => createLogicalVolume(disks[node]!, bytes, uuid),
     bringUp: (settings) =>
       inOrder(

@@ -5,6 +5,7 @@ import type { Session } from '../session.ts';
 import { addFiles } from './add-files.ts';
 import { addPostgresql } from './add-postgresql.ts';
 import { addAddress, addService } from './add-resources.ts';
+import { addVolume } from './add-volume.ts';
 import { addAlert } from './alert-commands.ts';
 import { addFencing } from './fencing.ts';
 import { declareTask, type TaskCommand, withTaskOptions } from './task-command.ts';
@@ -14,6 +15,7 @@ const kinds: Readonly<Record<string, TaskCommand>> = {
   service: addService,
   address: addAddress,
   postgresql: addPostgresql,
+  volume: addVolume,
   files: addFiles,
   alert: addAlert,
   web: addWeb,

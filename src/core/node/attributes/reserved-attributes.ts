@@ -46,7 +46,9 @@ function isScoreOfDatabase(
         configuration: {
           resources: [agent],
         },
-      }) => agent?.type === 'ocf:pairbeat:PostgreSQL' && [key, agent.written, namesAtPeer[key]].includes(resource),
+      }) =>
+        /^ocf:pairbeat:(PostgreSQL|Volume)$/.test(agent?.type ?? '') &&
+        [key, agent?.written, namesAtPeer[key]].includes(resource),
     )
   );
 }

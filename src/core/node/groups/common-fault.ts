@@ -13,7 +13,7 @@ const movePauses: BackOff = { firstUs: 600 * usPerSecond, longestUs: 86_400 * us
 
 /** These agents serve no client by themselves, so moving them without their service interrupts nothing. */
 const supportingAgents =
-  /(^|:)(IPaddr2?|IPv6addr|IPsrcaddr|Route|SendArp|portblock|Filesystem|LVM(-activate)?|Raid1|drbd(disk)?|MailTo|Delay)$/;
+  /(^|:)(IPaddr2?|IPv6addr|IPsrcaddr|Route|SendArp|portblock|Filesystem|Volume|LVM(-activate)?|Raid1|drbd(disk)?|MailTo|Delay)$/;
 
 export const isServiceAgent = (agent: string): boolean => !supportingAgents.test(agent);
 

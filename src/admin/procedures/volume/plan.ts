@@ -1,0 +1,58 @@
+/** The request and the plan of `pairbeat add volume`, and the plan's text. */
+import type { VolumeSettings } from '../../../core/volume/settings.ts';
+import type { FirewallBlock } from '../../firewall.ts';
+import type { Both } from '../runner/running-pair.ts';
+import type { Summary } from '../runner/task.ts';
+import { sizeText } from './disks.ts';
+
+export type DiskRequest =
+  | { readonly devices: Both<string> }
+  | { readonly bytes: number; readonly volumeGroup?: string | undefined };
+
+export interface VolumeRequest {
+  readonly directory: string;
+  readonly disk: DiskRequest;
+  readonly with?: string | undefined;
+}
+
+export interface VolumePlan {
+  readonly id: string;
+  readonly settings: VolumeSettings;
+  /** The first one has the data. */
+  readonly nodes: Both<string>;
+  /** The group or single resource that uses the folder, and its primitives. */
+  readonly user: string;
+  readonly members: readonly string[];
+  readonly diskBytes: Both<number>;
+  readonly isLogical: boolean;
+  readonly content: { readonly bytes: number; readonly files: number };
+  /** The path at which each host keeps its original folder. */
+  readonly kept: string;
+  readonly blocks: Both<readonly FirewallBlock[]>;
+}
+
+/** The comparison reads both copies. The rest is for stopping and starting. */
+const stopSeconds = ({ bytes, files }: VolumePlan['content']): number => Math.ceil(15 + bytes / 50e6 + files / 2000);
+
+export function describePlan(plan: VolumePlan): Summary {
+  const { id, settings, nodes, user, diskBytes, isLogical, content, kept } = plan;
+  const { directory, disks, hosts, port } = settings;
+  const [here, there] = nodes;
+  const [bytes, seconds] = [Math.min(...diskBytes), stopSeconds(content)];
+  const unused = Math.max(...diskBytes) - bytes;
+  const duration = seconds < 120 ? `${seconds} s` : `${Math.ceil(seconds / 60)} minutes`;
+  const diskList = nodes.map((node) => `${disks[node]} on ${node}`).join(' and ');
+  return {
+    lines: [
+      `${directory} becomes the volume ${id} of ${sizeText(bytes)}, and ${user} starts only after it is mounted.`,
+      isLogical ? `The logical volumes ${diskList} are created.` : `${diskList} are overwritten.`,
+      ...(unused > bytes / 100
+        ? [`The disks differ in size, so ${sizeText(unused)} of the larger one stay unused.`]
+        : []),
+      `The content on ${here} is copied (${sizeText(content.bytes)} in ${content.files} files and folders). The content on ${there} is not used. Both hosts keep their original as ${kept}.`,
+      `${user} stops for about ${duration} while the copy is verified, if the disks read 100 MB/s. Until then it cannot fail over, because only ${here} has the data.`,
+      `DRBD replicates between ${hosts[here]} and ${hosts[there]}, on TCP port ${port}. The hosts authenticate each other, but the traffic is not encrypted.`,
+    ],
+    data: { id, directory, with: user, disks, hosts, port, bytes, kept, stopSeconds: seconds, isEncrypted: false },
+  };
+}
