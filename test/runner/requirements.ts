@@ -4,6 +4,7 @@ import { spawnSync } from 'node:child_process';
 import { findCommand } from '../../src/demo/lab/enter.ts';
 import { firstStableRelease, oldestRelease, previousRelease, whyNoRelease } from '../support/release-sources.ts';
 import { whyNoHosts } from '../system/hosts/enter.ts';
+import { whyNoKernels } from '../system/hosts/kernels/image.ts';
 import { whyNoLab } from '../system/lab/program.ts';
 import { whyNoHeartbeat3 } from './heartbeat3.ts';
 import { describeMissing, installMissing, type SystemFiles } from './system-packages.ts';
@@ -42,6 +43,7 @@ const table = {
     },
     whyNot: whyNoHosts,
   },
+  kernels: { purpose: 'An x86-64 machine with /dev/net/tun, for hosts with their own kernels', whyNot: whyNoKernels },
   rpm: { purpose: 'The tools that build and check an RPM', files: { rpmbuild: 'rpm', rpmlint: 'rpmlint' } },
   compiler: {
     purpose: 'A C compiler, for the simulated watchdog',

@@ -74,7 +74,7 @@ export function earlierPackage(file: string | undefined): string {
   return existing(file ?? previousPackage());
 }
 
-function skipIf(reason: string | undefined): void {
+export function skipIf(reason: string | undefined): void {
   if (reason === undefined) return;
   report({ name: 'the tests on whole hosts', outcome: 'skipped', detail: reason });
   process.exit(exitCode());

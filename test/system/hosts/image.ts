@@ -48,7 +48,7 @@ function mirror(): string[] {
 }
 
 /** Runs the installation in namespaces, which take its mounts with them. */
-function build(target: string, what: string, command: (folder: string) => string[]): void {
+export function build(target: string, what: string, command: (folder: string) => string[]): void {
   process.stderr.write(`Installing ${what} into ${target} for the test hosts. This is done once and takes minutes.\n`);
   createOnce(target, (folder) => {
     const argv = ['--mount', '--pid', '--fork', '--kill-child', '--mount-proc', ...command(folder)];

@@ -123,6 +123,19 @@ export class Network {
     });
   }
 
+  /** Adds the cables of a host with its own kernel, and returns their devices. Such a host never loses the carrier. */
+  attachTaps(host: number): Promise<string[]> {
+    return this.#inOrder(async () => {
+      const taps = links.flatMap((link) => [
+        `tuntap add ${portOf(host, link)} mode tap`,
+        `link set ${portOf(host, link)} master ${switchOf(link)}`,
+      ]);
+      await ip([...taps, ...this.#portSettings(host)]);
+      this.#attached.add(host);
+      return links.map((link) => portOf(host, link));
+    });
+  }
+
   detach(host: number): Promise<void> {
     return this.#inOrder(async () => {
       if (!this.#attached.delete(host)) return;

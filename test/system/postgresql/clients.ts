@@ -3,7 +3,7 @@
  * that server permits it, and one only asks whether it would, because a commit may wait for a long time.
  */
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Host } from '../hosts/host.ts';
+import type { AnyHost } from '../hosts/any-host.ts';
 import type { WritablePeriod, Write } from './judge.ts';
 import { serviceAddress } from './pair.ts';
 import { Session } from './session.ts';
@@ -30,7 +30,7 @@ export class Clients {
   #lastNumber: number = 0;
   #isStopped: boolean = false;
 
-  constructor(hosts: readonly Host[], meanPauseMs: number = pauseMs) {
+  constructor(hosts: readonly AnyHost[], meanPauseMs: number = pauseMs) {
     for (const address of [serviceAddress, serviceAddress, serviceAddress, ...hosts.map((host) => host.address)])
       void this.#stayConnected(address, (session) => this.#write(session, address, meanPauseMs));
     for (const { address, name } of hosts)

@@ -1,4 +1,5 @@
 /** The pair from which the stories of the tasks begin: nginx under `pairbeat init`, with the power strip as fence device. */
+import type { AnyHost, AnySite } from '../hosts/any-host.ts';
 import { run } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
@@ -15,15 +16,15 @@ export const isServed = (url = `http://${serviceAddress}/`): Promise<unknown> =>
     async () => (await run(['curl', '-fsk', '--noproxy', '*', '-m', '2', url])).code === 0,
   );
 
-export const isProtected = (host: Host): Promise<unknown> =>
+export const isProtected = (host: AnyHost): Promise<unknown> =>
   until('the pair is PROTECTED', async () => /\bPROTECTED\b/.test(await statusOn(host)));
 
 /** ssh is stopped afterwards, because the tasks must not need it. */
-export async function initPair(site: Site, ...options: string[]): Promise<void> {
+export async function initPair(site: AnySite, ...options: string[]): Promise<void> {
   const [node1, node2] = site.hosts;
   await node1.must(['ssh-keygen', '-q', '-t', 'ed25519', '-N', '', '-f', '/root/.ssh/id_ed25519']);
-  node1.write('/root/.ssh/known_hosts', `* ${node2.read('/etc/ssh/ssh_host_ed25519_key.pub')}`);
-  node2.write('/root/.ssh/authorized_keys', node1.read('/root/.ssh/id_ed25519.pub'));
+  await node1.write('/root/.ssh/known_hosts', `* ${await node2.read('/etc/ssh/ssh_host_ed25519_key.pub')}`);
+  await node2.write('/root/.ssh/authorized_keys', await node1.read('/root/.ssh/id_ed25519.pub'));
   await systemctl(node2, 'start', 'ssh');
   await site.install();
   await pairbeat(
@@ -43,7 +44,7 @@ export async function initPair(site: Site, ...options: string[]): Promise<void> 
   await systemctl(node2, 'stop', 'ssh');
 }
 
-export async function addStrip({ hosts: [node1] }: Site): Promise<void> {
+export async function addStrip({ hosts: [node1] }: AnySite): Promise<void> {
   const input =
     'primitive strip stonith:fence_strip params pcmk_host_list="node1 node2"\nproperty stonith-enabled=true\ncommit\n';
   await node1.must(['crm', 'configure'], { input });

@@ -1,5 +1,6 @@
 /** A pair from `pairbeat init` with one unit of each kind that systemd can start by itself. */
 import assert from 'node:assert/strict';
+import type { AnyHost } from '../hosts/any-host.ts';
 import { waitUntil } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
@@ -50,9 +51,9 @@ export const subunits = ['shop.service', 'job.service', 'worker@a\\x2db.service'
 
 export const until = (what: string, holds: () => boolean | Promise<boolean>): Promise<unknown> =>
   waitUntil(what, 180_000, holds, 500);
-export const systemctl = (host: Host, ...words: string[]): Promise<string> => host.must(['systemctl', ...words]);
-export const pairbeat = (host: Host, ...words: string[]): Promise<string> => host.must(['pairbeat', ...words]);
-export const statusOn = async (host: Host): Promise<string> =>
+export const systemctl = (host: AnyHost, ...words: string[]): Promise<string> => host.must(['systemctl', ...words]);
+export const pairbeat = (host: AnyHost, ...words: string[]): Promise<string> => host.must(['pairbeat', ...words]);
+export const statusOn = async (host: AnyHost): Promise<string> =>
   (await host.run(['pairbeat', 'status'])).stdout.replace(/\s+/g, ' ');
 
 export async function runningOn(host: Host, units = [...managed, ...subunits, 'echo@*']): Promise<string[]> {

@@ -5,6 +5,7 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import { ask } from '../../../src/client/connection.ts';
 import { projectRoot } from '../../support/project-root.ts';
 import type { WitnessServer } from '../../unit/io/witness/witness-server.ts';
+import type { AnyHost } from '../hosts/any-host.ts';
 import { within } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
@@ -38,7 +39,7 @@ export interface WeekWitness {
   /** The hosts have no ssh, so each command changes one node. */
   readonly add: Command;
   readonly remove: Command;
-  readonly cutFrom: (host: Host) => Promise<void>;
+  readonly cutFrom: (host: AnyHost) => Promise<void>;
   readonly reconnect: () => Promise<void>;
 }
 

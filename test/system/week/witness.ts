@@ -2,14 +2,13 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import type { WitnessConfiguration } from '../../../src/core/config/runtime/witness.ts';
+import type { AnyHost, AnySite } from '../hosts/any-host.ts';
 import { must } from '../hosts/commands.ts';
-import type { Host } from '../hosts/host.ts';
 import { clientAddress } from '../hosts/network.ts';
-import type { Site } from '../hosts/site.ts';
 import { startServer, type WitnessKind } from '../lab/witness/server.ts';
 import type { Command, WeekWitness } from './pair.ts';
 
-export async function startWeekWitness(site: Site, kind: WitnessKind): Promise<WeekWitness> {
+export async function startWeekWitness(site: AnySite, kind: WitnessKind): Promise<WeekWitness> {
   const server = await startServer(kind, clientAddress);
   const configuration = await server.configurationFor('week');
   const port = configuration.addresses[0]!.split(':').at(-1)!;
@@ -22,7 +21,7 @@ export async function startWeekWitness(site: Site, kind: WitnessKind): Promise<W
   };
 }
 
-function addCommand(site: Site, { kind, addresses, name, credentialsDirectory }: WitnessConfiguration): Command {
+function addCommand(site: AnySite, { kind, addresses, name, credentialsDirectory }: WitnessConfiguration): Command {
   const fileOf = (fileName: string): string => join(credentialsDirectory, fileName);
   const files = ['ca', 'cert', 'key'].flatMap((option) => [`--${option}`, site.share(fileOf(`${option}.pem`))]);
   const argv = ['pairbeat', 'witness', 'add', kind, ...addresses, '--name', name, '--local', ...files];
@@ -32,7 +31,7 @@ function addCommand(site: Site, { kind, addresses, name, credentialsDirectory }:
 }
 
 /** Drops the packets from the host to the server's port, or passes all again if there is no host. */
-async function cut(port: string, host: Host | undefined): Promise<void> {
+async function cut(port: string, host: AnyHost | undefined): Promise<void> {
   const rule = `ip saddr ${host?.address} tcp dport ${port} drop`;
   const table = `table ip witness { chain input { type filter hook input priority 0; ${rule}; }; }\n`;
   await must(['nft', '-f', '-'], { input: `table ip witness\ndelete table ip witness\n${host ? table : ''}` });

@@ -1,0 +1,34 @@
+/** What both kinds of test host offer: those in namespaces (host.ts), and those with their own kernels (kernels/host.ts). */
+import type { EventEmitter } from 'node:events';
+import type { Outcome, RunOptions } from './commands.ts';
+import type { Network } from './network.ts';
+import type { PowerStrip } from './power-strip.ts';
+
+/** Emits `down` when a boot has ended, for whatever reason. */
+export interface AnyHost extends EventEmitter {
+  readonly name: string;
+  readonly number: number;
+  /** The address on eth0. */
+  readonly address: string;
+  readonly hasPower: boolean;
+  /** A host with its own kernel is still booting when this returns. */
+  powerOn(): Promise<void>;
+  powerOff(): Promise<void>;
+  /** Runs a program as root. The exit code is 255 if the host is down. */
+  run(argv: readonly string[], options?: RunOptions): Promise<Outcome>;
+  must(argv: readonly string[], options?: RunOptions): Promise<string>;
+  /** Returns the text of a file, or '' if there is none. */
+  read(file: string): string | Promise<string>;
+  /** Writes and syncs a file. */
+  write(file: string, text: string, mode?: number): void | Promise<void>;
+}
+
+export interface AnySite {
+  readonly hosts: readonly [AnyHost, AnyHost];
+  readonly network: Network;
+  readonly strip: PowerStrip;
+  /** Copies a file of the client to /mnt/shared, and returns its path on the hosts. */
+  share(file: string): string;
+  /** Installs the tested packages on both hosts. */
+  install(): Promise<void>;
+}

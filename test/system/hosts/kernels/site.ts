@@ -1,0 +1,95 @@
+/** Two hosts with their own kernels, on the networks and the power strip of the other test hosts. */
+import { copyFileSync, mkdirSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+import { currentLabMode, enterLab } from '../../../../src/demo/lab/enter.ts';
+import type { AnySite } from '../any-host.ts';
+import { must } from '../commands.ts';
+import { skipIf, testedPackage } from '../enter.ts';
+import { Network } from '../network.ts';
+import { packageFilesOf } from '../packages.ts';
+import { PowerStrip } from '../power-strip.ts';
+import { KernelHost } from './host.ts';
+import { ensureKernelImage, type KernelImage, whyNoKernels } from './image.ts';
+
+interface KernelSitePlan {
+  readonly image: KernelImage;
+  readonly packageFile: string;
+}
+
+type Hosts = readonly [KernelHost, KernelHost];
+
+const planVariable: string = 'PAIRBEAT_KERNELS_PLAN';
+/** On a file system that only the lab sees. */
+const home: string = '/run/hosts';
+const shared: string = join(home, 'shared');
+
+/** Does what `enterHosts` does, with hosts that have their own kernels. */
+export function enterKernelHosts(
+  moduleUrl: string,
+  packages: readonly string[],
+  main: (site: KernelSite) => Promise<number>,
+): Promise<never> {
+  if (currentLabMode() === undefined) {
+    skipIf(whyNoKernels());
+    const plan: KernelSitePlan = { packageFile: testedPackage(undefined), image: ensureKernelImage(packages) };
+    process.env[planVariable] = JSON.stringify(plan);
+  }
+  return enterLab(moduleUrl, async () => main(await KernelSite.up(JSON.parse(process.env[planVariable]!))));
+}
+
+export class KernelSite implements AnySite {
+  readonly hosts: Hosts;
+  readonly network: Network;
+  readonly strip: PowerStrip;
+  readonly #packageFile: string;
+
+  private constructor(packageFile: string, hosts: Hosts, network: Network, strip: PowerStrip) {
+    this.#packageFile = packageFile;
+    this.hosts = hosts;
+    this.network = network;
+    this.strip = strip;
+  }
+
+  static async up({ image, packageFile }: KernelSitePlan): Promise<KernelSite> {
+    await must(['mount', '-t', 'tmpfs', 'hosts', '/run']);
+    mkdirSync(shared, { recursive: true });
+    const network = await Network.up();
+    const create = (number: number): Promise<KernelHost> =>
+      KernelHost.create({ number, image, shared, folder: join(home, `node${number}`) }, network);
+    const hosts = await Promise.all([create(1), create(2)]);
+    const site = new KernelSite(packageFile, hosts, network, await PowerStrip.up(hosts));
+    await site.powerOn();
+    return site;
+  }
+
+  peerOf(host: KernelHost): KernelHost {
+    return host === this.hosts[0] ? this.hosts[1] : this.hosts[0];
+  }
+
+  both<T>(work: (host: KernelHost) => T | Promise<T>): Promise<T[]> {
+    return Promise.all(this.hosts.map(work));
+  }
+
+  /** Switches both hosts on, and waits until they take commands. */
+  async powerOn(): Promise<void> {
+    await this.both((host) => host.powerOn().then(() => host.booted()));
+  }
+
+  share(file: string): string {
+    copyFileSync(file, join(shared, basename(file)));
+    return `/mnt/shared/${basename(file)}`;
+  }
+
+  async install(file: string = this.#packageFile): Promise<void> {
+    const files = packageFilesOf(file).map((path) => this.share(path));
+    // One sync at the end is much quicker than one for each file.
+    await this.both((host) => host.must(['dpkg', '--force-confold', '--force-unsafe-io', '-i', ...files]));
+    await this.both((host) => host.must(['sync']));
+  }
+
+  /** Writes the consoles of both hosts to a folder of the client. */
+  keepLogs(folder: string): void {
+    mkdirSync(folder, { recursive: true });
+    for (const { name, log } of this.hosts) writeFileSync(join(folder, `${name}.log`), `${log.join('\n')}\n`);
+  }
+}
