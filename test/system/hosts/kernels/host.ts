@@ -35,6 +35,8 @@ const rebootCode: number = 129;
 const kernelOptions: readonly string[] = [
   ...['mem=1500M', 'seccomp=on', 'rw', 'root=/dev/ubda', 'init=/guest/init', 'panic=1', 'net.ifnames=0'],
   ...['con=null', 'con0=null,fd:1', 'loglevel=7', 'systemd.show_status=no'],
+  // User Mode Linux 7.2 corrupts its memory when a program uses io_uring.
+  'sysctl.kernel.io_uring_disabled=2',
   // The built-in watchdog would hide softdog.
   ...['initcall_blacklist=harddog_miscdev_init', 'softdog.nowayout=0'],
 ];
