@@ -71,6 +71,7 @@ import { simulateMessages } from './simulate.ts';
 import { storageMessages } from './storage.ts';
 import type { MessageTemplate } from './template.ts';
 import { unitGuardMessages } from './unit-guard.ts';
+import { volumeTaskMessages } from './volume-tasks.ts';
 import { volumeMessages } from './volumes.ts';
 import { watchdogTestMessages } from './watchdog-test.ts';
 import { webServerMessages } from './web-server.ts';
@@ -117,6 +118,7 @@ export const catalogue: Readonly<Record<string, Readonly<Record<string, MessageT
   'Files that are kept equal': keptFileMessages,
   'Adding and removing resources': resourceTaskMessages,
   'Adding a volume': volumeMessages,
+  'Growing and repairing a volume': volumeTaskMessages,
   'Replacing a host': replaceMessages,
   'Setting up alerts and the web page': alertAndWebSetupMessages,
   'Readiness checks': readinessMessages,

@@ -9,6 +9,8 @@ const tables: Readonly<Record<string, () => Promise<StepTable<object>>>> = {
   handOver: async () => (await import('./resources/hand-over.ts')).handOverSteps,
   database: async () => (await import('./postgresql/node/give-back.ts')).databaseSteps,
   dissolve: async () => (await import('./dissolve/host-steps.ts')).dissolveSteps,
+  volumeCopy: async () => (await import('./volume/copy-steps.ts')).copySteps,
+  volumeRemoval: async () => (await import('./volume/give-back.ts')).giveBackSteps,
   alerts: async () => (await import('./alerts/node-steps.ts')).alertSteps,
   web: async () => (await import('./web/node-steps.ts')).webSteps,
   boot: async () => (await import('./rolling/boot.ts')).bootSteps,

@@ -15,6 +15,10 @@ export const tasks: Readonly<Record<string, () => Promise<RecordedTask<unknown>>
   'remove --all': async () => (await import('./dissolve/remove-all.ts')).removeAll,
   replace: async () =>
     (await import('./replace/task.ts')).replaceTask((await import('./replace/login.ts')).withUnattendedLogin),
+  'volume promote': async () => (await import('./volume/promote.ts')).promoteVolume,
+  'volume discard': async () => (await import('./volume/repair.ts')).discardVolume,
+  'volume replace-disk': async () => (await import('./volume/repair.ts')).replaceDisk,
+  'volume grow': async () => (await import('./volume/grow.ts')).growVolume,
   'add alert': async () => (await import('./alerts/tasks.ts')).addAlertTask,
   'remove alert': async () => (await import('./alerts/tasks.ts')).removeAlertTask,
   'add web': async () => (await import('./web/tasks.ts')).addWebTask,

@@ -29,6 +29,7 @@ const tasks = {
     { name: 'shares', summary: 'show or move the shares of a CLUSTERIP address' },
     { name: 'confirm-off', summary: 'confirm that the peer is powered off' },
     { name: 'postgresql', summary: 'promote a copy of a database that may be stale' },
+    { name: 'volume', summary: 'show, grow or repair a replicated folder' },
     { name: 'acknowledge-split', summary: 'clear the record of a split brain' },
   ],
   'Change the configuration': [

@@ -20,6 +20,7 @@ const loaders: Readonly<Record<SubcommandName, () => Promise<Register>>> = {
   replace: async () => subcommandOf((await import('./tasks/replace.ts')).replace),
   remove: async () => (await import('./tasks/remove.ts')).addRemove,
   files: async () => (await import('./tasks/files.ts')).addFilesCommand,
+  volume: async () => (await import('./tasks/volume.ts')).addVolumeActions,
   demo: async () => (await import('./support/demo.ts')).addDemo,
   witness: async () => (await import('./witness/witness.ts')).addWitnessCommand,
   keygen: async () => (await import('./keys/keygen-command.ts')).addKeygen,

@@ -16,6 +16,8 @@ export interface Launch {
   /** It tells this run's unit from that of an earlier one. */
   readonly id: string;
   readonly command: readonly string[];
+  /** The folders of the volumes. A package's script may write there, which the empty mount point refuses. */
+  readonly folders?: readonly string[];
 }
 
 export type CommandState =
@@ -82,7 +84,7 @@ const isDpkgInterrupted = (): boolean =>
 
 async function start(
   context: NodeContext,
-  { id, command, isRepeated }: Launch & { readonly isRepeated: boolean },
+  { id, command, folders = [], isRepeated }: Launch & { readonly isRepeated: boolean },
 ): Promise<Result<unknown>> {
   const program = findProgram(context.node, command);
   if (!program.ok) return program;
@@ -98,6 +100,7 @@ async function start(
     'User=root',
     'EnvironmentFile=-/etc/environment',
     `StandardOutput=append:${logOf(context)}`,
+    ...folders.map((folder) => `TemporaryFileSystem=${folder.replaceAll(':', '\\\\:')}`),
     // After a power cut, apt refuses to work until dpkg has finished.
     ...(isRepeated && isDpkgInterrupted() ? ['ExecStartPre=-/usr/bin/dpkg --force-confold --configure -a'] : []),
   ];

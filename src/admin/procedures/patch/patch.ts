@@ -90,7 +90,7 @@ function moveStep({ order: [first, second], services, watchSeconds }: PatchPlan,
   };
 }
 
-function describe({ command, reboots, order: [first, second], services, watchSeconds }: PatchPlan): Summary {
+function describe({ command, reboots, order: [first, second], services, watchSeconds, folders }: PatchPlan): Summary {
   const typed = command
     .map((word) => (/^[\w@%+=:,./-]+$/.test(word) ? word : `'${word.replaceAll("'", "'\\''")}'`))
     .join(' ');
@@ -98,6 +98,7 @@ function describe({ command, reboots, order: [first, second], services, watchSec
     `This command runs as root, first on ${first} and then on ${second}:`,
     `    ${plainText(typed)}`,
     'It has no terminal. apt answers yes, and keeps the configuration files that you have changed. If a power cut ends the command, it runs once more. Pairbeat cannot undo it.',
+    ...(folders ? [`It sees an empty, temporary folder in place of ${folders.join(' and ')}.`] : []),
   ];
   const ofMove = `Clients are interrupted while the services move to ${first}, where they stay. If one fails there within ${watchSeconds} s, they move back, and ${second} stays as it is.`;
   return {

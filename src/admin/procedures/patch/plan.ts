@@ -2,6 +2,7 @@
 import { randomUUID } from 'node:crypto';
 import { basename } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
+import { volumeAgent } from '../../../core/volume/settings.ts';
 import type { ClusterModel } from '../../../protocol/cluster-model.ts';
 import { modelOf } from '../../../protocol/model-of-status.ts';
 import { namesOf, peerOf } from '../../everyday/units.ts';
@@ -9,6 +10,7 @@ import { needsManualRejoin } from '../../replication.ts';
 import { movableFrom } from '../rolling/ready.ts';
 import { type Both, onBoth } from '../runner/running-pair.ts';
 import type { TaskContext } from '../runner/task.ts';
+import { volumesIn } from '../volume/configured.ts';
 import { commandSteps, type Launch } from './command-unit.ts';
 
 export interface PatchRequest {
@@ -94,13 +96,17 @@ export async function makePlan(request: PatchRequest, { pair }: TaskContext): Pr
     ({ agent, clone }) => clone === undefined && /^(systemd|service|lsb)\b/.test(agent),
   );
   if (command.length > 0 && hasUnits && status.value.unitGuard?.isOn === false) return failure('patch-unguarded');
-  const plan = planOf(request, cluster, pair.nodes);
-  if (!plan.ok) return plan;
+  const ordered = planOf(request, cluster, pair.nodes);
+  if (!ordered.ok) return ordered;
+  const cib = cluster.resources.some(({ agent }) => agent === volumeAgent) ? await pair.readCib() : undefined;
+  if (cib?.ok === false) return cib;
+  const folders = cib && volumesIn(cib.value).map(({ directory }) => directory);
+  const plan = { ...ordered.value, ...(folders && { folders }) };
   const checked = await onBoth(pair, commandSteps, (host) => host.check({ command, reboots }));
   if (!checked.ok) return checked;
-  if (reboots || !changesOnlyPackages(command)) return plan;
+  if (reboots || !changesOnlyPackages(command)) return success(plan);
   const digests = await onBoth(pair, commandSteps, (host) => host.readPackages({}));
   if (!digests.ok) return digests;
   const [packages, peers] = digests.value;
-  return packages !== '' && packages === peers ? success({ ...plan.value, packages }) : plan;
+  return success(packages !== '' && packages === peers ? { ...plan, packages } : plan);
 }

@@ -19,7 +19,9 @@ import { readAddress } from '../init/networks.ts';
 import { runProgram } from '../init/systemd.ts';
 import { databasesIn } from '../postgresql/configured.ts';
 import { inOrder } from '../runner/run-procedure.ts';
+import type { RunningPair } from '../runner/running-pair.ts';
 import type { TaskCheck, TaskContext } from '../runner/task.ts';
+import { volumesIn } from '../volume/configured.ts';
 import { decode, encode, readFiles, type WitnessFiles, withDirective } from '../witness/witness-files.ts';
 import { isMoved, type Succession, unicastTargets, withNewLinks } from './addresses.ts';
 import { type DatabasePlan, planDatabase } from './database.ts';
@@ -29,6 +31,7 @@ import { keyDigestIn, type NewHostFacts } from './new-host.ts';
 import { checkDevices, checkPoweredOff, proofOfAbsence } from './old-host.ts';
 import { timeStamp } from './replica.ts';
 import { packSettings } from './settings-archive.ts';
+import { planVolume, type VolumePlan } from './volume.ts';
 
 export interface ReplacePlan {
   readonly host: string;
@@ -43,6 +46,7 @@ export interface ReplacePlan {
   readonly moves: readonly Succession[];
   readonly blocks: Both<readonly FirewallBlock[]>;
   readonly databases: readonly DatabasePlan[];
+  readonly volumes: readonly VolumePlan[];
   /** The resources whose replicated data the command cannot restore. */
   readonly manual: readonly string[];
   readonly hasDevices: boolean;
@@ -120,7 +124,7 @@ export async function checkReplacement(
     if (isDeepStrictEqual(...networks.value)) return failure('init-peer-is-self', { node: status.node });
     const facts = await identify(newHost, { host, node, needs }, haDir);
     if (!facts.ok) return facts;
-    const changes = await planChanges(newHost, haDir, survivor.value, networks.value);
+    const changes = await planChanges(newHost, context.pair, survivor.value, networks.value);
     if (!changes.ok) return changes;
     const isConfigured = facts.value.keyDigest !== undefined;
     const plan = { ...changes.value, host, node, proof: proof.value, isConfigured, needs };
@@ -132,9 +136,10 @@ export async function checkReplacement(
   });
 }
 
-export const allMoves = ({ moves, databases }: ReplacePlan): Succession[] => [
+export const allMoves = ({ moves, databases, volumes }: ReplacePlan): Succession[] => [
   ...moves,
   ...databases.flatMap((database) => database.moves),
+  ...volumes.map(({ succession }) => succession).filter(isMoved),
 ];
 
 /** A service address belongs to no host. */
@@ -152,10 +157,11 @@ async function readNetworks(newHost: NewHost, { cluster }: StatusReport): Promis
 
 async function planChanges(
   newHost: NewHost,
-  haDir: string,
+  pair: RunningPair,
   { status, cib, configuration }: Survivor,
   networks: Both<HostNetworks>,
 ): Promise<Result<Omit<ReplacePlan, 'host' | 'node' | 'proof' | 'isConfigured' | 'needs'>>> {
+  const { haDir } = pair.directories;
   const [before, archive] = [readFiles(haDir), await packSettings(haDir)];
   if (!before.ok) return before;
   if (!archive.ok) return archive;
@@ -174,11 +180,27 @@ async function planChanges(
     if (!planned.ok) return planned;
     databases.push(planned.value);
   }
-  const incoming = (side: 0 | 1) =>
-    [
-      ...successions.map(({ link }) => ({ device: link[side].device, from: link[side === 0 ? 1 : 0].ip })),
+  const volumes: VolumePlan[] = [];
+  for (const volume of volumesIn(cib)) {
+    const planned = await planVolume(pair, newHost.steps, volume, networks);
+    if (!planned.ok) return planned;
+    volumes.push(planned.value);
+  }
+  const endOf = ({ link }: Succession, side: 0 | 1) => ({
+    device: link[side].device,
+    from: link[side === 0 ? 1 : 0].ip,
+  });
+  const incoming = (side: 0 | 1) => [
+    ...[
+      ...successions.map((succession) => endOf(succession, side)),
       ...configuration.links.flatMap(({ kind, device }) => (/^[bm]cast/.test(kind) ? { device } : [])),
-    ].map((link) => ({ ...link, port: configuration.udpport }));
+    ].map((link) => ({ ...link, port: configuration.udpport })),
+    ...volumes.map(({ succession, volume: { port } }) => ({
+      ...endOf(succession, side),
+      port,
+      protocol: 'tcp' as const,
+    })),
+  ];
   const blocks = await newHost.steps.findBlocks({ links: incoming(1) });
   if (!blocks.ok) return blocks;
   const former = [...(configuration.tuning.replacedUuids?.split(',') ?? []), peerOf(status)?.absence?.uuid ?? ''];
@@ -198,6 +220,7 @@ async function planChanges(
     moves: successions.filter(isMoved),
     blocks: [await findFirewallBlocks(incoming(0)), blocks.value],
     databases,
+    volumes,
     manual: cib.configuration.resources
       .flatMap(primitivesWithin)
       .flatMap(({ id, type = '' }) => (/^(drbd|pgsql|pgsqlms|mysql|mariadb)$/i.test(type) ? id : [])),

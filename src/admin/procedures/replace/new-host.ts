@@ -30,6 +30,7 @@ import { moveAside } from './move-aside.ts';
 import { findMissing, type Needs } from './needs.ts';
 import { type ReplicaSteps, replicaSteps } from './replica.ts';
 import { unpackSettings } from './settings-archive.ts';
+import { type NewCopySteps, newCopySteps } from './volume.ts';
 
 export interface NewHostFacts {
   readonly name: string;
@@ -39,7 +40,7 @@ export interface NewHostFacts {
   readonly keyDigest: string | undefined;
 }
 
-export interface NewHostSteps extends ReplicaSteps {
+export interface NewHostSteps extends ReplicaSteps, NewCopySteps {
   readonly survey: NodeStep<Needs, NewHostFacts>;
   readonly findBlocks: NodeStep<{ readonly links: readonly Incoming[] }, readonly FirewallBlock[]>;
   readonly clear: NodeStep<{ readonly needs: Needs; readonly stamp: string }, unknown>;
@@ -94,6 +95,7 @@ export function newHostSteps(context: NodeContext, run: RunProgram, unitDir: str
   }
   return {
     ...replicaSteps(context),
+    ...newCopySteps(context),
     async survey(needs) {
       const [missing, identity] = [await findMissing(run, needs), await readIdentity(stateDir)];
       if (!missing.ok) return missing;

@@ -24,6 +24,7 @@ import type { NewHost, WithHost } from './login.ts';
 import { keptPaths } from './new-host.ts';
 import { proofOfAbsence } from './old-host.ts';
 import { packSettings } from './settings-archive.ts';
+import { missingDiskText, prepareVolume, volumeLines } from './volume.ts';
 
 const settleMs = 60_000;
 
@@ -93,7 +94,9 @@ function hostSteps(plan: ReplacePlan, context: TaskContext, withHost: WithHost):
   const { host, node, needs, stamp, blocks } = plan;
   const { pair, progress } = context;
   const { haDir, stateDir, runDir } = pair.directories;
-  const firewalls = blocks.flatMap((own, side) => own.map(({ firewall }) => `${firewall} on ${pair.nodes[side]}`));
+  const firewalls = [
+    ...new Set(blocks.flatMap((own, side) => own.map(({ firewall }) => `${firewall} on ${pair.nodes[side]}`))),
+  ];
   const onHost = <Value>(files: 'optional' | 'copied', use: (newHost: NewHost) => Promise<Result<Value>>) =>
     withHost<Value>(host, async (newHost) => {
       const facts = await identify(newHost, plan, haDir);
@@ -131,6 +134,12 @@ function hostSteps(plan: ReplacePlan, context: TaskContext, withHost: WithHost):
           for (const path of kept.ok ? kept.value : []) progress(`Its former data is in ${path}.`);
           return kept;
         },
+      }),
+    ),
+    ...plan.volumes.map(
+      (volume): TaskStep => ({
+        title: `Prepare ${node} for the volume ${volume.volume.id}`,
+        perform: () => onHost('copied', ({ steps }) => prepareVolume(pair, steps, volume, stamp)),
       }),
     ),
     {
@@ -217,6 +226,7 @@ function describe(plan: ReplacePlan): Summary {
     ...Object.entries(addresses).map(([former, ip]) => `The address ${former} changes to ${ip}.`),
     ...(isConfigured ? [`Its present files are kept in ${keptPaths(defaultDirectories, stamp).join(' and ')}.`] : []),
     ...setAside.map((path) => `Its database in ${path} is renamed and kept.`),
+    ...plan.volumes.flatMap((volume) => volumeLines(volume, node, stamp)),
     ...manual.map((id) => `Prepare the data of ${id} on ${node} first, as docs/operate/replace-node.md describes.`),
     ...(hasDevices ? [deviceText(node)] : []),
     ...(hasDetour ? [] : ['With "detour off", the old host cannot be refused, and may start resources if it returns.']),
@@ -224,7 +234,7 @@ function describe(plan: ReplacePlan): Summary {
   return { lines, data: { host, node, proof, addresses, setAside } };
 }
 
-async function report({ node, hasDevices, witness }: ReplacePlan, { pair }: TaskContext): Promise<Summary> {
+async function report({ node, hasDevices, witness, volumes }: ReplacePlan, { pair }: TaskContext): Promise<Summary> {
   const status = await pair.status();
   if (!status.ok) return { lines: [describeWithAdvice(status.problem)], data: {} };
   const { protection, cluster } = status.value;
@@ -233,6 +243,7 @@ async function report({ node, hasDevices, witness }: ReplacePlan, { pair }: Task
   const lines = [
     `${node} is replaced. The pair's state is ${protection.state}.`,
     ...(protection.state === 'PROTECTED' || texts.length > 0 ? texts : [`${protection.reason} ${protection.advice}`]),
+    ...volumes.flatMap((volume) => (volume.disk ? [] : missingDiskText(volume, node))),
     ...(hasDevices ? [deviceText(node)] : []),
     `Erase the disk of the old host, which has the pair's keys. To test ${node}, run "pairbeat drill".`,
   ];

@@ -8,6 +8,7 @@ import type { NodeStep, StepTable } from '../runner/node-steps.ts';
 import { inOrder } from '../runner/run-procedure.ts';
 import { type RunningPair, runningPair } from '../runner/running-pair.ts';
 import { waitFor } from '../runner/wait.ts';
+import { giveBackSteps, type KeptVolume } from '../volume/give-back.ts';
 import { checkReleased, withoutResources } from './delete.ts';
 import { hostSteps } from './host-steps.ts';
 
@@ -20,6 +21,7 @@ export interface Deletion {
 /** What systemd runs on one host afterwards. */
 export interface HostServices {
   readonly ids: readonly string[];
+  readonly volumes: readonly KeptVolume[];
   readonly databases: readonly InstallationHints[];
   readonly units: readonly string[];
 }
@@ -58,7 +60,7 @@ export async function deleteBanned(pair: RunningPair, { ids, bans }: Deletion): 
 export async function startReleased(
   pair: RunningPair,
   node: string,
-  { ids, databases, units }: HostServices,
+  { ids, volumes, databases, units }: HostServices,
   startUnit: (unit: string) => Promise<Result<unknown>>,
 ): Promise<Result<unknown>> {
   const steady = { pair, interrupted: new AbortController().signal };
@@ -69,8 +71,18 @@ export async function startReleased(
   if (!released.ok) return released;
   // A service that fails to start must not keep the others stopped.
   const results: Result<unknown>[] = [];
+  const unmounted = new Set<string>();
+  for (const volume of volumes) {
+    const mounted = await pair.on(node, giveBackSteps).mountAlone(volume);
+    for (const unit of mounted.ok ? [] : volume.units) unmounted.add(unit);
+    results.push(mounted);
+  }
+  const isReady = (unit: string): boolean => !unmounted.has(unit);
+  // The command may be gone, and these units could not be enabled before systemd knew their mounts.
+  for (const unit of volumes.flatMap((volume) => volume.units).filter(isReady))
+    results.push(await pair.on(node, hostSteps).setEnabled({ unit, isEnabled: true }));
   for (const hints of databases) results.push(await pair.on(node, databaseSteps).startAlone({ hints }));
-  for (const unit of units) results.push(await startUnit(unit));
+  for (const unit of units.filter(isReady)) results.push(await startUnit(unit));
   return results.find(({ ok }) => !ok) ?? released;
 }
 

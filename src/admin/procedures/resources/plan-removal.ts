@@ -3,6 +3,7 @@ import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib, Constraint } from '../../../core/cib/model.ts';
 import { hasCibErrors, validateCib } from '../../../core/cib/validate.ts';
 import { parseScore } from '../../../core/cib/values.ts';
+import { volumeAgent } from '../../../core/volume/settings.ts';
 import { describe } from '../../../messages/catalogue.ts';
 import type { InstallationHints } from '../../../postgresql/server/types.ts';
 import type { ClusterResource } from '../../../protocol/cluster-model.ts';
@@ -11,6 +12,7 @@ import { actionsCausedBy, actionText, previewCluster } from '../../preview/previ
 import { clusterStateOf } from '../../resource-locations.ts';
 import { parentsOf, primitivesWithin, resourcesNamed, withoutInstanceNumber } from '../../resources.ts';
 import { databasesIn, hintsOf } from '../postgresql/configured.ts';
+import { type ConfiguredVolume, volumesIn } from '../volume/configured.ts';
 import { withoutResources } from './delete.ts';
 import { checkManaged, type Situation, stateOf, unitOf } from './situation.ts';
 
@@ -25,6 +27,8 @@ export interface RemovedUnit {
   readonly isOnBoth: boolean;
   /** Nothing shows where the unit ran last, so `node` is the host of the command. */
   readonly isNodeAssumed: boolean;
+  /** The removed volumes that it needs. It stays with them, and restarts when systemd has mounted them. */
+  readonly volumes?: readonly string[];
 }
 
 export interface RemovedDatabase {
@@ -35,7 +39,16 @@ export interface RemovedDatabase {
   readonly hints: InstallationHints;
 }
 
+export interface RemovedVolume {
+  readonly kind: 'volume';
+  readonly id: string;
+  readonly clone: string;
+  readonly node: string;
+  readonly volume: ConfiguredVolume;
+}
+
 export type Removed =
+  | RemovedVolume
   | RemovedUnit
   | RemovedDatabase
   | { readonly kind: 'address'; readonly id: string; readonly ip: string }
@@ -51,7 +64,7 @@ export interface Removal {
   readonly effects: readonly string[];
 }
 
-const storageAgent = /:(Filesystem|drbd|LVM|LVM-activate|ZFS|iscsi|Raid1|mdraid|crypt)$/;
+const storageAgent = /:(Filesystem|drbd|LVM|LVM-activate|ZFS|iscsi|Raid1|mdraid|crypt|Volume)$/;
 const isMountUnit = (resource: ClusterResource): boolean => unitOf(resource)?.endsWith('.mount') === true;
 const isStorage = (resource: ClusterResource): boolean => storageAgent.test(resource.agent) || isMountUnit(resource);
 
@@ -80,6 +93,10 @@ function prerequisitesOf(cib: Cib, root: string): string[] {
   return [...found].slice(1);
 }
 
+/** A primary whose disk has failed serves from the peer's, so its own copy is not current. */
+export const keeperOf = ({ servingOn: [node], on }: ClusterResource): string | undefined =>
+  node !== undefined && on[node]?.replication?.state !== 'failed' ? node : undefined;
+
 function fateOf(situation: Situation, resource: ClusterResource, ids: readonly string[]): Result<Removed> {
   const { cib, cluster } = situation;
   const id = withoutInstanceNumber(resource.id);
@@ -89,6 +106,11 @@ function fateOf(situation: Situation, resource: ClusterResource, ids: readonly s
     return node === undefined
       ? failure('remove-no-primary', { id })
       : success({ kind: 'database', id, clone: database.clone.id, node, hints: hintsOf(database) });
+  const volume = volumesIn(cib).find((one) => one.id === id);
+  if (volume !== undefined)
+    return node === undefined || keeperOf(resource) === undefined
+      ? failure('volume-no-source', { id })
+      : success({ kind: 'volume', id, clone: volume.clone, node, volume });
   if (resource.address !== undefined) return success({ kind: 'address', id, ip: resource.address });
   const unit = unitOf(resource);
   if (unit === undefined) return success({ kind: 'other', id });
@@ -98,11 +120,16 @@ function fateOf(situation: Situation, resource: ClusterResource, ids: readonly s
   // systemd and the cluster would each run the unit, perhaps on different hosts.
   if (twin !== undefined) return failure('remove-still-referenced', { reason: `${twin.id} also runs ${unit}.` });
   const needed = prerequisitesOf(cib, id).flatMap((other) => stateOf(cluster, other) ?? []);
-  // A mount unit that is removed too stays mounted.
-  const storage = needed.find((other) => isStorage(other) && !(isMountUnit(other) && ids.includes(other.id)));
+  const active = node ?? needed.flatMap(({ servingOn }) => servingOn)[0];
+  const isKeptVolume = ({ agent, servingOn }: ClusterResource): boolean =>
+    agent === volumeAgent && servingOn[0] === active && resource.clone === undefined;
+  // A mount unit or volume that is removed too stays mounted.
+  const storage = needed.find(
+    (other) => isStorage(other) && !((isMountUnit(other) || isKeptVolume(other)) && ids.includes(other.id)),
+  );
   if (storage !== undefined) return success({ kind: 'other', id, storage: storage.id });
   if (isChanging(resource)) return failure('remove-changing', { id });
-  const active = node ?? needed.flatMap(({ servingOn }) => servingOn)[0];
+  const volumes = needed.filter(isKeptVolume).map((other) => other.id);
   return success({
     kind: 'unit',
     id,
@@ -112,6 +139,7 @@ function fateOf(situation: Situation, resource: ClusterResource, ids: readonly s
     isCloned: resource.clone !== undefined,
     isOnBoth: resource.clone !== undefined && resource.servingOn.length > 1,
     isNodeAssumed: active === undefined,
+    ...(volumes.length > 0 && { volumes }),
   });
 }
 
@@ -168,9 +196,11 @@ function fateText(removed: Removed): string {
   if (removed.kind === 'address') return `The address ${removed.ip} (${id}) is removed, so its clients get no answer.`;
   if (removed.kind === 'database')
     return `PostgreSQL (${id}) goes back to systemd on ${removed.node}, which has the primary. It restarts once. The replica is stopped, and its data stays.`;
+  if (removed.kind === 'volume')
+    return `${removed.volume.directory} (${id}) is no longer replicated. systemd mounts its disk on ${removed.node}, which has the primary. The peer's copy stays, but is not mounted.`;
   if (removed.kind === 'other')
     return `${id} is stopped${removed.storage === undefined ? '' : `, and is not enabled at boot, because it needs the storage ${removed.storage}`}.`;
-  const running = removed.isCloned ? 'It restarts there once' : 'It keeps running there';
+  const running = removed.isCloned || removed.volumes ? 'It restarts there once' : 'It keeps running there';
   const assumed = removed.isNodeAssumed
     ? ' If its current data is on the other host, run this command there instead.'
     : '';

@@ -9,6 +9,7 @@ import { inOrder } from '../runner/run-procedure.ts';
 import { onBoth, peerOf } from '../runner/running-pair.ts';
 import type { Notes, Summary, TaskContext, TaskStep } from '../runner/task.ts';
 import { checkOnline, waitFor } from '../runner/wait.ts';
+import { giveBackSteps } from '../volume/give-back.ts';
 import { awaitDeleted, withoutResources } from './delete.ts';
 import {
   areDeleted,
@@ -21,15 +22,17 @@ import {
   startReleased,
 } from './hand-over.ts';
 import { hostSteps } from './host-steps.ts';
-import type { Removal, RemovedDatabase, RemovedUnit } from './plan-removal.ts';
+import { keeperOf, type Removal, type RemovedDatabase, type RemovedUnit, type RemovedVolume } from './plan-removal.ts';
 import { readSituation, stateOf } from './situation.ts';
 import { replaceRequests } from './unit-request.ts';
 
-type Service = RemovedUnit | RemovedDatabase;
+type Primary = RemovedDatabase | RemovedVolume;
+type Service = RemovedUnit | Primary;
 
 const timeoutMs = 300_000;
 
-const hostOf = (notes: Notes, { id, node }: Service): string => notes.get(`host ${id}`) ?? node;
+const hostOf = (notes: Notes, service: Service): string =>
+  notes.get(`host ${(service.kind === 'unit' && service.volumes?.[0]) || service.id}`) ?? service.node;
 const namesOf = (removed: readonly { readonly id: string }[]): string => removed.map(({ id }) => id).join(', ');
 /** The service was seen running on its host while it was banned from the other. */
 const isHeld = (notes: Notes, { id }: Service): boolean => notes.get(`held ${id}`) === 'true';
@@ -53,14 +56,15 @@ function withBan(cib: Cib, service: Service, node: string): Cib {
 }
 
 /** A copy that is the primary while its peer cannot be promoted has every acknowledged write. */
-function holdPrimary(context: TaskContext, notes: Notes, database: RemovedDatabase): Promise<Result<unknown>> {
+function holdPrimary(context: TaskContext, notes: Notes, database: Primary): Promise<Result<unknown>> {
   const { pair } = context;
   const { id } = database;
   return waitFor<unknown>(context, timeoutMs, async () => {
     const situation = await readSituation(pair);
     if (!situation.ok || findDefinition(situation.value.cib, id) === undefined) return situation;
-    const [node] = stateOf(situation.value.cluster, id)?.servingOn ?? [];
-    const pending = failure('remove-no-primary', { id });
+    const state = stateOf(situation.value.cluster, id);
+    const node = database.kind === 'volume' ? state && keeperOf(state) : state?.servingOn[0];
+    const pending = failure(database.kind === 'volume' ? 'volume-no-source' : 'remove-no-primary', { id });
     if (node === undefined) return pending;
     const other = peerOf(pair, node);
     if (bannedNode(situation.value.cib, id) === other) return success(notes.set(`host ${id}`, node));
@@ -131,7 +135,7 @@ function enableOnHost(context: TaskContext, notes: Notes, removed: RemovedUnit):
 
 /** A unit that the cluster could still start on the other host is enabled only after its deletion. */
 async function holdUnit(context: TaskContext, notes: Notes, removed: RemovedUnit): Promise<Result<unknown>> {
-  const banned = removed.isCloned ? success(undefined) : await banUnit(context, notes, removed);
+  const banned = removed.isCloned || removed.volumes ? success(undefined) : await banUnit(context, notes, removed);
   return banned.ok && (removed.isOnBoth || isHeld(notes, removed)) ? enableOnHost(context, notes, removed) : banned;
 }
 
@@ -174,6 +178,8 @@ function endReplication(context: TaskContext, notes: Notes, database: RemovedDat
 
 const unitsIn = ({ resources }: Removal): RemovedUnit[] => resources.filter((one) => one.kind === 'unit');
 const databasesOf = ({ resources }: Removal): RemovedDatabase[] => resources.filter((one) => one.kind === 'database');
+const volumesOf = ({ resources }: Removal): RemovedVolume[] => resources.filter((one) => one.kind === 'volume');
+const primariesOf = (removal: Removal): Primary[] => [...databasesOf(removal), ...volumesOf(removal)];
 const idsIn = ({ resources }: Removal): string[] => resources.map(({ id }) => id);
 
 /** Repeats `act` while it fails because a node is away. */
@@ -200,9 +206,13 @@ function giveBack(
 function servicesOn(notes: Notes, removal: Removal, node: string): HostServices {
   const isHere = (service: Service): boolean => hostOf(notes, service) === node;
   const databases = databasesOf(removal).filter(isHere);
-  const units = unitsIn(removal).filter((one) => isHere(one) && (one.isOnBoth || isHeld(notes, one)));
+  const volumes = volumesOf(removal).filter(isHere);
+  const own = unitsIn(removal).filter(isHere);
+  const units = own.filter((one) => one.isOnBoth || isHeld(notes, one) || (one.volumes && one.isRunning));
+  const usersOf = (id: string): string[] => own.flatMap((one) => (one.volumes?.includes(id) ? one.unit : []));
   return {
-    ids: [...databases, ...units].map(({ id }) => id),
+    ids: [...volumes, ...databases, ...units].map(({ id }) => id),
+    volumes: volumes.map(({ id, volume }) => ({ ...volume, units: usersOf(id) })),
     databases: databases.map(({ hints }) => hints),
     units: units.map(({ unit }) => unit),
   };
@@ -212,15 +222,15 @@ function servicesOn(notes: Notes, removal: Removal, node: string): HostServices 
 async function commitDeletion(context: TaskContext, notes: Notes, removal: Removal): Promise<Result<unknown>> {
   const { pair } = context;
   const [here, there] = pair.nodes;
-  const [units, databases] = [unitsIn(removal), databasesOf(removal)];
+  const [units, primaries] = [unitsIn(removal), primariesOf(removal)];
   const held = await inOrder(
     () => checkOnline(pair),
-    () => each(databases, (database) => holdPrimary(context, notes, database)),
+    () => each(primaries, (primary) => holdPrimary(context, notes, primary)),
     () => holdUnits(context, notes, units),
     () => onBoth(pair, hostSteps, (_, node) => giveBack(context, notes, node, units)),
   );
   if (!held.ok) return held;
-  const banned = [...databases, ...units.filter((unit) => isHeld(notes, unit))];
+  const banned = [...primaries, ...units.filter((unit) => isHeld(notes, unit))];
   const bans = banned.map((one) => ({ id: one.id, node: peerOf(pair, hostOf(notes, one)) }));
   const deletion = { ids: idsIn(removal), bans };
   const services = servicesOn(notes, removal, there);
@@ -259,20 +269,22 @@ export function removalSteps(removal: Removal, context: TaskContext): TaskStep[]
   const { pair } = context;
   const { resources } = removal;
   const [units, databases] = [unitsIn(removal), databasesOf(removal)];
+  const [volumes, primaries] = [volumesOf(removal), primariesOf(removal)];
   const unitNames = units.map(({ unit }) => unit);
+  const held = units.filter((unit) => unit.volumes === undefined);
   const steps: (TaskStep | false)[] = [
-    databases.length > 0 && {
-      title: `Keep the primary of ${namesOf(databases)} on its host`,
-      perform: (notes) => each(databases, (database) => holdPrimary(context, notes, database)),
-      undo: () => pair.changeCib((cib) => success(databases.map(({ id }) => banId(id)).reduce(removeById, cib))),
+    primaries.length > 0 && {
+      title: `Keep the primary of ${namesOf(primaries)} on its host`,
+      perform: (notes) => each(primaries, (primary) => holdPrimary(context, notes, primary)),
+      undo: () => pair.changeCib((cib) => success(primaries.map(({ id }) => banId(id)).reduce(removeById, cib))),
     },
-    units.length > 0 && {
-      title: `Keep ${namesOf(units)} on one host, and enable the start at boot only there`,
+    held.length > 0 && {
+      title: `Keep ${namesOf(held)} on one host, and enable the start at boot only there`,
       isIrreversible: true,
       perform: (notes) => holdUnits(context, notes, units),
     },
     resources.length > 0 && {
-      title: `Remove ${namesOf(resources)} from the cluster`,
+      title: `Remove ${namesOf(resources)} from the cluster${volumes.length > 0 ? ', and let systemd mount the data' : ''}`,
       isIrreversible: true,
       worksWithoutPeer: true,
       perform: (notes) => handOver(context, notes, removal),
@@ -283,6 +295,7 @@ export function removalSteps(removal: Removal, context: TaskContext): TaskStep[]
         inOrder(
           () => awaitDeleted(context, idsIn(removal), unitNames),
           () => each(units, (unit) => releaseUnit(context, notes, unit)),
+          () => each(volumes, (one) => pair.on(peerOf(pair, hostOf(notes, one)), giveBackSteps).unlock(one.volume)),
         ),
     },
     databases.length > 0 && {
@@ -304,6 +317,11 @@ export function removalReport({ resources }: Pick<Removal, 'resources'>, { pair 
     if (removed.kind === 'other') return [`${id} is stopped on both hosts.`];
     const node = hostOf(notes, removed);
     const other = peerOf(pair, node);
+    if (removed.kind === 'volume')
+      return [
+        `${removed.volume.disks[node]} is mounted at ${removed.volume.directory} on ${node}, also at boot.`,
+        `The copy in ${removed.volume.disks[other]} on ${other} no longer follows it. If you do not need that copy, erase it with "wipefs --all". You can close TCP port ${removed.volume.port}.`,
+      ];
     if (removed.kind === 'database')
       return [
         `PostgreSQL runs on ${node} without a replica, and starts at boot there. Its clients need an address of ${node}.`,

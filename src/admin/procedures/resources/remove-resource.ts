@@ -7,6 +7,7 @@ import { readAddress } from '../init/networks.ts';
 import { databasesIn } from '../postgresql/configured.ts';
 import type { RunningPair } from '../runner/running-pair.ts';
 import type { Task } from '../runner/task.ts';
+import { volumeNamed } from '../volume/copies.ts';
 import { hostSteps } from './host-steps.ts';
 import { planRemoval, type Removal, removalLines } from './plan-removal.ts';
 import { removalReport, removalSteps } from './removal-steps.ts';
@@ -19,7 +20,7 @@ async function findRemoved(
   name: string,
 ): Promise<Result<ResourceDefinition | undefined>> {
   const { cib, cluster } = situation;
-  const found = findNamed(situation, name);
+  const found = findNamed(situation, volumeNamed(cib, name)?.id ?? name);
   if (found !== undefined || readAddress(name) !== undefined) return success(found);
   const unknown = failure('resource-unknown', { kind: 'resource', name, names: namesIn(cluster) });
   const host = pair.on(pair.nodes[0], hostSteps);

@@ -5,8 +5,8 @@ import { takeLock } from '../../../admin/procedures/runner/activity.ts';
 import { resumedRecords } from '../../../admin/procedures/runner/resume-unit.ts';
 import type { RunResult } from '../../../admin/procedures/runner/run-procedure.ts';
 import { runTask, type TaskOutcome, type TaskParts } from '../../../admin/procedures/runner/run-task.ts';
-import { type Both, runningPair } from '../../../admin/procedures/runner/running-pair.ts';
-import type { Task } from '../../../admin/procedures/runner/task.ts';
+import { type Both, type RunningPair, runningPair } from '../../../admin/procedures/runner/running-pair.ts';
+import type { Summary, Task } from '../../../admin/procedures/runner/task.ts';
 import type { TaskRecords } from '../../../admin/procedures/runner/task-record.ts';
 import { ask } from '../../../client/connection.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
@@ -39,11 +39,11 @@ export async function performTask<Request, Plan>(
 }
 
 /** A task that has stopped the daemon is resumed without it. */
-async function findNodes(runDir: string, records: TaskRecords): Promise<Result<Both<string>>> {
+async function findNodes(runDir: string, records?: TaskRecords): Promise<Result<Both<string>>> {
   const status = await ask(runDir, 'status', {});
   if (!status.ok) {
-    const record = records.read();
-    return record.ok && record.value !== undefined ? success(record.value.nodes) : status;
+    const record = records?.read();
+    return record?.ok && record.value !== undefined ? success(record.value.nodes) : status;
   }
   const { node, cluster, resourceManager } = status.value;
   if (resourceManager !== 'crm') return failure('procedure-needs-crm');
@@ -75,6 +75,18 @@ export async function withTaskParts<Value>(
       print(`\n${paragraphs(lines, columns)}\nSteps:\n${numbered.join('')}\n`);
     },
   }).finally(unlock);
+}
+
+/** It takes no lock, so that it also works during another command. */
+export async function showSummary(
+  { invocation, directories }: TaskCall,
+  read: (pair: RunningPair) => Promise<Result<Summary>>,
+): Promise<number> {
+  const nodes = process.getuid?.() === 0 ? await findNodes(directories.runDir) : failure('procedure-needs-root');
+  const summary = nodes.ok ? await read(runningPair(directories, nodes.value, invocation.request)) : nodes;
+  if (!summary.ok) return fail(invocation, summary.problem);
+  const { lines, data } = summary.value;
+  return succeed(invocation, data, () => paragraphs(lines, invocation.terminal.columns));
 }
 
 /** An indented line, such as a command to copy, is not wrapped. */

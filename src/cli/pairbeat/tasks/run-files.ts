@@ -5,12 +5,9 @@ import { describeFiles } from '../../../admin/procedures/files/overview.ts';
 import { removeFiles } from '../../../admin/procedures/files/remove.ts';
 import { readAddRequest, readNode, readPaths } from '../../../admin/procedures/files/request.ts';
 import { revertFiles } from '../../../admin/procedures/files/revert.ts';
-import { runningPair } from '../../../admin/procedures/runner/running-pair.ts';
-import { ask } from '../../../client/connection.ts';
-import { failure, type Result, success } from '../../../core/base/result.ts';
-import { fail, succeed } from '../../common/report.ts';
-import { wrap } from '../../common/text.ts';
-import { performTask } from './perform-task.ts';
+import { success } from '../../../core/base/result.ts';
+import { fail } from '../../common/report.ts';
+import { performTask, showSummary } from './perform-task.ts';
 import type { TaskCall } from './task-command.ts';
 
 export interface AddFilesFlags {
@@ -39,22 +36,5 @@ export async function runFiles(call: TaskCall): Promise<number> {
   if (excess !== undefined) return misuse(`"pairbeat files ${action}" does not take ${excess}.`);
   if (action === 'revert') return performTask(call, revertFiles, () => success({ name: first?.trim() }));
   if (action === 'sync') return performTask(call, syncFiles, () => success({ paths: [] }));
-  const { invocation } = call;
-  const summary = await readState(call);
-  if (!summary.ok) return fail(invocation, summary.problem);
-  const { lines, data } = summary.value;
-  const shown = (line: string): string =>
-    line.startsWith(' ') ? `${line}\n` : wrap(line, invocation.terminal.columns, '');
-  return succeed(invocation, data, () => lines.map(shown).join(''));
-}
-
-/** It takes no lock, so that it also works during another command. */
-async function readState({ directories }: TaskCall): Promise<Result<{ lines: readonly string[]; data: object }>> {
-  if (process.getuid?.() !== 0) return failure('procedure-needs-root');
-  const status = await ask(directories.runDir, 'status', {});
-  if (!status.ok) return status;
-  const { node, cluster, resourceManager } = status.value;
-  if (resourceManager !== 'crm') return failure('procedure-needs-crm');
-  const peer = cluster?.nodes.find(({ name }) => name !== node)?.name ?? 'the peer';
-  return describeFiles(runningPair(directories, [node, peer], 'files'));
+  return showSummary(call, describeFiles);
 }

@@ -49,7 +49,7 @@ export function readServiceRequest(typed: string | undefined, flags: ServiceFlag
 /** `remove service shop` mirrors `add service shop`, and must not be taken for the group `service`. */
 export function readRemovedName(operands: readonly string[]): Result<{ readonly name: string }> {
   const words = operands.map(clean);
-  const hasKind = words.length === 2 && /^(service|address|postgresql|resource)$/i.test(words[0] ?? '');
+  const hasKind = words.length === 2 && /^(service|address|postgresql|volume|resource)$/i.test(words[0] ?? '');
   const [name = '', ...more] = words.slice(hasKind ? 1 : 0);
   return name === '' || more.length > 0
     ? usage('Name one resource, unit or address, or use --all.')

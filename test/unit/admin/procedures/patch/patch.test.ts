@@ -22,6 +22,8 @@ const newWorld = () => ({
   isGuarded: true,
   replication: 'synchronous',
   offered: 2,
+  cloneAgent: 'systemd:some',
+  folders: [] as unknown[],
   pausedMs: 0,
   log: [] as string[],
   asked: [] as unknown[],
@@ -60,6 +62,7 @@ function model() {
         id: 'db',
         key: 'db',
         clone: 'db-clone',
+        agent: world.cloneAgent,
         replication,
         on: on((name) => ({ state: world.hosts[name]!.standby ? 'stopped' : 'running', failCount: 0 })),
       },
@@ -95,7 +98,8 @@ function stepsOf(node: string) {
   return {
     check: async () => success(undefined),
     readPackages: async () => success(`version ${host.version}`),
-    async start() {
+    async start({ folders }: { folders?: string[] }) {
+      world.folders.push(folders);
       expect(world.active, 'The command runs on the active host.').not.toBe(node);
       Object.assign(host, { unit: 'succeeded', version: world.offered });
       return happen(`run ${node}`);
@@ -113,12 +117,16 @@ function stepsOf(node: string) {
   };
 }
 
+const params = [{ pairs: [{ name: 'directory', value: '/var/lib/mysql' }] }];
+const volume = { kind: 'primitive', provider: 'pairbeat', type: 'Volume', params };
+
 beforeEach(() => {
   world = newWorld();
   const pair = {
     nodes: names,
     directories: {},
     on: stepsOf,
+    readCib: async () => success({ configuration: { resources: [{ kind: 'clone', child: volume }] } }),
     status: async () => success({ cluster: model(), unitGuard: { isOn: world.isGuarded } }),
     async pause(ms: number) {
       world.pausedMs += ms;
@@ -216,6 +224,15 @@ it('waits with the move for a replica that needs minutes to catch up', async () 
   world.after['move node2'] = () => expect(world.replication).toBe('synchronous');
   await patch();
   expect(world.log).toEqual(whole);
+});
+
+it.each([
+  ['systemd:some', undefined],
+  ['ocf:pairbeat:Volume', ['/var/lib/mysql']],
+])('hides only the folder of a volume from the command (%s)', async (agent, folders) => {
+  world.cloneAgent = agent;
+  await patch();
+  expect(world.folders).toEqual([folders, folders]);
 });
 
 it('repairs a passive host on which the service has failed earlier', async () => {

@@ -73,7 +73,7 @@ function setUp() {
     world.hasLogin ? use({ steps, networks: steps }) : failure('replace-login-failed');
   const plan = {
     ...{ host: 'node2', node: 'node2', proof: 'device', needs: { units: [] }, blocks: [[], []] },
-    ...{ moves: [], databases: [], manual: [] },
+    ...{ moves: [], databases: [], volumes: [], manual: [] },
     files: { before: { 'ha.cf': encode('old') }, after: { 'ha.cf': encode('new') } },
   } as unknown as ReplacePlan;
   const task = { ...replaceTask(withHost), check: async () => success({ plan }) };

@@ -63,6 +63,7 @@ export class FakePair {
   /** For this many polls after a commit, a node still lists its former resources, or still guards its units. */
   readonly delays = { stop: 0, guard: 0 };
   hasPostgresql = false;
+  onCall: (step: string) => Result<unknown> | undefined = () => undefined;
   afterCommit: () => void = () => {};
   #polls = 0;
   #formerKeys: string[] = [];
@@ -152,7 +153,7 @@ export class FakePair {
     if (step === 'inspect') return success({ sets: [] });
     this.calls.push(`${node} ${step}`);
     if (step === 'continueAlone') this.offline.add(node);
-    return success(step === 'closeFirewall' ? [] : '');
+    return this.onCall(step) ?? success(step === 'closeFirewall' ? [] : '');
   }
 
   #resources(): ClusterResource[] {

@@ -2,6 +2,7 @@ import { describe, expect, it, vi } from 'vitest';
 import { removeAll } from '../../../../../src/admin/procedures/dissolve/remove-all.ts';
 import { removeResource } from '../../../../../src/admin/procedures/resources/remove-resource.ts';
 import { readRemovedName } from '../../../../../src/cli/pairbeat/tasks/run-resources.ts';
+import { failure } from '../../../../../src/core/base/result.ts';
 import { removeById } from '../../../../../src/core/cib/edit.ts';
 import { database, FakePair } from './fake-pair.ts';
 
@@ -295,5 +296,53 @@ describe('remove --all', () => {
     const pair = await FakePair.with('erase\nprimitive strip stonith:fence_dummy\nproperty stonith-enabled=true');
     pair.offline.add('node2');
     expect(await pair.runs.run(removeAll, {})).toMatchObject({ problem: { code: 'remove-peer-offline' } });
+  });
+});
+
+describe('the removal of a volume', () => {
+  const volume = `primitive data ocf:pairbeat:Volume params directory=/srv/data disks="node1=/dev/a node2=/dev/b"
+clone data-clone data meta promotable=true
+location data-first data-clone role=Promoted 10: node1
+colocation with-data inf: service data-clone:Promoted
+order after-data Mandatory: data-clone:promote service:start
+`;
+
+  it('is refused while a resource needs it', async () => {
+    expect(await remove(await FakePair.with(volume), '/srv/data/')).toMatchObject({
+      problem: { code: 'remove-storage-in-use', fields: { id: 'data' } },
+    });
+  });
+
+  it('follows that of its group, whose unit stays disabled', async () => {
+    const pair = await FakePair.with(volume);
+    expect(await remove(pair, 'service')).toMatchObject(done);
+    expect(pair.actions).not.toContain('node1 keeps nginx.service');
+    expect(pair.unit('node1', 'nginx').isEnabled).toBe(false);
+    expect(await remove(pair, 'data')).toMatchObject(done);
+    expect(pair.calls).toEqual(['node1 mountAlone', 'node2 unlock']);
+    expect(await pair.show()).not.toContain('data');
+  });
+
+  it.each([true, false])('gives a unit to systemd only after the mount (it succeeds: %s)', async (mounts) => {
+    const pair = await FakePair.with(volume);
+    // The cluster stops the deleted unit.
+    pair.unit('node1', 'nginx').isActive = false;
+    const before: string[][] = [];
+    pair.onCall = (step) => {
+      if (step !== 'mountAlone') return undefined;
+      before.push(pair.statesOf('nginx'));
+      return mounts ? undefined : failure('volume-device-in-use');
+    };
+    expect((await pair.runs.run(removeAll, {})).ok).toBe(mounts);
+    expect(before).toEqual([['inactive disabled', 'inactive disabled']]);
+    expect(pair.actions).not.toContain('node1 keeps nginx.service');
+    expect(pair.statesOf('nginx')).toEqual([mounts ? 'active enabled' : 'inactive disabled', 'inactive disabled']);
+  });
+
+  it('bans the promotion on the peer first', async () => {
+    const pair = await FakePair.with(volume);
+    await remove(pair, 'service');
+    await pair.runs.cutPower(removeResource, { name: 'data' }, 1);
+    expect(await pair.show()).toMatch(/location pairbeat-remove-data data-clone .*Promoted.* -inf: node2/);
   });
 });

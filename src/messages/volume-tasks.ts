@@ -1,0 +1,71 @@
+/** The messages of `pairbeat volume`, and those of `remove` and `replace` about a volume. */
+import type { MessageTable } from './template.ts';
+
+export const volumeTaskMessages = {
+  'volume-unknown': {
+    what: 'The command needs the ID or the folder of a volume[, and "{name}" is neither].',
+    advice: 'The volumes are: {names}.',
+  },
+  'volume-not-running': {
+    what: 'The volume {id} is not running on {node}.',
+    advice: 'End a standby or a stop, or follow the advice of "pairbeat status". Then repeat the command.',
+  },
+  'volume-copy-unusable': {
+    what: 'The copy of {id} on {node} is {disk}, so it has no usable data.',
+    advice:
+      'Start the peer, which has the data. For a failed disk, then run "pairbeat volume replace-disk {id}" (docs/configure/volume.md).',
+  },
+  'volume-copy-promotable': {
+    what: 'The copy of {id} on {node} has every write, so it need not be forced.',
+    advice: '"pairbeat status" shows what else keeps the cluster from promoting it.',
+  },
+  'volume-peer-silent': {
+    what: '{node} does not answer, but is not known to be off.',
+    meaning: 'It may still be writing to its copy.',
+    advice: 'Power it off, run "pairbeat confirm-off {node}", and repeat the command.',
+  },
+  'volume-peer-has-copy': {
+    what: '{node} is online, and its copy of {id} may be the current one ({state}).',
+    advice:
+      'Let the cluster use that copy; "pairbeat status" shows what prevents it. To give it up, stop Pairbeat on {node} first.',
+  },
+  'volume-not-promoted': {
+    what: 'The cluster has not promoted {id} on {node}.',
+    advice: '"pairbeat status" shows the reason. Correct that, and repeat the command.',
+  },
+  'volume-no-source': {
+    what: 'The volume {id} is not promoted with a working disk[ on {node}].',
+    meaning: 'The command needs a copy that is known to have every write.',
+    advice: 'Check on which host you ran the command, and see "pairbeat status" and docs/configure/volume.md.',
+  },
+  'volume-not-connected': {
+    what: 'The copy of {id} on {node} has not connected to its peer.',
+    advice:
+      'Check the replication link. If "journalctl -k" shows "Unrelated data", run "pairbeat volume replace-disk {id}" for a full copy.',
+  },
+  'volume-not-current': {
+    what: 'The copies of {id} are not both connected and current ({state}).',
+    advice: 'Wait for the resynchronization, or follow the advice of "pairbeat status".',
+  },
+  'volume-disk-works': {
+    what: 'The disk of {id} on {node} has not failed.',
+    advice:
+      'Run the command on the host with the failed disk. For a diverged copy, run "pairbeat volume discard {id}" instead.',
+  },
+  'volume-disk-too-short': {
+    what: '{device} on {node} has {size}, but the volume needs {needed}.',
+    advice: 'Use a disk that is at least as large as the former one.',
+  },
+  'volume-not-logical': {
+    what: '{device} on {node} is not a logical volume, so --size cannot enlarge it.',
+    advice: 'Enlarge the disks of both hosts yourself, and repeat the command without --size.',
+  },
+  'volume-group-full': {
+    what: 'The volume group {group} on {node} has {free} free, but {needed} are needed.',
+    advice: 'Add a disk to that group, and repeat the command.',
+  },
+  'volume-cannot-shrink': {
+    what: 'The disks of {id} have {size} already, and a volume cannot shrink.',
+    advice: '--size takes the new total size.',
+  },
+} satisfies MessageTable;
