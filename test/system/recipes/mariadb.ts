@@ -1,5 +1,6 @@
 /** docs/recipes/mariadb, with Debian's MariaDB and HAProxy. */
 import assert from 'node:assert/strict';
+import { copyFileSync } from 'node:fs';
 import type { Host } from '../hosts/host.ts';
 import { workFolder } from './page.ts';
 import { activeHost, address, expectNoWarnings, until } from './pair.ts';
@@ -7,6 +8,7 @@ import type { Recipe } from './recipe.ts';
 import { replicationSteps } from './replicated.ts';
 
 const password = { PASSWORD: 'only-for-this-test' };
+const archive = '/root/mariadb.tar';
 const client: readonly string[] = ['mariadb', '--batch', '--skip-column-names'];
 const countRows: readonly string[] = ['--execute', 'select count(*) from shop.ledger'];
 const sql = (host: Host, text: string): Promise<string> => host.must([...client, '--execute', text]);
@@ -17,11 +19,14 @@ export const mariadb: Recipe = {
   packages: ['mariadb-server', 'haproxy', 'resource-agents', 'nftables'],
   steps: (site, page) => ({
     'the steps of the page work': async () => {
-      await site.both(async (host) => {
-        await page.type(host, 'systemctl disable --now mariadb');
-        await page.type(host, 'rm -rf');
-        await page.type(host, `./prepare-node.sh ${site.hosts.indexOf(host) + 1}`, password);
-      });
+      const [first, second] = site.hosts;
+      await first.must(['systemctl', 'start', 'mariadb']);
+      await sql(first, 'create database earlier; create table earlier.kept select 42 as answer');
+      await site.both((host) => page.type(host, 'systemctl disable --now mariadb'));
+      await page.type(first, './prepare-node.sh 1', password);
+      await page.type(first, 'tar -C');
+      copyFileSync(first.path(archive), second.path(archive));
+      await page.type(second, './prepare-node.sh 2');
       site.hosts[0].write(`${workFolder}/cluster.crm`, page.file('cluster.crm').replace('PASSWORD', password.PASSWORD));
       await page.type(site.hosts[0], 'crm configure load update cluster.crm');
       await sql(await activeHost(site), 'create database shop; create table shop.ledger (id serial)');
@@ -39,6 +44,9 @@ export const mariadb: Recipe = {
       },
       count: async (host) => Number((await host.run([...client, ...countRows])).stdout),
     }),
+    'both nodes have the data from before the recipe': async () => {
+      await site.both(async (host) => assert.equal((await sql(host, 'select answer from earlier.kept')).trim(), '42'));
+    },
     'HAProxy answers on both ports': async () => {
       await site.both(async (host) => {
         await page.type(host, 'systemctl disable --now haproxy');

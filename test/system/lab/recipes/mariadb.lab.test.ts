@@ -72,7 +72,9 @@ const mariadb: DatabasePair = {
   needsNames: true,
   async create({ node1, node2 }) {
     await runScript(node1, 'mariadb', 'prepare-node.sh', '1', password);
-    await runScript(node2, 'mariadb', 'prepare-node.sh', '2', password);
+    const archive = join(node2.storage, 'mariadb.tar');
+    await must(node1, 'tar', '-C', '/var/lib/mysql', '-cf', archive, '.');
+    await runScript(node2, 'mariadb', 'prepare-node.sh', '2', archive);
   },
   states: async (hosts) => (await Promise.all(hosts.map(stateOf))).join(' '),
   inSync: ['primary-1-ON follows', 'follows primary-1-ON'],
