@@ -21,7 +21,8 @@ const ancestorsOf = (path: string): string[] => (path === '/' ? [] : [dirname(pa
 /** Returns why root cannot safely mount a file system there. */
 function obstacleAt(directory: string): string | undefined {
   const parents = ancestorsOf(directory).filter(existsSync);
-  const existing = lstatSync(directory, { throwIfNoEntry: false }) === undefined ? parents[0]! : directory;
+  const isListed = existsSync(`${dirname(directory)}/.`) && lstatSync(directory, { throwIfNoEntry: false });
+  const existing = isListed ? directory : parents[0]!;
   if (!existsSync(existing) || !lstatSync(realpathSync(existing)).isDirectory()) return `${existing} is not a folder`;
   if (realpathSync(existing) !== existing) return `${existing} leads through a link to ${realpathSync(existing)}`;
   const foreign = parents.find((parent) => lstatSync(parent).uid !== 0 || (lstatSync(parent).mode & 0o022) !== 0);
