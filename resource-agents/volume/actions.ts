@@ -1,7 +1,7 @@
 /** The actions of the Volume agent. A stop or demotion needs no configuration file, because it uses `drbdsetup`. */
 import { type DrbdState, isConnected, isDiskless, isPrimary, procDrbd } from '../../src/core/volume/drbd-state.ts';
 import { repairFor } from '../../src/core/volume/rules.ts';
-import { drbdDevice, drbdFile, drbdName, markerNames } from '../../src/core/volume/settings.ts';
+import { deviceUuid, drbdDevice, drbdFile, drbdName, markerNames } from '../../src/core/volume/settings.ts';
 import { type AgentResult, ocf } from '../context.ts';
 import { done, failed, notInstalled, notRunning } from '../define-agent.ts';
 import type { Instance } from './instance.ts';
@@ -17,13 +17,22 @@ function isDue({ context, settings }: Instance, what: string): boolean {
   return true;
 }
 
+/** After a reboot or a replacement, the name of the disk may lead to that of another volume. */
+async function attach(instance: Instance): Promise<void> {
+  const { minor, disks, uuid } = instance.settings;
+  async function isOwnDisk(): Promise<boolean> {
+    const words = [String(minor), 'v08', disks[instance.node] ?? '', 'internal', 'read-dev-uuid'];
+    const read = await instance.context.machine.run('drbdmeta', words);
+    return read.ok && read.value.output.toLowerCase().includes(deviceUuid(uuid));
+  }
+  // `check-resize` moves the metadata to the end of a device that has grown while DRBD was down.
+  if ((await isOwnDisk()) || (await instance.drbdadm('check-resize').then(isOwnDisk))) await instance.drbdadm('attach');
+}
+
 async function repair(instance: Instance, state: DrbdState, isStart = false): Promise<void> {
   const attached = instance.marker('attached');
-  if (attached.read() === undefined && state.disk === 'Diskless' && (isStart || isDue(instance, 'attach'))) {
-    // This moves the metadata to the end of a device that has grown while DRBD was down.
-    if (!isDone(await instance.drbdadm('attach')) && isDone(await instance.drbdadm('check-resize')))
-      await instance.drbdadm('attach');
-  }
+  if (attached.read() === undefined && state.disk === 'Diskless' && (isStart || isDue(instance, 'attach')))
+    await attach(instance);
   const now = instance.state() ?? state;
   if (!isDiskless(now.disk) && attached.read() === undefined) attached.write('');
   if (isConnected(now)) instance.marker('diverged').erase();

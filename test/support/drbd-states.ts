@@ -5,7 +5,9 @@ import { type DrbdState, parseDrbdState } from '../../src/core/volume/drbd-state
 export function procText(words: string, minor = 100): string {
   const [connection, roles, disks] = words.split(' ');
   const protocol = connection === 'StandAlone' ? ' ' : 'C';
-  const line = `${String(minor).padStart(2)}: cs:${connection} ro:${roles} ds:${disks} ${protocol} r-----`;
+  const isBare = words === 'StandAlone Secondary/Unknown Diskless/DUnknown';
+  const state = isBare ? 'Unconfigured' : `${connection} ro:${roles} ds:${disks} ${protocol} r-----`;
+  const line = `${String(minor).padStart(2)}: cs:${state}`;
   return `version: 8.4.11 (api:1/proto:86-101)\n\n${words === '' ? '' : `${line}\n    ns:0 nr:0 ep:1 wo:f oos:0\n`}`;
 }
 

@@ -14,10 +14,13 @@ export interface DrbdState {
 
 export const procDrbd: string = '/proc/drbd';
 
-/** Returns undefined if the device is not configured. */
+/** The kernel abbreviates this state as `Unconfigured`. */
+const detached = 'cs:StandAlone ro:Secondary/Unknown ds:Diskless/DUnknown ';
+
+/** Returns undefined if the device does not exist. */
 export function parseDrbdState(text: string, minor: number): DrbdState | undefined {
   const section = text.split(/^(?= *\d+: cs:)/m).find((one) => Number.parseInt(one, 10) === minor) ?? '';
-  const words = /cs:(\w+) ro:(\w+)\/(\w+) ds:(\w+)\/(\w+) ([ABC]?)/.exec(section);
+  const words = /cs:(\w+) ro:(\w+)\/(\w+) ds:(\w+)\/(\w+) ([ABC]?)/.exec(section.replace('cs:Unconfigured', detached));
   if (words === null) return undefined;
   const [, connection = '', role = '', peerRole = '', disk = '', peerDisk = '', protocol = ''] = words;
   const percent = /sync'ed: *(\d+)/.exec(section)?.[1];

@@ -20,6 +20,7 @@ class Node {
     'drbdsetup down': () => this.show(''),
   };
   us = 0;
+  diskUuid = '0A1B2C3D00004000';
   readonly #memory = new Map<string, object>();
 
   constructor(words: string) {
@@ -46,7 +47,7 @@ class Node {
     if (program === 'attrd_updater') this.files.set(scoreFile, args[3]!);
     else this.commands.push([program, ...args].join(' '));
     const hasFailed = (this.effects[`${program} ${args[0]}`] ?? this.effects[program])?.() === false;
-    return success({ exitCode: Number(hasFailed), output: '', lastLine: 'refused' });
+    return success({ exitCode: Number(hasFailed), output: this.diskUuid, lastLine: 'refused' });
   }
 
   async perform(action: string): Promise<number> {
@@ -133,11 +134,18 @@ it('protects the mount point, and attaches a late disk, but never a disk that ha
   expect(node.commands.join()).not.toContain('connect');
   node.effects['drbdadm attach'] = () => node.show('StandAlone Secondary/Unknown Consistent/DUnknown');
   await node.perform('monitor');
-  expect(node.commands).toEqual(['drbdadm attach pairbeat-100', 'drbdadm connect pairbeat-100']);
+  expect(node.commands.slice(1)).toEqual(['drbdadm attach pairbeat-100', 'drbdadm connect pairbeat-100']);
   node.show('StandAlone Secondary/Unknown Diskless/DUnknown');
   node.us += 60e6;
   await node.perform('monitor');
   expect(node.commands).toEqual([]);
+});
+
+it('does not attach the disk of another volume', async () => {
+  const node = new Node('');
+  node.diskUuid = '1111111111111111';
+  expect(await node.perform('start')).toBe(ocf.success);
+  expect(node.commands.join()).not.toMatch(/attach|connect/);
 });
 
 it('does not make a mounted volume immutable', async () => {

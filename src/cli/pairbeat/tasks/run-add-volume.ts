@@ -1,9 +1,9 @@
 /** Reads the arguments of `pairbeat add volume`, and runs its task. */
 import { resolve } from 'node:path';
+import { addVolume } from '../../../admin/procedures/add-volume/add.ts';
+import type { DiskRequest, VolumeRequest } from '../../../admin/procedures/add-volume/plan.ts';
 import { unquoted } from '../../../admin/procedures/settings/pasted.ts';
-import { addVolume } from '../../../admin/procedures/volume/add.ts';
 import { readSize } from '../../../admin/procedures/volume/disks.ts';
-import type { DiskRequest, VolumeRequest } from '../../../admin/procedures/volume/plan.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { isPlainPath } from '../../../core/volume/settings.ts';
 import { performTask } from './perform-task.ts';

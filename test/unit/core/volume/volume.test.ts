@@ -24,7 +24,7 @@ describe('the report', () => {
       .map((minor) => parseDrbdState(resynchronizing, minor))
       .map((state) => state && drbdReport(state, owner));
     expect(reports).toMatchObject([
-      undefined,
+      { state: 'failed' },
       undefined,
       { state: 'asynchronous', role: 'primary' },
       { state: 'catching-up', role: 'replica', progressPercent: 17, lagBytes: 221_140 * 1024 },

@@ -1,7 +1,7 @@
 import { beforeEach, expect, it, vi } from 'vitest';
+import { addVolume } from '../../../../../src/admin/procedures/add-volume/add.ts';
 import { stepsThrough } from '../../../../../src/admin/procedures/runner/node-steps.ts';
 import type { RunningPair } from '../../../../../src/admin/procedures/runner/running-pair.ts';
-import { addVolume } from '../../../../../src/admin/procedures/volume/add.ts';
 import { readVolumeRequest } from '../../../../../src/cli/pairbeat/tasks/run-add-volume.ts';
 import { failure, type Result, success } from '../../../../../src/core/base/result.ts';
 import { FakePair } from '../resources/fake-pair.ts';
@@ -13,7 +13,7 @@ const world = vi.hoisted(() => ({
 }));
 
 // The copy needs DRBD, and has its tests on hosts.
-vi.mock('../../../../../src/admin/procedures/volume/staging.ts', () => {
+vi.mock('../../../../../src/admin/procedures/add-volume/staging.ts', () => {
   const act = (name: string) => async () => {
     world.calls.push(name);
     return world.answers[name]?.() ?? { ok: true };

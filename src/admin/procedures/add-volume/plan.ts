@@ -3,7 +3,7 @@ import type { VolumeSettings } from '../../../core/volume/settings.ts';
 import type { FirewallBlock } from '../../firewall.ts';
 import type { Both } from '../runner/running-pair.ts';
 import type { Summary } from '../runner/task.ts';
-import { sizeText } from './disks.ts';
+import { sizeText } from '../volume/disks.ts';
 
 export type DiskRequest =
   | { readonly devices: Both<string> }

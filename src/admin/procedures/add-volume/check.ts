@@ -15,10 +15,10 @@ import { checkManaged, readSituation, type Situation, stateOf } from '../resourc
 import { inOrder } from '../runner/run-procedure.ts';
 import { type Both, onBoth, type RunningPair } from '../runner/running-pair.ts';
 import type { TaskCheck } from '../runner/task.ts';
-import { type ConfiguredVolume, volumesIn } from './configured.ts';
-import { type Disk, logicalVolumePath, sizeText } from './disks.ts';
-import { type Content, isWithin, measureFolder } from './folder.ts';
-import { type HostSurvey, volumeSteps } from './host-steps.ts';
+import { type ConfiguredVolume, volumesIn } from '../volume/configured.ts';
+import { type Disk, logicalVolumePath, sizeText } from '../volume/disks.ts';
+import { type Content, isWithin, measureFolder } from '../volume/folder.ts';
+import { type HostSurvey, volumeSteps } from '../volume/host-steps.ts';
 import { planLink } from './link.ts';
 import type { DiskRequest, VolumePlan, VolumeRequest } from './plan.ts';
 

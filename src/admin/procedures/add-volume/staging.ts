@@ -13,8 +13,8 @@ import { inOrder } from '../runner/run-procedure.ts';
 import { onBoth } from '../runner/running-pair.ts';
 import type { Notes, TaskContext } from '../runner/task.ts';
 import { waitFor } from '../runner/wait.ts';
-import { sizeText } from './disks.ts';
-import { volumeSteps } from './host-steps.ts';
+import { sizeText } from '../volume/disks.ts';
+import { volumeSteps } from '../volume/host-steps.ts';
 import { noConnection } from './link.ts';
 import type { VolumePlan } from './plan.ts';
 

@@ -7,7 +7,7 @@ import { findLinks, type Link } from '../init/networks.ts';
 import { hostSteps } from '../resources/host-steps.ts';
 import { withAddress } from '../resources/situation.ts';
 import { type Both, onBoth, type RunningPair } from '../runner/running-pair.ts';
-import { volumeSteps } from './host-steps.ts';
+import { volumeSteps } from '../volume/host-steps.ts';
 
 export interface LinkPlan {
   readonly addresses: Both<string>;
