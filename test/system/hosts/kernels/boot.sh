@@ -1,8 +1,11 @@
 #!/bin/bash
-# boot.sh LIBRARIES FOLDER KERNEL ARGUMENT...: pid 1 of the namespaces of one boot. It exits with 129 if the host reboots.
+# boot.sh LIBRARIES FOLDER KERNEL ARGUMENT... number=N: pid 1 of the namespaces of one boot. It exits with 129 if the host reboots.
 set -eu
 libraries=$1 folder=$2
 shift 2
+last=${!#}
+# Each system call switches between two processes, which is quicker on one processor.
+taskset -pc $((${last#number=} % $(nproc))) $$ >/dev/null || true
 rm -rf "$folder/uml"
 # At a reboot the kernel runs its own argv[0], but keeps its network devices open. So that program only reports the reboot.
 printf '#!/bin/sh\nexit 129\n' >"$folder/reboot"
