@@ -583,6 +583,22 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'task-volume',
+    purpose: 'A volume and PostgreSQL lose no acknowledged write, on hosts with real DRBD and softdog',
+    tier: 'release',
+    program: program('system/tasks/volume.ts'),
+    needs: ['hosts', 'kernels', 'witnesses'],
+    load: 'alone',
+  },
+  {
+    name: 'task-volume-cuts',
+    purpose: 'A folder becomes a volume in spite of a power cut at each step',
+    tier: 'release',
+    program: program('system/tasks/volume.ts', 'set-up', '--cut-set-up'),
+    needs: ['hosts', 'kernels'],
+    load: 'alone',
+  },
+  {
     name: 'judge',
     purpose: 'After neglect or a harmless change, the verdict foretells what a client gets from a failover',
     tier: 'release',

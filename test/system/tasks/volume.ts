@@ -1,0 +1,80 @@
+/**
+ * `npm test -- task-volume [STORY...] [--rounds N] [--cut-set-up]`: `pairbeat add volume` on hosts with their own kernels,
+ * under writing clients. The stories share one pair, so they run in the order of the table, and a failure ends the run.
+ */
+import { join } from 'node:path';
+import { parseArgs } from 'node:util';
+import { projectRoot } from '../../support/project-root.ts';
+import { exitCode } from '../../support/results.ts';
+import { enterKernelHosts, type KernelSite } from '../hosts/kernels/site.ts';
+import { reportSteps, type Step } from '../hosts/steps.ts';
+import { cutsAndMoves, type Fault, faults, withoutHandler } from './volume/faults.ts';
+import type { VolumePair } from './volume/pair.ts';
+import { postgresqlStory } from './volume/postgresql.ts';
+import { replaceStripWithWitness } from './volume/protection.ts';
+import { volumePackages } from './volume/services.ts';
+import { addPlainly, addWithPowerCuts, makePair } from './volume/set-up.ts';
+
+const { values, positionals: named } = parseArgs({
+  allowPositionals: true,
+  options: { rounds: { type: 'string', default: '20' }, 'cut-set-up': { type: 'boolean', default: false } },
+});
+const allFaults: Readonly<Record<string, Fault>> = { rounds: cutsAndMoves(Number(values.rounds)), ...faults };
+const namesWith = (protection: string): string[] => Object.keys(allFaults).map((name) => `${protection}/${name}`);
+const titles: readonly string[] = ['set-up', ...namesWith('strip'), ...namesWith('etcd'), 'postgresql', 'no-handler'];
+
+const selects = (word: string, title: string): boolean => word === title || title.split('/').includes(word);
+const isChosen = (title: string): boolean => named.length === 0 || named.some((word) => selects(word, title));
+
+if (!named.every((word) => titles.some((title) => selects(word, title))) || !/^[1-9]\d*$/.test(values.rounds)) {
+  console.error(`--rounds takes a positive number, and the stories are: ${titles.join(', ')}.`);
+  process.exit(2);
+}
+
+function stepsOn(site: KernelSite): Step[] {
+  let pair: VolumePair;
+  const steps: Step[] = [];
+  const add = (name: string, work: () => Promise<unknown>): void =>
+    void steps.push([
+      name,
+      () => work().then(() => `${pair.writers.files.length} files and ${pair.writers.rows.length} rows so far`),
+    ]);
+  const addFaults = (protection: string): void => {
+    for (const [name, fault] of Object.entries(allFaults))
+      if (isChosen(`${protection}/${name}`))
+        add(`${protection}/${name}`, async () => {
+          await fault(pair, await pair.recovers());
+          await pair.recovers();
+        });
+  };
+
+  add('a protected pair serves MariaDB and uploads', async () => {
+    pair = await makePair(site);
+  });
+  add(
+    `set-up: the folder becomes a volume${values['cut-set-up'] ? ' in spite of a power cut at each step' : ''}`,
+    async () => {
+      await pair.adopt(() => (values['cut-set-up'] ? addWithPowerCuts(site) : addPlainly(site)));
+      await pair.recovers();
+    },
+  );
+  addFaults('strip');
+  if ([...namesWith('etcd'), 'postgresql'].some(isChosen))
+    add('etcd and softdog replace the fence device', () => replaceStripWithWitness(site));
+  addFaults('etcd');
+  if (isChosen('postgresql'))
+    for (const [name, work] of Object.entries(postgresqlStory(site))) add(`postgresql: ${name}`, work);
+  if (isChosen('no-handler'))
+    add('no-handler: the judge sees lost writes', async () => withoutHandler(pair, await pair.recovers()));
+  return steps;
+}
+
+await enterKernelHosts(import.meta.url, volumePackages, async (site) => {
+  if (!(await reportSteps(stepsOn(site)))) {
+    const folder = join(projectRoot, 'tmp/task-volume');
+    site.keepLogs(folder);
+    for (const host of site.hosts) console.log(`--- ${host.name}\n${host.log.slice(-40).join('\n')}`);
+    console.log(`The whole logs are in ${folder}.`);
+  }
+  return exitCode();
+});

@@ -1,0 +1,44 @@
+/** Makes the pair of the stories, from services that have data already. */
+import assert from 'node:assert/strict';
+import type { KernelSite } from '../../hosts/kernels/site.ts';
+import { hasEnded } from '../interrupt.ts';
+import { initPair } from '../pair.ts';
+import { addVolume, until, VolumePair } from './pair.ts';
+import { addStripThatStaysOff } from './protection.ts';
+import { oldDataOn, prepareServices } from './services.ts';
+
+export async function makePair(site: KernelSite): Promise<VolumePair> {
+  await prepareServices(site);
+  const pair = new VolumePair(site, await oldDataOn(site.hosts[0]));
+  await initPair(site, '--service', 'mariadb');
+  await addStripThatStaysOff(site);
+  await site.both((host) => host.must(['sync']));
+  return pair;
+}
+
+export const addPlainly = ({ hosts: [node1] }: KernelSite): Promise<string> => node1.must(['pairbeat', ...addVolume]);
+
+/** Cuts the power whenever the run, which each boot resumes, announces a step that it has not reached before. */
+export async function addWithPowerCuts({ hosts: [node1], strip }: KernelSite): Promise<void> {
+  let reached = 0;
+  let ordersBefore = 0;
+  let isCutDue = false;
+  const onOutput = (text: string): void => {
+    const step = Number([...text.matchAll(/\[(\d+)\/\d+\]/g)].at(-1)?.[1] ?? 0);
+    if (step <= reached) return;
+    [reached, isCutDue, ordersBefore] = [step, true, strip.orders.length];
+    void node1.powerOff();
+  };
+  // The console has the output of the resumed runs.
+  node1.on('line', onOutput);
+  const { stdout, stderr } = await node1.run(['pairbeat', ...addVolume], { onOutput });
+  assert(reached > 0, stdout + stderr);
+  while (isCutDue) {
+    isCutDue = false;
+    console.log(`  power cut at step ${reached}`);
+    await until('the peer has fenced the host', () => strip.orders.length > ordersBefore);
+    await node1.powerOn();
+    await until('the run reaches another step or ends', async () => isCutDue || (await hasEnded(node1)));
+  }
+  node1.off('line', onOutput);
+}

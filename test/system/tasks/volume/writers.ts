@@ -1,0 +1,88 @@
+/** The client of a volume. It writes files through nginx and rows to MariaDB, and remembers what was acknowledged. */
+import { request } from 'node:http';
+import { connect } from 'node:net';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { serviceAddress } from '../pair.ts';
+
+export interface Write {
+  readonly number: number;
+  readonly sentAtMs: number;
+  readonly acknowledgedAtMs: number;
+}
+
+const pauseMs: number = 200;
+const connectTimeoutMs: number = 500;
+/** A client never gives up a write while its server lives, because a late acknowledgement is the most likely to be wrong. */
+const keepAlive = { noDelay: true, keepAlive: true, keepAliveInitialDelay: 1000 } as const;
+
+function open(port: number): ReturnType<typeof connect> {
+  const socket = connect({ host: serviceAddress, port, timeout: connectTimeoutMs, ...keepAlive });
+  return socket
+    .on('connect', () => socket.setTimeout(0))
+    .on('timeout', () => socket.destroy())
+    .on('error', () => {});
+}
+
+function putFile(number: number): Promise<boolean> {
+  return new Promise((resolve) => {
+    const options = { method: 'PUT', path: `/${number}`, createConnection: () => open(80) };
+    request(options, (answer) => resolve(answer.resume().statusCode! < 300))
+      .on('error', () => resolve(false))
+      .end(`${number}\n`);
+  });
+}
+
+function packet(sequence: number, body: string): Buffer {
+  return Buffer.concat([Buffer.from([body.length, 0, 0, sequence]), Buffer.from(body, 'latin1')]);
+}
+
+/** Logs in without a password, inserts the row and leaves. Each of the server's three answers is one short packet. */
+function insertRow(number: number): Promise<boolean> {
+  const protocol41 = '\x00\x82\x00\x00';
+  const login = `${protocol41}\0\0\0\x01\x21${'\0'.repeat(23)}client\0\0`;
+  const requests = [packet(1, login), packet(0, `\x03insert into shop.ledger values (${number})`)];
+  return new Promise((resolve) => {
+    const socket = open(3306).on('close', () => resolve(false));
+    socket.on('data', (answer: Buffer) => {
+      const next = requests.shift();
+      if (answer[4] === 0xff) return void socket.destroy();
+      if (next !== undefined) return void socket.write(next);
+      resolve(answer[4] === 0);
+      socket.end(packet(0, '\x01'));
+    });
+  });
+}
+
+export class Writers {
+  readonly files: Write[] = [];
+  readonly rows: Write[] = [];
+  #lastNumber: number = 0;
+  #isStopped: boolean = false;
+
+  writeFiles(): void {
+    void this.#write(putFile, this.files);
+  }
+
+  writeRows(): void {
+    void this.#write(insertRow, this.rows);
+  }
+
+  stop(): void {
+    this.#isStopped = true;
+  }
+
+  /** Starts a write at each interval, so that one which hangs does not hide the return of the service. */
+  async #write(write: (number: number) => Promise<boolean>, acknowledged: Write[]): Promise<void> {
+    const mostAtOnce = 20;
+    let pending = 0;
+    for (; !this.#isStopped; await sleep(pauseMs)) {
+      if (pending >= mostAtOnce) continue;
+      const [number, sentAtMs] = [++this.#lastNumber, performance.now()];
+      pending += 1;
+      void write(number).then((isAcknowledged) => {
+        pending -= 1;
+        if (isAcknowledged) acknowledged.push({ number, sentAtMs, acknowledgedAtMs: performance.now() });
+      });
+    }
+  }
+}
