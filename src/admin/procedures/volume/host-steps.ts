@@ -73,7 +73,7 @@ async function survey(runDir: string): Promise<HostSurvey> {
   return {
     missing,
     hasAgent: hasAgent(runDir, 'Volume'),
-    minors: [...numbersIn(read(procDrbd), /^ *(\d+): cs:(?!Unconfigured)/gm), ...numbersIn(configured, /minor (\d+)/g)],
+    minors: [...numbersIn(read(procDrbd), /^ *(\d+): cs:/gm), ...numbersIn(configured, /minor (\d+)/g)],
     ports: [...listening, ...numbersIn(configured, /address.*:(\d+);/g)],
   };
 }

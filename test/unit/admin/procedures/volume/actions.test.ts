@@ -27,7 +27,7 @@ const drbd = {
   inconsistent: 'StandAlone ro:Secondary/Unknown ds:Inconsistent/DUnknown',
   diskless: 'StandAlone ro:Secondary/Unknown ds:Diskless/DUnknown',
   disklessPrimary: 'Connected ro:Primary/Secondary ds:Diskless/UpToDate',
-  stopped: 'Unconfigured',
+  stopped: '',
 };
 type State = keyof typeof drbd;
 type Peer = State | 'off' | 'silent';
