@@ -599,6 +599,14 @@ export const suites: readonly Suite[] = [
     load: 'alone',
   },
   {
+    name: 'task-volume-life',
+    purpose: 'The recipes for MariaDB and NFS on a volume, and the commands that grow, repair and remove one',
+    tier: 'release',
+    program: program('system/tasks/volume-life.ts'),
+    needs: ['hosts', 'kernels'],
+    load: 'alone',
+  },
+  {
     name: 'judge',
     purpose: 'After neglect or a harmless change, the verdict foretells what a client gets from a failover',
     tier: 'release',

@@ -1,6 +1,6 @@
 /** The actions of the Volume agent. A stop or demotion needs no configuration file, because it uses `drbdsetup`. */
 import { type DrbdState, isConnected, isDiskless, isPrimary, procDrbd } from '../../src/core/volume/drbd-state.ts';
-import { repairFor } from '../../src/core/volume/rules.ts';
+import { handlerRepeatMs, holdsWrites, repairFor } from '../../src/core/volume/rules.ts';
 import { deviceUuid, drbdDevice, drbdFile, drbdName, markerNames } from '../../src/core/volume/settings.ts';
 import { type AgentResult, ocf } from '../context.ts';
 import { done, failed, notInstalled, notRunning } from '../define-agent.ts';
@@ -29,13 +29,26 @@ async function attach(instance: Instance): Promise<void> {
   if ((await isOwnDisk()) || (await instance.drbdadm('check-resize').then(isOwnDisk))) await instance.drbdadm('attach');
 }
 
+async function repeatHandler(instance: Instance, state: DrbdState): Promise<void> {
+  const { context, settings } = instance;
+  const held = context.memory<{ sinceUs?: number | undefined }>(`volume ${settings.minor} held`, () => ({}));
+  held.sinceUs = holdsWrites(state) ? (held.sinceUs ?? context.nowUs()) : undefined;
+  if (held.sinceUs === undefined || context.nowUs() - held.sinceUs < 1000 * handlerRepeatMs) return;
+  held.sinceUs = undefined;
+  await instance.drbdadm('disconnect', '--force');
+  await instance.drbdadm('connect');
+}
+
 async function repair(instance: Instance, state: DrbdState, isStart = false): Promise<void> {
   const attached = instance.marker('attached');
   if (attached.read() === undefined && state.disk === 'Diskless' && (isStart || isDue(instance, 'attach')))
     await attach(instance);
   const now = instance.state() ?? state;
-  if (!isDiskless(now.disk) && attached.read() === undefined) attached.write('');
-  if (isConnected(now)) instance.marker('diverged').erase();
+  if (!isDiskless(now.disk) && attached.read() === undefined) attached.write(String(instance.context.nowUs()));
+  if (isConnected(now) || isPrimary(now)) instance.marker('diverged').erase();
+  // A killed command may have left it.
+  if (instance.peerScore() > 0) instance.marker('force').erase();
+  await repeatHandler(instance, now);
   const action = repairFor(now, instance.peerScore());
   if (action === 'disconnect') await instance.drbdadm('disconnect', '--force');
   else if (action === 'outdate' || (action === 'connect' && (isStart || isDue(instance, action))))
@@ -51,6 +64,10 @@ export async function start(instance: Instance): Promise<AgentResult> {
   if (version() === undefined) await instance.run('modprobe', 'drbd');
   if (!version()?.startsWith('8.4.'))
     return notInstalled(`The kernel module drbd 8.4 is needed, but this node has ${version() ?? 'none'}.`);
+  const isMounted = instance.mountOptions().length > 0;
+  // A restored configuration can bring back a volume whose disk systemd has mounted since its removal.
+  if (!isMounted && isDone(await instance.run('mountpoint', '-q', directory)))
+    return failed(`Another file system is mounted at ${directory}.`);
   instance.writeConfiguration();
   if (instance.state() === undefined) {
     for (const name of markerNames) instance.marker(name).erase();
@@ -58,7 +75,7 @@ export async function start(instance: Instance): Promise<AgentResult> {
     const created = await instance.run('drbdsetup', 'new-minor', drbdName(minor), String(minor), '0');
     if (!isDone(created)) return created;
   }
-  if (instance.mountOptions().length === 0 && !isDone(await instance.run('chattr', '+i', directory))) {
+  if (!isMounted && !isDone(await instance.run('chattr', '+i', directory))) {
     await instance.run('mkdir', '-p', directory);
     await instance.run('chattr', '+i', directory);
   }

@@ -1,7 +1,7 @@
 /** What the Volume agent knows about its instance, and the commands that it runs. Reading the state starts no process. */
 import { type PairFacts, pairFactsPath, parsePairFacts } from '../../src/core/agent-kit/resident.ts';
-import { type DrbdState, parseDrbdState, procDrbd } from '../../src/core/volume/drbd-state.ts';
-import { canBeForced, hasEveryWrite, isGrantDue, promotionScore } from '../../src/core/volume/rules.ts';
+import { type DrbdState, isConnected, parseDrbdState, procDrbd } from '../../src/core/volume/drbd-state.ts';
+import { canBeForced, hasEveryWrite, isAlone, isGrantDue, promotionScore } from '../../src/core/volume/rules.ts';
 import {
   drbdFile,
   drbdName,
@@ -14,6 +14,8 @@ import {
 import type { AgentContext, AgentResult, TextFile } from '../context.ts';
 import { done, failed, notInstalled } from '../define-agent.ts';
 import { setAttribute } from '../pacemaker/node-attribute.ts';
+
+const firstAttemptUs = 15_000_000;
 
 export class Instance {
   readonly settings: VolumeSettings;
@@ -54,7 +56,15 @@ export class Instance {
     const [grant, incarnation] = [this.marker('grant'), String(this.facts?.generation)];
     const hasGrant = grant.read() === incarnation;
     if (!hasGrant && isGrantDue(state)) grant.write(incarnation);
-    return hasEveryWrite(state, hasGrant) || this.isForced(state);
+    return (hasEveryWrite(state, hasGrant) && !this.#mayHaveDiverged(state)) || this.isForced(state);
+  }
+
+  /** After a forced promotion both copies can be alone. Only an attempt to connect shows that. */
+  #mayHaveDiverged(state: DrbdState): boolean {
+    if (!isAlone(state) || isConnected(state)) return false;
+    const attachedUs = Number(this.marker('attached').read() ?? 0);
+    const isUntried = this.facts?.peerIs === 'up' && this.context.nowUs() - attachedUs < firstAttemptUs;
+    return isUntried || this.marker('diverged').read() !== undefined;
   }
 
   peerScore(): number {

@@ -22,7 +22,10 @@ function stateOf(drbd: DrbdState, owner: DrbdOwner): Omit<ReplicationReport, 'ro
   }
   if (owner?.hasDiverged && !isPrimary(drbd)) {
     const detail = `Both copies have writes that the other lacks, and neither is overwritten. ${words}`;
-    return { state: 'failed', detail: detail + advise('discard', 'To give up the copy on this node') };
+    // A copy is outdated once the peer serves.
+    const isOpen = drbd.disk === 'UpToDate';
+    const advice = advise(isOpen ? 'promote' : 'discard', `To ${isOpen ? 'serve' : 'give up'} the copy on this node`);
+    return { state: 'failed', detail: detail + advice };
   }
   if (drbd.disk === 'UpToDate') return { state: 'disconnected', detail: `${words} Check the replication link.` };
   const detail = `Its copy may lack writes, and is not promoted before it has connected to the peer's. ${words}`;

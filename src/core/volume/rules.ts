@@ -3,9 +3,15 @@ import { type DrbdState, isConnected, isDiskless, isPrimary } from './drbd-state
 
 export const scores = { primary: 2000, replica: 1000, disklessPrimary: 1 } as const;
 
+/** drbdadm kills a handler after ten minutes, and DRBD starts one only when a connection ends. */
+export const handlerRepeatMs: number = 60_000;
+
 /** The peer's copy cannot be promoted, and DRBD's metadata says so even after a power cut. */
 export const isAlone = ({ disk, peerDisk }: DrbdState): boolean =>
   disk === 'UpToDate' && (peerDisk === 'Outdated' || peerDisk === 'Inconsistent');
+
+export const holdsWrites = (state: DrbdState): boolean =>
+  isPrimary(state) && state.disk === 'UpToDate' && state.peerDisk === 'DUnknown';
 
 export const isGrantDue = (state: DrbdState): boolean => state.disk === 'UpToDate' && isConnected(state);
 

@@ -74,7 +74,7 @@ export const scoreAttribute = (resource: string): string => `master-${resource}`
 
 /**
  * The files that last until the instance stops.
- * - `attached`: the disk has worked since the start, so a missing disk has failed and is not attached again.
+ * - `attached`: the time since which the disk has worked. A disk that is missing after that is not attached again.
  * - `diverged`: DRBD has refused a connection, because both copies have writes of their own.
  * - `force`: the next promotion accepts a copy that may be stale.
  * - `grant`: it names the daemon's incarnation in which this copy was last seen connected and current.

@@ -13,6 +13,7 @@ class Node {
   commands: string[] = [];
   readonly effects: Record<string, () => unknown> = {
     mount: () => this.files.set(mountFile, 'rw\n'),
+    mountpoint: () => false,
     umount: () => this.files.delete(mountFile),
     'drbdsetup new-minor': () => this.show('StandAlone Secondary/Unknown Diskless/DUnknown'),
     'drbdsetup primary': () => this.show('WFConnection Primary/Unknown UpToDate/Outdated'),
@@ -146,6 +147,39 @@ it('does not attach the disk of another volume', async () => {
   node.diskUuid = '1111111111111111';
   expect(await node.perform('start')).toBe(ocf.success);
   expect(node.commands.join()).not.toMatch(/attach|connect/);
+});
+
+it('does not start on a folder at which another file system is mounted', async () => {
+  const node = new Node('');
+  node.effects['mountpoint'] = () => true;
+  expect([await node.perform('start'), node.commands]).toEqual([ocf.generic, ['mountpoint -q /srv/data']]);
+});
+
+it('promotes a copy that is alone only after an attempt to connect, and not if the copies have diverged', async () => {
+  const node = new Node('WFConnection Secondary/Unknown UpToDate/Outdated');
+  const scoreAfter = async (seconds: number) => {
+    node.us += seconds * 1e6;
+    return node.perform('monitor').then(() => node.score);
+  };
+  expect([await scoreAfter(100), await scoreAfter(20)]).toEqual(['-INFINITY', '1000']);
+  node.files.set('/run/volume/100.diverged', '');
+  expect(await scoreAfter(2)).toBe('-INFINITY');
+});
+
+it('forgets the permission to force when the peer can serve', async () => {
+  const node = new Node(booted);
+  node.files.set('/run/volume/100.force', '').set('/run/known/reboot/node2/master-data', '2000\n');
+  await node.perform('monitor');
+  expect(node.score).toBe('-INFINITY');
+});
+
+it('has the fence handler started again while writes are held', async () => {
+  const node = new Node('WFConnection Primary/Unknown UpToDate/DUnknown');
+  await node.perform('monitor');
+  expect(node.commands).toEqual([]);
+  node.us += 61e6;
+  await node.perform('monitor');
+  expect(node.commands).toEqual(['drbdadm disconnect --force pairbeat-100', 'drbdadm connect pairbeat-100']);
 });
 
 it('does not make a mounted volume immutable', async () => {

@@ -5,6 +5,7 @@ import { expect, it } from 'vitest';
 import { projectRoot } from '../../support/project-root.ts';
 import { codeOf } from '../../system/recipes/page.ts';
 import { recipes } from '../../system/recipes/stories.ts';
+import { volumeRecipes } from '../../system/tasks/volume-life/recipes.ts';
 
 const root: string = join(projectRoot, 'docs/recipes');
 const read = (...path: string[]): string => readFileSync(join(root, ...path), 'utf8');
@@ -12,6 +13,7 @@ const folders: string[] = readdirSync(root).filter((name) => statSync(join(root,
 
 it.each(folders)('has a story for each mode of the recipe %s', (folder) => {
   const modes = recipes.filter((recipe) => recipe.folder === folder).map(({ mode }) => mode);
+  if (Object.hasOwn(volumeRecipes, folder)) modes.push('crm');
   expect(modes, 'Add a story to test/system/recipes/stories.ts').not.toEqual([]);
   if (existsSync(join(root, folder, 'haresources'))) expect(modes).toContain('haresources');
   if (existsSync(join(root, folder, 'cluster.crm'))) expect(modes).toContain('crm');

@@ -25,6 +25,7 @@ export interface Copy {
   /** It is absent while the instance is stopped. */
   readonly state: DrbdState | undefined;
   readonly score: number;
+  readonly hasDiverged: boolean;
   /** The size of the DRBD device, which is that of the smaller disk without the metadata. */
   readonly dataBytes: number;
 }
@@ -99,6 +100,7 @@ function copyStepsOn({ node, runDir }: NodeContext): CopySteps {
       success({
         state: readDrbdState(minor),
         score: Number(textAt(`${runDir}/known/reboot/${node}/${scoreAttribute(id)}`)) || 0,
+        hasDiverged: existsSync(markerPath(runDir, minor, 'diverged')),
         dataBytes: 512 * Number(textAt(`/sys/block/drbd${minor}/size`)),
       }),
     diskBytes: async ({ disks }) => success(await diskBytes(disks[node]!)),

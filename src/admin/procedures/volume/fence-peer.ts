@@ -4,6 +4,7 @@ import { setTimeout as delay } from 'node:timers/promises';
 import { type PairFacts, pairFactsPath, parsePairFacts } from '../../../core/agent-kit/resident.ts';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { type DrbdState, isConnected, isDiskless, isPrimary } from '../../../core/volume/drbd-state.ts';
+import { handlerRepeatMs } from '../../../core/volume/rules.ts';
 import { readDrbdState } from '../../../io/health/drbd.ts';
 import { defaultDirectories } from '../../../protocol/directories.ts';
 import type { NodeStep, StepTable } from '../runner/node-steps.ts';
@@ -21,14 +22,20 @@ export interface HandlerParts {
 export const handlerCodes = { outdated: 4, refused: 20 } as const;
 
 const pollMs = 100;
-/** A promotion must end before the agent's command times out. Held writes can only wait. */
-const limitsMs = { promotion: 20_000, writes: 7 * 86_400_000 } as const;
+const askAgainMs = { refused: 500, unanswered: 10_000 } as const;
+/** A promotion must end before the agent's command times out. For held writes, the agent has the handler started again. */
+const limitsMs = { promotion: 20_000, writes: handlerRepeatMs + 10_000 } as const;
 
 export async function fencePeer(resource: string, parts: HandlerParts): Promise<number> {
   const first = parts.state();
   const endMs = parts.nowMs() + limitsMs[first !== undefined && isPrimary(first) ? 'writes' : 'promotion'];
-  let isOutdated = false;
-  let isAsking = false;
+  let [isOutdated, askAtMs] = [false, 0];
+  async function ask(facts: PairFacts): Promise<void> {
+    askAtMs = parts.nowMs() + askAgainMs.unanswered;
+    const answer = await parts.outdatePeer(facts).catch(() => undefined);
+    isOutdated ||= answer?.ok === true;
+    askAtMs = parts.nowMs() + askAgainMs.refused;
+  }
   for (let state = first; parts.nowMs() < endMs; state = parts.state()) {
     // A copy that may be stale itself must not declare the other one stale.
     if (state?.disk !== 'UpToDate' || isConnected(state)) break;
@@ -39,14 +46,7 @@ export async function fencePeer(resource: string, parts: HandlerParts): Promise<
       if (isOutdated || facts.peerIs === 'ended' || instance.peerStoppedAtVersion !== undefined)
         return handlerCodes.outdated;
       // A peer that dies does not answer, so the facts are read meanwhile.
-      if (facts.peerIs === 'up' && !isAsking) {
-        isAsking = true;
-        void parts.outdatePeer(facts).then(async ({ ok }) => {
-          isOutdated = ok;
-          await parts.pause(5 * pollMs);
-          isAsking = false;
-        });
-      }
+      if (facts.peerIs === 'up' && parts.nowMs() >= askAtMs) void ask(facts);
     }
     await parts.pause(pollMs);
   }

@@ -1,10 +1,11 @@
 /** Examines the folder that becomes a volume, and exchanges it for an empty mount point. */
-import { existsSync, lstatSync, opendirSync, readdirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { existsSync, lstatSync, opendirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
+import { dirname, join, relative } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { makeDirectoryDurably, removeEmptyDirectoryDurably, renameDurably } from '../../../durable/files.ts';
 import { syncFileSystemOf } from '../../../durable/programs.ts';
-import { parseMounts } from '../../../io/health/volumes.ts';
+import { namesIn, orElse, textAt } from '../../../io/health/kernel-files.ts';
+import { mountOf, parseMounts } from '../../../io/health/volumes.ts';
 import { runEach, runProgram } from '../init/systemd.ts';
 
 export interface Content {
@@ -58,24 +59,32 @@ export function measureFolder(directory: string): Content {
   return { bytes, files, uids: [...uids], gids: [...gids] };
 }
 
-/** Returns the processes that have a file of the folder open. Their later writes would reach only the original. */
+/** Returns the mounts of a process that show a part of the folder at another path, as those of a container do. */
+function bindMountsOf(directory: string): (mountinfo: string) => string[] {
+  const own = readFileSync('/proc/self/mountinfo', 'utf8');
+  const home = mountOf(parseMounts(own), directory);
+  const fieldsIn = (text: string): string[][] => text.split('\n').map((line) => line.split(' ').slice(2, 5));
+  const [, root = '/'] = fieldsIn(own).findLast(([, , path]) => path === home?.path) ?? [];
+  const inner = join(root, relative(home?.path ?? '/', directory));
+  return (mountinfo) =>
+    fieldsIn(mountinfo).flatMap(([device, from = '', at = '']) =>
+      device === home?.device && isWithin(from, inner) ? at : [],
+    );
+}
+
+/** Returns the processes that have a file of the folder open or mounted. Their later writes would reach only the original. */
 export function processesUsing(directory: string): string[] {
-  const orEmpty = <Value>(read: () => Value): Value | [] => {
-    try {
-      return read();
-    } catch {
-      // The process has ended, or has closed the file.
-      return [];
-    }
-  };
-  return readdirSync('/proc')
-    .filter((pid) => /^\d+$/.test(pid))
-    .flatMap((pid) => {
-      const folder = `/proc/${pid}/fd`;
-      const open = orEmpty(() => readdirSync(folder)).flatMap((fd) => orEmpty(() => readlinkSync(join(folder, fd))));
-      const isUser = open.some((path) => path.startsWith(`${directory}/`));
-      return isUser ? orEmpty(() => `${readFileSync(`/proc/${pid}/comm`, 'utf8').trim()} (pid ${pid})`) : [];
-    });
+  const bindMountsIn = bindMountsOf(directory);
+  return namesIn('/proc').flatMap((pid) => {
+    if (!/^\d+$/.test(pid)) return [];
+    const open = namesIn(`/proc/${pid}/fd`).map((fd) => orElse('', () => readlinkSync(`/proc/${pid}/fd/${fd}`)));
+    const [mount] = bindMountsIn(textAt(`/proc/${pid}/mountinfo`));
+    const hasFile = [...open, ...textAt(`/proc/${pid}/maps`).split(/\s/)].some((path) =>
+      path.startsWith(`${directory}/`),
+    );
+    if (!hasFile && mount === undefined) return [];
+    return `${textAt(`/proc/${pid}/comm`).trim()} (pid ${pid}${hasFile ? '' : `, by its mount at ${mount}`})`;
+  });
 }
 
 /** The immutable attribute keeps even root from writing there while nothing is mounted. */

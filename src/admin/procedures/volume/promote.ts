@@ -26,8 +26,8 @@ async function checkPeer(pair: RunningPair, volume: ConfiguredVolume): Promise<R
   if (absence !== undefined) return absence.proof === undefined ? failure('volume-peer-silent', { node }) : status;
   const copy = await pair.on(node, copySteps).read(volume);
   if (!copy.ok) return copy;
-  const { state, score } = copy.value;
-  return state === undefined || isPrimary(state) || score > 0 || hasEveryWrite(state, false)
+  const { state, score, hasDiverged } = copy.value;
+  return state === undefined || isPrimary(state) || score > 0 || (hasEveryWrite(state, false) && !hasDiverged)
     ? failure('volume-peer-has-copy', { id: volume.id, node, state: stateText(state) })
     : copy;
 }

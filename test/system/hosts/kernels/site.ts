@@ -42,9 +42,11 @@ export class KernelSite implements AnySite {
   readonly network: Network;
   readonly strip: PowerStrip;
   readonly #packageFile: string;
+  readonly #image: KernelImage;
 
-  private constructor(packageFile: string, hosts: Hosts, network: Network, strip: PowerStrip) {
+  private constructor({ packageFile, image }: KernelSitePlan, hosts: Hosts, network: Network, strip: PowerStrip) {
     this.#packageFile = packageFile;
+    this.#image = image;
     this.hosts = hosts;
     this.network = network;
     this.strip = strip;
@@ -57,9 +59,17 @@ export class KernelSite implements AnySite {
     const create = (number: number): Promise<KernelHost> =>
       KernelHost.create({ number, image, shared, folder: join(home, `node${number}`) }, network);
     const hosts = await Promise.all([create(1), create(2)]);
-    const site = new KernelSite(packageFile, hosts, network, await PowerStrip.up(hosts));
+    const site = new KernelSite({ image, packageFile }, hosts, network, await PowerStrip.up(hosts));
     await site.powerOn();
     return site;
+  }
+
+  /** Boots a third host, for a client that needs a kernel. It is not on the power strip. */
+  async bootThirdHost(): Promise<KernelHost> {
+    const plan = { number: 3, image: this.#image, shared, folder: join(home, 'node3') };
+    const host = await KernelHost.create(plan, this.network);
+    await host.powerOn().then(() => host.booted());
+    return host;
   }
 
   peerOf(host: KernelHost): KernelHost {

@@ -1,0 +1,116 @@
+/** Stories about `pairbeat volume`, `patch` and `remove --all` on a pair with a volume. */
+import assert from 'node:assert/strict';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { handlerRepeatMs } from '../../../../src/core/volume/rules.ts';
+import { type KernelHost, spareDisks } from '../../hosts/kernels/host.ts';
+import type { KernelSite } from '../../hosts/kernels/site.ts';
+import type { Story } from '../../hosts/steps.ts';
+import { settled, shell, until } from './pair.ts';
+
+const folder = '/var/www';
+const task = (host: KernelHost, ...words: string[]): Promise<string> => host.must(['pairbeat', ...words, '--yes']);
+const volume = (host: KernelHost, action: string, ...words: string[]): Promise<string> =>
+  task(host, 'volume', action, folder, ...words);
+const isMounted = async (host: KernelHost): Promise<boolean> =>
+  (await host.read('/proc/mounts')).includes(` ${folder} `);
+const sizeOn = async (host: KernelHost): Promise<number> => Number(await host.must(['stat', '-f', '-c%b', folder]));
+
+const advises = (host: KernelHost, command: string): Promise<void> =>
+  until(`the status advises ${command}`, async () => JSON.stringify((await host.status()) ?? {}).includes(command));
+
+export function maintenance(site: KernelSite): Story {
+  const setFenceAction = (host: KernelHost, action: string) =>
+    host.must(['crm', 'configure', 'property', `stonith-action=${action}`]);
+  return {
+    'a disk in use, or with a signature, is refused': async () => {
+      const [active, passive] = await settled(site);
+      await passive.must(['mkswap', spareDisks[1]]);
+      for (const device of spareDisks) {
+        const { stdout } = await active.run([
+          'pairbeat',
+          'add',
+          'volume',
+          folder,
+          '--device',
+          device,
+          '--yes',
+          '--json',
+        ]);
+        assert.equal(JSON.parse(stdout).problem?.code, 'volume-device-has-data', stdout);
+      }
+      await passive.must(['wipefs', '--all', spareDisks[1]]);
+    },
+    'a logical volume is created, and root cannot write on the passive host': async () => {
+      const [active, passive] = await settled(site);
+      await active.write(`${folder}/old`, 'from before\n');
+      await task(active, 'add', 'volume', folder, '--size', '64M');
+      assert.match((await passive.run(['touch', `${folder}/new`])).stderr, /not permitted/);
+    },
+    'it grows, and the peer has the new size after a power cut of both hosts': async () => {
+      const [active, passive] = await settled(site);
+      const before = await sizeOn(active);
+      await volume(passive, 'grow', '--size', '96M');
+      await site.both((host) => host.powerOff());
+      assert.ok((await sizeOn((await settled(site))[0])) > 1.4 * before);
+    },
+    'writes that wait for an unfenced peer continue when it is fenced much later': async () => {
+      const [active, passive] = await settled(site);
+      site.strip.isReachable = false;
+      await passive.powerOff();
+      const writing = active.write(`${folder}/late`, 'after the fencing\n').then(() => 'written');
+      // This outlasts the first run of the fence handler.
+      assert.equal(await Promise.race([writing, sleep(handlerRepeatMs + 30_000, 'held')]), 'held');
+      site.strip.isReachable = true;
+      await active.must(['pairbeat', 'confirm-off', passive.name, '--yes']);
+      await until('the copy is alone', async () => (await active.read('/proc/drbd')).includes('UpToDate/Outdated'));
+      await writing;
+    },
+    'a stale copy serves only when it is forced, and the other is discarded only by a command': async () => {
+      const [active, passive] = await settled(site);
+      await setFenceAction(active, 'off');
+      await site.network.block(['eth1']);
+      await active.write(`${folder}/lost`, 'only on one host\n');
+      await active.powerOff();
+      await until('the peer is fenced', async () => (await passive.status())?.fencing?.request === 'confirmed');
+      await advises(passive, 'pairbeat volume promote');
+      assert.equal(await isMounted(passive), false);
+      assert.match(await volume(passive, 'promote'), /is lost/);
+      await passive.write(`${folder}/forced`, 'after the promotion\n');
+      await site.network.unblock();
+      await site.powerOn();
+      await advises(active, 'pairbeat volume discard');
+      await volume(active, 'discard');
+      await setFenceAction(active, 'reboot');
+    },
+    'the service moves to the discarded copy when its disk fails, and one command replaces that disk': async () => {
+      const [active, passive] = await settled(site);
+      await active.must(['drbdsetup', 'detach', '100', '--force']);
+      await until('the peer mounts the volume', () => isMounted(passive));
+      assert.equal(
+        await shell(passive, `cd ${folder}; cat old forced; test ! -e lost`),
+        'from before\nafter the promotion\n',
+      );
+      await advises(active, 'pairbeat volume replace-disk');
+      await volume(active, 'replace-disk', '--device', spareDisks[1]);
+    },
+    'a patch can write into the folder on the passive host, and its file reaches no disk': async () => {
+      const [, passive] = await settled(site);
+      await passive.must(['pairbeat', 'patch', '--yes', '--', 'touch', `${folder}/flag`]);
+      assert.equal(await shell(passive, `cd ${folder}; cat old; test ! -e flag`), 'from before\n');
+    },
+  };
+}
+
+export const removal = (site: KernelSite): Story => ({
+  'after remove --all and a power cut, systemd mounts the data of each volume, and starts nginx': async () => {
+    const [active, passive] = await settled(site);
+    const folders =
+      (await active.read('/proc/mounts')).match(/(?<=^\/dev\/drbd\d+ )\S+/gm) ?? assert.fail('There is no volume.');
+    for (const path of folders) await active.write(`${path}/last`, path);
+    await task(passive, 'remove', '--all');
+    await active.powerOff();
+    await site.powerOn();
+    await until('nginx runs', async () => (await active.run(['systemctl', 'is-active', 'nginx'])).code === 0);
+    for (const path of folders) assert.equal(await active.read(`${path}/last`), path);
+  },
+});
