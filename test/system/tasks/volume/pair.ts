@@ -5,7 +5,6 @@ import { waitUntil } from '../../hosts/commands.ts';
 import { type KernelHost, spareDisks } from '../../hosts/kernels/host.ts';
 import type { KernelSite } from '../../hosts/kernels/site.ts';
 import type { Link } from '../../hosts/network.ts';
-import type { StripOrder } from '../../hosts/power-strip.ts';
 import { Mounts } from './mounts.ts';
 import { filesFolder, folder, makeUploadsDurable, oldDataOn, sqlOn } from './services.ts';
 import { type Write, Writers } from './writers.ts';
@@ -43,16 +42,11 @@ export class VolumePair {
   readonly writers: Writers = new Writers();
   readonly mounts: Mounts;
   readonly #oldData: string;
-  /** The hosts that have been fenced and have not booted since. */
-  readonly #fenced = new Set<string>();
 
   constructor(site: KernelSite, oldData: string) {
     this.site = site;
     this.mounts = new Mounts(site.hosts);
     this.#oldData = oldData;
-    site.strip.on('order', ({ target }: StripOrder) => this.#fenced.add(target));
-    for (const host of site.hosts)
-      host.on('line', (line: string) => line.includes('Linux version') && this.#fenced.delete(host.name));
   }
 
   /** `setUp` makes the volume while the client writes rows. The uploads begin afterwards. */
@@ -83,7 +77,10 @@ export class VolumePair {
     await until(`${host.name} has given up its peer`, async () => {
       const status = await host.status();
       if (status?.cluster?.nodes.find(({ name }) => name === peer.name)?.online !== false) return false;
-      return (status.witness !== undefined || this.#fenced.has(peer.name)) && (await drbdOn(host)).includes('cs:');
+      return (
+        (status.witness !== undefined || status.fencing?.request === 'confirmed') &&
+        (await drbdOn(host)).includes('cs:')
+      );
     });
     await sleep(watchMs);
   }

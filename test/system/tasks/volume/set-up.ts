@@ -19,14 +19,13 @@ export async function makePair(site: KernelSite): Promise<VolumePair> {
 export const addPlainly = ({ hosts: [node1] }: KernelSite): Promise<string> => node1.must(['pairbeat', ...addVolume]);
 
 /** Cuts the power whenever the run, which each boot resumes, announces a step that it has not reached before. */
-export async function addWithPowerCuts({ hosts: [node1], strip }: KernelSite): Promise<void> {
+export async function addWithPowerCuts({ hosts: [node1, node2] }: KernelSite): Promise<void> {
   let reached = 0;
-  let ordersBefore = 0;
   let isCutDue = false;
   const onOutput = (text: string): void => {
     const step = Number([...text.matchAll(/\[(\d+)\/\d+\]/g)].at(-1)?.[1] ?? 0);
     if (step <= reached) return;
-    [reached, isCutDue, ordersBefore] = [step, true, strip.orders.length];
+    [reached, isCutDue] = [step, true];
     void node1.powerOff();
   };
   // The console has the output of the resumed runs.
@@ -36,7 +35,7 @@ export async function addWithPowerCuts({ hosts: [node1], strip }: KernelSite): P
   while (isCutDue) {
     isCutDue = false;
     console.log(`  power cut at step ${reached}`);
-    await until('the peer has fenced the host', () => strip.orders.length > ordersBefore);
+    await until('the peer has fenced the host', async () => (await node2.status())?.fencing?.request === 'confirmed');
     await node1.powerOn();
     await until('the run reaches another step or ends', async () => isCutDue || (await hasEnded(node1)));
   }
