@@ -12,6 +12,7 @@ import {
   fallbackAgentTypes,
   typesOfProvider,
 } from './registry.ts';
+import { Volume } from './Volume.ts';
 
 export function agentReference(): string {
   const agents = [...new Set(builtInAgentTypes.map((type) => builtInAgent(type)!))];
@@ -25,7 +26,7 @@ export function agentReference(): string {
     '',
     'In [haresources](haresources.md), write `OCF::TYPE::INSTANCE`, and put `NAME=VALUE` lines into `/etc/ha.d/conf/OCF/TYPE/INSTANCE`. [Addresses](../migrate/haresources.md#add-and-remove-resources) also have a short form. `pairbeat ra info TYPE` prints the parameters of an agent.',
   ];
-  for (const agent of [...agents, PostgreSQL, ...fallbacks]) {
+  for (const agent of [...agents, PostgreSQL, Volume, ...fallbacks]) {
     const { name, description, parameters } = agent.description;
     const others = builtInAgentTypes.filter((type) => type !== name && builtInAgent(type) === agent);
     if (agent === fallbacks[0]) lines.push('', '# Fallback agents', '', fallbackIntroduction);

@@ -18,6 +18,7 @@ const scoresByType: Readonly<Record<string, Scores>> = {
   pgsqlms: [1000, 1001],
   drbd: [10_000, 10_000],
   Stateful: [5, 10],
+  Volume: [1000, 2000],
 };
 
 export const scoresOf = (agent: string): Scores => scoresByType[agent.split(':').at(-1)!] ?? scoresByType['pgsql']!;

@@ -10,10 +10,11 @@ import { spareDisks } from '../hosts/kernels/host.ts';
 import { enterKernelHosts } from '../hosts/kernels/site.ts';
 import { reportStory } from '../hosts/steps.ts';
 import { addStrip, basePackages, initPair } from './pair.ts';
-import { maintenance, removal } from './volume-life/maintenance.ts';
+import { maintenance, ownResource, removal } from './volume-life/maintenance.ts';
+import { shell } from './volume-life/pair.ts';
 import { volumeRecipes } from './volume-life/recipes.ts';
 
-const stories = { maintenance, ...volumeRecipes, removal };
+const stories = { 'own-resource': ownResource, maintenance, ...volumeRecipes, removal };
 const packages = ['drbd-utils', 'rsync', 'psmisc', 'e2fsprogs', 'lvm2', 'mariadb-server', 'nfs-kernel-server'];
 const { args } = new Command('npm test -- task-volume-life')
   .addArgument(new Argument('[story...]', 'run only these').choices(Object.keys(stories)))
@@ -21,10 +22,11 @@ const { args } = new Command('npm test -- task-volume-life')
 
 await enterKernelHosts(import.meta.url, [...basePackages, ...packages], async (site) => {
   let hasPassed = await reportStory('set-up', {
-    'a protected pair has an LVM group': async () => {
+    'a protected pair has an LVM group, and lacks the package pairbeat-crm': async () => {
       await site.both((host) => host.must(['vgcreate', 'vg0', spareDisks[0]]));
       await initPair(site);
       await addStrip(site);
+      await site.both((host) => shell(host, 'dpkg --remove pairbeat-crm; sync'));
     },
   });
   for (const [name, story] of Object.entries(stories))

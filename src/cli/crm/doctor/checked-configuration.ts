@@ -142,7 +142,7 @@ export const isFenceDevice = ({ class: agentClass }: CheckedPrimitive): boolean 
  * may mount at once, such as NFS.
  */
 export const holdsData = ({ type, params, clone }: CheckedPrimitive): boolean =>
-  /^(drbd|mysql|mariadb|pgsql|pgsqlms|galera|oracle|db2|lvm|lvm-activate|zfs|sybasease|raid1|mdraid|vdo-vol|virtualdomain|slapd)$/i.test(
+  /^(drbd|volume|mysql|mariadb|pgsql|pgsqlms|galera|oracle|db2|lvm|lvm-activate|zfs|sybasease|raid1|mdraid|vdo-vol|virtualdomain|slapd)$/i.test(
     type,
   ) ||
   (type === 'Filesystem' &&

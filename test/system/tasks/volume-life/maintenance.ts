@@ -7,6 +7,7 @@ import type { KernelSite } from '../../hosts/kernels/site.ts';
 import type { Story } from '../../hosts/steps.ts';
 import { settled, shell, until } from './pair.ts';
 
+const crm = '/usr/lib/pairbeat/bin/crm';
 const folder = '/var/www';
 const task = (host: KernelHost, ...words: string[]): Promise<string> => host.must(['pairbeat', ...words, '--yes']);
 const volume = (host: KernelHost, action: string, ...words: string[]): Promise<string> =>
@@ -20,7 +21,7 @@ const advises = (host: KernelHost, command: string): Promise<void> =>
 
 export function maintenance(site: KernelSite): Story {
   const setFenceAction = (host: KernelHost, action: string) =>
-    host.must(['crm', 'configure', 'property', `stonith-action=${action}`]);
+    host.must([crm, 'configure', 'property', `stonith-action=${action}`]);
   return {
     'a disk in use, or with a signature, is refused': async () => {
       const [active, passive] = await settled(site);
@@ -100,6 +101,38 @@ export function maintenance(site: KernelSite): Story {
     },
   };
 }
+
+const resourceFile = `resource r0 {
+  device /dev/drbd0; disk ${spareDisks[1]}; meta-disk internal;
+  disk { c-plan-ahead 0; resync-rate 1M; }
+  on node1 { address 10.9.9.1:7789; }
+  on node2 { address 10.9.9.2:7789; }
+}
+`;
+
+export const ownResource = (site: KernelSite): Story => ({
+  'the status and the metrics show the resynchronization of a DRBD resource with another agent': async () => {
+    const [active] = await settled(site);
+    await site.both((host) => host.write('/etc/drbd.d/r0.res', resourceFile));
+    await site.both((host) => shell(host, 'modprobe drbd; drbdadm create-md --force r0; drbdadm up r0'));
+    await active.must(['drbdadm', 'primary', '--force', 'r0']);
+    await active.must([crm, 'configure', 'primitive', 'disk', 'ocf:pairbeat:drbddisk', 'params', 'drbd_resource=r0']);
+    await until('the status shows progress', async () => {
+      const { replication } = (await active.status())?.cluster?.resources.find(({ id }) => id === 'disk') ?? {};
+      return replication?.state === 'catching-up' && (replication.progressPercent ?? 0) > 0;
+    });
+    await active.must(['systemctl', 'start', 'pairbeat-serve']);
+    await until('a metric has the progress', async () => {
+      const { stdout } = await active.run(['curl', '-s', 'http://127.0.0.1:9664/metrics']);
+      return /^pairbeat_replication_progress_ratio\{.*disk.*\} 0\.\d/m.test(stdout);
+    });
+    await active.must(['systemctl', 'stop', 'pairbeat-serve']);
+    await task(active, 'remove', 'disk');
+    await site.both((host) =>
+      shell(host, `drbdadm down r0; rm /etc/drbd.d/r0.res; wipefs --all ${spareDisks[1]}; sync`),
+    );
+  },
+});
 
 export const removal = (site: KernelSite): Story => ({
   'after remove --all and a power cut, systemd mounts the data of each volume, and starts nginx': async () => {
