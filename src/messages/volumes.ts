@@ -70,7 +70,7 @@ export const volumeMessages = {
     advice: 'End them, or add their unit with "pairbeat add service" first. Then repeat the command.',
   },
   'volume-copy-failed': {
-    what: '{directory} could not be copied to the volume: {reason}',
+    what: '{directory} could not be copied to the volume ({reason}).',
     advice: 'Remove the cause, and repeat the command.',
   },
   'volume-copy-differs': {

@@ -119,6 +119,8 @@ const otherHyphenatedWords = new Set(
     while-paused
     wrong-key-accepted
     wrong-result
+    check-resize fence-peer new-minor new-resource read-dev-uuid resource-and-stonith resource-only split-brain
+    replace-disk volume-handler
   `
     .trim()
     .split(/\s+/),

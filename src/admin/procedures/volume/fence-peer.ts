@@ -62,7 +62,9 @@ export const fenceSteps: StepTable<{ readonly outdate: NodeStep<{ readonly minor
         state === undefined || isDiskless(state.disk) || ['Outdated', 'Inconsistent'].includes(state.disk);
       const { runProgram } = await import('../init/systemd.ts');
       if (!isSafe()) await runProgram(['drbdsetup', 'outdate', String(minor)]);
-      return isSafe() ? success(undefined) : failure('procedure-step-failed', { node });
+      return isSafe()
+        ? success(undefined)
+        : failure('procedure-step-failed', { node, reason: 'DRBD is still connected.' });
     },
   }),
 };

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { KernelSite } from '../../hosts/kernels/site.ts';
 import { hasEnded } from '../interrupt.ts';
 import { initPair } from '../pair.ts';
-import { addVolume, until, VolumePair } from './pair.ts';
+import { addVolume, canFailOver, until, VolumePair } from './pair.ts';
 import { addStripThatStaysOff } from './protection.ts';
 import { oldDataOn, prepareServices } from './services.ts';
 
@@ -30,14 +30,24 @@ export async function addWithPowerCuts({ hosts: [node1, node2] }: KernelSite): P
   };
   // The console has the output of the resumed runs.
   node1.on('line', onOutput);
-  const { stdout, stderr } = await node1.run(['pairbeat', ...addVolume], { onOutput });
-  assert(reached > 0, stdout + stderr);
-  while (isCutDue) {
-    isCutDue = false;
-    console.log(`  power cut at step ${reached}`);
-    await until('the peer has fenced the host', async () => (await node2.status())?.fencing?.request === 'confirmed');
-    await node1.powerOn();
-    await until('the run reaches another step or ends', async () => isCutDue || (await hasEnded(node1)));
+  async function typeAndFollow(): Promise<void> {
+    const { stdout, stderr } = await node1.run(['pairbeat', ...addVolume], { onOutput });
+    assert(isCutDue, stdout + stderr);
+    while (isCutDue) {
+      isCutDue = false;
+      console.log(`  power cut at step ${reached}`);
+      await until('the peer has fenced the host', async () => (await node2.status())?.fencing?.request === 'confirmed');
+      await node1.powerOn();
+      await until('the run reaches another step or ends', async () => isCutDue || (await hasEnded(node1)));
+    }
+  }
+  await typeAndFollow();
+  // Before the ban of the first step, the service still fails over. The resumed run then refuses the old folder.
+  if (reached === 1) {
+    console.log('  the run was undone');
+    await until('the pair can fail over', () => canFailOver(node1));
+    await node1.must(['pairbeat', 'move', node1.name]);
+    await typeAndFollow();
   }
   node1.off('line', onOutput);
 }
