@@ -1,6 +1,6 @@
 /** The actions of the Volume agent. A stop or demotion needs no configuration file, because it uses `drbdsetup`. */
 import { type DrbdState, isConnected, isDiskless, isPrimary, procDrbd } from '../../src/core/volume/drbd-state.ts';
-import { handlerRepeatMs, holdsWrites, repairFor } from '../../src/core/volume/rules.ts';
+import { handlerRepeatMs, holdsWrites, repairFor, scores } from '../../src/core/volume/rules.ts';
 import { deviceUuid, drbdDevice, drbdFile, drbdName, markerNames } from '../../src/core/volume/settings.ts';
 import { type AgentResult, ocf } from '../context.ts';
 import { done, failed, notInstalled, notRunning } from '../define-agent.ts';
@@ -29,6 +29,14 @@ async function attach(instance: Instance): Promise<void> {
   if ((await isOwnDisk()) || (await instance.drbdadm('check-resize').then(isOwnDisk))) await instance.drbdadm('attach');
 }
 
+/** Only the agent connects, because a command's attempt would compete with its own. */
+async function connect(instance: Instance): Promise<void> {
+  const marker = instance.marker('discard');
+  const discards = marker.read() !== undefined && instance.peerScore() === scores.primary;
+  marker.erase();
+  await instance.drbdadm('connect', ...(discards ? ['--discard-my-data'] : []));
+}
+
 async function repeatHandler(instance: Instance, state: DrbdState): Promise<void> {
   const { context, settings } = instance;
   const held = context.memory<{ sinceUs?: number | undefined }>(`volume ${settings.minor} held`, () => ({}));
@@ -51,8 +59,8 @@ async function repair(instance: Instance, state: DrbdState, isStart = false): Pr
   await repeatHandler(instance, now);
   const action = repairFor(now, instance.peerScore());
   if (action === 'disconnect') await instance.drbdadm('disconnect', '--force');
-  else if (action === 'outdate' || (action === 'connect' && (isStart || isDue(instance, action))))
-    await instance.drbdadm(action);
+  else if (action === 'outdate') await instance.drbdadm(action);
+  else if (action === 'connect' && (isStart || isDue(instance, action))) await connect(instance);
 }
 
 /** A missing disk does not fail the start, so that the status can name it and a command can replace it. */

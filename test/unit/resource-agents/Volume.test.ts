@@ -173,6 +173,16 @@ it('forgets the permission to force when the peer can serve', async () => {
   expect(node.score).toBe('-INFINITY');
 });
 
+it.each([
+  ['2000', 'drbdadm connect --discard-my-data pairbeat-100'],
+  ['1000', 'drbdadm connect pairbeat-100'],
+])('discards its copy on request only for a promoted peer, and only once: score %s', async (score, command) => {
+  const node = new Node('StandAlone Secondary/Unknown Outdated/Outdated');
+  node.files.set('/run/volume/100.discard', '').set('/run/known/reboot/node2/master-data', score);
+  await node.perform('monitor');
+  expect([node.commands, node.files.has('/run/volume/100.discard')]).toEqual([[command], false]);
+});
+
 it('has the fence handler started again while writes are held', async () => {
   const node = new Node('WFConnection Primary/Unknown UpToDate/DUnknown');
   await node.perform('monitor');

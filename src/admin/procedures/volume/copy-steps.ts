@@ -2,8 +2,15 @@
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
-import { type DrbdState, isConnected, isPrimary } from '../../../core/volume/drbd-state.ts';
-import { drbdDevice, drbdFile, drbdName, markerPath, scoreAttribute } from '../../../core/volume/settings.ts';
+import { type DrbdState, isPrimary } from '../../../core/volume/drbd-state.ts';
+import {
+  drbdDevice,
+  drbdFile,
+  drbdName,
+  type MarkerName,
+  markerPath,
+  scoreAttribute,
+} from '../../../core/volume/settings.ts';
 import { makeDirectoryDurably, removeDurably, replaceDurably } from '../../../durable/files.ts';
 import { syncFileSystemOf } from '../../../durable/programs.ts';
 import { readDrbdState } from '../../../io/health/drbd.ts';
@@ -45,9 +52,8 @@ export interface CopySteps {
   readonly diskBytes: Step<unknown, number>;
   readonly fileSystemBytes: Step<unknown, number>;
   readonly setForced: Step<{ readonly isForced: boolean }>;
-  readonly connect: Step<{ readonly discards: boolean }>;
-  /** Ends an attempt to connect, and with it the permission to discard this copy. */
-  readonly stopConnecting: Step;
+  /** Lets the agent's next connection give up this copy, or withdraws that permission. */
+  readonly setDiscarding: Step<{ readonly discards: boolean }>;
   readonly extend: Step<{ readonly bytes: number; readonly isTest: boolean }>;
   readonly resize: Step;
   readonly recordSize: Step;
@@ -79,7 +85,7 @@ export const createCopy = (node: string, volume: ConfiguredVolume, disk: NewDisk
 function copyStepsOn({ node, runDir }: NodeContext): CopySteps {
   const drbdadm = ({ minor }: ConfiguredVolume, ...words: string[]): Promise<Result<string>> =>
     runProgram(['drbdadm', ...words, drbdName(minor)]);
-  function setMarker(minor: number, name: 'force' | 'attached', isSet: boolean): void {
+  function setMarker(minor: number, name: MarkerName, isSet: boolean): void {
     const path = markerPath(runDir, minor, name);
     makeDirectoryDurably(dirname(path), 0o755);
     if (isSet) replaceDurably(path, '', 0o600);
@@ -88,12 +94,6 @@ function copyStepsOn({ node, runDir }: NodeContext): CopySteps {
   async function diskBytes(device: string): Promise<number> {
     const size = await runProgram(['blockdev', '--getsize64', device]);
     return size.ok ? Number(size.value) : 0;
-  }
-  async function stopConnecting(volume: ConfiguredVolume): Promise<Result<void>> {
-    const state = readDrbdState(volume.minor);
-    // It fails if DRBD is StandAlone already.
-    if (state !== undefined && !isConnected(state)) await drbdadm(volume, 'disconnect', '--force');
-    return success(undefined);
   }
   return {
     read: async ({ id, minor }) =>
@@ -111,12 +111,13 @@ function copyStepsOn({ node, runDir }: NodeContext): CopySteps {
       return success(field('Block count') * field('Block size'));
     },
     setForced: async ({ minor, isForced }) => success(setMarker(minor, 'force', isForced)),
-    async connect({ discards, ...volume }) {
-      if (discards) await stopConnecting(volume);
-      if (readDrbdState(volume.minor)?.connection !== 'StandAlone') return success(undefined);
-      return drbdadm(volume, 'connect', ...(discards ? ['--discard-my-data'] : []));
+    async setDiscarding({ discards, ...volume }) {
+      setMarker(volume.minor, 'discard', discards);
+      const state = readDrbdState(volume.minor);
+      // An attempt that is waiting already has the former permission.
+      if (state?.connection === 'WFConnection') await drbdadm(volume, 'disconnect', '--force');
+      return success(undefined);
     },
-    stopConnecting,
     async extend({ disks, bytes, isTest }) {
       const device = disks[node]!;
       const group = await runProgram(['lvs', '--noheadings', '--options=vg_name', device]);

@@ -48,7 +48,6 @@ const report = async ({ volume, node }: RepairPlan): Promise<Summary> => ({
   data: {},
 });
 
-/** The agents also connect from time to time, without discarding. DRBD refuses that, and the attempt is repeated. */
 function reconnect(context: TaskContext, { volume, node, peer }: RepairPlan): Promise<Result<unknown>> {
   const { pair } = context;
   async function checkConnected(): Promise<Result<unknown>> {
@@ -57,12 +56,11 @@ function reconnect(context: TaskContext, { volume, node, peer }: RepairPlan): Pr
   }
   const attempt = (): Promise<Result<unknown>> =>
     inOrder(
-      () => readSource(pair, volume, peer),
-      () => pair.on(node, copySteps).connect({ ...volume, discards: true }),
-      () => pair.on(peer, copySteps).connect({ ...volume, discards: false }),
-      () => waitFor(context, 15_000, checkConnected),
+      () => waitFor(context, settleMs / 2, () => readSource(pair, volume, peer)),
+      () => pair.on(node, copySteps).setDiscarding({ ...volume, discards: true }),
+      () => waitFor(context, settleMs, checkConnected),
     );
-  return waitFor(context, settleMs / 2, async () => ((await checkConnected()).ok ? success(undefined) : attempt()));
+  return checkConnected().then((connected) => (connected.ok ? connected : attempt()));
 }
 
 export const discardVolume: Task<VolumeRequest, RepairPlan> = {
@@ -89,7 +87,8 @@ export const discardVolume: Task<VolumeRequest, RepairPlan> = {
   }),
   steps(plan, context) {
     // Otherwise a later connection would discard the copy, when nobody expects it.
-    const undo = (): Promise<Result<unknown>> => context.pair.on(plan.node, copySteps).stopConnecting(plan.volume);
+    const undo = (): Promise<Result<unknown>> =>
+      context.pair.on(plan.node, copySteps).setDiscarding({ ...plan.volume, discards: false });
     const title = `Connect to ${plan.peer}, and give up the changes of ${plan.node}`;
     return [{ title, perform: () => reconnect(context, plan).finally(undo), undo }, copyStep(context, plan)];
   },

@@ -165,11 +165,11 @@ describe('volume promote', () => {
 
 describe('volume discard', () => {
   // linstor-server#213
-  it('also connects the peer, which discards nothing', async () => {
+  it('lets only this node discard, and only once', async () => {
     const { world, become, runs } = setUp('outdated', 'alone');
-    become('node2 connect false', inSync);
+    become('node1 setDiscarding true', inSync);
     expect(await runs.run(discardVolume, {})).toMatchObject(done);
-    expect(world.calls.slice(0, 2)).toEqual(['node1 connect true', 'node2 connect false']);
+    expect(world.calls.slice(0, 2)).toEqual(['node1 setDiscarding true', 'node1 setDiscarding false']);
     expect(await runs.run(discardVolume, {})).toMatchObject(unchanged);
   });
 
@@ -177,7 +177,7 @@ describe('volume discard', () => {
   it('withdraws its permission if DRBD does not connect, and leaves the way open for a full copy', async () => {
     const { world, become, runs } = setUp('outdated', 'alone');
     expect(await runs.run(discardVolume, {})).toMatchObject({ problem: { code: 'volume-not-connected' } });
-    expect(world.calls.at(-1)).toBe('node1 stopConnecting');
+    expect(world.calls.at(-1)).toBe('node1 setDiscarding false');
     become('node1 letAttach', inSync);
     expect(await runs.run(replaceDisk, {})).toMatchObject(done);
   });
