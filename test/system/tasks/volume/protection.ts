@@ -1,6 +1,9 @@
 /** The two ways in which the pair ends a lost node. */
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
 import type { KernelSite } from '../../hosts/kernels/site.ts';
-import { startWeekWitness } from '../../week/witness.ts';
+import { clientAddress } from '../../hosts/network.ts';
+import { startServer } from '../../lab/witness/server.ts';
 import { isProtected } from '../pair.ts';
 
 /** A fenced node stays off, so the story decides when it returns. */
@@ -13,18 +16,30 @@ commit
   await isProtected(node1);
 }
 
-/** Follows docs/configure/watchdog.md and witness.md, and removes the fence device. */
+/** A TLS handshake takes seconds on a busy host of this kind, and the witness's timeouts follow from the deadtime. */
+const witnessDeadtime: number = 12;
+
+/**
+ * Writes what `pairbeat witness add --watchdog` writes, and restarts both hosts. That command restarts the running daemons,
+ * which these hosts are too slow for.
+ */
 export async function replaceStripWithWitness(site: KernelSite): Promise<void> {
   const [node1] = site.hosts;
-  const { argv, input = '' } = (await startWeekWitness(site, 'etcd')).add;
-  await site.both(async (host) => {
-    await host.write('/etc/modules-load.d/softdog.conf', 'softdog\n');
-    await host.write('/etc/systemd/system.conf', '[Manager]\nRebootWatchdogSec=0\n');
-    await host.must(['sh', '-ec', 'modprobe softdog; systemctl daemon-reexec']);
-  });
-  for (const host of site.hosts) await host.must([...argv, '--watchdog', '/dev/watchdog'], { input });
+  const server = await startServer('etcd', clientAddress);
+  const { addresses, name, credentialsDirectory } = await server.configurationFor('volume');
   await node1.must(['crm', 'configure', 'property', 'stonith-enabled=false']);
   await node1.must(['crm', '--force', 'configure', 'delete', 'strip']);
-  await site.both((host) => host.must(['sync']));
+  const copies = readdirSync(credentialsDirectory)
+    .filter((file) => file === 'user' || file.endsWith('.pem'))
+    .map((file) => site.share(join(credentialsDirectory, file)));
+  const configure = `install -d -m 700 /etc/ha.d/witness; install -m 600 ${copies.join(' ')} /etc/ha.d/witness
+echo softdog >/etc/modules-load.d/softdog.conf
+printf '[Manager]\\nRebootWatchdogSec=0\\n' >/etc/systemd/system.conf
+sed -i -e 's/^deadtime .*/deadtime ${witnessDeadtime}/' -e 's/^initdead .*/initdead 60/' -e '$a watchdog /dev/watchdog' /etc/ha.d/ha.cf
+echo 'witness etcd ${addresses.join(' ')} name=${name}' >>/etc/ha.d/pairbeat.conf
+sync`;
+  await site.both((host) => host.must(['sh', '-ec', configure]));
+  await site.both((host) => host.powerOff());
+  await site.powerOn();
   await isProtected(node1);
 }
