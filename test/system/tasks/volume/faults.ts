@@ -47,15 +47,11 @@ const linkThenPrimary: Fault = async (pair, roles) => {
   await pair.site.network.unblock();
 };
 
-const split: Fault = async (pair) => {
-  const { site } = pair;
-  const starts = site.hosts.map(({ log }) => log.length);
-  await site.network.block();
-  await until('a host is switched off or reset', () =>
-    site.hosts.some((host, index) => /The host (is off|reboots)/.test(logOf(host, starts[index]!))),
-  );
+const split: Fault = async (pair, { primary }) => {
+  await pair.site.network.block();
+  await until('the primary has lost its peer', async () => !(await drbdOn(primary)).includes('cs:Connected'));
   await pair.serves();
-  await site.network.unblock();
+  await pair.site.network.unblock();
 };
 
 /** Either copy is right here. The one that returns first may wait, but must not lose a write. */
