@@ -58,6 +58,8 @@ function nfs(site: KernelSite): Story {
       const [active] = await settled(site);
       await site.both((host) => host.must(['lvcreate', '--size=64M', '--name=nfs', 'vg0']));
       await active.write('/srv/nfs/share/old', 'from before\n');
+      // The server maps the client's root to nobody.
+      await active.must(['chown', 'nobody', '/srv/nfs/share']);
       await site.both((host) => type(host, 'mkdir -p'));
       await type(active, 'pairbeat add service');
       await site.both((host) => host.must(['sync']));
