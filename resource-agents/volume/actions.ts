@@ -7,6 +7,8 @@ import { done, failed, notInstalled, notRunning } from '../define-agent.ts';
 import type { Instance } from './instance.ts';
 
 const retryUs = 10_000_000;
+const handshakeUs = 8_000_000;
+const slowCommandUs = 25_000_000;
 const isDone = ({ exitCode }: AgentResult): boolean => exitCode === ocf.success;
 
 /** A disk may appear late at boot, and a diverged peer refuses each connection, so attempts are repeated, but slowly. */
@@ -110,24 +112,47 @@ export async function monitor(instance: Instance): Promise<AgentResult> {
     : { exitCode: ocf.promoted };
 }
 
-export async function promote(instance: Instance): Promise<AgentResult> {
+/** The time at which an action gives up, so that it still ends within its timeout. */
+const deadlineUs = ({ context }: Instance): number => context.nowUs() + 800 * (context.timeoutMs ?? 60_000);
+
+async function awaitState(instance: Instance, endUs: number, test: (state: DrbdState) => boolean): Promise<boolean> {
+  for (let state = instance.state(); state !== undefined; state = instance.state()) {
+    if (test(state)) return true;
+    if (instance.context.nowUs() >= endUs) break;
+    await instance.context.sleep(200);
+  }
+  return false;
+}
+
+async function becomePrimary(instance: Instance, before: DrbdState): Promise<AgentResult> {
   const { settings, facts, context } = instance;
-  const { minor, directory } = settings;
+  const endUs = deadlineUs(instance);
+  // A promotion holds up DRBD's handshake, so a peer that has just returned connects first.
+  if (instance.peerRuns() && before.peerDisk === 'DUnknown')
+    await awaitState(instance, context.nowUs() + handshakeUs, isConnected);
+  const state = instance.state() ?? before;
+  if (!instance.mayBePromoted(state)) {
+    await instance.publishScore();
+    return failed(`This copy may lack writes: DRBD is ${state.connection}, ${state.disk}/${state.peerDisk}.`);
+  }
+  // DRBD would need seconds to notice what the cluster knows already.
+  if (isConnected(state) && facts?.peerIs === 'ended') await instance.drbdadm('disconnect', '--force');
+  const beganUs = context.nowUs();
+  const force = instance.isForced(state) ? ['--force'] : [];
+  const promoted = await instance.run('drbdsetup', 'primary', String(settings.minor), ...force);
+  // The kernel keeps calling a slow fence handler after the command has timed out.
+  const isPending = !isDone(promoted) && context.nowUs() - beganUs >= slowCommandUs;
+  return isPending && (await awaitState(instance, endUs, isPrimary)) ? done : promoted;
+}
+
+export async function promote(instance: Instance): Promise<AgentResult> {
+  const { minor, directory } = instance.settings;
   const state = instance.state();
   if (state === undefined) return failed('The instance is not started, so it cannot be promoted.');
-  if (!isPrimary(state)) {
-    if (!instance.mayBePromoted(state)) {
-      await instance.publishScore();
-      return failed(`This copy may lack writes: DRBD is ${state.connection}, ${state.disk}/${state.peerDisk}.`);
-    }
-    // DRBD would need seconds to notice what the cluster knows already.
-    if (isConnected(state) && facts?.peerIs === 'ended') await instance.drbdadm('disconnect', '--force');
-    const force = instance.isForced(state) ? ['--force'] : [];
-    const promoted = await instance.run('drbdsetup', 'primary', String(minor), ...force);
-    if (!isDone(promoted)) return promoted;
-    instance.marker('force').erase();
-  }
-  await context.detach(() => instance.publishScore());
+  const promoted = isPrimary(state) ? done : await becomePrimary(instance, state);
+  if (!isDone(promoted)) return promoted;
+  instance.marker('force').erase();
+  await instance.context.detach(() => instance.publishScore());
   return instance.mountOptions().length > 0
     ? done
     : instance.run('mount', '-t', 'ext4', '-o', 'errors=remount-ro', drbdDevice(minor), directory);
@@ -137,7 +162,7 @@ export async function promote(instance: Instance): Promise<AgentResult> {
 async function release(instance: Instance): Promise<AgentResult> {
   const { context, settings } = instance;
   const device = drbdDevice(settings.minor);
-  const endUs = context.nowUs() + 800 * (context.timeoutMs ?? 60_000);
+  const endUs = deadlineUs(instance);
   for (;;) {
     const state = instance.state();
     if (state === undefined || !isPrimary(state)) return done;
@@ -162,10 +187,16 @@ export async function demote(instance: Instance): Promise<AgentResult> {
 
 export async function stop(instance: Instance): Promise<AgentResult> {
   const { context, settings } = instance;
+  const endUs = deadlineUs(instance);
   const released = await release(instance);
   if (!isDone(released)) return released;
-  const stopped = instance.state() && (await instance.run('drbdsetup', 'down', drbdName(settings.minor)));
-  if (stopped !== undefined && instance.state() !== undefined) return failed(stopped.reason ?? 'DRBD is still up.');
+  // DRBD is busy for as long as a promotion waits for the fence handler.
+  while (instance.state() !== undefined) {
+    const { reason } = await instance.run('drbdsetup', 'down', drbdName(settings.minor));
+    if (instance.state() === undefined) break;
+    if (context.nowUs() > endUs) return failed(reason ?? 'DRBD is still up.');
+    await context.sleep(1000);
+  }
   for (const name of markerNames) instance.marker(name).erase();
   try {
     context.machine.file(drbdFile(settings.minor)).erase();

@@ -67,6 +67,11 @@ export class Instance {
     return isUntried || this.marker('diverged').read() !== undefined;
   }
 
+  peerRuns(): boolean {
+    const own = this.facts?.instances.find(({ name }) => name === this.context.machine.resource);
+    return this.facts?.peerIs === 'up' && own?.peerStoppedAtVersion === undefined;
+  }
+
   peerScore(): number {
     return this.facts?.peerIs === 'up' ? Number(this.#scoreOn(this.facts.peer)) || 0 : 0;
   }

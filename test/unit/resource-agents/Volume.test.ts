@@ -67,7 +67,7 @@ class Node {
     const context = {
       machine,
       parameters: volumeParameters,
-      timeoutMs: 10_000,
+      timeoutMs: 120_000,
       withLock: (_: string, work: () => unknown) => work(),
       detach: (task: () => unknown) => task(),
       memory: (name: string, create: () => object) =>
@@ -75,6 +75,7 @@ class Node {
       nowUs: () => this.us,
       sleep: async (ms: number) => {
         this.us += 1000 * ms;
+        this.effects['sleep']?.();
       },
     } as never;
     return (await (Volume.extraActions?.[action] ?? Volume[action as 'start'])(context)).exitCode;
@@ -96,6 +97,29 @@ it('takes over from a fenced primary without waiting until DRBD notices', async 
     'mount -t ext4 -o errors=remount-ro /dev/drbd100 /srv/data',
   ]);
   expect([await node.perform('monitor'), node.score]).toEqual([ocf.promoted, '2000']);
+});
+
+it('lets a peer that has just returned connect before the promotion', async () => {
+  const node = new Node(replica);
+  await node.perform('monitor');
+  node.show(cutOff);
+  node.effects['sleep'] = () => node.show('SyncTarget Secondary/Secondary Inconsistent/UpToDate');
+  expect([await node.perform('promote'), node.commands]).toEqual([ocf.generic, []]);
+});
+
+it('waits for a promotion and a stop that the kernel completes after the command has timed out', async () => {
+  const node = new Node(replica);
+  const timeOut = () => {
+    node.us += 30e6;
+    return false;
+  };
+  node.effects['sleep'] = node.effects['drbdsetup primary']!;
+  node.effects['drbdsetup primary'] = timeOut;
+  expect(await node.perform('promote')).toBe(ocf.success);
+  const down = node.effects['drbdsetup down']!;
+  node.effects['drbdsetup down'] = timeOut;
+  node.effects['sleep'] = () => Object.assign(node.effects, { 'drbdsetup down': down });
+  expect(await node.perform('stop')).toBe(ocf.success);
 });
 
 it('does not promote a crashed node that returns alone, until it is forced', async () => {

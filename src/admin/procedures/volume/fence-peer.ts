@@ -48,6 +48,8 @@ export async function fencePeer(resource: string, parts: HandlerParts): Promise<
       // A peer that dies does not answer, so the facts are read meanwhile.
       if (facts.peerIs === 'up' && parts.nowMs() >= askAtMs) void ask(facts);
     }
+    // The kernel calls the handler several times for a promotion, and blocks a stop meanwhile.
+    else if (!isPrimary(state)) break;
     await parts.pause(pollMs);
   }
   return handlerCodes.refused;

@@ -48,10 +48,10 @@ it('does not make a copy current that has just booted, although the peer is off'
   });
 });
 
-it('refuses a promotion that the cluster has not ordered, and does not outdate the peer for it', async () => {
+it('at once refuses a promotion that the cluster has not ordered, and does not outdate the peer for it', async () => {
   expect(await run(secondary, () => 'up', { role: 'stopped', answersAt: 1 })).toEqual({
     code: refused,
-    ms: 20_000,
+    ms: 0,
     asked: 0,
   });
 });
