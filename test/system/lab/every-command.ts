@@ -36,6 +36,7 @@ const argumentsOf: Readonly<Record<string, string>> = {
   'pairbeat replace': '--help',
   'pairbeat resume': '',
   'pairbeat files': '',
+  'pairbeat volume': '--json',
   'pairbeat init': '--help',
   'pairbeat patch': '--dry-run -- true',
   'pairbeat drill': '--dry-run',

@@ -70,6 +70,7 @@ export function fakeMachine(
     hostHealth: () => ({ isFailoverOn: true, own: undefined, peer: undefined, isCommonStall: false }),
     resident: (name) => ({
       path: `/run/${name}/r`,
+      runDir: '/run',
       program: () => ({ file: `${name}-manager`, args: [] }),
       ask: async () => '',
       processes: () => [],
