@@ -36,8 +36,7 @@ export function unitResourcesOf({ groups, options }: NodeState): UnitResource[] 
     markedIn(group).map(({ marker, resource }, at, line) => {
       const dependents = heldStoppingBefore(group.key, keys, options.crm?.stopOrder);
       const before = [line[at + 1]?.marker, ...dependents.map((key) => firstMarkers.get(key))];
-      const isShared = group.configuration.isShared === true;
-      return { marker, resource, isShared, before: before.filter((next) => next !== undefined) };
+      return { marker, resource, isShared: group.isShared, before: before.filter((next) => next !== undefined) };
     }),
   );
 }
