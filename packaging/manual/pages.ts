@@ -195,7 +195,7 @@ export const manualPages: readonly ManualPage[] = [
     section: 8,
     summary: 'fence-peer handler of DRBD for a pair of nodes',
     synopsis: ['drbd-peer-outdater -r RESOURCE -p PEER [-t SECONDS] [--wait-for-fencing]'],
-    reference: { page: '../recipes/drbd/README.md', heading: 'dopd' },
+    reference: { page: '../migrate/drbd.md', heading: 'dopd' },
     tables: 'EXIT STATUS',
     examples: [
       [

@@ -71,7 +71,7 @@ const refusals: MessageTable = {
   'keepalived-only-lvs': {
     what: '{file}:{line}: The configuration has a virtual_server, but no vrrp_instance.',
     meaning,
-    advice: 'To run a load balancer on a pair, follow the LVS recipe, docs/recipes/lvs.',
+    advice: 'To run a load balancer on a pair, follow the LVS recipe in docs/migrate/recipes.md.',
   },
   'keepalived-namespace': {
     what: '{file}:{line}: keepalived runs in a network namespace, where Pairbeat cannot manage addresses.',
@@ -253,7 +253,7 @@ const remarks: MessageTable = {
   'keepalived-virtual-server': {
     what: '{file}:{line}: {keyword} was left out.',
     meaning: 'Pairbeat moves the address, but does not balance the load or check real servers.',
-    advice: 'Before you switch, add ldirectord to the group, as in the LVS recipe, docs/recipes/lvs.',
+    advice: 'Before you switch, add ldirectord to the group, as in the LVS recipe in docs/migrate/recipes.md.',
   },
   'keepalived-vmac': {
     what: '{file}:{line}: {keyword} has no equivalent.',

@@ -1,5 +1,5 @@
 /**
- * The format in which an agent reports what needs attention although its resource runs (docs/configure/replication.md).
+ * The format in which an agent reports what needs attention although its resource runs (docs/reference/agent-reports.md).
  * Like a replication report, it is a private transient attribute.
  */
 import { publicText } from '../base/public-text.ts';

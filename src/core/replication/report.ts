@@ -1,5 +1,5 @@
 /**
- * The format in which an agent reports the replication of its instance (docs/configure/replication.md). A report is a
+ * The format in which an agent reports the replication of its instance (docs/reference/agent-reports.md). A report is a
  * private transient attribute, so a change reaches the peer but not the scheduler.
  */
 import { publicText } from '../base/public-text.ts';

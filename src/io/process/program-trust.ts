@@ -1,5 +1,5 @@
 /**
- * Decides whether a check, notify script, hook or alert agent may run as a user (docs/configure/security.md). It
+ * Decides whether a check, notify script, hook or alert agent may run as a user (docs/reference/security.md). It
  * examines the program, its interpreter and the scripts among its arguments, each with its whole path.
  *
  * A path that no other user can change is run by its name. Otherwise the file that was examined is run through its

@@ -4,7 +4,7 @@
  */
 import assert from 'node:assert/strict';
 import type { Site } from '../hosts/site.ts';
-import { assertNoWarning, type Page } from './page.ts';
+import { assertNoWarning, haresourcesPage, Page } from './page.ts';
 import { append, checkHaresources, type Mode } from './pair.ts';
 import type { Recipe } from './recipe.ts';
 
@@ -12,6 +12,7 @@ const packages: readonly string[] = ['drbd-utils', 'resource-agents', 'nginx', '
 
 export const lvs: Recipe = {
   folder: 'lvs',
+  page: haresourcesPage,
   mode: 'haresources',
   packages,
   steps: (site, page) => ({ 'the files pass the check without a warning': () => checkHaresources(site, page) }),
@@ -19,13 +20,15 @@ export const lvs: Recipe = {
 
 export const drbd = (mode: Mode): Recipe => ({
   folder: 'drbd',
+  ...(mode === 'haresources' && { page: '../migrate/drbd.md' }),
   mode,
   packages,
   steps: (site, page) => ({
     'drbdadm accepts the resource file, and its handlers are installed': () =>
       site.both(async (host) => {
-        host.write(page.code('/etc/drbd.d/'), page.file(`r0-${mode}.res`));
-        await page.type(host, 'mkdir');
+        const bothModes = new Page(site, 'drbd/README.md');
+        host.write(bothModes.code('/etc/drbd.d/'), page.file(`r0-${mode}.res`));
+        await bothModes.type(host, 'mkdir');
         const handlers = (await host.must(['/usr/lib/drbd/drbdadm-84', 'dump', 'r0'])).match(/\/usr\/lib\/[\w/.-]+/g);
         assert.ok(handlers !== null);
         for (const handler of handlers) await host.must(['test', '-x', handler]);

@@ -6,6 +6,8 @@ import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 
 export const installedRecipes: string = '/usr/share/doc/pairbeat/docs/recipes';
+/** The page of the recipes for haresources mode, relative to that folder. */
+export const haresourcesPage: string = '../migrate/recipes.md';
 /** The reader's copy of the recipe's folder, in which the commands are typed. */
 export const workFolder: string = '/root/recipe';
 

@@ -4,7 +4,7 @@ import { appendFileSync, existsSync } from 'node:fs';
 import { waitUntil } from '../hosts/commands.ts';
 import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
-import { assertNoWarning, Page, workFolder } from './page.ts';
+import { assertNoWarning, haresourcesPage, Page, workFolder } from './page.ts';
 
 export type Mode = 'crm' | 'haresources';
 
@@ -36,7 +36,7 @@ export function append(host: Host, file: string, lines: string): void {
 
 /** Follows "Install a haresources recipe" up to the check. */
 export async function checkHaresources(site: Site, page: Page): Promise<void> {
-  const index = new Page(site, 'README.md');
+  const index = new Page(site, haresourcesPage);
   await site.both(async (host) => {
     append(host, '/etc/ha.d/haresources', page.file('haresources'));
     if (existsSync(host.path(`${workFolder}/etc`))) await host.must(['cp', '-r', `${workFolder}/etc`, '/']);
@@ -46,7 +46,7 @@ export async function checkHaresources(site: Site, page: Page): Promise<void> {
 
 export async function installHaresources(site: Site, page: Page): Promise<void> {
   await checkHaresources(site, page);
-  for (const host of site.hosts) await new Page(site, 'README.md').type(host, 'pairbeat reload');
+  for (const host of site.hosts) await new Page(site, haresourcesPage).type(host, 'pairbeat reload');
 }
 
 export function joined(host: Host): Promise<void> {

@@ -20,3 +20,9 @@ export interface Recipe {
   readonly download?: () => void;
   readonly steps: (site: Site, page: Page) => Story;
 }
+
+/** The test of a recipe that needs no files. It begins with the pair of `pairbeat init`, and a fence device. */
+export interface InitRecipe extends Pick<Recipe, 'packages' | 'download'> {
+  readonly name: string;
+  readonly steps: (site: Site) => Story;
+}

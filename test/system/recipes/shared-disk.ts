@@ -14,6 +14,7 @@ import { SqlClient } from './sql-client.ts';
 
 export const sharedDisk: Recipe = {
   folder: 'database',
+  page: '../migrate/shared-disk.md',
   mode: 'haresources',
   packages: ['postgresql', 'resource-agents', 'e2fsprogs', 'kmod'],
   // The recipe adds its own.

@@ -1,54 +1,24 @@
-/** The recipes of docs/recipes/web-servers.md, with Debian's nginx and HAProxy. */
+/** The recipes of docs/migrate/recipes.md, with Debian's nginx and HAProxy. */
 import assert from 'node:assert/strict';
-import { once } from 'node:events';
-import { createServer, get, type IncomingMessage, type Server } from 'node:http';
-import { text } from 'node:stream/consumers';
-import { must } from '../hosts/commands.ts';
+import type { Server } from 'node:http';
 import type { Host } from '../hosts/host.ts';
-import { clientAddress, switchOf } from '../hosts/network.ts';
+import { clientAddress } from '../hosts/network.ts';
 import type { Site } from '../hosts/site.ts';
 import type { Story } from '../hosts/steps.ts';
-import { type Page, workFolder } from './page.ts';
+import { haresourcesPage, type Page, workFolder } from './page.ts';
 import { activeHost, address, append, expectNoWarnings, handOver, healthy, installHaresources, until } from './pair.ts';
 import type { Recipe } from './recipe.ts';
+import { addToClient, answersOf, manyClients, startBackend } from './web-client.ts';
 
 const webRecipe = (folder: string, steps: Recipe['steps']): Recipe => ({
   folder,
-  page: 'web-servers.md',
+  page: haresourcesPage,
   mode: 'haresources',
   packages: ['nginx', 'haproxy', 'nftables', 'resource-agents', 'curl'],
   steps,
 });
 
-/** Requests the site on a new connection. Returns '' if that fails. */
-async function request(localAddress: string = clientAddress): Promise<string> {
-  try {
-    const sent = get({ host: address, localAddress, agent: false, signal: AbortSignal.timeout(3000) });
-    const [response] = await once(sent, 'response');
-    sent.on('error', () => {});
-    return (await text(response)).trim();
-  } catch {
-    return '';
-  }
-}
-
-/** Waits until one request from each of `clients` gives exactly this set of answers. */
-function answered(expected: readonly string[], clients: readonly string[] = [clientAddress]): Promise<void> {
-  return until(`the answers are ${expected.join(' and ')}`, async () => {
-    const answers = new Set(await Promise.all(clients.map((client) => request(client))));
-    return answers.size === expected.length && expected.every((answer) => answers.has(answer));
-  });
-}
-
-const addToClient = (ip: string): Promise<string> =>
-  must(['ip', 'address', 'add', `${ip}/24`, 'dev', switchOf('eth0')]);
-
-async function startBackend(ip: string, answer: (received: IncomingMessage) => string | undefined): Promise<Server> {
-  await addToClient(ip);
-  const server = createServer((received, response) => response.end(answer(received)));
-  await once(server.listen(8080, ip), 'listening');
-  return server;
-}
+const answered = answersOf(address);
 
 const writeIndexPages = (site: Site): Promise<unknown> =>
   site.both((host) => host.write('/var/www/html/index.html', host.name));
@@ -144,15 +114,14 @@ export const stockAgent: Recipe = webRecipe('stock-agent', (site, page) => ({
 
 export const oneAddressTwoServers: Recipe = webRecipe('one-address-two-servers', (site, page) => {
   const [node1, node2] = site.hosts;
-  const clients = Array.from({ length: 32 }, (_, index) => `192.168.122.${10 + index}`);
   const bothServe = async (): Promise<void> => {
-    await answered([node1.name, node2.name], clients);
+    await answered([node1.name, node2.name], manyClients);
     await expectNoWarnings(site, 'haresources');
     await page.type(node1, 'pairbeat shares');
   };
   return {
     'both nodes serve, without a warning': async () => {
-      for (const client of clients) await addToClient(client);
+      for (const client of manyClients) await addToClient(client);
       await writeIndexPages(site);
       await site.both((host) => host.must(['systemctl', 'enable', '--now', 'nginx']));
       await installHaresources(site, page);
@@ -161,7 +130,7 @@ export const oneAddressTwoServers: Recipe = webRecipe('one-address-two-servers',
     'node2 serves all clients after a power cut': async () => {
       await node1.must(['systemctl', 'disable', 'heartbeat']);
       await node1.powerOff();
-      await answered([node2.name], clients);
+      await answered([node2.name], manyClients);
     },
     'node1 gets its share back': async () => {
       await node1.powerOn();

@@ -22,7 +22,7 @@ it('lists every verb with its rights and arguments', () => {
 });
 
 it('states the modes of the sockets and the limits', () => {
-  const security = readFileSync(join(import.meta.dirname, '../../../docs/configure/security.md'), 'utf8');
+  const security = readFileSync(join(import.meta.dirname, '../../../docs/reference/security.md'), 'utf8');
   for (const { name, mode } of Object.values(controlSockets))
     expect(security).toMatch(new RegExp(`\\| \`${name}\` \\| 0${mode.toString(8)}`));
   const limits = readFileSync(join(import.meta.dirname, '../../../docs/reference/limits.md'), 'utf8');

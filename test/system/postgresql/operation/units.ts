@@ -4,7 +4,7 @@ import { existsSync, readdirSync } from 'node:fs';
 import type { Host } from '../../hosts/host.ts';
 import type { Site } from '../../hosts/site.ts';
 import type { Story } from '../../hosts/steps.ts';
-import { copyRecipe, Page } from '../../recipes/page.ts';
+import { InitPage } from '../../recipes/init-page.ts';
 import { type Database, until } from '../database.ts';
 import { useWal } from '../faults.ts';
 import { serviceAddress, sql } from '../pair.ts';
@@ -106,8 +106,7 @@ export function unitStory(site: Site): Story {
     },
     "the recipe's removal gives the unit back": async () => {
       database.clients.stop();
-      await copyRecipe(node2, 'postgresql');
-      await new Page(site, 'postgresql/README.md').type(node2, 'crm -w resource stop postgresql-clone');
+      await new InitPage('recipes/postgresql/README.md').type(node2, 'pairbeat remove');
       await becomeActive(node2, serverUnit, ...backupUnits);
       await sql(node2, 'create table alone ()');
       await site.both((host) =>

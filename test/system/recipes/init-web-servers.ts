@@ -1,0 +1,133 @@
+/** The web recipes on the pair of `pairbeat init`, with Debian's nginx, Apache and HAProxy. */
+import assert from 'node:assert/strict';
+import type { Server } from 'node:http';
+import { must } from '../hosts/commands.ts';
+import type { Host } from '../hosts/host.ts';
+import { clientAddress } from '../hosts/network.ts';
+import type { Site } from '../hosts/site.ts';
+import type { Story } from '../hosts/steps.ts';
+import { basePackages, serviceAddress } from '../tasks/pair.ts';
+import { statusOn } from '../units/pair.ts';
+import { InitPage } from './init-page.ts';
+import { append, expectNoWarnings, until } from './pair.ts';
+import type { InitRecipe } from './recipe.ts';
+import { answersOf, startBackend } from './web-client.ts';
+
+const packages: readonly string[] = [...basePackages, 'apache2', 'haproxy'];
+const answered = answersOf(serviceAddress);
+const section = (heading: string): InitPage => new InitPage('recipes/web-servers.md', heading);
+
+/** The installation of a package enables and starts its unit. The start fails where nginx has the port. */
+const install = (site: Site, unit: string): Promise<unknown> =>
+  site.both((host) => host.run(['systemctl', 'enable', '--now', unit]));
+
+/** The steps after the set-up of a `program` that runs only on the node with the address. */
+function failover(site: Site, program: string, served: () => Promise<void>): Story {
+  const [node1, node2] = site.hosts;
+  const servedOnlyBy = async (host: Host): Promise<void> => {
+    await until(`${host.name} has the address`, () => host.hasAddress(serviceAddress));
+    await served();
+    await expectNoWarnings(site, 'crm');
+    assert.ok(!site.peerOf(host).hasAddress(serviceAddress));
+    assert.equal((await site.peerOf(host).run(['pgrep', '-x', program])).code, 1);
+  };
+  return {
+    'node1 serves, without a warning': () => servedOnlyBy(node1),
+    'node2 serves after a power cut, and node1 returns as the passive node': async () => {
+      await node1.powerOff();
+      await servedOnlyBy(node2);
+    },
+  };
+}
+
+const nginx = (site: Site): Story => ({
+  'the commands of the page take a site that only node1 has': async () => {
+    const [node1] = site.hosts;
+    node1.write('/var/www/html/shop/index.html', 'shop');
+    node1.write('/etc/nginx/sites-available/default', 'server { listen 80; root /var/www/html/shop; }\n');
+    await node1.must(['systemctl', 'reload', 'nginx']);
+    await section('nginx').type(node1, 'pairbeat add');
+  },
+  ...failover(site, 'nginx', () => answered(['shop'])),
+});
+
+const apache = (site: Site): Story => ({
+  'the commands of the page replace nginx': async () => {
+    const [node1] = site.hosts;
+    await install(site, 'apache2');
+    // nginx would answer with its own index.
+    node1.write('/var/www/html/apache.html', 'apache');
+    node1.write('/etc/apache2/conf-enabled/shop.conf', 'DirectoryIndex disabled\nDirectoryIndex apache.html\n');
+    await section('Apache').type(node1, 'pairbeat remove');
+  },
+  ...failover(site, 'apache2', () => answered(['apache'])),
+});
+
+function haproxy(site: Site): Story {
+  const page = section('HAProxy');
+  const clients = new Array<string>(6).fill(clientAddress);
+  let web1: Server;
+  return {
+    'the commands of the page replace nginx': async () => {
+      web1 = await startBackend('192.168.122.201', () => 'web1');
+      await startBackend('192.168.122.202', () => 'web2');
+      await install(site, 'haproxy');
+      append(site.hosts[0], '/etc/haproxy/haproxy.cfg', page.code('listen '));
+      await page.type(site.hosts[0], 'pairbeat remove');
+    },
+    ...failover(site, 'haproxy', () => answered(['web1', 'web2'], clients)),
+    'a configuration that HAProxy rejects is not copied': async () => {
+      const [node1, node2] = site.hosts;
+      const file = '/etc/haproxy/haproxy.cfg';
+      const good = node1.read(file);
+      append(node2, file, 'broken');
+      const { stdout, stderr } = await node2.run(['pairbeat', 'files', 'sync', '--yes']);
+      assert.match(stdout + stderr, /unknown\s+keyword/);
+      assert.equal(node1.read(file), good);
+    },
+    'a dead web server gets no requests': async () => {
+      web1.close().closeAllConnections();
+      await answered(['web2'], clients);
+    },
+  };
+}
+
+function sourceAddress(site: Site): Story {
+  const [node1, node2] = site.hosts;
+  const page = section('Source address');
+  const backend = '192.168.122.201';
+  return {
+    "nginx is the proxy of a server that answers with its client's address": async () => {
+      await startBackend(backend, ({ socket }) => socket.remoteAddress);
+      const proxy = `server { listen 80; location / { proxy_pass http://${backend}:8080; } }\n`;
+      await site.both((host) => host.write('/etc/nginx/sites-available/default', proxy));
+      await node1.must(['systemctl', 'reload', 'nginx']);
+      await answered([node1.address]);
+    },
+    'the commands of the page work': () => page.type(node1, 'crm '),
+    ...failover(site, 'nginx', () => answered([serviceAddress])),
+    'the warning about a server that admits only the service address can be accepted': async () => {
+      const rule = `ip daddr ${backend} ip saddr != ${serviceAddress} tcp dport 8080 reject`;
+      await must(['nft', `table ip backend { chain input { type filter hook input priority 0; ${rule}; }; }`]);
+      await until('the status names the backend', async () => {
+        await node2.run(['pairbeat', 'readiness']);
+        return (await statusOn(node2)).includes(backend);
+      });
+      await node2.must(page.command('pairbeat readiness'));
+      await expectNoWarnings(site, 'crm');
+      await answered([serviceAddress]);
+    },
+    'the undo gives the node its own source address back': async () => {
+      await must(['nft', 'delete table ip backend']);
+      await page.type(node2, 'pairbeat remove');
+      await answered([node2.address]);
+    },
+  };
+}
+
+export const initRecipes: readonly InitRecipe[] = [
+  { name: 'nginx:crm', packages, steps: nginx },
+  { name: 'apache:crm', packages, steps: apache },
+  { name: 'haproxy:crm', packages, steps: haproxy },
+  { name: 'source-address:crm', packages, steps: sourceAddress },
+];
