@@ -463,6 +463,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'upgrade-system',
+    purpose: 'A database pair goes from Debian 12 to 13, and from PostgreSQL 15 to 17, under writing clients',
+    tier: 'release',
+    program: program('system/tasks/upgrade-system.ts'),
+    needs: ['hosts'],
+    load: 'alone',
+  },
+  {
     name: 'task-patch',
     purpose: 'pairbeat patch with good and broken packages, reboots and interruptions, under writing clients',
     tier: 'release',
