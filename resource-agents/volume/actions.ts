@@ -56,8 +56,9 @@ async function repair(instance: Instance, state: DrbdState, isStart = false): Pr
   const now = instance.state() ?? state;
   if (!isDiskless(now.disk) && attached.read() === undefined) attached.write(String(instance.context.nowUs()));
   if (isConnected(now) || isPrimary(now)) instance.marker('diverged').erase();
-  // A killed command may have left it.
+  // A killed command may have left these.
   if (instance.peerScore() > 0) instance.marker('force').erase();
+  if (isConnected(now) || isPrimary(now)) instance.marker('discard').erase();
   await repeatHandler(instance, now);
   const action = repairFor(now, instance.peerScore());
   if (action === 'disconnect') await instance.drbdadm('disconnect', '--force');

@@ -56,8 +56,8 @@ export function settingsFault({
     Object.entries(values).every(([node, value = '']) => /^[\w.-]+$/.test(node) && node in disks && isValid(value));
   const rules: [boolean, string][] = [
     [isPlainPath(directory), 'directory must be a full path without spaces.'],
-    [minor >= 0 && minor < 2 ** 20, 'minor must be a number below 1048576.'],
-    [port >= 1 && port <= 65_535, 'port must be from 1 to 65535.'],
+    [Number.isInteger(minor) && minor >= 0 && minor < 2 ** 20, 'minor must be a whole number below 1048576.'],
+    [Number.isInteger(port) && port >= 1 && port <= 65_535, 'port must be a whole number from 1 to 65535.'],
     [/^[\da-f]{8}(-[\da-f]{4}){3}-[\da-f]{12}$/.test(uuid), 'uuid must be the UUID of the file system.'],
     [/^\w{16,63}$/.test(secret), 'secret must have 16 to 63 letters and digits.'],
     [hasTwo(disks, isPlainPath), 'disks must be NODE=DEVICE for both nodes.'],

@@ -46,7 +46,7 @@ function reportOf(
 /** Returns the time until the next call is due. */
 export function publishDrbdReports(parts: DrbdReportParts): number | undefined {
   const { node, transport } = parts.engine;
-  // An earlier release reports nothing. Beside this node's report, that would forbid the moves of an upgrade.
+  // A release without procedures reports nothing. Beside this node's report, that would forbid the moves of an upgrade.
   const isPeerMute =
     node.peer.presence === 'up' && !transport.peer?.capabilities.split(',').includes(procedureCapability);
   let dueMs: number | undefined;

@@ -207,6 +207,13 @@ it.each([
   expect([node.commands, node.files.has('/run/volume/100.discard')]).toEqual([[command], false]);
 });
 
+it('forgets the permission to discard when DRBD has connected without it', async () => {
+  const node = new Node('Connected Secondary/Primary UpToDate/UpToDate');
+  node.files.set('/run/volume/100.discard', '');
+  await node.perform('monitor');
+  expect(node.files.has('/run/volume/100.discard')).toBe(false);
+});
+
 it('has the fence handler started again while writes are held', async () => {
   const node = new Node('WFConnection Primary/Unknown UpToDate/DUnknown');
   await node.perform('monitor');

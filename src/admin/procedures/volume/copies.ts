@@ -5,7 +5,7 @@ import { type DrbdState, isInSync, isPrimary } from '../../../core/volume/drbd-s
 import { byNodeText } from '../../../core/volume/settings.ts';
 import { setOption } from '../../resource-options.ts';
 import { onBoth, type RunningPair } from '../runner/running-pair.ts';
-import type { Summary, TaskCheck, TaskContext } from '../runner/task.ts';
+import type { Summary, TaskCheck, TaskContext, TaskStep } from '../runner/task.ts';
 import { waitFor } from '../runner/wait.ts';
 import { type ConfiguredVolume, volumesIn } from './configured.ts';
 import { type Copy, copySteps } from './copy-steps.ts';
@@ -22,6 +22,19 @@ export const endedText: string = 'The command has ended here. "pairbeat volume" 
 
 export const unchanged = (id: string, line: string): Result<TaskCheck<never>> =>
   success({ unchanged: { lines: [line], data: { id } } });
+
+/** A permission must not outlive its command, so a failed withdrawal fails the step. */
+export function withdrawing(
+  work: () => Promise<Result<unknown>>,
+  undo: () => Promise<Result<unknown>>,
+): Pick<TaskStep, 'perform' | 'undo'> {
+  async function perform(): Promise<Result<unknown>> {
+    const worked = await work();
+    const withdrawn = await undo();
+    return withdrawn.ok ? worked : withdrawn;
+  }
+  return { perform, undo };
+}
 
 export const volumeNamed = (cib: Cib, name: string): ConfiguredVolume | undefined =>
   volumesIn(cib).find(({ id, clone, directory }) => [id, clone, directory].includes(name.replace(/\/+$/, '')));

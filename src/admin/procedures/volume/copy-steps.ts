@@ -113,10 +113,10 @@ function copyStepsOn({ node, runDir }: NodeContext): CopySteps {
     setForced: async ({ minor, isForced }) => success(setMarker(minor, 'force', isForced)),
     async setDiscarding({ discards, ...volume }) {
       setMarker(volume.minor, 'discard', discards);
-      const state = readDrbdState(volume.minor);
       // An attempt that is waiting already has the former permission.
-      if (state?.connection === 'WFConnection') await drbdadm(volume, 'disconnect', '--force');
-      return success(undefined);
+      const isWaiting = (): boolean => readDrbdState(volume.minor)?.connection === 'WFConnection';
+      const ended = isWaiting() ? await drbdadm(volume, 'disconnect', '--force') : undefined;
+      return ended?.ok === false && isWaiting() ? ended : success(undefined);
     },
     async extend({ disks, bytes, isTest }) {
       const device = disks[node]!;

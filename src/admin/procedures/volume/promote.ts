@@ -7,7 +7,16 @@ import type { RunningPair } from '../runner/running-pair.ts';
 import type { Task, TaskContext } from '../runner/task.ts';
 import { waitFor } from '../runner/wait.ts';
 import type { ConfiguredVolume } from './configured.ts';
-import { endedText, findVolume, readOwnState, settleMs, stateText, unchanged, type VolumeRequest } from './copies.ts';
+import {
+  endedText,
+  findVolume,
+  readOwnState,
+  settleMs,
+  stateText,
+  unchanged,
+  type VolumeRequest,
+  withdrawing,
+} from './copies.ts';
 import { copySteps } from './copy-steps.ts';
 
 interface PromotePlan {
@@ -82,7 +91,7 @@ export const promoteVolume: Task<VolumeRequest, PromotePlan> = {
     const undo = (): Promise<Result<unknown>> =>
       context.pair.on(plan.node, copySteps).setForced({ ...plan.volume, isForced: false });
     const title = `Let the cluster promote ${plan.volume.id} on ${plan.node}`;
-    return [{ title, worksWithoutPeer: true, perform: () => force(context, plan).finally(undo), undo }];
+    return [{ title, worksWithoutPeer: true, ...withdrawing(() => force(context, plan), undo) }];
   },
   report: async ({ volume: { id, directory }, node, peer }) => ({
     lines: [

@@ -15,6 +15,7 @@ import {
   settleMs,
   unchanged,
   type VolumeRequest,
+  withdrawing,
   withEntry,
 } from './copies.ts';
 import { copySteps, type NewDisk, withMetadata } from './copy-steps.ts';
@@ -90,7 +91,7 @@ export const discardVolume: Task<VolumeRequest, RepairPlan> = {
     const undo = (): Promise<Result<unknown>> =>
       context.pair.on(plan.node, copySteps).setDiscarding({ ...plan.volume, discards: false });
     const title = `Connect to ${plan.peer}, and give up the changes of ${plan.node}`;
-    return [{ title, perform: () => reconnect(context, plan).finally(undo), undo }, copyStep(context, plan)];
+    return [{ title, ...withdrawing(() => reconnect(context, plan), undo) }, copyStep(context, plan)];
   },
   report,
 };

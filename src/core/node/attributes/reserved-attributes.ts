@@ -32,7 +32,7 @@ export function reservationOf(
 export const mayBelongToCheck = (name: string): boolean => name.startsWith(stateAttribute(''));
 
 /** A false, delayed or private score would demote the primary, or prevent a failover, with no sign in the status. */
-function isScoreOfDatabase(
+function isScoreOfReplicatedData(
   name: string,
   groups: NodeState['groups'],
   namesAtPeer: Readonly<Record<string, string>> = {},
@@ -63,7 +63,7 @@ export function attributeRefusal(
 ): Problem | undefined {
   // A ping resource may use the same name, and must not fail for that. pingd restores its own value.
   if (!isRoot && options.reach.pingd.some(({ attribute }) => attribute === name)) return reserved(name, 'pingd');
-  if (!isRoot && isScoreOfDatabase(name, groups, report?.crm?.formerNames)) return reserved(name, 'replication');
+  if (!isRoot && isScoreOfReplicatedData(name, groups, report?.crm?.formerNames)) return reserved(name, 'replication');
   const [shown, unlisted] = node === options.self ? [own, hidden] : [peer, peerHidden];
   // Only checks store reserved names here. Any other was set before it was reserved, and must remain deletable.
   const isLeftover =

@@ -105,6 +105,8 @@ describe('the settings', () => {
     { directory: '/srv/../etc' },
     { directory: '/' },
     { minor: '' },
+    { minor: '1.5' },
+    { port: '7790.5' },
     { secret: `${'a'.repeat(20)}"; }` },
     { disks: 'node1=/dev/sdb"; node2=/dev/sdb' },
     { disks: 'node1=/dev/sdb' },

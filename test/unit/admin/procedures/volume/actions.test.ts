@@ -49,6 +49,7 @@ function setUp(node1: State, node2: Peer) {
     fileSystemBytes: dataIn(gib),
     calls: [] as string[],
     effects: {} as Record<string, () => unknown>,
+    failingCall: '',
   };
   const isAway = (node: string): boolean => ['off', 'silent'].includes(world.states[node]!);
   const stateOf = (node: string) => parseDrbdState(`0: cs:${drbd[world.states[node] as State]} C`, 0);
@@ -65,7 +66,7 @@ function setUp(node1: State, node2: Peer) {
     const call = [node, step, input['isForced'] ?? input['discards'] ?? []].flat().join(' ');
     if (world.calls.at(-1) !== call) world.calls.push(call);
     world.effects[call]?.();
-    return success(undefined);
+    return call === world.failingCall ? failure('procedure-step-failed', { node, reason: call }) : success(undefined);
   }
   const nodes = ['node1', 'node2'] as const;
   const absence = () =>
@@ -181,6 +182,16 @@ describe('volume discard', () => {
     become('node1 letAttach', inSync);
     expect(await runs.run(replaceDisk, {})).toMatchObject(done);
   });
+});
+
+it.each([
+  ['setForced', promoteVolume, 'off', { node1: 'alone' }],
+  ['setDiscarding', discardVolume, 'alone', inSync],
+] as const)('reports no success while the permission of %s remains', async (step, task, peer, states) => {
+  const { world, become, runs } = setUp('outdated', peer);
+  become(`node1 ${step} true`, states);
+  world.failingCall = `node1 ${step} false`;
+  expect(await runs.run(task as typeof discardVolume, {})).toMatchObject({ problem: { rollback: 'incomplete' } });
 });
 
 describe('volume replace-disk', () => {
