@@ -191,6 +191,9 @@ export async function stop(instance: Instance): Promise<AgentResult> {
   const endUs = deadlineUs(instance);
   const released = await release(instance);
   if (!isDone(released)) return released;
+  // `pairbeat remove` must not keep a disk whose last writes reached only the peer.
+  if (isDiskless(instance.state()?.disk ?? '') && instance.marker('attached').read() !== undefined)
+    instance.marker('failed').write('');
   // DRBD is busy for as long as a promotion waits for the fence handler.
   while (instance.state() !== undefined) {
     const { reason } = await instance.run('drbdsetup', 'down', drbdName(settings.minor));
@@ -198,7 +201,7 @@ export async function stop(instance: Instance): Promise<AgentResult> {
     if (context.nowUs() > endUs) return failed(reason ?? 'DRBD is still up.');
     await context.sleep(1000);
   }
-  for (const name of markerNames) instance.marker(name).erase();
+  for (const name of markerNames) if (name !== 'failed') instance.marker(name).erase();
   try {
     context.machine.file(drbdFile(settings.minor)).erase();
   } catch {

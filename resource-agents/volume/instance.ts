@@ -1,7 +1,14 @@
 /** What the Volume agent knows about its instance, and the commands that it runs. Reading the state starts no process. */
 import { type PairFacts, pairFactsPath, parsePairFacts } from '../../src/core/agent-kit/resident.ts';
 import { type DrbdState, isConnected, parseDrbdState, procDrbd } from '../../src/core/volume/drbd-state.ts';
-import { canBeForced, hasEveryWrite, isAlone, isGrantDue, promotionScore } from '../../src/core/volume/rules.ts';
+import {
+  canBeForced,
+  hasEveryWrite,
+  isAlone,
+  isGrantDue,
+  promotionScore,
+  scores,
+} from '../../src/core/volume/rules.ts';
 import {
   drbdFile,
   drbdName,
@@ -61,7 +68,7 @@ export class Instance {
 
   /** After a forced promotion both copies can be alone. Only an attempt to connect shows that. */
   #mayHaveDiverged(state: DrbdState): boolean {
-    if (!isAlone(state) || isConnected(state)) return false;
+    if (!isAlone(state) || isConnected(state) || this.peerScore() === scores.outdated) return false;
     const attachedUs = Number(this.marker('attached').read() ?? 0);
     const isUntried = this.facts?.peerIs === 'up' && this.context.nowUs() - attachedUs < firstAttemptUs;
     return isUntried || this.marker('diverged').read() !== undefined;

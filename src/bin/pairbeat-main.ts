@@ -15,7 +15,9 @@ import { handleOutputErrors } from './output-errors.ts';
 
 // Exit if the output cannot be written, as after a closed pipe. A drill or a procedure must first finish or undo its steps.
 handleOutputErrors(
-  ['drill', 'init', 'add', 'remove', 'patch', 'replace', 'resume'].includes(process.argv[2] ?? '') ? 'go on' : 'end',
+  ['drill', 'init', 'add', 'remove', 'patch', 'replace', 'volume', 'resume'].includes(process.argv[2] ?? '')
+    ? 'go on'
+    : 'end',
 );
 const printsData =
   process.argv.includes('--json') || ['completion', 'import', 'export'].includes(process.argv[2] ?? '');

@@ -291,6 +291,7 @@ const exitNames: Readonly<Record<string, ExitName>> = {
   'volume-not-connected': 'timeout',
   'volume-not-current': 'try-again',
   'volume-disk-works': 'unsafe',
+  'volume-kept-disk-failed': 'unsafe',
   'volume-disk-too-short': 'usage',
   'volume-not-logical': 'usage',
   'volume-group-full': 'usage',

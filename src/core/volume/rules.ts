@@ -1,7 +1,8 @@
 /** Decides which copy of a volume may be promoted, and when a node may connect (docs/reference/volume.md). */
 import { type DrbdState, isConnected, isDiskless, isPrimary } from './drbd-state.ts';
 
-export const scores = { primary: 2000, replica: 1000, disklessPrimary: 1 } as const;
+/** The scheduler reads `outdated` as -INFINITY. The peer's agent reads it as the end of this copy's claim. */
+export const scores = { primary: 2000, replica: 1000, disklessPrimary: 1, outdated: -1_000_000 } as const;
 
 /** drbdadm kills a handler after ten minutes, and DRBD starts one only when a connection ends. */
 export const handlerRepeatMs: number = 60_000;
@@ -28,7 +29,8 @@ export function promotionScore(state: DrbdState, mayBePromoted: boolean): string
   if (isPrimary(state) && state.disk === 'UpToDate') return String(scores.primary);
   // It serves from the peer's disk until the peer takes over.
   if (isPrimary(state) && isConnected(state)) return String(scores.disklessPrimary);
-  return mayBePromoted ? String(scores.replica) : '-INFINITY';
+  if (mayBePromoted) return String(scores.replica);
+  return state.disk === 'Outdated' ? String(scores.outdated) : '-INFINITY';
 }
 
 /** `peerScore` is the promotion score of a peer that is online. */

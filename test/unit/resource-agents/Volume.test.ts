@@ -2,6 +2,7 @@ import { expect, it } from 'vitest';
 import { ocf } from '../../../resource-agents/context.ts';
 import { Volume } from '../../../resource-agents/Volume.ts';
 import { success } from '../../../src/core/base/result.ts';
+import { parseScore } from '../../../src/core/cib/values.ts';
 import { procText, volumeParameters } from '../../support/drbd-states.ts';
 
 const mountFile = '/proc/fs/ext4/drbd100/options';
@@ -188,6 +189,27 @@ it('promotes a copy that is alone only after an attempt to connect, and not if t
   expect([await scoreAfter(100), await scoreAfter(20)]).toEqual(['-INFINITY', '1000']);
   node.files.set('/run/volume/100.diverged', '');
   expect(await scoreAfter(2)).toBe('-INFINITY');
+});
+
+it('promotes the forced copy again after a reboot, because the diverged peer has outdated its own', async () => {
+  const peer = new Node('StandAlone Secondary/Unknown Outdated/Outdated');
+  await peer.perform('monitor');
+  expect(parseScore(peer.score)).toBe(parseScore('-INFINITY'));
+  const node = new Node('StandAlone Secondary/Unknown UpToDate/Outdated');
+  node.files.set('/run/volume/100.diverged', '').set('/run/known/reboot/node2/master-data', peer.score!);
+  await node.perform('monitor');
+  expect(node.score).toBe('1000');
+});
+
+it.each([
+  ['UpToDate', false],
+  ['Diskless', true],
+])('tells pairbeat remove whether the disk has worked until the stop: %s', async (disk, hasFailed) => {
+  const node = new Node(serving);
+  await node.perform('monitor');
+  node.effects['drbdsetup secondary'] = () => node.show(`Connected Secondary/Secondary ${disk}/UpToDate`);
+  expect([await node.perform('stop'), await node.perform('stop')]).toEqual([ocf.success, ocf.success]);
+  expect(node.files.has('/run/volume/100.failed')).toBe(hasFailed);
 });
 
 it('forgets the permission to force when the peer can serve', async () => {

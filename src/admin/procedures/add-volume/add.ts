@@ -105,7 +105,10 @@ function preparingSteps(plan: VolumePlan, context: TaskContext): TaskStep[] {
         inOrder(
           folderOn(here).putBack,
           () => waitFor(context, peerMs, () => checkOnline(pair)),
+          // After a reboot of either host the copy begins anew, and the service runs meanwhile.
+          () => ban(context, plan, [there]),
           () => staging.prepare(notes),
+          staging.copy,
           () => ban(context, plan, nodes),
           () => awaitStopped(context, plan, nodes),
           checkUnused,

@@ -184,6 +184,7 @@ export async function checkVolume(pair: RunningPair, request: VolumeRequest): Pr
       ...{ id, settings, nodes, user, members, blocks: link.value.blocks },
       diskBytes: [disks.value[0].bytes, disks.value[1].bytes],
       isLogical: 'bytes' in request.disk,
+      typedDisks: 'devices' in request.disk ? request.disk.devices : undefined,
       content: { bytes: content.bytes, files: content.files },
       kept: `${directory}.before-volume-${timeStamp()}`,
     },

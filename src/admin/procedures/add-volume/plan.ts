@@ -25,6 +25,8 @@ export interface VolumePlan {
   readonly members: readonly string[];
   readonly diskBytes: Both<number>;
   readonly isLogical: boolean;
+  /** The names of the disks as the user has typed them. */
+  readonly typedDisks?: Both<string> | undefined;
   readonly content: { readonly bytes: number; readonly files: number };
   /** The path at which each host keeps its original folder. */
   readonly kept: string;
@@ -35,13 +37,18 @@ export interface VolumePlan {
 const stopSeconds = ({ bytes, files }: VolumePlan['content']): number => Math.ceil(15 + bytes / 50e6 + files / 2000);
 
 export function describePlan(plan: VolumePlan): Summary {
-  const { id, settings, nodes, user, diskBytes, isLogical, content, kept } = plan;
+  const { id, settings, nodes, user, diskBytes, isLogical, typedDisks, content, kept } = plan;
   const { directory, disks, hosts, port } = settings;
   const [here, there] = nodes;
   const [bytes, seconds] = [Math.min(...diskBytes), stopSeconds(content)];
   const unused = Math.max(...diskBytes) - bytes;
   const duration = seconds < 120 ? `${seconds} s` : `${Math.ceil(seconds / 60)} minutes`;
-  const diskList = nodes.map((node) => `${disks[node]} on ${node}`).join(' and ');
+  const diskList = nodes
+    .map((node, side) => {
+      const typed = typedDisks?.[side] ?? disks[node];
+      return `${typed}${typed === disks[node] ? '' : ` (${disks[node]})`} on ${node}`;
+    })
+    .join(' and ');
   return {
     lines: [
       `${directory} becomes the volume ${id} of ${sizeText(bytes)}, and ${user} starts only after it is mounted.`,
@@ -49,7 +56,9 @@ export function describePlan(plan: VolumePlan): Summary {
       ...(unused > bytes / 100
         ? [`The disks differ in size, so ${sizeText(unused)} of the larger one stay unused.`]
         : []),
-      `The content on ${here} is copied (${sizeText(content.bytes)} in ${content.files} files and folders). The content on ${there} is not used. Both hosts keep their original as ${kept}.`,
+      content.files === 0
+        ? `${directory} does not exist on ${here}, so the volume begins empty. Check the path if you expect data there. Anything at that path on ${there} is kept as ${kept}.`
+        : `The content on ${here} is copied (${sizeText(content.bytes)} in ${content.files} files and folders). The content on ${there} is not used. Both hosts keep their original as ${kept}.`,
       `${user} stops for about ${duration} while the copy is verified, if the disks read 100 MB/s. Until then it cannot fail over, because only ${here} has the data.`,
       `DRBD replicates between ${hosts[here]} and ${hosts[there]}, on TCP port ${port}. The hosts authenticate each other, but the traffic is not encrypted.`,
     ],

@@ -26,6 +26,7 @@ import {
   listVolumeGroups,
   logicalVolumePath,
   sizeText,
+  wipeDisk,
 } from './disks.ts';
 
 export interface Copy {
@@ -155,6 +156,8 @@ function copyStepsOn({ node, runDir }: NodeContext): CopySteps {
       const detached = state.disk === 'Diskless' ? undefined : await drbdadm(volume, 'detach');
       if (detached?.ok === false) return detached;
       await drbdadm(volume, 'disconnect', '--force');
+      // A restored configuration must not attach the former disk. A broken disk may refuse this write.
+      await wipeDisk(node, volume.disks[node]!, volume.uuid, 'drbd');
       return createCopy(node, volume, disk);
     },
     async letAttach({ id, minor, hosts, disk }) {

@@ -86,10 +86,11 @@ export async function createMetadata(
   ]);
 }
 
-/** It leaves any disk alone that does not belong to the volume. */
-export async function wipeDisk(node: string, device: string, uuid: string): Promise<Result<unknown>> {
+/** It leaves any disk alone that does not belong to the volume. With `type`, it erases only that signature. */
+export async function wipeDisk(node: string, device: string, uuid: string, type?: 'drbd'): Promise<Result<unknown>> {
   const disk = await examineDisk(node, device, uuid);
-  return disk.ok ? runProgram(['wipefs', '--all', '--quiet', '--', device]) : success(undefined);
+  const types = type === undefined ? [] : [`--types=${type}`];
+  return disk.ok ? runProgram(['wipefs', '--all', '--quiet', ...types, '--', device]) : success(undefined);
 }
 
 export async function listVolumeGroups(): Promise<VolumeGroup[]> {

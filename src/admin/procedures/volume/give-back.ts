@@ -1,7 +1,8 @@
 /** The work on one host when `pairbeat remove` gives a volume's disk to systemd. */
 import { existsSync } from 'node:fs';
 import { dirname } from 'node:path';
-import { type Result, success } from '../../../core/base/result.ts';
+import { failure, type Result, success } from '../../../core/base/result.ts';
+import { markerPath } from '../../../core/volume/settings.ts';
 import { makeDirectoryDurably, replaceDurably } from '../../../durable/files.ts';
 import { syncFileSystemOf } from '../../../durable/programs.ts';
 import { dropInPath } from '../../../io/agents/unit-drop-in.ts';
@@ -45,8 +46,14 @@ export const giveBackSteps: StepTable<{
   readonly unlock: NodeStep<{ readonly directory: string }>;
 }> = {
   name: 'volumeRemoval',
-  on: ({ node }) => ({
-    mountAlone: (volume) => mountAlone(node, volume),
+  on: ({ node, runDir }) => ({
+    async mountAlone(volume) {
+      const { id, minor, directory, disks } = volume;
+      const [peer = '', device = ''] = Object.entries(disks).find(([name]) => name !== node) ?? [];
+      return existsSync(markerPath(runDir, minor, 'failed'))
+        ? failure('volume-kept-disk-failed', { id, node, peer, device, directory })
+        : mountAlone(node, volume);
+    },
     async unlock({ directory }) {
       // It fails if the folder is missing, or its file system has no such attribute.
       if ((await runProgram(['chattr', '-i', directory])).ok) await runProgram(syncFileSystemOf(directory));

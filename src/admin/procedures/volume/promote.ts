@@ -97,6 +97,7 @@ export const promoteVolume: Task<VolumeRequest, PromotePlan> = {
     lines: [
       `${directory} is mounted on ${node}.`,
       `If ${peer} returns with writes of its own, its copy stays disconnected until you run "pairbeat volume discard ${id}" there.`,
+      `Start ${peer} only while ${node} serves the volume. Otherwise it may serve its own copy.`,
     ],
     data: {},
   }),

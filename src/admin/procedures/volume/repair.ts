@@ -121,9 +121,14 @@ export const replaceDisk: Task<
         : await pair.on(node, copySteps).planDisk({ ...volume, device, dataBytes });
     return disk.ok ? success({ plan: { ...plan, disk: disk.value } }) : disk;
   },
-  describe: ({ volume: { id, directory }, node, peer, disk }) => ({
+  describe: ({ volume: { id, directory, disks }, node, peer, disk }) => ({
     lines: [
       `${disk.path} on ${node} ${disk.isNew ? 'is created' : 'loses its content'}, and gets a full copy of ${directory} from ${peer}.`,
+      ...(disks[node] === disk.path
+        ? []
+        : [
+            `${disks[node]} keeps its files, but loses DRBD's signature. If it accepts no writes, take it out of the host.`,
+          ]),
     ],
     data: { id, node, disk: disk.path },
   }),

@@ -80,6 +80,9 @@ export function maintenance(site: KernelSite): Story {
       await site.network.unblock();
       await site.powerOn();
       await advises(active, 'pairbeat volume discard');
+      // The forced copy serves again after a restart, although the copies are still diverged.
+      await passive.must(['systemctl', 'restart', 'heartbeat']);
+      await until('the forced copy is mounted again', () => isMounted(passive));
       await volume(active, 'discard');
       await setFenceAction(active, 'reboot');
     },
@@ -93,6 +96,7 @@ export function maintenance(site: KernelSite): Story {
       );
       await advises(active, 'pairbeat volume replace-disk');
       await volume(active, 'replace-disk', '--device', spareDisks[1]);
+      assert.equal(await active.must(['wipefs', '--noheadings', '--output=TYPE', '/dev/vg0/pairbeat-www']), 'ext4\n');
     },
     'a patch can write into the folder on the passive host, and its file reaches no disk': async () => {
       const [, passive] = await settled(site);

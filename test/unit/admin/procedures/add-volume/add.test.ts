@@ -63,7 +63,7 @@ it('verifies the copy while the service is stopped, and commits last', async () 
   world.answers['verify'] = () => success(world.calls.push(...fake.actions));
   expect(await add()).toMatchObject({ value: { outcome: 'done', data: { port: 7791 } } });
   expect(world.calls.join(', ')).toBe(
-    'prepare, prepare, copy, node2 setAside, node1 putBack, prepare, copy, verify, address stops on node1, nginx stops on node1, node1 setAside, finish',
+    'prepare, prepare, copy, node2 setAside, node1 putBack, prepare, copy, copy, verify, address stops on node1, nginx stops on node1, node1 setAside, finish',
   );
   const configuration = await fake.show();
   expect(configuration).toMatch(/ocf:pairbeat:Volume params directory="?\/var\/cache"? minor=101/);
@@ -71,6 +71,15 @@ it('verifies the copy while the service is stopped, and commits last', async () 
   expect(configuration).not.toContain('pairbeat-add-volume');
   expect(fake.runs.lines.join()).toMatch(/service stops for about 37 s.*not encrypted/);
   expect(await add()).toMatchObject({ value: { outcome: 'unchanged' } });
+});
+
+it('keeps the service running while it fills a file system that was created again', async () => {
+  const { fake, add } = await setUp();
+  const isStopped: boolean[] = [];
+  world.answers['copy'] = () =>
+    success(world.calls.at(-2) === 'prepare' && isStopped.push(fake.actions.includes('nginx stops on node1')));
+  await add();
+  expect(isStopped).toEqual([false, false]);
 });
 
 it('gives the service its folder back before it needs the peer for the rest of the undo', async () => {
@@ -117,6 +126,12 @@ it.each([
   world.answers[step] = () => success(answer);
   expect(await add(changes)).toMatchObject({ problem: { code } });
   expect([fake.cib === cib, world.calls]).toEqual([true, []]);
+});
+
+it('names the disk as it was typed, and says that a mistyped folder does not exist', async () => {
+  const { fake, add } = await setUp();
+  await add({ directory: '/srv/no-such-uploads' });
+  expect(fake.runs.lines.join()).toMatch(/sdb \(\/dev\/disk\/by-id\/spare\) on node1.*does not exist on node1/);
 });
 
 it('needs a protected pair', async () => {
