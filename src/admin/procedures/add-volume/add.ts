@@ -93,7 +93,7 @@ function preparingSteps(plan: VolumePlan, context: TaskContext): TaskStep[] {
       perform: (notes) => inOrder(() => staging.prepare(notes), staging.copy),
     },
     {
-      title: `Keep the folder of ${there} as ${kept}, and make an empty mount point`,
+      title: `Keep the folder of ${there} in ${kept}, and make an empty mount point`,
       perform: () => inOrder(() => awaitStopped(context, plan, [there]), folderOn(there).setAside),
       undo: folderOn(there).putBack,
     },

@@ -28,7 +28,7 @@ export interface VolumePlan {
   /** The names of the disks as the user has typed them. */
   readonly typedDisks?: Both<string> | undefined;
   readonly content: { readonly bytes: number; readonly files: number };
-  /** The path at which each host keeps its original folder. */
+  /** The folder in which each host keeps its original folder. */
   readonly kept: string;
   readonly blocks: Both<readonly FirewallBlock[]>;
 }
@@ -57,8 +57,8 @@ export function describePlan(plan: VolumePlan): Summary {
         ? [`The disks differ in size, so ${sizeText(unused)} of the larger one stay unused.`]
         : []),
       content.files === 0
-        ? `${directory} does not exist on ${here}, so the volume begins empty. Check the path if you expect data there. Anything at that path on ${there} is kept as ${kept}.`
-        : `The content on ${here} is copied (${sizeText(content.bytes)} in ${content.files} files and folders). The content on ${there} is not used. Both hosts keep their original as ${kept}.`,
+        ? `${directory} does not exist on ${here}, so the volume begins empty. Check the path if you expect data there. Anything at that path on ${there} is kept in ${kept}.`
+        : `The content on ${here} is copied (${sizeText(content.bytes)} in ${content.files} files and folders). The content on ${there} is not used. Both hosts keep their original in ${kept}.`,
       `${user} stops for about ${duration} while the copy is verified, if the disks read 100 MB/s. Until then it cannot fail over, because only ${here} has the data.`,
       `DRBD replicates between ${hosts[here]} and ${hosts[there]}, on TCP port ${port}. The hosts authenticate each other, but the traffic is not encrypted.`,
     ],

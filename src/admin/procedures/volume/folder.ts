@@ -1,6 +1,6 @@
 /** Examines the folder that becomes a volume, and exchanges it for an empty mount point. */
 import { existsSync, lstatSync, opendirSync, readFileSync, readlinkSync, realpathSync } from 'node:fs';
-import { dirname, join, relative } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { failure, type Result, success } from '../../../core/base/result.ts';
 import { makeDirectoryDurably, removeEmptyDirectoryDurably, renameDurably } from '../../../durable/files.ts';
 import { syncFileSystemOf } from '../../../durable/programs.ts';
@@ -87,21 +87,30 @@ export function processesUsing(directory: string): string[] {
   });
 }
 
-/** The immutable attribute keeps even root from writing there while nothing is mounted. */
+/**
+ * Only root can enter `kept`, because a web server may publish the folder's parent. The immutable attribute keeps even root
+ * from writing into the mount point.
+ */
 export async function setAside(directory: string, kept: string): Promise<Result<unknown>> {
-  if (!existsSync(kept)) {
+  const original = join(kept, basename(directory));
+  if (!existsSync(original)) {
     makeDirectoryDurably(directory, 0o755);
-    renameDurably(directory, kept);
+    makeDirectoryDurably(kept, 0o700);
+    renameDurably(directory, original);
   }
   makeDirectoryDurably(directory, 0o755);
   return runEach(runProgram, [['chattr', '+i', directory], syncFileSystemOf(directory)]);
 }
 
 export async function putBack(directory: string, kept: string): Promise<Result<unknown>> {
-  if (!existsSync(kept)) return success(undefined);
-  if (existsSync(directory)) {
-    await runProgram(['chattr', '-i', directory]);
-    removeEmptyDirectoryDurably(directory);
+  const original = join(kept, basename(directory));
+  if (existsSync(original)) {
+    if (existsSync(directory)) {
+      await runProgram(['chattr', '-i', directory]);
+      removeEmptyDirectoryDurably(directory);
+    }
+    renameDurably(original, directory);
   }
-  return success(renameDurably(kept, directory));
+  if (existsSync(kept)) removeEmptyDirectoryDurably(kept);
+  return success(undefined);
 }

@@ -1,7 +1,23 @@
-import { closeSync, linkSync, mkdirSync, openSync, symlinkSync, writeFileSync } from 'node:fs';
+import {
+  chmodSync,
+  closeSync,
+  linkSync,
+  mkdirSync,
+  openSync,
+  readdirSync,
+  statSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import { join } from 'node:path';
 import { expect, it } from 'vitest';
-import { checkFolder, measureFolder, processesUsing } from '../../../../../src/admin/procedures/volume/folder.ts';
+import {
+  checkFolder,
+  measureFolder,
+  processesUsing,
+  putBack,
+  setAside,
+} from '../../../../../src/admin/procedures/volume/folder.ts';
 import { temporaryDirectory } from '../../../../support/temporary-directory.ts';
 
 it('counts a hard link once, reads names that are not UTF-8, and follows no link', () => {
@@ -25,6 +41,19 @@ it('names a process that has a file of the folder open, but not of a folder with
     [],
   ]);
   closeSync(descriptor);
+});
+
+it('keeps the original from other users, and puts it back with its mode', async () => {
+  const parent = temporaryDirectory();
+  const [folder, kept] = [join(parent, 'uploads'), join(parent, 'kept')];
+  mkdirSync(join(folder, 'photos'), { recursive: true });
+  chmodSync(folder, 0o775);
+  const modeOf = (path: string): number => statSync(path).mode & 0o777;
+  for (let run = 0; run < 2; run += 1) await setAside(folder, kept);
+  const during = [readdirSync(folder), modeOf(kept)];
+  await putBack(folder, kept);
+  expect(during).toEqual([[], 0o700]);
+  expect([readdirSync(parent), readdirSync(folder), modeOf(folder)]).toEqual([['uploads'], ['photos'], 0o775]);
 });
 
 it.each([
