@@ -13,8 +13,9 @@ import { addStrip, basePackages, initPair } from './pair.ts';
 import { maintenance, ownResource, removal } from './volume-life/maintenance.ts';
 import { shell } from './volume-life/pair.ts';
 import { volumeRecipes } from './volume-life/recipes.ts';
+import { replacement } from './volume-life/replacement.ts';
 
-const stories = { 'own-resource': ownResource, maintenance, ...volumeRecipes, removal };
+const stories = { 'own-resource': ownResource, maintenance, replacement, ...volumeRecipes, removal };
 const packages = ['drbd-utils', 'rsync', 'psmisc', 'e2fsprogs', 'lvm2', 'mariadb-server', 'nfs-kernel-server'];
 const { args } = new Command('npm test -- task-volume-life')
   .addArgument(new Argument('[story...]', 'run only these').choices(Object.keys(stories)))

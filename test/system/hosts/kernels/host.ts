@@ -43,6 +43,12 @@ const kernelOptions: readonly string[] = [
 
 const hex = (word: string): string => Buffer.from(word).toString('hex');
 
+async function makeDisks({ folder, image }: KernelHostPlan): Promise<void> {
+  await must(['cp', '--sparse=always', image.disk, join(folder, 'disk0')]);
+  for (const size of ['0', spareSize])
+    await must(['truncate', '-s', size, ...spareDisks.map((_, index) => join(folder, `disk${index + 1}`))]);
+}
+
 /** Emits `line` for each line of the console, and `down` when a boot has ended. */
 export class KernelHost extends EventEmitter implements AnyHost {
   readonly name: string;
@@ -68,10 +74,9 @@ export class KernelHost extends EventEmitter implements AnyHost {
 
   /** Makes the disks and the cables. The host has no power yet. */
   static async create(plan: KernelHostPlan, network: Network): Promise<KernelHost> {
-    const { folder, number, image } = plan;
+    const { folder, number } = plan;
     mkdirSync(folder, { recursive: true, mode: 0o755 });
-    await must(['cp', '--sparse=always', image.disk, join(folder, 'disk0')]);
-    await must(['truncate', '-s', spareSize, ...spareDisks.map((_, index) => join(folder, `disk${index + 1}`))]);
+    await makeDisks(plan);
     // Commands arrive over a third device, which no fault of the network touches.
     const tap = `h${number}commands`;
     const input = `tuntap add ${tap} mode tap\nlink set ${tap} up\naddress add 10.200.${number}.1/30 dev ${tap}\n`;
@@ -105,6 +110,12 @@ export class KernelHost extends EventEmitter implements AnyHost {
       signal(init || child.pid!, 'SIGKILL');
       await ended;
     });
+  }
+
+  /** Switches the host off, and gives it the disks of a new one. */
+  async wipe(): Promise<void> {
+    await this.powerOff();
+    await makeDisks(this.#plan);
   }
 
   async booted(): Promise<void> {

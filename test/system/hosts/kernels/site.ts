@@ -90,11 +90,13 @@ export class KernelSite implements AnySite {
     return `/mnt/shared/${basename(file)}`;
   }
 
-  async install(file: string = this.#packageFile): Promise<void> {
-    const files = packageFilesOf(file).map((path) => this.share(path));
+  /** Hosts with Pacemaker get no `pairbeat-crm`, which would replace it. */
+  async install(file: string = this.#packageFile, hosts: readonly KernelHost[] = this.hosts): Promise<void> {
+    const hasPacemaker = (await hosts[0]!.read('/usr/lib/systemd/system/pacemaker.service')) !== '';
+    const files = (hasPacemaker ? [file] : packageFilesOf(file)).map((path) => this.share(path));
     // One sync at the end is much quicker than one for each file.
-    await this.both((host) => host.must(['dpkg', '--force-confold', '--force-unsafe-io', '-i', ...files]));
-    await this.both((host) => host.must(['sync']));
+    await Promise.all(hosts.map((host) => host.must(['dpkg', '--force-confold', '--force-unsafe-io', '-i', ...files])));
+    await Promise.all(hosts.map((host) => host.must(['sync'])));
   }
 
   /** Writes the consoles of both hosts to a folder of the client. */
