@@ -607,6 +607,14 @@ export const suites: readonly Suite[] = [
     load: 'alone',
   },
   {
+    name: 'task-volume-cuts-etcd',
+    purpose: 'The same with etcd and softdog',
+    tier: 'release',
+    program: program('system/tasks/volume.ts', 'set-up', '--cut-set-up', '--etcd-first'),
+    needs: ['hosts', 'kernels', 'witnesses'],
+    load: 'alone',
+  },
+  {
     name: 'task-volume-life',
     purpose: 'The recipes for MariaDB and NFS on a volume, and the commands that grow, repair and remove one',
     tier: 'release',

@@ -1,5 +1,5 @@
 /**
- * `npm test -- task-volume [STORY...] [--rounds N] [--cut-set-up]`: `pairbeat add volume` on hosts with their own kernels,
+ * `npm test -- task-volume [STORY...] [--rounds N] [--cut-set-up] [--etcd-first]`: `pairbeat add volume` on hosts with their own kernels,
  * under writing clients. The stories share one pair, so they run in the order of the table, and a failure ends the run.
  */
 import { join } from 'node:path';
@@ -17,14 +17,25 @@ import { addPlainly, addWithPowerCuts, makePair } from './volume/set-up.ts';
 
 const { values, positionals: named } = parseArgs({
   allowPositionals: true,
-  options: { rounds: { type: 'string', default: '20' }, 'cut-set-up': { type: 'boolean', default: false } },
+  options: {
+    rounds: { type: 'string', default: '20' },
+    'cut-set-up': { type: 'boolean', default: false },
+    'etcd-first': { type: 'boolean', default: false },
+  },
 });
 const allFaults: Readonly<Record<string, Fault>> = { rounds: cutsAndMoves(Number(values.rounds)), ...faults };
 const namesWith = (protection: string): string[] => Object.keys(allFaults).map((name) => `${protection}/${name}`);
-const titles: readonly string[] = ['set-up', ...namesWith('strip'), ...namesWith('etcd'), 'postgresql', 'no-handler'];
+const titles: readonly string[] = [
+  'set-up',
+  ...(values['etcd-first'] ? [] : namesWith('strip')),
+  ...namesWith('etcd'),
+  'postgresql',
+  'no-handler',
+];
 
 const selects = (word: string, title: string): boolean => word === title || title.split('/').includes(word);
-const isChosen = (title: string): boolean => named.length === 0 || named.some((word) => selects(word, title));
+const isChosen = (title: string): boolean =>
+  titles.includes(title) && (named.length === 0 || named.some((word) => selects(word, title)));
 
 if (!named.every((word) => titles.some((title) => selects(word, title))) || !/^[1-9]\d*$/.test(values.rounds)) {
   console.error(`--rounds takes a positive number, and the stories are: ${titles.join(', ')}.`);
@@ -51,6 +62,8 @@ function stepsOn(site: KernelSite): Step[] {
   add('a protected pair serves MariaDB and uploads', async () => {
     pair = await makePair(site);
   });
+  const addWitness = (): void => add('etcd and softdog replace the fence device', () => replaceStripWithWitness(site));
+  if (values['etcd-first']) addWitness();
   add(
     `set-up: the folder becomes a volume${values['cut-set-up'] ? ' in spite of a power cut at each step' : ''}`,
     async () => {
@@ -59,8 +72,7 @@ function stepsOn(site: KernelSite): Step[] {
     },
   );
   addFaults('strip');
-  if ([...namesWith('etcd'), 'postgresql'].some(isChosen))
-    add('etcd and softdog replace the fence device', () => replaceStripWithWitness(site));
+  if (!values['etcd-first'] && [...namesWith('etcd'), 'postgresql'].some(isChosen)) addWitness();
   addFaults('etcd');
   if (isChosen('postgresql'))
     for (const [name, work] of Object.entries(postgresqlStory(site))) add(`postgresql: ${name}`, work);

@@ -28,6 +28,13 @@ export const minorOn = async (host: KernelHost): Promise<string> => /(\d+): cs:/
 export const canFailOver = async (host: KernelHost): Promise<boolean> =>
   (await host.status())?.cluster?.verdict.canFailOver === true;
 
+/** With a fence device, the peer must also be fenced. */
+export async function hasLost(host: KernelHost, peer: KernelHost): Promise<boolean> {
+  const status = await host.status();
+  if (status?.cluster?.nodes.find(({ name }) => name === peer.name)?.online !== false) return false;
+  return status.witness !== undefined || status.fencing?.request === 'confirmed';
+}
+
 /** Whether the host reports a copy in this state. */
 export const reports = async (host: KernelHost, state: string): Promise<boolean> =>
   (await host.status())?.cluster?.resources.some(({ replication }) => replication?.state === state) === true;
@@ -74,14 +81,10 @@ export class VolumePair {
   /** Waits until the host has had the chance to take over from its peer, which is off. */
   async hasGivenUpPeer(host: KernelHost): Promise<void> {
     const peer = this.site.peerOf(host);
-    await until(`${host.name} has given up its peer`, async () => {
-      const status = await host.status();
-      if (status?.cluster?.nodes.find(({ name }) => name === peer.name)?.online !== false) return false;
-      return (
-        (status.witness !== undefined || status.fencing?.request === 'confirmed') &&
-        (await drbdOn(host)).includes('cs:')
-      );
-    });
+    await until(
+      `${host.name} has given up its peer`,
+      async () => (await hasLost(host, peer)) && (await drbdOn(host)).includes('cs:'),
+    );
     await sleep(watchMs);
   }
 

@@ -12,7 +12,7 @@ export async function addStripThatStaysOff({ hosts: [node1] }: KernelSite): Prom
 property stonith-enabled=true stonith-action=off
 commit
 `;
-  await node1.must(['crm', 'configure'], { input });
+  await node1.must(['/usr/lib/pairbeat/bin/crm', 'configure'], { input });
   await isProtected(node1);
 }
 
@@ -42,4 +42,6 @@ sync`;
   await site.both((host) => host.powerOff());
   await site.powerOn();
   await isProtected(node1);
+  // Before the set-up, only node1 has the data.
+  await node1.must(['pairbeat', 'move', node1.name]);
 }

@@ -3,7 +3,7 @@ import assert from 'node:assert/strict';
 import type { KernelSite } from '../../hosts/kernels/site.ts';
 import { hasEnded } from '../interrupt.ts';
 import { initPair } from '../pair.ts';
-import { addVolume, canFailOver, until, VolumePair } from './pair.ts';
+import { addVolume, canFailOver, hasLost, until, VolumePair } from './pair.ts';
 import { addStripThatStaysOff } from './protection.ts';
 import { oldDataOn, prepareServices } from './services.ts';
 
@@ -36,7 +36,7 @@ export async function addWithPowerCuts({ hosts: [node1, node2] }: KernelSite): P
     while (isCutDue) {
       isCutDue = false;
       console.log(`  power cut at step ${reached}`);
-      await until('the peer has fenced the host', async () => (await node2.status())?.fencing?.request === 'confirmed');
+      await until('the peer has given up the host', () => hasLost(node2, node1));
       await node1.powerOn();
       await until('the run reaches another step or ends', async () => isCutDue || (await hasEnded(node1)));
     }
