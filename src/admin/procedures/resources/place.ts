@@ -10,6 +10,7 @@ import { activeNodesOf } from '../../resource-locations.ts';
 import { findDefinition, outermostParentOf, primitivesWithin } from '../../resources.ts';
 import { failureSettings } from '../../setup-files.ts';
 import { followsPrimary, valueIn } from '../postgresql/configured.ts';
+import { volumesIn } from '../volume/configured.ts';
 import { withoutResources } from './delete.ts';
 import { checkManaged, findNamed, namesIn, type Situation, stateOf } from './situation.ts';
 
@@ -112,6 +113,8 @@ function withConstraints(cib: Cib, { primitive, place }: Addition, hasInfluence:
   const common = (name: string): { id: string; sets: [] } => ({ id: newId(taken, `${id}-${name}`), sets: [] });
   const isDatabase = place.kind === 'database';
   const primary = isDatabase ? place.name : place.anchor;
+  // An address outlasts a demotion, so that the clients see their connections close. A volume's users must stop before it.
+  const mayOutlast = primitive.class === 'ocf' && isDatabase && !volumesIn(cib).some(({ id }) => id === place.anchor);
   const after = (first: string, firstAction: string): Constraint => ({
     kind: 'order',
     ...common(`after-${first}`),
@@ -120,8 +123,7 @@ function withConstraints(cib: Cib, { primitive, place }: Addition, hasInfluence:
     firstAction,
     then: id,
     thenAction: 'start',
-    // An address outlasts a demotion, so that the clients see their connections close.
-    ...(primitive.class === 'ocf' && { symmetrical: 'false' }),
+    ...(mayOutlast && { symmetrical: 'false' }),
   });
   const isOptIn = parseBoolean(valueIn(properties, 'symmetric-cluster')) === false;
   const beside = (other: string): Constraint => ({

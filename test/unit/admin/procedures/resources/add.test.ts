@@ -83,6 +83,16 @@ describe('add service', () => {
     expect(await pair.runs.run(addService, { ...shop, with: 'service' })).toMatchObject(refusal('service-elsewhere'));
   });
 
+  it('stops before the demotion of a volume that its address follows', async () => {
+    const pair = await withShop(`erase
+property stonith-enabled=false
+primitive data ocf:pairbeat:Volume params directory=/srv/data
+clone data-clone data meta promotable=true
+location data-first data-clone role=Promoted 10: node1`);
+    expect(await pair.runs.run(addAddress, { address: { ip: '192.168.122.9' }, with: 'data' })).toMatchObject(done);
+    expect(await pair.show()).toMatch(/data-clone:promote \S+:start\n/);
+  });
+
   it('follows the address of a pair without a group, defaults or symmetry', async () => {
     const pair = await withShop(
       'erase\nproperty symmetric-cluster=false stonith-enabled=false\nprimitive vip IPaddr2 params ip=192.168.122.9\nlocation l vip 1: node2',
