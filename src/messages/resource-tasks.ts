@@ -81,7 +81,8 @@ export const resourceTaskMessages = {
   },
   'remove-storage-in-use': {
     what: '{user} depends on the storage {id}, and would run without its data.',
-    advice: 'Remove {user} first, or the whole group.',
+    advice:
+      'Remove {user} first, or the whole group. If it does not use that storage, delete the constraints between the two with "crm configure delete".',
   },
   'remove-orphans-kept': {
     what: 'With stop-orphan-resources=false, the cluster would never release a deleted resource.',

@@ -58,6 +58,12 @@ export const volumeTaskMessages = {
     advice:
       'Keep both disks. On {peer}, run "mount -t ext4 {device} {directory}", check the data, and start the services there. Then run "pairbeat resume --abandon".',
   },
+  'volume-dropped': {
+    what: 'The new configuration lacks the volume {id}, so nothing was committed.',
+    meaning: '{directory} would be unmounted, and its services would run without their data.',
+    advice:
+      'Use a configuration that has the volume, or run "pairbeat remove {id}", which keeps the data mounted. "crm -F" commits anyway.',
+  },
   'volume-disk-too-short': {
     what: '{device} on {node} has {size}, but the volume needs {needed}.',
     advice: 'Use a disk that is at least as large as the former one.',

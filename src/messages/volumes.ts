@@ -22,7 +22,7 @@ export const volumeMessages = {
   'volume-too-many': { what: 'A pair can have at most {limit} volumes.', advice: 'Put several folders on one volume.' },
   'volume-folder-unsuitable': {
     what: '{directory} on {node} cannot be a volume: {reason}.',
-    advice: 'Correct that, or name another folder. docs/configure/volume.md has the rules.',
+    advice: 'Correct that, or name another folder. docs/reference/volume.md has the rules.',
   },
   'volume-no-device': {
     what: '{node} has no block device {device}.',
@@ -36,6 +36,12 @@ export const volumeMessages = {
     what: '{device} on {node} is not blank: it has the signature {signature}.',
     meaning: 'It may hold data, so it is not overwritten.',
     advice: 'Name another device. If you are sure that nobody needs its data, run "wipefs -a {device}" there.',
+  },
+  'volume-device-has-copy': {
+    what: '{device} on {node} has the signature of DRBD, so it is not overwritten.',
+    meaning: 'It may hold the only current data of a volume that the configuration has lost.',
+    advice:
+      'Name another device, or restore a configuration that has that volume. docs/reference/volume.md explains how to read or reuse the disk.',
   },
   'volume-no-space': {
     what: '{node} has no suitable LVM group with {size} free: {found}.',

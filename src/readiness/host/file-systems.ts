@@ -1,7 +1,8 @@
 /** Checks the file systems that the services use. The limits are absolute, because a large disk works well at 99 %. */
 import { realpathSync, type StatsFs, statfsSync } from 'node:fs';
+import { volumeAgent } from '../../core/volume/settings.ts';
 import { fileSystemSubject, mounted, mountPointsIn } from '../../io/system/mount-points.ts';
-import type { ReadinessFinding } from '../../protocol/readiness.ts';
+import type { CheckedResource, ReadinessFinding } from '../../protocol/readiness.ts';
 import { accessError, root } from '../units/account.ts';
 import { nearestExisting } from '../units/settings.ts';
 import { statusOf, textOf } from '../units/unit-files.ts';
@@ -20,6 +21,12 @@ export function absentMounts(): string[] {
   const declared = mountPointsIn(textOf('/etc/fstab').replace(/^.*\bnoauto\b.*/gm, ''));
   return declared.filter((path) => !present.includes(statusOf(path) ? realpathSync(path) : path));
 }
+
+/** A volume counts even if no unit names its folder, as with the uploads of a web site. */
+export const mountedVolumes = (resources: readonly CheckedResource[]): WrittenPath[] =>
+  resources.flatMap(({ agent, id, parameters: { directory: path = '' } }) =>
+    agent === volumeAgent && mounted().includes(path) ? { path, resource: id } : [],
+  );
 
 type Trouble = readonly [state: string, remedy: string];
 

@@ -12,7 +12,7 @@ import { isWithin, managedFoldersOf } from '../units/provided-paths.ts';
 import { outputFilesOf, pidFolderFault } from '../units/settings.ts';
 import { type Fault, isRunning, pathFault, type Unit, unitOf, warning } from '../units/unit.ts';
 import { listOf, statusOf } from '../units/unit-files.ts';
-import { absentMounts, fileSystemFindings, type WrittenPath } from './file-systems.ts';
+import { absentMounts, fileSystemFindings, mountedVolumes, type WrittenPath } from './file-systems.ts';
 import { runtimeFolderFault } from './runtime-folders.ts';
 import { type Mention, type Need, namedPaths, needAt, needs, openFiles } from './used-paths.ts';
 
@@ -67,7 +67,7 @@ export const pathsCheck: Check = {
   name: 'paths',
   async run(context) {
     const findings: ReadinessFinding[] = [];
-    const written: WrittenPath[] = [];
+    const written: WrittenPath[] = mountedVolumes(context.resources);
     const own: Use[] = [];
     const memory: string[] = [];
     const isRemembered = (...key: string[]): boolean => {

@@ -124,10 +124,10 @@ function fateOf(situation: Situation, resource: ClusterResource, ids: readonly s
   const isKeptVolume = ({ agent, servingOn }: ClusterResource): boolean =>
     agent === volumeAgent && servingOn[0] === active && resource.clone === undefined;
   // A mount unit or volume that is removed too stays mounted.
-  const storage = needed.find(
+  const storage = needed.filter(
     (other) => isStorage(other) && !((isMountUnit(other) || isKeptVolume(other)) && ids.includes(other.id)),
   );
-  if (storage !== undefined) return success({ kind: 'other', id, storage: storage.id });
+  if (storage.length > 0) return success({ kind: 'other', id, storage: storage.map((other) => other.id).join(', ') });
   if (isChanging(resource)) return failure('remove-changing', { id });
   const volumes = needed.filter(isKeptVolume).map((other) => other.id);
   return success({

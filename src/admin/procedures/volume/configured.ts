@@ -15,3 +15,6 @@ export const volumesIn = ({ configuration }: Cib): ConfiguredVolume[] =>
     const values = params.flatMap(({ pairs }) => pairs).map(({ name, value }) => [name, value]);
     return [{ id, clone: clone.id, ...settingsOf(Object.fromEntries(values)) }];
   });
+
+export const droppedVolume = (before: Cib, after: Cib): ConfiguredVolume | undefined =>
+  volumesIn(before).find((volume) => !volumesIn(after).some(({ uuid }) => uuid === volume.uuid));

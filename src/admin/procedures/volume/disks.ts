@@ -55,11 +55,13 @@ export async function examineDisk(node: string, device: string, uuid?: string): 
   if (isInUse(device)) return failure('volume-device-in-use', fields);
   const listed = await runProgram(['wipefs', '--noheadings', '--output=TYPE,UUID', '--', device]);
   if (!listed.ok) return listed;
-  const foreign = (listed.value.match(/\S.*/g) ?? []).find((line) => {
+  const foreign = (listed.value.match(/\S.*/g) ?? []).filter((line) => {
     const [type, id = ''] = line.split(/\s+/);
     return uuid === undefined || (type === 'drbd' ? id.padStart(16, '0') !== deviceUuid(uuid) : id !== uuid);
   });
-  if (foreign !== undefined) return failure('volume-device-has-data', { ...fields, signature: foreign.split(' ')[0]! });
+  const signatures = foreign.map((line) => line.split(' ')[0]!);
+  if (signatures.includes('drbd')) return failure('volume-device-has-copy', fields);
+  if (signatures.length > 0) return failure('volume-device-has-data', { ...fields, signature: signatures[0]! });
   const size = await runProgram(['blockdev', '--getsize64', device]);
   return size.ok ? success({ path: stableName(device), bytes: Number(size.value) }) : size;
 }
@@ -76,7 +78,7 @@ export async function createMetadata(
   const isUnnamed =
     !disk.ok &&
     isRepeated &&
-    disk.problem.fields['signature'] === 'drbd' &&
+    disk.problem.code === 'volume-device-has-copy' &&
     (await runProgram([...meta, 'read-dev-uuid']).then((read) => read.ok && /^0+$/.test(read.value.trim())));
   if (!disk.ok && !isUnnamed) return disk;
   return runEach(runProgram, [

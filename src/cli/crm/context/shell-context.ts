@@ -11,6 +11,7 @@
 import { existsSync } from 'node:fs';
 import { type CibSnapshot, commitCib, commitEdit, commitTree, parseSnapshot } from '../../../admin/cib-session.ts';
 import type { CommitRetries } from '../../../admin/commit-retries.ts';
+import { droppedVolume } from '../../../admin/procedures/volume/configured.ts';
 import { shadowFile } from '../../../admin/shadows.ts';
 import type { CibReading, CibSource } from '../../../client/cib-source.ts';
 import { wasInterrupted } from '../../../client/interruption.ts';
@@ -217,6 +218,8 @@ export class ShellContext {
   ): Promise<Result<CommitOutcome>> {
     const source = await this.source();
     if (!source.ok) return source;
+    const dropped = source.value.isLive && !this.options.force ? droppedVolume(before.cib, after) : undefined;
+    if (dropped !== undefined) return failure('volume-dropped', { id: dropped.id, directory: dropped.directory });
     // At most 40 differences are listed, and a last line counts the rest.
     const difference = differenceLines(configurationDifferences(before.cib, after), 40);
     const { epoch = '0' } = before.cib.attributes;

@@ -47,6 +47,14 @@ export function maintenance(site: KernelSite): Story {
       await task(active, 'add', 'volume', folder, '--size', '64M');
       assert.match((await passive.run(['touch', `${folder}/new`])).stderr, /not permitted/);
     },
+    'the status names a full volume': async () => {
+      const [active] = await settled(site);
+      await active.run(['dd', 'if=/dev/zero', `of=${folder}/ballast`, 'bs=1M']);
+      const { stdout } = await active.run(['pairbeat', 'readiness']);
+      await active.must(['rm', `${folder}/ballast`]);
+      assert.match(stdout.replace(/\s+/g, ' '), /file system \/var\/www is full/);
+      await active.must(['pairbeat', 'readiness']);
+    },
     'it grows, and the peer has the new size after a power cut of both hosts': async () => {
       const [active, passive] = await settled(site);
       const before = await sizeOn(active);
