@@ -23,6 +23,7 @@ export const benchmarks: readonly Benchmark[] = [
   bench('addresses', 'The takeover of many addresses', 'namespaces'),
   bench('load', 'False failovers with short timers, beside busy loops', 'namespaces'),
   bench('databases', "PostgreSQL's outage and repair under Pairbeat, Pacemaker and Patroni", 'hosts'),
+  bench('volume', 'The outage of MariaDB on DRBD under Pairbeat and Pacemaker', 'hosts', 'kernels'),
   bench('wal-recycle', "The cost of PostgreSQL's wal_recycle = off under pgbench"),
   bench('checks', 'The idle cost and the failover of a new pair, beside the previous release', 'hosts', 'history'),
   bench('guardian', "The release of an address after its daemon's death", 'namespaces'),

@@ -1,4 +1,5 @@
 /** Pacemaker with Corosync as the cluster manager of the recipe with the stock agent. */
+import type { AnySite } from '../../system/hosts/any-host.ts';
 import { addressOf } from '../../system/hosts/network.ts';
 import type { Site } from '../../system/hosts/site.ts';
 import { type Contender, lastLoggedAtMs } from './contender.ts';
@@ -8,7 +9,7 @@ import { recipePair } from './recipe-pair.ts';
  * corosync.conf(5) calls a consensus between `join` (50 ms) and `token` safe for two nodes. The pings that knet derives
  * from a short token take links down by mistake, so they are set as for a token of 1 s.
  */
-function corosyncConf(site: Site, tokenMs: number): string {
+export function corosyncConf(site: AnySite, tokenMs: number): string {
   const pings = [0, 1].map(
     (link) => `interface {\nlinknumber: ${link}\nknet_ping_interval: 250\nknet_ping_timeout: 500\n}\n`,
   );
