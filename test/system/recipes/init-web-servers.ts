@@ -7,11 +7,11 @@ import { clientAddress } from '../hosts/network.ts';
 import type { Site } from '../hosts/site.ts';
 import type { Story } from '../hosts/steps.ts';
 import { basePackages, serviceAddress } from '../tasks/pair.ts';
-import { statusOn } from '../units/pair.ts';
+import { starts, statusOn } from '../units/pair.ts';
 import { InitPage } from './init-page.ts';
 import { append, expectNoWarnings, until } from './pair.ts';
 import type { InitRecipe } from './recipe.ts';
-import { answersOf, startBackend } from './web-client.ts';
+import { addToClient, answersOf, manyClients, startBackend } from './web-client.ts';
 
 const packages: readonly string[] = [...basePackages, 'apache2', 'haproxy'];
 const answered = answersOf(serviceAddress);
@@ -125,9 +125,53 @@ function sourceAddress(site: Site): Story {
   };
 }
 
+function oneAddressTwoServers(site: Site): Story {
+  const [node1, node2] = site.hosts;
+  const page = new InitPage('configure/cluster-ip.md');
+  const bothServe = (): Promise<void> => answered([node1.name, node2.name], manyClients);
+  const owners = (): Host[] => site.hosts.filter((host) => host.hasAddress(serviceAddress));
+  return {
+    'the command of the page works': async () => {
+      for (const client of manyClients) await addToClient(client);
+      await site.both((host) => host.write('/var/www/html/index.html', host.name));
+      await page.type(node1, 'pairbeat request');
+    },
+    'both nodes serve, without a warning': () => bothServe().then(() => expectNoWarnings(site, 'crm')),
+    'node1 serves all clients after a power cut, and node2 gets its share back': async () => {
+      await node2.must(['systemctl', 'disable', 'heartbeat']);
+      await site.syncSetUp();
+      await node2.powerOff();
+      await answered([node1.name], manyClients);
+      await node2.powerOn();
+      await node2.must(['systemctl', 'enable', '--now', 'heartbeat']);
+      await bothServe();
+    },
+    'a hung nginx on node2 is restarted': async () => {
+      await node2.must(['systemctl', 'kill', '--signal=STOP', 'nginx']);
+      await bothServe();
+    },
+    'node1 serves all clients while nginx cannot run on node2': async () => {
+      node2.write('/etc/nginx/conf.d/broken.conf', 'broken');
+      await node2.must(['systemctl', 'kill', '--signal=KILL', 'nginx']);
+      await answered([node1.name], manyClients);
+      node2.remove('/etc/nginx/conf.d/broken.conf');
+      await node1.must(['pairbeat', 'cleanup']);
+      await bothServe();
+    },
+    'the undo leaves one node with the address and nginx': async () => {
+      await page.type(node1, 'pairbeat standby');
+      await until('one node has the address', () => owners().length === 1);
+      await expectNoWarnings(site, 'crm');
+      await answered([owners()[0]!.name], manyClients);
+      assert.equal(await starts(site.peerOf(owners()[0]!), 'nginx'), false, 'The unit guard has not returned.');
+    },
+  };
+}
+
 export const initRecipes: readonly InitRecipe[] = [
   { name: 'nginx:crm', packages, steps: nginx },
   { name: 'apache:crm', packages, steps: apache },
   { name: 'haproxy:crm', packages, steps: haproxy },
   { name: 'source-address:crm', packages, steps: sourceAddress },
+  { name: 'one-address-two-servers:crm', packages, steps: oneAddressTwoServers },
 ];

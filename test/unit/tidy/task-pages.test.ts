@@ -30,11 +30,11 @@ async function configurationAfter(command: string): Promise<string> {
   return (await shell.crm(['configure', 'show'])).out;
 }
 
-it('cluster-ip.md adds its resource in one commit, and removes it again', async () => {
-  const page = 'configure/cluster-ip.md';
-  const before = await configurationAfter('crm configure show');
-  expect(await configurationAfter(commandOf(page, script))).toContain('clone shared-both shared');
-  expect(await configurationAfter(commandOf(page, 'crm --force configure delete'))).toBe(before);
+it('cluster-ip.md leaves no preference that would keep both shares on one node', async () => {
+  const commands = commandOf('configure/cluster-ip.md', 'pairbeat request');
+  const configuration = await configurationAfter(commands.slice(commands.indexOf('crm ')));
+  expect(configuration).toContain('clone address-both address');
+  expect(configuration).not.toMatch(/^location /m);
 });
 
 it.each([
