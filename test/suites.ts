@@ -407,6 +407,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'host-recipes-lvs',
+    purpose: 'The LVS recipe with direct routing, persistence and NAT, on hosts with their own kernels',
+    tier: 'release',
+    program: program('system/recipes/lvs.ts'),
+    needs: ['hosts', 'kernels'],
+    load: 'alone',
+  },
+  {
     name: 'postgresql-server',
     purpose: 'Start, promotion and rejoin of PostgreSQL 15 and 17 on loopback',
     tier: 'release',
