@@ -18,6 +18,13 @@ export const benchmarks: readonly Benchmark[] = [
       ...['--runs', '1', '--crashes', '7', '--rest', '1'],
     ],
   },
+  bench(
+    'defaults',
+    "The outage of init's nginx and of PostgreSQL, with each kind of protection",
+    'hosts',
+    'witnesses',
+    'compiler',
+  ),
   bench('failover', "A client's outage after a crash, a handover and a failback", 'namespaces'),
   bench('first-pair', "The time of init, its pair's outage beside keepalived's, and false failovers", 'hosts'),
   bench('addresses', 'The takeover of many addresses', 'namespaces'),

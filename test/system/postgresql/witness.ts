@@ -11,7 +11,7 @@ import { startWeekWitness } from '../week/witness.ts';
 import { startPair } from './pair.ts';
 
 const device: string = '/var/lib/watchdog';
-const timeoutSeconds: number = 4;
+let timeoutSeconds: number;
 
 /** Cuts the host's power when the FIFO is no longer fed, unless the last byte was the V that disarms a watchdog. */
 async function attachWatchdog(host: Host): Promise<void> {
@@ -43,7 +43,8 @@ function listenToWatchdog(host: Host): void {
 }
 
 /** Gives both hosts a watchdog, and returns its line for ha.cf. */
-export async function attachWatchdogs(site: Site): Promise<string> {
+export async function attachWatchdogs(site: Site, seconds: number = 4): Promise<string> {
+  timeoutSeconds = seconds;
   const source = join(projectRoot, 'test/system/postgresql/watchdog.c');
   const library = join(site.shared, 'watchdog.so');
   await must(['gcc', '-shared', '-fPIC', `-DTIMEOUT_SECONDS=${timeoutSeconds}`, '-o', library, source]);
