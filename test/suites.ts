@@ -471,6 +471,14 @@ export const suites: readonly Suite[] = [
     load: 'waits',
   },
   {
+    name: 'upgrade',
+    purpose: 'Pairs of the previous release are upgraded without a lost request, in both modes and with a witness',
+    tier: 'release',
+    program: program('system/tasks/upgrade.ts'),
+    needs: ['hosts', 'history', 'witnesses', 'compiler'],
+    load: 'waits',
+  },
+  {
     name: 'upgrade-system',
     purpose: 'A database pair goes from Debian 12 to 13, and from PostgreSQL 15 to 17, under writing clients',
     tier: 'release',

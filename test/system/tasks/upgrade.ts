@@ -1,0 +1,113 @@
+/** `npm test -- upgrade [PAIR...]`: a pair from the previous release's `init` is upgraded node by node under a web client. */
+import assert from 'node:assert/strict';
+import { spawnSync } from 'node:child_process';
+import { get } from 'node:http';
+import { text } from 'node:stream/consumers';
+import { setTimeout as sleep } from 'node:timers/promises';
+import { exitCode } from '../../support/results.ts';
+import { servingHost } from '../first-pair/client.ts';
+import { earlierPackage, enterHosts } from '../hosts/enter.ts';
+import type { Host } from '../hosts/host.ts';
+import type { Site } from '../hosts/site.ts';
+import { reportStory, type Story } from '../hosts/steps.ts';
+import { patienceMs } from '../postgresql/pair.ts';
+import { attachWatchdogs } from '../postgresql/witness.ts';
+import { reasonsOn, untilHealthy } from '../sick-hosts/pair.ts';
+import { pairbeat, prepare, systemctl, until } from '../units/pair.ts';
+import { startWeekWitness } from '../week/witness.ts';
+import { addStrip, basePackages, printState, serviceAddress } from './pair.ts';
+
+const pairs: readonly string[] = ['crm', 'haresources', 'crm+witness', 'haresources+witness'];
+const deadtimeSeconds: number = 10;
+/** A finding may need several runs of its check. */
+const findingsMs: number = 65_000;
+
+/** Returns a function that stops the client, and returns each answer or error. No request is repeated. */
+function startClient(): () => Promise<string[]> {
+  const answers: Promise<string>[] = [];
+  const ask = (): Promise<string> =>
+    new Promise((resolve) => {
+      const fail = ({ message }: Error): void => resolve(message);
+      const options = { host: serviceAddress, agent: false, signal: AbortSignal.timeout(patienceMs) };
+      get(options, (response) => text(response).then(resolve, fail)).on('error', fail);
+    });
+  const timer = setInterval(() => answers.push(ask()), 50);
+  return () => {
+    clearInterval(timer);
+    return Promise.all(answers);
+  };
+}
+
+async function setUp(site: Site, pair: string, previous: string): Promise<void> {
+  const [mode = '', witness] = pair.split('+');
+  const [, watchdog = ''] = witness ? (await attachWatchdogs(site, deadtimeSeconds + 1)).split(' ') : [];
+  await site.both((host) => host.write('/var/www/html/index.html', host.name));
+  await prepare(site);
+  await site.install(previous);
+  const options = ['--mode', mode, '--deadtime', String(deadtimeSeconds), '--no-drill', '--yes'];
+  await pairbeat(site.hosts[0], 'init', 'node2', '--address', serviceAddress, '--service', 'nginx', ...options);
+  if (witness) {
+    const { argv, input = '' } = (await startWeekWitness(site, 'etcd')).add;
+    for (const host of site.hosts) await host.must([...argv, '--watchdog', watchdog], { input });
+  } else if (mode === 'crm') await addStrip(site);
+  else
+    for (const host of site.hosts) {
+      host.write('/etc/ha.d/ha.cf', `${host.read('/etc/ha.d/ha.cf')}stonith_host * fence_strip delay=0\n`);
+      await host.must(['heartbeat', '-R']);
+    }
+  await untilHealthy(site);
+}
+
+function story(site: Site, pair: string, previous: string): Story {
+  let active: Host;
+  let reasonsBefore: string[][];
+  return {
+    'the previous release sets a healthy pair up': async () => {
+      await setUp(site, pair, previous);
+      active = await servingHost(site.hosts, serviceAddress);
+      reasonsBefore = await site.both(reasonsOn);
+    },
+    'the active host answers every request during the upgrade of both nodes': async () => {
+      const stopClient = startClient();
+      for (const host of [site.peerOf(active), active]) {
+        await site.upgradeRunning(host, patienceMs);
+        await untilHealthy(site);
+      }
+      await sleep(findingsMs);
+      const answers = await stopClient();
+      console.log(`        ${answers.length} requests`);
+      assert.deepEqual([...new Set(answers)], [active.name]);
+    },
+    'the status has no new finding': async () => assert.deepEqual(await site.both(reasonsOn), reasonsBefore),
+    'the pair is healthy with the new agent hosts': async () => {
+      for (const host of [site.peerOf(active), active]) {
+        await systemctl(host, 'restart', 'heartbeat');
+        await untilHealthy(site);
+      }
+    },
+    'the service survives a power cut': async () => {
+      const serving = await servingHost(site.hosts, serviceAddress);
+      await serving.powerOff();
+      await until('the peer has the address', () => site.peerOf(serving).hasAddress(serviceAddress));
+      assert.equal(await servingHost(site.hosts, serviceAddress), site.peerOf(serving));
+    },
+  };
+}
+
+const previous: string = earlierPackage(undefined);
+const named: string[] = process.argv.slice(2);
+assert.ok(
+  named.every((name) => pairs.includes(name)),
+  `Name any of ${pairs.join(', ')}.`,
+);
+// Each pair needs new hosts.
+if (named.length !== 1) {
+  const run = (name: string): number =>
+    spawnSync(process.execPath, [...process.execArgv, process.argv[1]!, name], { stdio: 'inherit' }).status ?? 1;
+  process.exit(Math.max(...(named.length === 0 ? pairs : named).map(run)));
+}
+
+await enterHosts(import.meta.url, { packages: basePackages }, async (site: Site): Promise<number> => {
+  if (!(await reportStory(named[0]!, story(site, named[0]!, previous)))) await printState(site);
+  return exitCode();
+});
