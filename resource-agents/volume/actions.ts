@@ -186,6 +186,14 @@ export async function demote(instance: Instance): Promise<AgentResult> {
   return released;
 }
 
+function tolerating(change: () => void): void {
+  try {
+    change();
+  } catch {
+    // A full /run or a read-only /etc must not fail the stop, because the node would be fenced.
+  }
+}
+
 export async function stop(instance: Instance): Promise<AgentResult> {
   const { context, settings } = instance;
   const endUs = deadlineUs(instance);
@@ -193,7 +201,7 @@ export async function stop(instance: Instance): Promise<AgentResult> {
   if (!isDone(released)) return released;
   // `pairbeat remove` must not keep a disk whose last writes reached only the peer.
   if (isDiskless(instance.state()?.disk ?? '') && instance.marker('attached').read() !== undefined)
-    instance.marker('failed').write('');
+    tolerating(() => instance.marker('failed').write(''));
   // DRBD is busy for as long as a promotion waits for the fence handler.
   while (instance.state() !== undefined) {
     const { reason } = await instance.run('drbdsetup', 'down', drbdName(settings.minor));
@@ -202,11 +210,7 @@ export async function stop(instance: Instance): Promise<AgentResult> {
     await context.sleep(1000);
   }
   for (const name of markerNames) if (name !== 'failed') instance.marker(name).erase();
-  try {
-    context.machine.file(drbdFile(settings.minor)).erase();
-  } catch {
-    // A read-only /etc must not fail the stop.
-  }
+  tolerating(() => context.machine.file(drbdFile(settings.minor)).erase());
   await context.detach(() => instance.publishScore());
   return done;
 }

@@ -22,6 +22,7 @@ class Node {
     'drbdsetup down': () => this.show(''),
   };
   us = 0;
+  isRunFull = false;
   diskUuid = '0A1B2C3D00004000';
   readonly #memory = new Map<string, object>();
 
@@ -60,7 +61,10 @@ class Node {
       resident: () => ({ runDir: '/run', program: () => ({ file: 'node', args: ['handler', 'data'] }) }),
       file: (path: string) => ({
         read: () => this.files.get(path),
-        write: (text: string) => this.files.set(path, text),
+        write: (text: string) => {
+          if (this.isRunFull && path.startsWith('/run/')) throw new Error('ENOSPC');
+          this.files.set(path, text);
+        },
         erase: () => this.files.delete(path),
       }),
       run: (program: string, args: readonly string[]) => this.#run(program, args),
@@ -210,6 +214,16 @@ it.each([
   node.effects['drbdsetup secondary'] = () => node.show(`Connected Secondary/Secondary ${disk}/UpToDate`);
   expect([await node.perform('stop'), await node.perform('stop')]).toEqual([ocf.success, ocf.success]);
   expect(node.files.has('/run/volume/100.failed')).toBe(hasFailed);
+});
+
+it('stops an instance with a failed disk although /run is full', async () => {
+  const node = new Node(serving);
+  await node.perform('monitor');
+  node.effects['drbdsetup secondary'] = () => {
+    node.show('Connected Secondary/Secondary Diskless/UpToDate');
+    node.isRunFull = true;
+  };
+  expect([await node.perform('stop'), node.commands.at(-1)]).toEqual([ocf.success, 'drbdsetup down pairbeat-100']);
 });
 
 it('forgets the permission to force when the peer can serve', async () => {
