@@ -29,7 +29,10 @@ export function withdrawing(
   undo: () => Promise<Result<unknown>>,
 ): Pick<TaskStep, 'perform' | 'undo'> {
   async function perform(): Promise<Result<unknown>> {
-    const worked = await work();
+    const worked = await work().catch(async (error: unknown) => {
+      await undo();
+      throw error;
+    });
     const withdrawn = await undo();
     return withdrawn.ok ? worked : withdrawn;
   }

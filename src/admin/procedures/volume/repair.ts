@@ -127,7 +127,7 @@ export const replaceDisk: Task<
       ...(disks[node] === disk.path
         ? []
         : [
-            `${disks[node]} keeps its files, but loses DRBD's signature. If it accepts no writes, take it out of the host.`,
+            `If ${disks[node]} is another disk, it keeps its files, but loses DRBD's signature. If it accepts no writes, take it out of the host.`,
           ]),
     ],
     data: { id, node, disk: disk.path },

@@ -3,7 +3,7 @@ import { prepareVolume } from '../../../../../src/admin/procedures/replace/volum
 import { stepsThrough } from '../../../../../src/admin/procedures/runner/node-steps.ts';
 import type { RunningPair } from '../../../../../src/admin/procedures/runner/running-pair.ts';
 import { volumesIn } from '../../../../../src/admin/procedures/volume/configured.ts';
-import { listVolumes } from '../../../../../src/admin/procedures/volume/copies.ts';
+import { listVolumes, withdrawing } from '../../../../../src/admin/procedures/volume/copies.ts';
 import { withMetadata } from '../../../../../src/admin/procedures/volume/copy-steps.ts';
 import { growVolume } from '../../../../../src/admin/procedures/volume/grow.ts';
 import { promoteVolume } from '../../../../../src/admin/procedures/volume/promote.ts';
@@ -256,4 +256,15 @@ it.each([
   const plan = { volume: volumesIn(world.cib)[0]!, succession: { link: [{}, { ip: '10.0.0.7' }] } };
   await prepareVolume(pair, pair.on('node2', undefined as never), plan as never, 'T');
   expect([world.calls, volumesIn(world.cib)[0]?.hosts['node2']]).toEqual([calls, address]);
+});
+
+it('withdraws a permission even if the work throws', async () => {
+  let isWithdrawn = false;
+  async function withdraw() {
+    isWithdrawn = true;
+    return success(undefined);
+  }
+  const { perform } = withdrawing(() => Promise.reject(new Error('EIO')), withdraw);
+  await expect(perform(undefined as never)).rejects.toThrow('EIO');
+  expect(isWithdrawn).toBe(true);
 });
