@@ -1,4 +1,5 @@
 /** Finds the volumes of a CIB. */
+import { failure, type Result, success } from '../../../core/base/result.ts';
 import type { Cib } from '../../../core/cib/model.ts';
 import { settingsOf, type VolumeSettings } from '../../../core/volume/settings.ts';
 
@@ -16,5 +17,10 @@ export const volumesIn = ({ configuration }: Cib): ConfiguredVolume[] =>
     return [{ id, clone: clone.id, ...settingsOf(Object.fromEntries(values)) }];
   });
 
-export const droppedVolume = (before: Cib, after: Cib): ConfiguredVolume | undefined =>
-  volumesIn(before).find((volume) => !volumesIn(after).some(({ uuid }) => uuid === volume.uuid));
+/** Fails if a commit would drop a volume. `after` is called only if there is one, because it may convert a large tree. */
+export function checkVolumesKept(before: Cib, after: () => Cib): Result<void> {
+  const volumes = volumesIn(before);
+  const kept = volumes.length === 0 ? [] : volumesIn(after());
+  const dropped = volumes.find((volume) => !kept.some(({ uuid }) => uuid === volume.uuid));
+  return dropped ? failure('volume-dropped', { id: dropped.id, directory: dropped.directory }) : success(undefined);
+}

@@ -8,12 +8,13 @@
  */
 import { type ChangeKind, commitCib, commitTree, isUnchanged, type OpenTree } from '../../../admin/cib-session.ts';
 import { unsupportedOptionWarnings } from '../../../admin/option-warnings.ts';
+import { checkVolumesKept } from '../../../admin/procedures/volume/configured.ts';
 import { keeping } from '../../../admin/temporary-change.ts';
 import type { CibCommitted } from '../../../client/cib-source.ts';
 import { wasInterrupted } from '../../../client/interruption.ts';
 import type { Result } from '../../../core/base/result.ts';
 import type { Cib, RawElement } from '../../../core/cib/model.ts';
-import { cibToTree } from '../../../core/cib/xml.ts';
+import { cibFromTree, cibToTree } from '../../../core/cib/xml.ts';
 import { exitCodes } from '../../../protocol/exit-codes.ts';
 import type { Call } from './command.ts';
 
@@ -24,6 +25,8 @@ export async function commitEditedTree(
   kind: ChangeKind = 'configuration',
   keeps: readonly string[] = [],
 ): Promise<number> {
+  const kept = checkVolumesKept(tree.cib, () => cibFromTree(tree.root));
+  if (!kept.ok && tree.source.isLive && !call.options.has('force')) return call.failWithProblem(kept.problem);
   if (await wasInterrupted(call.terminal.interrupted))
     return call.failWithProblem({ code: 'commit-interrupted', fields: {} });
   return reportCommit(

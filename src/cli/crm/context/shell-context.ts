@@ -11,7 +11,7 @@
 import { existsSync } from 'node:fs';
 import { type CibSnapshot, commitCib, commitEdit, commitTree, parseSnapshot } from '../../../admin/cib-session.ts';
 import type { CommitRetries } from '../../../admin/commit-retries.ts';
-import { droppedVolume } from '../../../admin/procedures/volume/configured.ts';
+import { checkVolumesKept } from '../../../admin/procedures/volume/configured.ts';
 import { shadowFile } from '../../../admin/shadows.ts';
 import type { CibReading, CibSource } from '../../../client/cib-source.ts';
 import { wasInterrupted } from '../../../client/interruption.ts';
@@ -54,6 +54,8 @@ export interface CommitOptions {
   readonly undo?: 'skip' | 'merge';
   /** Commits even after Ctrl-C, because the command must be able to revert a temporary change. */
   readonly ignoresInterruption?: boolean;
+  /** The command has its own word `force`, which counts like `crm -F`. */
+  readonly isForced?: boolean;
   /**
    * The exact XML tree to commit. Without it, the tree is generated from the model, in the attribute order of the
    * previous version.
@@ -214,12 +216,12 @@ export class ShellContext {
     before: CibSnapshot,
     after: Cib,
     tool: string,
-    { token, root, undo, confirmWithinMs, temporaryStep, ignoresInterruption }: CommitOptions = {},
+    { token, root, undo, confirmWithinMs, temporaryStep, ignoresInterruption, isForced }: CommitOptions = {},
   ): Promise<Result<CommitOutcome>> {
     const source = await this.source();
     if (!source.ok) return source;
-    const dropped = source.value.isLive && !this.options.force ? droppedVolume(before.cib, after) : undefined;
-    if (dropped !== undefined) return failure('volume-dropped', { id: dropped.id, directory: dropped.directory });
+    const kept = checkVolumesKept(before.cib, () => after);
+    if (!kept.ok && source.value.isLive && !isForced && !this.options.force) return kept;
     // At most 40 differences are listed, and a last line counts the rest.
     const difference = differenceLines(configurationDifferences(before.cib, after), 40);
     const { epoch = '0' } = before.cib.attributes;

@@ -81,6 +81,7 @@ export async function commit(call: Call): Promise<number> {
     token: rollbackTimer?.token,
     // The draft's XML tree, with its attributes in the order in which they were written.
     root: after.root,
+    isForced,
     confirmWithinMs: isForCluster ? confirmMs : undefined,
   });
   if (!done.ok) {

@@ -26,3 +26,12 @@ it('drops a volume from the cluster only with force', async () => {
   expect([code === 0, error, hasVolume()]).toEqual([false, expect.stringContaining('lacks the volume data'), true]);
   expect([(await shell.crm(['-F', 'undo'])).code, hasVolume()]).toEqual([0, false]);
 });
+
+it('accepts "commit force" as that force', async () => {
+  await shell.crm(
+    ['-F', 'configure'],
+    'primitive old ocf:pairbeat:Volume params uuid=2\nclone old-clone old\ncommit\n',
+  );
+  await shell.crm(['configure'], 'delete old-clone old\ncommit force\n');
+  expect(readFileSync(shell.cib, 'utf8')).not.toContain('old-clone');
+});

@@ -338,3 +338,19 @@ it('crm_node -R of a node that the running daemon names is passed to the daemon,
   expect([code, daemon.asked.at(-1)]).toMatchObject([0, { verb: 'deleteNode', args: { nodes: ['node2'] } }]);
   expect(readFileSync(file, 'utf8')).toBe(sample);
 });
+
+it('cibadmin drops a volume from the cluster only with --force', async () => {
+  const file = join(scratch, 'volume.xml');
+  const volume = '<clone id="data-clone"><primitive id="data" class="ocf" provider="pairbeat" type="Volume"/></clone>';
+  writeFileSync(file, sample.replace('<resources>', `<resources>${volume}`));
+  const cluster = { ...cibFile(file), isLive: true };
+  async function drop(...more: string[]) {
+    const argv = ['--delete', '--xml-text', '<clone id="data-clone"/>', ...more];
+    const { code } = await run((terminal) =>
+      runCrmCommand('cibadmin', crmCommands['cibadmin']!, argv, { ...terminal, cluster }),
+    );
+    return [code, readFileSync(file, 'utf8').includes('data-clone')];
+  }
+  expect(await drop()).toEqual([107, true]);
+  expect(await drop('--force')).toEqual([0, false]);
+});
