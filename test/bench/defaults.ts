@@ -11,7 +11,7 @@ import type { Host } from '../system/hosts/host.ts';
 import type { Site } from '../system/hosts/site.ts';
 import { queryWhenAdmitted, until } from '../system/postgresql/database.ts';
 import { serviceAddress as databaseAddress } from '../system/postgresql/pair.ts';
-import { attachWatchdogs } from '../system/postgresql/witness.ts';
+import { addToHaCf, attachWatchdogs } from '../system/postgresql/witness.ts';
 import { addFenceDevice, addPostgresql } from '../system/power-cuts/pair.ts';
 import { installHosts, packages, untilHealthy, webAddress } from '../system/sick-hosts/pair.ts';
 import { canFailOver, pairbeat } from '../system/units/pair.ts';
@@ -82,7 +82,9 @@ async function assertKept(primary: Host, { acknowledged }: Writer): Promise<void
 
 async function replaceDeviceByWitness(site: Site, watchdog: string): Promise<void> {
   const { argv, input = '' } = (await startWeekWitness(site, 'etcd')).add;
-  for (const host of site.hosts) await host.must([...argv, '--watchdog', watchdog], { input });
+  await addToHaCf(site, watchdog);
+  await untilHealthy(site);
+  for (const host of site.hosts) await host.must(argv, { input });
   await site.hosts[0].must(['crm', '--wait', '--force', 'configure', 'delete', 'strip']);
   // A takeover waits longer while the lease that covered the daemon's restart lasts.
   await sleep(45_000);
@@ -90,7 +92,7 @@ async function replaceDeviceByWitness(site: Site, watchdog: string): Promise<voi
 
 await enterHosts(import.meta.url, { packages, packageFile: values.package }, async (site: Site): Promise<number> => {
   const [node1] = site.hosts;
-  const [, watchdog = ''] = (await attachWatchdogs(site, watchdogSeconds)).split(' ');
+  const watchdog = await attachWatchdogs(site, watchdogSeconds);
   await installHosts(site);
   await pairbeat(node1, 'init', 'node2', '--address', webAddress, '--service', 'nginx', '--no-drill', '--yes');
   const unprotected = await measure(site, 'Unprotected');

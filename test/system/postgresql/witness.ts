@@ -52,6 +52,14 @@ export async function attachWatchdogs(site: Site, seconds: number = 4): Promise<
   return `watchdog ${device}`;
 }
 
+/** Adds a line to ha.cf on a running pair. `witness add --watchdog` would refuse the FIFO. */
+export async function addToHaCf({ hosts }: Site, line: string): Promise<void> {
+  for (const host of hosts) {
+    host.write('/etc/ha.d/ha.cf', `${host.read('/etc/ha.d/ha.cf')}${line}\n`);
+    await host.must(['heartbeat', '-R']);
+  }
+}
+
 /** The server and the FIFOs end with the lab. */
 export async function startPairWithWitness(site: Site): Promise<WeekWitness> {
   const watchdog = await attachWatchdogs(site);

@@ -11,7 +11,7 @@ import type { Host } from '../hosts/host.ts';
 import type { Site } from '../hosts/site.ts';
 import { reportStory, type Story } from '../hosts/steps.ts';
 import { patienceMs } from '../postgresql/pair.ts';
-import { attachWatchdogs } from '../postgresql/witness.ts';
+import { addToHaCf, attachWatchdogs } from '../postgresql/witness.ts';
 import { reasonsOn, untilHealthy } from '../sick-hosts/pair.ts';
 import { pairbeat, prepare, systemctl, until } from '../units/pair.ts';
 import { startWeekWitness } from '../week/witness.ts';
@@ -40,21 +40,17 @@ function startClient(): () => Promise<string[]> {
 
 async function setUp(site: Site, pair: string, previous: string): Promise<void> {
   const [mode = '', witness] = pair.split('+');
-  const [, watchdog = ''] = witness ? (await attachWatchdogs(site, deadtimeSeconds + 1)).split(' ') : [];
+  const watchdog = witness && (await attachWatchdogs(site, deadtimeSeconds + 1));
   await site.both((host) => host.write('/var/www/html/index.html', host.name));
   await prepare(site);
   await site.install(previous);
   const options = ['--mode', mode, '--deadtime', String(deadtimeSeconds), '--no-drill', '--yes'];
   await pairbeat(site.hosts[0], 'init', 'node2', '--address', serviceAddress, '--service', 'nginx', ...options);
-  if (witness) {
+  if (watchdog) {
     const { argv, input = '' } = (await startWeekWitness(site, 'etcd')).add;
-    for (const host of site.hosts) await host.must([...argv, '--watchdog', watchdog], { input });
-  } else if (mode === 'crm') await addStrip(site);
-  else
-    for (const host of site.hosts) {
-      host.write('/etc/ha.d/ha.cf', `${host.read('/etc/ha.d/ha.cf')}stonith_host * fence_strip delay=0\n`);
-      await host.must(['heartbeat', '-R']);
-    }
+    await addToHaCf(site, watchdog);
+    for (const host of site.hosts) await host.must(argv, { input });
+  } else await (mode === 'crm' ? addStrip(site) : addToHaCf(site, 'stonith_host * fence_strip delay=0'));
   await untilHealthy(site);
 }
 
