@@ -12,14 +12,14 @@ import { missingServer } from '../../system/lab/witness/server.ts';
 import { missingFrom } from './facts.ts';
 import { frozenFacts, type Release, releases, unpackStoredFiles } from './releases.ts';
 import { replayTests } from './replay/replay.lab.test.ts';
-import { commonOptions, play, releasesWith, type Scenario, scenarios } from './scenarios.ts';
+import { commonOptions, hasWitness, play, releasesWith, type Scenario, scenarios } from './scenarios.ts';
 
 /** A field that depends on timing may be absent from one run. A field that was removed is absent from all. */
 const runsMax = 3;
 
 const answersTest = (scenario: Scenario): LabTest =>
   labTest(`contract: the ${scenario.name} pair gives the answers of every frozen release`, async (context) => {
-    const obstacle = scenario.name === 'witness' ? missingServer('etcd') : undefined;
+    const obstacle = hasWitness(scenario) ? missingServer('etcd') : undefined;
     if (obstacle !== undefined) context.skip(obstacle);
     let missing = releasesWith(scenario).flatMap((release) => frozenFacts(release, scenario.name));
     const count = missing.length;
@@ -63,8 +63,8 @@ const startTest = ({ name }: Scenario, release: Release): LabTest =>
 export const contractTests: readonly LabTest[] = [
   ...scenarios.map(answersTest),
   ...replayTests,
-  // The recording of the witness pair has no credentials.
+  // The recordings of the pairs with a witness have no credentials.
   ...scenarios
-    .filter(({ name }) => name !== 'witness')
+    .filter((one) => !hasWitness(one))
     .flatMap((one) => releasesWith(one).map((release) => startTest(one, release))),
 ];

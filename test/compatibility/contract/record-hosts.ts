@@ -15,7 +15,8 @@ import { cutAllPower, cutReplication, restoreReplication } from '../../system/po
 import { dataDirectoryOf, sql } from '../../system/postgresql/pair.ts';
 import { attachWatchdogs } from '../../system/postgresql/witness.ts';
 import { addFenceDevice, addPostgresql, bothReturn, init, install, packages } from '../../system/power-cuts/pair.ts';
-import { type Release, releases, storedFilesArchive } from './releases.ts';
+import { failStart, performTasks, taskRecords } from './host-tasks.ts';
+import { isAtLeast, type Release, releases, storedFilesArchive } from './releases.ts';
 
 const [release, packageFile] = new Command('npm run contract:record-hosts --')
   .addArgument(new Argument('<release>').choices(releases))
@@ -24,13 +25,14 @@ const [release, packageFile] = new Command('npm run contract:record-hosts --')
 const stateDir: string = '/var/lib/heartbeat';
 
 function keepVersions(host: Host, folder: string): NodeJS.Timeout {
-  const ofAgent = ['record.json', 'unfinished-rejoin'].map((name) =>
+  const ofAgent = ['record.json', 'unfinished-rejoin', 'volumes', 'tablespaces', 'backup-units-of-peer'].map((name) =>
     join(recordDirectory('.', dataDirectoryOf(host)), name),
   );
+  const inStateDir = ['init.json', 'postgresql-setup.json', 'watchdog-tests.json', ...ofAgent, ...taskRecords];
   const seen = new Set<string>(['']);
   return setInterval(() => {
-    for (const name of ['init.json', 'postgresql-setup.json', 'watchdog-tests.json', ...ofAgent]) {
-      const text = host.read(join(stateDir, name));
+    for (const name of [...inStateDir, 'files.json']) {
+      const text = host.read(join(inStateDir.includes(name) ? stateDir : '/etc/ha.d', name));
       if (seen.has(text)) continue;
       const copy = join(folder, `${host.name}-${String(seen.size).padStart(3, '0')}`, name);
       mkdirSync(dirname(copy), { recursive: true });
@@ -63,16 +65,39 @@ async function testWatchdog(database: Database): Promise<void> {
   await replica.must(['pairbeat', 'online']);
 }
 
+/** The agent records the volumes and tablespaces when it starts the server. */
+async function addTablespace(database: Database): Promise<void> {
+  const script = 'mkdir /srv/space && mount --bind /srv/space /srv/space && install -d -o postgres /srv/space/data';
+  await database.site.both((host) => host.must(['sh', '-c', script]));
+  const { primary, replica } = await database.redundant();
+  await sql(primary, "create tablespace space location '/srv/space/data'", 'create table placed () tablespace space');
+  await until('the replica has the table', async () => (await sql(replica, "select to_regclass('placed')")) !== '');
+  for (const action of ['standby', 'online']) await replica.must(['pairbeat', action]);
+  const folder = recordDirectory(stateDir, dataDirectoryOf(replica));
+  for (const name of ['volumes', 'tablespaces'])
+    await until(`the replica has recorded its ${name}`, () => replica.read(join(folder, name)) !== '');
+  await database.redundant();
+}
+
 await enterHosts(import.meta.url, { packageFile, packages }, async (site: Site): Promise<number> => {
   const folder = join(site.shared, 'records');
   await install(site);
   const timers = site.hosts.map((host) => keepVersions(host, folder));
   await init(site);
   await addFenceDevice(site);
+  const hasTasks = isAtLeast(release, '1.2.0');
+  if (hasTasks) {
+    await performTasks(site);
+    await site.both((host) => host.must(['systemctl', 'enable', 'pg_dump@17-main.timer']));
+  }
   await site.hosts[0].must(addPostgresql);
   const database = new Database(site, undefined);
   await rewind(database);
   await testWatchdog(database);
+  if (hasTasks) {
+    await addTablespace(database);
+    await failStart(site);
+  }
   for (const timer of timers) clearInterval(timer);
   await must([
     'tar',

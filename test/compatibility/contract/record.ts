@@ -31,8 +31,19 @@ import { type Story, stories } from './replay/stories.ts';
 import { play, releasesWith, type Scenario, scenarios } from './scenarios.ts';
 import { readTables } from './tables.ts';
 
-/** The lab's own files, the private keys for the witness, the files that reserve disk space, and a cache for completion. */
-const leftOut = ['power', 'stonith', 'resource.d', 'first.crm', 'witness', 'reserve', 'spare', 'crm-names'];
+/** The lab's own files, the private keys for the witness, the files that reserve or probe the disk, and a cache for completion. */
+const leftOut = [
+  'power',
+  'stonith',
+  'resource.d',
+  'ready.d',
+  'first.crm',
+  'witness',
+  'reserve',
+  'spare',
+  'disk-probe',
+  'crm-names',
+];
 
 const parts = ['tables', ...scenarios.map(({ name }) => name), ...stories.map(({ mode }) => `${mode}-answers`)];
 const command = new Command('npm run contract:record --')

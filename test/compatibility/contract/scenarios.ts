@@ -5,20 +5,21 @@
 import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { ask } from '../../../src/client/connection.ts';
-import { eventually, waitTimeoutMs } from '../../../src/demo/lab/expect.ts';
+import { eventually, expectTrue, waitTimeoutMs } from '../../../src/demo/lab/expect.ts';
 import type { Host } from '../../../src/demo/lab/host.ts';
 import type { Lab, LabOptions } from '../../../src/demo/lab/lab.ts';
 import { Pair } from '../../../src/demo/lab/pair.ts';
 import { installPowerSwitch } from '../../../src/demo/lab/power-switch.ts';
 import { type SeedOptions, seedAddress } from '../../../src/demo/lab/seed.ts';
-import { planWitnessNetwork, untilProtected } from '../../system/lab/witness/server.ts';
+import { planWitnessNetwork, untilProtected, untilStatus } from '../../system/lab/witness/server.ts';
+import type { WitnessServer } from '../../unit/io/witness/witness-server.ts';
 import { Caller } from './caller.ts';
 import type { Fact } from './facts.ts';
 import { isAtLeast, type Release, releases } from './releases.ts';
-import { crmStages, haresourcesStages, type Stages, witnessStages } from './steps.ts';
+import { copiedFolder, crmStages, fallbackStages, haresourcesStages, type Stages, witnessStages } from './steps.ts';
 
 export interface Scenario {
-  readonly name: 'haresources' | 'crm' | 'witness';
+  readonly name: 'haresources' | 'crm' | 'witness' | 'fallback';
   readonly since: Release;
   readonly stages: Stages;
 }
@@ -27,7 +28,10 @@ export const scenarios: readonly Scenario[] = [
   { name: 'haresources', since: '838c15b', stages: haresourcesStages },
   { name: 'crm', since: '0373321f', stages: crmStages },
   { name: 'witness', since: '1.0.0', stages: witnessStages },
+  { name: 'fallback', since: '1.2.0', stages: fallbackStages },
 ];
+
+export const hasWitness = ({ name }: Scenario): boolean => name === 'witness' || name === 'fallback';
 
 export const releasesWith = ({ since }: Pick<Scenario, 'since'>): Release[] =>
   releases.filter((release) => isAtLeast(release, since));
@@ -62,14 +66,15 @@ export interface Subject {
 
 export async function play(scenario: Scenario, subject: Subject): Promise<Set<Fact>> {
   const { bin, createLab } = subject;
-  if (scenario.name === 'witness') {
+  if (hasWitness(scenario)) {
     const network = planWitnessNetwork();
     const lab = await createLab(network.labOptions);
     const { server, line } = await network.start('etcd', lab);
     // Nothing listens on this port of the hosts, so the alerts stay in the outbox.
     const pairbeatConf = `${line}alert_webhook http://127.0.0.1:9665/\n`;
-    const options = { ...commonOptions, haresources: `node1 IPaddr::${seedAddress}/24/eth0\n`, pairbeatConf };
-    return playOn(new Pair(lab, options, bin), scenario, subject).finally(() => server.close());
+    const extra = scenario.name === 'fallback' ? [installPowerSwitch(lab).line('agent')] : [];
+    const options = { ...commonOptions, haresources: `node1 IPaddr::${seedAddress}/24/eth0\n`, pairbeatConf, extra };
+    return playOn(new Pair(lab, options, bin), scenario, subject, server).finally(() => server.close());
   }
   const lab = await createLab();
   const power = installPowerSwitch(lab);
@@ -79,7 +84,12 @@ export async function play(scenario: Scenario, subject: Subject): Promise<Set<Fa
   return playOn(pair, scenario, subject);
 }
 
-async function playOn(pair: Pair, { name, stages }: Scenario, subject: Subject): Promise<Set<Fact>> {
+async function playOn(
+  pair: Pair,
+  { name, stages }: Scenario,
+  subject: Subject,
+  witness?: WitnessServer,
+): Promise<Set<Fact>> {
   const [node1, node2] = [pair.lab.host('node1'), pair.lab.host('node2')];
   const caller = new Caller(node1, subject.bin);
   const perform = async (state: keyof Stages): Promise<void> => {
@@ -89,14 +99,17 @@ async function playOn(pair: Pair, { name, stages }: Scenario, subject: Subject):
 
   // The seed's ping nodes do not exist, so the pair would never be healthy with them.
   for (const host of pair.lab.hosts) host.writeFile('ha.cf', withoutPingNodes(host));
+  // A note shows the fields of a readiness finding, and changes no verdict.
+  node1.writeFile('ready.d/remark', '#!/bin/sh\necho "note: This host is in the lab."\n', 0o755);
   await pair.startBoth();
   if (name === 'crm') {
     node1.writeFile('first.crm', crmConfiguration);
     await caller.must('crm -F -w configure load update /etc/ha.d/first.crm');
+    for (const host of pair.lab.hosts) await createCopiedFolder(host);
   }
   await untilServing(pair, node1);
   await pair.settled();
-  if (name === 'witness') {
+  if (witness !== undefined) {
     await untilProtected(pair);
     // The lab's certificates are valid for 30 days. The exit codes must not depend on when the daemon first warns of that.
     await eventually(
@@ -104,6 +117,11 @@ async function playOn(pair: Pair, { name, stages }: Scenario, subject: Subject):
       () => pair.status(node1),
       (status) => status?.condition?.state === 'degraded',
     );
+  }
+  if (name === 'fallback') {
+    await witness?.stop();
+    for (const host of pair.lab.hosts)
+      await untilStatus(pair, host, 'the pair relies on its devices', (facts) => facts.witness?.fallback === 'active');
   }
   await perform('healthy');
 
@@ -127,6 +145,13 @@ async function playOn(pair: Pair, { name, stages }: Scenario, subject: Subject):
 
 export const withoutPingNodes = (host: Host): string =>
   readFileSync(join(host.configurationDirectory, 'ha.cf'), 'utf8').replaceAll(/^ping.*\n/gm, '');
+
+/** The hosts share the machine's file systems, apart from folders that `pairbeat add files` refuses. */
+async function createCopiedFolder(host: Host): Promise<void> {
+  const script = 'mount -t tmpfs -o mode=0755 lab "$(dirname "$1")" && mkdir "$1" && echo "$0" >"$1/page"';
+  const { code, stderr } = await host.exec(['sh', '-c', script, host.name, copiedFolder]);
+  expectTrue(code === 0, `${host.name} has ${copiedFolder}`, stderr);
+}
 
 async function untilServing(pair: Pair, host: Host): Promise<void> {
   const isServing = async (): Promise<boolean> => {

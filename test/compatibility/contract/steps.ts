@@ -27,6 +27,15 @@ const everydayCommands = asJson(
   ...['maintenance on', 'maintenance', 'maintenance off'],
   'watchdog-test --dry-run',
 );
+/** The status follows `readiness`, so that it has the results of both nodes. The lab has no systemd, so `guard-units` is refused. */
+const hostCommands = asJson(
+  'pairbeat',
+  ...['readiness', 'readiness accept', 'readiness accept --undo', 'health-failover', 'guard-units', 'status'],
+  ...['health-failover --off', 'request', 'request add', 'request remove', 'resume'],
+);
+
+/** Each host of the crm pair has a folder of its own at this path, with different files. */
+export const copiedFolder: string = '/var/opt/site';
 
 export const haresourcesStages: Stages = {
   healthy: {
@@ -73,6 +82,7 @@ export const haresourcesStages: Stages = {
       ...['GET /', 'GET /api/status', 'GET /api/events', 'verb linkQuality'],
     ],
     '1.1.0': everydayCommands,
+    '1.2.0': [...hostCommands, 'verb status', 'GET /api/status'],
   },
   alone: {
     '838c15b': [
@@ -129,6 +139,16 @@ export const crmStages: Stages = {
       'verb membership',
     ],
     '1.1.0': everydayCommands,
+    '1.2.0': [
+      ...hostCommands,
+      ...asJson('pairbeat', 'add address 192.168.1.101/24 --dry-run', 'add address 192.168.1.101/24 --yes'),
+      ...asJson('pairbeat', 'remove 192.168.1.101 --dry-run', 'remove 192.168.1.101', 'remove 192.168.1.101 --yes'),
+      ...asJson('pairbeat', `add files ${copiedFolder} --dry-run`, `add files ${copiedFolder} --from node1 --yes`),
+      ...asJson('pairbeat', 'files', 'files sync --yes', 'files keep node1 --dry-run'),
+      ...asJson('pairbeat', 'files revert --dry-run', 'remove files --yes'),
+      ...asJson('pairbeat', 'add alert ops@example.com --dry-run', 'remove alert --dry-run'),
+      ...asJson('pairbeat', 'remove fencing --dry-run', 'remove nosuch --dry-run', 'volume', 'volume grow --dry-run'),
+    ],
   },
   alone: {
     '0373321f': ['pairbeat status --json', 'crm status --json', 'stonith_admin --history node2', ...pages],
@@ -138,7 +158,17 @@ export const crmStages: Stages = {
 };
 
 export const witnessStages: Stages = {
-  healthy: { '1.0.0': [...asJson('pairbeat', 'status', 'quorum', 'witness status'), 'GET /metrics'] },
+  healthy: {
+    '1.0.0': [...asJson('pairbeat', 'status', 'quorum', 'witness status'), 'GET /metrics'],
+    '1.2.0': asJson('pairbeat', 'readiness', 'status'),
+  },
   alone: { '1.0.0': [...asJson('pairbeat', 'status', 'quorum', 'witness status'), 'GET /metrics'] },
+  stopped: {},
+};
+
+/** The witness has stopped before `healthy`, and the pair relies on its fence devices. */
+export const fallbackStages: Stages = {
+  healthy: { '1.2.0': asJson('pairbeat', 'witness status') },
+  alone: { '1.2.0': asJson('pairbeat', 'witness status') },
   stopped: {},
 };

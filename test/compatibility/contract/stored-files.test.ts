@@ -1,7 +1,8 @@
 /** Opens every file that the frozen releases stored in a real run, with the code that reads it in service. */
 import { cpSync, mkdtempSync, readdirSync, readFileSync, statSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { basename, dirname, join, relative } from 'node:path';
 import { beforeAll, describe, expect, it } from 'vitest';
+import { readVersion } from '../../../src/admin/procedures/files/store.ts';
 import type { SystemAccess } from '../../../src/cli/crm/context/system-access.ts';
 import { UndoStack } from '../../../src/cli/crm/context/undo-stack.ts';
 import type { Result } from '../../../src/core/base/result.ts';
@@ -19,6 +20,7 @@ import { readIdentity } from '../../../src/io/files/node-identity.ts';
 import { createPlainFiles } from '../../../src/io/files/plain-files.ts';
 import { decodeHistoryLines, linesOf } from '../../../src/io/journal/history-files.ts';
 import { readSegment } from '../../../src/io/journal/read.ts';
+import { readState } from '../../../src/io/kept-files/records.ts';
 import { parseNames } from '../../../src/planner/configuration-manager.ts';
 import type { Log } from '../../../src/ports/log.ts';
 import { verdictConditions } from '../../../src/protocol/alerts.ts';
@@ -26,8 +28,10 @@ import { defaultDirectories } from '../../../src/protocol/directories.ts';
 import { isPasswordOf, parseAccounts } from '../../../src/protocol/web-accounts.ts';
 import { temporaryDirectory } from '../../support/temporary-directory.ts';
 import { webPassword } from './caller.ts';
+import { expectOpensWhole, recordNames } from './record-readers.ts';
 import { unpackStoredFiles } from './releases.ts';
 import { releasesWith, scenarios } from './scenarios.ts';
+import { copiedFolder } from './steps.ts';
 
 interface StoredFile {
   readonly path: string;
@@ -116,6 +120,18 @@ const readers: readonly (readonly [RegExp, (file: StoredFile) => void | Promise<
   ],
   [new RegExp(`^state/(${Object.keys(records).join('|')})$`), openRecord],
   [
+    new RegExp(`^state/(${recordNames.join('|')})$`),
+    ({ path, stateDir }) => expectOpensWhole(stateDir, relative(stateDir, path)),
+  ],
+  [
+    /^state\/files\/previous\//,
+    ({ path, stateDir }) => {
+      const contents = new Map();
+      for (const { name } of readState({ stateDir }).versions) readVersion({ stateDir }, name, copiedFolder, contents);
+      expect([...contents.values()].map(String)).toContain(textOf(path));
+    },
+  ],
+  [
     /^state\/last-drill\.json$/,
     async ({ node, stateDir }) => {
       const drill = new LastDrill(node, () => undefined);
@@ -132,7 +148,8 @@ const readers: readonly (readonly [RegExp, (file: StoredFile) => void | Promise<
   [
     /^state\/verdict$/,
     async ({ stateDir }) => {
-      expect(verdictConditions).toContain(new TextDecoder().decode(contentOf(await diskOf(stateDir).read('verdict'))));
+      const [condition] = new TextDecoder().decode(contentOf(await diskOf(stateDir).read('verdict'))).split('\n');
+      expect(verdictConditions).toContain(condition);
     },
   ],
   [
@@ -220,3 +237,18 @@ describe.each(recordings)('the files of the $scenario pair of release $release',
     for (const name of names) await readerOf(name)!({ path: join(home, name), node, stateDir: join(home, 'state') });
   });
 });
+
+it.each(releasesWith({ since: '1.2.0' }))(
+  'a pair of release %s still relies on its fence devices after a reboot',
+  async (release) => {
+    const folder = temporaryDirectory();
+    unpackStoredFiles(release, 'fallback', folder);
+    const disk = diskOf(join(folder, 'node2/state'));
+    const reading = readRecords('another boot');
+    let next = reading.next();
+    while (next.done !== true) next = reading.next(await disk.read(next.value));
+    const { leaseRecord } = contentOf(next.value);
+    expect(leaseRecord?.awayWitness).toBeTypeOf('string');
+    expect(leaseRecord?.bound).toBeUndefined();
+  },
+);
