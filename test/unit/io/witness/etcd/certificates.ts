@@ -20,13 +20,14 @@ export interface Authority {
 const newKey = ['-newkey', 'ec', '-pkeyopt', 'ec_paramgen_curve:prime256v1', '-nodes'];
 const openssl = (cwd: string, ...args: string[]): void => void execFileSync('openssl', args, { cwd, stdio: 'pipe' });
 
-export function createAuthority(parent: string): Authority {
+export function createAuthority(parent: string, usualDays: number = 30): Authority {
   const home = mkdtempSync(join(parent, 'ca-'));
-  openssl(home, 'req', '-x509', ...newKey, '-keyout', 'key.pem', '-out', 'cert.pem', '-subj', '/CN=test authority');
+  const identity = ['-subj', '/CN=test authority', '-days', String(usualDays)];
+  openssl(home, 'req', '-x509', ...newKey, '-keyout', 'key.pem', '-out', 'cert.pem', ...identity);
   const signer = ['-CA', join(home, 'cert.pem'), '-CAkey', join(home, 'key.pem'), '-CAcreateserial'];
   return {
     cert: join(home, 'cert.pem'),
-    issue(subject, { ip, name, days = 30 } = {}) {
+    issue(subject, { ip, name, days = usualDays } = {}) {
       const folder = mkdtempSync(join(home, 'issued-'));
       const names = ip === undefined ? '' : `subjectAltName=IP:${ip}${name === undefined ? '' : `,DNS:${name}`}\n`;
       writeFileSync(join(folder, 'extensions'), `extendedKeyUsage=serverAuth,clientAuth\n${names}`);
