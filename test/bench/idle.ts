@@ -152,10 +152,12 @@ async function peerSubjectOf(name: string, lab: Lab): Promise<Subject> {
 async function compare(subjects: readonly Subject[], keepaliveMs: number, { runs, seconds }: Options): Promise<Row[]> {
   const read = (): number[][] => subjects.map(({ processes }) => processes.map(({ pid }) => cpuTimeMs(pid)));
   const readings = [read()];
+  const memories: Memory[][] = [];
   const beganMs = performance.now();
   for (let run = 0; run < Number(runs); run++) {
     await sleep(Number(seconds) * 1000);
     readings.push(read());
+    memories.push(subjects.map(({ processes }) => memoryOf(processes.map(({ pid }) => pid))));
   }
   const elapsedMs = performance.now() - beganMs;
   const usedInPeriods = (subject: number): number[] => {
@@ -167,12 +169,15 @@ async function compare(subjects: readonly Subject[], keepaliveMs: number, { runs
     const { medianMs, minMs, maxMs } = summarize(usedInPeriods(subject).map((ms, period) => ms / bare[period]!));
     const [first, last] = [readings[0]![subject]!, readings.at(-1)![subject]!];
     const percents = processes.map(({ program }, at) => [program, (100 * (last[at]! - first[at]!)) / elapsedMs]);
+    const median = (field: keyof Memory): number => summarize(memories.map((all) => all[subject]![field])).medianMs;
     return {
       keepaliveMs,
       setup: name,
       ratio: { median: medianMs, min: minMs, max: maxMs },
       cpuPercent: Object.fromEntries(percents),
-      ...memoryOf(processes.map(({ pid }) => pid)),
+      rssMb: median('rssMb'),
+      pssMb: median('pssMb'),
+      anonymousMb: median('anonymousMb'),
     };
   });
 }
