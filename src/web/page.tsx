@@ -13,6 +13,7 @@ import { Account } from './panels/account.tsx';
 import { ActionDialog } from './panels/action-dialog.tsx';
 import { BothViewsPanel } from './panels/both-views.tsx';
 import { DemoPanel } from './panels/demo.tsx';
+import { ReadinessPanel } from './panels/readiness.tsx';
 import { ResourcesPanel } from './panels/resources.tsx';
 import { TimelinePanel } from './panels/timeline.tsx';
 import { TopologyPanel } from './panels/topology.tsx';
@@ -66,7 +67,10 @@ function StatusPanels({ view: { own, links, nowMs } }: { readonly view: PageView
   const model = modelOf(status);
   return (
     <div class={own.problem === undefined ? 'panels' : 'panels stale'}>
-      <TopologyPanel status={status} model={model} links={links} />
+      <div class="stack">
+        <TopologyPanel status={status} model={model} links={links} />
+        <ReadinessPanel status={status} model={model} />
+      </div>
       <ResourcesPanel status={status} model={model} />
       <TimelinePanel nowMs={nowMs} />
       <div class="stack">
